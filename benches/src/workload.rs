@@ -222,6 +222,7 @@ fn genesis() -> Result<Genesis> {
         consensus: None,
         payouts: None,
         rules: NEWEST,
+        sites: Vec::new(),
     })
 }
 

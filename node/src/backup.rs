@@ -1,6 +1,6 @@
 //! Copy all that a node needs to begin again elsewhere, while it runs, and put it in place.
 //!
-//! A backup is a folder: settings, genesis and keys, the whole store, and how far payments
+//! A backup is a folder: settings, genesis, keys, vault, the whole store, and how far payments
 //! were followed. `SHA256SUMS` is written last, so that a folder without it is no backup;
 //! `sha256sum --check` reads it, too.
 //!
@@ -37,6 +37,7 @@ const SETTINGS: &str = "node.toml";
 const GENESIS: &str = "genesis.json";
 const KEY: &str = "node.key";
 const GUARD: &str = "node.key.instance";
+const VAULT: &str = "vault";
 const DATA: &str = "data";
 /// Bytes that are copied at once.
 const PIECE_BYTES: usize = 1 << 20;
@@ -143,16 +144,19 @@ pub fn backup(settings: &Path, folder: &Path, data: bool) -> Result<Backup, Back
 }
 
 /// The small files, by their names in the backup.
-fn small(settings: &Path, config: &Config) -> [(&'static str, PathBuf); 5] {
+fn small(settings: &Path, config: &Config) -> Vec<(&'static str, PathBuf)> {
     let cursor = log_folder::CURSOR;
     let disk = Disk::new(&config.data, &config.key);
-    [
+    let mut files = vec![
         (SETTINGS, settings.to_owned()),
         (GENESIS, config.genesis.clone()),
         (KEY, config.key.clone()),
         (GUARD, disk.guard().to_owned()),
         (cursor, config.log.dir.join(cursor)),
-    ]
+    ];
+    // Without its log, so that it is known for an old copy, and without what unseals it.
+    files.extend(config.vault.file.clone().map(|file| (VAULT, file)));
+    files
 }
 
 struct Writing<'f> {

@@ -3,6 +3,7 @@
 
 mod chain;
 mod price;
+mod vault;
 mod web;
 
 use std::{
@@ -10,6 +11,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use dctrl_effects::mail::MailConfig;
 use dctrl_settings::{Detours, Key, Kind, SettingsError};
 use serde::Deserialize;
 
@@ -17,6 +19,8 @@ use chain::KEYS as CHAIN;
 pub use chain::{BackendSetting, Chain, ChainBackend};
 use price::SOURCE as PRICE_SOURCE;
 pub use price::{Price, PriceSource, PriceSourceError};
+use vault::KEYS as VAULT;
+pub use vault::Vault;
 use web::KEYS as WEB;
 pub use web::Web;
 
@@ -47,6 +51,12 @@ pub struct Config {
     /// Browsers.
     #[serde(default)]
     pub web: Web,
+    /// Secrets and passwords.
+    #[serde(default)]
+    pub vault: Vault,
+    /// The mail server.
+    #[serde(default)]
+    pub mail: MailConfig,
     /// The bitcoin backend.
     pub chain: Chain,
     /// Price sources.
@@ -188,6 +198,16 @@ pub const SCHEMA: &[Key] = &[
     WEB[3],
     WEB[4],
     WEB[5],
+    WEB[6],
+    VAULT[0],
+    VAULT[1],
+    VAULT[2],
+    VAULT[3],
+    VAULT[4],
+    VAULT[5],
+    VAULT[6],
+    VAULT[7],
+    VAULT[8],
     CHAIN[0],
     CHAIN[1],
     CHAIN[2],

@@ -6,6 +6,7 @@
 //! | `ask` | answer |
 //! | --- | --- |
 //! | `backup` | `folder`, where the store is held still, and its `height` |
+//! | `vault` | the lines that `dctrl-node vault` prints |
 //!
 //! Deliberately absent: anything that changes the federation. That takes a signed action.
 
@@ -17,45 +18,50 @@ use std::{
 };
 
 use dctrl_store::Store;
+use dctrl_vault::{Keeper, Secret};
 use serde::{Deserialize, Serialize};
 use tokio::{
     io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader as Buffered},
     net::UnixListener,
 };
 
+use crate::vault::ask::Ask;
+
 /// Name of the socket in the data folder.
 const SOCKET: &str = "control";
-/// Longest line, bytes.
-const LINE_BYTES_MAX: u64 = 4096;
+/// Longest line, bytes: the longest secret, all of it escaped.
+const LINE_BYTES_MAX: u64 = 128 << 10;
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(tag = "ask", rename_all = "snake_case")]
 enum Question {
     Backup,
+    Vault { what: Ask },
 }
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Answer {
     Held { folder: PathBuf, height: u64 },
+    Lines(Vec<Secret>),
     Refused(String),
 }
 
 /// Answers until it is aborted.
-pub(crate) async fn run(data: PathBuf, store: Store) {
+pub(crate) async fn run(data: PathBuf, store: Store, keeper: Option<Keeper>) {
     let listener = match listen(&data) {
         Ok(listener) => listener,
         Err(error) => {
-            tracing::warn!(%error, "no backup can be made while this node runs");
+            tracing::warn!(%error, "the operator can ask for no backup, and nothing of the vault");
             return;
         }
     };
     loop {
         match listener.accept().await {
             Ok((stream, _)) => {
-                let store = store.clone();
+                let (store, keeper) = (store.clone(), keeper.clone());
                 tokio::spawn(async move {
-                    if let Err(error) = answer(stream, store).await {
+                    if let Err(error) = answer(stream, store, keeper).await {
                         tracing::warn!(%error, "the operator's question was left unanswered");
                     }
                 });
@@ -86,28 +92,43 @@ fn short(data: &Path) -> io::Result<(File, PathBuf)> {
     Ok((folder, path.into()))
 }
 
-async fn answer(stream: tokio::net::UnixStream, store: Store) -> io::Result<()> {
+async fn answer(
+    stream: tokio::net::UnixStream,
+    store: Store,
+    keeper: Option<Keeper>,
+) -> io::Result<()> {
     let (read, mut write) = stream.into_split();
     let mut lines = Buffered::new(read.take(LINE_BYTES_MAX)).lines();
-    let question = lines.next_line().await?.unwrap_or_default();
-    let held = match serde_json::from_str(&question) {
-        Ok(Question::Backup) => {
-            let held = tokio::task::spawn_blocking(move || store.hold()).await;
-            held.map_err(io::Error::other)?
-                .map_err(|error| error.to_string())
-        }
-        Err(error) => Err(error.to_string()),
-    };
-    let answer = match &held {
-        Ok(held) => Answer::Held {
-            folder: std::path::absolute(held.folder())?,
-            height: held.height(),
+    let question = Secret::from(lines.next_line().await?.unwrap_or_default());
+    let mut held = None;
+    let answer = match (serde_json::from_str(question.expose()), keeper) {
+        (Ok(Question::Backup), _) => match tokio::task::spawn_blocking(move || store.hold()).await?
+        {
+            Ok(still) => {
+                let still = held.insert(still);
+                Answer::Held {
+                    folder: std::path::absolute(still.folder())?,
+                    height: still.height(),
+                }
+            }
+            Err(error) => Answer::Refused(error.to_string()),
         },
-        Err(why) => Answer::Refused(why.clone()),
+        (Ok(Question::Vault { what }), Some(keeper)) => {
+            let said = keeper
+                .ask(|kept, now| what.answer(&mut kept.vault, now))
+                .await;
+            said.map_or_else(
+                |refusal| Answer::Refused(refusal.to_string()),
+                Answer::Lines,
+            )
+        }
+        (Ok(Question::Vault { .. }), None) => {
+            Answer::Refused("this node was started without the setting vault.file".to_owned())
+        }
+        (Err(error), _) => Answer::Refused(error.to_string()),
     };
-    let mut line = serde_json::to_vec(&answer)?;
-    line.push(b'\n');
-    write.write_all(&line).await?;
+    let line = Secret::from(serde_json::to_string(&answer)? + "\n");
+    write.write_all(line.expose().as_bytes()).await?;
     // The asker says no more, and hangs up when it is done.
     while lines.next_line().await?.is_some() {}
     Ok(())
@@ -126,8 +147,32 @@ pub(crate) struct HeldElsewhere {
 /// # Errors
 /// What the node or the system says.
 pub(crate) fn hold(data: &Path) -> io::Result<Option<HeldElsewhere>> {
-    let (_folder, path) = short(data)?;
-    let mut stream = match UnixStream::connect(path) {
+    // Of a folder that is not there, no empty backup is made.
+    fs::metadata(data)?;
+    match ask(data, &Question::Backup)? {
+        Some((Answer::Held { folder, height }, _until)) => Ok(Some(HeldElsewhere {
+            folder,
+            height,
+            _until,
+        })),
+        Some(_) => Err(io::ErrorKind::InvalidData.into()),
+        None => Ok(None),
+    }
+}
+
+/// Asks the vault of the node that runs with this data folder.
+pub(crate) fn vault(data: &Path, what: Ask) -> io::Result<Vec<Secret>> {
+    match ask(data, &Question::Vault { what })? {
+        Some((Answer::Lines(lines), _)) => Ok(lines),
+        Some(_) => Err(io::ErrorKind::InvalidData.into()),
+        None => Err(io::Error::other(
+            "no node runs with these settings: start it first",
+        )),
+    }
+}
+
+fn ask(data: &Path, question: &Question) -> io::Result<Option<(Answer, UnixStream)>> {
+    let mut stream = match short(data).and_then(|(_folder, path)| UnixStream::connect(path)) {
         Err(error)
             if matches!(
                 error.kind(),
@@ -138,17 +183,13 @@ pub(crate) fn hold(data: &Path) -> io::Result<Option<HeldElsewhere>> {
         }
         stream => stream?,
     };
-    let mut line = serde_json::to_vec(&Question::Backup)?;
+    let mut line = serde_json::to_vec(question)?;
     line.push(b'\n');
     stream.write_all(&line)?;
     let mut said = String::new();
     BufReader::new(&stream).read_line(&mut said)?;
     match serde_json::from_str(&said)? {
-        Answer::Held { folder, height } => Ok(Some(HeldElsewhere {
-            folder,
-            height,
-            _until: stream,
-        })),
         Answer::Refused(why) => Err(io::Error::other(why)),
+        answer => Ok(Some((answer, stream))),
     }
 }

@@ -41,6 +41,7 @@ mod signals;
 mod signatures;
 mod space;
 mod stopping;
+pub mod vault;
 mod waiting;
 
 pub use disk::{Disk, DiskError};

@@ -12,7 +12,7 @@ use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use dctrl_consensus::{OrderRule, Ordering, Profile};
 use dctrl_node::{
     Fill, RunError, UNSTOPPED, backup, config, db, fill_bulk, opaque::OpaqueConfig, run,
-    run_effect, run_filled, shutdown,
+    run_effect, run_filled, shutdown, vault::command::VaultCommand,
 };
 use dctrl_process::{log_to_stderr, write_manual};
 
@@ -87,6 +87,19 @@ enum Command {
         /// The configuration file, which need not be there yet.
         #[arg(long, env = "DCTRL_NODE_CONFIG")]
         config: PathBuf,
+    },
+    /// Unseal the running node's vault, and keep secrets in it.
+    Vault {
+        /// The configuration file.
+        #[arg(
+            long,
+            env = "DCTRL_NODE_CONFIG",
+            global = true,
+            default_value = "/etc/dctrl/node.toml"
+        )]
+        config: PathBuf,
+        #[command(subcommand)]
+        command: VaultCommand,
     },
     /// Print every setting with its meaning and default.
     Settings,
@@ -374,13 +387,12 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             folder,
             config,
             without_data,
-        } => {
-            back_up(&config, &folder, !without_data)?;
-        }
+        } => back_up(&config, &folder, !without_data)?,
         Command::Restore { folder, config } => {
             backup::restore(&folder, &config)?;
             println!("{RESTORED}");
         }
+        Command::Vault { config, command } => command.run(&config)?,
         // It has an exit code of its own.
         Command::Db(_) => {}
         Command::CrashPoints => {

@@ -9,6 +9,7 @@ use dctrl_look::{
     accent::{Accent, NoColour},
     pictures::{PictureError, Pictures},
 };
+use dctrl_vault::Keeper;
 use dctrl_web::Site;
 use thiserror::Error;
 use tokio::sync::watch;
@@ -34,9 +35,9 @@ pub enum PagesError {
     /// One of the two files of TLS.
     #[error("web.tls_certificate and web.tls_key belong together: set both")]
     HalfTls,
-    /// A URL of another node's pages.
-    #[error("web.others: {0:?} is no URL, such as https://mate.example.org")]
-    Other(String),
+    /// A URL of pages, and its setting.
+    #[error("{1}: {0:?} is no URL, such as https://mate.example.org")]
+    Url(String, &'static str),
 }
 
 /// The settings of the pages, read and found good.
@@ -44,6 +45,8 @@ pub(crate) struct Pages {
     place: Place,
     accent: Option<Accent>,
     pictures: Pictures,
+    url: Option<String>,
+    has_mail: bool,
     others: Vec<String>,
     chain_url: Option<String>,
 }
@@ -61,6 +64,7 @@ impl Pages {
             listen: Some(listen),
             tls_certificate,
             tls_key,
+            url,
             others,
             accent,
             pictures,
@@ -78,7 +82,7 @@ impl Pages {
         };
         // A proxy on this computer has the certificate.
         let tls = own.or_else(|| api().filter(|_| !listen.ip().is_loopback()));
-        let others = others.iter().map(|other| origin(other));
+        let others = others.iter().map(|other| origin(other, "web.others"));
         Ok(Some(Self {
             place: Place { listen, tls },
             accent: accent.map(|text| text.parse()).transpose()?,
@@ -86,6 +90,8 @@ impl Pages {
                 .map(|folder| Pictures::read(&folder))
                 .transpose()?
                 .unwrap_or_default(),
+            url: url.map(|url| origin(&url, "web.url")).transpose()?,
+            has_mail: !config.mail.host.is_empty(),
             others: others.collect::<Result<_, _>>()?,
             chain_url: config.chain.simulated().map(str::to_owned),
         }))
@@ -96,6 +102,7 @@ impl Pages {
         self,
         gateway: Gateway,
         identity: Arc<Identity>,
+        keeper: Option<Keeper>,
     ) -> Result<Open, PagesError> {
         let (stop, stopped) = watch::channel(false);
         // Strangers come here, whoever may read the API.
@@ -104,6 +111,9 @@ impl Pages {
             service,
             identity,
             play_money: self.chain_url.map(play_money::payer),
+            url: self.url,
+            keeper,
+            has_mail: self.has_mail,
             others: self.others,
             accent: self.accent,
             pictures: self.pictures,
@@ -129,7 +139,7 @@ impl Open {
 }
 
 /// The part of a URL that all pages of a node begin with.
-fn origin(url: &str) -> Result<String, PagesError> {
+fn origin(url: &str, setting: &'static str) -> Result<String, PagesError> {
     let trimmed = url.trim().trim_end_matches('/');
     let host = ["http://", "https://"]
         .iter()
@@ -137,7 +147,7 @@ fn origin(url: &str) -> Result<String, PagesError> {
     let plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | ':' | '[' | ']');
     match host {
         Some(host) if !host.is_empty() && host.chars().all(plain) => Ok(trimmed.to_owned()),
-        _ => Err(PagesError::Other(url.to_owned())),
+        _ => Err(PagesError::Url(url.to_owned(), setting)),
     }
 }
 
@@ -151,7 +161,7 @@ mod tests {
             ("https://mate.example.org/", "https://mate.example.org"),
             (" http://[::1]:8080", "http://[::1]:8080"),
         ] {
-            assert_eq!(origin(url).unwrap(), is);
+            assert_eq!(origin(url, "web.url").unwrap(), is);
         }
         for wrong in [
             "mate.example.org",
@@ -159,7 +169,7 @@ mod tests {
             "https://a/b",
             "https://a; script-src *",
         ] {
-            assert!(origin(wrong).is_err(), "{wrong}");
+            assert!(origin(wrong, "web.url").is_err(), "{wrong}");
         }
     }
 }

@@ -18,6 +18,7 @@ use dctrl_net::{
     zap::{AllowList, Zap},
 };
 use dctrl_store::{Options, Store};
+use dctrl_vault::Keeper;
 use thiserror::Error;
 use tokio::sync::{oneshot, watch};
 
@@ -42,6 +43,7 @@ use crate::{
     scrub,
     signatures::ActionSignatures,
     space::DiskSpaceGuard,
+    vault::{self, VaultError},
 };
 use started::Started;
 
@@ -75,6 +77,9 @@ pub enum RunError {
     /// The pages.
     #[error(transparent)]
     Pages(#[from] PagesError),
+    /// The vault or the mail.
+    #[error(transparent)]
+    Vault(#[from] VaultError),
     /// A notifier.
     #[error(transparent)]
     Effects(#[from] EffectsError),
@@ -153,6 +158,7 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     dctrl_ledger::genesis(&membership.genesis).map_err(BootError::Genesis)?;
     config.price.sources().map_err(EffectsError::from)?;
     Pages::new(config)?;
+    vault::check(config)?;
     Ok(())
 }
 
@@ -195,6 +201,7 @@ struct Rooms {
     admission: Admission,
     api: ApiConfig,
     pages: Option<Pages>,
+    keeper: Option<Keeper>,
     effects: Effects,
     bus: Arc<Bus>,
     engine: Engine,
@@ -272,21 +279,23 @@ impl Node {
         };
         (ledger.next_deadline)(query::next_deadline_ms(&self.store.snapshot()));
         let handle = engine.handle();
-        let renewal = Renewal {
-            store: self.store.clone(),
-            pipeline: handle.clone(),
-            identity: self.identity.clone(),
-            cluster: self.membership.cluster,
-            disk: Disk::new(&self.config.data, &self.config.key),
-            instance: self.instance,
-        };
+        let renewal = self.renewal(handle.clone());
         let meters = pipeline::Meters::default();
         let engine = engine.start(network, ledger, meters, self.keeping()?)?;
+        let mut gateway = self.gateway(
+            admission.clone(),
+            progress,
+            summary,
+            roster,
+            &effects,
+            handle,
+        );
 
         Ok(Rooms {
             data: self.config.data.clone(),
-            admission: admission.clone(),
-            gateway: self.gateway(admission, progress, summary, roster, &effects, handle),
+            admission,
+            keeper: vault::start(&self.config, &mut gateway)?,
+            gateway,
             api: self.api_config(),
             pages: Pages::new(&self.config)?,
             effects,
@@ -296,6 +305,17 @@ impl Node {
             disk_space: self.disk_space,
             damage: self.damage,
         })
+    }
+
+    fn renewal(&self, pipeline: PipelineHandle) -> Renewal {
+        Renewal {
+            store: self.store.clone(),
+            pipeline,
+            identity: self.identity.clone(),
+            cluster: self.membership.cluster,
+            disk: Disk::new(&self.config.data, &self.config.key),
+            instance: self.instance,
+        }
     }
 
     fn keeping(&self) -> Result<Keeping, BootError> {
@@ -404,6 +424,7 @@ impl Node {
             progress,
             live: Arc::new(move || views.read()),
             window: Arc::new(move |events_max| pipeline.window(events_max)),
+            seen: Arc::default(),
             transactions: previous::reader(self.config.chain.clone()),
         }
     }
@@ -421,7 +442,11 @@ impl Rooms {
         let pages = match self.pages.take() {
             Some(pages) => {
                 let identity = self.renewal.identity.clone();
-                Some(pages.open(self.gateway.clone(), identity).await?)
+                Some(
+                    pages
+                        .open(self.gateway.clone(), identity, self.keeper.clone())
+                        .await?,
+                )
             }
             None => None,
         };
@@ -430,7 +455,11 @@ impl Rooms {
             hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
             disk_space: tokio::spawn(self.disk_space.clone().run()),
-            control: tokio::spawn(control::run(self.data.clone(), self.gateway.store.clone())),
+            control: tokio::spawn(control::run(
+                self.data.clone(),
+                self.gateway.store.clone(),
+                self.keeper.clone(),
+            )),
             scrub: tokio::spawn(scrub::run(self.gateway.store.clone(), self.damage.clone())),
             rooms: self,
             stop_api,

@@ -71,11 +71,13 @@ fn row(
     let description = format!(
         "    Description {{\n        name: {name:?},\n        payload: {payload:?},\n        \
          signers: &[{roles}],\n        retention: Retention::{retention},\n        \
+         permission: Permission::{permission},\n        \
          since_rules: {since_rules},\n        summary: {summary:?},\n        example: {example:?},\n        \
          encode: crate::payload::encode::<crate::v1::{payload}>,\n    }},\n",
         name = text("name")?,
         roles = roles.join(", "),
         retention = variants(said, "retention")?.concat(),
+        permission = variants(said, "permission")?.concat(),
         summary = text("summary")?,
         example = text("example")?,
     );

@@ -4,6 +4,7 @@ use prost::Message;
 use ring::digest::{SHA256, digest};
 
 use crate::rules::NEWEST;
+use crate::site::Permission;
 use crate::v1::{ActionBody, Refusal, RefusalCode, SignedAction};
 
 /// What precedes the body in the bytes that are signed, so that a signature
@@ -47,6 +48,8 @@ pub struct Description {
     pub payload: &'static str,
     /// Who holds one of these roles may sign it.
     pub signers: &'static [Role],
+    /// What it takes at the site that it concerns, in the place of such a role.
+    pub permission: Permission,
     /// How long its answer is kept, and with it the request id.
     pub retention: Retention,
     /// With which number of the program's rules it came; see [`rules`](crate::rules).
@@ -59,6 +62,20 @@ pub struct Description {
 }
 
 impl Description {
+    /// Who may sign it, in words.
+    #[must_use]
+    pub fn signed_by(&self) -> String {
+        let roles = self
+            .signers
+            .iter()
+            .map(|role| format!("{role:?}").to_lowercase());
+        let roles = roles.collect::<Vec<_>>().join(", ");
+        match self.permission {
+            Permission::None => roles,
+            permission => format!("{roles}; at a site: `{}`", permission.word()),
+        }
+    }
+
     /// The encoded payload that this JSON describes, with bytes in hexadecimal and
     /// enums by name. What is left out has its default.
     ///

@@ -6,7 +6,7 @@
 //! ([`topic`]), which digests a machine's answers, an approval and a block name
 //! ([`order`], [`proposal`], [`receipt`]), what a new key signs ([`member_key`]), how many decimals a currency has
 //! ([`currency`]), by which number of rules a federation works ([`rules`]), how decimal numbers
-//! are read ([`decimal`]) and how messages look in JSON.
+//! are read ([`decimal`]), what the roles at a [`site`] permit, and how messages look in JSON.
 //!
 //! Deliberately absent: any decision. Nothing here verifies a signature or
 //! knows a state.
@@ -27,6 +27,7 @@ pub mod receipt;
 #[cfg(feature = "rpc")]
 pub mod reference;
 pub mod rules;
+pub mod site;
 #[cfg(feature = "rpc")]
 pub mod status;
 pub mod topic;

@@ -1,7 +1,42 @@
-//! What a new key signs before it becomes a member's.
+//! What a key signs before it becomes a member's, and how keys of other kinds are named.
+
+use ring::digest::{SHA256, digest};
+
+use crate::v1::KeyKind;
 
 /// The bytes of `KeyAdd.proof`.
 #[must_use]
 pub fn key_proof_bytes(cluster: &[u8], member_id: &str) -> Vec<u8> {
     [b"dctrl/key/1\0", cluster, member_id.as_bytes()].concat()
+}
+
+/// The bytes of `InvitationAccept.proof`.
+#[must_use]
+pub fn invitation_proof_bytes(cluster: &[u8], invitation_key: &[u8], member_id: &str) -> Vec<u8> {
+    [
+        b"dctrl/invitation/1\0",
+        cluster,
+        invitation_key,
+        member_id.as_bytes(),
+    ]
+    .concat()
+}
+
+/// The id of the invitation with this key.
+#[must_use]
+pub fn invitation_id(key: &[u8]) -> String {
+    format!("i{}", hex::encode(key.get(..8).unwrap_or_default()))
+}
+
+/// The 32 bytes that stand for a key which is not Ed25519, wherever a key is named.
+#[must_use]
+pub fn fingerprint(kind: KeyKind, public: &[u8]) -> Vec<u8> {
+    let bytes = [b"dctrl/key-id/1\0".as_slice(), &[kind as u8], public].concat();
+    digest(&SHA256, &bytes).as_ref().to_vec()
+}
+
+/// The text that a bitcoin wallet signs in the place of `bytes`.
+#[must_use]
+pub fn wallet_message(bytes: &[u8]) -> String {
+    format!("dctrl {}", hex::encode(digest(&SHA256, bytes)))
 }

@@ -68,6 +68,19 @@ impl Identity {
         })
     }
 
+    /// One that only signs: its CurveZMQ key is another one each time.
+    ///
+    /// # Panics
+    /// As [`random`].
+    #[must_use]
+    pub fn from_seed(seed: &[u8; KEY_BYTES]) -> Self {
+        let secrets = Secrets {
+            seed: Zeroizing::new(*seed),
+            curve_secret: Zeroizing::new(random()),
+        };
+        Self::from_secrets(secrets).expect("any 32 bytes are a seed")
+    }
+
     /// Reads the identity from its key file.
     ///
     /// # Errors
@@ -172,16 +185,22 @@ pub fn curve_public_of(curve_secret: &[u8; KEY_BYTES]) -> [u8; KEY_BYTES] {
 }
 
 /// A request id that nobody has used: 128 random bits.
+#[must_use]
+pub fn fresh_request_id() -> [u8; REQUEST_ID_BYTES] {
+    random()
+}
+
+/// Bytes that nobody can guess.
 ///
 /// # Panics
 /// Where the operating system has no random bytes, which it grants to every
 /// process once it has started.
 #[must_use]
-pub fn fresh_request_id() -> [u8; REQUEST_ID_BYTES] {
-    let mut id = [0; REQUEST_ID_BYTES];
-    let filled = getrandom::fill(&mut id);
+pub fn random<const N: usize>() -> [u8; N] {
+    let mut bytes = [0; N];
+    let filled = getrandom::fill(&mut bytes);
     assert!(filled.is_ok(), "the operating system gives no random bytes");
-    id
+    bytes
 }
 
 #[cfg(test)]

@@ -1,173 +1,263 @@
 //! Tokens by which the holder of a key shows who asks: PASETO v4.public, signed by that
 //! key itself and good for some minutes. A node needs nothing but the ledger to judge one.
+//!
+//! This crate's README lists the claims.
+
+#[cfg(test)]
+mod tests;
 
 use std::time::{Duration, SystemTime};
 
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use pasetors::{
     Public,
-    claims::Claims,
     keys::{AsymmetricPublicKey, AsymmetricSecretKey},
-    public,
     token::UntrustedToken,
     version4::{PublicToken, V4},
 };
+use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-use crate::{Identity, identity::KEY_BYTES};
+use crate::{Identity, fresh_request_id, identity::KEY_BYTES, scopes::Scopes};
 
 /// How long a token counts.
-const VALID: Duration = Duration::from_secs(15 * 60);
+pub const VALID: Duration = Duration::from_secs(15 * 60);
 /// How far the clocks of who asks and who answers may be apart.
-const SKEW_MAX: Duration = Duration::from_secs(60);
-/// Longest token, bytes; ours have some 400.
+pub(crate) const SKEW_MAX: Duration = Duration::from_secs(60);
+/// Longest token, bytes; ours have some 700.
 const TOKEN_BYTES_MAX: usize = 4096;
+/// Longest id of a token or session, as the ledger revokes them.
+const ID_BYTES_MAX: usize = 32;
 
-/// A token for the federation `cluster`, from now on.
-///
-/// # Panics
-/// Never: what it is made of is fit.
-#[must_use]
-pub fn issue(identity: &Identity, cluster: &[u8; 32], now: SystemTime) -> String {
-    let made = || {
-        let mut claims = Claims::new()?;
-        claims.subject(&hex::encode(identity.public_key()))?;
-        claims.audience(&hex::encode(cluster))?;
-        claims.issued_at(&time(now))?;
-        claims.not_before(&time(now))?;
-        claims.expiration(&time(now + VALID))?;
-        let secret = [identity.seed(), identity.public_key()].concat();
-        let secret = AsymmetricSecretKey::<V4>::from(&Zeroizing::new(secret))?;
-        public::sign(&secret, &claims, None, None)
-    };
-    made().unwrap_or_else(|error: pasetors::errors::Error| panic!("no token: {error}"))
+/// What a token is for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Terms {
+    /// By which it is revoked.
+    pub id: String,
+    /// The name of a service; empty for the nodes.
+    pub audience: String,
+    /// With which it is revoked; may be empty.
+    pub session: String,
+    /// The topics that it reads, of those that its key may.
+    pub scopes: Scopes,
+    /// Each node takes it for one request.
+    pub once: bool,
 }
 
-fn time(at: SystemTime) -> String {
-    humantime::format_rfc3339_seconds(at).to_string()
+impl Terms {
+    /// With a new id, for all that the key may read at the nodes.
+    #[must_use]
+    pub fn fresh() -> Self {
+        Self {
+            id: hex::encode(fresh_request_id()),
+            audience: String::new(),
+            session: String::new(),
+            scopes: Scopes::default(),
+            once: false,
+        }
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct Claims {
+    sub: String,
+    aud: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    fed: Option<String>,
+    iat: String,
+    nbf: Option<String>,
+    exp: String,
+    jti: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    sid: String,
+    #[serde(skip_serializing_if = "Scopes::is_all")]
+    scopes: Scopes,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    once: bool,
+}
+
+/// A token for the nodes of the federation `cluster`, from now on.
+#[must_use]
+pub fn issue(identity: &Identity, cluster: &[u8; 32], now: SystemTime) -> String {
+    issue_on(&Terms::fresh(), identity, cluster, now)
+}
+
+/// [`issue`] on other terms.
+#[must_use]
+pub fn issue_on(terms: &Terms, identity: &Identity, cluster: &[u8; 32], now: SystemTime) -> String {
+    let time = |at| humantime::format_rfc3339_seconds(at).to_string();
+    let (aud, fed) = match terms.audience.as_str() {
+        "" => (hex::encode(cluster), None),
+        service => (service.to_owned(), Some(hex::encode(cluster))),
+    };
+    let claims = Claims {
+        sub: hex::encode(identity.public_key()),
+        aud,
+        fed,
+        iat: time(now),
+        nbf: Some(time(now)),
+        exp: time(now + VALID),
+        jti: terms.id.clone(),
+        sid: terms.session.clone(),
+        scopes: terms.scopes.clone(),
+        once: terms.once,
+    };
+    let footer = serde_json::json!({"kid": claims.sub}).to_string();
+    signed(
+        identity,
+        &serde_json::json!(claims).to_string(),
+        &footer,
+        "",
+    )
+}
+
+fn signed(identity: &Identity, payload: &str, footer: &str, implicit: &str) -> String {
+    let secret = Zeroizing::new([identity.seed(), identity.public_key()].concat());
+    let (footer, implicit) = (Some(footer.as_bytes()), Some(implicit.as_bytes()));
+    AsymmetricSecretKey::<V4>::from(&secret)
+        .and_then(|secret| PublicToken::sign(&secret, payload.as_bytes(), footer, implicit))
+        .expect("a key signs whatever is not empty")
 }
 
 /// Who made a token.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Holder {
     /// The public key.
     pub key: [u8; 32],
     /// The token counts until then.
     pub until: SystemTime,
+    /// What it is for.
+    pub terms: Terms,
 }
 
-/// Who made a token for this federation.
+/// Who made a token for the nodes of this federation. Whether it is revoked, the ledger knows.
 ///
 /// # Errors
 /// UNAUTH, with a rule that says what is wrong with it.
 pub fn holder(token: &str, cluster: &[u8; 32], now: SystemTime) -> Result<Holder, Refusal> {
-    let malformed = || refusal("token.form", "This is no PASETO v4.public token.");
-    if token.len() > TOKEN_BYTES_MAX {
-        return Err(malformed());
-    }
-    let token = UntrustedToken::<Public, V4>::try_from(token).map_err(|_| malformed())?;
+    holder_for("", token, cluster, now)
+}
+
+/// [`holder`] of a token for the service with this name.
+///
+/// # Errors
+/// As [`holder`].
+pub fn holder_for(
+    audience: &str,
+    token: &str,
+    cluster: &[u8; 32],
+    now: SystemTime,
+) -> Result<Holder, Refusal> {
+    let token = parsed(token)?;
     // Whom it claims to be from says with which key it is to be verified.
-    let claimed = serde_json::from_slice::<serde_json::Value>(token.untrusted_payload());
-    let claimed = claimed.map_err(|_| malformed())?;
-    let mut key = [0; KEY_BYTES];
-    let subject = claimed["sub"].as_str().unwrap_or_default();
-    hex::decode_to_slice(subject, &mut key).map_err(|_| malformed())?;
-    let public_key = AsymmetricPublicKey::<V4>::from(&key).map_err(|_| malformed())?;
-    // The signature alone: what is claimed is judged below, by this node's clock.
-    PublicToken::verify(&public_key, &token, None, None).map_err(|_| {
-        let message = "The key that the token names has not signed it.";
-        refusal("token.signature", message)
+    let claims: Claims = serde_json::from_slice(token.untrusted_payload()).map_err(|error| {
+        refusal(
+            "token.form",
+            format!("The token's claims cannot be read: {error}."),
+        )
     })?;
-    let text = |name: &str| claimed[name].as_str();
-    if text("aud") != Some(&hex::encode(cluster)) {
+    let mut key = [0; KEY_BYTES];
+    hex::decode_to_slice(&claims.sub, &mut key)
+        .map_err(|_| refusal("token.subject", "The token's `sub` is no public key."))?;
+    verify(&token, &key, "")?;
+    let cluster = hex::encode(cluster);
+    if *claims.fed.as_ref().unwrap_or(&claims.aud) != cluster {
         return Err(refusal(
-            "token.audience",
+            "token.federation",
             "The token is for another federation.",
         ));
     }
-    let at = |name: &str| {
-        let time = text(name).and_then(|time| humantime::parse_rfc3339(time).ok());
-        time.ok_or_else(malformed)
-    };
-    let until = at("exp")?;
-    in_time(at("iat")?, until, now)?;
+    if claims.aud
+        != if audience.is_empty() {
+            &cluster
+        } else {
+            audience
+        }
+    {
+        return Err(refusal(
+            "token.audience",
+            "The token is for another service.",
+        ));
+    }
+    if !is_id(&claims.jti) || !is_id(&claims.sid) || (claims.once && claims.jti.is_empty()) {
+        let message = "A token's `jti` and `sid` are up to 32 characters of a-z, 0-9 and '-'.";
+        return Err(refusal("token.form", message));
+    }
     Ok(Holder {
         key,
-        until: until + SKEW_MAX,
+        until: in_time(&claims, now)? + SKEW_MAX,
+        terms: Terms {
+            id: claims.jti,
+            audience: audience.to_owned(),
+            session: claims.sid,
+            scopes: claims.scopes,
+            once: claims.once,
+        },
     })
 }
 
-fn in_time(issued: SystemTime, expires: SystemTime, now: SystemTime) -> Result<(), Refusal> {
+fn is_id(id: &str) -> bool {
+    id.len() <= ID_BYTES_MAX
+        && id
+            .bytes()
+            .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+}
+
+fn parsed(token: &str) -> Result<UntrustedToken<Public, V4>, Refusal> {
+    let short = Some(token).filter(|token| token.len() <= TOKEN_BYTES_MAX);
+    let parsed = short.and_then(|token| UntrustedToken::try_from(token).ok());
+    parsed.ok_or_else(|| refusal("token.form", "This is no PASETO v4.public token."))
+}
+
+/// The signature alone, which covers the footer.
+fn verify(token: &UntrustedToken<Public, V4>, key: &[u8], implicit: &str) -> Result<(), Refusal> {
+    AsymmetricPublicKey::<V4>::from(key)
+        .and_then(|key| PublicToken::verify(&key, token, None, Some(implicit.as_bytes())))
+        .map(drop)
+        .map_err(|_| {
+            refusal(
+                "token.signature",
+                "The key that the token names has not signed it.",
+            )
+        })
+}
+
+/// When a token that counts now ends.
+fn in_time(claims: &Claims, now: SystemTime) -> Result<SystemTime, Refusal> {
+    let at = |time: &str| {
+        humantime::parse_rfc3339(time).map_err(|_| {
+            refusal(
+                "token.form",
+                "A token has `iat` and `exp`, by RFC 3339 and in UTC.",
+            )
+        })
+    };
+    let (issued, expires) = (at(&claims.iat)?, at(&claims.exp)?);
+    let begins = claims.nbf.as_deref().map_or(Ok(issued), at)?.max(issued);
     let late = now.duration_since(expires).unwrap_or_default();
-    let early = issued.duration_since(now).unwrap_or_default();
-    let valid = expires.duration_since(issued).unwrap_or_default();
-    if late > SKEW_MAX || early > SKEW_MAX {
-        let (seconds, which) = if late > early {
-            (late.as_secs(), "ended")
-        } else {
-            (early.as_secs(), "begins")
-        };
-        let way = if late > early { "ago" } else { "from now" };
-        let message = format!("The token {which} {seconds} s {way}, by this node's clock.");
-        return Err(refusal("token.time", message));
+    let early = begins.duration_since(now).unwrap_or_default();
+    if late > SKEW_MAX {
+        let message = format!(
+            "The token ended {} s ago, by the clock here.",
+            late.as_secs()
+        );
+        return Err(refusal("token.expired", message));
     }
-    if valid > VALID {
+    if early > SKEW_MAX {
+        let message = format!(
+            "The token begins in {} s, by the clock here.",
+            early.as_secs()
+        );
+        return Err(refusal("token.early", message));
+    }
+    if expires.duration_since(issued).unwrap_or_default() > VALID {
         let message = format!("A token counts for {} s at most.", VALID.as_secs());
-        return Err(refusal("token.time", message));
+        return Err(refusal("token.life", message));
     }
-    Ok(())
+    Ok(expires)
 }
 
-fn refusal(rule: &str, message: impl Into<String>) -> Refusal {
+pub(crate) fn refusal(rule: &str, message: impl Into<String>) -> Refusal {
     Refusal::rule(RefusalCode::Unauth, rule, message)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const CLUSTER: [u8; 32] = [7; 32];
-
-    #[test]
-    fn a_token_names_who_signed_it_for_some_minutes_and_one_federation() {
-        let identity = Identity::generate().unwrap();
-        let made = SystemTime::UNIX_EPOCH + Duration::from_secs(1_800_000_000);
-        let token = issue(&identity, &CLUSTER, made);
-        assert!(token.starts_with("v4.public."), "{token}");
-        let after = |seconds| made + Duration::from_secs(seconds);
-        for now in [made, after(900), made - Duration::from_secs(30)] {
-            let found = holder(&token, &CLUSTER, now).unwrap();
-            assert_eq!(found.key, identity.public_key());
-            assert!(found.until > now);
-        }
-        let rule = |token: &str, cluster, now| holder(token, cluster, now).unwrap_err().rule;
-        assert_eq!(rule(&token, &CLUSTER, after(1000)), "token.time");
-        assert_eq!(
-            rule(&token, &CLUSTER, made - Duration::from_secs(90)),
-            "token.time"
-        );
-        assert_eq!(rule(&token, &[8; 32], made), "token.audience");
-        assert_eq!(rule("v4.public.e30", &CLUSTER, made), "token.form");
-        assert_eq!(rule("", &CLUSTER, made), "token.form");
-        assert_eq!(
-            rule(&token.replace("v4", "v2"), &CLUSTER, made),
-            "token.form"
-        );
-    }
-
-    #[test]
-    fn a_token_that_was_altered_or_lives_too_long_is_refused() {
-        let (alice, bob) = (Identity::generate().unwrap(), Identity::generate().unwrap());
-        let now = SystemTime::now();
-        let token = issue(&alice, &CLUSTER, now);
-        // Bob's signature beneath what Alice said.
-        let cut = token.len() - 86;
-        let forged = [&token[..cut], &issue(&bob, &CLUSTER, now)[cut..]].concat();
-        assert_eq!(
-            holder(&forged, &CLUSTER, now).unwrap_err().rule,
-            "token.signature"
-        );
-        let (day, hour) = (Duration::from_secs(86_400), Duration::from_secs(3_600));
-        assert!(in_time(now - hour, now + day, now).is_err());
-    }
 }

@@ -25,12 +25,37 @@ use crate::{Gateway, asker::Asker, limits, read::read, refusal};
 /// What a client receives.
 pub(crate) type Frames = ReceiverStream<Result<BusFrame, Status>>;
 
+/// Refuses whoever would hear nothing of what they ask for.
+pub(crate) fn require(
+    asker: &Asker,
+    reader: &Reader,
+    wanted: &FollowRequest,
+) -> Result<(), Refusal> {
+    let verdict = match wanted.vend_id.as_str() {
+        "" => {
+            audience::require_some(reader, &wanted.topics).and(asker.require_some(&wanted.topics))
+        }
+        // A vend is found by its id, as `GetVend` finds it.
+        _ => asker.require_some(&["vend.".to_owned()]),
+    };
+    // Strangers cannot fill the log.
+    if let Some(refusal) = verdict
+        .as_ref()
+        .err()
+        .filter(|_| *reader != Reader::Anybody)
+    {
+        tracing::warn!(?reader, rule = refusal.rule, "a subscription is refused");
+    }
+    verdict
+}
+
 /// Starts a stream, if there is room for one more.
 pub(crate) fn follow(
     gateway: &Gateway,
     stopped: &watch::Receiver<bool>,
     room: &Arc<Semaphore>,
     asker: Asker,
+    reader: Reader,
     request: FollowRequest,
 ) -> Result<Frames, Status> {
     check_topics(&request.topics)?;
@@ -50,6 +75,7 @@ pub(crate) fn follow(
         topics: request.topics,
         vend_id: request.vend_id,
         asker,
+        reader,
         frames,
         _permit: permit,
     };
@@ -116,6 +142,8 @@ struct Follower {
     topics: Vec<String>,
     vend_id: String,
     asker: Asker,
+    /// What the asker was at the beginning. The stream ends with that, and never just falls silent.
+    reader: Reader,
     frames: mpsc::Sender<Result<BusFrame, Status>>,
     /// Gives the room back when the stream ends.
     _permit: OwnedSemaphorePermit,
@@ -131,7 +159,7 @@ impl Follower {
             () = gone.closed() => {}
             () = worthless(until) => {
                 let message = "The token has ended: follow again with a new one.";
-                let ended = Refusal::rule(RefusalCode::Unavailable, "token.time", message);
+                let ended = Refusal::rule(RefusalCode::Unavailable, "token.expired", message);
                 // A client that reads nothing is cut off without a word.
                 let _ = gone.try_send(Err(refusal::status(&ended)));
             }
@@ -164,7 +192,7 @@ impl Follower {
     /// Sends one portion; returns whether there is more in the store.
     async fn send_some(&mut self) -> Result<bool, Status> {
         let (after, topics, asker) = (self.position, self.topics.clone(), self.asker.clone());
-        let vend_id = self.vend_id.clone();
+        let (vend_id, before) = (self.vend_id.clone(), self.reader.clone());
         let (portion, last) = read(&self.gateway, move |snapshot| {
             let mut portion = snapshot.frames(after, &topics, limits::FOLLOW_READ_MAX)?;
             // Also where the last one is hidden.
@@ -175,7 +203,20 @@ impl Follower {
                     (body.height, body.sub_index)
                 }
             };
-            let reader = asker.reader(snapshot);
+            let reader = asker.reader(snapshot)?;
+            if reader != before {
+                audience::require_known(&reader)?;
+                let message = "Your rights have changed: follow again.";
+                return Err(
+                    Refusal::rule(RefusalCode::Unavailable, "reader.changed", message).into(),
+                );
+            }
+            if !asker.reads("") {
+                let body = |frame: &BusFrame| BusBody::decode(frame.body.as_slice());
+                portion
+                    .frames
+                    .retain(|frame| body(frame).is_ok_and(|body| asker.reads(&body.topic)));
+            }
             if reader != Reader::Officer || !vend_id.is_empty() {
                 let wanted = |frame: &BusFrame| is_for(snapshot, &reader, &vend_id, frame);
                 portion.frames.retain(wanted);

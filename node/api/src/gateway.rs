@@ -2,6 +2,7 @@
 
 use std::{fmt, sync::Arc};
 
+use dctrl_access::seen::Seen;
 use dctrl_consensus::explain::Window;
 use dctrl_proto::v1::{Genesis, PayoutOrigin, PeerStatus, Refusal, SignedAction, Submitted};
 use dctrl_store::Store;
@@ -51,6 +52,8 @@ pub struct Gateway {
     pub window: ShowWindow,
     /// The node's bitcoin backend.
     pub transactions: Transactions,
+    /// The tokens for one request that were shown, over whichever transport.
+    pub seen: Arc<Seen>,
 }
 
 impl fmt::Debug for Gateway {

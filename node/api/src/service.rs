@@ -1,5 +1,7 @@
 //! The service of `node.proto`, a method each.
 
+mod reading;
+
 use std::{pin::Pin, sync::Arc};
 
 use dctrl_http::Room;
@@ -10,35 +12,31 @@ use dctrl_ledger::{
 use dctrl_proto::{
     action::{ACTION_BYTES_MAX, action_id},
     v1::{
-        ActionBody, Balances, BlockReply, BusFrame, DagReply, FactsReply, FollowRequest,
-        GenesisReply, GetActionRequest, GetBalancesRequest, GetBlockRequest, GetDagRequest,
-        GetFacts, GetGenesisRequest, GetPayoutRequest, GetRosterChain, GetStatusRequest,
-        GetTabRequest, GetVendRequest, JournalList, ListNodesRequest, ListRequest, MachineList,
-        MemberList, NodeList, PaymentList, PayoutInputs, PayoutList, PayoutReply, ProductList,
-        RefundList, RosterChain, RosterList, SignedAction, Stage, Status as NodeStatus,
-        SubmitReply, SubmitRequest, TabList, TabReply, VendList, VendReply, dctrl_server::Dctrl,
+        ActionBody, Balances, BlockReply, BusFrame, CallerReply, DagReply, FactsReply,
+        FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest, GetBlockRequest,
+        GetCallerRequest, GetDagRequest, GetFacts, GetGenesisRequest, GetPayoutRequest,
+        GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, Invitation, JournalList,
+        ListNodesRequest, ListRequest, MachineList, MemberList, NodeList, PaymentList,
+        PayoutInputs, PayoutList, PayoutReply, ProductList, RefundList, RosterChain, RosterList,
+        SignedAction, Stage, Status as NodeStatus, SubmitReply, SubmitRequest, TabList, TabReply,
+        VendList, VendReply, dctrl_server::Dctrl,
     },
 };
-use dctrl_store::Snapshot;
 use prost::Message;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio_stream::Stream;
 use tonic::{Request, Response, Status};
 
 use crate::{
-    Gateway,
-    acknowledge::Question,
-    asker::Asker,
-    block, dag, follow, inputs, limits, lists, money,
-    page::Page,
-    read::{ReadError, read},
-    refusal,
-    rest::drafts::Drafts,
-    stage, status,
+    Gateway, acknowledge::Question, asker::Asker, block, dag, follow, inputs, limits, lists, money,
+    page::Page, refusal, rest::drafts::Drafts, stage, status,
 };
 
 /// The rule that refuses an action behind its expiry.
 const EXPIRED: &str = "action.expired";
+
+/// The scope of what tells of all topics, as the books do.
+const EVERYTHING: &str = "";
 
 type Answer<T> = Result<Response<T>, Status>;
 
@@ -80,6 +78,15 @@ impl Service {
         &self.gateway
     }
 
+    /// For the node's pages: what the invitation with this key gives at `now_ms`.
+    ///
+    /// # Errors
+    /// That there is none, or why it has ended.
+    pub async fn invitation(&self, key: [u8; 32], now_ms: u64) -> Answer<Invitation> {
+        self.read(move |snapshot| Ok(query::open_invitation(snapshot, &key, now_ms)?))
+            .await
+    }
+
     /// Identity of the federation.
     pub(crate) fn cluster(&self) -> &[u8; 32] {
         &self.gateway.facts.cluster
@@ -103,67 +110,6 @@ impl Service {
             );
             refusal::exhausted("submit.waiters", message)
         })
-    }
-
-    async fn read<T: Send + 'static>(
-        &self,
-        answer: impl FnOnce(&Snapshot<'_>) -> Result<T, ReadError> + Send + 'static,
-    ) -> Answer<T> {
-        read(&self.gateway, answer).await.map(Response::new)
-    }
-
-    fn asker<R>(&self, request: &Request<R>) -> Result<Asker, Status> {
-        let cluster = &self.gateway.facts.cluster;
-        Asker::of(request.metadata(), cluster, self.closed)
-    }
-
-    /// Reads what depends on who asks.
-    async fn read_for<T: Send + 'static>(
-        &self,
-        asker: Asker,
-        answer: impl FnOnce(&Snapshot<'_>, &Reader) -> Result<T, ReadError> + Send + 'static,
-    ) -> Answer<T> {
-        self.read(move |snapshot| answer(snapshot, &asker.reader(snapshot)))
-            .await
-    }
-
-    /// A list of which each reader sees a part.
-    async fn list_people<T: Send + 'static>(
-        &self,
-        request: Request<ListRequest>,
-        list: fn(&Snapshot<'_>, &Reader, &Page) -> Result<T, ReadError>,
-    ) -> Answer<T> {
-        let asker = self.asker(&request)?;
-        let page = Page::new(request.into_inner())?;
-        self.read_for(asker, move |snapshot, reader| {
-            audience::require_known(reader)?;
-            list(snapshot, reader, &page)
-        })
-        .await
-    }
-
-    /// A list for officers.
-    async fn list_books<T: Send + 'static>(
-        &self,
-        request: Request<ListRequest>,
-        list: fn(&Snapshot<'_>, &Page) -> Result<T, ReadError>,
-    ) -> Answer<T> {
-        let asker = self.asker(&request)?;
-        let page = Page::new(request.into_inner())?;
-        self.read_for(asker, move |snapshot, reader| {
-            audience::require_officer(reader)?;
-            list(snapshot, &page)
-        })
-        .await
-    }
-
-    async fn list<T: Send + 'static>(
-        &self,
-        request: Request<ListRequest>,
-        list: fn(&Snapshot<'_>, &Page) -> Result<T, ReadError>,
-    ) -> Answer<T> {
-        let page = Page::new(request.into_inner())?;
-        self.read(move |snapshot| list(snapshot, &page)).await
     }
 }
 
@@ -238,11 +184,12 @@ impl Dctrl for Service {
 
     async fn get_status(&self, request: Request<GetStatusRequest>) -> Answer<NodeStatus> {
         let asker = self.asker(&request)?;
+        let is_narrowed = !asker.reads(EVERYTHING);
         let mut live = (self.gateway.live)();
         let facts = Arc::clone(&self.gateway.facts);
         self.read_for(asker, move |snapshot, reader| {
             // They name vends and members, and places in the operator's network.
-            if *reader != Reader::Officer {
+            if *reader != Reader::Officer || is_narrowed {
                 live.alerts.clear();
                 live.chain_backends.clear();
             }
@@ -259,8 +206,23 @@ impl Dctrl for Service {
         }))
     }
 
+    async fn get_caller(&self, request: Request<GetCallerRequest>) -> Answer<CallerReply> {
+        // Also where everybody may read: that makes nobody somebody.
+        let asker = Asker::of(
+            request.metadata(),
+            &self.gateway,
+            &request.get_ref().audience,
+        );
+        let asker = asker.map_err(|refused| refusal::status(&refused))?;
+        self.read_for(
+            asker.clone(),
+            move |snapshot, _| Ok(asker.caller(snapshot)?),
+        )
+        .await
+    }
+
     async fn list_members(&self, request: Request<ListRequest>) -> Answer<MemberList> {
-        self.list_people(request, lists::members).await
+        self.list_people("member", request, lists::members).await
     }
 
     async fn list_nodes(&self, _: Request<ListNodesRequest>) -> Answer<NodeList> {
@@ -276,7 +238,7 @@ impl Dctrl for Service {
     }
 
     async fn list_machines(&self, request: Request<ListRequest>) -> Answer<MachineList> {
-        let asker = self.asker(&request)?;
+        let asker = self.asker_for("machine.*.status", &request)?;
         let page = Page::new(request.into_inner())?;
         self.read_for(asker, move |snapshot, reader| {
             lists::machines(snapshot, reader, &page)
@@ -285,7 +247,7 @@ impl Dctrl for Service {
     }
 
     async fn get_vend(&self, request: Request<GetVendRequest>) -> Answer<VendReply> {
-        let asker = self.asker(&request)?;
+        let asker = self.asker_for("vend.*", &request)?;
         let id = request.into_inner().id;
         self.read_for(asker, move |snapshot, reader| {
             let vend = query::found_vend(snapshot, reader, &id)?;
@@ -298,15 +260,15 @@ impl Dctrl for Service {
     }
 
     async fn list_vends(&self, request: Request<ListRequest>) -> Answer<VendList> {
-        self.list_people(request, lists::vends).await
+        self.list_people("vend.*", request, lists::vends).await
     }
 
     async fn list_payments(&self, request: Request<ListRequest>) -> Answer<PaymentList> {
-        self.list_people(request, lists::payments).await
+        self.list_people("payment", request, lists::payments).await
     }
 
     async fn get_payout(&self, request: Request<GetPayoutRequest>) -> Answer<PayoutReply> {
-        let asker = self.asker(&request)?;
+        let asker = self.asker_for("payout", &request)?;
         let id = request.into_inner().id;
         self.read_for(asker, move |snapshot, reader| {
             audience::require_officer(reader)?;
@@ -320,7 +282,7 @@ impl Dctrl for Service {
     }
 
     async fn get_payout_inputs(&self, request: Request<GetPayoutRequest>) -> Answer<PayoutInputs> {
-        let asker = self.asker(&request)?;
+        let asker = self.asker_for("payout", &request)?;
         let id = request.into_inner().id;
         let made = self.read_for(asker, move |snapshot, reader| {
             audience::require_officer(reader)?;
@@ -340,39 +302,37 @@ impl Dctrl for Service {
     }
 
     async fn list_payouts(&self, request: Request<ListRequest>) -> Answer<PayoutList> {
-        self.list_books(request, lists::payouts).await
+        self.list_books("payout", request, lists::payouts).await
     }
 
     async fn get_tab(&self, request: Request<GetTabRequest>) -> Answer<TabReply> {
-        let asker = self.asker(&request)?;
+        let asker = self.asker_for("tab", &request)?;
         let member_id = request.into_inner().member_id;
         self.read_for(asker, move |snapshot, reader| {
-            if *reader != Reader::Member(member_id.clone()) {
-                audience::require_officer(reader)?;
-            }
+            query::require_tab(snapshot, reader, &member_id)?;
             money::tab(snapshot, &member_id)
         })
         .await
     }
 
     async fn list_tabs(&self, request: Request<ListRequest>) -> Answer<TabList> {
-        self.list_people(request, money::tabs).await
+        self.list_people("tab", request, money::tabs).await
     }
 
     async fn list_uncertain(&self, request: Request<ListRequest>) -> Answer<VendList> {
-        self.list_people(request, money::uncertain).await
+        self.list_people("vend.*", request, money::uncertain).await
     }
 
     async fn list_refunds(&self, request: Request<ListRequest>) -> Answer<RefundList> {
-        self.list_people(request, money::refunds).await
+        self.list_people("refund", request, money::refunds).await
     }
 
     async fn list_journal(&self, request: Request<ListRequest>) -> Answer<JournalList> {
-        self.list_books(request, money::journal).await
+        self.list_books(EVERYTHING, request, money::journal).await
     }
 
     async fn get_balances(&self, request: Request<GetBalancesRequest>) -> Answer<Balances> {
-        let asker = self.asker(&request)?;
+        let asker = self.asker_for(EVERYTHING, &request)?;
         let prefix = request.into_inner().prefix;
         self.read_for(asker, move |snapshot, reader| {
             audience::require_officer(reader)?;
@@ -383,11 +343,12 @@ impl Dctrl for Service {
 
     async fn get_block(&self, request: Request<GetBlockRequest>) -> Answer<BlockReply> {
         let asker = self.asker(&request)?;
+        let is_narrowed = !asker.reads(EVERYTHING);
         let height = request.into_inner().height;
         self.read_for(asker, move |snapshot, reader| {
             let mut block = block::block(snapshot, height)?;
             // Whoever has an action's id is told what became of it.
-            if *reader != Reader::Officer {
+            if *reader != Reader::Officer || is_narrowed {
                 block.action_ids.clear();
             }
             Ok(block)
@@ -411,10 +372,19 @@ impl Dctrl for Service {
         let asker = self.asker(&request)?;
         let wanted = request.into_inner();
         follow::check_topics(&wanted.topics)?;
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_for(asker.clone(), move |snapshot, reader| {
+            asker.require_some(&wanted.topics)?;
             audience::require_some(reader, &wanted.topics)?;
             let most = wanted.events_max as usize;
-            let page = facts::page(snapshot, reader, &wanted.topics, &wanted.cursor, most)?;
+            let allowed = |topic: &str| asker.reads(topic);
+            let page = facts::page_within(
+                snapshot,
+                reader,
+                &wanted.topics,
+                &allowed,
+                &wanted.cursor,
+                most,
+            )?;
             Ok(FactsReply {
                 height: page.height,
                 events: page.events,
@@ -426,7 +396,7 @@ impl Dctrl for Service {
     }
 
     async fn get_dag(&self, request: Request<GetDagRequest>) -> Answer<DagReply> {
-        let asker = self.asker(&request)?;
+        let asker = self.asker_for(EVERYTHING, &request)?;
         self.read_for(asker, |_, reader| Ok(audience::require_officer(reader)?))
             .await?;
         let events_max = dag::events_max(request.into_inner());
@@ -444,16 +414,14 @@ impl Dctrl for Service {
     async fn follow(&self, request: Request<FollowRequest>) -> Answer<Self::FollowStream> {
         let asker = self.asker(&request)?;
         let request = request.into_inner();
-        // A vend is found by its id, as `GetVend` finds it.
-        if request.vend_id.is_empty() {
-            let topics = request.topics.clone();
-            self.read_for(asker.clone(), move |_, reader| {
-                Ok(audience::require_some(reader, &topics)?)
-            })
-            .await?;
-        }
+        let (shown, wanted) = (asker.clone(), request.clone());
+        let reader = self.read_for(asker.clone(), move |_, reader| {
+            follow::require(&shown, reader, &wanted)?;
+            Ok(reader.clone())
+        });
+        let reader = reader.await?.into_inner();
         let (gateway, stopped) = (&self.gateway, &self.stopped);
-        let frames = follow::follow(gateway, stopped, &self.followers, asker, request)?;
+        let frames = follow::follow(gateway, stopped, &self.followers, asker, reader, request)?;
         Ok(Response::new(Box::pin(frames)))
     }
 }

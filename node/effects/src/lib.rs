@@ -8,6 +8,8 @@
 //! - [`event_logger`]: keeps a hash-chained copy of everything,
 //! - [`deadlines`]: asks for a block when a deadline of the ledger has passed.
 //!
+//! [`mail`] follows nothing: it sends what it is handed.
+//!
 //! Bitcoin has a crate of its own, `dctrl_chain`. Times are milliseconds since the
 //! Unix epoch, prices are hundredths of the currency for one bitcoin; there are no
 //! floats.
@@ -18,6 +20,7 @@
 pub mod deadlines;
 pub mod event_logger;
 pub mod machine;
+pub mod mail;
 pub mod price;
 
 mod crash;

@@ -19,13 +19,16 @@ mod core;
 mod books;
 mod catalogue;
 mod decisions;
+mod invitations;
 mod machines;
 mod members;
 mod nodes;
 mod payments;
 mod payouts;
 mod prices;
+mod sites;
 mod tabs;
+mod tokens;
 mod vends;
 
 pub mod query;
@@ -42,7 +45,7 @@ use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
-static FEATURES: [&core::feature::Feature; 11] = [
+static FEATURES: [&core::feature::Feature; 14] = [
     &books::FEATURE,
     &prices::FEATURE,
     &payments::FEATURE,
@@ -54,6 +57,9 @@ static FEATURES: [&core::feature::Feature; 11] = [
     &payouts::FEATURE,
     &nodes::FEATURE,
     &decisions::FEATURE,
+    &sites::FEATURE,
+    &invitations::FEATURE,
+    &tokens::FEATURE,
 ];
 
 /// What all keys begin with.

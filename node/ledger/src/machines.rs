@@ -51,8 +51,12 @@ pub(crate) const FIRST_INCARNATION: u32 = 1;
 
 /// The machine with this id.
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Machine, Refusal> {
-    tables::read(state, &keys::machine(id))
-        .ok_or_else(|| not_found("machine", format!("There is no machine {id}.")))
+    tables::read(state, &keys::machine(id)).ok_or_else(|| unknown(id))
+}
+
+/// What is said of a machine that is not there, or hidden.
+pub(crate) fn unknown(id: &str) -> Refusal {
+    not_found("machine", format!("There is no machine {id}."))
 }
 
 /// Keeps the machine and tells.

@@ -2,6 +2,7 @@
 
 mod actions {
     pub(super) mod add_key;
+    pub(super) mod leave;
     pub(super) mod revoke_key;
     pub(super) mod set;
 }
@@ -15,12 +16,15 @@ mod rules_0;
 pub(crate) use holding::{KEYS_MAX, all_keys, save};
 
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::{Genesis, KeyAdd, KeyRevoke, Member, MemberSet, MemberStatus};
+use dctrl_proto::v1::{
+    Genesis, KeyAdd, KeyRevoke, Member, MemberLeave, MemberSet, MemberStatus, Refusal,
+};
 
 use crate::StateRead;
 use crate::core::caller::{Principal, has_role, hold_key};
 use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
+use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -31,6 +35,7 @@ pub(crate) static FEATURE: Feature = Feature {
     actions: &[
         action::<KeyAdd>(),
         action::<KeyRevoke>(),
+        action::<MemberLeave>(),
         action::<MemberSet>(),
     ],
     facts: &[facts::MEMBERS],
@@ -43,6 +48,11 @@ pub(crate) static FEATURE: Feature = Feature {
 /// The member with this id.
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Member> {
     tables::read(state, &keys::member(id))
+}
+
+/// The same, or NOTFOUND.
+pub(crate) fn require(state: &dyn StateRead, id: &str) -> Result<Member, Refusal> {
+    find(state, id).ok_or_else(|| not_found("member", format!("There is no member {id}.")))
 }
 
 /// Whether the member runs a part of the federation, and may act.

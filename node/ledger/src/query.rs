@@ -2,10 +2,12 @@
 
 pub use crate::core::page::{PAGE_ROWS_DEFAULT, PAGE_ROWS_MAX, Page};
 pub use crate::core::query::*;
+pub use crate::core::reader::caller;
 
 pub use crate::books::query::*;
 pub use crate::catalogue::query::*;
 pub use crate::decisions::query::*;
+pub use crate::invitations::issue::open_invitation;
 pub use crate::machines::query::*;
 pub use crate::members::query::*;
 pub use crate::nodes::query::*;
@@ -13,4 +15,5 @@ pub use crate::payments::query::*;
 pub use crate::payouts::query::*;
 pub use crate::prices::query::*;
 pub use crate::tabs::query::*;
+pub use crate::tokens::is_revoked;
 pub use crate::vends::query::*;

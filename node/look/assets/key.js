@@ -150,6 +150,7 @@ let last = "";
 /** Shows the page as it is for us. */
 async function show() {
   const answer = await ask(location.href, { headers: { accept: "text/html" } });
+  if (answer.redirected) history.replaceState(null, "", answer.url);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   const fresh = page.querySelector("main");
   if (!fresh || fresh.innerHTML === last) return;
@@ -158,10 +159,10 @@ async function show() {
   document.title = page.title;
 }
 
-/** Whether somebody is typing, whom a new page would disturb. */
+/** Whether somebody is typing or reading, whom a new page would disturb. */
 function isTyping() {
-  return document.activeElement instanceof HTMLInputElement ||
-    document.querySelector("[data-busy]");
+  return document.activeElement?.matches("input, select") ||
+    document.querySelector("[data-busy], [data-still]");
 }
 
 async function watch() {
@@ -170,17 +171,28 @@ async function watch() {
 }
 
 /**
+ * @param {HTMLFormElement} form
+ * @param {string} name of a field
+ */
+function named(form, name) {
+  return String(new FormData(form).get(name) ?? "").trim();
+}
+
+/**
  * What a form says: its fixed part, and each field at its path.
  * @param {HTMLFormElement} form
  */
 function payload(form) {
-  const body = JSON.parse(form.dataset.body ?? "{}");
-  for (const field of form.querySelectorAll("input")) {
+  const body = JSON.parse(named(form, "_body") || "{}");
+  const all = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name]"));
+  for (const field of all) {
     const path = field.name.split(".");
     const name = path.pop();
-    if (!name || !field.value) continue;
+    if (!name || name.startsWith("_") || !field.value) continue;
     const place = path.reduce((at, part) => (at[part] ??= {}), body);
-    place[name] = field.type === "number" ? Number(field.value) : field.value.trim();
+    const value = { number: Number(field.value), checkbox: field.checked }[field.type] ??
+      field.value.trim();
+    place[name] = Array.isArray(place[name]) ? [...place[name], value] : value;
   }
   return body;
 }
@@ -215,14 +227,27 @@ async function act(name, body) {
 }
 
 /**
- * Asks whoever is signed in elsewhere to let this browser in: its key agrees to be theirs.
+ * This browser's key, with its proof that it is to be a member's.
+ * @param {string} domain
+ * @param {string} invitation its key, if there is one
  * @param {string} member
  */
-async function knock(member) {
+async function agreed(domain, invitation, member) {
   const pair = await own();
-  const bytes = joined([utf8("dctrl/key/1\0"), unhex(cluster), utf8(member)]);
-  const proof = hex(await sign(pair, bytes));
-  await post("/me/knock", { member_id: member, key: await publicKey(pair), proof });
+  const bytes = joined([utf8(`dctrl/${domain}/1\0`), unhex(cluster + invitation), utf8(member)]);
+  return { member_id: member, key: await publicKey(pair), proof: hex(await sign(pair, bytes)) };
+}
+
+/**
+ * Accepts the invitation of this page.
+ * @param {string} invitation
+ * @param {string} member
+ * @param {string} name
+ */
+async function join(invitation, member, name) {
+  await post(location.pathname, { ...await agreed("invitation", invitation, member), name });
+  // The key is the member's only one: the browser is not to clear it away to make room.
+  navigator.storage?.persist?.();
 }
 
 /**
@@ -239,15 +264,17 @@ function tell(form, error) {
 /** @param {SubmitEvent} event */
 async function submit(event) {
   const form = /** @type {HTMLFormElement} */ (event.target);
-  const { sign: action, then } = form.dataset;
-  const knocks = form.dataset.knock !== undefined;
-  if (!action && !knocks) return;
+  const [action, then] = [named(form, "_action"), named(form, "_then")];
+  const member = named(form, "member_id").toLowerCase();
+  const invitation = form.dataset.join;
+  if (!action && !invitation && form.dataset.knock === undefined) return;
   event.preventDefault();
   if (form.dataset.busy) return;
   form.dataset.busy = "yes";
   try {
     if (action) await act(action, payload(form));
-    else await knock(payload(form).member_id ?? "");
+    else if (invitation) await join(invitation, member, named(form, "name"));
+    else await post("/me/knock", await agreed("key", "", member));
     delete form.dataset.busy;
     if (then) location.assign(then);
     else await show();

@@ -29,6 +29,29 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
             it.member_id,
             hex::encode(&it.key)
         )],
+        Some(Kind::Site(it)) => {
+            let (site, operator) = (&it.site_id, &it.operator_id);
+            let moved = it
+                .machine_ids
+                .iter()
+                .map(|id| format!("machine {id} stands at {site}"));
+            [format!("{operator} is the only operator of site {site}")]
+                .into_iter()
+                .chain(moved)
+                .collect()
+        }
+        Some(Kind::Invitation(it)) => vec![format!(
+            "whoever gets the proposer's link becomes the operator {}",
+            it.member_id
+        )],
+        Some(Kind::Product(it)) => {
+            let product = it.product.clone().unwrap_or_default();
+            let price = crate::money::price(&product);
+            vec![format!(
+                "{} is called {} and costs {price}",
+                product.id, product.name
+            )]
+        }
         Some(Kind::Resume(it)) => vec![format!("{} go on", part(it.part()))],
     }
 }
@@ -39,6 +62,7 @@ pub fn part(part: FederationPart) -> &'static str {
     match part {
         FederationPart::Sales => "sales",
         FederationPart::Payouts => "payouts",
+        FederationPart::SignIns => "sign-ins",
         FederationPart::Unspecified => "all things",
     }
 }

@@ -1,11 +1,24 @@
-//! Forms that the reader's own key signs: the script in [`page::KEY`](crate::page::KEY) has the
-//! action ordered that a form names.
+//! Forms that name an action. The script in [`page::KEY`](crate::page::KEY) signs it with the
+//! browser's own key. Without that script the form is sent to its page's address, where the node
+//! signs for a session.
 
-use maud::{Markup, html};
-use serde_json::Value;
+use maud::{Markup, PreEscaped, html};
+use serde_json::{Value, json};
+
+/// The field with the action's name.
+pub const ACTION: &str = "_action";
+/// The field with the page to show next.
+pub const THEN: &str = "_then";
+/// The field by which a form that is sent twice is known; see [`stamped`].
+pub const STAMP: &str = "_stamp";
+const BODY: &str = "_body";
+/// Names a field that holds a number.
+const NUMBER: &str = "_number";
+/// Parts of a field's path.
+const DEPTH_MAX: usize = 8;
 
 /// A form that signs `action`. What it says is `body` with the fields of `inside`, each at the
-/// path that is its name.
+/// path that is its name; where `body` has a list there, the field is added to it.
 #[must_use]
 pub fn signed(action: &str, body: &Value, inside: &Markup) -> Markup {
     leading(action, body, "", inside)
@@ -14,10 +27,52 @@ pub fn signed(action: &str, body: &Value, inside: &Markup) -> Markup {
 /// The same, and then another page is shown.
 #[must_use]
 pub fn leading(action: &str, body: &Value, then: &str, inside: &Markup) -> Markup {
-    let then = Some(then).filter(|then| !then.is_empty());
     html! {
-        form data-sign=(action) data-body=(body) data-then=[then] { (inside) }
+        form method="post" {
+            (hidden(ACTION, action)) (hidden(BODY, &body.to_string())) (hidden(STAMP, ""))
+            @if !then.is_empty() { (hidden(THEN, then)) }
+            (inside)
+        }
     }
+}
+
+/// A page whose forms all carry `stamp`.
+#[must_use]
+pub fn stamped(page: &Markup, stamp: &str) -> Markup {
+    PreEscaped(
+        page.0
+            .replace(&hidden(STAMP, "").0, &hidden(STAMP, stamp).0),
+    )
+}
+
+/// What the fields of such a form say together; nothing where they are of none.
+#[must_use]
+pub fn payload(fields: &[(&str, &str)]) -> Option<Value> {
+    let (_, body) = fields.iter().find(|(name, _)| *name == BODY)?;
+    let mut body: Value = serde_json::from_str(body).ok()?;
+    for (name, text) in fields.iter().map(|(name, text)| (*name, text.trim())) {
+        if name.starts_with('_') || text.is_empty() {
+            continue;
+        }
+        // What is no number stays text, and is refused as that.
+        let number = text
+            .parse::<u64>()
+            .ok()
+            .filter(|_| fields.contains(&(NUMBER, name)));
+        let value = number.map_or_else(|| json!(text), Value::from);
+        let mut place = &mut body;
+        for part in name.splitn(DEPTH_MAX, '.') {
+            place = place
+                .as_object_mut()?
+                .entry(part)
+                .or_insert_with(|| json!({}));
+        }
+        match place {
+            Value::Array(list) => list.push(value),
+            place => *place = value,
+        }
+    }
+    Some(body)
 }
 
 /// A button that signs, and nothing else.
@@ -30,10 +85,27 @@ pub fn button(action: &str, body: &Value, word: &str) -> Markup {
     )
 }
 
+/// What is sent along.
+#[must_use]
+pub fn hidden(name: &str, value: &str) -> Markup {
+    html! { input type="hidden" name=(name) value=(value); }
+}
+
 /// A line of text that must not be empty.
 #[must_use]
 pub fn text(label: &str, name: &str) -> Markup {
     html! { label { (label) input name=(name) autocomplete="off" required; } }
+}
+
+/// An id, which no phone is to correct.
+#[must_use]
+pub fn id(label: &str, name: &str) -> Markup {
+    html! {
+        label {
+            (label)
+            input name=(name) autocomplete="off" autocapitalize="none" spellcheck="false" required;
+        }
+    }
 }
 
 /// An amount or count.
@@ -41,22 +113,49 @@ pub fn text(label: &str, name: &str) -> Markup {
 pub fn number(label: &str, name: &str) -> Markup {
     html! {
         label { (label) input name=(name) type="number" inputmode="numeric" min="1" required; }
+        (hidden(NUMBER, name))
+    }
+}
+
+/// One of some values, each with its words. The first one is chosen.
+#[must_use]
+pub fn choice(label: &str, name: &str, values: &[(&str, &str)]) -> Markup {
+    html! {
+        label {
+            (label)
+            select name=(name) { @for (value, words) in values { option value=(value) { (words) } } }
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
 
     #[test]
     fn what_is_signed_stays_text() {
-        let body = json!({"reason": "\"><script>"});
-        let form = button("vend.resolve", &body, "It came out").into_string();
+        let body = json!({"reason": format!("\"><script>{}", hidden(STAMP, "").0)});
+        let form = stamped(&button("vend.resolve", &body, "It came out"), "1.abc").into_string();
         assert!(
             form.contains("&quot;reason&quot;") && !form.contains("<script>"),
             "{form}"
         );
+        assert_eq!(form.matches("1.abc").count(), 1);
+    }
+
+    #[test]
+    fn each_field_comes_to_its_path_as_what_it_is() {
+        let fields = [
+            (BODY, r#"{"roles": [], "id": "a"}"#),
+            ("roles", "staff"),
+            ("to.id", " 42 "),
+            ("to.sats", "42"),
+            (NUMBER, "to.sats"),
+            ("reason", ""),
+        ];
+        let said = json!({"roles": ["staff"], "id": "a", "to": {"id": "42", "sats": 42}});
+        assert_eq!(payload(&fields), Some(said));
+        assert_eq!(payload(&[fields[0], ("id.x", "1")]), None);
+        assert_eq!(payload(&fields[1..]), None);
     }
 }

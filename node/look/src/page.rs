@@ -6,7 +6,7 @@ use maud::{DOCTYPE, Markup, html};
 pub const STYLE: &str = include_str!("../assets/style.css");
 /// What is live where scripts run. Everything works without it.
 pub const SCRIPT: &str = include_str!("../assets/live.js");
-/// Makes a browser's own key, and signs with it. Pages for members need it.
+/// Makes a browser's own key, and signs with it.
 pub const KEY: &str = include_str!("../assets/key.js");
 
 /// What a browser shows beside the title.

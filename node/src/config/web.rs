@@ -14,6 +14,8 @@ pub struct Web {
     pub tls_certificate: Option<PathBuf>,
     /// PEM private key.
     pub tls_key: Option<PathBuf>,
+    /// Where people find the pages.
+    pub url: Option<String>,
     /// URLs of other nodes' pages.
     #[serde(default)]
     pub others: Vec<String>,
@@ -24,7 +26,7 @@ pub struct Web {
 }
 
 /// The keys of `[web]`.
-pub(super) const KEYS: [Key; 6] = [
+pub(super) const KEYS: [Key; 7] = [
     Key::optional(
         "web.listen",
         Kind::SocketAddress,
@@ -37,6 +39,11 @@ pub(super) const KEYS: [Key; 6] = [
         "PEM certificate chain; that of the API where it is not named.",
     ),
     Key::optional("web.tls_key", Kind::Path, "PEM private key."),
+    Key::optional(
+        "web.url",
+        Kind::Text,
+        "Where people find the pages, such as https://mate.example.org, for links in invitations and mails.",
+    ),
     Key::optional(
         "web.others",
         Kind::TextList,

@@ -5,21 +5,21 @@ use std::{
     time::{SystemTime, UNIX_EPOCH},
 };
 
-use dctrl_access::fresh_request_id;
+use dctrl_access::{Identity, fresh_request_id};
 use dctrl_proto::{
     action::Payload,
     status::from_status,
     v1::{
         GetStatusRequest, GetVendRequest, ListRequest, MachineView, Product, Refusal, RefusalCode,
-        Stage, Status as NodeStatus, SubmitRequest, Vend, dctrl_server::Dctrl,
+        SignedAction, Stage, Status as NodeStatus, SubmitRequest, Vend, dctrl_server::Dctrl,
     },
 };
-use tonic::{Request, Response, Status};
+use tonic::{Request, Response, Status, metadata::MetadataMap};
 
 use crate::Site;
 
 /// Rows of one page of a list.
-const PAGE_ROWS: u32 = 1_000;
+pub(crate) const PAGE_ROWS: u32 = 1_000;
 /// How long an action may wait for its order, milliseconds.
 const EXPIRY_MS: u64 = 60_000;
 
@@ -38,7 +38,19 @@ pub(crate) fn said<T>(answer: Result<Response<T>, Status>) -> Result<T, Refusal>
     })
 }
 
+/// A question of whoever has shown this.
+pub(crate) fn request<Q>(question: Q, shown: &MetadataMap) -> Request<Q> {
+    let mut request = Request::new(question);
+    request.metadata_mut().clone_from(shown);
+    request
+}
+
 impl Site {
+    /// Identity of the federation.
+    pub(crate) fn cluster(&self) -> &[u8; 32] {
+        &self.service.gateway().facts.cluster
+    }
+
     /// The federation's name.
     pub(crate) fn name(&self) -> &str {
         &self.service.gateway().facts.genesis.name
@@ -54,15 +66,24 @@ impl Site {
 
     /// One machine, or all.
     pub(crate) async fn machines(&self, id: &str) -> Result<Vec<MachineView>, Refusal> {
+        self.machines_for(id, &MetadataMap::new()).await
+    }
+
+    /// The same for whoever has shown this.
+    pub(crate) async fn machines_for(
+        &self,
+        id: &str,
+        shown: &MetadataMap,
+    ) -> Result<Vec<MachineView>, Refusal> {
         let mut all = Vec::new();
         let mut after = String::new();
         loop {
-            let request = ListRequest {
+            let question = ListRequest {
                 limit: PAGE_ROWS,
                 machine_id: id.to_owned(),
                 after,
             };
-            let page = said(self.service.list_machines(Request::new(request)).await)?;
+            let page = said(self.service.list_machines(request(question, shown)).await)?;
             all.extend(page.machines);
             if page.next.is_empty() {
                 return Ok(all);
@@ -98,17 +119,32 @@ impl Site {
     /// Has an action of the node's own carried out; the id of what it is about, once a
     /// quorum has signed it.
     pub(crate) async fn act<P: Payload>(&self, payload: &P) -> Result<String, Refusal> {
-        let cluster = &self.service.gateway().facts.cluster;
+        self.act_as(&self.identity, payload).await
+    }
+
+    /// The same with another key.
+    pub(crate) async fn act_as<P: Payload>(
+        &self,
+        signer: &Identity,
+        payload: &P,
+    ) -> Result<String, Refusal> {
         let expiry = now_ms().saturating_add(EXPIRY_MS);
-        let id = fresh_request_id();
-        let action = self.identity.sign_action(cluster, id, expiry, payload);
+        self.order(signer.sign_action(self.cluster(), fresh_request_id(), expiry, payload))
+            .await
+    }
+
+    /// The same for what is signed already.
+    pub(crate) async fn order(&self, action: SignedAction) -> Result<String, Refusal> {
         let request = SubmitRequest {
             action: Some(action),
             wait_for: Stage::Final.into(),
             ..SubmitRequest::default()
         };
         let receipt = said(self.service.submit(Request::new(request)).await)?.receipt;
-        let receipt = receipt.unwrap_or_default();
+        let receipt = receipt.ok_or_else(|| {
+            let message = "The nodes did not get to it in time.";
+            Refusal::rule(RefusalCode::Precond, "action.expired", message)
+        })?;
         match receipt.refusal {
             Some(refusal) => Err(refusal),
             None => Ok(receipt.subject),

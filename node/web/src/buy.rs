@@ -29,7 +29,7 @@ pub(crate) fn field(text: &[u8], name: &str) -> Option<String> {
     found.map(|(_, value)| value.into_owned())
 }
 
-fn see(place: &str) -> Response {
+pub(crate) fn see(place: &str) -> Response {
     let place = [(header::LOCATION, place.to_owned())];
     (StatusCode::SEE_OTHER, place).into_response()
 }

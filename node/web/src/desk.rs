@@ -1,131 +1,153 @@
 //! The desk: what needs an operator, copayer or staff now, each with what can be done.
 
-use std::sync::Arc;
+pub(crate) mod people;
 
-use axum::{
-    extract::{RawQuery, State},
-    http::HeaderMap,
-    response::Response,
-};
+use axum::{extract::RawQuery, response::Response};
 use dctrl_access::key_code;
 use dctrl_look::{decisions, form, money};
-use dctrl_proto::v1::{
-    FederationPart, FederationRules, ListRequest, MachineView, Member, OpenDecision, Payout,
-    PayoutState, Refusal, RefusalCode, Slot, Vend, dctrl_server::Dctrl,
+use dctrl_proto::{
+    action::Payload,
+    v1::{
+        FederationPart, FederationPaused, FederationRules, GetStatusRequest, ListRequest,
+        OpenDecision, Payout, PayoutState, Refusal, RefusalCode, Slot, SlotRestock, Vend,
+        VendResolve, dctrl_server::Dctrl, decision::Kind,
+    },
 };
 use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
     Shared,
+    ask::PAGE_ROWS,
     buy::field,
     fault::Fault,
-    holder::{Holder, PAGE_ROWS},
-    me::{is_limited, is_officer, nobody, shown},
+    holder::{Facts, Holder},
+    when,
 };
 
 const TITLE: &str = "The desk";
+/// For how many days what is proposed here can be approved.
+const PROPOSAL_DAYS: u64 = 7;
 
-fn has(member: &Member, role: &str) -> bool {
-    member.roles.iter().any(|one| one == role)
+fn require_desk(holder: &Holder) -> Result<(), Refusal> {
+    if holder.has_desk() {
+        return Ok(());
+    }
+    let message = "The desk is for operators, copayers and staff, with a key that they have \
+                   allowed to work there.";
+    Err(Refusal::rule(RefusalCode::Denied, "reader.role", message))
 }
 
-/// `GET /desk`
-pub(crate) async fn page(
-    State(shared): State<Arc<Shared>>,
-    RawQuery(query): RawQuery,
-    headers: HeaderMap,
-) -> Result<Response, Fault> {
-    let site = &shared.site;
-    let Some(holder) = Holder::of(site, &headers)? else {
-        return Ok(nobody(&shared, TITLE));
-    };
-    let member = holder.member().await?.filter(is_officer).ok_or_else(|| {
-        let message = "The desk is for operators, copayers and staff.";
-        Fault::from(Refusal::rule(RefusalCode::Denied, "reader.role", message))
-    })?;
-    let (open, rules) = holder.decided().await?;
-    let list = || ListRequest {
-        limit: PAGE_ROWS,
-        ..ListRequest::default()
-    };
-    let payouts = holder
-        .ask(list(), |to, it| to.list_payouts(it))
-        .await?
-        .payouts;
-    let uncertain = holder
-        .ask(list(), |to, it| to.list_uncertain(it))
-        .await?
-        .vends;
-    let machines = site.machines("").await?;
-    let status = site.status().await?;
-    let code = field(query.unwrap_or_default().as_bytes(), "code");
-
-    let genesis = &site.service.gateway().facts.genesis;
-    let waiting = payouts
-        .iter()
-        .filter(|one| one.state() == PayoutState::Proposed);
-    let waiting: Vec<&Payout> = waiting.collect();
-    let silent: Vec<&MachineView> = machines
-        .iter()
-        .filter(|view| !view.not_sellable.is_empty())
-        .collect();
-    let empty = machines.iter().flat_map(|view| &view.slots);
-    let empty: Vec<&Slot> = empty.filter(|slot| slot.stock + slot.held == 0).collect();
-    let calm = open.is_empty()
-        && waiting.is_empty()
-        && uncertain.is_empty()
-        && silent.is_empty()
-        && empty.is_empty()
-        && status.alerts.is_empty()
-        && rules.paused.is_empty();
-    let main = html! {
-        h1 { (TITLE) }
-        @if is_limited(&member, &holder.key) { (limited()) }
-        @if calm { p id="calm" { "Nothing needs you now." } }
-        @for alert in &status.alerts { p class="fault" { (alert) } }
-        (paused(&rules, &member))
-        @for vend in &uncertain { (uncertain_vend(vend)) }
-        @for payout in waiting { (payout_to_approve(payout, &member)) }
-        @for one in &open { (decision(one, &member, &decisions::lines(
-            &one.decision.clone().unwrap_or_default(), &rules, genesis))) }
-        @for view in silent {
-            section {
-                h2 { "Machine " (view.machine.as_ref().map_or("", |one| one.id.as_str())) " does not sell" }
-                p { (view.not_sellable) }
-            }
-        }
-        @if !empty.is_empty() { (to_fill(&empty)) }
-        @if has(&member, "operator") {
-            // By the first release's rules, an id that is taken would get this key.
-            @if status.rules > 0 { (register(&shared, code.as_deref())) }
-            (stop(&rules))
-        }
-    };
-    Ok(shown(&shared, TITLE, &main))
-}
-
-fn limited() -> Markup {
+/// The pages of the desk, of which one is shown.
+pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
+    let nodes = holder.caller.is_officer().then_some(("/chain", "Nodes"));
+    let pages = [("/desk", "To do"), ("/desk/people", "People")]
+        .into_iter()
+        .chain(nodes);
     html! {
-        p class="fault" {
-            "This browser's key has limits, and signs nothing here. Let it in without them, with "
-            code { "dctrl key add" } "."
+        nav aria-label=(TITLE) {
+            @for (path, name) in pages {
+                a href=(path) aria-current=[(path == here).then_some("page")] { (name) }
+            }
         }
     }
 }
 
-fn paused(rules: &FederationRules, member: &Member) -> Markup {
+fn rows() -> ListRequest {
+    ListRequest {
+        limit: PAGE_ROWS,
+        ..ListRequest::default()
+    }
+}
+
+/// `GET /desk`
+pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
+    require_desk(&holder)?;
+    let facts = holder.facts(&["decision", "rules", "site"]).await?;
+    let status = holder
+        .ask(GetStatusRequest {}, |to, it| to.get_status(it))
+        .await?;
+    let mut payouts = Vec::new();
+    if holder.caller.is_officer() {
+        payouts = holder
+            .ask(rows(), |to, it| to.list_payouts(it))
+            .await?
+            .payouts;
+        payouts.retain(|one| one.state() == PayoutState::Proposed);
+    }
+    let genesis = &holder.site().service.gateway().facts.genesis;
+    let lines = |open: &OpenDecision| {
+        decisions::lines(
+            &open.decision.clone().unwrap_or_default(),
+            &facts.rules,
+            genesis,
+        )
+    };
+    let needs = html! {
+        @for alert in &status.alerts { p class="fault alert" { (alert) } }
+        @for pause in &facts.rules.paused { (paused(pause, &holder, &facts.open)) }
+        @for payout in &payouts { (payout_to_approve(payout, &holder)) }
+        @for open in &facts.open { (decision(open, &holder, &lines(open))) }
+        (machines(&holder, &facts).await?)
+    };
+    let code = field(query.unwrap_or_default().as_bytes(), "code");
+    let main = html! {
+        h1 { (TITLE) }
+        (navigation(&holder, "/desk"))
+        @if needs.0.is_empty() { p id="calm" { "Nothing needs you now." } }
+        (needs)
+        // By the first release's rules, an id that is taken would get the new key.
+        @if holder.is("operator") && status.rules > 0 {
+            (register(&holder.shared, code.as_deref()))
+            (stop(&facts.rules))
+        }
+    };
+    Ok(holder.page(TITLE, &main))
+}
+
+/// What needs the holder at the machines that they look after.
+async fn machines(holder: &Holder, facts: &Facts) -> Result<Markup, Refusal> {
+    let uncertain = holder
+        .ask(rows(), |to, it| to.list_uncertain(it))
+        .await?
+        .vends;
+    let views = holder.machines("").await?;
+    let own = |action| {
+        let all = views
+            .iter()
+            .filter_map(|view| Some((view.machine.as_ref()?, view)));
+        all.filter(move |(machine, _)| holder.may(action, &machine.site, facts))
+    };
+    let slots = own(SlotRestock::ACTION).flat_map(|(_, view)| &view.slots);
+    let empty: Vec<&Slot> = slots.filter(|slot| slot.stock + slot.held == 0).collect();
+    Ok(html! {
+        @for (machine, _) in own(VendResolve::ACTION) {
+            @for vend in uncertain.iter().filter(|vend| vend.machine_id == machine.id) { (uncertain_vend(vend)) }
+        }
+        @for (machine, view) in own(SlotRestock::ACTION) {
+            @if !view.not_sellable.is_empty() {
+                section { h2 { "Machine " (machine.id) " does not sell" } p { (view.not_sellable) } }
+            }
+        }
+        @if !empty.is_empty() { (to_fill(&empty)) }
+    })
+}
+
+fn paused(pause: &FederationPaused, holder: &Holder, open: &[OpenDecision]) -> Markup {
+    let part = decisions::part(pause.part());
+    let mut kinds = open
+        .iter()
+        .filter_map(|one| one.decision.as_ref()?.kind.as_ref());
+    let is_proposed = kinds.any(|kind| matches!(kind, Kind::Resume(it) if it.part == pause.part));
+    let resume =
+        json!({"kind": {"resume": {"part": part}}, "expires_at_ms": when::in_days(PROPOSAL_DAYS)});
     html! {
-        @for pause in &rules.paused {
-            section {
-                h2 { "All " (decisions::part(pause.part())) " are paused" }
-                p { (pause.by) ": " (pause.reason) }
-                @if has(member, "operator") {
-                    p class="quiet" {
-                        "More than half of the operators let them go on: "
-                        code { "dctrl decisions propose-resume " (decisions::part(pause.part())) }
-                    }
-                }
+        section id={"paused-" (part)} {
+            h2 { "All " (part) " are paused" }
+            p { (pause.by) ": " (pause.reason) }
+            p class="quiet" { "More than half of the operators let them go on." }
+            @if holder.is("operator") && !is_proposed {
+                (form::button("decision.propose", &json!({"decision": resume}), "Propose to go on"))
             }
         }
     }
@@ -151,13 +173,14 @@ fn uncertain_vend(vend: &Vend) -> Markup {
     }
 }
 
-fn payout_to_approve(payout: &Payout, member: &Member) -> Markup {
+fn payout_to_approve(payout: &Payout, holder: &Holder) -> Markup {
     let txid = payout
         .versions
         .last()
         .map(|version| hex::encode(&version.txid));
     let decided = payout.approvals.iter().chain(&payout.rejections);
-    let decides = has(member, "copayer") && !decided.clone().any(|one| one.member_id == member.id);
+    let decides =
+        holder.is("copayer") && !decided.clone().any(|one| one.member_id == holder.member.id);
     html! {
         section {
             h2 { "Pay out " (money::sats(payout.amount_sats)) "?" }
@@ -185,9 +208,12 @@ fn payout_to_approve(payout: &Payout, member: &Member) -> Markup {
     }
 }
 
-fn decision(open: &OpenDecision, member: &Member, lines: &[String]) -> Markup {
+fn decision(open: &OpenDecision, holder: &Holder, lines: &[String]) -> Markup {
     let decision = open.decision.clone().unwrap_or_default();
-    let approved = open.approvals.iter().any(|one| one.member_id == member.id);
+    let approved = open
+        .approvals
+        .iter()
+        .any(|one| one.member_id == holder.member.id);
     let approved_by: Vec<&str> = open
         .approvals
         .iter()
@@ -202,7 +228,7 @@ fn decision(open: &OpenDecision, member: &Member, lines: &[String]) -> Markup {
                 @if !decision.reason.is_empty() { "“" (decision.reason) "” " }
                 "Approved by " (approved_by.join(", ")) "."
             }
-            @if has(member, "operator") && open.effective_at_ms == 0 {
+            @if holder.is("operator") && open.effective_at_ms == 0 {
                 div class="acts" {
                     @if approved { (form::button("decision.withdraw", &body, "Take back")) }
                     @else { (form::button("decision.approve", &body, "Approve")) }
@@ -252,7 +278,7 @@ fn register(shared: &Shared, code: Option<&str>) -> Markup {
                     }}),
                     "/desk",
                     &html! {
-                        (form::text("Id, such as bob: a-z, 0-9 and -", "member.id"))
+                        (form::id("Id, such as bob: a-z, 0-9 and -", "member.id"))
                         (form::text("Name", "member.name"))
                         div class="acts" { button class="act" id="register" { "Make them a member" } }
                     },
@@ -273,12 +299,16 @@ fn register(shared: &Shared, code: Option<&str>) -> Markup {
 
 fn stop(rules: &FederationRules) -> Markup {
     let runs = |part: &FederationPart| !rules.paused.iter().any(|one| one.part() == *part);
-    let parts = [FederationPart::Sales, FederationPart::Payouts];
+    let parts = [
+        FederationPart::Sales,
+        FederationPart::Payouts,
+        FederationPart::SignIns,
+    ];
     html! {
         @for part in parts.into_iter().filter(runs) {
             @let name = decisions::part(part);
             details {
-                summary { "Stop all " (name) }
+                summary id={"switch-" (name)} { "Stop all " (name) }
                 p class="quiet" {
                     "You can do this alone. To go on takes more than half of the operators."
                 }

@@ -24,6 +24,16 @@ impl Fault {
         }
     }
 
+    /// Of an action that was handed in.
+    pub(crate) fn of_action(refusal: Refusal, back: impl Into<String>) -> Self {
+        let mut fault = Self::unpaid(refusal, back);
+        if fault.refusal.code() == RefusalCode::Unavailable {
+            fault.money =
+                "It may still happen. If you reload this very page, it happens only once. ";
+        }
+        fault
+    }
+
     /// Of a purchase that may have been paid.
     pub(crate) fn of_purchase(refusal: Refusal, back: impl Into<String>) -> Self {
         Self {
@@ -53,7 +63,7 @@ impl IntoResponse for Fault {
             }
             _ => (
                 "That does not work",
-                "Choose something else, or ask whoever runs the machine.",
+                "Try something else, or ask whoever runs this place.",
             ),
         };
         let page = Page {

@@ -1,108 +1,198 @@
-//! Who has shown a key, and what the node's service answers them.
+//! A member who has shown a key or a session, and what the node's service answers them.
 
-use std::{future::Future, time::SystemTime};
+use std::{future::Future, sync::Arc, time::SystemTime};
 
-use axum::http::{HeaderMap, header};
+use axum::{
+    extract::FromRequestParts,
+    http::{HeaderMap, header, request::Parts},
+    response::{IntoResponse, Response},
+};
 use dctrl_access::token;
-use dctrl_proto::v1::{
-    FederationRules, GetFacts, Member, OpenDecision, Refusal, RefusalCode, bus_body::Event,
-    dctrl_server::Dctrl,
+use dctrl_look::form;
+use dctrl_proto::{
+    action::Description,
+    site::is_office,
+    v1::{
+        CallerReply, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation, MachineView,
+        Member, OpenDecision, Refusal, RefusalCode, SiteMember, bus_body::Event,
+        dctrl_server::Dctrl,
+    },
 };
-use tonic::{
-    Request, Response, Status,
-    metadata::{Ascii, MetadataValue},
+use maud::Markup;
+use tonic::{Request, Status, metadata::MetadataMap};
+
+use crate::{
+    Service, Shared, Site,
+    ask::{request, said},
+    fault::Fault,
+    knock,
+    session::Session,
+    sign,
 };
 
-use crate::{Site, ask::said};
-
-/// Rows of one page of a list.
-pub(crate) const PAGE_ROWS: u32 = 1_000;
-
-/// The holder of a key, who may be nobody's member.
-pub(crate) struct Holder<'s> {
-    pub(crate) site: &'s Site,
-    pub(crate) key: [u8; 32],
-    token: MetadataValue<Ascii>,
+/// Who asks for a page.
+pub(crate) enum Visitor {
+    /// They have shown nothing.
+    Nobody,
+    /// They hold this key, which is no member's.
+    Stranger([u8; 32]),
+    Member(Box<Holder>),
 }
 
-impl<'s> Holder<'s> {
-    /// Whoever asks with these headers; nobody, where they show no token.
-    ///
-    /// # Errors
-    /// UNAUTH, for a token that proves nothing.
-    pub(crate) fn of(site: &'s Site, headers: &HeaderMap) -> Result<Option<Self>, Refusal> {
-        let Some(shown) = headers.get(header::AUTHORIZATION) else {
-            return Ok(None);
+/// A page that takes one is shown to members only: the others are told how to get in.
+pub(crate) struct Holder {
+    pub(crate) shared: Arc<Shared>,
+    pub(crate) key: [u8; 32],
+    pub(crate) member: Member,
+    /// The roles that this key can use.
+    pub(crate) caller: CallerReply,
+    /// The id of the session, for who came with a password.
+    pub(crate) session: Option<String>,
+    shown: MetadataMap,
+}
+
+/// The records of some topics.
+#[derive(Default)]
+pub(crate) struct Facts {
+    pub(crate) open: Vec<OpenDecision>,
+    pub(crate) rules: FederationRules,
+    pub(crate) sites: Vec<dctrl_proto::v1::Site>,
+    pub(crate) roles: Vec<SiteMember>,
+    pub(crate) invitations: Vec<IssuedInvitation>,
+}
+
+impl FromRequestParts<Arc<Shared>> for Visitor {
+    type Rejection = Fault;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<Shared>) -> Result<Self, Fault> {
+        let Some(value) = parts.headers.get(header::AUTHORIZATION) else {
+            return Ok(Self::Nobody);
         };
-        let text = shown.to_str().unwrap_or_default();
-        let bare = text.strip_prefix("Bearer ").unwrap_or(text);
-        let cluster = &site.service.gateway().facts.cluster;
-        let holder = token::holder(bare, cluster, SystemTime::now())?;
-        let token = MetadataValue::try_from(text).map_err(|_| {
-            let message = "The token has characters that none has.";
-            Refusal::rule(RefusalCode::Unauth, "token.form", message)
-        })?;
-        let key = holder.key;
-        Ok(Some(Self { site, key, token }))
+        let shown = MetadataMap::from_headers(HeaderMap::from_iter([(
+            header::AUTHORIZATION,
+            value.clone(),
+        )]));
+        let text = dctrl_proto::bearer::token(&shown).unwrap_or_default();
+        let token::Holder { key, terms, .. } =
+            token::holder(text, shared.site.cluster(), SystemTime::now())?;
+        let session = parts.extensions.get::<Session>().map(|_| terms.session);
+        let question = request(GetCallerRequest::default(), &shown);
+        let mut caller = match said(shared.site.service.get_caller(question).await) {
+            Err(refusal) if refusal.code() == RefusalCode::Unauth => CallerReply::default(),
+            caller => caller?,
+        };
+        Ok(match caller.member.take() {
+            Some(member) => {
+                let shared = Arc::clone(shared);
+                Self::Member(Box::new(Holder {
+                    shared,
+                    key,
+                    member,
+                    caller,
+                    session,
+                    shown,
+                }))
+            }
+            None if session.is_some() => Self::Nobody,
+            None => Self::Stranger(key),
+        })
+    }
+}
+
+impl FromRequestParts<Arc<Shared>> for Holder {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<Shared>) -> Result<Self, Response> {
+        match Visitor::from_request_parts(parts, shared).await {
+            Ok(Visitor::Member(holder)) => Ok(*holder),
+            Ok(Visitor::Stranger(key)) => Err(knock::stranger(shared, &key)),
+            Ok(Visitor::Nobody) => Err(knock::nobody(shared)),
+            Err(fault) => Err(fault.into_response()),
+        }
+    }
+}
+
+impl Holder {
+    pub(crate) fn site(&self) -> &Site {
+        &self.shared.site
+    }
+
+    /// A page whose forms are signed by whoever has the key: the browser, or the node.
+    pub(crate) fn page(&self, title: &str, main: &Markup) -> Response {
+        match self.session {
+            Some(_) => self
+                .site()
+                .page(title, &form::stamped(main, &sign::stamp())),
+            None => self.site().page_with_key(title, main),
+        }
+    }
+
+    /// Whether they can use a role of the federation.
+    pub(crate) fn is(&self, role: &str) -> bool {
+        self.caller.roles.iter().any(|one| one == role)
+    }
+
+    /// Whether the desk is for them.
+    pub(crate) fn has_desk(&self) -> bool {
+        let mut roles = self.caller.sites.iter().flat_map(|row| &row.roles);
+        self.caller.is_officer() || roles.any(|role| is_office(role))
+    }
+
+    /// Whether this key does less than the member may.
+    pub(crate) fn is_limited(&self) -> bool {
+        self.member
+            .keys
+            .iter()
+            .any(|one| one.key == self.key && one.limits.is_some())
+    }
+
+    /// Whether to offer them an action at a place; `facts` has the sites.
+    pub(crate) fn may(&self, action: &Description, site_id: &str, facts: &Facts) -> bool {
+        self.caller.may(action, site_id, &facts.sites)
     }
 
     /// Asks the service in the holder's name.
     pub(crate) async fn ask<'a, Q, A, F>(
         &'a self,
         question: Q,
-        method: impl FnOnce(&'a crate::Service, Request<Q>) -> F,
+        method: impl FnOnce(&'a Service, Request<Q>) -> F,
     ) -> Result<A, Refusal>
     where
-        F: Future<Output = Result<Response<A>, Status>>,
+        F: Future<Output = Result<tonic::Response<A>, Status>>,
     {
-        let mut request = Request::new(question);
-        let shown = self.token.clone();
-        request.metadata_mut().insert("authorization", shown);
-        said(method(&self.site.service, request).await)
+        said(method(&self.site().service, request(question, &self.shown)).await)
     }
 
-    /// The member whose key it is, if it is one's.
-    pub(crate) async fn member(&self) -> Result<Option<Member>, Refusal> {
-        let mut after = String::new();
+    /// One machine or all, with those of the holder's private sites.
+    pub(crate) async fn machines(&self, id: &str) -> Result<Vec<MachineView>, Refusal> {
+        self.site().machines_for(id, &self.shown).await
+    }
+
+    /// What the holder may see of these topics.
+    pub(crate) async fn facts(&self, topics: &[&str]) -> Result<Facts, Refusal> {
+        let (mut facts, mut cursor) = (Facts::default(), Vec::new());
         loop {
-            let question = dctrl_proto::v1::ListRequest {
-                limit: PAGE_ROWS,
-                after,
-                ..Default::default()
+            let topics = topics.iter().map(ToString::to_string).collect();
+            let question = GetFacts {
+                topics,
+                cursor,
+                events_max: 0,
             };
-            let page = match self.ask(question, |to, it| to.list_members(it)).await {
-                // Nobody of the federation has this key.
-                Err(refusal) if refusal.rule == "reader.unknown" => return Ok(None),
-                page => page?,
-            };
-            let holds = |one: &Member| {
-                one.key == self.key || one.keys.iter().any(|key| key.key == self.key)
-            };
-            if let Some(member) = page.members.into_iter().find(holds) {
-                return Ok(Some(member));
+            let page = self.ask(question, |to, it| to.get_facts(it)).await?;
+            for body in page.events {
+                match body.event {
+                    Some(Event::Decision(it)) => facts.open.extend(it.decision),
+                    Some(Event::Rules(it)) => facts.rules = it.rules.unwrap_or_default(),
+                    Some(Event::Site(it)) => facts.sites.extend(it.site),
+                    Some(Event::Role(it)) => facts.roles.extend(it.member),
+                    Some(Event::Invitation(it)) => facts.invitations.extend(it.invitation),
+                    _ => {}
+                }
             }
-            if page.next.is_empty() {
-                return Ok(None);
+            if !page.more {
+                return Ok(facts);
             }
-            after = page.next;
+            cursor = page.cursor;
         }
-    }
-
-    /// The decisions that the holder may see, and what was decided since the genesis.
-    pub(crate) async fn decided(&self) -> Result<(Vec<OpenDecision>, FederationRules), Refusal> {
-        let question = GetFacts {
-            topics: ["decision", "rules"].map(str::to_owned).to_vec(),
-            ..GetFacts::default()
-        };
-        let facts = self.ask(question, |to, it| to.get_facts(it)).await?;
-        let (mut open, mut rules) = (Vec::new(), FederationRules::default());
-        for body in facts.events {
-            match body.event {
-                Some(Event::Decision(it)) => open.extend(it.decision),
-                Some(Event::Rules(it)) => rules = it.rules.unwrap_or_default(),
-                _ => {}
-            }
-        }
-        Ok((open, rules))
     }
 }

@@ -10,8 +10,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use axum::{Json, extract::State, http::StatusCode};
+use axum::{Json, extract::State, http::StatusCode, response::Response};
 use dctrl_access::key_code;
+use dctrl_look::form;
+use maud::{Markup, html};
 use serde::Deserialize;
 
 use crate::Shared;
@@ -31,6 +33,8 @@ pub(crate) struct Knock {
     pub(crate) key: [u8; 32],
     /// That the key is to be the member's.
     pub(crate) proof: Vec<u8>,
+    /// The key is in this node's vault, behind a password.
+    pub(crate) is_password: bool,
     at: Instant,
 }
 
@@ -58,6 +62,17 @@ impl Knocks {
     /// The browser with this key is in.
     pub(crate) fn forget(&self, key: &[u8; 32]) {
         self.lock().remove(&key_code::typed(&key_code::of(key)));
+    }
+
+    /// Lets the key behind a new password wait. Where too many do, the command line adds it.
+    pub(crate) fn add_password(&self, member_id: String, key: [u8; 32], proof: Vec<u8>) {
+        self.add(Knock {
+            member_id,
+            key,
+            proof,
+            is_password: true,
+            at: Instant::now(),
+        });
     }
 
     /// False where too many wait.
@@ -99,6 +114,7 @@ pub(crate) async fn knock(
         member_id: asked.member_id,
         key,
         proof,
+        is_password: false,
         at: Instant::now(),
     };
     if shared.knocks.add(knock) {
@@ -106,6 +122,80 @@ pub(crate) async fn knock(
     } else {
         let message = "Too many browsers wait here. Try again in some minutes.";
         refused(StatusCode::SERVICE_UNAVAILABLE, message)
+    }
+}
+
+/// For a browser that has shown nothing yet.
+pub(crate) fn nobody(shared: &Shared) -> Response {
+    let main = html! {
+        h1 { "Who are you?" }
+        p class="quiet" { "A browser with scripts now shows its own key." }
+        (password(shared, "act"))
+        @if shared.site.keeper.is_none() {
+            noscript { p { "This node has no passwords. Use " code { "dctrl" } ", or buy as a guest." } }
+        }
+    };
+    shared.site.page_with_key("Who are you?", &main)
+}
+
+fn password(shared: &Shared, class: &str) -> Markup {
+    html! {
+        @if shared.site.keeper.is_some() {
+            div class="acts" { a class=(class) id="password" href="/sign-in" { "Sign in with a password" } }
+        }
+    }
+}
+
+/// How a browser that nobody knows gets in.
+pub(crate) fn stranger(shared: &Shared, key: &[u8; 32]) -> Response {
+    let main = html! {
+        h1 { "Let this browser in" }
+        @if let Some(knock) = shared.knocks.waits(key) {
+            (shown_code(key, &knock))
+        } @else {
+            p {
+                "This browser has a key of its own, which never leaves it. Once it is let in, it "
+                "signs for you."
+            }
+        }
+        section {
+            h2 { "I am a member" }
+            form data-knock {
+                (form::id("Your member id", "member_id"))
+                div class="acts" { button class="act" id="knock" { "Show a code" } }
+            }
+            (password(shared, "act third"))
+        }
+        section {
+            h2 { "I want to become one" }
+            form data-knock {
+                div class="acts" { button class="act second" id="join" { "Show a code" } }
+            }
+        }
+    };
+    shared.site.page_with_key("Let this browser in", &main)
+}
+
+fn shown_code(key: &[u8; 32], knock: &Knock) -> Markup {
+    html! {
+        p { "It shows this code:" }
+        p class="sum" id="code" { (key_code::of(key)) }
+        @if knock.member_id.is_empty() {
+            p { "Tell it to an operator, who makes you a member. Then this page is yours." }
+        } @else {
+            p {
+                "Type it on " (knock.member_id) "'s page in a browser that is signed in, under "
+                em { "Let another browser in" } ". It is good for 15 minutes."
+            }
+            details {
+                summary { "By command line" }
+                p { "On the computer that has the key file:" }
+                code class="code" {
+                    "dctrl key add --label phone "
+                    (hex::encode(key)) (hex::encode(&knock.proof))
+                }
+            }
+        }
     }
 }
 
@@ -120,6 +210,7 @@ mod tests {
             member_id: "alice".to_owned(),
             key: [key; 32],
             proof: Vec::new(),
+            is_password: false,
             at: Instant::now(),
         };
         assert!(knocks.add(knock(1)) && knocks.add(knock(2)));

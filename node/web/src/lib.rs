@@ -10,24 +10,36 @@
 //! - [`tray`]: prices that this node has asked for and nobody has paid,
 //! - [`me`]: a member's own page, for whoever shows a key ([`holder`]), and how a browser gets
 //!   one that counts ([`knock`]),
-//! - [`desk`]: what needs an operator, copayer or staff now,
+//! - [`join`]: where an invitation leads,
+//! - [`sign_in`]: passwords, with a [`session`] for whose forms the node's vault will [`sign`],
+//! - [`desk`]: what needs an operator, copayer or staff now; [`chain`]: how the nodes are,
+//! - [`leases`]: the vault for programs,
 //! - [`reference`]: the operations of REST for people.
 //!
-//! Deliberately absent: sessions, and a copy of anything that the ledger has: that is read
-//! from the node's one service, as a stranger sees it.
+//! Deliberately absent: a copy of anything that the ledger has. That is read from the node's
+//! one service, as the visitor sees it.
 
 mod ask;
 mod buy;
+mod chain;
 mod checkout;
 mod desk;
 mod fault;
 mod holder;
+mod join;
+mod json;
 mod knock;
+mod leases;
 mod live;
 mod me;
 mod reference;
+mod sent;
+mod session;
 mod shop;
+mod sign;
+mod sign_in;
 mod tray;
+mod when;
 
 use std::{future::Future, pin::Pin, sync::Arc};
 
@@ -35,7 +47,7 @@ use axum::{
     Router,
     extract::{Path, State},
     http::{HeaderName, HeaderValue, Uri, header},
-    middleware::map_response_with_state,
+    middleware::{from_fn_with_state, map_response_with_state},
     response::{IntoResponse, Response},
     routing::{get, post},
 };
@@ -48,6 +60,7 @@ use dctrl_look::{
     pictures::{self, Pictures},
 };
 use dctrl_proto::v1::{Refusal, RefusalCode};
+use dctrl_vault::Keeper;
 use tokio::sync::watch;
 
 use fault::Fault;
@@ -74,6 +87,12 @@ pub struct Site {
     pub identity: Arc<Identity>,
     /// Where the chain is simulated.
     pub play_money: Option<PlayMoney>,
+    /// Where people find these pages, for links.
+    pub url: Option<String>,
+    /// The node's vault, without which there are no passwords.
+    pub keeper: Option<Keeper>,
+    /// Whether the node sends mail.
+    pub has_mail: bool,
     /// The same pages of other nodes, for when this one is away.
     pub others: Vec<String>,
     /// The site's own colour.
@@ -90,6 +109,7 @@ struct Shared {
     style: String,
     policy: HeaderValue,
     live: Room,
+    hashed: Room,
     tray: Tray,
     knocks: Knocks,
 }
@@ -104,10 +124,20 @@ pub fn router(site: Site) -> Router {
         // Without the others, if one of them cannot stand in a header.
         policy: policy.unwrap_or_else(|_| HeaderValue::from_static("default-src 'self'")),
         live: Room::new(LIVE_MAX, LIVE_EACH_MAX),
+        hashed: Room::new(sign_in::HASHED_MAX, sign_in::HASHED_EACH_MAX),
         tray: Tray::default(),
         knocks: Knocks::default(),
         site,
     });
+    let for_members = Router::new()
+        .route("/me", get(me::page).post(sign::sent))
+        .route("/me/buy", get(me::buy).post(sign::sent))
+        .route("/me/buy/{machine}", get(me::buy).post(sign::sent))
+        .route("/desk", get(desk::page).post(sign::sent))
+        .route("/desk/people", get(desk::people::page).post(sign::sent))
+        .route("/desk/invite", get(desk::people::invite).post(sign::sent))
+        .route("/chain", get(chain::page))
+        .route_layer(from_fn_with_state(Arc::clone(&shared), session::carry));
     Router::new()
         .route("/", get(shop::home))
         .route("/m/{machine}", get(shop::machine))
@@ -116,11 +146,12 @@ pub fn router(site: Site) -> Router {
         .route("/pay/{vend}/live", get(live::changes))
         .route("/pay/{vend}/cancel", post(buy::cancel))
         .route("/pay/{vend}/play", post(buy::play))
-        .route("/me", get(me::page))
-        .route("/me/buy", get(me::buy))
-        .route("/me/buy/{machine}", get(me::buy))
         .route("/me/knock", post(knock::knock))
-        .route("/desk", get(desk::page))
+        .route("/join/{code}", get(join::page).post(join::accept))
+        .route("/chain/block/{height}", get(chain::block))
+        .merge(for_members)
+        .merge(sign_in::routes())
+        .merge(leases::routes())
         .route("/api", get(reference::page))
         .route(STYLE_PATH, get(style_file))
         .route(SCRIPT_PATH, get(script))

@@ -1,148 +1,64 @@
 //! A member's own page: what they have, what they bought, and with which devices they sign.
-//!
-//! It is made for whoever shows a key. Whoever shows none gets a page whose script makes one;
-//! whoever shows an unknown one is told how to be let in.
 
-use std::sync::Arc;
+mod keys;
 
 use axum::{
-    extract::{Path, RawQuery, State},
-    http::HeaderMap,
+    extract::{Path, RawQuery},
     response::Response,
 };
-use dctrl_access::key_code;
-use dctrl_look::{form, money, page::Page, qr, stage};
+use dctrl_look::{form, money, qr, stage};
 use dctrl_proto::v1::{
-    GetTabRequest, ListRequest, Member, MemberKey, MemberStatus, OpenDecision, TabView, Vend,
+    GetTabRequest, ListRequest, Member, MemberStatus, OpenDecision, TabView, Vend,
     dctrl_server::Dctrl, decision::Kind,
 };
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::{Shared, buy::field, fault::Fault, holder::Holder, knock::Knock, shop};
+use crate::{buy::field, fault::Fault, holder::Holder, shop};
 
 /// Purchases that are shown.
 const BOUGHT_MAX: usize = 6;
-/// Who sees the vends of all finds the own ones among so many.
+/// Who sees the vends of others finds the own ones among so many.
 const LOOKED_AT: u32 = 200;
 
-pub(crate) fn shown(shared: &Shared, title: &str, main: &Markup) -> Response {
-    let cluster = hex::encode(shared.site.service.gateway().facts.cluster);
-    let frame = Page {
-        title,
-        site: shared.site.name(),
-        cluster: &cluster,
-        ..Page::default()
-    };
-    shop::page(&frame, main)
-}
-
-/// For a browser that has shown nothing yet.
-pub(crate) fn nobody(shared: &Shared, title: &str) -> Response {
-    let main = html! {
-        h1 { (title) }
-        p class="quiet" { "One moment: this browser shows its key." }
-        noscript {
-            p {
-                "This page needs scripts: your browser signs with a key that never leaves it. "
-                "Without scripts, use " code { "dctrl" } " on a computer, or buy as a guest."
-            }
-        }
-    };
-    shown(shared, title, &main)
-}
-
 /// `GET /me`
-pub(crate) async fn page(
-    State(shared): State<Arc<Shared>>,
-    RawQuery(query): RawQuery,
-    headers: HeaderMap,
-) -> Result<Response, Fault> {
-    let Some(holder) = Holder::of(&shared.site, &headers)? else {
-        return Ok(nobody(&shared, "My page"));
-    };
-    let Some(member) = holder.member().await? else {
-        let main = stranger(&holder, shared.knocks.waits(&holder.key).as_ref());
-        return Ok(shown(&shared, "Let this browser in", &main));
-    };
-    shared.knocks.forget(&holder.key);
-    let code = field(query.unwrap_or_default().as_bytes(), "code");
+pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
+    let (member, knocks, query) = (
+        &holder.member,
+        &holder.shared.knocks,
+        query.unwrap_or_default(),
+    );
+    knocks.forget(&holder.key);
+    let code = field(query.as_bytes(), "code");
+    let knock = code.as_ref().and_then(|code| knocks.find(code));
+    if let Some(knock) = knock.filter(|knock| knock.member_id == member.id) {
+        let then = field(query.as_bytes(), "here").map_or("/me", |_| "/sign-in/set-up");
+        return Ok(holder.page("One more key", &keys::admit(&holder, &knock, then)));
+    }
     let main = html! {
         h1 { (member.name) }
-        (standing(&member))
+        p class="quiet" id="who" {
+            (member.id)
+            @for row in &holder.caller.sites { " · " (row.roles.join(", ")) " at " (row.site_id) }
+        }
+        (standing(member))
+        @if holder.has_desk() { div class="acts" { a class="act second" href="/desk" { "The desk" } } }
         @for open in recoveries(&holder, &member.id).await? { (objection(&open)) }
-        (tab(&holder, &member).await?)
-        (bought(&holder, &member).await?)
-        (devices(&member, &holder.key))
-        (newcomer(&shared, &member, code.as_deref()))
-        @if is_officer(&member) && !is_limited(&member, &holder.key) {
-            div class="acts" { a class="act second" href="/desk" { "The desk" } }
-        }
+        (tab(&holder, member).await?)
+        (bought(&holder, member).await?)
+        (keys::devices(&holder))
+        (keys::password(&holder).await)
+        @if !holder.is_limited() { (keys::ask_code(code.is_some())) }
+        (sign_out(&holder))
     };
-    Ok(shown(&shared, "My page", &main))
+    Ok(holder.page("My page", &main))
 }
 
-/// Whether the desk is for them.
-pub(crate) fn is_officer(member: &Member) -> bool {
-    let desk = ["operator", "copayer", "staff", "auditor"];
-    member
-        .roles
-        .iter()
-        .any(|role| desk.contains(&role.as_str()))
-}
-
-/// Whether the member's key signs only some things.
-pub(crate) fn is_limited(member: &Member, key: &[u8]) -> bool {
-    let mut keys = member.keys.iter();
-    keys.any(|one| one.key == key && one.limits.is_some())
-}
-
-/// How a browser that nobody knows gets in.
-fn stranger(holder: &Holder<'_>, knock: Option<&Knock>) -> Markup {
+fn sign_out(holder: &Holder) -> Markup {
     html! {
-        h1 { "Let this browser in" }
-        @if let Some(knock) = knock {
-            (shown_code(&holder.key, knock))
-        } @else {
-            p {
-                "This browser has a key of its own, which never leaves it. Once it is let in, it "
-                "signs for you."
-            }
-        }
-        section {
-            h2 { "I am a member" }
-            form data-knock {
-                (form::text("Your member id", "member_id"))
-                div class="acts" { button class="act" id="knock" { "Show a code" } }
-            }
-        }
-        section {
-            h2 { "I want to become one" }
-            form data-knock {
-                div class="acts" { button class="act second" id="join" { "Show a code" } }
-            }
-        }
-    }
-}
-
-fn shown_code(key: &[u8; 32], knock: &Knock) -> Markup {
-    html! {
-        p { "It shows this code:" }
-        p class="sum" id="code" { (key_code::of(key)) }
-        @if knock.member_id.is_empty() {
-            p { "Tell it to an operator, who makes you a member. Then this page is yours." }
-        } @else {
-            p {
-                "Type it on " (knock.member_id) "'s page in a browser that is signed in, under "
-                em { "Let another browser in" } ". It is good for 15 minutes."
-            }
-            details {
-                summary { "By command line" }
-                p { "On the computer that has the key file:" }
-                code class="code" {
-                    "dctrl key add --label phone "
-                    (hex::encode(key)) (hex::encode(&knock.proof))
-                }
+        @if holder.session.is_some() {
+            form class="acts" method="post" action="/sign-out" {
+                button class="act second" id="sign-out" { "Sign out" }
             }
         }
     }
@@ -158,8 +74,8 @@ fn standing(member: &Member) -> Markup {
 }
 
 /// Keys that are about to take the member's place.
-async fn recoveries(holder: &Holder<'_>, member_id: &str) -> Result<Vec<OpenDecision>, Fault> {
-    let (open, _) = holder.decided().await?;
+async fn recoveries(holder: &Holder, member_id: &str) -> Result<Vec<OpenDecision>, Fault> {
+    let open = holder.facts(&["decision"]).await?.open;
     let of = |one: &OpenDecision| match one.decision.as_ref().and_then(|it| it.kind.as_ref()) {
         Some(Kind::Recovery(it)) => it.member_id == member_id,
         _ => false,
@@ -181,7 +97,7 @@ fn objection(open: &OpenDecision) -> Markup {
     }
 }
 
-async fn tab(holder: &Holder<'_>, member: &Member) -> Result<Markup, Fault> {
+async fn tab(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
     let question = GetTabRequest {
         member_id: member.id.clone(),
     };
@@ -217,7 +133,7 @@ async fn tab(holder: &Holder<'_>, member: &Member) -> Result<Markup, Fault> {
             details {
                 summary { "Give some to a member" }
                 (form::signed("tab.transfer", &json!({}), &html! {
-                    (form::text("Member id", "to_member_id"))
+                    (form::id("Member id", "to_member_id"))
                     (form::number("How many sats", "sats"))
                     div class="acts" { button class="act second" { "Give" } }
                 }))
@@ -234,10 +150,10 @@ fn balance(view: &TabView) -> String {
     }
 }
 
-async fn bought(holder: &Holder<'_>, member: &Member) -> Result<Markup, Fault> {
+async fn bought(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
     let own_alone = u32::try_from(BOUGHT_MAX).unwrap_or(LOOKED_AT);
     let question = ListRequest {
-        limit: if is_officer(member) {
+        limit: if holder.has_desk() {
             LOOKED_AT
         } else {
             own_alone
@@ -253,7 +169,7 @@ async fn bought(holder: &Holder<'_>, member: &Member) -> Result<Markup, Fault> {
     if own.is_empty() {
         return Ok(html! {});
     }
-    let products = holder.site.products().await?;
+    let products = holder.site().products().await?;
     let name = |vend: &Vend| {
         let product = products.get(&vend.product_id);
         product.map_or_else(|| vend.product_id.clone(), |one| one.name.clone())
@@ -273,88 +189,12 @@ async fn bought(holder: &Holder<'_>, member: &Member) -> Result<Markup, Fault> {
     })
 }
 
-fn devices(member: &Member, own: &[u8; 32]) -> Markup {
-    let first = MemberKey {
-        key: member.key.clone(),
-        label: "first key".to_owned(),
-        ..MemberKey::default()
-    };
-    let all = [&first].into_iter().chain(&member.keys);
-    html! {
-        section {
-            h2 { "Signed in" }
-            ul class="rows" id="devices" {
-                @for key in all {
-                    li {
-                        span class="what" {
-                            @if key.label.is_empty() { "a key" } @else { (key.label) }
-                            @if key.key == own { " (this browser)" }
-                            @if let Some(limits) = &key.limits {
-                                span class="quiet" {
-                                    ", up to " (money::sats(limits.day_sats_max)) " a day"
-                                }
-                            }
-                        }
-                        (form::button("key.revoke", &json!({"key": hex::encode(&key.key)}), "Sign out"))
-                    }
-                }
-            }
-        }
-    }
-}
-
-/// Another browser of the member's own, by the code that it shows.
-fn newcomer(shared: &Shared, member: &Member, code: Option<&str>) -> Markup {
-    let knock = code.and_then(|code| shared.knocks.find(code));
-    let knock = knock.filter(|knock| knock.member_id == member.id);
-    html! {
-        section {
-            h2 { "Let another browser in" }
-            @if let Some(knock) = &knock {
-                p { "It shows " strong { (key_code::of(&knock.key)) } "." }
-                (form::leading(
-                    "key.add",
-                    &json!({"key": {"key": hex::encode(knock.key)}, "proof": hex::encode(&knock.proof)}),
-                    "/me",
-                    &html! {
-                        (form::text("What is it? Such as “phone”", "key.label"))
-                        (form::number("How many sats it may spend a day", "key.limits.day_sats_max"))
-                        div class="acts" { button class="act" id="admit" { "Let it in" } }
-                    },
-                ))
-            } @else {
-                @if code.is_some_and(|code| !code.is_empty()) {
-                    p class="fault" role="status" {
-                        "No browser that wants to be yours shows this code. Look again: it is good "
-                        "for 15 minutes."
-                    }
-                }
-                form method="get" action="/me" {
-                    (form::text("The code that it shows", "code"))
-                    div class="acts" { button class="act second" id="find" { "Go on" } }
-                }
-            }
-        }
-    }
-}
-
 /// `GET /me/buy`, and of one machine.
-pub(crate) async fn buy(
-    State(shared): State<Arc<Shared>>,
-    machine: Option<Path<String>>,
-    headers: HeaderMap,
-) -> Result<Response, Fault> {
-    let Some(holder) = Holder::of(&shared.site, &headers)? else {
-        return Ok(nobody(&shared, "Buy on the tab"));
-    };
-    let Some(member) = holder.member().await? else {
-        let main = stranger(&holder, shared.knocks.waits(&holder.key).as_ref());
-        return Ok(shown(&shared, "Let this browser in", &main));
-    };
-    let site = &shared.site;
+pub(crate) async fn buy(holder: Holder, machine: Option<Path<String>>) -> Result<Response, Fault> {
+    let (site, member) = (holder.site(), &holder.member);
     let id = machine.map(|Path(id)| id).unwrap_or_default();
     let (status, products) = (site.status().await?, site.products().await?);
-    let machines = site.machines(&id).await?;
+    let machines = holder.machines(&id).await?;
     let main = html! {
         h1 { "Buy on the tab" }
         @for view in &machines {
@@ -367,5 +207,5 @@ pub(crate) async fn buy(
             }
         }
     };
-    Ok(shown(&shared, "Buy on the tab", &main))
+    Ok(holder.page("Buy on the tab", &main))
 }

@@ -22,15 +22,38 @@ pub(crate) fn page(page: &Page<'_>, main: &Markup) -> Response {
     (headers, page.with(main).into_string()).into_response()
 }
 
+impl Site {
+    /// A page that stands still.
+    pub(crate) fn page(&self, title: &str, main: &Markup) -> Response {
+        page(
+            &Page {
+                title,
+                site: self.name(),
+                ..Page::default()
+            },
+            main,
+        )
+    }
+
+    /// One whose script shows the browser's own key, and signs with it.
+    pub(crate) fn page_with_key(&self, title: &str, main: &Markup) -> Response {
+        let cluster = &hex::encode(self.cluster());
+        page(
+            &Page {
+                title,
+                site: self.name(),
+                cluster,
+                ..Page::default()
+            },
+            main,
+        )
+    }
+}
+
 /// All machines.
 pub(crate) async fn home(State(shared): State<Arc<Shared>>) -> Result<Response, Fault> {
     let site = &shared.site;
     let machines = site.machines("").await?;
-    let frame = Page {
-        title: "Machines",
-        site: site.name(),
-        ..Page::default()
-    };
     let main = html! {
         h1 { "Machines" }
         @if machines.is_empty() { p { "There are none yet." } }
@@ -39,7 +62,7 @@ pub(crate) async fn home(State(shared): State<Arc<Shared>>) -> Result<Response, 
         }
         p class="quiet" { "For programs: " a href="/api" { "the API" } }
     };
-    Ok(page(&frame, &main))
+    Ok(site.page("Machines", &main))
 }
 
 fn machine_card(view: &MachineView) -> Markup {
@@ -117,11 +140,6 @@ pub(crate) async fn machine(
     let (status, products) = (site.status().await?, site.products().await?);
     let goods = goods(site, &view, &products, &status).into_iter();
     let goods: Vec<Good> = goods.map(|(_, good)| good).collect();
-    let frame = Page {
-        title: &id,
-        site: site.name(),
-        ..Page::default()
-    };
     let main = html! {
         h1 { "What would you like?" }
         p class="quiet" { "From machine " (id) }
@@ -130,5 +148,5 @@ pub(crate) async fn machine(
         }
         (goods::list(&goods, &format!("/m/{id}/buy"), None))
     };
-    Ok(page(&frame, &main))
+    Ok(site.page(&id, &main))
 }

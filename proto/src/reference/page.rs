@@ -24,7 +24,7 @@ pub fn actions() -> String {
     page += "| action | signed by | what it does |\n| --- | --- | --- |\n";
     for action in ACTIONS {
         let anchor = action.name.replace('.', "");
-        let (name, signers, summary) = (action.name, signers(action), action.summary);
+        let (name, signers, summary) = (action.name, action.signed_by(), action.summary);
         page += &format!("| [`{name}`](#{anchor}) | {signers} | {summary} |\n");
     }
     for action in ACTIONS {
@@ -36,14 +36,6 @@ pub fn actions() -> String {
         page += &body(&messages[&name], &messages);
     }
     page
-}
-
-fn signers(action: &Description) -> String {
-    let signers = action.signers.iter();
-    let names: Vec<String> = signers
-        .map(|role| format!("{role:?}").to_lowercase())
-        .collect();
-    names.join(", ")
 }
 
 fn section(action: &Description, messages: &BTreeMap<String, Message>) -> String {

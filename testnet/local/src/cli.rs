@@ -45,6 +45,8 @@ impl Said {
 pub struct Cli {
     program: PathBuf,
     config: Option<PathBuf>,
+    /// Where it runs, if not where we do.
+    folder: Option<PathBuf>,
 }
 
 impl Cli {
@@ -54,6 +56,7 @@ impl Cli {
         Self {
             program,
             config: None,
+            folder: None,
         }
     }
 
@@ -85,6 +88,9 @@ impl Cli {
         if let Some(config) = &self.config {
             command.arg("--config").arg(config);
         }
+        if let Some(folder) = &self.folder {
+            command.current_dir(folder);
+        }
         within(COMMAND_LIMIT, "the command `dctrl`", async {
             let output = command
                 .output()
@@ -97,6 +103,22 @@ impl Cli {
             })
         })
         .await
+    }
+
+    /// [`Self::json`] of words without spaces, in the folder of the settings.
+    ///
+    /// # Errors
+    /// As [`Self::json`].
+    pub async fn line(&self, line: &str) -> Result<serde_json::Value> {
+        let config = std::path::absolute(self.config.as_ref().context("no settings")?)?;
+        let there = Self {
+            program: std::path::absolute(&self.program)?,
+            folder: config.parent().map(Path::to_owned),
+            config: Some(config),
+        };
+        there
+            .json(&line.split_whitespace().collect::<Vec<_>>())
+            .await
     }
 
     /// Runs one command with `--json` and reads its answer.

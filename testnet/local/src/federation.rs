@@ -2,6 +2,7 @@
 
 mod ask;
 mod layout;
+mod vault;
 
 use std::{
     collections::BTreeMap,

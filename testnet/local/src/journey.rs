@@ -9,9 +9,11 @@ mod found;
 mod kiosk;
 mod lan;
 mod liar;
+mod mailbox;
 mod member;
 mod phone;
 mod sight;
+mod sign_in;
 mod upgrade;
 
 use std::{path::PathBuf, process::ExitCode};
@@ -39,6 +41,8 @@ pub enum Name {
     Phone,
     /// Somebody becomes a member and buys on the tab. Twin: a browser that was signed out
     Member,
+    /// An invitation, a password and a code. Twins: a refresh token used twice; ten wrong passwords
+    SignIn,
     /// Four operators found a federation and sell. Twins: another genesis; a clock an hour off
     Found,
     /// Nodes of the last release are upgraded one by one. Twin: one operator never does
@@ -111,6 +115,10 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     story.step("Making a federation of 4 operators");
     let mut federation = Federation::init(Options::default(), founders, &dir).await?;
     let gone = async {
+        let mailbox = match name {
+            Name::SignIn => Some(sign_in::prepare(&federation).await?),
+            _ => None,
+        };
         federation.start().await?;
         let Some(studio) = &studio else {
             return upgrade::go(&mut federation, &programs, &mut story).await;
@@ -120,9 +128,10 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
             studio,
             story: &mut story,
         };
-        match name {
-            Name::Kiosk => kiosk::go(stage).await,
-            Name::Member => member::go(stage).await,
+        match (name, mailbox) {
+            (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
+            (Name::Kiosk, _) => kiosk::go(stage).await,
+            (Name::Member, _) => member::go(stage).await,
             // The others have ended above.
             _ => phone::go(stage).await,
         }

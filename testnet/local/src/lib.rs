@@ -31,6 +31,7 @@ pub mod reorgs;
 mod story;
 mod trace;
 mod wait;
+pub mod web;
 
 pub use chain::{Bitcoind, Chain, ChainKind, Purse, Simulated, Txid};
 pub use cli::{Cli, Said};

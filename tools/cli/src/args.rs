@@ -7,13 +7,35 @@ use clap_complete::Shell;
 
 use crate::{
     commands::{
-        action::ActionArgs, actions::ActionsArgs, balance::BalanceArgs, block::BlockArgs,
-        chain::ChainCommand, claim::ClaimCommand, dag::DagCommand, db::DbCommand,
-        decisions::DecisionsCommand, events::EventsArgs, export::ExportCommand, facts::FactsArgs,
-        federation::FederationCommand, key::KeyCommand, machines::MachinesCommand,
-        members::MembersCommand, nodes::NodesCommand, payments::PaymentsCommand,
-        payout::PayoutCommand, products::ProductsCommand, slots::SlotsCommand, submit::AnyArgs,
-        tab::TabCommand, vend::VendCommand, vends::VendsCommand, wallet::WalletCommand,
+        action::ActionArgs,
+        actions::ActionsArgs,
+        authproxy::AuthproxyCommand,
+        balance::BalanceArgs,
+        block::BlockArgs,
+        chain::ChainCommand,
+        claim::ClaimCommand,
+        dag::DagCommand,
+        db::{DbCommand, LogCommand},
+        decisions::DecisionsCommand,
+        events::EventsArgs,
+        export::ExportCommand,
+        facts::FactsArgs,
+        federation::FederationCommand,
+        invitations::InvitationsCommand,
+        key::KeyCommand,
+        machines::MachinesCommand,
+        members::MembersCommand,
+        nodes::NodesCommand,
+        payments::PaymentsCommand,
+        payout::PayoutCommand,
+        products::ProductsCommand,
+        sites::SitesCommand,
+        slots::SlotsCommand,
+        submit::AnyArgs,
+        tab::TabCommand,
+        vend::VendCommand,
+        vends::VendsCommand,
+        wallet::WalletCommand,
     },
     failure::EXIT_CODES,
     options::Global,
@@ -42,6 +64,12 @@ pub enum Command {
     /// Members and their roles
     #[command(subcommand)]
     Members(MembersCommand),
+    /// Sites, and who has which role there
+    #[command(subcommand)]
+    Sites(SitesCommand),
+    /// Links by which people join
+    #[command(subcommand)]
+    Invitations(InvitationsCommand),
     /// Found a federation with other operators, none of whom sees another's keys
     #[command(subcommand)]
     Federation(FederationCommand),
@@ -100,6 +128,9 @@ pub enum Command {
     /// The data of a stopped node on this machine
     #[command(subcommand)]
     Db(DbCommand),
+    /// The event log of a node on this machine
+    #[command(subcommand)]
+    Log(LogCommand),
     /// Play with the simulated chain
     Chain(ChainCommand),
     /// The actions that can be signed, and what they carry
@@ -109,6 +140,9 @@ pub enum Command {
     /// Keys of operators, members and agents, and what else a member signs with
     #[command(subcommand)]
     Key(KeyCommand),
+    /// Sign and check for a program that knows nothing of DCTRL
+    #[command(subcommand)]
+    Authproxy(AuthproxyCommand),
     /// A federation on this machine, to try and to test
     #[command(subcommand)]
     Testnet(TestnetCommand),

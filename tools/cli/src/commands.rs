@@ -2,6 +2,7 @@
 
 pub mod action;
 pub mod actions;
+pub mod authproxy;
 pub mod balance;
 pub mod block;
 pub mod chain;
@@ -14,6 +15,7 @@ pub mod events;
 pub mod export;
 pub mod facts;
 pub mod federation;
+pub mod invitations;
 pub mod key;
 pub mod machines;
 pub mod members;
@@ -21,6 +23,7 @@ pub mod nodes;
 pub mod payments;
 pub mod payout;
 pub mod products;
+pub mod sites;
 pub mod slots;
 pub mod status;
 pub mod submit;

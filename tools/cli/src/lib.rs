@@ -45,9 +45,9 @@ use output::Output;
 /// Why it did not do what it was asked.
 pub async fn run(cli: Cli) -> Result<(), Failure> {
     use commands::{
-        action, actions, balance, block, chain, claim, dag, db, decisions, doctor, events, export,
-        facts, federation, key, machines, members, nodes, payments, payout, products, slots,
-        status, submit, tab, vend, vends, wallet,
+        action, actions, authproxy, balance, block, chain, claim, dag, db, decisions, doctor,
+        events, export, facts, federation, invitations, key, machines, members, nodes, payments,
+        payout, products, sites, slots, status, submit, tab, vend, vends, wallet,
     };
     let global = cli.global;
     let asked = match cli.command {
@@ -61,6 +61,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Chain(command) => return chain::run(&global, command).await,
         Command::Dag(command) => return dag::run(&global, command).await,
         Command::Db(command) => return db::run(&command, global.json),
+        Command::Log(command) => return db::log(&command),
         Command::Wallet(command) => return wallet::run(&global, command),
         Command::Federation(command) => return federation::run(&global, command).await,
         Command::Completions { shell } => return completions(shell),
@@ -75,6 +76,9 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Status => status::run(context).await,
         Command::Doctor => doctor::run(context).await,
         Command::Members(command) => members::run(context, command).await,
+        Command::Sites(command) => sites::run(context, command).await,
+        Command::Invitations(command) => invitations::run(context, command).await,
+        Command::Authproxy(command) => authproxy::run(context, command).await,
         Command::Nodes(command) => nodes::run(context, command).await,
         Command::Decisions(command) => decisions::run(context, command).await,
         Command::Products(command) => products::run(context, command).await,
@@ -99,6 +103,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         | Command::Chain(_)
         | Command::Dag(_)
         | Command::Db(_)
+        | Command::Log(_)
         | Command::Wallet(_)
         | Command::Federation(_)
         | Command::Completions { .. }

@@ -10,6 +10,7 @@ use std::cell::Cell;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use clap::{Args, ValueEnum};
+use dctrl_access::Identity;
 use dctrl_proto::{
     action::{Description, Payload, REQUEST_ID_BYTES, action_id},
     genesis::cluster_id,
@@ -62,6 +63,12 @@ impl SubmitArgs {
             ..self
         };
         (pinned, request.made_at_ms())
+    }
+
+    /// The request id; another one each time, unless it is pinned.
+    pub(crate) fn request_bytes(&self) -> [u8; REQUEST_ID_BYTES] {
+        self.request_id
+            .map_or_else(dctrl_access::fresh_request_id, |id| id.0)
     }
 }
 
@@ -158,7 +165,17 @@ pub async fn submit_encoded(
     action: &Description,
     payload: Vec<u8>,
 ) -> Result<Answered<Outcome>, Failure> {
-    let identity = context.identity()?;
+    submit_as(&context.identity()?, context, args, action, payload).await
+}
+
+/// [`submit_encoded`] with another key than one's own.
+pub(crate) async fn submit_as(
+    identity: &Identity,
+    context: &Context,
+    args: &SubmitArgs,
+    action: &Description,
+    payload: Vec<u8>,
+) -> Result<Answered<Outcome>, Failure> {
     let cluster = cluster_id(context.genesis()?);
     let request = args
         .request_id

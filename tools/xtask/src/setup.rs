@@ -25,7 +25,7 @@ struct Need {
     why: &'static str,
 }
 
-const NEEDS: [Need; 6] = [
+const NEEDS: [Need; 7] = [
     Need {
         package: "g++",
         why: "compiles RocksDB, the store of every node",
@@ -41,6 +41,10 @@ const NEEDS: [Need; 6] = [
     Need {
         package: "libsodium-dev",
         why: "encrypts ZeroMQ, which carries gossip and bus",
+    },
+    Need {
+        package: "openssl",
+        why: "signs with RSA for the tests, as a client would",
     },
     Need {
         package: "pkg-config",

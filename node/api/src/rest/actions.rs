@@ -14,7 +14,7 @@ use axum::{
 use dctrl_consensus::crypto::sha256;
 use dctrl_proto::{
     action::{self, REQUEST_ID_BYTES, signing_bytes},
-    v1::{ActionBody, Refusal, SubmitRequest, dctrl_server::Dctrl},
+    v1::{ActionBody, Refusal, RefusalCode, Stage, SubmitRequest, dctrl_server::Dctrl},
 };
 use prost::Message;
 use serde::de::DeserializeOwned;
@@ -53,6 +53,15 @@ pub(super) async fn submit(
                 .and_then(|receipt| receipt.refusal.as_ref());
             match refusal {
                 Some(refusal) => http::refused(refusal),
+                None if reply.stage() == Stage::Expired => {
+                    let message =
+                        "The action expired before it was ordered; it will never take effect.";
+                    http::refused(&Refusal::rule(
+                        RefusalCode::Precond,
+                        "action.expired",
+                        message,
+                    ))
+                }
                 None => written(&json!(reply)),
             }
         }

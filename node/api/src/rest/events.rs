@@ -9,6 +9,7 @@ use axum::{
     response::{Response, sse::Event},
 };
 use dctrl_http::{Client, live};
+use dctrl_proto::status::from_status;
 use dctrl_proto::v1::{
     BusBody, BusFrame, FollowRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
 };
@@ -76,9 +77,10 @@ fn event(frame: Result<BusFrame, Status>) -> Event {
     let frame = match frame {
         Ok(frame) => frame,
         Err(status) => {
+            let rule = from_status(&status).map(|refusal| refusal.rule);
             return Event::default()
                 .event("end")
-                .data(json!({"detail": status.message()}).to_string());
+                .data(json!({"detail": status.message(), "rule": rule}).to_string());
         }
     };
     let body = BusBody::decode(frame.body.as_slice()).unwrap_or_default();

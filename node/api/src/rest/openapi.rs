@@ -195,11 +195,6 @@ fn submit() -> Value {
 }
 
 fn draft(action: &Description) -> Value {
-    let signers = action
-        .signers
-        .iter()
-        .map(|role| format!("{role:?}").to_lowercase());
-    let signers: Vec<String> = signers.collect();
     let example: Value = serde_json::from_str(action.example).unwrap_or_default();
     let schema = json!({
         "$ref": format!("#/components/schemas/{}", action.payload),
@@ -211,7 +206,7 @@ fn draft(action: &Description) -> Value {
     json!({
         "operationId": format!("draft {}", action.name),
         "summary": action.summary,
-        "description": format!("Signed by: {}.", signers.join(", ")),
+        "description": format!("Signed by: {}.", action.signed_by()),
         "parameters": [{
             "name": "Idempotency-Key", "in": "header", "description": key,
             "schema": {"type": "string", "minLength": 1, "maxLength": 256},

@@ -4,8 +4,8 @@ use std::{future::Future, pin::Pin, sync::Arc};
 
 use axum::http::HeaderMap;
 use dctrl_proto::v1::{
-    GetActionRequest, GetBalancesRequest, GetBlockRequest, GetDagRequest, GetFacts,
-    GetGenesisRequest, GetPayoutRequest, GetRosterChain, GetStatusRequest, GetTabRequest,
+    GetActionRequest, GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetDagRequest,
+    GetFacts, GetGenesisRequest, GetPayoutRequest, GetRosterChain, GetStatusRequest, GetTabRequest,
     GetVendRequest, ListNodesRequest, ListRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
@@ -57,6 +57,7 @@ pub(super) const READS: &[Read] = reads! {
     "/roster-chain" RosterChain GetRosterChain roster_chain;
     "/products" ListProducts ListRequest list_products;
     "/machines" ListMachines ListRequest list_machines;
+    "/caller" GetCaller GetCallerRequest get_caller;
     "/members" ListMembers ListRequest list_members;
     "/vends" ListVends ListRequest list_vends;
     "/vends/uncertain" ListUncertain ListRequest list_uncertain;

@@ -107,7 +107,7 @@ async fn a_stream_ends_with_its_token() {
             Err(status) => break status,
         }
     };
-    assert_eq!(from_status(&end).unwrap().rule, "token.time");
+    assert_eq!(from_status(&end).unwrap().rule, "token.expired");
 }
 
 #[tokio::test]

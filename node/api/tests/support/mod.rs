@@ -333,6 +333,7 @@ fn gateway(
             pool.iter().any(|action| action_id(action) == *id)
         }),
         expire: Arc::new(|_| {}),
+        seen: Arc::default(),
         progress,
         live: Arc::new(|| LiveStatus {
             round: 77,

@@ -7,6 +7,8 @@ use crate::catalogue::keys;
 use crate::core::audience::Audience;
 use crate::core::facts::{Fact, Source};
 use crate::core::tables;
+use crate::machines;
+use crate::sites::rights;
 
 pub(crate) const PRODUCTS: Source = Source {
     number: 6,
@@ -19,7 +21,11 @@ pub(crate) const PRODUCTS: Source = Source {
 pub(crate) const SLOTS: Source = Source {
     number: 8,
     topic: "slot.",
-    audience: Audience::Everybody,
+    audience: Audience::Visitors(|state, member_id, event| match event {
+        Event::Slot(SlotChanged { slot: Some(slot) }) => machines::find(state, &slot.machine_id)
+            .is_ok_and(|machine| rights::is_shown(state, member_id, &machine.site)),
+        _ => false,
+    }),
     table: keys::SLOTS,
     fact: |_, key, value| Some(slot(tables::decode(key, value))),
 };

@@ -1,41 +1,31 @@
 //! Who may see what is told. Each kind of record says it once, beside its table, and
 //! queries, streams and the bus obey that.
 
-use dctrl_proto::action::Role;
+use dctrl_proto::site::Permission;
 use dctrl_proto::topic::matches;
+use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{MemberStatus, Refusal};
 
-use crate::core::caller::{Principal, has_role, is_over, limits};
+use crate::core::caller::Principal;
 use crate::core::facts::{Fact, sources};
+pub use crate::core::reader::{Reader, reader};
 use crate::core::refuse::{denied, unauth};
-use crate::core::tables;
-use crate::{StateRead, machines, members};
-
-/// Who reads.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reader {
-    /// Who answers for the federation: a node, and active members who are operators,
-    /// copayers, staff or auditors. They see everything.
-    Officer,
-    /// The agent of the machine with this id.
-    Machine(String),
-    /// The member with this id.
-    Member(String),
-    /// Somebody whom the federation does not know.
-    Anybody,
-}
+use crate::sites::{people, rights};
+use crate::{StateRead, machines};
 
 /// Who may see what has a topic, beside officers.
 #[derive(Clone, Copy)]
 pub(crate) enum Audience {
     /// Everybody: prices, goods, who the nodes are.
     Everybody,
-    /// The machine that the topic names.
+    /// Whoever may know of its site, by their id if they are a member; and the machine that
+    /// the topic names.
+    Visitors(fn(&dyn StateRead, Option<&str>, &Event) -> bool),
+    /// The machine that the topic names, and staff of its site.
     Machine,
-    /// The members whose it is.
+    /// The members whose it is, and staff of their homes.
     Member(fn(&dyn StateRead, &Event) -> Whose),
-    /// As well the members whose it is as the machine that the topic names.
+    /// As well the members whose it is as the machine that the topic names, and its staff.
     Sale(fn(&dyn StateRead, &Event) -> Whose),
     /// Nobody else.
     Officers,
@@ -46,11 +36,30 @@ pub(crate) enum Audience {
 pub(crate) enum Whose {
     /// The members' with these ids; with none the federation's.
     Members(Vec<String>),
+    /// One member's, at a site that need not be their home.
+    AtSite { member_id: String, site_id: String },
     /// A guest's, who is known by nothing but the record's id.
     Guests,
 }
 
 impl Whose {
+    fn names(&self, id: &String) -> bool {
+        match self {
+            Self::Members(ids) => ids.contains(id),
+            Self::AtSite { member_id, .. } => member_id == id,
+            Self::Guests => false,
+        }
+    }
+
+    /// The sites whose staff looks after it.
+    fn sites(self, state: &dyn StateRead) -> Vec<String> {
+        match self {
+            Self::Members(ids) => ids.iter().map(|id| people::home(state, id)).collect(),
+            Self::AtSite { site_id, .. } => vec![site_id],
+            Self::Guests => Vec::new(),
+        }
+    }
+
     /// Those that are named, and who signed, if a member did.
     pub(crate) fn of<'a>(ids: impl IntoIterator<Item = &'a String>, signer: &str) -> Self {
         let signer = match Principal::decode(signer.as_bytes()) {
@@ -73,39 +82,6 @@ fn audiences() -> impl Iterator<Item = (&'static str, Audience)> {
     told.chain(HAPPENINGS)
 }
 
-/// Who the holder of `key` is, at this moment. A right that has ended leaves a member
-/// what is their own.
-#[must_use]
-pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
-    const OFFICERS: [Role; 4] = [Role::Operator, Role::Copayer, Role::Staff, Role::Auditor];
-    match Principal::find(state, key) {
-        Some(Principal::Node(_)) => Reader::Officer,
-        Some(Principal::Machine(id)) => match machines::find(state, &id) {
-            Ok(machine) if machine.enabled => Reader::Machine(id),
-            _ => Reader::Anybody,
-        },
-        Some(Principal::Member(id)) => {
-            let member = members::find(state, &id);
-            // A key with limits shows what is the member's own.
-            let limits = member.as_ref().and_then(|one| limits(one, key));
-            if limits
-                .as_ref()
-                .is_some_and(|limits| is_over(limits, tables::meta(state).time_ms))
-            {
-                return Reader::Anybody;
-            }
-            let active =
-                member.filter(|one| one.status() == MemberStatus::Active && limits.is_none());
-            let has = |role: &Role| active.as_ref().is_some_and(|one| has_role(one, *role));
-            match OFFICERS.iter().any(has) {
-                true => Reader::Officer,
-                false => Reader::Member(id),
-            }
-        }
-        None => Reader::Anybody,
-    }
-}
-
 /// Who may see what has a topic.
 fn audience_of(topic: &str) -> Audience {
     let found = audiences().find(|(of, _)| matches(of, topic));
@@ -118,20 +94,34 @@ pub(crate) fn may(reader: &Reader, audience: Audience) -> bool {
         Reader::Officer => true,
         Reader::Machine(_) => !matches!(audience, Audience::Member(_) | Audience::Officers),
         Reader::Member(_) => !matches!(audience, Audience::Machine | Audience::Officers),
-        Reader::Anybody => matches!(audience, Audience::Everybody),
+        Reader::Staff(_) => !matches!(audience, Audience::Officers),
+        Reader::Anybody => matches!(audience, Audience::Everybody | Audience::Visitors(_)),
     }
 }
 
 /// Whether a reader may see what is told under a topic.
 #[must_use]
 pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
+    let machine_id = topic.split('.').nth(1).unwrap_or_default();
+    let reads = |id: &str, site: &str| rights::has(state, id, site, Permission::Read);
+    let tends =
+        |id| machines::find(state, machine_id).is_ok_and(|machine| reads(id, &machine.site));
     match (reader, audience_of(topic)) {
         (Reader::Officer, _) | (_, Audience::Everybody) => true,
-        (Reader::Machine(id), Audience::Machine | Audience::Sale(_)) => {
-            topic.split('.').nth(1) == Some(id)
+        (Reader::Machine(id), Audience::Machine | Audience::Sale(_) | Audience::Visitors(_))
+            if id == machine_id =>
+        {
+            true
         }
+        (_, Audience::Visitors(is_shown)) => is_shown(state, reader.member_id(), event),
         (Reader::Member(id), Audience::Member(whose) | Audience::Sale(whose)) => {
-            matches!(whose(state, event), Whose::Members(ids) if ids.contains(id))
+            whose(state, event).names(id)
+        }
+        (Reader::Staff(id), Audience::Machine) => tends(id),
+        (Reader::Staff(id), Audience::Sale(whose)) => whose(state, event).names(id) || tends(id),
+        (Reader::Staff(id), Audience::Member(whose)) => {
+            let whose = whose(state, event);
+            whose.names(id) || whose.sites(state).iter().any(|site| reads(id, site))
         }
         _ => false,
     }
@@ -181,6 +171,9 @@ pub fn topics(reader: &Reader) -> Vec<String> {
         match (reader, audience) {
             (Reader::Officer, _) => return vec![String::new()],
             (_, Audience::Everybody) => granted.push(topic.to_owned()),
+            (Reader::Machine(id), Audience::Visitors(_)) if topic.ends_with('.') => {
+                granted.push(format!("{topic}{id}"));
+            }
             // Some topics end with the machine, others go on.
             (Reader::Machine(id), Audience::Machine | Audience::Sale(_)) => {
                 granted.extend([format!("{topic}{id}"), format!("{topic}{id}.")]);
@@ -230,7 +223,7 @@ mod tests {
         for topic in [
             "machine.m1.order",
             "vend.m1",
-            "slot.m2",
+            "slot.m1",
             "price.EUR",
             "roster",
         ] {
@@ -242,6 +235,7 @@ mod tests {
             "refund",
             "payout",
             "vend.m10",
+            "slot.m2",
             "machine.m2.order",
         ] {
             assert!(!matches_any(&granted, topic), "{topic}");

@@ -5,8 +5,9 @@ use dctrl_proto::v1::{KeyLimits, Member, MemberStatus, Refusal};
 
 use crate::core::envelope::Envelope;
 use crate::core::refuse::{denied, ensure, unauth};
-use crate::core::scope::Scope;
+use crate::core::scope::{Scope, View};
 use crate::core::{keys, tables};
+use crate::sites::rights;
 use crate::{StateRead, members};
 
 /// The names of roles that a member record may carry.
@@ -31,6 +32,7 @@ pub(crate) enum Principal {
     Node(u32),
     Machine(String),
     Member(String),
+    Invitation(String),
 }
 
 impl Principal {
@@ -39,6 +41,7 @@ impl Principal {
             Self::Node(seat) => format!("node/{seat}"),
             Self::Machine(id) => format!("machine/{id}"),
             Self::Member(id) => format!("member/{id}"),
+            Self::Invitation(id) => format!("invitation/{id}"),
         }
     }
 
@@ -48,6 +51,7 @@ impl Principal {
             "node" => id.parse().ok().map(Self::Node),
             "machine" => Some(Self::Machine(id.to_owned())),
             "member" => Some(Self::Member(id.to_owned())),
+            "invitation" => Some(Self::Invitation(id.to_owned())),
             _ => None,
         }
     }
@@ -135,27 +139,28 @@ impl Caller {
     pub(crate) fn has(&self, role: Role) -> bool {
         match (&self.principal, role) {
             (Principal::Node(_), Role::Node) | (Principal::Machine(_), Role::Machine) => true,
-            (Principal::Member(_), Role::Member) => true,
+            (Principal::Member(_), Role::Member) | (Principal::Invitation(_), Role::Invited) => {
+                true
+            }
             (Principal::Member(_), _) => self.member.iter().any(|member| has_role(member, role)),
             _ => false,
         }
     }
 
-    /// Refuses whoever may not sign such an action.
-    pub(crate) fn may(&self, action: &Description, time_ms: u64) -> Result<(), Refusal> {
-        self.require(action.signers)?;
+    /// Refuses whoever may sign such an action nowhere. At which site, its guard asks.
+    pub(crate) fn may(&self, action: &Description, view: &View<'_>) -> Result<(), Refusal> {
+        if let Err(refusal) = self.require(action.signers) {
+            let at_a_site = |id| rights::has_somewhere(view.state, id, action.permission);
+            ensure(self.member_id().is_ok_and(at_a_site), || refusal)?;
+            self.require(&[Role::Member])?;
+        }
+        self.require_in_time(view.time_ms)?;
         let Some(limits) = &self.limits else {
             return Ok(());
         };
-        ensure(!is_over(limits, time_ms), || {
-            denied(
-                "key.expired",
-                "This key's time is over: sign with another one.",
-            )
-        })?;
         let listed = limits.actions.iter().any(|one| one == action.name);
-        let everybodys = limits.actions.is_empty() && action.signers.contains(&Role::Member);
-        ensure(listed || everybodys, || {
+        let usual = limits.desk || action.signers.contains(&Role::Member);
+        ensure(listed || (limits.actions.is_empty() && usual), || {
             let message = format!(
                 "This key may not sign {}: sign with another one.",
                 action.name
@@ -172,6 +177,32 @@ impl Caller {
                 denied("member.status", format!("Your membership is {status}."))
             })?;
         }
+        self.require_role(roles)
+    }
+
+    /// Refuses a key whose time is over.
+    pub(crate) fn require_in_time(&self, time_ms: u64) -> Result<(), Refusal> {
+        ensure(
+            !self.limits.iter().any(|limits| is_over(limits, time_ms)),
+            || {
+                denied(
+                    "key.expired",
+                    "This key's time is over: sign with another one.",
+                )
+            },
+        )
+    }
+
+    /// Refuses a key with limits.
+    pub(crate) fn require_full(&self) -> Result<(), Refusal> {
+        ensure(self.limits.is_none(), || {
+            let message = "Only a key without limits does this: sign with another one.";
+            denied("key.limited", message)
+        })
+    }
+
+    /// Refuses whoever holds none of `roles`.
+    pub(crate) fn require_role(&self, roles: &[Role]) -> Result<(), Refusal> {
         ensure(roles.iter().any(|role| self.has(*role)), || {
             denied(
                 "action.role",

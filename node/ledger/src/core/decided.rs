@@ -46,6 +46,7 @@ pub(crate) fn require_running(view: &View<'_>, part: FederationPart) -> Result<(
     let what = match part {
         FederationPart::Sales => "Sales",
         FederationPart::Payouts => "Payouts",
+        FederationPart::SignIns => "Sign-ins",
         FederationPart::Unspecified => "All",
     };
     let message = format!("{what} are paused by {}: {}", pause.by, pause.reason);

@@ -3,12 +3,14 @@
 //! What fails here has no author that the federation could answer, so that
 //! nothing of it may be kept.
 
-use dctrl_proto::action::{ACTION_BYTES_MAX, REQUEST_ID_BYTES, action_id};
-use dctrl_proto::v1::{ActionBody, Refusal, SignedAction};
+use dctrl_proto::action::{ACTION_BYTES_MAX, REQUEST_ID_BYTES, action_id, signing_bytes};
+use dctrl_proto::v1::{ActionBody, MemberKey, Refusal, SignedAction};
 use prost::Message;
 
 use crate::Claim;
+use crate::core::key_kinds;
 use crate::core::refuse::{ensure, invalid, precond, unauth};
+use crate::core::scope::Scope;
 
 /// An action may be signed at most so long before it expires: 24 h.
 pub const EXPIRY_AHEAD_MS_MAX: u64 = 24 * 60 * 60 * 1000;
@@ -25,22 +27,38 @@ pub(crate) struct Envelope {
 /// An action for this federation that says that `key` signed it.
 pub(crate) struct Unverified<'a> {
     envelope: Envelope,
-    signature: [u8; 64],
+    signature: Signature<'a>,
     body: &'a [u8],
 }
 
+enum Signature<'a> {
+    /// Judged together with the others of its block.
+    Ed25519([u8; 64]),
+    /// Of a key that the state has, if it has.
+    Other(Option<MemberKey>, &'a [u8]),
+}
+
 impl Unverified<'_> {
-    /// What is left to check.
-    pub(crate) fn claim(&self) -> Claim<'_> {
-        Claim {
+    /// What is left for others to check.
+    pub(crate) fn claim(&self) -> Option<Claim<'_>> {
+        let Signature::Ed25519(signature) = &self.signature else {
+            return None;
+        };
+        Some(Claim {
             key: &self.envelope.key,
-            signature: &self.signature,
+            signature,
             body: self.body,
-        }
+        })
     }
 
-    /// The action, once its claim has been judged.
-    pub(crate) fn judged(self, holds: bool) -> Result<Envelope, Refusal> {
+    /// The action, if it is genuine. `verdict` is that on its claim, where it has one.
+    pub(crate) fn judged(self, verdict: impl FnOnce() -> bool) -> Result<Envelope, Refusal> {
+        let holds = match self.signature {
+            Signature::Ed25519(_) => verdict(),
+            Signature::Other(key, signature) => {
+                key.is_some_and(|key| key_kinds::holds(&key, &signing_bytes(self.body), signature))
+            }
+        };
         ensure(holds, || {
             let message = "The signature does not belong to this key and body.";
             unauth("action.signature", message)
@@ -52,7 +70,7 @@ impl Unverified<'_> {
 /// Checks sizes and cluster: what is cheap.
 pub(crate) fn read<'a>(
     action: &'a SignedAction,
-    cluster: &[u8],
+    scope: &Scope<'_>,
 ) -> Result<Unverified<'a>, Refusal> {
     let length = action.encoded_len();
     ensure(length <= ACTION_BYTES_MAX, || {
@@ -60,10 +78,14 @@ pub(crate) fn read<'a>(
         invalid("action.size", "", message)
     })?;
     let key: [u8; 32] = exactly("key", &action.key)?;
-    let signature: [u8; 64] = exactly("signature", &action.signature)?;
+    let signature = if scope.rules() > 0 && action.signature.len() > 64 {
+        Signature::Other(key_kinds::find(scope, &key), &action.signature)
+    } else {
+        Signature::Ed25519(exactly("signature", &action.signature)?)
+    };
     let body = ActionBody::decode(action.body.as_slice())
         .map_err(|error| invalid("action.body", "body", format!("Not an action: {error}.")))?;
-    ensure(body.cluster == cluster, || {
+    ensure(body.cluster == scope.cluster(), || {
         let message = "The action is for another federation.";
         unauth("action.cluster", message)
     })?;

@@ -49,7 +49,7 @@ pub fn admit_all(
     signatures: &dyn Signatures,
 ) -> Vec<Result<Admitted, Refusal>> {
     let scope = Scope::present(state);
-    open(scope.cluster(), actions, signatures)
+    open(&scope, actions, signatures)
         .into_iter()
         .map(|envelope| admit_opened(&scope, now_ms, &envelope?))
         .collect()
@@ -122,7 +122,7 @@ pub fn apply_with(
     let actions: Vec<SignedAction> = block.transactions.iter().filter_map(decode).collect();
     let mut receipts = Vec::with_capacity(actions.len());
     let mut refused = block.transactions.len() - actions.len();
-    for envelope in open(scope.cluster(), &actions, signatures) {
+    for envelope in open(&scope, &actions, signatures) {
         match envelope.map_or(Ended::Void, |envelope| transaction(&mut scope, envelope)) {
             Ended::Void => refused += 1,
             Ended::Before => {}
@@ -171,20 +171,24 @@ fn realign(scope: &mut Scope<'_>) {
 /// Opens the envelopes; a refusal where one is not for this federation or not
 /// genuine. Their signatures are judged together.
 fn open(
-    cluster: &[u8],
+    scope: &Scope<'_>,
     actions: &[SignedAction],
     signatures: &dyn Signatures,
 ) -> Vec<Result<Envelope, Refusal>> {
-    let read = |action| envelope::read(action, cluster);
+    let read = |action| envelope::read(action, scope);
     let unverified: Vec<Result<Unverified<'_>, Refusal>> = actions.iter().map(read).collect();
-    let claims: Vec<Claim<'_>> = unverified.iter().flatten().map(Unverified::claim).collect();
+    let claims: Vec<Claim<'_>> = unverified
+        .iter()
+        .flatten()
+        .filter_map(Unverified::claim)
+        .collect();
     let verdicts = signatures.hold(&claims);
     assert_eq!(verdicts.len(), claims.len(), "each claim has a verdict");
     let mut verdicts = verdicts.into_iter();
     let mut next = || verdicts.next().expect("each claim has a verdict");
     unverified
         .into_iter()
-        .map(|unverified| unverified?.judged(next()))
+        .map(|unverified| unverified?.judged(&mut next))
         .collect()
 }
 

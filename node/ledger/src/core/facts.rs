@@ -108,6 +108,21 @@ pub fn page(
     cursor: &[u8],
     events_max: usize,
 ) -> Result<Page, Refusal> {
+    page_within(state, reader, topics, &|_| true, cursor, events_max)
+}
+
+/// [`page`] for a reader who has bound themselves to the topics that are `allowed`.
+///
+/// # Errors
+/// As [`page`].
+pub fn page_within(
+    state: &dyn StateRead,
+    reader: &Reader,
+    topics: &[String],
+    allowed: &dyn Fn(&str) -> bool,
+    cursor: &[u8],
+    events_max: usize,
+) -> Result<Page, Refusal> {
     let (mut number, mut after) = parse(cursor)?;
     let mut page = Growing::new(state, topics, events_max);
     while let Some(source) = source_from(number) {
@@ -122,7 +137,7 @@ pub fn page(
             for (key, value) in &rows {
                 let fact = (source.fact)(state, key, value);
                 let sees = |fact: &Fact| audience::sees(state, reader, &fact.topic, &fact.event);
-                let fact = fact.filter(sees);
+                let fact = fact.filter(|fact| allowed(&fact.topic)).filter(sees);
                 let is_shown = fact.is_some();
                 if !page.takes(fact) {
                     return Ok(page.ends(cursor(&reached, &shown)));

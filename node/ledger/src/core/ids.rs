@@ -31,6 +31,15 @@ pub(crate) fn id(field: &str, value: &str) -> Result<(), Refusal> {
     })
 }
 
+/// An id, or nothing.
+pub(crate) fn id_or_none(field: &str, value: &str) -> Result<(), Refusal> {
+    if value.is_empty() {
+        Ok(())
+    } else {
+        id(field, value)
+    }
+}
+
 /// A slot: 1 to 16 letters, digits and `-`, such as `A1`.
 pub(crate) fn slot(field: &str, value: &str) -> Result<(), Refusal> {
     let fits = (1..=SLOT_BYTES_MAX).contains(&value.len())
@@ -66,6 +75,31 @@ pub(crate) fn text(field: &str, value: &str) -> Result<(), Refusal> {
             "text.format",
             field,
             format!("A text is at most {TEXT_BYTES_MAX} bytes, without control characters."),
+        )
+    })
+}
+
+/// A name that people choose: text without characters that are not seen, or that turn the line
+/// around. The joiners that Persian and Indic names need are allowed beside such letters.
+pub(crate) fn name(field: &str, value: &str) -> Result<(), Refusal> {
+    text(field, value)?;
+    let before = std::iter::once(' ').chain(value.chars());
+    let hides = before
+        .zip(value.chars())
+        .any(|(before, letter)| match letter {
+            '\u{200c}' | '\u{200d}' => before < '\u{600}',
+            '\u{ad}'
+            | '\u{200b}'..='\u{200f}'
+            | '\u{2028}'..='\u{202e}'
+            | '\u{2060}'..='\u{206f}'
+            | '\u{feff}' => true,
+            _ => false,
+        });
+    ensure(!hides && !value.trim_ascii().is_empty(), || {
+        invalid(
+            "name.format",
+            field,
+            "A name has some characters, and none that cannot be seen.",
         )
     })
 }

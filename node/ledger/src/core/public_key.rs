@@ -1,4 +1,4 @@
-//! Which Ed25519 keys may become a node's.
+//! Which Ed25519 keys may be registered.
 //!
 //! The same rule as the consensus has for its rosters, which this crate does
 //! not import: a canonical encoding of a curve point that is not of small

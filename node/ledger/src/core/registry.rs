@@ -16,7 +16,7 @@ pub(crate) trait Action: Payload {
     /// What the guard found out and the execution needs.
     type Plan;
 
-    /// Whether the guard itself asks who signs, since members who are suspended may, too.
+    /// Whether members who are suspended may sign it, too, and with any of their keys.
     const ALSO_SUSPENDED: bool = false;
 
     /// Reads the payload as the program's rules with this number know it: what came with
@@ -76,7 +76,7 @@ impl ActionKind {
         caller: &Caller,
         payload: &[u8],
     ) -> Result<(), Refusal> {
-        self.admit(caller, view.time_ms)?;
+        self.admit(caller, view)?;
         (self.guard)(view, caller, payload)
     }
 
@@ -87,15 +87,16 @@ impl ActionKind {
         caller: &Caller,
         payload: &[u8],
     ) -> Result<String, Refusal> {
-        self.admit(caller, scope.time_ms())?;
+        self.admit(caller, &scope.view())?;
         (self.run)(scope, caller, payload)
     }
 
-    fn admit(&self, caller: &Caller, time_ms: u64) -> Result<(), Refusal> {
+    fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
         if self.also_suspended {
-            return Ok(());
+            caller.require_role(self.description.signers)?;
+            return caller.require_in_time(view.time_ms);
         }
-        caller.may(self.description, time_ms)
+        caller.may(self.description, view)
     }
 }
 

@@ -10,11 +10,14 @@ use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::founded::overruled;
 use crate::core::genesis::check_policy;
-use crate::core::refuse::{aborted, ensure, exists, invalid, not_found, precond};
+use crate::core::refuse::{aborted, ensure, exists, invalid, precond};
+use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, decided, ids, public_key};
+use crate::invitations::issue;
 use crate::members::{self, check_member, is_operator};
-use crate::payouts;
+use crate::sites::handover;
+use crate::{catalogue, payouts};
 
 /// Refuses what could not be carried out now.
 pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal> {
@@ -34,6 +37,12 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         }
         Kind::Member(change) => changed(view.state, change).map(drop),
         Kind::Recovery(recovery) => recovered(view.state, recovery).map(drop),
+        Kind::Site(owner) => handover::check(view.state, owner),
+        Kind::Invitation(invitation) => issue::check_decided(view, invitation),
+        Kind::Product(change) => {
+            change.check()?;
+            catalogue::next_version(view.state, change).map(drop)
+        }
         Kind::Resume(resume) => {
             let mut paused = view.decided.paused.iter();
             ensure(paused.any(|one| one.part == resume.part), || {
@@ -83,6 +92,14 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision) {
             let mut rules = decided::present(scope);
             rules.paused.retain(|one| one.part != resume.part);
             decided::keep(scope, rules);
+        }
+        Some(Kind::Site(owner)) => handover::carry_out(scope, owner),
+        Some(Kind::Invitation(invitation)) => {
+            issue::carry_out(scope, invitation.clone(), "");
+        }
+        Some(Kind::Product(change)) => {
+            let product = catalogue::next_version(scope, change).expect("it was checked");
+            catalogue::save_product(scope, product);
         }
         None => {}
     }
@@ -174,10 +191,7 @@ fn changed(state: &dyn StateRead, change: &MemberChange) -> Result<Member, Refus
 
 /// The member who has lost their keys, with the new one.
 fn recovered(state: &dyn StateRead, recovery: &KeyRecovery) -> Result<Member, Refusal> {
-    let mut member = members::find(state, &recovery.member_id).ok_or_else(|| {
-        let message = format!("There is no member {}.", recovery.member_id);
-        not_found("member", message)
-    })?;
+    let mut member = members::require(state, &recovery.member_id)?;
     let decides = ["operator", "copayer"];
     ensure(
         !member

@@ -1,10 +1,11 @@
 //! Reads of decisions.
 
-use dctrl_proto::v1::Genesis;
+use dctrl_proto::v1::{FederationPart, Genesis, Refusal};
 
 use crate::StateRead;
 use crate::core::decided;
 use crate::core::founded::Founded;
+use crate::core::scope::Scope;
 
 /// The rules in force: the genesis with what was decided since in the place of what it said.
 #[must_use]
@@ -17,4 +18,12 @@ pub fn rules(state: &dyn StateRead) -> Genesis {
 pub fn rules_since(state: &dyn StateRead) -> (u64, u64) {
     let decided = decided::present(state);
     (decided.policy_since_height, decided.payouts_since_height)
+}
+
+/// Whether a part of the federation runs.
+///
+/// # Errors
+/// Who has paused it, and why.
+pub fn running(state: &dyn StateRead, part: FederationPart) -> Result<(), Refusal> {
+    decided::require_running(&Scope::present(state).view(), part)
 }

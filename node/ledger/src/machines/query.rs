@@ -5,9 +5,10 @@ use dctrl_proto::v1::{Machine, MachineView, Refusal};
 use crate::StateRead;
 use crate::catalogue::query::slots;
 use crate::core::audience::{self, Reader};
-use crate::core::page::{Page, by_id};
+use crate::core::page::{Page, kept_by_id};
 use crate::core::scope::Scope;
 use crate::machines::{facts, keys, sellable};
+use crate::sites::rights;
 
 /// Machines by id, each with its slots and why it cannot be sold from; only `machine_id`
 /// unless it is empty. What a machine is busy with is shown to whoever may follow it.
@@ -21,12 +22,25 @@ pub fn machines(
     machine_id: &str,
     now_ms: u64,
 ) -> Page<MachineView> {
+    let is_known = |machine: &Machine| match reader {
+        Reader::Officer => true,
+        Reader::Machine(own) if *own == machine.id => true,
+        _ => rights::is_shown(state, reader.member_id(), &machine.site),
+    };
     let page = match machine_id {
-        "" => by_id(state, keys::MACHINES, limit, after, |one: &Machine| {
-            one.id.clone()
-        }),
+        "" => kept_by_id(
+            state,
+            keys::MACHINES,
+            limit,
+            after,
+            is_known,
+            |one: &Machine| one.id.clone(),
+        ),
         id => Page {
-            rows: super::find(state, id).into_iter().collect(),
+            rows: super::find(state, id)
+                .into_iter()
+                .filter(is_known)
+                .collect(),
             next: String::new(),
         },
     };

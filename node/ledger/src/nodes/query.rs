@@ -25,7 +25,7 @@ pub fn roster(state: &dyn StateRead) -> NodeRoster {
 pub fn seat_of(state: &dyn StateRead, key: &[u8]) -> Option<u32> {
     match Principal::find(state, key)? {
         Principal::Node(seat) => Some(seat),
-        Principal::Machine(_) | Principal::Member(_) => None,
+        Principal::Machine(_) | Principal::Member(_) | Principal::Invitation(_) => None,
     }
 }
 

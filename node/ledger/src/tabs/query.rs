@@ -18,6 +18,17 @@ pub fn tab(state: &dyn StateRead, member_id: &str) -> Result<TabView, Refusal> {
         .ok_or_else(|| not_found("member", format!("There is no member {member_id}.")))
 }
 
+/// Refuses a reader who may not see a member's tab, whether there is one or not.
+///
+/// # Errors
+/// UNAUTH for strangers, DENIED for the others.
+pub fn require_tab(state: &dyn StateRead, reader: &Reader, member_id: &str) -> Result<(), Refusal> {
+    if audience::shows(state, reader, || facts::tab(tabs::view(state, member_id))) {
+        return Ok(());
+    }
+    audience::require_officer(reader)
+}
+
 /// The tabs of the members that `reader` may see, by id.
 #[must_use]
 pub fn tabs(state: &dyn StateRead, reader: &Reader, limit: usize, after: &str) -> Page<TabView> {

@@ -51,6 +51,8 @@ fn name(event: &Event) -> Option<String> {
             let outpoint = it.payment?.outpoint?;
             format!("{}:{}", hex::encode(outpoint.txid), outpoint.vout)
         }
+        Event::Site(it) => it.site?.id,
+        Event::Role(it) => it.member.map(|row| row.site_id + "/" + &row.member_id)?,
         Event::Slot(it) => it.slot?.slot,
         Event::Proposal(it) => hex::encode(it.proposal?.digest),
         Event::Tab(it) => it.tab?.tab?.member_id,
@@ -109,6 +111,8 @@ fn told(mut event: Event) -> Option<Event> {
         }
         Event::Proposal(it) if it.state() != dctrl_proto::v1::ProposalState::Open => return None,
         Event::Decision(it) if it.state() != dctrl_proto::v1::ProposalState::Open => return None,
+        Event::Site(it) if it.removed => return None,
+        Event::Role(it) if it.member.as_ref()?.roles.is_empty() => return None,
         // Says to people what has just happened.
         Event::Decision(it) => it.detail.clear(),
         Event::Proposal(it) => it.detail.clear(),

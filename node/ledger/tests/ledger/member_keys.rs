@@ -5,7 +5,7 @@ use dctrl_ledger::query;
 use dctrl_proto::member_key::key_proof_bytes;
 use dctrl_proto::v1::{
     FederationPart, FederationPause, KeyAdd, KeyLimits, KeyRevoke, MemberKey, Refusal, TabTransfer,
-    TimeTick,
+    TimeTick, TokenRevoke,
 };
 
 use crate::common::payouts::{CAROL, with_payouts};
@@ -28,7 +28,7 @@ fn add(
             key: Key::new(new).public(),
             label: "phone".into(),
             limits,
-            since_ms: 0,
+            ..MemberKey::default()
         }),
         proof: Key::new(new).sign(&key_proof_bytes(&federation.cluster, member)),
     };
@@ -92,7 +92,7 @@ fn a_key_with_limits_does_no_more_than_they_say() {
     let limits = KeyLimits {
         expires_at_ms: START_MS + 30 * HOUR_MS,
         day_sats_max: 1000,
-        actions: Vec::new(),
+        ..KeyLimits::default()
     };
     add(&mut federation, ALICE, "alice", PHONE, Some(limits)).unwrap();
     give(&mut federation, PHONE, 600).unwrap();
@@ -161,4 +161,21 @@ fn a_copayer_goes_on_deciding_with_the_key_that_they_named() {
     let rules = query::rules(&federation.state);
     let carol = rules.members.iter().find(|one| one.id == "carol").unwrap();
     assert_eq!(carol.key, Key::new(LAPTOP).public());
+}
+
+#[test]
+fn a_revoked_session_is_its_owners_alone_and_forgotten_when_none_can_last() {
+    let mut federation = Federation::new();
+    add(&mut federation, ALICE, "alice", PHONE, None).unwrap();
+    federation
+        .submit(ALICE, &TokenRevoke { id: "s1".into() })
+        .unwrap();
+    let revoked = |federation: &Federation| {
+        [PHONE, OPERATOR]
+            .map(|seed| query::is_revoked(&federation.state, &Key::new(seed).public(), "s1"))
+    };
+    federation.wait(30 * 24 * HOUR_MS);
+    assert_eq!(revoked(&federation), [true, false]);
+    federation.wait(24 * HOUR_MS);
+    assert_eq!(revoked(&federation), [false, false]);
 }

@@ -233,6 +233,37 @@ impl Browser<'_> {
         self.read("body").await
     }
 
+    /// Waits until these words are on the page.
+    pub(super) async fn shows(&self, words: &str) -> Result<()> {
+        until(SHOWN_LIMIT, format!("{words:?} to be shown"), async || {
+            let text = self.text().await?;
+            ensure!(text.contains(words), "{text}");
+            Ok(Some(()))
+        })
+        .await
+    }
+
+    /// What a button's form would send.
+    pub(super) async fn form_of(&self, button: &str) -> Result<String> {
+        self.read(button).await?;
+        let script = "return `${new URLSearchParams(new FormData(document.querySelector(arguments[0]).form))}`";
+        let sent = self.client.execute(script, vec![json!(button)]).await?;
+        sent.as_str().map(str::to_owned).context("there is no form")
+    }
+
+    /// As it sends them.
+    pub(super) async fn cookies(&self) -> Result<String> {
+        let all = self.client.get_all_cookies().await?;
+        Ok(all
+            .iter()
+            .map(|one| format!("{}={}; ", one.name(), one.value()))
+            .collect())
+    }
+
+    pub(super) async fn forget_cookie(&self, name: &str) -> Result<()> {
+        Ok(self.client.delete_cookie(name).await?)
+    }
+
     /// Touches something, and says after how many milliseconds `css` was there.
     pub(super) async fn touch_until(&self, touched: &str, css: &str) -> Result<u128> {
         self.read(touched).await?;
@@ -277,8 +308,8 @@ impl Browser<'_> {
                 );
             }
         }
-        self.client.issue_cmd(window(PLAIN.size)).await?;
-        self.picture(name, "narrow").await?;
+        self.whole(self.kind.size, name, "whole").await?;
+        self.whole(PLAIN.size, name, "narrow").await?;
         self.client.issue_cmd(window(self.kind.size)).await?;
         let (width, height) = self.kind.size;
         self.studio
@@ -286,6 +317,18 @@ impl Browser<'_> {
             .borrow_mut()
             .push(format!("{name} {width}x{height}"));
         Ok(())
+    }
+
+    /// A picture of all of a page, however long it is.
+    async fn whole(&self, (width, height): (u32, u32), name: &str, how: &str) -> Result<()> {
+        self.client.issue_cmd(window((width, height))).await?;
+        let long = self
+            .client
+            .execute("return document.documentElement.scrollHeight", Vec::new());
+        self.client
+            .issue_cmd(window((width, serde_json::from_value(long.await?)?)))
+            .await?;
+        self.picture(name, how).await
     }
 
     /// Keeps a picture of a page that is no wider than its window.

@@ -70,7 +70,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 }
 
 /// A browser that may do all that the operator may.
-async fn open_office(federation: &Federation, office: &Browser<'_>, me: &str) -> Result<()> {
+pub(super) async fn open_office(
+    federation: &Federation,
+    office: &Browser<'_>,
+    me: &str,
+) -> Result<()> {
     office.open(me).await?;
     office.look("member-stranger").await?;
     office.write("[name=member_id]", "operator").await?;

@@ -3,6 +3,7 @@
 //! Every test starts a federation of its own, so all are ignored in a plain
 //! `cargo test`; `cargo xtask test` runs them, one at a time.
 
+mod access;
 mod acknowledged;
 mod agent_killed;
 mod backends;

@@ -119,6 +119,7 @@ impl Founding {
             consensus: None,
             payouts: Some(payout_rules()),
             rules: NEWEST,
+            sites: Vec::new(),
         };
         let cluster = cluster_id(&genesis);
         let mut setting = Setting::new(plan.nodes, rules.of(run), real);

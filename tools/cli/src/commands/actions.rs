@@ -22,6 +22,8 @@ struct Action {
     payload: &'static str,
     doc: String,
     signers: Vec<String>,
+    /// The same in words, with what it takes at a site.
+    signed_by: String,
     fields: Vec<Field>,
     example: &'static str,
 }
@@ -55,13 +57,14 @@ fn describe(action: &Description, message: Message) -> Action {
         signers: signers
             .map(|role| format!("{role:?}").to_lowercase())
             .collect(),
+        signed_by: action.signed_by(),
         fields: message.fields,
         example: action.example,
     }
 }
 
 fn human(action: &Action) -> String {
-    let signers = action.signers.join(", ");
+    let signers = &action.signed_by;
     let mut text = format!(
         "{}  {}\n    signed by: {signers}\n",
         action.name, action.doc

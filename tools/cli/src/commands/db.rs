@@ -63,6 +63,28 @@ pub fn run(command: &DbCommand, json: bool) -> Result<(), Failure> {
         node.arg("--log").arg(log);
     }
     node.args(json.then_some("--json"));
+    become_node(&mut node)
+}
+
+/// `dctrl log`.
+#[derive(Clone, Debug, Subcommand)]
+pub enum LogCommand {
+    /// Whether it is complete and unchanged; else the entry or the gap is named
+    Verify {
+        /// The log's folder, such as log/events
+        dir: PathBuf,
+    },
+}
+
+/// [`run`] for the event log.
+///
+/// # Errors
+/// As [`run`].
+pub fn log(LogCommand::Verify { dir }: &LogCommand) -> Result<(), Failure> {
+    become_node(Command::new(program()).args(["verify-log", "--"]).arg(dir))
+}
+
+fn become_node(node: &mut Command) -> Result<(), Failure> {
     let error = node.exec();
     Err(anyhow!("cannot run {PROGRAM}, which looks at a node's data: {error}").into())
 }

@@ -14,8 +14,8 @@ use dctrl_proto::{
     proposal::decision_id,
     v1::{
         Decision, DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPart,
-        FederationPause, FederationResume, FederationRules, GetFacts, KeyRecovery, MemberChange,
-        OpenDecision, bus_body::Event, decision::Kind,
+        FederationPause, FederationResume, FederationRules, KeyRecovery, MemberChange,
+        OpenDecision, SiteOwner, bus_body::Event, decision::Kind,
     },
 };
 use serde::Serialize;
@@ -27,6 +27,7 @@ use crate::{
         federation::rules::change,
         key::KeyArg,
         members::{Role, StatusArg},
+        products::ProductArgs,
     },
     context::Context,
     failure::Failure,
@@ -34,7 +35,7 @@ use crate::{
 };
 
 /// A day in milliseconds.
-const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// What operators decide together.
 #[derive(Debug, Subcommand)]
@@ -82,6 +83,29 @@ pub enum DecisionsCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
+    /// Propose whose a site is: one that is everybody's so far, or whose operator is gone
+    ProposeSite {
+        /// The site's id
+        site: String,
+        /// The member who is its only operator from then on
+        #[arg(long, value_name = "ID")]
+        operator: String,
+        /// A further machine that stands there from then on; may be repeated
+        #[arg(long, value_name = "ID")]
+        machine: Vec<String>,
+        /// How to propose.
+        #[command(flatten)]
+        propose: ProposeArgs,
+    },
+    /// Propose the name or price of a product that several operators sell
+    ProposeProduct {
+        /// What changes.
+        #[command(flatten)]
+        product: ProductArgs,
+        /// How to propose.
+        #[command(flatten)]
+        propose: ProposeArgs,
+    },
     /// Propose that what was paused goes on
     ProposeResume {
         /// What was paused
@@ -95,7 +119,7 @@ pub enum DecisionsCommand {
     Approve(IdArgs),
     /// Take back a proposal or your approval, or object to a new key for yourself
     Withdraw(IdArgs),
-    /// Stop all sales or payouts at once, alone; it takes a decision to go on
+    /// Stop all sales, payouts or sign-ins at once, alone; it takes a decision to go on
     Pause {
         /// What stops
         #[arg(value_enum)]
@@ -115,6 +139,7 @@ pub enum DecisionsCommand {
 pub enum Part {
     Sales,
     Payouts,
+    SignIns,
 }
 
 impl From<Part> for FederationPart {
@@ -122,6 +147,7 @@ impl From<Part> for FederationPart {
         match part {
             Part::Sales => Self::Sales,
             Part::Payouts => Self::Payouts,
+            Part::SignIns => Self::SignIns,
         }
     }
 }
@@ -176,6 +202,13 @@ pub async fn run(context: &mut Context, command: DecisionsCommand) -> Result<(),
         DecisionsCommand::ProposeRules { file, propose } => {
             propose_rules(context, &file, propose).await
         }
+        DecisionsCommand::ProposeProduct {
+            product,
+            propose: args,
+        } => {
+            let change = product.change(context).await?;
+            propose(context, Kind::Product(change), 0, args).await
+        }
         DecisionsCommand::Approve(args) => approve(context, args).await,
         DecisionsCommand::Withdraw(args) => {
             let decision_id = args.id;
@@ -198,7 +231,7 @@ pub async fn run(context: &mut Context, command: DecisionsCommand) -> Result<(),
     }
 }
 
-/// What the commands propose that are about people and pauses.
+/// What the commands propose that are about people, sites and pauses.
 fn proposed(command: DecisionsCommand) -> Option<(Kind, ProposeArgs)> {
     Some(match command {
         DecisionsCommand::ProposeMember {
@@ -231,6 +264,19 @@ fn proposed(command: DecisionsCommand) -> Option<(Kind, ProposeArgs)> {
                 key: public_key.public.to_vec(),
             };
             (Kind::Recovery(recovery), propose)
+        }
+        DecisionsCommand::ProposeSite {
+            site,
+            operator,
+            machine,
+            propose,
+        } => {
+            let owner = SiteOwner {
+                site_id: site,
+                operator_id: operator,
+                machine_ids: machine,
+            };
+            (Kind::Site(owner), propose)
         }
         DecisionsCommand::ProposeResume { part, propose } => {
             let part = FederationPart::from(part).into();
@@ -310,28 +356,12 @@ async fn propose(
 /// Asks for all pages of them.
 pub(crate) async fn known(context: &Context) -> Result<Known, Failure> {
     let mut known = Known::default();
-    let mut cursor = Vec::new();
-    loop {
-        let request = GetFacts {
-            topics: ["decision", "rules"].map(str::to_owned).to_vec(),
-            cursor,
-            events_max: 0,
-        };
-        let reply = context
-            .nodes
-            .query(async |mut client| client.get_facts(request.clone()).await)
-            .await?
-            .reply;
-        for body in reply.events {
-            match body.event {
-                Some(Event::Decision(one)) => known.open.extend(one.decision),
-                Some(Event::Rules(one)) => known.rules = one.rules.unwrap_or_default(),
-                _ => {}
-            }
+    for event in super::facts::all(context, &["decision", "rules"]).await? {
+        match event {
+            Event::Decision(one) => known.open.extend(one.decision),
+            Event::Rules(one) => known.rules = one.rules.unwrap_or_default(),
+            _ => {}
         }
-        if !reply.more {
-            return Ok(known);
-        }
-        cursor = reply.cursor;
     }
+    Ok(known)
 }

@@ -1,10 +1,16 @@
 //! `dctrl doctor`: what needs a person now, and with which command. The desk, a node's page,
 //! is the same for who has a browser.
 
-use dctrl_proto::v1::{GetStatusRequest, ListRequest, PayoutState};
+use dctrl_proto::{
+    action::Payload,
+    v1::{
+        CallerReply, GetCallerRequest, GetStatusRequest, ListRequest, PayoutState, SlotRestock,
+        Vend, VendResolve,
+    },
+};
 use serde::Serialize;
 
-use super::decisions;
+use super::{decisions, sites};
 use crate::{context::Context, failure::Failure, table::printable, text::sats};
 
 /// Rows of each list that are looked at.
@@ -26,8 +32,19 @@ struct Need {
 pub async fn run(context: &mut Context) -> Result<(), Failure> {
     let mut needs = alerts(context).await?;
     needs.extend(decided(context).await?);
-    needs.extend(money(context).await?);
-    needs.extend(machines(context).await?);
+    // Who is no member, or not known as one, is shown all that the node shows them.
+    let asked = context
+        .nodes
+        .query(async |mut client| client.get_caller(GetCallerRequest::default()).await);
+    let caller = asked
+        .await
+        .ok()
+        .map(|answer| answer.reply)
+        .filter(|it| it.member.is_some());
+    if caller.as_ref().is_none_or(CallerReply::is_officer) {
+        needs.extend(payouts(context).await?);
+    }
+    needs.extend(machines(context, caller.as_ref()).await?);
     context.out.show(&needs, |needs| words(needs))
 }
 
@@ -69,7 +86,7 @@ async fn decided(context: &Context) -> Result<Vec<Need>, Failure> {
     Ok(open.chain(paused).collect())
 }
 
-async fn money(context: &Context) -> Result<Vec<Need>, Failure> {
+async fn payouts(context: &Context) -> Result<Vec<Need>, Failure> {
     let payouts = context
         .nodes
         .query(async |mut client| client.list_payouts(rows()).await)
@@ -81,7 +98,7 @@ async fn money(context: &Context) -> Result<Vec<Need>, Failure> {
         matches!(state, Proposed | Approved | Signing)
     };
     let waiting = payouts.into_iter().filter(|one| waits(one.state()));
-    let mut needs: Vec<Need> = waiting
+    let needs = waiting
         .map(|one| {
             let what = format!(
                 "a payout of {} waits for {}",
@@ -91,22 +108,25 @@ async fn money(context: &Context) -> Result<Vec<Need>, Failure> {
             need(what, format!("dctrl payout review {}", one.id))
         })
         .collect();
+    Ok(needs)
+}
+
+fn to_resolve(vend: &Vend) -> Need {
+    let (machine, slot) = (&vend.machine_id, &vend.slot);
+    let what = format!("did it come out of {machine}, slot {slot}? Look into the machine");
+    let resolve = "--outcome dispensed|credited --reason …";
+    need(what, format!("dctrl vend resolve {} {resolve}", vend.id))
+}
+
+/// At the machines that the caller looks after.
+async fn machines(context: &Context, caller: Option<&CallerReply>) -> Result<Vec<Need>, Failure> {
+    let sites = sites::known(context).await?.sites;
     let uncertain = context
         .nodes
         .query(async |mut client| client.list_uncertain(rows()).await)
         .await?
         .reply
         .vends;
-    needs.extend(uncertain.into_iter().map(|vend| {
-        let (machine, slot) = (&vend.machine_id, &vend.slot);
-        let what = format!("did it come out of {machine}, slot {slot}? Look into the machine");
-        let resolve = "--outcome dispensed|credited --reason …";
-        need(what, format!("dctrl vend resolve {} {resolve}", vend.id))
-    }));
-    Ok(needs)
-}
-
-async fn machines(context: &Context) -> Result<Vec<Need>, Failure> {
     let machines = context
         .nodes
         .query(async |mut client| client.list_machines(rows()).await)
@@ -115,7 +135,21 @@ async fn machines(context: &Context) -> Result<Vec<Need>, Failure> {
         .machines;
     let mut needs = Vec::new();
     for view in machines {
-        let id = view.machine.unwrap_or_default().id;
+        let machine = view.machine.unwrap_or_default();
+        let (id, may) = (&machine.id, |action| {
+            caller.is_none_or(|it| it.may(action, &machine.site, &sites))
+        });
+        if may(VendResolve::ACTION) {
+            needs.extend(
+                uncertain
+                    .iter()
+                    .filter(|vend| vend.machine_id == *id)
+                    .map(to_resolve),
+            );
+        }
+        if !may(SlotRestock::ACTION) {
+            continue;
+        }
         if !view.not_sellable.is_empty() {
             needs.push(need(
                 format!("{id} does not sell: {}", view.not_sellable),

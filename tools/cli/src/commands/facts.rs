@@ -1,7 +1,7 @@
 //! `dctrl facts`: every record there is, by topic.
 
 use clap::Args;
-use dctrl_proto::v1::GetFacts;
+use dctrl_proto::v1::{GetFacts, bus_body::Event};
 use serde::Serialize;
 
 use crate::{context::Context, failure::Failure, output::Answered, table::printable};
@@ -20,7 +20,7 @@ pub struct FactsArgs {
 struct Fact {
     topic: String,
     #[serde(flatten)]
-    event: dctrl_proto::v1::bus_body::Event,
+    event: Event,
 }
 
 /// Runs `dctrl facts`.
@@ -50,5 +50,25 @@ pub async fn run(context: &mut Context, args: FactsArgs) -> Result<(), Failure> 
             return Ok(());
         }
         cursor = reply.cursor;
+    }
+}
+
+/// All records of topics that have few.
+pub(super) async fn all(context: &Context, topics: &[&str]) -> Result<Vec<Event>, Failure> {
+    let mut request = GetFacts {
+        topics: topics.iter().map(ToString::to_string).collect(),
+        ..GetFacts::default()
+    };
+    let mut all = Vec::new();
+    loop {
+        let asked = context
+            .nodes
+            .query(async |mut client| client.get_facts(request.clone()).await);
+        let page = asked.await?.reply;
+        all.extend(page.events.into_iter().filter_map(|body| body.event));
+        if !page.more {
+            return Ok(all);
+        }
+        request.cursor = page.cursor;
     }
 }

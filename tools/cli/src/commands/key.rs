@@ -1,18 +1,18 @@
 //! `dctrl key`, and keys as arguments.
 
+mod foreign;
 pub(crate) mod own;
+pub(crate) mod token;
 
 use std::{
     path::{Path, PathBuf},
     str::FromStr,
-    time::SystemTime,
 };
 
 use clap::Subcommand;
-use dctrl_access::{Identity, token};
-use dctrl_proto::{genesis::cluster_id, v1::KeyRevoke};
+use dctrl_access::Identity;
+use dctrl_proto::v1::{KeyRevoke, TokenRevoke};
 use serde::Serialize;
-use serde_json::json;
 
 use crate::{
     context::{Context, load_identity},
@@ -42,7 +42,22 @@ pub enum KeyCommand {
         submit: SubmitArgs,
     },
     /// Print a token that shows a node who asks, for programs that use its API
-    Token,
+    Token {
+        /// What it reads.
+        #[command(flatten)]
+        scopes: token::ScopeArgs,
+        /// Each node takes it for one request
+        #[arg(long)]
+        once: bool,
+    },
+    /// End a token of yours at every node, with its streams
+    RevokeToken {
+        /// Its id, as `token --json` prints it
+        id: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
     /// Show the public keys of a key file
     Show {
         /// The key file
@@ -69,7 +84,12 @@ pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
             let context = &mut Context::new(global)?;
             return submit_and_show(context, &submit, &KeyRevoke { key }).await;
         }
-        KeyCommand::Token => return show_token(global),
+        KeyCommand::Token { scopes, once } => {
+            return token::show(&mut Context::new(global)?, scopes, once);
+        }
+        KeyCommand::RevokeToken { id, submit } => {
+            return submit_and_show(&mut Context::new(global)?, &submit, &TokenRevoke { id }).await;
+        }
         KeyCommand::New { file } => {
             let identity = Identity::generate().map_err(anyhow::Error::from)?;
             identity.save(&file).map_err(anyhow::Error::from)?;
@@ -87,15 +107,6 @@ pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
             keys.public_key, keys.curve_key
         )
     })
-}
-
-fn show_token(global: &Global) -> Result<(), Failure> {
-    let mut context = Context::new(global)?;
-    let cluster = cluster_id(context.genesis()?);
-    let token = token::issue(&context.identity()?, &cluster, SystemTime::now());
-    context
-        .out
-        .show(&json!({ "token": token }), |_| format!("{token}\n"))
 }
 
 /// A public key, named in hexadecimal or by a key file.

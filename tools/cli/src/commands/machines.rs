@@ -3,6 +3,7 @@
 mod sticker;
 
 use clap::Subcommand;
+use dctrl_access::Identity;
 use dctrl_proto::v1::{Machine, MachineList, MachineReset, MachineSet};
 
 use super::{find_row, status::yes};
@@ -43,6 +44,14 @@ pub enum MachinesCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
+    /// A machine's disk is lost or was copied: its keys are good for nothing from now on
+    Revoke {
+        /// The machine's id
+        id: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
     /// Start a new incarnation of a machine that lost its journal
     Reset {
         /// The machine's id
@@ -70,6 +79,7 @@ pub async fn run(context: &mut Context, command: MachinesCommand) -> Result<(), 
             context.out.answer(&answer, human)
         }
         MachinesCommand::Sticker(args) => sticker::run(context, args).await,
+        MachinesCommand::Revoke { id, submit } => revoke(context, &id, &submit).await,
         MachinesCommand::Set {
             id,
             site,
@@ -120,6 +130,19 @@ pub async fn run(context: &mut Context, command: MachinesCommand) -> Result<(), 
             .await
         }
     }
+}
+
+/// A machine always has keys, so it gets some that nobody keeps.
+async fn revoke(context: &mut Context, id: &str, submit: &SubmitArgs) -> Result<(), Failure> {
+    let missing = || Failure::not_found("machine", format!("there is no machine {id}"));
+    let nobody = Identity::generate().map_err(anyhow::Error::from)?;
+    let machine = Some(Machine {
+        key: nobody.public_key().to_vec(),
+        curve_key: nobody.curve_public().to_vec(),
+        enabled: false,
+        ..find(context, id).await?.ok_or_else(missing)?
+    });
+    submit_and_show(context, submit, &MachineSet { machine }).await
 }
 
 async fn find(context: &Context, id: &str) -> Result<Option<Machine>, Failure> {

@@ -21,21 +21,54 @@ pub enum ProductsCommand {
     List(PageArgs),
     /// Add a product, or change what is named here and keep the rest
     Set {
-        /// The product's id
-        id: String,
-        /// Name for people
-        #[arg(long)]
-        name: Option<String>,
-        /// Price: `1500` in sats, or in a currency `EUR:2.50`, `JPY:500`
-        #[arg(long, value_name = "PRICE", value_parser = typed::price)]
-        price: Option<Price>,
-        /// The version this change rests on [default: the present one]
-        #[arg(long, value_name = "VERSION")]
-        expected_version: Option<u64>,
+        /// What changes.
+        #[command(flatten)]
+        product: ProductArgs,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
+}
+
+/// What changes of a product.
+#[derive(clap::Args, Debug)]
+pub struct ProductArgs {
+    /// The product's id
+    id: String,
+    /// Name for people
+    #[arg(long)]
+    name: Option<String>,
+    /// Price: `1500` in sats, or in a currency `EUR:2.50`, `JPY:500`
+    #[arg(long, value_name = "PRICE", value_parser = typed::price)]
+    price: Option<Price>,
+    /// The version this change rests on [default: the present one]
+    #[arg(long, value_name = "VERSION")]
+    expected_version: Option<u64>,
+}
+
+impl ProductArgs {
+    /// With the rest as it is now.
+    pub(super) async fn change(self, context: &Context) -> Result<ProductSet, Failure> {
+        let Self {
+            id,
+            name,
+            price,
+            expected_version,
+        } = self;
+        let known = find_row!(context.nodes, list_products, products, |one| one.id == id);
+        let mut product = known.unwrap_or_else(|| Product {
+            name: id.clone(),
+            id,
+            ..Product::default()
+        });
+        let seen = product.version;
+        product.name = name.unwrap_or(product.name);
+        product.price = price.or(product.price);
+        Ok(ProductSet {
+            product: Some(product),
+            expected_version: expected_version.unwrap_or(seen),
+        })
+    }
 }
 
 /// Runs `dctrl products …`.
@@ -51,26 +84,8 @@ pub async fn run(context: &mut Context, command: ProductsCommand) -> Result<(), 
                 .await?;
             context.out.answer(&answer, human)
         }
-        ProductsCommand::Set {
-            id,
-            name,
-            price,
-            expected_version,
-            submit,
-        } => {
-            let known = find_row!(context.nodes, list_products, products, |one| one.id == id);
-            let mut product = known.unwrap_or_else(|| Product {
-                name: id.clone(),
-                id,
-                ..Product::default()
-            });
-            let seen = product.version;
-            product.name = name.unwrap_or(product.name);
-            product.price = price.or(product.price);
-            let payload = ProductSet {
-                product: Some(product),
-                expected_version: expected_version.unwrap_or(seen),
-            };
+        ProductsCommand::Set { product, submit } => {
+            let payload = product.change(context).await?;
             submit_and_show(context, &submit, &payload).await
         }
     }

@@ -65,6 +65,7 @@ pub fn genesis(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
         consensus: None,
         payouts: Some(payout_rules(keys)),
         rules: NEWEST,
+        sites: Vec::new(),
     }
 }
 

@@ -446,6 +446,15 @@ impl dctrl_server::Dctrl for Script {
         }))
     }
 
+    async fn get_caller(
+        &self,
+        _: Request<dctrl_proto::v1::GetCallerRequest>,
+    ) -> Answer<dctrl_proto::v1::CallerReply> {
+        Err(tonic::Status::unimplemented(
+            "as a node of the first release",
+        ))
+    }
+
     async fn get_dag(&self, request: Request<GetDagRequest>) -> Answer<DagReply> {
         let mut dag = self.dag.clone();
         let shown = request.into_inner().events_max as usize;

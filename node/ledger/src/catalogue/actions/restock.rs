@@ -1,5 +1,6 @@
 //! `slot.restock`: goods put into a slot, or found missing.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Slot, SlotRestock};
 
 use crate::catalogue::{self, CAPACITY_MAX, stock};
@@ -8,6 +9,7 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::sites::rights;
 
 impl Action for SlotRestock {
     type Plan = Slot;
@@ -33,7 +35,10 @@ impl Action for SlotRestock {
         })
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Slot, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Slot, Refusal> {
+        if view.rules > 0 {
+            rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
+        }
         let mut slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;
         let (stock, held) = (u64::from(slot.stock), u64::from(slot.held));
         let before = stock + u64::from(self.added);

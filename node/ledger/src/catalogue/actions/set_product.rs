@@ -1,17 +1,20 @@
 //! `product.set`: add a product or change its name or price.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::currency::{DECIMALS_MAX, decimals_of};
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{Product, ProductSet, Refusal};
+use dctrl_proto::v1::{Product, ProductSet, Refusal, Slot};
 use prost::{DecodeError, Message};
 
 use crate::catalogue::{self, facts, keys, rules_0};
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::money::SATS_MAX;
-use crate::core::refuse::{aborted, ensure, invalid};
+use crate::core::refuse::{aborted, denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::sites::{self, rights};
+use crate::{StateRead, machines};
 
 /// Checks a product's record in itself.
 pub(crate) fn check_product(at: &str, product: &Product) -> Result<(), Refusal> {
@@ -56,23 +59,50 @@ impl Action for ProductSet {
         check_product("product", product)
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Product, Refusal> {
-        let mut product = self.product.clone().unwrap_or_default();
-        let known = catalogue::product(view.state, &product.id);
-        let version = known.map_or(0, |known| known.version);
-        ensure(self.expected_version == version, || {
-            let expected = self.expected_version;
-            let message = format!("The product is at version {version}, not {expected}.");
-            aborted("product.version", message)
-        })?;
-        product.version = version + 1;
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Product, Refusal> {
+        let product = next_version(view.state, self)?;
+        if sites::all(view.state).next().is_some() {
+            require_all_sellers(view.state, caller, &product.id)?;
+        }
         Ok(product)
     }
 
     fn execute(self, product: Product, scope: &mut Scope<'_>, _: &Caller) -> String {
-        scope.put(keys::product(&product.id), &product);
         let id = product.id.clone();
-        scope.tell(facts::product(product));
+        save_product(scope, product);
         id
     }
+}
+
+/// A product has one price, so that whoever changes it does so wherever it is sold.
+fn require_all_sellers(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<(), Refusal> {
+    let slots = tables::rows::<Slot>(state, keys::SLOTS);
+    for slot in slots.filter(|slot| slot.product_id == id) {
+        let site = machines::find(state, &slot.machine_id)?.site;
+        rights::require(state, caller, ProductSet::ACTION, &site).map_err(|_| {
+            let message = "This takes the permission `prices` at each site that sells it. Make \
+                           a product of your own, or have the operators decide.";
+            denied("site.permission", message)
+        })?;
+    }
+    Ok(())
+}
+
+/// The product as it would be.
+pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result<Product, Refusal> {
+    let mut product = change.product.clone().unwrap_or_default();
+    let version = catalogue::product(state, &product.id).map_or(0, |known| known.version);
+    ensure(change.expected_version == version, || {
+        let expected = change.expected_version;
+        let message = format!("The product is at version {version}, not {expected}.");
+        aborted("product.version", message)
+    })?;
+    product.version = version + 1;
+    Ok(product)
+}
+
+/// Keeps a product, and tells.
+pub(crate) fn save_product(scope: &mut Scope<'_>, product: Product) {
+    scope.put(keys::product(&product.id), &product);
+    scope.tell(facts::product(product));
 }

@@ -1,5 +1,6 @@
 //! `slot.set`: say which product a machine's slot sells.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Slot, SlotSet};
 
 use crate::catalogue::{self, keys, stock};
@@ -8,7 +9,7 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, exhausted, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::machines;
+use crate::sites::rights;
 
 /// Units that a slot can hold at most.
 pub(crate) const CAPACITY_MAX: u32 = 10_000;
@@ -28,8 +29,8 @@ impl Action for SlotSet {
         })
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Slot, Refusal> {
-        machines::find(view.state, &self.machine_id)?;
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Slot, Refusal> {
+        rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
         let product = &self.product_id;
         ensure(catalogue::product(view.state, product).is_some(), || {
             not_found("product", format!("There is no product {product}."))

@@ -1,4 +1,4 @@
-//! `federation.pause`: one operator stops all sales or payouts, and more than half let them
+//! `federation.pause`: one operator stops sales, payouts or sign-ins, and more than half let them
 //! go on. A false alarm costs some hours, and a missed one the till.
 
 use dctrl_proto::v1::{FederationPart, FederationPause, FederationPaused, Refusal};
@@ -22,7 +22,7 @@ impl Action for FederationPause {
             )
         })?;
         ensure(self.part() != FederationPart::Unspecified, || {
-            let message = "Sales or payouts can be paused.";
+            let message = "Sales, payouts or sign-ins can be paused.";
             invalid("federation.part", "part", message)
         })
     }

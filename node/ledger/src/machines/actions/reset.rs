@@ -1,13 +1,15 @@
 //! `machine.reset`: a machine that lost its journal starts a new incarnation.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::order::NO_RECEIPT;
 use dctrl_proto::v1::{Machine, MachineReset, Refusal};
 
 use crate::core::caller::{Caller, Principal, hold_key};
-use crate::core::ids;
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::{ids, public_key};
+use crate::sites::rights;
 use crate::{machines, vends};
 
 impl Action for MachineReset {
@@ -21,8 +23,11 @@ impl Action for MachineReset {
         ids::bytes32("key", &self.key)
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Machine, Refusal> {
-        let machine = machines::find(view.state, &self.machine_id)?;
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
+        let machine = rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
+        if view.rules > 0 && !self.key.is_empty() {
+            public_key::check("key", &self.key)?;
+        }
         let holder = Principal::find(view.state, &self.key);
         let own = Principal::Machine(machine.id.clone());
         ensure(holder.is_none_or(|holder| holder == own), || {

@@ -1,15 +1,17 @@
 //! `machine.set`: register a machine or change its site, keys or whether it sells.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::order::NO_RECEIPT;
 use dctrl_proto::v1::{Machine, MachineSet, Refusal};
 use prost::{DecodeError, Message};
 
 use crate::core::caller::{Caller, Principal, hold_key};
-use crate::core::ids;
-use crate::core::refuse::{ensure, exists, invalid};
+use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::{ids, public_key};
 use crate::machines::{self, FIRST_INCARNATION, rules_0};
+use crate::sites::{self, rights};
 
 /// Checks the part of a machine's record that people decide.
 pub(crate) fn check_machine(at: &str, machine: &Machine) -> Result<(), Refusal> {
@@ -37,8 +39,21 @@ impl Action for MachineSet {
         check_machine("machine", machine)
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Machine, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
         let wanted = self.machine.clone().unwrap_or_default();
+        rights::require(view.state, caller, Self::ACTION, &wanted.site)?;
+        if let Ok(before) = machines::find(view.state, &wanted.id) {
+            rights::require(view.state, caller, Self::ACTION, &before.site)?;
+            let is_owned = |site| sites::find(view.state, site).is_some();
+            ensure(is_owned(&before.site) || !is_owned(&wanted.site), || {
+                let message = "This machine is everybody's. More than half of the operators \
+                               decide whose it becomes: propose it.";
+                denied("site.together", message)
+            })?;
+        }
+        if view.rules > 0 {
+            public_key::check("machine.key", &wanted.key)?;
+        }
         let holder = Principal::find(view.state, &wanted.key);
         let own = Principal::Machine(wanted.id.clone());
         ensure(holder.is_none_or(|holder| holder == own), || {

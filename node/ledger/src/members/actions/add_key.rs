@@ -5,22 +5,14 @@ use dctrl_proto::v1::{KeyAdd, Member, MemberKey, Refusal};
 
 use crate::core::caller::{Caller, Principal, is_over};
 use crate::core::money::SATS_MAX;
-use crate::core::refuse::{denied, ensure, exhausted, exists, invalid};
+use crate::core::refuse::{ensure, exhausted, exists, invalid, unauth};
 use crate::core::registry::{self, Action};
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, public_key, signatures, tables};
+use crate::core::{ids, key_kinds, tables};
 use crate::members::{self, KEYS_MAX, all_keys};
 
 /// Most actions that a key's limits name.
 const ACTIONS_MAX: usize = 32;
-
-/// Refuses a key that may not change keys.
-pub(super) fn require_full(caller: &Caller) -> Result<(), Refusal> {
-    ensure(caller.limits.is_none(), || {
-        let message = "Only a key without limits does this: sign with another one.";
-        denied("key.limited", message)
-    })
-}
 
 impl Action for KeyAdd {
     /// The member with the new key.
@@ -31,7 +23,7 @@ impl Action for KeyAdd {
             .key
             .as_ref()
             .ok_or_else(|| invalid("key", "key", "The key is missing."))?;
-        public_key::check("key.key", &key.key)?;
+        key_kinds::check(key)?;
         ids::text("key.label", &key.label)?;
         let limits = key.limits.clone().unwrap_or_default();
         ensure(limits.day_sats_max <= SATS_MAX, || {
@@ -45,7 +37,7 @@ impl Action for KeyAdd {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
-        require_full(caller)?;
+        caller.require_full()?;
         let new = self.key.clone().unwrap_or_default();
         let mut member = caller.member.clone().unwrap_or_default();
         if let Some(limits) = &new.limits {
@@ -66,9 +58,9 @@ impl Action for KeyAdd {
         })?;
         let cluster = tables::meta(view.state).cluster;
         let bytes = key_proof_bytes(&cluster, &member.id);
-        ensure(signatures::holds(&new.key, &bytes, &self.proof), || {
+        ensure(key_kinds::holds(&new, &bytes, &self.proof), || {
             let message = "The new key has not signed that it is to be yours.";
-            denied("key.proof", message)
+            unauth("key.proof", message)
         })?;
         member.keys.push(MemberKey {
             since_ms: view.time_ms,

@@ -1,8 +1,7 @@
 //! `key.revoke`: a member's key is good for nothing from now on.
 
-use dctrl_proto::v1::{KeyRevoke, Member, Refusal};
+use dctrl_proto::v1::{KeyKind, KeyRevoke, Member, Refusal};
 
-use super::add_key::require_full;
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::Action;
@@ -13,6 +12,8 @@ use crate::members;
 impl Action for KeyRevoke {
     /// The member without the key.
     type Plan = Member;
+    /// A device can be lost at any time.
+    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::bytes32("key", &self.key)
@@ -20,14 +21,17 @@ impl Action for KeyRevoke {
 
     fn guard(&self, _: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
         if caller.key[..] != self.key[..] {
-            require_full(caller)?;
+            caller.require_full()?;
         }
         let mut member = caller.member.clone().unwrap_or_default();
         if member.key == self.key {
             // The next one takes its place.
-            let full = member.keys.iter().position(|one| one.limits.is_none());
+            let full = member
+                .keys
+                .iter()
+                .position(|one| one.limits.is_none() && one.kind() == KeyKind::Ed25519);
             let full = full.ok_or_else(|| {
-                let message = "Your last key without limits has to stay: add another one first.";
+                let message = "Your last Ed25519 key without limits stays: add another one first.";
                 precond("key.last", message)
             })?;
             member.key = member.keys.remove(full).key;

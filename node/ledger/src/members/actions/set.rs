@@ -3,7 +3,8 @@
 //! One operator does that alone, but for what would give them somebody else's place: a key
 //! that signs already, and who is an operator or copayer. That is for `decisions`.
 
-use dctrl_proto::action::Role;
+use dctrl_proto::action::{Payload, Role};
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Member, MemberSet, MemberStatus, Refusal};
 use prost::{DecodeError, Message};
 
@@ -11,8 +12,9 @@ use crate::core::caller::{Caller, MEMBER_ROLES, Principal, has_role};
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, tables};
+use crate::core::{ids, public_key, tables};
 use crate::members::{self, is_operator, keys, rules_0};
+use crate::sites::{people, rights};
 
 /// Checks a member's record in itself.
 pub(crate) fn check_member(at: &str, member: &Member) -> Result<(), Refusal> {
@@ -72,7 +74,7 @@ impl Action for MemberSet {
         check_member("member", member)
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Member, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
         let mut member = self.member.clone().unwrap_or_default();
         let holder = Principal::find(view.state, &member.key);
         let own = Principal::Member(member.id.clone());
@@ -87,15 +89,29 @@ impl Action for MemberSet {
         let before = members::find(view.state, &member.id);
         if view.rules > 0 {
             require_alone(before.as_ref(), &member)?;
+            rights::require_at_home(
+                view.state,
+                caller,
+                Self::ACTION,
+                &member.id,
+                Permission::People,
+            )?;
+            if before.is_none() {
+                public_key::check("member.key", &member.key)?;
+            }
         }
         // Whose they are, they change themselves.
         member.keys = before.map(|before| before.keys).unwrap_or_default();
         Ok(member)
     }
 
-    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let id = member.id.clone();
+        let is_new = members::find(scope, &id).is_none();
         members::save(scope, member);
+        if is_new {
+            people::welcome(scope, caller.member_id().unwrap_or_default(), &id);
+        }
         id
     }
 }

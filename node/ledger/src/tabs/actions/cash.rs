@@ -3,15 +3,17 @@
 //! Besides a payment on the chain this is all that makes a balance. Nobody
 //! records for themselves, and what one person may record in a day is bounded.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, TabCash};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::money::{self, DAY_MS};
-use crate::core::refuse::{denied, ensure, exhausted, invalid, not_found, precond};
+use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
+use crate::sites::rights;
 use crate::tabs::purse::{self, Purse};
 use crate::tabs::{self, keys};
 use crate::{StateRead, books, members};
@@ -53,9 +55,7 @@ impl Action for TabCash {
         ensure(by != self.member_id, || {
             denied("tab.own", "Nobody records cash for themselves.")
         })?;
-        members::find(view.state, &self.member_id).ok_or_else(|| {
-            not_found("member", format!("There is no member {}.", self.member_id))
-        })?;
+        members::require(view.state, &self.member_id)?;
         let most = money::cash_sats_max(view.policy());
         ensure(self.sats <= most, || {
             exhausted("tab.cash_max", format!("One entry is at most {most} sats."))
@@ -70,6 +70,14 @@ impl Action for TabCash {
             },
         )?;
         if self.paid_out {
+            let action = Self::ACTION;
+            rights::require_at_home(
+                view.state,
+                caller,
+                action,
+                &self.member_id,
+                action.permission,
+            )?;
             tabs::owns(view.state, &Purse::tab(&self.member_id), self.sats)?;
             let has = in_till(view.state, &by);
             ensure(self.sats <= has, || {

@@ -1,13 +1,15 @@
 //! `tab.limit`: what a member may owe, and risk with unconfirmed payments.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Tab, TabLimit};
 
 use crate::core::caller::Caller;
-use crate::core::refuse::{denied, ensure, exhausted, not_found, precond};
+use crate::core::refuse::{denied, ensure, exhausted, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, money};
 use crate::members;
+use crate::sites::rights;
 use crate::tabs;
 use crate::tabs::purse::{self, Purse};
 
@@ -23,9 +25,15 @@ impl Action for TabLimit {
         ensure(caller.member_id()? != self.member_id, || {
             denied("tab.own", "Nobody sets limits for themselves.")
         })?;
-        members::find(view.state, &self.member_id).ok_or_else(|| {
-            not_found("member", format!("There is no member {}.", self.member_id))
-        })?;
+        members::require(view.state, &self.member_id)?;
+        let action = Self::ACTION;
+        rights::require_at_home(
+            view.state,
+            caller,
+            action,
+            &self.member_id,
+            action.permission,
+        )?;
         let most = money::credit_sats_max(view.policy());
         ensure(self.credit_limit_sats <= most, || {
             let message = format!("A credit limit is at most {most} sats.");

@@ -5,6 +5,7 @@
 //! any payment is asked for.
 
 use dctrl_proto::action::Role;
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::VendState::{Quoted, Reserved};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{MemberStatus, Product, Refusal, Vend, VendQuote};
@@ -16,8 +17,9 @@ use crate::core::refuse::{denied, ensure, invalid, not_found, precond, unavailab
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
-use crate::machines::{self, sellable};
+use crate::machines::sellable;
 use crate::prices::rates;
+use crate::sites::rights;
 use crate::vends::{self, keys, quotes};
 use crate::{members, tabs};
 
@@ -57,7 +59,15 @@ impl Action for VendQuote {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
         caller.require_own(&self.machine_id)?;
-        let machine = machines::find(view.state, &self.machine_id)?;
+        let machine = rights::known_machine(view.state, caller, &self.machine_id)?;
+        if caller.member.is_some() && rights::is_private(view.state, &machine.site) {
+            let permission = if self.from_tab {
+                Permission::Tab
+            } else {
+                Permission::Buy
+            };
+            rights::require_permission(view.state, caller, &machine.site, permission)?;
+        }
         let slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;
         buyer(view, caller, &self.member_id)?;
         sellable::require(view, &machine)?;

@@ -1,5 +1,6 @@
 //! `vend.resolve`: an operator decides an uncertain vend.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Vend, VendResolve, VendState};
 
 use crate::core::caller::Caller;
@@ -7,6 +8,7 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::sites::rights;
 use crate::vends;
 
 impl Action for VendResolve {
@@ -26,8 +28,9 @@ impl Action for VendResolve {
         })
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Vend, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Vend, Refusal> {
         let vend = vends::find(view.state, &self.vend_id)?;
+        rights::machine(view.state, caller, Self::ACTION, &vend.machine_id)?;
         let ended = matches!(vend.state(), VendState::Dispensed | VendState::Credited);
         ensure(!ended, || {
             let state = vend.state().as_str_name();

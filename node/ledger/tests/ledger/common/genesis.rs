@@ -117,5 +117,6 @@ pub(crate) fn genesis() -> Genesis {
         consensus: None,
         payouts: None,
         rules: NEWEST,
+        sites: Vec::new(),
     }
 }

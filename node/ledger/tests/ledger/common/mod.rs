@@ -5,8 +5,8 @@ pub(crate) mod genesis;
 pub(crate) mod nodes;
 pub(crate) mod payouts;
 
-use dctrl_ledger::{Applied, BlockInput, MemoryState, apply, audit, query};
-use dctrl_proto::action::{Payload, body, signing_bytes};
+use dctrl_ledger::{Applied, BlockInput, MemoryState, admit, apply, audit, query};
+use dctrl_proto::action::{Payload, body, encoded_body, signing_bytes};
 use dctrl_proto::order::{NO_RECEIPT, receipt_hash};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
@@ -16,6 +16,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 use ring::signature::{Ed25519KeyPair, KeyPair};
+use serde_json::Value;
 
 /// When the genesis was made.
 pub(crate) const START_MS: u64 = 1_800_000_000_000;
@@ -148,6 +149,33 @@ impl Federation {
             None => Ok(receipt.subject),
             Some(refusal) => Err(refusal),
         }
+    }
+
+    fn written(&mut self, seed: u8, name: &str, json: &Value) -> SignedAction {
+        self.requests += 1;
+        let action = dctrl_proto::action::find(name).unwrap();
+        let payload = action.payload_from_json(&json.to_string()).unwrap();
+        let (request_id, expiry) = (self.requests.to_be_bytes(), self.now_ms + 60_000);
+        self.sign(
+            seed,
+            encoded_body(&self.cluster, request_id, expiry, action, payload).encode_to_vec(),
+        )
+    }
+
+    /// [`Self::submit`] of JSON: the rule that refuses it, or nothing.
+    pub(crate) fn says(&mut self, seed: u8, name: &str, json: &Value) -> String {
+        let action = self.written(seed, name, json);
+        self.block(&[action])
+            .remove(0)
+            .refusal
+            .unwrap_or_default()
+            .rule
+    }
+
+    /// Whether it would be carried out.
+    pub(crate) fn admits(&mut self, seed: u8, name: &str, json: &Value) -> Result<(), Refusal> {
+        let action = self.written(seed, name, json);
+        admit(&self.state, self.now_ms, &action).map(drop)
     }
 
     /// Consensus time passes, and a node ticks.

@@ -2,7 +2,9 @@
 //! no clock, no order of files, no name of a file.
 
 use dctrl_proto::rules::NEWEST;
-use dctrl_proto::v1::{Copayer, Genesis, Machine, Member, MemberStatus, Node, PayoutRules, Slot};
+use dctrl_proto::v1::{
+    Copayer, Genesis, Machine, Member, MemberStatus, Node, PayoutRules, SiteOwner, Slot,
+};
 use dctrl_wallet::{Chain, Wallet};
 
 use super::{card, card::Content, network::Network, rules::Rules};
@@ -26,6 +28,8 @@ pub(super) fn genesis(
     machines.sort_by(|one, other| one.id.cmp(&other.id));
     let mut copayers: Vec<Copayer> = cards.iter().filter_map(|one| copayer(one)).collect();
     copayers.sort_by(|one, other| one.member_id.cmp(&other.member_id));
+    let mut sites: Vec<SiteOwner> = cards.iter().filter_map(|one| site(one)).collect();
+    sites.sort_by(|one, other| one.site_id.cmp(&other.site_id));
     let Rules {
         mut products,
         mut slots,
@@ -55,6 +59,7 @@ pub(super) fn genesis(
             ..rules.payouts
         }),
         rules: NEWEST,
+        sites,
     }
 }
 
@@ -90,6 +95,15 @@ fn member(card: &Content) -> Member {
         status: MemberStatus::Active.into(),
         keys: Vec::new(),
     }
+}
+
+/// Who has a node runs the site of that name.
+fn site(card: &Content) -> Option<SiteOwner> {
+    Some(SiteOwner {
+        site_id: card.node.as_ref()?.name.clone(),
+        operator_id: card.member.id.clone(),
+        machine_ids: Vec::new(),
+    })
 }
 
 /// A machine stands at the site of its node.

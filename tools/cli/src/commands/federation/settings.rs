@@ -51,6 +51,8 @@ impl Place<'_> {
              # The first three must be reached by the other operators and by machines.\n\
              [gossip]\nlisten = {gossip}\n\n[bus]\nlisten = {bus}\ndoor = {door}\n\n\
              [api]\nlisten = {api}\nreaders = \"known\"\n\n[web]\nlisten = {pages}\n\n\
+             # For members' passwords. Without the key file, people unseal it at each start.\n\
+             [vault]\nfile = \"vault\"\nkey_file = \"vault.key\"\n\n\
              {}\n{}\n[log]\ndir = \"log\"\n",
             self.backend(),
             self.prices(),

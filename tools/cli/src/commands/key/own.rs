@@ -10,6 +10,7 @@ use dctrl_proto::{
     v1::{KeyAdd, KeyLimits, ListRequest, MemberKey},
 };
 
+use super::foreign;
 use crate::{
     context::{Context, load_identity},
     failure::Failure,
@@ -26,9 +27,13 @@ const PROOF_BYTES: usize = 64;
 /// Options of `dctrl key add`.
 #[derive(Args, Clone, Debug)]
 pub struct AddArgs {
-    /// The new key's file, or the 192 digits that a phone shows
+    /// The new key's file, the 192 digits that a page shows, a public RSA key in PEM, or a bitcoin
+    /// address
     #[arg(value_name = "KEYFILE|TEXT")]
     new_key: NewKey,
+    /// For an RSA key or an address: its signature. Without it you are told what to sign
+    #[arg(long, value_name = "SIGNATURE")]
+    proof: Option<String>,
     /// What you call it
     #[arg(long, default_value = "", hide_default_value = true)]
     label: String,
@@ -42,12 +47,15 @@ pub struct AddArgs {
     /// The only actions that it may sign, such as vend.quote; may be repeated
     #[arg(long = "only", value_name = "ACTION", value_parser = known)]
     actions: Vec<String>,
+    /// In spite of its limits it reads and signs what your roles allow, as at the desk
+    #[arg(long)]
+    desk: bool,
     /// How to submit.
     #[command(flatten)]
     submit: SubmitArgs,
 }
 
-fn known(name: &str) -> Result<String, String> {
+pub(crate) fn known(name: &str) -> Result<String, String> {
     action::find(name)
         .map(|_| name.to_owned())
         .map_err(|refusal| refusal.message)
@@ -60,6 +68,8 @@ enum NewKey {
     File(String),
     /// It has signed elsewhere: key and proof.
     Signed([u8; KEY_BYTES], Vec<u8>),
+    /// It is of another kind.
+    Foreign(MemberKey),
 }
 
 impl FromStr for NewKey {
@@ -77,7 +87,7 @@ impl FromStr for NewKey {
             let count = 2 * (KEY_BYTES + PROOF_BYTES);
             return Err(format!("{} digits instead of {count}", digits.len()));
         }
-        Ok(Self::File(text.to_owned()))
+        Ok(foreign::named(text)?.map_or_else(|| Self::File(text.to_owned()), Self::Foreign))
     }
 }
 
@@ -88,27 +98,38 @@ impl FromStr for NewKey {
 pub(super) async fn add(context: &mut Context, args: AddArgs) -> Result<(), Failure> {
     let cluster = cluster_id(context.genesis()?);
     let (submit, made_at_ms) = args.submit.pinned();
+    let plain = |key: [u8; KEY_BYTES]| MemberKey {
+        key: key.to_vec(),
+        ..MemberKey::default()
+    };
     let (key, proof) = match args.new_key {
-        NewKey::Signed(key, proof) => (key, proof),
+        NewKey::Signed(key, proof) => (plain(key), proof),
+        NewKey::Foreign(key) => {
+            let bytes = key_proof_bytes(&cluster, &own_id(context).await?);
+            let proof = foreign::proof(&key, &bytes, args.proof.as_deref())?;
+            eprintln!("its actions name this key: {}", hex::encode(&key.key));
+            (key, proof)
+        }
         NewKey::File(file) => {
             let new = load_identity(file.as_ref())?;
             let member = own_id(context).await?;
             let proof = new.sign(&key_proof_bytes(&cluster, &member));
-            (new.public_key(), proof.to_vec())
+            (plain(new.public_key()), proof.to_vec())
         }
     };
-    let limited = args.day.is_some() || args.valid.is_some() || !args.actions.is_empty();
+    let limited =
+        args.desk || args.day.is_some() || args.valid.is_some() || !args.actions.is_empty();
     let limits = limited.then(|| KeyLimits {
         expires_at_ms: args.valid.map_or(0, |days| made_at_ms + days * DAY_MS),
         day_sats_max: args.day.unwrap_or_default(),
         actions: args.actions,
+        desk: args.desk,
     });
     let add = KeyAdd {
         key: Some(MemberKey {
-            key: key.to_vec(),
             label: args.label,
             limits,
-            since_ms: 0,
+            ..key
         }),
         proof,
     };

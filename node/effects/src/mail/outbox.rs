@@ -1,0 +1,111 @@
+//! Which mail is next: two lanes, and a wait for those that have failed.
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+/// Mails that wait in one lane.
+pub(super) const LANE_MAX: usize = 10_000;
+/// After so many tries, in some 17 minutes, a mail is given up.
+const TRIES_MAX: u32 = 10;
+
+pub(super) struct Waiting<M> {
+    pub(super) mail: M,
+    lane: usize,
+    number: u64,
+    tries: u32,
+}
+
+pub(super) struct Outbox<M> {
+    /// The urgent one first; in each by when they are due, then as they came.
+    lanes: [BTreeMap<(Instant, u64), Waiting<M>>; 2],
+    count: u64,
+}
+
+impl<M> Outbox<M> {
+    pub(super) fn new() -> Self {
+        Self {
+            lanes: Default::default(),
+            count: 0,
+        }
+    }
+
+    /// False where its lane is full.
+    pub(super) fn add(&mut self, mail: M, is_urgent: bool, now: Instant) -> bool {
+        let (lane, number) = (usize::from(!is_urgent), self.count);
+        let has_room = self.lanes[lane].len() < LANE_MAX;
+        if has_room {
+            self.count += 1;
+            self.lanes[lane].insert(
+                (now, number),
+                Waiting {
+                    mail,
+                    lane,
+                    number,
+                    tries: 0,
+                },
+            );
+        }
+        has_room
+    }
+
+    pub(super) fn take(&mut self, now: Instant) -> Option<Waiting<M>> {
+        let mut firsts = self.lanes.iter_mut().filter_map(BTreeMap::first_entry);
+        firsts
+            .find(|first| first.key().0 <= now)
+            .map(|first| first.remove())
+    }
+
+    pub(super) fn again(&mut self, mut waiting: Waiting<M>, now: Instant) {
+        waiting.tries += 1;
+        if waiting.tries < TRIES_MAX {
+            let due = now + Duration::from_secs(1 << waiting.tries);
+            self.lanes[waiting.lane].insert((due, waiting.number), waiting);
+        }
+    }
+
+    /// Until the next one is due.
+    pub(super) fn wait(&self, now: Instant) -> Duration {
+        let first = self
+            .lanes
+            .iter()
+            .filter_map(|lane| lane.keys().next())
+            .min();
+        first.map_or(Duration::MAX, |(due, _)| due.saturating_duration_since(now))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_code_overtakes_a_full_lane_and_does_not_hold_it_up_when_it_fails() {
+        let (mut outbox, now) = (Outbox::new(), Instant::now());
+        assert!((0..LANE_MAX).all(|_| outbox.add("news", false, now)));
+        assert!(!outbox.add("news", false, now) && outbox.add("code", true, now));
+        let first = outbox.take(now).unwrap();
+        assert_eq!(first.mail, "code");
+        outbox.again(first, now);
+        assert_eq!(outbox.take(now).unwrap().mail, "news");
+        assert_eq!(
+            outbox.take(now + Duration::from_secs(2)).unwrap().mail,
+            "code"
+        );
+    }
+
+    #[test]
+    fn a_mail_that_always_fails_is_given_up() {
+        let (mut outbox, begun) = (Outbox::new(), Instant::now());
+        let mut now = begun;
+        outbox.add((), true, now);
+        for _ in 0..TRIES_MAX {
+            now += outbox.wait(now);
+            let waiting = outbox.take(now).unwrap();
+            outbox.again(waiting, now);
+        }
+        assert_eq!(
+            ((now - begun).as_secs(), outbox.wait(now)),
+            (1022, Duration::MAX)
+        );
+    }
+}

@@ -1,0 +1,76 @@
+//! Invitations: keys that can do one thing, to make a member of whoever holds them.
+//!
+//! One that has ended stays, so that whoever comes with it is told why.
+
+mod actions {
+    pub(super) mod accept;
+    pub(super) mod cancel;
+    pub(super) mod make;
+}
+pub(crate) mod issue;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{
+    InvitationAccept, InvitationCancel, InvitationChanged, InvitationMake, IssuedInvitation,
+    Refusal,
+};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::Feature;
+use crate::core::keys::text;
+use crate::core::refuse::not_found;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+
+const INVITATIONS: &[u8] = b"invitation/";
+/// Who has accepted which.
+const ACCEPTED: &[u8] = b"invited/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    tables: &[&[INVITATIONS, ACCEPTED]],
+    actions: &[
+        action::<InvitationAccept>(),
+        action::<InvitationCancel>(),
+        action::<InvitationMake>(),
+    ],
+    facts: &[Source {
+        number: 18,
+        topic: "invitation",
+        audience: Audience::Member(|_, event| match event {
+            Event::Invitation(InvitationChanged {
+                invitation: Some(issued),
+            }) => Whose::AtSite {
+                member_id: issued.made_by.clone(),
+                site_id: issued.invitation.clone().unwrap_or_default().site_id,
+            },
+            _ => Whose::Members(Vec::new()),
+        }),
+        table: INVITATIONS,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    ..Feature::NONE
+};
+
+fn fact(issued: IssuedInvitation) -> Fact {
+    let invitation = Some(issued);
+    Fact::new(
+        "invitation",
+        Event::Invitation(InvitationChanged { invitation }),
+    )
+}
+
+fn find(state: &dyn StateRead, id: &str) -> Result<IssuedInvitation, Refusal> {
+    tables::read(state, &text(INVITATIONS, id)).ok_or_else(unknown)
+}
+
+fn unknown() -> Refusal {
+    not_found("invitation", "There is no such invitation.")
+}
+
+fn save(scope: &mut Scope<'_>, issued: IssuedInvitation) {
+    scope.put(text(INVITATIONS, &issued.id), &issued);
+    scope.tell(fact(issued));
+}

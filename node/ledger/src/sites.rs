@@ -1,0 +1,108 @@
+//! Sites, and who has which role at each.
+//!
+//! A machine's `site` may name no record, as in all federations of the first release. Such a
+//! place is everybody's: the roles of the federation count there. Who gets it is for
+//! `decisions`, so that no operator takes the machines of another.
+
+mod actions {
+    pub(super) mod grant;
+    pub(super) mod leave;
+    pub(super) mod remove;
+    pub(super) mod set;
+}
+mod facts;
+pub(crate) mod handover;
+mod keys;
+pub(crate) mod people;
+pub(crate) mod rights;
+
+use dctrl_proto::v1::{Genesis, Machine, Site, SiteGrant, SiteLeave, SiteRemove, SiteSet};
+
+use crate::core::feature::Feature;
+use crate::core::genesis::{Problems, Unique};
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::{ids, tables};
+use crate::{StateRead, machines};
+
+pub(crate) static FEATURE: Feature = Feature {
+    tables: &[keys::TABLES],
+    actions: &[
+        action::<SiteGrant>(),
+        action::<SiteLeave>(),
+        action::<SiteRemove>(),
+        action::<SiteSet>(),
+    ],
+    facts: &[facts::SITES, facts::ROLES],
+    check,
+    found,
+    audit: people::audit,
+    ..Feature::NONE
+};
+
+/// The site with this id.
+pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Site> {
+    tables::read(state, &keys::site(id))
+}
+
+/// All sites, by id.
+pub(crate) fn all(state: &dyn StateRead) -> impl Iterator<Item = Site> {
+    tables::rows(state, keys::SITES)
+}
+
+/// A site and those above it, the nearest first.
+fn lineage<'s>(state: &'s dyn StateRead, id: &str) -> impl Iterator<Item = Site> + use<'s> {
+    std::iter::successors(find(state, id), |site| find(state, &site.parent))
+}
+
+/// The ids of the machines that stand at a site.
+fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
+    let all = tables::rows::<Machine>(state, machines::keys::MACHINES);
+    all.filter(|one| one.site == id).map(|one| one.id).collect()
+}
+
+fn save(scope: &mut Scope<'_>, site: Site) {
+    scope.put(keys::site(&site.id), &site);
+    scope.tell(facts::site(site, false));
+}
+
+fn check(genesis: &Genesis, problems: &mut Problems) {
+    problems.size("sites", genesis.sites.len());
+    let mut unique = Unique::default();
+    for (index, owner) in genesis.sites.iter().enumerate() {
+        let at = |field: &str| format!("sites[{index}].{field}");
+        problems.take(ids::id(&at("site_id"), &owner.site_id));
+        problems.take(unique.claim("genesis.duplicate", owner.site_id.as_bytes(), at("site_id")));
+        if !genesis
+            .members
+            .iter()
+            .any(|one| one.id == owner.operator_id)
+        {
+            problems.add(
+                "site.operator",
+                at("operator_id"),
+                "There is no such member.",
+            );
+        }
+        if !owner.machine_ids.is_empty() {
+            let message = "In a genesis each machine names its site itself.";
+            problems.add("site.machines", at("machine_ids"), message);
+        }
+    }
+    if genesis.rules == 0 && !genesis.sites.is_empty() {
+        problems.add("genesis.rules", "sites", "Sites need rules 1 or higher.");
+    }
+}
+
+fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
+    for owner in &genesis.sites {
+        scope.put(keys::site(&owner.site_id), &handover::fresh(owner));
+        let row = people::with(
+            scope,
+            &owner.site_id,
+            &owner.operator_id,
+            &people::operator(),
+        );
+        people::keep(scope, &row);
+    }
+}

@@ -1,0 +1,55 @@
+//! `site.remove`: a site that is empty goes.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Refusal, Site, SiteRemove};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::sites::{self, facts, keys, people, rights};
+
+/// Things that a refusal names.
+const NAMED_MAX: usize = 10;
+
+impl Action for SiteRemove {
+    type Plan = Site;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("site_id", &self.site_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Site, Refusal> {
+        let (state, own) = (view.state, caller.member_id()?);
+        let site = rights::site(state, caller, Self::ACTION, &self.site_id)?;
+        let machines = sites::machines_at(state, &site.id).into_iter();
+        let below = sites::all(state).filter(|one| one.parent == site.id);
+        let others = people::at(state, &site.id)
+            .into_iter()
+            .filter(|row| row.member_id != own);
+        let left: Vec<String> = machines
+            .map(|id| format!("machine {id}"))
+            .chain(below.map(|one| format!("site {}", one.id)))
+            .chain(others.map(|row| format!("member {}", row.member_id)))
+            .collect();
+        ensure(left.is_empty(), || {
+            let named = left[..left.len().min(NAMED_MAX)].join(", ");
+            precond(
+                "site.empty",
+                format!("It still has {named} ({} in all).", left.len()),
+            )
+        })?;
+        Ok(site)
+    }
+
+    fn execute(self, site: Site, scope: &mut Scope<'_>, _: &Caller) -> String {
+        for mut row in people::at(scope, &site.id) {
+            row.roles.clear();
+            people::save(scope, row);
+        }
+        scope.delete(keys::site(&site.id));
+        scope.tell(facts::site(site, true));
+        self.site_id
+    }
+}

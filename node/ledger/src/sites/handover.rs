@@ -1,0 +1,72 @@
+//! The operators give a site to somebody: one that was everybody's, or whose operator is gone.
+
+use dctrl_proto::site::OPERATOR;
+use dctrl_proto::v1::{Machine, Refusal, Site, SiteOwner};
+
+use crate::core::refuse::{ensure, invalid};
+use crate::core::scope::Scope;
+use crate::core::{ids, tables};
+use crate::sites::{self, people};
+use crate::{StateRead, machines, members};
+
+/// Machines that one decision moves.
+const MOVED_MAX: usize = 100;
+
+pub(super) fn fresh(owner: &SiteOwner) -> Site {
+    Site {
+        id: owner.site_id.clone(),
+        name: owner.site_id.clone(),
+        ..Site::default()
+    }
+}
+
+/// Refuses what could not be carried out now.
+pub(crate) fn check(state: &dyn StateRead, owner: &SiteOwner) -> Result<(), Refusal> {
+    ids::id("decision.kind.site.site_id", &owner.site_id)?;
+    ids::id("decision.kind.site.operator_id", &owner.operator_id)?;
+    members::require(state, &owner.operator_id)?;
+    let field = "decision.kind.site.machine_ids";
+    ensure(owner.machine_ids.len() <= MOVED_MAX, || {
+        invalid(
+            "site.machines",
+            field,
+            format!("One decision moves {MOVED_MAX} machines at most."),
+        )
+    })?;
+    for id in &owner.machine_ids {
+        ids::id(field, id)?;
+        machines::find(state, id)?;
+    }
+    let row = people::with(
+        state,
+        &owner.site_id,
+        &owner.operator_id,
+        &people::operator(),
+    );
+    people::require_fit(state, &row)
+}
+
+/// Carries out what [`check`] let pass.
+pub(crate) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
+    if sites::find(scope, &owner.site_id).is_none() {
+        sites::save(scope, fresh(owner));
+    }
+    for mut row in people::at(scope, &owner.site_id) {
+        if people::is_operator(&row) && row.member_id != owner.operator_id {
+            row.roles.retain(|role| role != OPERATOR);
+            people::save(scope, row);
+        }
+    }
+    let row = people::with(
+        scope,
+        &owner.site_id,
+        &owner.operator_id,
+        &people::operator(),
+    );
+    people::save(scope, row);
+    for id in &owner.machine_ids {
+        let machine = tables::must(machines::find(scope, id));
+        let site = owner.site_id.clone();
+        machines::save(scope, Machine { site, ..machine });
+    }
+}

@@ -1,0 +1,24 @@
+//! Keys of sites and roles.
+
+use crate::core::keys::text;
+
+pub(super) const SITES: &[u8] = b"site/";
+pub(super) const ROLES: &[u8] = b"site-role/";
+pub(super) const MEMBERSHIPS: &[u8] = b"site-of/";
+
+/// Where all of its rows are.
+pub(super) const TABLES: &[&[u8]] = &[SITES, ROLES, MEMBERSHIPS];
+
+pub(super) fn site(id: &str) -> Vec<u8> {
+    text(SITES, id)
+}
+
+/// A `SiteMember`; without a member, what those of a site begin with.
+pub(super) fn roles(site_id: &str, member_id: &str) -> Vec<u8> {
+    text(ROLES, &format!("{site_id}/{member_id}"))
+}
+
+/// The same row, to be found by its member.
+pub(super) fn membership(member_id: &str, site_id: &str) -> Vec<u8> {
+    text(MEMBERSHIPS, &format!("{member_id}/{site_id}"))
+}

@@ -1,0 +1,138 @@
+//! What somebody may do and see at a site. Roles hold at all sites below, too.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::action::{Description, Role};
+use dctrl_proto::site::{Permission, permits};
+use dctrl_proto::v1::{Machine, Refusal, Site};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{denied, ensure, not_found};
+use crate::sites::{self, lineage, people};
+use crate::{StateRead, machines};
+
+/// A member's roles at a site, with those from above.
+pub(crate) fn roles(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<String> {
+    let own = |site: Site| people::find(state, &site.id, member_id).roles;
+    let all: BTreeSet<String> = lineage(state, site_id).flat_map(own).collect();
+    all.into_iter().collect()
+}
+
+/// Whether a member has a permission at a site.
+pub(crate) fn has(
+    state: &dyn StateRead,
+    member_id: &str,
+    site_id: &str,
+    permission: Permission,
+) -> bool {
+    permits(&roles(state, member_id, site_id), permission)
+}
+
+/// Whether a member has a permission at any site.
+pub(crate) fn has_somewhere(
+    state: &dyn StateRead,
+    member_id: &str,
+    permission: Permission,
+) -> bool {
+    people::of(state, member_id)
+        .iter()
+        .any(|row| permits(&row.roles, permission))
+}
+
+/// Whether it, or a site above it, is private.
+pub(crate) fn is_private(state: &dyn StateRead, site_id: &str) -> bool {
+    lineage(state, site_id).any(|site| site.private)
+}
+
+/// Whether a member, or a stranger, may know of a site.
+pub(crate) fn is_shown(state: &dyn StateRead, member_id: Option<&str>, site_id: &str) -> bool {
+    !is_private(state, site_id) || member_id.is_some_and(|id| !roles(state, id, site_id).is_empty())
+}
+
+/// Operators have all of the state on their disks. A node signs for strangers.
+fn knows(state: &dyn StateRead, caller: &Caller, site_id: &str) -> bool {
+    caller.has(Role::Operator)
+        || caller.has(Role::Machine)
+        || is_shown(state, caller.member_id().ok(), site_id)
+}
+
+/// Refuses whoever lacks a permission at a site, without a word of the site.
+pub(crate) fn require_permission(
+    state: &dyn StateRead,
+    caller: &Caller,
+    site_id: &str,
+    permission: Permission,
+) -> Result<(), Refusal> {
+    ensure(has(state, caller.member_id()?, site_id, permission), || {
+        let word = permission.word();
+        let message = format!("This takes the permission `{word}` at the site: ask its operator.");
+        denied("site.permission", message)
+    })
+}
+
+/// Refuses whoever may not sign such an action for a place, which may be nobody's site.
+pub(crate) fn require(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    site_id: &str,
+) -> Result<(), Refusal> {
+    match sites::find(state, site_id) {
+        Some(_) => require_permission(state, caller, site_id, action.permission),
+        None => caller.require(action.signers),
+    }
+}
+
+/// The site for which the signer may sign such an action. One that is hidden is answered like
+/// one that is not there.
+pub(crate) fn site(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    id: &str,
+) -> Result<Site, Refusal> {
+    let site = sites::find(state, id).filter(|_| knows(state, caller, id));
+    let site = site.ok_or_else(|| not_found("site", format!("There is no site {id}.")))?;
+    require_permission(state, caller, id, action.permission)?;
+    Ok(site)
+}
+
+/// A machine of which the signer may know.
+pub(crate) fn known_machine(
+    state: &dyn StateRead,
+    caller: &Caller,
+    id: &str,
+) -> Result<Machine, Refusal> {
+    let machine = machines::find(state, id)?;
+    ensure(knows(state, caller, &machine.site), || {
+        machines::unknown(id)
+    })?;
+    Ok(machine)
+}
+
+/// [`site`] for a machine.
+pub(crate) fn machine(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    id: &str,
+) -> Result<Machine, Refusal> {
+    let machine = known_machine(state, caller, id)?;
+    require(state, caller, action, &machine.site)?;
+    Ok(machine)
+}
+
+/// Refuses whoever lacks a permission at a member's home. Of a member without one, those with
+/// the action's roles in the federation take care.
+pub(crate) fn require_at_home(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    member_id: &str,
+    permission: Permission,
+) -> Result<(), Refusal> {
+    match people::home(state, member_id).as_str() {
+        "" => caller.require(action.signers),
+        home => require_permission(state, caller, home, permission),
+    }
+}

@@ -1,0 +1,77 @@
+//! Tokens and sessions that their owners have ended: `token.revoke`.
+//!
+//! An id is revoked for the keys of whoever signs, so that nobody ends the tokens of another.
+
+use dctrl_proto::v1::{Refusal, TokenRevoke};
+
+use crate::StateRead;
+use crate::core::caller::{Caller, Principal};
+use crate::core::deadlines::Queue;
+use crate::core::feature::Feature;
+use crate::core::ids;
+use crate::core::keys::text;
+use crate::core::money::DAY_MS;
+use crate::core::refuse::{ensure, exhausted};
+use crate::core::registry::{Action, action};
+use crate::core::scope::{Scope, View};
+
+/// A day longer than any session lasts.
+const KEPT_MS: u64 = 31 * DAY_MS;
+/// Ids that are kept for one signer.
+const EACH_MAX: usize = 1000;
+
+const REVOKED: &[u8] = b"revoked/";
+const DUE: &[u8] = b"revoked-due/";
+
+/// An id is revoked as long as it has a deadline.
+static FORGOTTEN: Queue = Queue {
+    table: DUE,
+    times: Some(REVOKED),
+    fire: |_, _| {},
+};
+
+pub(crate) static FEATURE: Feature = Feature {
+    tables: &[&[REVOKED, DUE]],
+    actions: &[action::<TokenRevoke>()],
+    deadlines: &[&FORGOTTEN],
+    ..Feature::NONE
+};
+
+fn row(owner: &Principal, id: &str) -> String {
+    format!("{}/{id}", owner.encode())
+}
+
+/// Whether the holder of `key` has revoked the token or session with this id.
+#[must_use]
+pub fn is_revoked(state: &dyn StateRead, key: &[u8], id: &str) -> bool {
+    Principal::find(state, key)
+        .is_some_and(|owner| FORGOTTEN.due_ms(state, &row(&owner, id)).is_some())
+}
+
+impl Action for TokenRevoke {
+    type Plan = ();
+    /// Whoever can read can sign out.
+    const ALSO_SUSPENDED: bool = true;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("id", &self.id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+        let own = text(REVOKED, &row(&caller.principal, ""));
+        ensure(
+            view.state.scan(&own, None, EACH_MAX).len() < EACH_MAX,
+            || {
+                let message =
+                    format!("You have revoked {EACH_MAX} within a month: revoke the key instead.");
+                exhausted("token.count", message)
+            },
+        )
+    }
+
+    fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let until_ms = scope.time_ms() + KEPT_MS;
+        FORGOTTEN.set(scope, &row(&caller.principal, &self.id), Some(until_ms));
+        self.id
+    }
+}

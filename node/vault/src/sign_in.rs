@@ -1,0 +1,209 @@
+//! Sign in with a password and a second factor.
+//!
+//! A password signs nothing. It opens a key in this vault, which the member has added to their
+//! own with limits (`enrol`). Who shows both factors (`password`, `factor`) gets a session: tokens
+//! of that key, and its signature under what they ask for (`session`).
+
+mod enrol;
+mod factor;
+mod letters;
+mod password;
+mod session;
+
+use std::collections::{BTreeMap, HashMap};
+
+use dctrl_access::{Identity, fresh_request_id};
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Refusal, RefusalCode::Unauth, SignedAction};
+use serde::{Deserialize, Serialize};
+
+use crate::{Secret, Unsealed};
+pub use enrol::{Application, Step};
+pub use letters::Letter;
+pub use password::Challenge;
+pub use session::{Overview, SESSION_LIFE, SessionView, Tokens, Unsigned};
+
+/// What is remembered for a member to look at.
+const ACCESSES_MAX: usize = 12;
+/// For how long a revocation can be ordered, seconds.
+const ORDER_WITHIN: u64 = 60 * 60;
+
+/// The federation and the mail, as a node has them.
+pub trait Outside: Send {
+    /// Identity of the federation.
+    fn cluster(&self) -> [u8; 32];
+    /// Whether this is a key of the member's that counts now, and if so whether it has limits.
+    fn has_limits(&self, member_id: &str, key: &[u8; 32]) -> Option<bool>;
+    /// Whether the key's holder has revoked this session.
+    fn is_revoked(&self, key: &[u8; 32], session: &str) -> bool;
+    /// Refuses while sign-ins are paused.
+    ///
+    /// # Errors
+    /// Who has paused them, and why.
+    fn require_running(&self) -> Result<(), Refusal>;
+    /// Hands in an action without waiting for it.
+    fn submit(&self, action: SignedAction);
+    /// Refuses an address to which no mail can be sent.
+    ///
+    /// # Errors
+    /// Why not.
+    fn check_address(&self, address: &str) -> Result<(), Refusal>;
+    /// Sends a mail without waiting for it, with the mail server's password if there is one.
+    fn mail(&self, letter: Letter, password: Option<Secret>);
+    /// The URL of this node's pages, for links in mails.
+    fn url(&self) -> String;
+}
+
+/// Something that happened to an account.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Access {
+    /// When.
+    pub time: u64,
+    /// What, for people.
+    pub what: String,
+}
+
+/// One member's way in.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Account {
+    member_id: String,
+    /// From which the key follows.
+    seed: Secret,
+    password: password::Hashed,
+    factor: factor::Factor,
+    /// May be empty.
+    address: String,
+    pub(crate) sessions: BTreeMap<String, session::Session>,
+    /// The newest first.
+    accesses: Vec<Access>,
+}
+
+impl Account {
+    fn identity(&self) -> Identity {
+        Identity::from_seed(&self.seed.key())
+    }
+}
+
+/// Things with their ends.
+type Expiring<T> = HashMap<String, (u64, T)>;
+
+/// What is begun and may be lost. Each row costs a hash of a password or belongs to an account,
+/// and ends within an hour: that bounds them.
+#[derive(Default)]
+pub(crate) struct Pending {
+    /// By ticket.
+    enrolments: Expiring<enrol::Enrolment>,
+    /// By ticket: the member who has shown the password.
+    challenges: Expiring<String>,
+    /// By the id that was typed, whether it is somebody's or not.
+    wrong_passwords: Expiring<u32>,
+    /// By account: the code that was mailed.
+    codes: Expiring<Secret>,
+    /// By member: the secret of the link that was mailed.
+    resets: Expiring<Secret>,
+}
+
+/// The accounts of an unsealed vault, at one moment.
+pub struct SignIn<'k> {
+    vault: &'k mut Unsealed,
+    pending: &'k mut Pending,
+    outside: &'k dyn Outside,
+    now: u64,
+}
+
+impl<'k> SignIn<'k> {
+    pub(crate) fn new(
+        vault: &'k mut Unsealed,
+        pending: &'k mut Pending,
+        outside: &'k dyn Outside,
+        now: u64,
+    ) -> Self {
+        fn sweep<T>(rows: &mut Expiring<T>, now: u64) {
+            rows.retain(|_, (end, _)| now < *end);
+        }
+        sweep(&mut pending.enrolments, now);
+        sweep(&mut pending.challenges, now);
+        sweep(&mut pending.wrong_passwords, now);
+        sweep(&mut pending.codes, now);
+        sweep(&mut pending.resets, now);
+        Self {
+            vault,
+            pending,
+            outside,
+            now,
+        }
+    }
+
+    fn account(&self, member_id: &str) -> Option<Account> {
+        self.vault.contents().accounts.get(member_id).cloned()
+    }
+
+    fn note(&mut self, member_id: &str, what: &str) -> Result<(), Refusal> {
+        self.vault
+            .note(&format!("member/{member_id}"), what, self.now)
+    }
+
+    fn keep(&mut self, account: &Account, what: &str) -> Result<(), Refusal> {
+        let id = &account.member_id;
+        self.vault
+            .change(&format!("member/{id}"), what, self.now, |contents| {
+                contents.accounts.insert(id.clone(), account.clone());
+            })
+    }
+
+    /// Keeps an account, and shows its member what has happened.
+    fn record(&mut self, account: &mut Account, what: &str) -> Result<(), Refusal> {
+        account.accesses.insert(
+            0,
+            Access {
+                time: self.now,
+                what: what.to_owned(),
+            },
+        );
+        account.accesses.truncate(ACCESSES_MAX);
+        self.keep(account, what)
+    }
+
+    /// Refuses an account whose key the member has revoked, or that has run out.
+    fn require_key(&self, account: &Account) -> Result<(), Refusal> {
+        if self
+            .outside
+            .has_limits(&account.member_id, &account.identity().public_key())
+            == Some(true)
+        {
+            return Ok(());
+        }
+        let message =
+            "The key behind this password was revoked or has run out: set up a password anew.";
+        Err(Refusal::rule(Unauth, "password.key", message))
+    }
+
+    fn order(&self, account: &Account, payload: &impl Payload) {
+        let (cluster, expires_at_ms) = (self.outside.cluster(), (self.now + ORDER_WITHIN) * 1000);
+        self.outside.submit(account.identity().sign_action(
+            &cluster,
+            fresh_request_id(),
+            expires_at_ms,
+            payload,
+        ));
+    }
+}
+
+/// A member's id as the ledger writes it, where phones begin with a capital and end with a space.
+/// One that is too long stays too long.
+fn typed_id(typed: &str) -> String {
+    typed
+        .trim()
+        .chars()
+        .take(33)
+        .collect::<String>()
+        .to_lowercase()
+}
+
+fn too_late() -> Refusal {
+    Refusal::rule(
+        Unauth,
+        "sign_in.ticket",
+        "This has taken too long, or is done already. Begin again.",
+    )
+}

@@ -1,0 +1,188 @@
+//! The first factor, and how somebody who has forgotten it gets another one.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::RefusalCode::{Exhausted, Invalid, Unauth};
+use serde::{Deserialize, Serialize};
+
+use super::{SignIn, letters, typed_id};
+use crate::Secret;
+use crate::cipher::Salt;
+
+const CHARACTERS_MIN: usize = 10;
+const DIFFERENT_MIN: usize = 5;
+const BYTES_MAX: usize = 1024;
+/// Wrong passwords that lock an id, and for how many seconds behind the last one.
+const TRIES_MAX: u32 = 10;
+const LOCK: u64 = 15 * 60;
+/// Seconds in which the second factor must follow.
+const CHALLENGE_LIFE: u64 = 10 * 60;
+/// Seconds for which a link counts, and before another one is sent.
+const RESET_LIFE: u64 = 30 * 60;
+const RESET_AGAIN: u64 = 10 * 60;
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Hashed {
+    salt: Salt,
+    hash: Secret,
+}
+
+impl Hashed {
+    pub(super) fn new(password: &Secret, member_id: &str) -> Result<Self, Refusal> {
+        let text = password.expose();
+        let fits = text.len() <= BYTES_MAX
+            && text.chars().count() >= CHARACTERS_MIN
+            && text.chars().collect::<BTreeSet<_>>().len() >= DIFFERENT_MIN
+            && !text.eq_ignore_ascii_case(member_id);
+        if !fits {
+            let message = format!(
+                "A password has {CHARACTERS_MIN} characters or more, {DIFFERENT_MIN} of them different, \
+                 and {BYTES_MAX} bytes at most. It is not your id."
+            );
+            return Err(Refusal::field(
+                Invalid,
+                "password.weak",
+                "password",
+                message,
+            ));
+        }
+        let salt = Salt::fresh();
+        Ok(Self {
+            hash: hex::encode(salt.stretch(text)).into(),
+            salt,
+        })
+    }
+
+    /// Of an id that has no account: it costs as much to try, and nothing is right.
+    fn nobodys() -> Self {
+        Self {
+            salt: Salt::fresh(),
+            hash: Secret::fresh(),
+        }
+    }
+
+    fn is_of(&self, password: &Secret) -> bool {
+        let text = Some(password.expose()).filter(|text| text.len() <= BYTES_MAX);
+        Secret::from(hex::encode(self.salt.stretch(text.unwrap_or_default()))) == self.hash
+    }
+}
+
+/// The password was right.
+#[derive(Debug, Serialize)]
+pub struct Challenge {
+    /// To be shown with the code.
+    pub ticket: Secret,
+    /// Whether that comes by mail.
+    pub by_mail: bool,
+}
+
+impl SignIn<'_> {
+    /// Takes a password. Each try costs one hash and one line of the log, and an id is answered
+    /// and locked alike whether it has an account or not.
+    ///
+    /// # Errors
+    /// UNAUTH; EXHAUSTED with the wait; a pause.
+    pub fn password(&mut self, member_id: &str, password: &Secret) -> Result<Challenge, Refusal> {
+        self.outside.require_running()?;
+        let id = typed_id(member_id);
+        let account = self.account(&id);
+        // What is nobody's id may be a password in the wrong field.
+        let who = if account.is_some() { id.as_str() } else { "?" };
+        let is_right = account
+            .as_ref()
+            .map_or_else(Hashed::nobodys, |one| one.password.clone())
+            .is_of(password);
+        let (end, tries) = self
+            .pending
+            .wrong_passwords
+            .get(&id)
+            .copied()
+            .unwrap_or_default();
+        if tries >= TRIES_MAX {
+            self.note(who, "password while locked")?;
+            let minutes = (end - self.now).div_ceil(60);
+            let message = format!("Too many passwords were wrong. Try again in {minutes} min.");
+            return Err(Refusal::rule(Exhausted, "password.tries", message));
+        }
+        let Some(account) = account.filter(|_| is_right) else {
+            self.note(who, "wrong password")?;
+            self.pending
+                .wrong_passwords
+                .insert(id, (self.now + LOCK, tries + 1));
+            let message = "This id and password do not belong together at this node.";
+            return Err(Refusal::rule(Unauth, "password.wrong", message));
+        };
+        self.note(who, "right password")?;
+        self.pending.wrong_passwords.remove(&id);
+        self.require_key(&account)?;
+        self.mail_code(&account)?;
+        let ticket = Secret::fresh();
+        self.pending
+            .challenges
+            .insert(ticket.name(), (self.now + CHALLENGE_LIFE, id));
+        Ok(Challenge {
+            ticket,
+            by_mail: account.factor.is_mailed(),
+        })
+    }
+
+    /// Mails a link for a new password, if there is such an account.
+    ///
+    /// # Errors
+    /// The disk.
+    pub fn forgot(&mut self, member_id: &str) -> Result<(), Refusal> {
+        let id = typed_id(member_id);
+        let sent = self.pending.resets.get(&id);
+        let is_due = sent.is_none_or(|(end, _)| end + RESET_AGAIN <= self.now + RESET_LIFE);
+        let Some(account) = self
+            .account(&id)
+            .filter(|one| is_due && !one.address.is_empty())
+        else {
+            return Ok(());
+        };
+        self.note(&id, "link for a new password mailed")?;
+        let ticket = Secret::from(format!("{id}.{}", Secret::fresh().expose()));
+        self.mail(letters::reset(&account, &self.outside.url(), &ticket));
+        self.pending
+            .resets
+            .insert(id, (self.now + RESET_LIFE, ticket));
+        Ok(())
+    }
+
+    /// Sets another password, by the link and a code that did not come by mail, too. All sessions end.
+    ///
+    /// # Errors
+    /// A link that has ended, a wrong code, a password that is not fit.
+    pub fn reset(&mut self, ticket: &Secret, code: &str, password: &Secret) -> Result<(), Refusal> {
+        self.outside.require_running()?;
+        let id = ticket.expose().split('.').next().unwrap_or_default();
+        let sent = self
+            .pending
+            .resets
+            .get(id)
+            .filter(|(_, sent)| sent == ticket);
+        let mut account = sent.and_then(|_| self.account(id)).ok_or_else(|| {
+            let message = "This link was used, or is older than 30 minutes. Ask for another one.";
+            Refusal::rule(Unauth, "password.link", message)
+        })?;
+        let hashed = Hashed::new(password, id)?;
+        self.pending.codes.remove(&account.seed.name());
+        self.require_code(&mut account, code)?;
+        account.password = hashed;
+        for session in account.sessions.clone().keys() {
+            self.end(&mut account, session);
+        }
+        self.record(&mut account, "password changed")?;
+        self.forget_begun(id);
+        self.mail(letters::changed(&account));
+        Ok(())
+    }
+
+    /// What was begun with a password that is gone leads nowhere.
+    pub(super) fn forget_begun(&mut self, member_id: &str) {
+        self.pending.resets.remove(member_id);
+        self.pending.wrong_passwords.remove(member_id);
+        self.pending.challenges.retain(|_, (_, id)| id != member_id);
+    }
+}

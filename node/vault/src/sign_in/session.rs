@@ -1,0 +1,296 @@
+//! Sessions: a token for some minutes, and a refresh token that is another one after each use.
+//!
+//! An old refresh token that comes again means that two have it. Nobody can tell which of them is
+//! the member, so the session ends for both, and at every node by an ordered action.
+
+use std::time::{Duration, UNIX_EPOCH};
+
+use dctrl_access::fresh_request_id;
+use dctrl_access::token::{self, Terms};
+use dctrl_proto::action::{Description, REQUEST_ID_BYTES};
+use dctrl_proto::v1::{Refusal, RefusalCode::Unauth, SignedAction, TokenRevoke};
+use ring::hmac;
+use serde::{Deserialize, Serialize};
+
+use super::{Access, Account, SignIn, letters, too_late};
+use crate::Secret;
+
+const DAY: u64 = 24 * 60 * 60;
+/// Seconds after which a session ends, however much it is used.
+pub const SESSION_LIFE: u64 = 30 * DAY;
+/// And after which one ends that is not.
+const IDLE_MAX: u64 = 7 * DAY;
+/// Sessions of one member; the one that was not used for longest makes room.
+const SESSIONS_MAX: usize = 10;
+/// Seconds in which a browser may show the refresh token before: two of its windows ask at once.
+const BROWSER_GRACE: u64 = 20;
+/// What is signed without the second factor: a member's own business within the key's limits,
+/// and the daily work at a machine. Any other action asks for it, also one that is added later.
+const EVERYDAY: [&str; 9] = [
+    "claim.redeem",
+    "key.revoke",
+    "slot.restock",
+    "tab.top_up",
+    "tab.transfer",
+    "token.revoke",
+    "vend.cancel",
+    "vend.quote",
+    "vend.resolve",
+];
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Session {
+    /// From which all its refresh tokens follow.
+    secret: Secret,
+    /// Which of them counts.
+    turn: u64,
+    device: String,
+    since: u64,
+    refreshed: u64,
+}
+
+impl Session {
+    fn refresh_token(&self, member_id: &str, id: &str, turn: u64) -> Secret {
+        let key = hmac::Key::new(hmac::HMAC_SHA256, &*self.secret.key());
+        format!(
+            "{member_id}.{id}.{turn}.{}",
+            hex::encode(hmac::sign(&key, &turn.to_be_bytes()))
+        )
+        .into()
+    }
+}
+
+/// What somebody holds who is signed in.
+#[derive(Debug, Serialize)]
+pub struct Tokens {
+    /// Reads at every node.
+    pub token: Secret,
+    /// Gets the next ones at this node, once.
+    pub refresh: Secret,
+    /// Seconds for which the token counts.
+    pub expires_in: u64,
+}
+
+/// An action that a session wants signed.
+#[derive(Debug)]
+pub struct Unsigned {
+    /// Which.
+    pub action: &'static Description,
+    /// Encoded.
+    pub payload: Vec<u8>,
+    /// As in `ActionBody`.
+    pub request_id: [u8; REQUEST_ID_BYTES],
+    /// As in `ActionBody`.
+    pub expires_at_ms: u64,
+}
+
+/// A session as its member sees it.
+#[derive(Debug)]
+pub struct SessionView {
+    /// By which it is revoked.
+    pub id: String,
+    /// What signed in.
+    pub device: String,
+    /// When.
+    pub since: u64,
+}
+
+/// An account as its member sees it.
+#[derive(Debug)]
+pub struct Overview {
+    /// Those that count.
+    pub sessions: Vec<SessionView>,
+    /// What has happened, the newest first.
+    pub accesses: Vec<Access>,
+    /// How many are left.
+    pub recovery_codes: usize,
+}
+
+impl SignIn<'_> {
+    /// Takes the second factor, and opens a session.
+    ///
+    /// # Errors
+    /// A ticket that has ended, a wrong code, a pause.
+    pub fn open(&mut self, ticket: &Secret, code: &str, device: &str) -> Result<Tokens, Refusal> {
+        self.outside.require_running()?;
+        let challenge = self.pending.challenges.get(&ticket.name());
+        let mut account = challenge
+            .and_then(|(_, id)| self.account(id))
+            .ok_or_else(too_late)?;
+        self.require_code(&mut account, code)?;
+        self.drop_ended(&mut account);
+        let oldest = account
+            .sessions
+            .iter()
+            .min_by_key(|(_, one)| one.refreshed)
+            .map(|(id, _)| id.clone());
+        if let Some(oldest) = oldest.filter(|_| account.sessions.len() >= SESSIONS_MAX) {
+            self.end(&mut account, &oldest);
+        }
+        let id = hex::encode(fresh_request_id());
+        let session = Session {
+            secret: Secret::fresh(),
+            turn: 0,
+            device: device.to_owned(),
+            since: self.now,
+            refreshed: self.now,
+        };
+        account.sessions.insert(id.clone(), session);
+        self.record(&mut account, &format!("signed in with {device}"))?;
+        self.pending.challenges.remove(&ticket.name());
+        Ok(self.tokens(&account, &id))
+    }
+
+    /// The next tokens of a session.
+    ///
+    /// # Errors
+    /// UNAUTH where it has ended, or ends because this refresh token was used before.
+    pub fn refresh(&mut self, shown: &Secret, is_browser: bool) -> Result<Tokens, Refusal> {
+        let (mut account, id, turn) = self.session(shown, is_browser)?;
+        if let Some(session) = account.sessions.get_mut(&id).filter(|one| one.turn == turn) {
+            (session.turn, session.refreshed) = (turn + 1, self.now);
+        }
+        self.keep(&account, "refresh")?;
+        Ok(self.tokens(&account, &id))
+    }
+
+    /// Ends a session.
+    ///
+    /// # Errors
+    /// As [`Self::refresh`].
+    pub fn sign_out(&mut self, shown: &Secret) -> Result<(), Refusal> {
+        let (mut account, id, _) = self.session(shown, true)?;
+        self.end(&mut account, &id);
+        self.record(&mut account, "signed out")
+    }
+
+    /// Signs for a browser's session. That takes its refresh token, which no other node is shown.
+    ///
+    /// # Errors
+    /// `factor.needed` where the action takes a code and there is none; as [`Self::refresh`].
+    pub fn sign(
+        &mut self,
+        shown: &Secret,
+        wanted: Unsigned,
+        code: &str,
+    ) -> Result<SignedAction, Refusal> {
+        let (mut account, ..) = self.session(shown, true)?;
+        let Unsigned {
+            action,
+            payload,
+            request_id,
+            expires_at_ms,
+        } = wanted;
+        let what = format!("signed {}", action.name);
+        if EVERYDAY.contains(&action.name) {
+            self.note(&account.member_id, &what)?;
+        } else if code.is_empty() {
+            self.mail_code(&account)?;
+            let from = if account.factor.is_mailed() {
+                "that was just mailed to you"
+            } else {
+                "of your app"
+            };
+            return Err(Refusal::rule(
+                Unauth,
+                "factor.needed",
+                format!("This takes the code {from}."),
+            ));
+        } else {
+            self.require_code(&mut account, code)?;
+            self.record(&mut account, &what)?;
+        }
+        let cluster = self.outside.cluster();
+        Ok(account
+            .identity()
+            .sign_encoded(&cluster, request_id, expires_at_ms, action, payload))
+    }
+
+    /// The account of a member, who has shown that it is them.
+    #[must_use]
+    pub fn overview(&self, member_id: &str) -> Option<Overview> {
+        let mut account = self
+            .account(member_id)
+            .filter(|one| self.require_key(one).is_ok())?;
+        self.drop_ended(&mut account);
+        let view = |(id, one): (String, Session)| SessionView {
+            id,
+            device: one.device,
+            since: one.since,
+        };
+        Some(Overview {
+            sessions: account.sessions.into_iter().map(view).collect(),
+            accesses: account.accesses,
+            recovery_codes: account.factor.recovery.len(),
+        })
+    }
+
+    /// The account, session and turn of a refresh token that counts.
+    fn session(
+        &mut self,
+        shown: &Secret,
+        is_browser: bool,
+    ) -> Result<(Account, String, u64), Refusal> {
+        let ended = || {
+            Refusal::rule(
+                Unauth,
+                "session.ended",
+                "This session has ended: sign in again.",
+            )
+        };
+        let [member_id, id, turn, _] = shown.expose().splitn(4, '.').collect::<Vec<_>>()[..] else {
+            return Err(ended());
+        };
+        let (mut account, turn) = self
+            .account(member_id)
+            .zip(turn.parse().ok())
+            .ok_or_else(ended)?;
+        self.drop_ended(&mut account);
+        let session = account
+            .sessions
+            .get(id)
+            .filter(|one| one.refresh_token(member_id, id, turn) == *shown);
+        let session = session.ok_or_else(ended)?;
+        let races =
+            is_browser && turn + 1 == session.turn && self.now <= session.refreshed + BROWSER_GRACE;
+        if turn != session.turn && !races {
+            self.end(&mut account, id);
+            self.record(&mut account, "a copied session was ended")?;
+            self.mail(letters::copied(&account));
+            let message =
+                "This refresh token was used before, so its session has ended: sign in again.";
+            return Err(Refusal::rule(Unauth, "session.reused", message));
+        }
+        self.require_key(&account)?;
+        Ok((account, id.to_owned(), turn))
+    }
+
+    fn drop_ended(&self, account: &mut Account) {
+        let key = account.identity().public_key();
+        account.sessions.retain(|id, one| {
+            let end = (one.since + SESSION_LIFE).min(one.refreshed + IDLE_MAX);
+            self.now < end && !self.outside.is_revoked(&key, id)
+        });
+    }
+
+    /// Ends a session here, and its tokens everywhere.
+    pub(super) fn end(&self, account: &mut Account, id: &str) {
+        account.sessions.remove(id);
+        self.order(account, &TokenRevoke { id: id.to_owned() });
+    }
+
+    fn tokens(&self, account: &Account, id: &str) -> Tokens {
+        let session = &account.sessions[id];
+        let terms = Terms {
+            session: id.to_owned(),
+            ..Terms::fresh()
+        };
+        let now = UNIX_EPOCH + Duration::from_secs(self.now);
+        Tokens {
+            token: token::issue_on(&terms, &account.identity(), &self.outside.cluster(), now)
+                .into(),
+            refresh: session.refresh_token(&account.member_id, id, session.turn),
+            expires_in: token::VALID.as_secs(),
+        }
+    }
+}

@@ -1,0 +1,254 @@
+//! A vault that is open, and how it is kept on disk.
+
+use std::collections::BTreeMap;
+use std::fmt::Display;
+use std::path::{Path, PathBuf};
+
+use dctrl_files::Replacement;
+use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::RefusalCode::{Exhausted, Precond, Unavailable};
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
+
+use crate::Secret;
+use crate::audit::Audit;
+use crate::cipher::{self, Key};
+use crate::leases::Lease;
+use crate::lock::{Lock, Locking};
+use crate::secrets::{OPERATOR, Version};
+use crate::sign_in::Account;
+
+const KIND: &str = "dctrl-vault/1";
+/// All that a vault holds: some 10,000 accounts. Each change writes it anew.
+const CONTENTS_BYTES_MAX: usize = 32 << 20;
+/// More than one change adds: a buffer that grows leaves copies behind.
+const GROWTH_BYTES: usize = 128 << 10;
+
+pub(crate) const PRIVATE: Replacement = Replacement {
+    mode: 0o600,
+    ..Replacement::new([
+        "vault.half_written",
+        "vault.written",
+        "vault.synced",
+        "vault.named",
+    ])
+};
+
+/// Where a vault is.
+#[derive(Clone, Debug)]
+pub struct Files {
+    /// What it holds.
+    pub vault: PathBuf,
+    /// Its audit log.
+    pub audit: PathBuf,
+}
+
+/// The first line of the file. The sealed contents follow.
+#[derive(Serialize, Deserialize)]
+struct Head {
+    kind: String,
+    lock: Lock,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Contents {
+    /// One more with each change.
+    generation: u64,
+    /// The last line of the audit log before that.
+    audited: u64,
+    pub(crate) secrets: BTreeMap<String, Vec<Version>>,
+    /// By accessor.
+    pub(crate) leases: BTreeMap<String, Lease>,
+    /// By member.
+    pub(crate) accounts: BTreeMap<String, Account>,
+}
+
+/// Strangers may be told of it, so only the node's log says where the file is.
+pub(crate) fn disk(path: &Path, error: impl Display) -> Refusal {
+    tracing::error!(path = %path.display(), %error, "the vault cannot use a file");
+    Refusal::rule(
+        Unavailable,
+        "vault.disk",
+        format!("The vault cannot use its files: {error}."),
+    )
+}
+
+fn damaged() -> Refusal {
+    Refusal::rule(
+        Precond,
+        "vault.damaged",
+        "The vault's file is damaged: restore it from a backup.",
+    )
+}
+
+impl Files {
+    /// The lock, and what is behind it.
+    pub(crate) fn read(&self) -> Result<(Lock, Vec<u8>), Refusal> {
+        let mut bytes = std::fs::read(&self.vault).map_err(|error| disk(&self.vault, error))?;
+        let end = bytes
+            .iter()
+            .position(|byte| *byte == b'\n')
+            .ok_or_else(damaged)?;
+        let head = serde_json::from_slice(&bytes[..end])
+            .ok()
+            .filter(|head: &Head| head.kind == KIND);
+        Ok((head.ok_or_else(damaged)?.lock, bytes.split_off(end + 1)))
+    }
+}
+
+/// A vault that is open.
+pub struct Unsealed {
+    files: Files,
+    key: Key,
+    lock: Lock,
+    audit: Audit,
+    bytes: usize,
+    contents: Contents,
+}
+
+impl Unsealed {
+    /// A new one, and its shares.
+    pub(crate) fn create(
+        files: Files,
+        locking: &Locking,
+        now: u64,
+    ) -> Result<(Self, Vec<Secret>), Refusal> {
+        let key = Key::new(dctrl_access::random());
+        let (lock, shares) = Lock::new(locking, &key)?;
+        let audit = Audit::begin(&files.audit, &key, 0, 0, now)
+            .map_err(|error| disk(&files.audit, error))?;
+        let mut made = Self {
+            files,
+            key,
+            lock,
+            audit,
+            bytes: 0,
+            contents: Contents::default(),
+        };
+        made.change(OPERATOR, "init", now, |_| ())?;
+        Ok((made, shares))
+    }
+
+    /// Opens the file, if it belongs to its log or the operator says that it was `restored`.
+    pub(crate) fn open(files: Files, key: Key, restored: bool, now: u64) -> Result<Self, Refusal> {
+        let (lock, sealed) = files.read()?;
+        let plain = cipher::open(&key, &sealed).ok_or_else(damaged)?;
+        let contents: Contents = serde_json::from_slice(&plain).map_err(|_| damaged())?;
+        let audit = if restored {
+            Audit::begin(
+                &files.audit,
+                &key,
+                contents.audited,
+                contents.generation,
+                now,
+            )
+            .map_err(|error| disk(&files.audit, error))?
+        } else {
+            own_log(&files, &key, &contents)?
+        };
+        let mut open = Self {
+            files,
+            key,
+            lock,
+            audit,
+            bytes: plain.len(),
+            contents,
+        };
+        open.note(OPERATOR, "unseal", now)?;
+        if restored {
+            // Nobody knows which of them were revoked since.
+            open.change(
+                OPERATOR,
+                "restored: leases and sessions end",
+                now,
+                |contents| {
+                    contents.leases.clear();
+                    contents
+                        .accounts
+                        .values_mut()
+                        .for_each(|account| account.sessions.clear());
+                },
+            )?;
+        }
+        Ok(open)
+    }
+
+    /// Something else opens it from now on. Gives the shares, if there are some.
+    ///
+    /// # Errors
+    /// A lock that is too weak, or the disk.
+    pub fn relock(&mut self, locking: &Locking, now: u64) -> Result<Vec<Secret>, Refusal> {
+        let (lock, shares) = Lock::new(locking, &self.key)?;
+        let before = std::mem::replace(&mut self.lock, lock);
+        self.change(OPERATOR, "relock", now, |_| shares)
+            .inspect_err(|_| self.lock = before)
+    }
+
+    pub(crate) fn contents(&self) -> &Contents {
+        &self.contents
+    }
+
+    /// Writes to the audit log.
+    pub(crate) fn note(&mut self, who: &str, what: &str, now: u64) -> Result<(), Refusal> {
+        let noted = self.audit.note(who, what, self.contents.generation, now);
+        noted.map_err(|error| disk(&self.files.audit, error))
+    }
+
+    /// Notes a change, then makes it on disk, and then in memory.
+    pub(crate) fn change<T>(
+        &mut self,
+        who: &str,
+        what: &str,
+        now: u64,
+        change: impl FnOnce(&mut Contents) -> T,
+    ) -> Result<T, Refusal> {
+        self.note(who, what, now)?;
+        let mut next = self.contents.clone();
+        let result = change(&mut next);
+        next.generation += 1;
+        next.audited = self.audit.last.number;
+        let mut plain = Zeroizing::new(Vec::with_capacity(self.bytes + GROWTH_BYTES));
+        serde_json::to_writer(&mut *plain, &next)
+            .map_err(|error| disk(&self.files.vault, error))?;
+        if plain.len() > CONTENTS_BYTES_MAX {
+            return Err(Refusal::rule(
+                Exhausted,
+                "vault.full",
+                "The vault holds 32 MiB at most.",
+            ));
+        }
+        let head = serde_json::json!(Head {
+            kind: KIND.to_owned(),
+            lock: self.lock.clone()
+        });
+        let file = [
+            format!("{head}\n").into_bytes(),
+            cipher::seal(&self.key, &plain),
+        ]
+        .concat();
+        PRIVATE
+            .write(&self.files.vault, &file)
+            .map_err(|error| disk(&self.files.vault, error))?;
+        (self.contents, self.bytes) = (next, plain.len());
+        // It is done and was noted, so it is answered. If this line fails, the next one names
+        // the new generation.
+        let _ = self.note("node", "kept", now);
+        Ok(result)
+    }
+}
+
+fn own_log(files: &Files, key: &Key, contents: &Contents) -> Result<Audit, Refusal> {
+    let refuse = |rule, what: &str| {
+        let message = format!("{what}. If you know why, unseal with --restored.");
+        Refusal::rule(Precond, rule, message)
+    };
+    let audit = Audit::open(&files.audit, key)
+        .map_err(|error| refuse("vault.audit", &format!("The audit log: {error}")))?;
+    if audit.last.generation > contents.generation {
+        return Err(refuse("vault.old", "The vault's file is an old copy"));
+    }
+    if audit.last.number < contents.audited {
+        return Err(refuse("vault.audit", "The end of the audit log is missing"));
+    }
+    Ok(audit)
+}

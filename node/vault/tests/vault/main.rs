@@ -1,0 +1,46 @@
+//! A vault in a folder, at times of the test's choice.
+
+#![allow(
+    clippy::unwrap_used,
+    reason = "this is test code, outside a test module"
+)]
+
+mod leases;
+mod member;
+mod sealed;
+mod sign_in;
+
+use dctrl_proto::v1::Refusal;
+use dctrl_vault::{Files, Vault};
+use tempfile::TempDir;
+
+const NOW: u64 = 1_800_000_000;
+
+fn files(folder: &TempDir) -> Files {
+    Files {
+        vault: folder.path().join("vault"),
+        audit: folder.path().join("audit"),
+    }
+}
+
+/// As a node with a key file starts it.
+fn boot(folder: &TempDir) -> Result<Vault, Refusal> {
+    let mut vault = Vault::new(files(folder));
+    vault.boot(&folder.path().join("key"), NOW).map(|()| vault)
+}
+
+/// Empty for a success.
+fn rule<T>(result: Result<T, Refusal>) -> String {
+    result.err().map(|refusal| refusal.rule).unwrap_or_default()
+}
+
+/// Both files as text.
+fn on_disk(folder: &TempDir) -> String {
+    let Files { vault, audit } = files(folder);
+    String::from_utf8_lossy(
+        &[vault, audit]
+            .map(|file| std::fs::read(file).unwrap())
+            .concat(),
+    )
+    .into_owned()
+}

@@ -1,0 +1,45 @@
+//! The first node's vault, as its operator uses it.
+
+use std::{process::Stdio, time::Duration};
+
+use anyhow::{Context, Result, ensure};
+use tokio::{io::AsyncWriteExt, process::Command};
+
+use super::Federation;
+use crate::wait::within;
+
+impl Federation {
+    /// What `dctrl-node vault` prints for these words, with `input` typed.
+    ///
+    /// # Errors
+    /// What it says where it fails.
+    pub async fn vault(&self, words: &str, input: &str) -> Result<String> {
+        let mut command = Command::new(self.programs().node());
+        command
+            .arg("vault")
+            .args(words.split(' '))
+            .arg("--config")
+            .arg(self.node_dir(0).join("node.toml"));
+        command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped());
+        let mut child = command.kill_on_drop(true).spawn()?;
+        child
+            .stdin
+            .take()
+            .context("no input")?
+            .write_all(input.as_bytes())
+            .await?;
+        let said = within(Duration::from_secs(30), "the vault", async {
+            Ok(child.wait_with_output().await?)
+        })
+        .await?;
+        ensure!(
+            said.status.success(),
+            "vault {words}: {}",
+            String::from_utf8_lossy(&said.stderr)
+        );
+        Ok(String::from_utf8(said.stdout)?)
+    }
+}

@@ -1,0 +1,220 @@
+//! An invitation makes a member of a phone's key; a password and a code then sign in a browser
+//! without scripts. The operator works at the desk the same way ([`desk`]). Then the [`twins`].
+
+mod desk;
+mod twins;
+
+use std::fs;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
+
+use super::{
+    Stage,
+    browser::{Browser, KIOSK, PHONE, PLAIN},
+    mailbox::{self, Mailbox},
+    member::open_office,
+};
+use crate::{
+    federation::{Federation, MACHINE},
+    trace::now_ms,
+    wait::{POLL, until},
+    web,
+};
+
+const PASSWORD: &str = "eine Dose Mate für Bob";
+
+/// Gives the first node a mail server, before it starts.
+pub(super) async fn prepare(federation: &Federation) -> Result<Mailbox> {
+    let (mailbox, file) = (
+        Mailbox::open().await?,
+        federation.node_dir(0).join("node.toml"),
+    );
+    let mail = format!(
+        "[mail]\nhost = '127.0.0.1'\nport = {}\nsecurity = 'none'\nuser = '{}'\n\
+         from = 'Mate <mate@example.org>'\n\n[web]\nurl = '{}'",
+        mailbox.port()?,
+        mailbox::USER,
+        federation.pages_url(0)
+    );
+    fs::write(&file, fs::read_to_string(&file)?.replace("[web]", &mail))?;
+    Ok(mailbox)
+}
+
+pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> {
+    let Stage {
+        federation,
+        studio,
+        story,
+    } = stage;
+    let home = &federation.pages_url(0);
+    federation
+        .vault("put mail/password", mailbox::PASSWORD)
+        .await?;
+    federation
+        .cli()
+        .line("decisions propose-site alpha --operator operator")
+        .await?;
+
+    story.step("The operator makes an invitation at the desk, and Bob's phone scans it");
+    let office = studio.browser(KIOSK).await?;
+    open_office(federation, &office, &format!("{home}me")).await?;
+    let link = invite(&office, home).await?;
+    let phone = studio.browser(PHONE).await?;
+    join(&phone, &link).await?;
+    office.open(&link).await?;
+    office.shows("has been used").await?;
+
+    story.step("Bob sets up a password, with codes of an app");
+    let (app, mut recovery) = set_up(&phone).await?;
+
+    story.step("A browser without scripts signs in with them, and buys on the tab");
+    federation
+        .cli()
+        .line("tab cash bob --sats 10000 --reason cash")
+        .await?;
+    let plain = studio.browser(PLAIN).await?;
+    password(&plain, home, "Bob ").await?;
+    // This step's code is used up.
+    confirm(
+        &plain,
+        "code",
+        &app.generate(now_ms() / 1000 + 30).to_string(),
+    )
+    .await?;
+    let pulses = buy(federation, &plain, home).await?;
+
+    story.step("Bob sees that session on the phone, and signs it out");
+    phone.open(&format!("{home}me")).await?;
+    phone.read("#sessions button").await?;
+    phone.look("sign-in-sessions").await?;
+    phone.touch("#sessions button").await?;
+    phone.shows("Nobody is signed in").await?;
+
+    story.step("The operator works without scripts, and is asked for a mailed code again");
+    desk::without_scripts(federation, &plain, &mut mailbox).await?;
+    desk::with_scripts(federation, &office).await?;
+
+    story.step("A refresh token is used twice; ten passwords are wrong; the password is forgotten");
+    let mut code = || recovery.pop().context("too few recovery codes");
+    let stream_closed_ms = twins::refresh_twice(federation, &code()?, &mut mailbox).await?;
+    let guessed = twins::guess(home)?;
+    twins::forget(&phone, home, &code()?, &mut mailbox).await?;
+    for browser in [office, phone, plain] {
+        browser.close().await?;
+    }
+    Ok(json!({"pulses": pulses, "stream_closed_ms": stream_closed_ms, "guessed": guessed}))
+}
+
+/// The link, as a camera reads it.
+async fn invite(office: &Browser<'_>, home: &str) -> Result<String> {
+    office.open(&format!("{home}desk/people")).await?;
+    office.touch("#site-alpha .invite summary").await?;
+    office.look("sign-in-people").await?;
+    office.touch("#site-alpha .invite button").await?;
+    office.touch("#invite").await?;
+    office.read("#link").await?;
+    office.look("sign-in-invitation").await?;
+    office.scan().await
+}
+
+async fn join(phone: &Browser<'_>, link: &str) -> Result<()> {
+    phone.open(link).await?;
+    phone.write("[name=member_id]", "Bob").await?;
+    phone.write("[name=name]", "Bob <b>Müller</b>").await?;
+    phone.look("sign-in-join").await?;
+    phone.touch("#accept").await?;
+    phone
+        .shows("Bob <b>Müller</b>\nbob · member at alpha")
+        .await
+}
+
+async fn choose_password(browser: &Browser<'_>, id: &str) -> Result<()> {
+    browser.write("[name=member_id]", id).await?;
+    browser.write("[name=password]", PASSWORD).await?;
+    browser
+        .write("[name=address]", &format!("{id}@example.org"))
+        .await
+}
+
+/// Bob's app, and his recovery codes.
+async fn set_up(phone: &Browser<'_>) -> Result<(totp_rs::Totp, Vec<String>)> {
+    phone.touch("#set-up").await?;
+    choose_password(phone, "bob").await?;
+    phone.look("sign-in-new").await?;
+    phone.touch("#begin").await?;
+    phone.read("#here").await?;
+    phone.look("sign-in-allow").await?;
+    phone.touch("#here").await?;
+    phone
+        .write("[name='key.limits.day_sats_max']", "2000")
+        .await?;
+    phone.touch("#admit").await?;
+    phone.read("#secret").await?;
+    phone.look("sign-in-app").await?;
+    let scanned = url::Url::parse(&phone.scan().await?)?;
+    let (_, secret) = scanned
+        .query_pairs()
+        .find(|(name, _)| name == "secret")
+        .context("no secret")?;
+    let app = totp_rs::Builder::new()
+        .with_secret(totp_rs::Secret::try_from_base32(secret)?)
+        .build()?;
+    confirm(phone, "code", &app.generate_current().to_string()).await?;
+    let recovery = phone.read("#recovery").await?;
+    phone.look("sign-in-recovery").await?;
+    Ok((app, recovery.lines().map(str::to_owned).collect()))
+}
+
+/// From "My page", where nobody is signed in.
+async fn password(plain: &Browser<'_>, home: &str, id: &str) -> Result<()> {
+    plain.open(&format!("{home}me")).await?;
+    plain.touch("#password").await?;
+    plain.write("[name=member_id]", id).await?;
+    plain.write("[name=password]", PASSWORD).await?;
+    plain.touch("#sign-in").await
+}
+
+async fn confirm(browser: &Browser<'_>, field: &str, code: &str) -> Result<()> {
+    browser.write(&format!("[name={field}]"), code).await?;
+    browser.touch("#confirm").await
+}
+
+/// One can, however often its form is sent, and none beyond the day's limit.
+async fn buy(federation: &Federation, plain: &Browser<'_>, home: &str) -> Result<usize> {
+    let (can, page) = (format!("#tab-{MACHINE}-A1"), format!("{home}me/buy"));
+    plain.read("#balance").await?;
+    // As a quarter of an hour later.
+    plain.forget_cookie("dctrl-token").await?;
+    plain.touch("#buy").await?;
+    let (form, cookies) = (plain.form_of(&can).await?, plain.cookies().await?);
+    plain.touch(&can).await?;
+    plain.read("#balance").await?;
+    for (from, status) in [
+        ("same-origin", 303),
+        ("same-site", 403),
+        ("cross-site", 403),
+    ] {
+        let again = web::ask(
+            "POST",
+            &page,
+            &[("cookie", &cookies), ("sec-fetch-site", from)],
+            &form,
+        )?;
+        ensure!(again.status == status, "{from}: {again:?}");
+    }
+    let desk = web::ask("GET", &format!("{home}desk"), &[("cookie", &cookies)], "")?;
+    ensure!(desk.status == 403, "{desk:?}");
+    plain.look("sign-in-plain").await?;
+    plain.touch("#buy").await?;
+    plain.touch(&can).await?;
+    plain.shows("2000 sats a day").await?;
+    let pulses = async || Ok(Some(federation.trace().pulses()?.len()).filter(|count| *count > 0));
+    let pulses = until(1000 * POLL, "the can", pulses).await?;
+    let vends = federation.client()?.vends(MACHINE).await?.len();
+    ensure!(
+        (pulses, vends) == (1, 1),
+        "{pulses} pulses and {vends} vends for one can"
+    );
+    Ok(pulses)
+}

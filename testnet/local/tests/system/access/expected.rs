@@ -1,0 +1,163 @@
+//! Who gets through to what. This is written by hand on purpose: what the contract says of an
+//! action is compared with it, and an action without a row does not build.
+
+use super::cast::Who::{self, *};
+
+/// Some groups together.
+pub(super) type Those = &'static [&'static [Who]];
+
+const OPERATORS: &[Who] = &[Operator, DeskKey];
+const MEMBERS: &[Who] = &[
+    Operator,
+    DeskKey,
+    LimitedKey,
+    Copayer,
+    Staff,
+    Auditor,
+    Member,
+    SiteOperator,
+    SiteTreasurer,
+    SiteStaff,
+    SiteRestocker,
+    SiteMember,
+    SiteGuest,
+];
+pub(super) const KNOWN: Those = &[MEMBERS, &[Suspended, Node, Machine]];
+const ALL: Those = &[Who::ALL];
+const OFFICERS: Those = &[OPERATORS, &[Copayer, Staff, Auditor, Node]];
+const RUN_A_SITE: Those = &[OPERATORS, &[SiteOperator]];
+const INVITE: Those = &[OPERATORS, &[SiteOperator, SiteStaff]];
+const SELL: Those = &[OPERATORS, &[Staff, SiteOperator, SiteStaff]];
+const BUY: Those = &[MEMBERS, &[Node, Machine]];
+const PAY_OUT: Those = &[OPERATORS, &[Copayer]];
+
+/// Who may sign each action somewhere. At which site, the ledger's own tests say.
+pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = [
+    ("chain.observe", &[&[Node]]),
+    ("claim.redeem", &[MEMBERS]),
+    ("decision.approve", &[OPERATORS]),
+    ("decision.propose", &[OPERATORS]),
+    ("decision.withdraw", &[MEMBERS, &[Suspended]]),
+    ("federation.pause", &[OPERATORS]),
+    ("fee.observe", &[&[Node]]),
+    ("invitation.accept", &[&[Invited]]),
+    ("invitation.cancel", INVITE),
+    ("invitation.make", INVITE),
+    ("key.add", &[MEMBERS]),
+    ("key.revoke", &[MEMBERS, &[Suspended]]),
+    ("machine.accept", &[&[Machine]]),
+    ("machine.heartbeat", &[&[Machine]]),
+    ("machine.receipt", &[&[Machine]]),
+    ("machine.report", &[&[Machine]]),
+    ("machine.reset", RUN_A_SITE),
+    ("machine.set", RUN_A_SITE),
+    ("member.leave", &[MEMBERS]),
+    ("member.set", &[OPERATORS]),
+    ("node.approve", &[&[Node]]),
+    ("node.leave", &[&[Node]]),
+    ("node.propose", &[OPERATORS, &[Node]]),
+    ("node.renew", &[&[Node]]),
+    ("node.upgrade", &[&[Node]]),
+    ("node.withdraw", &[OPERATORS, &[Node]]),
+    ("payment.observe", &[&[Node]]),
+    ("payout.allow", PAY_OUT),
+    ("payout.approve", &[&[Copayer]]),
+    ("payout.bump", PAY_OUT),
+    ("payout.cancel", PAY_OUT),
+    ("payout.lift", PAY_OUT),
+    ("payout.observe", &[&[Node]]),
+    ("payout.propose", PAY_OUT),
+    ("payout.reject", &[&[Copayer]]),
+    ("payout.sign", PAY_OUT),
+    ("price.observe", &[&[Node]]),
+    ("product.set", SELL),
+    ("refund.request", BUY),
+    ("refund.withdraw", BUY),
+    ("site.grant", RUN_A_SITE),
+    ("site.leave", &[MEMBERS]),
+    ("site.remove", RUN_A_SITE),
+    ("site.set", RUN_A_SITE),
+    (
+        "slot.restock",
+        &[OPERATORS, &[Staff, SiteOperator, SiteStaff, SiteRestocker]],
+    ),
+    ("slot.set", SELL),
+    (
+        "tab.cash",
+        &[OPERATORS, &[Staff, SiteOperator, SiteStaff, SiteTreasurer]],
+    ),
+    ("tab.limit", RUN_A_SITE),
+    ("tab.top_up", &[MEMBERS]),
+    ("tab.transfer", &[MEMBERS]),
+    ("time.tick", &[&[Node]]),
+    ("token.revoke", KNOWN),
+    ("vend.cancel", BUY),
+    ("vend.quote", BUY),
+    ("vend.resolve", &[OPERATORS, &[SiteOperator, SiteTreasurer]]),
+];
+
+/// Each query with its path, and who is answered; nobody is named where no token is looked at.
+/// A path asks for what `ways::question` asks over gRPC.
+pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
+    ("Follow", "events?topics=payout", Some(OFFICERS)),
+    (
+        "GetAction",
+        "actions/0000000000000000000000000000000000000000000000000000000000000000?timeout_ms=1",
+        None,
+    ),
+    ("GetBalances", "balances", Some(OFFICERS)),
+    ("GetBlock", "blocks/1", Some(ALL)),
+    ("GetCaller", "caller", Some(KNOWN)),
+    ("GetDag", "graph", Some(OFFICERS)),
+    (
+        "GetFacts",
+        "facts?topics=tab",
+        Some(&[MEMBERS, &[Suspended, Node]]),
+    ),
+    ("GetGenesis", "genesis", None),
+    ("GetPayout", "payouts/none", Some(OFFICERS)),
+    ("GetPayoutInputs", "payouts/none/inputs", Some(OFFICERS)),
+    ("GetStatus", "status", Some(ALL)),
+    (
+        "GetTab",
+        "tabs/sitemember",
+        Some(&[
+            OFFICERS[0],
+            OFFICERS[1],
+            &[SiteMember, SiteOperator, SiteTreasurer, SiteStaff],
+        ]),
+    ),
+    ("GetVend", "vends/none", Some(ALL)),
+    ("ListJournal", "journal", Some(OFFICERS)),
+    ("ListMachines", "machines", Some(ALL)),
+    ("ListMembers", "members", Some(KNOWN)),
+    ("ListNodes", "nodes", None),
+    ("ListPayments", "payments", Some(KNOWN)),
+    ("ListPayouts", "payouts", Some(OFFICERS)),
+    ("ListProducts", "products", None),
+    ("ListRefunds", "refunds", Some(KNOWN)),
+    ("ListRosters", "rosters", None),
+    ("ListTabs", "tabs", Some(KNOWN)),
+    ("ListUncertain", "vends/uncertain", Some(KNOWN)),
+    ("ListVends", "vends", Some(KNOWN)),
+    ("RosterChain", "roster-chain", None),
+];
+
+#[test]
+fn every_action_and_every_method_has_its_row() {
+    assert_eq!(
+        ACTIONS.map(|(name, _)| name),
+        dctrl_proto::action::ACTIONS.each_ref().map(|one| one.name)
+    );
+    let rows: Vec<&str> = QUERIES
+        .iter()
+        .map(|(name, ..)| *name)
+        .chain(["Submit"])
+        .collect();
+    assert_eq!(
+        dctrl_proto::reference::methods()
+            .into_keys()
+            .collect::<Vec<_>>(),
+        rows
+    );
+}

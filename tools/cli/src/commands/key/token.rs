@@ -1,0 +1,49 @@
+//! `dctrl key token`
+
+use std::time::SystemTime;
+
+use clap::Args;
+use dctrl_access::{
+    scopes::Scopes,
+    token::{self, Terms},
+};
+use dctrl_proto::genesis::cluster_id;
+use serde_json::json;
+
+use crate::{context::Context, failure::Failure};
+
+/// What a token reads.
+#[derive(Args, Debug)]
+pub struct ScopeArgs {
+    /// Read only these topics, such as `vend.m1`, `price.` or `machine.*.status`; `!tab` denies
+    /// one. May be repeated
+    #[arg(long, value_name = "PATTERN")]
+    scope: Vec<String>,
+}
+
+impl ScopeArgs {
+    pub(crate) fn terms(self) -> Result<Terms, Failure> {
+        let scopes = Scopes::try_from(self.scope)
+            .map_err(|error| Failure::usage("token.scope", error.to_string()))?;
+        Ok(Terms {
+            scopes,
+            ..Terms::fresh()
+        })
+    }
+}
+
+pub(super) fn show(context: &mut Context, scopes: ScopeArgs, once: bool) -> Result<(), Failure> {
+    let (terms, cluster) = (
+        Terms {
+            once,
+            ..scopes.terms()?
+        },
+        cluster_id(context.genesis()?),
+    );
+    let token = token::issue_on(&terms, &context.identity()?, &cluster, SystemTime::now());
+    context
+        .out
+        .show(&json!({"token": token, "id": terms.id}), |_| {
+            format!("{token}\n")
+        })
+}

@@ -1,0 +1,172 @@
+//! `dctrl sites`
+
+use clap::{Subcommand, builder::PossibleValuesParser, builder::TypedValueParser};
+use dctrl_proto::{
+    site::ROLES,
+    v1::{Site, SiteGrant, SiteLeave, SiteMember, SiteRemove, SiteSet, bus_body::Event},
+};
+use serde::Serialize;
+
+use super::{facts, status::yes};
+use crate::{
+    context::Context,
+    failure::Failure,
+    submit::{SubmitArgs, submit_and_show},
+    table::Table,
+    text::or_dash,
+};
+
+/// Sites, and who has which role there.
+#[derive(Debug, Subcommand)]
+pub enum SitesCommand {
+    /// The sites and roles that you may see
+    List,
+    /// Make a site, or change what is named here and keep the rest
+    Set {
+        /// The site's id
+        id: String,
+        /// Name for people
+        #[arg(long)]
+        name: Option<String>,
+        /// The site that it is a part of, whose roles hold here, too
+        #[arg(long, value_name = "SITE")]
+        parent: Option<String>,
+        /// Whether it and its machines are hidden from who has no role there
+        #[arg(long, value_name = "true|false")]
+        private: Option<bool>,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Say which roles a member has at a site
+    Grant {
+        /// The site's id
+        site: String,
+        /// The member's id
+        member: String,
+        /// All their roles there, each once
+        #[arg(long, value_parser = role(), ignore_case = true, required_unless_present = "none")]
+        role: Vec<String>,
+        /// Take all their roles there away
+        #[arg(long, conflicts_with = "role")]
+        none: bool,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Give up your own roles at a site
+    Leave(SiteArgs),
+    /// Remove a site that is empty
+    Remove(SiteArgs),
+}
+
+/// Which site.
+#[derive(Debug, clap::Args)]
+pub struct SiteArgs {
+    /// The site's id
+    site_id: String,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// Reads a role at a site.
+pub(super) fn role() -> impl TypedValueParser<Value = String> {
+    PossibleValuesParser::new(ROLES.map(|(name, _)| name)).map(|name| name.to_lowercase())
+}
+
+#[derive(Default, Serialize)]
+pub(super) struct Known {
+    pub(super) sites: Vec<Site>,
+    roles: Vec<SiteMember>,
+}
+
+pub(super) async fn known(context: &Context) -> Result<Known, Failure> {
+    let mut known = Known::default();
+    for event in facts::all(context, &["site", "role"]).await? {
+        match event {
+            Event::Site(it) => known.sites.extend(it.site),
+            Event::Role(it) => known.roles.extend(it.member),
+            _ => {}
+        }
+    }
+    Ok(known)
+}
+
+/// Runs `dctrl sites …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: SitesCommand) -> Result<(), Failure> {
+    match command {
+        SitesCommand::List => {
+            let known = known(context).await?;
+            context.out.show(&known, human)
+        }
+        SitesCommand::Set {
+            id,
+            name,
+            parent,
+            private,
+            submit,
+        } => {
+            let before = known(context)
+                .await?
+                .sites
+                .into_iter()
+                .find(|site| site.id == id);
+            let before = before.unwrap_or_else(|| Site {
+                name: id.clone(),
+                ..Site::default()
+            });
+            let site = Some(Site {
+                id,
+                name: name.unwrap_or(before.name),
+                parent: parent.unwrap_or(before.parent),
+                private: private.unwrap_or(before.private),
+            });
+            submit_and_show(context, &submit, &SiteSet { site }).await
+        }
+        SitesCommand::Grant {
+            site,
+            member,
+            role,
+            submit,
+            ..
+        } => {
+            let grant = SiteGrant {
+                site_id: site,
+                member_id: member,
+                roles: role,
+            };
+            submit_and_show(context, &submit, &grant).await
+        }
+        SitesCommand::Leave(SiteArgs { site_id, submit }) => {
+            submit_and_show(context, &submit, &SiteLeave { site_id }).await
+        }
+        SitesCommand::Remove(SiteArgs { site_id, submit }) => {
+            submit_and_show(context, &submit, &SiteRemove { site_id }).await
+        }
+    }
+}
+
+fn human(known: &Known) -> String {
+    let mut sites = Table::new(&["SITE", "NAME", "PART OF", "PRIVATE"]);
+    for site in &known.sites {
+        sites.row([
+            site.id.clone(),
+            site.name.clone(),
+            or_dash(&site.parent).to_owned(),
+            yes(site.private),
+        ]);
+    }
+    let mut roles = Table::new(&["SITE", "MEMBER", "ROLES", "HOME"]);
+    for row in &known.roles {
+        roles.row([
+            row.site_id.clone(),
+            row.member_id.clone(),
+            row.roles.join(","),
+            yes(row.home),
+        ]);
+    }
+    format!("{sites}\n{roles}")
+}
