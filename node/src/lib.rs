@@ -16,6 +16,7 @@ mod checker;
 pub mod config;
 mod control;
 pub mod crash;
+pub mod crash_report;
 pub mod db;
 mod disk;
 mod door;

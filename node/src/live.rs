@@ -6,7 +6,7 @@ use dctrl_api::LiveStatus;
 use dctrl_consensus::{PublicKey, Roster, Summary, Timestamp};
 use dctrl_proto::v1::PeerStatus;
 
-use crate::{admission::wall_clock_ms, scrub::Findings, space::Space};
+use crate::{admission::wall_clock_ms, crash_report::CrashReport, scrub::Findings, space::Space};
 
 /// A peer that was not heard from for this long is shown as unreachable,
 /// milliseconds. Idle nodes still exchange a summary every three seconds.
@@ -25,6 +25,7 @@ pub(crate) struct LiveViews {
     pub(crate) chain: Alerts,
     pub(crate) space: Space,
     pub(crate) damage: Findings,
+    pub(crate) crash: CrashReport,
 }
 
 impl LiveViews {
@@ -45,6 +46,7 @@ impl LiveViews {
                 .trouble()
                 .into_iter()
                 .chain(self.damage.sentences())
+                .chain(self.crash.trouble())
                 .chain((self.alerts)())
                 .collect(),
             chain_backends: (self.chain)(),

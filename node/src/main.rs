@@ -11,8 +11,8 @@ use anyhow::Context;
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use dctrl_consensus::{OrderRule, Ordering, Profile};
 use dctrl_node::{
-    Fill, RunError, UNSTOPPED, backup, config, db, fill_bulk, opaque::OpaqueConfig, run,
-    run_effect, run_filled, shutdown, vault::command::VaultCommand,
+    Fill, RunError, UNSTOPPED, backup, config, crash_report::CrashReport, db, fill_bulk,
+    opaque::OpaqueConfig, run, run_effect, run_filled, shutdown, vault::command::VaultCommand,
 };
 use dctrl_process::{log_to_stderr, write_manual};
 
@@ -352,6 +352,7 @@ fn back_up(config: &Path, folder: &Path, data: bool) -> anyhow::Result<()> {
 /// Runs a node; where a benchmark asks for it, hands in actions first.
 async fn run_node(config: &Path, fill: Option<(u64, PathBuf)>) -> anyhow::Result<()> {
     let config = config::load(config)?;
+    CrashReport::in_folder(&config.log.dir).watch();
     let result = match fill {
         Some((actions, key)) => run_filled(config, Fill { actions, key }, shutdown()).await,
         None => run(config, shutdown()).await,

@@ -27,6 +27,7 @@ use crate::{
     boot::{self, BootError},
     config::{Config, Readers},
     control,
+    crash_report::CrashReport,
     disk::{Disk, DiskError},
     door::Door,
     effects::{self, Effects, EffectsError},
@@ -404,6 +405,7 @@ impl Node {
             alerts: effects.alerts(),
             chain: effects.chain(),
             space: self.disk_space.space(),
+            crash: CrashReport::in_folder(&self.config.log.dir),
             damage: self.damage.clone(),
         };
         Gateway {

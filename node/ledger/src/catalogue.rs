@@ -7,6 +7,7 @@ mod actions {
 }
 pub(crate) mod facts;
 pub(crate) mod keys;
+pub(crate) mod owner;
 pub(crate) mod query;
 mod rules_0;
 pub(crate) mod stock;

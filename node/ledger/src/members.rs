@@ -5,6 +5,7 @@ mod actions {
     pub(super) mod leave;
     pub(super) mod revoke_key;
     pub(super) mod set;
+    pub(super) mod suspend;
 }
 pub(crate) mod facts;
 mod holding;
@@ -17,7 +18,8 @@ pub(crate) use holding::{KEYS_MAX, all_keys, save};
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
-    Genesis, KeyAdd, KeyRevoke, Member, MemberLeave, MemberSet, MemberStatus, Refusal,
+    Genesis, KeyAdd, KeyRevoke, Member, MemberLeave, MemberSet, MemberStatus, MemberSuspend,
+    Refusal,
 };
 
 use crate::StateRead;
@@ -37,6 +39,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<KeyRevoke>(),
         action::<MemberLeave>(),
         action::<MemberSet>(),
+        action::<MemberSuspend>(),
     ],
     facts: &[facts::MEMBERS],
     check,

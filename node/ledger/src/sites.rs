@@ -50,6 +50,11 @@ pub(crate) fn all(state: &dyn StateRead) -> impl Iterator<Item = Site> {
     tables::rows(state, keys::SITES)
 }
 
+/// Whether the federation has any.
+pub(crate) fn exist(state: &dyn StateRead) -> bool {
+    !state.scan(keys::SITES, None, 1).is_empty()
+}
+
 /// A site and those above it, the nearest first.
 fn lineage<'s>(state: &'s dyn StateRead, id: &str) -> impl Iterator<Item = Site> + use<'s> {
     std::iter::successors(find(state, id), |site| find(state, &site.parent))

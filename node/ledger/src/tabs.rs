@@ -4,6 +4,7 @@ mod actions {
     pub(super) mod cash;
     pub(super) mod limit;
     pub(super) mod redeem;
+    pub(super) mod request_cash;
     pub(super) mod request_refund;
     pub(super) mod top_up;
     pub(super) mod transfer;
@@ -12,13 +13,14 @@ mod actions {
 pub(crate) mod claims;
 pub(crate) mod facts;
 pub(crate) mod keys;
+mod payable;
 pub(crate) mod purse;
 pub(crate) mod query;
 pub(crate) mod refunds;
 
 use dctrl_proto::v1::{
-    ClaimRedeem, RefundRequest, RefundWithdraw, Refusal, Tab, TabCash, TabLimit, TabTopUp,
-    TabTransfer, TabView, TopUp,
+    ClaimRedeem, RefundRequest, RefundWithdraw, Refusal, Tab, TabCash, TabLimit, TabRequestCash,
+    TabTopUp, TabTransfer, TabView, TopUp,
 };
 use dctrl_wallet::Chain;
 
@@ -39,6 +41,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<RefundWithdraw>(),
         action::<TabCash>(),
         action::<TabLimit>(),
+        action::<TabRequestCash>(),
         action::<TabTopUp>(),
         action::<TabTransfer>(),
     ],

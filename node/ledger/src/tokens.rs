@@ -58,15 +58,18 @@ impl Action for TokenRevoke {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+        // A key with limits leaves room for those without.
+        let most = if caller.limits.is_some() {
+            EACH_MAX / 2
+        } else {
+            EACH_MAX
+        };
         let own = text(REVOKED, &row(&caller.principal, ""));
-        ensure(
-            view.state.scan(&own, None, EACH_MAX).len() < EACH_MAX,
-            || {
-                let message =
-                    format!("You have revoked {EACH_MAX} within a month: revoke the key instead.");
-                exhausted("token.count", message)
-            },
-        )
+        ensure(view.state.scan(&own, None, most).len() < most, || {
+            let message =
+                format!("You have revoked {most} within a month: revoke the key instead.");
+            exhausted("token.count", message)
+        })
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {

@@ -189,9 +189,9 @@ function payload(form) {
     const path = field.name.split(".");
     const name = path.pop();
     if (!name || name.startsWith("_") || !field.value) continue;
+    if (field.type === "checkbox" && !field.checked) continue;
     const place = path.reduce((at, part) => (at[part] ??= {}), body);
-    const value = { number: Number(field.value), checkbox: field.checked }[field.type] ??
-      field.value.trim();
+    const value = { number: Number(field.value), checkbox: true }[field.type] ?? field.value.trim();
     place[name] = Array.isArray(place[name]) ? [...place[name], value] : value;
   }
   return body;

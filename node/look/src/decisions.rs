@@ -35,10 +35,12 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
                 .machine_ids
                 .iter()
                 .map(|id| format!("machine {id} stands at {site}"));
-            [format!("{operator} is the only operator of site {site}")]
-                .into_iter()
-                .chain(moved)
-                .collect()
+            [format!(
+                "{operator} alone runs site {site}: all other offices there end"
+            )]
+            .into_iter()
+            .chain(moved)
+            .collect()
         }
         Some(Kind::Invitation(it)) => vec![format!(
             "whoever gets the proposer's link becomes the operator {}",
@@ -48,7 +50,7 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
             let product = it.product.clone().unwrap_or_default();
             let price = crate::money::price(&product);
             vec![format!(
-                "{} is called {} and costs {price}",
+                "{} is called {} and costs {price}, wherever it is sold",
                 product.id, product.name
             )]
         }

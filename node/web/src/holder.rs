@@ -18,7 +18,7 @@ use dctrl_proto::{
         dctrl_server::Dctrl,
     },
 };
-use maud::Markup;
+use maud::{Markup, html};
 use tonic::{Request, Status, metadata::MetadataMap};
 
 use crate::{
@@ -49,6 +49,8 @@ pub(crate) struct Holder {
     /// The id of the session, for who came with a password.
     pub(crate) session: Option<String>,
     shown: MetadataMap,
+    /// A form has led here, whose effect the page may not show.
+    is_done: bool,
 }
 
 /// The records of some topics.
@@ -91,6 +93,7 @@ impl FromRequestParts<Arc<Shared>> for Visitor {
                     caller,
                     session,
                     shown,
+                    is_done: parts.uri.query() == Some("done"),
                 }))
             }
             None if session.is_some() => Self::Nobody,
@@ -119,6 +122,10 @@ impl Holder {
 
     /// A page whose forms are signed by whoever has the key: the browser, or the node.
     pub(crate) fn page(&self, title: &str, main: &Markup) -> Response {
+        let main = &html! {
+            @if self.is_done { p class="mark take" role="status" id="done" { "That is done." } }
+            (main)
+        };
         match self.session {
             Some(_) => self
                 .site()

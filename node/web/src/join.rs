@@ -54,6 +54,7 @@ pub(crate) async fn page(
             },
             Visitor::Member(holder) => (accepting(&key, &html! {
                 p { "You are signed in as " (holder.member.id) "." }
+                p class="quiet" { "The first site that you join looks after you: its staff sees your tab." }
                 (form::hidden("member_id", &holder.member.id)) (form::hidden("name", &holder.member.id))
             })),
             Visitor::Stranger(_) => (accepting(&key, &newcomer(&invitation))),

@@ -130,16 +130,23 @@ async fn tab(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
                     p class="quiet" { "What is paid there is yours when it is deep enough in the chain." }
                 }
             }
-            details {
-                summary { "Give some to a member" }
-                (form::signed("tab.transfer", &json!({}), &html! {
-                    (form::id("Member id", "to_member_id"))
-                    (form::number("How many sats", "sats"))
-                    div class="acts" { button class="act second" { "Give" } }
-                }))
-            }
+            (to_somebody("Give some to a member", "tab.transfer", "to_member_id", "Give"))
+            (to_somebody("Ask staff for cash", "tab.request_cash", "from_member_id", "Ask"))
         }
     })
+}
+
+fn to_somebody(title: &str, action: &str, field: &str, word: &str) -> Markup {
+    html! {
+        details {
+            summary { (title) }
+            (form::leading(action, &json!({}), "/me?done", &html! {
+                (form::id("Their member id", field))
+                (form::number("How many sats", "sats"))
+                div class="acts" { button class="act second" { (word) } }
+            }))
+        }
+    }
 }
 
 fn balance(view: &TabView) -> String {
@@ -185,6 +192,8 @@ async fn bought(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
                     }
                 }
             }
+            // No script renews the page of a session.
+            @if holder.session.is_some() { a class="act third" href="/me" { "Look again" } }
         }
     })
 }

@@ -134,7 +134,7 @@ pub(crate) async fn machine(
     let site = &shared.site;
     let found = site.machines(&id).await?.into_iter().next();
     let view = found.ok_or_else(|| {
-        let message = format!("There is no machine {id}.");
+        let message = format!("There is no machine {id} for guests. Members buy under My page.");
         Refusal::rule(RefusalCode::Notfound, "machine", message)
     })?;
     let (status, products) = (site.status().await?, site.products().await?);

@@ -169,7 +169,9 @@ async fn password(
 ) -> Response {
     let (id, password) = (sent.secret("member_id"), sent.secret("password"));
     match shared
-        .hashing(client, move |it| it.password(id.expose(), &password))
+        .hashing(client, move |it| {
+            it.password(id.expose(), &password, client.0)
+        })
         .await
     {
         Ok(challenge) => code_page(

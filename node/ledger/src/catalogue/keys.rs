@@ -4,12 +4,18 @@ use crate::core::keys::text;
 
 pub(crate) const PRODUCTS: &[u8] = b"product/";
 pub(crate) const SLOTS: &[u8] = b"slot/";
+const OWNERS: &[u8] = b"product-site/";
 
 /// Where all of its rows are.
-pub(crate) const TABLES: &[&[u8]] = &[PRODUCTS, SLOTS];
+pub(crate) const TABLES: &[&[u8]] = &[PRODUCTS, SLOTS, OWNERS];
 
 pub(crate) fn product(id: &str) -> Vec<u8> {
     text(PRODUCTS, id)
+}
+
+/// The id of the site whose own a product is.
+pub(crate) fn owner(product_id: &str) -> Vec<u8> {
+    text(OWNERS, product_id)
 }
 
 pub(crate) fn slots_of(machine_id: &str) -> Vec<u8> {

@@ -59,12 +59,14 @@ impl Unverified<'_> {
                 key.is_some_and(|key| key_kinds::holds(&key, &signing_bytes(self.body), signature))
             }
         };
-        ensure(holds, || {
-            let message = "The signature does not belong to this key and body.";
-            unauth("action.signature", message)
-        })?;
+        ensure(holds, forged)?;
         Ok(self.envelope)
     }
+}
+
+fn forged() -> Refusal {
+    let message = "The signature does not belong to this key and body.";
+    unauth("action.signature", message)
 }
 
 /// Checks sizes and cluster: what is cheap.
@@ -81,7 +83,12 @@ pub(crate) fn read<'a>(
     let signature = if scope.rules() > 0 && action.signature.len() > 64 {
         Signature::Other(key_kinds::find(scope, &key), &action.signature)
     } else {
-        Signature::Ed25519(exactly("signature", &action.signature)?)
+        let signature = exactly("signature", &action.signature)?;
+        ensure(
+            scope.rules() == 0 || key_kinds::is_canonical(&signature),
+            forged,
+        )?;
+        Signature::Ed25519(signature)
     };
     let body = ActionBody::decode(action.body.as_slice())
         .map_err(|error| invalid("action.body", "body", format!("Not an action: {error}.")))?;

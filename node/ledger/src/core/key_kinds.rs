@@ -55,10 +55,20 @@ pub(crate) fn find(state: &dyn StateRead, fingerprint: &[u8]) -> Option<MemberKe
     keys.find(|one| one.key == fingerprint && one.kind() != KeyKind::Ed25519)
 }
 
+/// What RFC 8032 asks of an Ed25519 signature beyond ZIP-215. The bytes alone tell it, so that
+/// one verdict holds alone and in a batch.
+pub(crate) fn is_canonical(signature: &[u8]) -> bool {
+    signature
+        .first_chunk()
+        .is_some_and(public_key::is_canonical)
+}
+
 /// Whether this key signed these bytes.
 pub(crate) fn holds(key: &MemberKey, bytes: &[u8], signature: &[u8]) -> bool {
     match key.kind() {
-        KeyKind::Ed25519 => signatures::holds(&key.key, bytes, signature),
+        KeyKind::Ed25519 => {
+            is_canonical(signature) && signatures::holds(&key.key, bytes, signature)
+        }
         KeyKind::RsaPss => UnparsedPublicKey::new(&RSA_PSS_2048_8192_SHA256, &key.public)
             .verify(bytes, signature)
             .is_ok(),

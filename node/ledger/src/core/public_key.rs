@@ -33,13 +33,24 @@ pub(crate) fn check(field: &str, key: &[u8]) -> Result<(), Refusal> {
     })
 }
 
-fn is_acceptable(key: &[u8; 32]) -> bool {
-    let mut y = *key;
+fn y_of(point: &[u8; 32]) -> [u8; 32] {
+    let mut y = *point;
     y[31] &= 0x7f;
-    // 2^255 - 19, below which a canonical y is.
-    let below_prime = y[31] != 0x7f || y[1..31].iter().any(|byte| *byte != 0xff) || y[0] < 0xed;
-    below_prime
-        && !SMALL_ORDER_Y.contains(&hex::encode(y).as_str())
+    y
+}
+
+/// Whether a point is written as RFC 8032 has it, if it is one.
+pub(crate) fn is_canonical(point: &[u8; 32]) -> bool {
+    let y = y_of(point);
+    let is_high = y[31] == 0x7f && y[1..31] == [0xff; 30];
+    // y is below 2^255 - 19. Where it is 1 or -1, x is 0 and has no sign.
+    let is_signless = (is_high && y[0] == 0xec) || (y[0] == 1 && y[1..] == [0; 31]);
+    (!is_high || y[0] < 0xed) && (!is_signless || y == *point)
+}
+
+fn is_acceptable(key: &[u8; 32]) -> bool {
+    is_canonical(key)
+        && !SMALL_ORDER_Y.contains(&hex::encode(y_of(key)).as_str())
         && VerificationKey::try_from(*key).is_ok()
 }
 

@@ -53,7 +53,7 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
 }
 
 /// Carries out what [`check`] let pass on this very state.
-pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision) {
+pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by: &str) {
     let since_height = scope.height() + 1;
     match &decision.kind {
         Some(Kind::Policy(policy)) => {
@@ -95,10 +95,11 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision) {
         }
         Some(Kind::Site(owner)) => handover::carry_out(scope, owner),
         Some(Kind::Invitation(invitation)) => {
-            issue::carry_out(scope, invitation.clone(), "");
+            issue::carry_out(scope, invitation.clone(), proposed_by);
         }
         Some(Kind::Product(change)) => {
             let product = catalogue::next_version(scope, change).expect("it was checked");
+            catalogue::owner::release(scope, &product.id);
             catalogue::save_product(scope, product);
         }
         None => {}
@@ -160,6 +161,7 @@ fn changed(state: &dyn StateRead, change: &MemberChange) -> Result<Member, Refus
         ..Member::default()
     });
     if !change.name.is_empty() {
+        ids::name("decision.kind.member.name", &change.name)?;
         member.name.clone_from(&change.name);
     }
     if !change.roles.is_empty() {

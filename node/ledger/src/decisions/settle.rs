@@ -44,7 +44,7 @@ fn look(scope: &mut Scope<'_>, open: OpenDecision) {
     }
     match effect::check(&scope.view(), of(&open)) {
         Ok(()) => {
-            effect::carry_out(scope, of(&open));
+            effect::carry_out(scope, of(&open), &open.proposed_by);
             open::close(scope, open, ProposalState::Effective, "");
         }
         Err(refusal) => open::close(scope, open, ProposalState::Void, &refusal.message),

@@ -123,7 +123,7 @@ pub fn open_invitation(
     })?;
     // Who has lost a right cannot come back by an invitation that they made before.
     let stands =
-        members::find(state, &issued.made_by).is_none_or(|by| match invitation.site_id.as_str() {
+        members::find(state, &issued.made_by).is_some_and(|by| match invitation.site_id.as_str() {
             "" => members::is_operator(&by),
             site => {
                 by.status() == MemberStatus::Active

@@ -1,12 +1,12 @@
 //! The operators give a site to somebody: one that was everybody's, or whose operator is gone.
 
-use dctrl_proto::site::OPERATOR;
+use dctrl_proto::site::is_office;
 use dctrl_proto::v1::{Machine, Refusal, Site, SiteOwner};
 
 use crate::core::refuse::{ensure, invalid};
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
-use crate::sites::{self, people};
+use crate::sites::{self, lineage, people, rights};
 use crate::{StateRead, machines, members};
 
 /// Machines that one decision moves.
@@ -48,12 +48,25 @@ pub(crate) fn check(state: &dyn StateRead, owner: &SiteOwner) -> Result<(), Refu
 
 /// Carries out what [`check`] let pass.
 pub(crate) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
-    if sites::find(scope, &owner.site_id).is_none() {
-        sites::save(scope, fresh(owner));
-    }
-    for mut row in people::at(scope, &owner.site_id) {
-        if people::is_operator(&row) && row.member_id != owner.operator_id {
-            row.roles.retain(|role| role != OPERATOR);
+    // Whoever has made the site meanwhile, or has run it, keeps no way in.
+    let site = sites::find(scope, &owner.site_id).unwrap_or_else(|| fresh(owner));
+    let private = rights::is_private(scope, &site.id);
+    sites::save(
+        scope,
+        Site {
+            parent: String::new(),
+            private,
+            ..site
+        },
+    );
+    let is_within = |site: &Site| lineage(scope, &site.id).any(|one| one.id == owner.site_id);
+    let rows: Vec<_> = sites::all(scope)
+        .filter(is_within)
+        .flat_map(|site| people::at(scope, &site.id))
+        .collect();
+    for mut row in rows {
+        if row.member_id != owner.operator_id && row.roles.iter().any(|role| is_office(role)) {
+            row.roles = vec!["member".to_owned()];
             people::save(scope, row);
         }
     }

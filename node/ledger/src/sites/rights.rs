@@ -39,6 +39,19 @@ pub(crate) fn has_somewhere(
         .any(|row| permits(&row.roles, permission))
 }
 
+/// The sites without a parent at or below which a member has a permission.
+pub(crate) fn tops(
+    state: &dyn StateRead,
+    member_id: &str,
+    permission: Permission,
+) -> BTreeSet<String> {
+    let rows = people::of(state, member_id)
+        .into_iter()
+        .filter(|row| permits(&row.roles, permission));
+    rows.filter_map(|row| Some(lineage(state, &row.site_id).last()?.id))
+        .collect()
+}
+
 /// Whether it, or a site above it, is private.
 pub(crate) fn is_private(state: &dyn StateRead, site_id: &str) -> bool {
     lineage(state, site_id).any(|site| site.private)
@@ -77,10 +90,21 @@ pub(crate) fn require(
     action: &Description,
     site_id: &str,
 ) -> Result<(), Refusal> {
-    match sites::find(state, site_id) {
-        Some(_) => require_permission(state, caller, site_id, action.permission),
-        None => caller.require(action.signers),
+    require_for(state, caller, action, site_id, action.permission)
+}
+
+/// The refusal does not tell whether the place is a site.
+fn require_for(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    site_id: &str,
+    permission: Permission,
+) -> Result<(), Refusal> {
+    if sites::find(state, site_id).is_none() && caller.require(action.signers).is_ok() {
+        return Ok(());
     }
+    require_permission(state, caller, site_id, permission)
 }
 
 /// The site for which the signer may sign such an action. One that is hidden is answered like
@@ -122,17 +146,19 @@ pub(crate) fn machine(
     Ok(machine)
 }
 
-/// Refuses whoever lacks a permission at a member's home. Of a member without one, those with
-/// the action's roles in the federation take care.
+/// Refuses whoever does not look after the people of a member's home. Of a member without one,
+/// those with the action's roles in the federation take care.
 pub(crate) fn require_at_home(
     state: &dyn StateRead,
     caller: &Caller,
     action: &Description,
     member_id: &str,
-    permission: Permission,
 ) -> Result<(), Refusal> {
-    match people::home(state, member_id).as_str() {
-        "" => caller.require(action.signers),
-        home => require_permission(state, caller, home, permission),
-    }
+    require_for(
+        state,
+        caller,
+        action,
+        &people::home(state, member_id),
+        Permission::People,
+    )
 }

@@ -9,9 +9,10 @@ pub(crate) const REFUNDS: &[u8] = b"refund/";
 /// Refunds that wait for a payout, the oldest first.
 pub(crate) const REFUNDS_OPEN: &[u8] = b"refund-open/";
 const CASH_DAYS: &[u8] = b"cash-day/";
+const PAYABLE: &[u8] = b"cash-payable/";
 
 /// Where all of its rows are.
-pub(crate) const TABLES: &[&[u8]] = &[TABS, TOP_UPS, REFUNDS, REFUNDS_OPEN, CASH_DAYS];
+pub(crate) const TABLES: &[&[u8]] = &[TABS, TOP_UPS, REFUNDS, REFUNDS_OPEN, CASH_DAYS, PAYABLE];
 
 /// A member's tab.
 pub(crate) fn tab(member_id: &str) -> Vec<u8> {
@@ -31,7 +32,12 @@ pub(crate) fn refund(id: &str) -> Vec<u8> {
     text(REFUNDS, id)
 }
 
-/// Cash that a member recorded lately.
+/// Cash that a member or a site recorded lately.
 pub(crate) fn cash_day(member_id: &str) -> Vec<u8> {
     text(CASH_DAYS, member_id)
+}
+
+/// What somebody may pay out of a member's tab.
+pub(crate) fn payable(member_id: &str, by: &str) -> Vec<u8> {
+    text(PAYABLE, &format!("{member_id}/{by}"))
 }

@@ -2,7 +2,7 @@
 
 use dctrl_ledger::query;
 use dctrl_proto::member_key::{invitation_id, invitation_proof_bytes};
-use dctrl_proto::v1::{Invitation, InvitationAccept, decision::Kind};
+use dctrl_proto::v1::{Invitation, InvitationAccept, MemberChange, decision::Kind};
 use serde_json::json;
 
 use crate::common::{ALICE, Federation, Key, OPERATOR, START_MS};
@@ -71,7 +71,7 @@ fn it_lets_in_as_many_as_it_says_each_once_and_without_money() {
             .sites[0]
             .home
     };
-    assert_eq!([EVA, ALICE].map(at_home), [true, false]);
+    assert_eq!([EVA, ALICE].map(at_home), [true, true]);
     assert_eq!(
         query::tab(&federation.state, "eva").unwrap().available_sats,
         0
@@ -155,6 +155,17 @@ fn an_operator_is_invited_by_more_than_half() {
         "member.together"
     );
     decide(&mut federation, Kind::Invitation(invitation));
+    // Who holds the link does not come back by it after being voted out.
+    let olga = |role: &str| {
+        Kind::Member(MemberChange {
+            member_id: "olga".into(),
+            roles: vec![role.into()],
+            ..MemberChange::default()
+        })
+    };
+    decide(&mut federation, olga("member"));
+    assert_eq!(accept(&mut federation, "eva", EVA), "invitation.maker");
+    crate::decisions::propose(&mut federation, OTTO, olga("operator")).unwrap();
     assert_eq!(accept(&mut federation, "eva", EVA), "");
     assert_eq!(
         query::member(&federation.state, "eva").unwrap().roles,

@@ -32,6 +32,8 @@ mod rosters;
 mod rules;
 mod served;
 mod signatures;
+mod site_histories;
+mod site_roles;
 mod sites;
 mod tabs;
 mod told;

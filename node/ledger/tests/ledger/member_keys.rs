@@ -4,8 +4,8 @@ use dctrl_ledger::audience::{Reader, reader};
 use dctrl_ledger::query;
 use dctrl_proto::member_key::key_proof_bytes;
 use dctrl_proto::v1::{
-    FederationPart, FederationPause, KeyAdd, KeyLimits, KeyRevoke, MemberKey, Refusal, TabTransfer,
-    TimeTick, TokenRevoke,
+    DecisionWithdraw, FederationPart, FederationPause, KeyAdd, KeyLimits, KeyRecovery, KeyRevoke,
+    MemberKey, Refusal, TabTransfer, TimeTick, TokenRevoke, decision::Kind,
 };
 
 use crate::common::payouts::{CAROL, with_payouts};
@@ -178,4 +178,31 @@ fn a_revoked_session_is_its_owners_alone_and_forgotten_when_none_can_last() {
     assert_eq!(revoked(&federation), [true, false]);
     federation.wait(24 * HOUR_MS);
     assert_eq!(revoked(&federation), [false, false]);
+}
+
+#[test]
+fn a_key_with_limits_objects_to_a_recovery() {
+    let mut federation = Federation::new();
+    add(
+        &mut federation,
+        ALICE,
+        "alice",
+        PHONE,
+        Some(KeyLimits::default()),
+    )
+    .unwrap();
+    let recovery = KeyRecovery {
+        member_id: "alice".into(),
+        key: Key::new(LAPTOP).public(),
+    };
+    let decision_id =
+        crate::decisions::propose(&mut federation, OPERATOR, Kind::Recovery(recovery)).unwrap();
+    federation
+        .submit(PHONE, &DecisionWithdraw { decision_id })
+        .unwrap();
+    federation.wait(25 * HOUR_MS);
+    assert_eq!(
+        query::member(&federation.state, "alice").unwrap().key,
+        Key::new(ALICE).public()
+    );
 }

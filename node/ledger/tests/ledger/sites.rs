@@ -3,19 +3,19 @@
 use dctrl_ledger::audience::{Reader, reader};
 use dctrl_ledger::{facts, query};
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{Member, Outcome, SiteOwner};
+use dctrl_proto::v1::{Member, SiteOwner};
 use serde_json::{Value, json};
 
-use crate::common::{ALICE, Federation, Key, MACHINE, NODES, OPERATOR, OTHER_MACHINE, STAFF};
+use crate::common::{ALICE, Federation, Key, MACHINE, NODES, OPERATOR, OTHER_MACHINE};
 use crate::decisions::propose;
 use crate::tabs::cash;
 
 /// The other operator, who runs the yard.
 pub(crate) const OTTO: u8 = 60;
 /// At home in the hall.
-const BOB: u8 = 62;
+pub(crate) const BOB: u8 = 62;
 
-fn owner(site: &str, operator: &str) -> SiteOwner {
+pub(crate) fn owner(site: &str, operator: &str) -> SiteOwner {
     SiteOwner {
         site_id: site.into(),
         operator_id: operator.into(),
@@ -23,11 +23,11 @@ fn owner(site: &str, operator: &str) -> SiteOwner {
     }
 }
 
-fn bob(status: &str) -> Value {
+pub(crate) fn bob(status: &str) -> Value {
     json!({"member": {"id": "bob", "key": hex::encode(Key::new(BOB).public()), "status": status}})
 }
 
-fn machine(id: &str, seed: u8, site: &str) -> Value {
+pub(crate) fn machine(id: &str, seed: u8, site: &str) -> Value {
     let key = hex::encode(Key::new(seed).public());
     json!({"machine": {"id": id, "site": site, "key": key, "curve_key": key, "enabled": true}})
 }
@@ -72,94 +72,16 @@ pub(crate) fn decide(federation: &mut Federation, kind: Kind) {
     );
 }
 
-fn restock() -> Value {
+pub(crate) fn restock() -> Value {
     json!({"machine_id": "m1", "slot": "A1", "added": 1})
 }
 
-fn price() -> Value {
+pub(crate) fn price() -> Value {
     json!({"product": {"id": "mate", "price": {"price_sats": 1}}, "expected_version": 1})
 }
 
-fn reader_of(federation: &Federation, seed: u8) -> Reader {
+pub(crate) fn reader_of(federation: &Federation, seed: u8) -> Reader {
     reader(&federation.state, &Key::new(seed).public())
-}
-
-#[test]
-fn each_role_does_its_work_at_its_own_site_and_nobody_else_does() {
-    let mut federation = two_sites();
-    let vend = federation.dispatched();
-    federation.finish(&vend, Outcome::Unknown);
-    let key = hex::encode(Key::new(80).public());
-    let until = federation.now_ms + 99_000;
-    let invitation = |role| json!({"invitation": {"key": key, "site_id": "hall", "roles": [role], "uses": 1, "expires_at_ms": until}});
-    let resolve = json!({"vend_id": vend.id, "outcome": "Credited", "reason": "seen"});
-    let slot = json!({"machine_id": "m1", "slot": "B1", "product_id": "mate", "capacity": 5});
-    let work = [
-        (
-            "site.set",
-            json!({"site": {"id": "hall", "name": "Hall"}}),
-            "operator",
-        ),
-        (
-            "site.set",
-            json!({"site": {"id": "loft", "name": "Loft", "parent": "hall"}}),
-            "operator",
-        ),
-        (
-            "site.grant",
-            json!({"site_id": "hall", "member_id": "bob"}),
-            "operator",
-        ),
-        ("machine.set", machine("m1", 81, "hall"), "operator"),
-        ("machine.set", machine("m3", 81, "hall"), "operator"),
-        ("machine.set", machine("m1", MACHINE, "yard"), ""),
-        ("machine.reset", json!({"machine_id": "m1"}), "operator"),
-        ("tab.limit", json!({"member_id": "bob"}), "operator"),
-        ("member.set", bob("Suspended"), ""),
-        ("invitation.make", invitation("staff"), "operator"),
-        ("invitation.make", invitation("guest"), "operator staff"),
-        ("product.set", price(), "operator staff"),
-        ("slot.set", slot, "operator staff"),
-        ("slot.restock", restock(), "operator staff restocker"),
-        ("vend.resolve", resolve, "operator treasurer"),
-    ];
-    for (role, _) in dctrl_proto::site::ROLES {
-        assert_eq!(
-            grant(&mut federation, OPERATOR, "hall", "alice", &[role]),
-            ""
-        );
-        for (name, body, roles) in &work {
-            let admitted = federation.admits(ALICE, name, body);
-            assert_eq!(
-                admitted.is_ok(),
-                roles.contains(role),
-                "{role} {name} {body}: {admitted:?}"
-            );
-        }
-    }
-    for (name, body, _) in &work {
-        assert_eq!(
-            federation.says(OTTO, name, body),
-            "site.permission",
-            "{name} {body}"
-        );
-        assert_ne!(federation.says(STAFF, name, body), "", "{name} {body}");
-    }
-    assert_eq!(
-        federation.says(OPERATOR, "member.set", &bob("Suspended")),
-        ""
-    );
-}
-
-#[test]
-fn cash_is_taken_anywhere_and_paid_out_at_home_only() {
-    let mut federation = two_sites();
-    let entry =
-        |paid_out| json!({"member_id": "bob", "sats": 50, "paid_out": paid_out, "reason": "cash"});
-    for (by, out) in [(OTTO, "site.permission"), (OPERATOR, "")] {
-        assert_eq!(federation.says(by, "tab.cash", &entry(false)), "");
-        assert_eq!(federation.says(by, "tab.cash", &entry(true)), out);
-    }
 }
 
 #[test]
@@ -273,6 +195,7 @@ fn a_private_site_is_like_none_for_who_has_no_role_there() {
     for (by, name, body) in [
         (ALICE, "vend.quote", &quote),
         (NODES[0], "vend.quote", &quote),
+        (ALICE, "machine.set", &machine("m5", 81, "hall")),
         (ALICE, "slot.restock", &restock()),
         (ALICE, "site.remove", &json!({"site_id": "hall"})),
     ] {
@@ -312,29 +235,6 @@ fn a_private_site_is_like_none_for_who_has_no_role_there() {
         crate::tabs::buy(&mut federation).unwrap_err().rule,
         "site.permission"
     );
-}
-
-#[test]
-fn staff_reads_the_vends_and_members_of_its_own_site_only() {
-    let mut federation = two_sites();
-    federation.guest_quote();
-    let sees = |federation: &Federation| {
-        let (state, alice) = (&federation.state, reader_of(federation, ALICE));
-        let tabs = ["bob", "olga"].map(|id| query::require_tab(state, &alice, id).is_ok());
-        (
-            query::vends(state, &alice, 0, "", "").unwrap().rows.len(),
-            tabs,
-        )
-    };
-    grant(&mut federation, OTTO, "yard", "alice", &["staff"]);
-    grant(&mut federation, OTTO, "yard", "bob", &["member"]);
-    assert_eq!(
-        sees(&federation),
-        (0, [false, false]),
-        "a role does not move a home"
-    );
-    grant(&mut federation, OPERATOR, "hall", "alice", &["staff"]);
-    assert_eq!(sees(&federation), (1, [true, false]));
 }
 
 #[test]

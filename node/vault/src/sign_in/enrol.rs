@@ -15,7 +15,7 @@ use crate::Secret;
 /// Seconds in which it must be finished.
 const LIFE: u64 = 60 * 60;
 /// Those that wait, in all and of one address.
-const WAITING_MAX: usize = 1000;
+const WAITING_MAX: usize = 20_000;
 const WAITING_EACH_MAX: usize = 30;
 /// Wrong codes that end it.
 const TRIES_MAX: u32 = 6;

@@ -1,6 +1,7 @@
 //! The first factor, and how somebody who has forgotten it gets another one.
 
 use std::collections::BTreeSet;
+use std::net::IpAddr;
 
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Exhausted, Invalid, Unauth};
@@ -16,6 +17,8 @@ const BYTES_MAX: usize = 1024;
 /// Wrong passwords that lock an id, and for how many seconds behind the last one.
 const TRIES_MAX: u32 = 10;
 const LOCK: u64 = 15 * 60;
+/// Tries in vain that one address has within that time, with whichever ids.
+const ADDRESS_TRIES_MAX: u32 = 50;
 /// Seconds in which the second factor must follow.
 const CHALLENGE_LIFE: u64 = 10 * 60;
 /// Seconds for which a link counts, and before another one is sent.
@@ -83,8 +86,38 @@ impl SignIn<'_> {
     ///
     /// # Errors
     /// UNAUTH; EXHAUSTED with the wait; a pause.
-    pub fn password(&mut self, member_id: &str, password: &Secret) -> Result<Challenge, Refusal> {
+    pub fn password(
+        &mut self,
+        member_id: &str,
+        password: &Secret,
+        from: Option<IpAddr>,
+    ) -> Result<Challenge, Refusal> {
         self.outside.require_running()?;
+        // In capitals, as no id is.
+        let address = from.map(|from| format!("FROM {from}"));
+        let counted = address
+            .as_ref()
+            .and_then(|address| self.pending.wrong_passwords.get(address));
+        let (end, tries) = counted.copied().unwrap_or((self.now + LOCK, 0));
+        if tries >= ADDRESS_TRIES_MAX {
+            return Err(self.locked(end));
+        }
+        let result = self.try_password(member_id, password);
+        if let Some(address) = address.filter(|_| result.is_err()) {
+            self.pending
+                .wrong_passwords
+                .insert(address, (end, tries + 1));
+        }
+        result
+    }
+
+    fn locked(&self, end: u64) -> Refusal {
+        let minutes = (end - self.now).div_ceil(60);
+        let message = format!("Too many passwords were wrong. Try again in {minutes} min.");
+        Refusal::rule(Exhausted, "password.tries", message)
+    }
+
+    fn try_password(&mut self, member_id: &str, password: &Secret) -> Result<Challenge, Refusal> {
         let id = typed_id(member_id);
         let account = self.account(&id);
         // What is nobody's id may be a password in the wrong field.
@@ -101,9 +134,7 @@ impl SignIn<'_> {
             .unwrap_or_default();
         if tries >= TRIES_MAX {
             self.note(who, "password while locked")?;
-            let minutes = (end - self.now).div_ceil(60);
-            let message = format!("Too many passwords were wrong. Try again in {minutes} min.");
-            return Err(Refusal::rule(Exhausted, "password.tries", message));
+            return Err(self.locked(end));
         }
         let Some(account) = account.filter(|_| is_right) else {
             self.note(who, "wrong password")?;

@@ -8,7 +8,11 @@ use std::time::{Duration, UNIX_EPOCH};
 use dctrl_access::fresh_request_id;
 use dctrl_access::token::{self, Terms};
 use dctrl_proto::action::{Description, REQUEST_ID_BYTES};
-use dctrl_proto::v1::{Refusal, RefusalCode::Unauth, SignedAction, TokenRevoke};
+use dctrl_proto::v1::{
+    Refusal,
+    RefusalCode::{Exhausted, Unauth},
+    SignedAction, TokenRevoke,
+};
 use ring::hmac;
 use serde::{Deserialize, Serialize};
 
@@ -22,8 +26,10 @@ pub const SESSION_LIFE: u64 = 30 * DAY;
 const IDLE_MAX: u64 = 7 * DAY;
 /// Sessions of one member; the one that was not used for longest makes room.
 const SESSIONS_MAX: usize = 10;
-/// Seconds in which a browser may show the refresh token before: two of its windows ask at once.
+/// Seconds in which a browser that asks again gets the same: two of its windows ask at once.
 const BROWSER_GRACE: u64 = 20;
+/// Each refresh writes the vault, so a session has so many, and one more each minute.
+const REFRESHES_FREE: u64 = 20;
 /// What is signed without the second factor: a member's own business within the key's limits,
 /// and the daily work at a machine. Any other action asks for it, also one that is added later.
 const EVERYDAY: [&str; 9] = [
@@ -44,12 +50,18 @@ pub(crate) struct Session {
     secret: Secret,
     /// Which of them counts.
     turn: u64,
+    /// For which one that was given.
+    shown: u64,
     device: String,
     since: u64,
     refreshed: u64,
 }
 
 impl Session {
+    fn is_fresh(&self, now: u64) -> bool {
+        now <= self.refreshed + BROWSER_GRACE
+    }
+
     fn refresh_token(&self, member_id: &str, id: &str, turn: u64) -> Secret {
         let key = hmac::Key::new(hmac::HMAC_SHA256, &*self.secret.key());
         format!(
@@ -106,6 +118,14 @@ pub struct Overview {
     pub recovery_codes: usize,
 }
 
+fn ended() -> Refusal {
+    Refusal::rule(
+        Unauth,
+        "session.ended",
+        "This session has ended: sign in again.",
+    )
+}
+
 impl SignIn<'_> {
     /// Takes the second factor, and opens a session.
     ///
@@ -131,6 +151,7 @@ impl SignIn<'_> {
         let session = Session {
             secret: Secret::fresh(),
             turn: 0,
+            shown: 0,
             device: device.to_owned(),
             since: self.now,
             refreshed: self.now,
@@ -147,10 +168,20 @@ impl SignIn<'_> {
     /// UNAUTH where it has ended, or ends because this refresh token was used before.
     pub fn refresh(&mut self, shown: &Secret, is_browser: bool) -> Result<Tokens, Refusal> {
         let (mut account, id, turn) = self.session(shown, is_browser)?;
-        if let Some(session) = account.sessions.get_mut(&id).filter(|one| one.turn == turn) {
-            (session.turn, session.refreshed) = (turn + 1, self.now);
+        let session = account.sessions.get_mut(&id).ok_or_else(ended)?;
+        if session.turn >= REFRESHES_FREE + self.now.saturating_sub(session.since) / 60 {
+            return Err(Refusal::rule(
+                Exhausted,
+                "session.rate",
+                "A token counts for 15 minutes: use it so long.",
+            ));
         }
-        self.keep(&account, "refresh")?;
+        if turn != session.turn && session.is_fresh(self.now) {
+            self.note(&account.member_id, "refresh, repeated")?;
+        } else {
+            (session.turn, session.shown, session.refreshed) = (session.turn + 1, turn, self.now);
+            self.keep(&account, "refresh")?;
+        }
         Ok(self.tokens(&account, &id))
     }
 
@@ -174,7 +205,11 @@ impl SignIn<'_> {
         wanted: Unsigned,
         code: &str,
     ) -> Result<SignedAction, Refusal> {
-        let (mut account, ..) = self.session(shown, true)?;
+        let (mut account, id, turn) = self.session(shown, true)?;
+        let session = &account.sessions[&id];
+        if turn != session.turn && !session.is_fresh(self.now) {
+            return Err(ended());
+        }
         let Unsigned {
             action,
             payload,
@@ -231,13 +266,6 @@ impl SignIn<'_> {
         shown: &Secret,
         is_browser: bool,
     ) -> Result<(Account, String, u64), Refusal> {
-        let ended = || {
-            Refusal::rule(
-                Unauth,
-                "session.ended",
-                "This session has ended: sign in again.",
-            )
-        };
         let [member_id, id, turn, _] = shown.expose().splitn(4, '.').collect::<Vec<_>>()[..] else {
             return Err(ended());
         };
@@ -251,9 +279,10 @@ impl SignIn<'_> {
             .get(id)
             .filter(|one| one.refresh_token(member_id, id, turn) == *shown);
         let session = session.ok_or_else(ended)?;
-        let races =
-            is_browser && turn + 1 == session.turn && self.now <= session.refreshed + BROWSER_GRACE;
-        if turn != session.turn && !races {
+        // A browser may not have got the last answer. If somebody else has, that shows when
+        // they come with it.
+        let is_repeated = is_browser && turn == session.shown;
+        if turn != session.turn && !is_repeated {
             self.end(&mut account, id);
             self.record(&mut account, "a copied session was ended")?;
             self.mail(letters::copied(&account));

@@ -141,7 +141,10 @@ impl Bob {
     }
 
     pub(crate) fn password(&mut self) -> Secret {
-        self.at().password("bob", &PASSWORD.into()).unwrap().ticket
+        self.at()
+            .password("bob", &PASSWORD.into(), None)
+            .unwrap()
+            .ticket
     }
 
     pub(crate) fn with_code(&mut self, code: &str) -> Result<Tokens, Refusal> {

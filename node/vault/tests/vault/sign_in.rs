@@ -23,7 +23,7 @@ fn an_id_without_an_account_is_answered_and_locked_like_one_with() {
         .enumerate()
     {
         let [known, unknown] =
-            ["BOB", "nobody"].map(|id| bob.at().password(id, &password.into()).unwrap_err());
+            ["BOB", "nobody"].map(|id| bob.at().password(id, &password.into(), None).unwrap_err());
         assert_eq!(known, unknown);
         assert_eq!(
             known.code(),
@@ -43,6 +43,25 @@ fn an_id_without_an_account_is_answered_and_locked_like_one_with() {
             .iter()
             .all(|secret| !kept.contains(secret))
     );
+}
+
+#[test]
+fn one_address_tries_only_so_many_ids_and_one_session_refreshes_only_so_often() {
+    let mut bob = Bob::new(false);
+    let mut from = |address, id: &str| {
+        rule(
+            bob.at()
+                .password(id, &PASSWORD.into(), Some([192, 0, 2, address].into())),
+        )
+    };
+    assert!((0..50).all(|id| from(1, &id.to_string()) == "password.wrong"));
+    assert_eq!([from(1, "bob"), from(2, "bob")], ["password.tries", ""]);
+    let last = (0..20).fold(bob.session(), |shown, _| {
+        bob.at().refresh(&shown, false).unwrap().refresh
+    });
+    assert_eq!(rule(bob.at().refresh(&last, false)), "session.rate");
+    bob.now += MINUTE;
+    assert_eq!(rule(bob.at().refresh(&last, false)), "");
 }
 
 #[test]
@@ -118,7 +137,9 @@ fn a_refresh_token_that_comes_again_ends_its_session_and_no_other() {
     assert_eq!(bob.world.get().actions, "", "a guess ends nothing");
     bob.restart();
     bob.now += MINUTE;
-    let ends = [&first, &second, &other].map(|shown| rule(bob.at().refresh(shown, true)));
+    // As if the answer had been lost. It was not, and whoever has it gives that away.
+    let third = bob.at().refresh(&first, true).unwrap().refresh;
+    let ends = [&second, &third, &other].map(|shown| rule(bob.at().refresh(shown, true)));
     assert_eq!(ends, ["session.reused", "session.ended", ""]);
     assert!(bob.world.get().actions.contains(id));
     assert_eq!(bob.last_letter().subject, "You were signed out");
@@ -193,7 +214,7 @@ fn a_link_changes_a_password_once_in_half_an_hour_and_not_by_mail_alone() {
         "sign_in.ticket"
     );
     assert_eq!(
-        [&PASSWORD.into(), &new].map(|it| rule(bob.at().password("bob", it))),
+        [&PASSWORD.into(), &new].map(|it| rule(bob.at().password("bob", it, None))),
         ["password.wrong", ""]
     );
     bob.at().forgot("bob").unwrap();

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{DagEvent, DagReply};
 use maud::{Markup, html};
 
 /// Pixels between two nodes, and between two rows.
-const LANE: u32 = 72;
+const LANE: u32 = 68;
 const ROW: u32 = 52;
 
 /// Rows by event, counted from the oldest: each stands above all of its parents.

@@ -1,4 +1,4 @@
-//! The sites at which somebody has a say: who has which role, and who is invited.
+//! The sites at which somebody has a say: roles, invitations, suspensions and cash.
 
 use axum::{
     extract::RawQuery,
@@ -9,7 +9,7 @@ use dctrl_access::{fresh_request_id, invitation};
 use dctrl_look::{form, qr};
 use dctrl_proto::{
     action::Payload,
-    site::{ROLES, is_office},
+    site::{Permission, ROLES, is_office, permits},
     v1::{Invitation, InvitationMake, IssuedInvitation, Site, SiteGrant},
 };
 use maud::{Markup, html};
@@ -26,6 +26,7 @@ use crate::{
 };
 
 const HERE: &str = "/desk/people";
+const DONE: &str = "/desk/people?done";
 /// People of one site that are listed, those with an office first.
 const LISTED_MAX: usize = 100;
 
@@ -39,11 +40,21 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
         .iter()
         .filter(|site| may_invite(&site.id))
         .collect();
+    let has = |permission| {
+        holder.is("operator")
+            || holder
+                .caller
+                .sites
+                .iter()
+                .any(|row| permits(&row.roles, permission))
+    };
     let main = html! {
         h1 { "Sites and people" }
         (navigation(&holder, HERE))
-        @if own.is_empty() { p { "You look after the people of no site." } }
+        @if own.is_empty() { p { "You give roles at no site." } }
         @for site in own { (of_site(&holder, site, &facts)) }
+        @if has(Permission::Cash) || holder.is("staff") { (cash()) }
+        @if has(Permission::People) { (suspensions()) }
         @if may_invite("") {
             section { h2 { "At no site" } (invitations("", &[], &facts)) }
             details {
@@ -57,6 +68,42 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
         }
     };
     Ok(holder.page("Sites and people", &main))
+}
+
+fn cash() -> Markup {
+    html! {
+        section id="cash" {
+            h2 { "Cash" }
+            @for (title, paid_out) in [("A member pays in", false), ("A member has asked for some", true)] {
+                details {
+                    summary { (title) }
+                    (form::leading("tab.cash", &json!({"paid_out": paid_out}), DONE, &html! {
+                        (form::id("Member id", "member_id"))
+                        (form::number("How many sats", "sats"))
+                        (form::text("What changed hands, such as 20 euros", "reason"))
+                        div class="acts" { button class="act second" { "Record it" } }
+                    }))
+                }
+            }
+        }
+    }
+}
+
+fn suspensions() -> Markup {
+    html! {
+        section id="suspensions" {
+            h2 { "Suspensions" }
+            @for (title, lift) in [("Suspend a member", false), ("End a suspension", true)] {
+                details {
+                    summary { (title) }
+                    (form::leading("member.suspend", &json!({"lift": lift}), DONE, &html! {
+                        (form::id("Member id", "member_id"))
+                        div class="acts" { button class="act second" { (title) } }
+                    }))
+                }
+            }
+        }
+    }
 }
 
 fn of_site(holder: &Holder, site: &Site, facts: &Facts) -> Markup {
@@ -82,7 +129,7 @@ fn of_site(holder: &Holder, site: &Site, facts: &Facts) -> Markup {
             }
             (invitations(&site.id, &roles, facts))
             @if grants {
-                details {
+                details class="grant" {
                     summary { "Change a role" }
                     (form::signed("site.grant", &json!({"site_id": site.id, "roles": []}), &html! {
                         (form::id("Member id", "member_id"))

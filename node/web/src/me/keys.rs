@@ -129,8 +129,16 @@ pub(super) fn admit(holder: &Holder, knock: &Knock, then: &str) -> Markup {
         key["limits"] = json!({"expires_at_ms": when::in_days(PASSWORD_DAYS)});
     }
     let fields = html! {
-        @if !knock.is_password { (form::text("What is it? Such as “phone”", "key.label")) }
-        (form::number("How many sats it may spend a day", "key.limits.day_sats_max"))
+        @if knock.is_password {
+            (form::number("How many sats it may spend a day", "key.limits.day_sats_max"))
+        } @else {
+            (form::text("What is it? Such as “phone”", "key.label"))
+            label {
+                "How many sats it may spend a day"
+                small { "Leave all below empty for a key without limits, which can take this one's place." }
+                input name="key.limits.day_sats_max" type="number" inputmode="numeric" min="0";
+            }
+        }
         @if holder.has_desk() {
             label class="tick" {
                 input type="checkbox" name="key.limits.desk";

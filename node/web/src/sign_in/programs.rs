@@ -45,7 +45,9 @@ pub(super) async fn step(
     match step.as_str() {
         "password" => json::answer(
             shared
-                .hashing(client, move |it| it.password(&member_id, &password))
+                .hashing(client, move |it| {
+                    it.password(&member_id, &password, client.0)
+                })
                 .await,
         ),
         "code" => json::answer(

@@ -69,10 +69,7 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     let (app, mut recovery) = set_up(&phone).await?;
 
     story.step("A browser without scripts signs in with them, and buys on the tab");
-    federation
-        .cli()
-        .line("tab cash bob --sats 10000 --reason cash")
-        .await?;
+    desk::record_cash(&office, home).await?;
     let plain = studio.browser(PLAIN).await?;
     password(&plain, home, "Bob ").await?;
     // This step's code is used up.
@@ -100,6 +97,7 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     let stream_closed_ms = twins::refresh_twice(federation, &code()?, &mut mailbox).await?;
     let guessed = twins::guess(home)?;
     twins::forget(&phone, home, &code()?, &mut mailbox).await?;
+    desk::promote_and_suspend(&office, &phone, home).await?;
     for browser in [office, phone, plain] {
         browser.close().await?;
     }
@@ -149,6 +147,7 @@ async fn set_up(phone: &Browser<'_>) -> Result<(totp_rs::Totp, Vec<String>)> {
     phone
         .write("[name='key.limits.day_sats_max']", "2000")
         .await?;
+    phone.look("sign-in-admit").await?;
     phone.touch("#admit").await?;
     phone.read("#secret").await?;
     phone.look("sign-in-app").await?;

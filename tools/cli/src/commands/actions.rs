@@ -88,7 +88,7 @@ mod tests {
         let restock = action::find("slot.restock").unwrap();
         let message = reference::messages().remove("SlotRestock").unwrap();
         let expected = r#"slot.restock  Goods put into a slot, or taken out with a reason.
-    signed by: operator, staff
+    signed by: operator, staff; at a site: `stock`
     machine_id (string)
     slot (string)
     added (uint32)

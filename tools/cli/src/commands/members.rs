@@ -1,7 +1,7 @@
 //! `dctrl members`
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_proto::v1::{Member, MemberList, MemberSet, MemberStatus};
+use dctrl_proto::v1::{Member, MemberList, MemberSet, MemberStatus, MemberSuspend};
 
 use super::find_row;
 use crate::{
@@ -19,6 +19,17 @@ use crate::{
 pub enum MembersCommand {
     /// Members in order of their ids
     List(PageArgs),
+    /// Suspend a member of your site
+    Suspend {
+        /// The member's id
+        member_id: String,
+        /// End the suspension
+        #[arg(long)]
+        lift: bool,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
     /// Register a member, or change what is named here and keep the rest
     Set {
         /// The member's id
@@ -91,6 +102,11 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
                 .await?;
             context.out.answer(&answer, human)
         }
+        MembersCommand::Suspend {
+            member_id,
+            lift,
+            submit,
+        } => submit_and_show(context, &submit, &MemberSuspend { member_id, lift }).await,
         MembersCommand::Set {
             id,
             name,

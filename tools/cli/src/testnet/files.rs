@@ -106,20 +106,11 @@ pub fn write_settings(dir: &Path, plan: &Plan, genesis: &Genesis) -> anyhow::Res
 fn node_settings(plan: &Plan, node: &NodePlan) -> anyhow::Result<String> {
     let others = plan.nodes.iter().filter(|other| other.name != node.name);
     let others: Vec<String> = others.map(NodePlan::pages_url).collect();
-    // Passwords work at the node that stickers and invitations lead to.
-    let is_first = plan
-        .nodes
-        .first()
-        .is_some_and(|first| first.name == node.name);
-    let vault = if is_first {
-        "[vault]\nfile = \"vault\"\nkey_file = \"vault.key\"\n\n"
-    } else {
-        ""
-    };
     Ok(format!(
         "genesis = \"../genesis.json\"\nkey = \"node.key\"\ndata = \"data\"\n\n\
          [gossip]\nlisten = {}\n\n[bus]\nlisten = {}\ndoor = {}\n\n[api]\nlisten = {}\nreaders = \"known\"\n\n\
-         [web]\nlisten = {}\nothers = {}\n\n{vault}[chain]\n{}\n[price]\nfixed = [\"EUR:60000\"]\n\n[log]\ndir = \"log\"\n",
+         [web]\nlisten = {}\nothers = {}\n\n[vault]\nfile = \"vault\"\nkey_file = \"vault.key\"\n\n\
+         [chain]\n{}\n[price]\nfixed = [\"EUR:60000\"]\n\n[log]\ndir = \"log\"\n",
         quoted(&node.gossip()),
         quoted(&node.bus()),
         quoted(&node.door()),

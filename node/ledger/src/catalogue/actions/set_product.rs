@@ -6,7 +6,7 @@ use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{Product, ProductSet, Refusal, Slot};
 use prost::{DecodeError, Message};
 
-use crate::catalogue::{self, facts, keys, rules_0};
+use crate::catalogue::{self, facts, keys, owner, rules_0};
 use crate::core::caller::Caller;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{aborted, denied, ensure, invalid};
@@ -61,14 +61,18 @@ impl Action for ProductSet {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Product, Refusal> {
         let product = next_version(view.state, self)?;
-        if sites::all(view.state).next().is_some() {
+        if sites::exist(view.state) {
+            owner::require(view.state, caller, &product.id)?;
             require_all_sellers(view.state, caller, &product.id)?;
         }
         Ok(product)
     }
 
-    fn execute(self, product: Product, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, product: Product, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let id = product.id.clone();
+        if self.expected_version == 0 {
+            owner::claim(scope, caller.member_id().unwrap_or_default(), &id);
+        }
         save_product(scope, product);
         id
     }

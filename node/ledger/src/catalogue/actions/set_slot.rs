@@ -3,7 +3,7 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Slot, SlotSet};
 
-use crate::catalogue::{self, keys, stock};
+use crate::catalogue::{self, keys, owner, stock};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, exhausted, invalid, not_found, precond};
@@ -35,6 +35,7 @@ impl Action for SlotSet {
         ensure(catalogue::product(view.state, product).is_some(), || {
             not_found("product", format!("There is no product {product}."))
         })?;
+        owner::require(view.state, caller, product)?;
         let Ok(mut slot) = catalogue::slot(view.state, &self.machine_id, &self.slot) else {
             let others = keys::slots_of(&self.machine_id);
             let others = view.state.scan(&others, None, SLOTS_PER_MACHINE_MAX);

@@ -1,7 +1,7 @@
 //! `decision.withdraw`: take back a proposal or an approval, or object to the recovery of the
 //! own key.
 
-use dctrl_proto::v1::{DecisionWithdraw, KeyLimits, OpenDecision, ProposalState, Refusal};
+use dctrl_proto::v1::{DecisionWithdraw, OpenDecision, ProposalState, Refusal};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure};
@@ -22,19 +22,17 @@ impl Action for DecisionWithdraw {
         let by = caller.member_id()?;
         let open = open::find(view.state, &self.decision_id)?;
         let approved = open.approvals.iter().any(|one| one.member_id == by);
-        let involved = open.proposed_by == by || approved || recovers(&open) == Some(by);
-        // A stolen key with limits cannot hold up the recovery of its owner.
-        let at_desk = |limits: &KeyLimits| {
-            limits.desk && limits.actions.is_empty() && recovers(&open) != Some(by)
-        };
-        ensure(
-            involved && caller.limits.as_ref().is_none_or(at_desk),
-            || {
-                let message = "This is for who has proposed or approved it, and for who would lose \
-                           a key, with a key without limits.";
-                denied("decision.withdraw", message)
-            },
-        )?;
+        let at_desk = caller
+            .limits
+            .iter()
+            .all(|limits| limits.desk && limits.actions.is_empty());
+        // Any key objects. Against a stolen one, more than half of the operators decide.
+        let may = recovers(&open) == Some(by) || (at_desk && (open.proposed_by == by || approved));
+        ensure(may, || {
+            let message = "This is for who would lose a key, and for who has proposed or approved \
+                           it, with a key for the desk.";
+            denied("decision.withdraw", message)
+        })?;
         Ok(open)
     }
 

@@ -76,6 +76,17 @@ impl Action for InvitationAccept {
         let known = members::find(state, id).filter(|member| {
             all_keys(member).any(|key| *key == self.key) && limits(member, &self.key).is_none()
         });
+        ensure(
+            known
+                .iter()
+                .all(|member| member.status() == MemberStatus::Active),
+            || {
+                denied(
+                    "member.status",
+                    "Your membership is not active: ask an operator.",
+                )
+            },
+        )?;
         if known.is_some() && state.get(&accepted(caller, id)).is_some() {
             return Ok(None);
         }
@@ -90,7 +101,7 @@ impl Action for InvitationAccept {
                 )
             },
         )?;
-        let is_new = known.is_none();
+
         let mut member = known.map_or_else(|| newcomer(view, self), Ok)?;
         if invitation.operator && !member.roles.iter().any(|role| role == "operator") {
             member.roles.push("operator".to_owned());
@@ -98,7 +109,7 @@ impl Action for InvitationAccept {
         let mut at_site = None;
         if !invitation.site_id.is_empty() {
             let mut row = people::with(state, &invitation.site_id, id, &invitation.roles);
-            row.home |= is_new;
+            row.home |= people::home(state, id).is_empty();
             people::require_fit(state, &row)?;
             at_site = Some(row);
         }

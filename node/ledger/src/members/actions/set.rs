@@ -4,7 +4,7 @@
 //! that signs already, and who is an operator or copayer. That is for `decisions`.
 
 use dctrl_proto::action::{Payload, Role};
-use dctrl_proto::site::Permission;
+
 use dctrl_proto::v1::{Member, MemberSet, MemberStatus, Refusal};
 use prost::{DecodeError, Message};
 
@@ -40,7 +40,7 @@ pub(crate) fn check_member(at: &str, member: &Member) -> Result<(), Refusal> {
 }
 
 /// Refuses what more than half of the operators must want.
-fn require_alone(before: Option<&Member>, after: &Member) -> Result<(), Refusal> {
+pub(super) fn require_alone(before: Option<&Member>, after: &Member) -> Result<(), Refusal> {
     let together = |what: &str| {
         let message = format!("{what} is decided by more than half of the operators: propose it.");
         denied("member.together", message)
@@ -89,13 +89,11 @@ impl Action for MemberSet {
         let before = members::find(view.state, &member.id);
         if view.rules > 0 {
             require_alone(before.as_ref(), &member)?;
-            rights::require_at_home(
-                view.state,
-                caller,
-                Self::ACTION,
-                &member.id,
-                Permission::People,
-            )?;
+            rights::require_at_home(view.state, caller, Self::ACTION, &member.id)?;
+            if !member.name.is_empty() && before.as_ref().is_none_or(|one| one.name != member.name)
+            {
+                ids::name("member.name", &member.name)?;
+            }
             if before.is_none() {
                 public_key::check("member.key", &member.key)?;
             }

@@ -4,10 +4,11 @@ use dctrl_proto::v1::{Refusal, SiteLeave, SiteMember};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{ensure, not_found};
+use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::people;
+use crate::tabs;
 
 impl Action for SiteLeave {
     type Plan = SiteMember;
@@ -22,6 +23,10 @@ impl Action for SiteLeave {
         ensure(!row.roles.is_empty(), || {
             not_found("site.own", "You have no role at such a site.")
         })?;
+        ensure(
+            !row.home || tabs::view(view.state, &row.member_id).balance_sats >= 0,
+            || precond("member.tab", "Pay what you owe before you leave your home."),
+        )?;
         row.roles.clear();
         people::require_fit(view.state, &row)?;
         Ok(row)

@@ -15,7 +15,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::sites::rights;
 use crate::tabs::purse::{self, Purse};
-use crate::tabs::{self, keys};
+use crate::tabs::{self, keys, payable};
 use crate::{StateRead, books, members};
 
 fn cap(policy: &dctrl_proto::v1::Policy) -> Cap {
@@ -23,6 +23,18 @@ fn cap(policy: &dctrl_proto::v1::Policy) -> Cap {
         period_ms: DAY_MS,
         before: 0,
         sats_max: money::cash_day_sats_max(policy),
+    }
+}
+
+/// Where an entry is counted. All who record by a site's roles share one day, since the site can
+/// make as many of them as it likes.
+fn day(state: &dyn StateRead, caller: &Caller, by: &str) -> Vec<u8> {
+    let action = TabCash::ACTION;
+    match rights::tops(state, by, action.permission).first() {
+        Some(site) if caller.require_role(action.signers).is_err() => {
+            keys::cash_day(&format!("site/{site}"))
+        }
+        _ => keys::cash_day(by),
     }
 }
 
@@ -61,7 +73,7 @@ impl Action for TabCash {
             exhausted("tab.cash_max", format!("One entry is at most {most} sats."))
         })?;
         let cap = cap(view.policy());
-        let key = keys::cash_day(&by);
+        let key = day(view.state, caller, &by);
         ensure(
             cap.allows(view.state, &key, view.time_ms, self.sats),
             || {
@@ -70,14 +82,7 @@ impl Action for TabCash {
             },
         )?;
         if self.paid_out {
-            let action = Self::ACTION;
-            rights::require_at_home(
-                view.state,
-                caller,
-                action,
-                &self.member_id,
-                action.permission,
-            )?;
+            payable::require(view, &self.member_id, &by, self.sats)?;
             tabs::owns(view.state, &Purse::tab(&self.member_id), self.sats)?;
             let has = in_till(view.state, &by);
             ensure(self.sats <= has, || {
@@ -89,9 +94,10 @@ impl Action for TabCash {
         Ok(by)
     }
 
-    fn execute(self, by: String, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, by: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let cap = cap(scope.policy());
-        cap.add(scope, keys::cash_day(&by), self.sats);
+        cap.add(scope, day(scope, caller, &by), self.sats);
+        payable::count(scope, &self.member_id, &by, self.sats, self.paid_out);
         let (purse, till) = (Purse::tab(&self.member_id), till(&by));
         let id = &self.member_id;
         if self.paid_out {

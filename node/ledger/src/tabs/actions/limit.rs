@@ -26,14 +26,7 @@ impl Action for TabLimit {
             denied("tab.own", "Nobody sets limits for themselves.")
         })?;
         members::require(view.state, &self.member_id)?;
-        let action = Self::ACTION;
-        rights::require_at_home(
-            view.state,
-            caller,
-            action,
-            &self.member_id,
-            action.permission,
-        )?;
+        rights::require_at_home(view.state, caller, Self::ACTION, &self.member_id)?;
         let most = money::credit_sats_max(view.policy());
         ensure(self.credit_limit_sats <= most, || {
             let message = format!("A credit limit is at most {most} sats.");

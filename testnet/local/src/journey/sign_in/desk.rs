@@ -92,3 +92,40 @@ pub(super) async fn with_scripts(federation: &Federation, office: &Browser<'_>) 
     ensure!(office.read("#events tbody").await?.lines().count() <= 200);
     Ok(())
 }
+
+/// Opens a form about Bob on the page of people.
+async fn about_bob(office: &Browser<'_>, home: &str, place: &str) -> Result<()> {
+    office.open(&format!("{home}desk/people")).await?;
+    office.touch(&format!("{place} summary")).await?;
+    office
+        .write(&format!("{place} [name=member_id]"), "bob")
+        .await
+}
+
+pub(super) async fn record_cash(office: &Browser<'_>, home: &str) -> Result<()> {
+    about_bob(office, home, "#cash").await?;
+    office.write("#cash [name=sats]", "10000").await?;
+    office.write("#cash [name=reason]", "6 euros").await?;
+    office.touch("#cash button").await?;
+    office.shows("That is done").await
+}
+
+/// A role opens the desk with the next page, and a suspension is explained.
+pub(super) async fn promote_and_suspend(
+    office: &Browser<'_>,
+    phone: &Browser<'_>,
+    home: &str,
+) -> Result<()> {
+    about_bob(office, home, ".grant").await?;
+    office.touch(".grant [value=restocker]").await?;
+    office.touch(".grant button").await?;
+    office.shows("bob\nrestocker").await?;
+    phone.open(&format!("{home}desk")).await?;
+    phone.read("#calm").await?;
+    about_bob(office, home, "#suspensions").await?;
+    office.touch("#suspensions button").await?;
+    office.shows("That is done").await?;
+    phone.open(&format!("{home}me")).await?;
+    phone.shows("Your membership is suspended").await?;
+    phone.read("#balance").await.map(drop)
+}

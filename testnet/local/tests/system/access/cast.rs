@@ -119,7 +119,7 @@ impl Cast {
             }
             former.insert(who, Identity::load(&stage.dir().join(old))?);
         }
-        cli.line("members set suspended --status suspended").await?;
+        cli.line("members suspend suspended").await?;
         let genesis: Genesis =
             serde_json::from_slice(&std::fs::read(stage.dir().join("genesis.json"))?)?;
         let ways = Ways::open(stage, &genesis.nodes[0], &keys[&Node]).await?;

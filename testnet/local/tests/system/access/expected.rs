@@ -1,4 +1,4 @@
-//! Who gets through to what. This is written by hand on purpose: what the contract says of an
+//! Who gets through to what. It follows from nothing on purpose: what the contract says of an
 //! action is compared with it, and an action without a row does not build.
 
 use super::cast::Who::{self, *};
@@ -53,6 +53,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("machine.set", RUN_A_SITE),
     ("member.leave", &[MEMBERS]),
     ("member.set", &[OPERATORS]),
+    ("member.suspend", RUN_A_SITE),
     ("node.approve", &[&[Node]]),
     ("node.leave", &[&[Node]]),
     ("node.propose", &[OPERATORS, &[Node]]),
@@ -87,6 +88,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
         &[OPERATORS, &[Staff, SiteOperator, SiteStaff, SiteTreasurer]],
     ),
     ("tab.limit", RUN_A_SITE),
+    ("tab.request_cash", &[MEMBERS]),
     ("tab.top_up", &[MEMBERS]),
     ("tab.transfer", &[MEMBERS]),
     ("time.tick", &[&[Node]]),
