@@ -22,9 +22,19 @@ const SMALL_ORDER_Y: [&str; 5] = [
 
 /// Refuses what is no acceptable public key.
 pub(crate) fn check(field: &str, key: &[u8]) -> Result<(), Refusal> {
+    require(field, key, is_acceptable)
+}
+
+/// Refuses only a key under which anybody could sign. The actions of the first release take bytes
+/// that are no key at all, for a record that is not to sign yet.
+pub(crate) fn check_harmless(field: &str, key: &[u8]) -> Result<(), Refusal> {
+    require(field, key, is_harmless)
+}
+
+fn require(field: &str, key: &[u8], fits: fn(&[u8; 32]) -> bool) -> Result<(), Refusal> {
     ids::bytes32(field, key)?;
     let bytes = <[u8; 32]>::try_from(key).unwrap_or_default();
-    ensure(is_acceptable(&bytes), || {
+    ensure(fits(&bytes), || {
         invalid(
             "key.point",
             field,
@@ -48,10 +58,12 @@ pub(crate) fn is_canonical(point: &[u8; 32]) -> bool {
     (!is_high || y[0] < 0xed) && (!is_signless || y == *point)
 }
 
+fn is_harmless(key: &[u8; 32]) -> bool {
+    is_canonical(key) && !SMALL_ORDER_Y.contains(&hex::encode(y_of(key)).as_str())
+}
+
 fn is_acceptable(key: &[u8; 32]) -> bool {
-    is_canonical(key)
-        && !SMALL_ORDER_Y.contains(&hex::encode(y_of(key)).as_str())
-        && VerificationKey::try_from(*key).is_ok()
+    is_harmless(key) && VerificationKey::try_from(*key).is_ok()
 }
 
 #[cfg(test)]
@@ -78,6 +90,12 @@ mod tests {
             "a point, badly written"
         );
         assert!(!is_acceptable(&above));
+    }
+
+    #[test]
+    fn what_is_no_point_is_harmless_and_one_of_small_order_is_not() {
+        assert!(check("key", &[2; 32]).is_err() && check_harmless("key", &[2; 32]).is_ok());
+        assert!(check_harmless("key", &[0; 32]).is_err());
     }
 
     #[test]

@@ -88,8 +88,8 @@ pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal>
     };
     let member = members::require(state, &id)?;
     let usable = |mut roles: Vec<String>| {
-        // Every office includes membership.
-        if roles.iter().any(|role| is_office(role)) && !roles.iter().any(|role| role == "member") {
+        // Every office includes membership, and so does a record without any role.
+        if roles != ["guest"] && !roles.iter().any(|role| role == "member") {
             roles.push("member".to_owned());
         }
         roles.retain(|role| holds_office(&member, key) || !is_office(role));
@@ -99,12 +99,15 @@ pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal>
         caller.roles = usable(member.roles.clone());
         let home = sites::people::home(state, &id);
         let rows = sites::all(state).map(|site| SiteMember {
-            roles: usable(rights::roles(state, &id, &site.id)),
+            roles: rights::roles(state, &id, &site.id),
             home: site.id == home,
             site_id: site.id,
             member_id: id.clone(),
         });
         caller.sites = rows.filter(|row| !row.roles.is_empty()).collect();
+        for row in &mut caller.sites {
+            row.roles = usable(std::mem::take(&mut row.roles));
+        }
     }
     caller.member = Some(member);
     Ok(caller)

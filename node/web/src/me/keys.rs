@@ -135,8 +135,8 @@ pub(super) fn admit(holder: &Holder, knock: &Knock, then: &str) -> Markup {
             (form::text("What is it? Such as “phone”", "key.label"))
             label {
                 "How many sats it may spend a day"
-                small { "Leave all below empty for a key without limits, which can take this one's place." }
-                input name="key.limits.day_sats_max" type="number" inputmode="numeric" min="0";
+                small { "Without any limit it can do all that you can, and revoke your other keys." }
+                input name="key.limits.day_sats_max" type="number" inputmode="numeric" min="0" value="20000";
             }
         }
         @if holder.has_desk() {

@@ -105,8 +105,9 @@ async fn admit(phone: &Browser<'_>, code: &str) -> Result<()> {
     phone.write("[name=code]", code).await?;
     phone.touch("#find").await?;
     phone.write("[name='key.label']", "tablet").await?;
+    // Control and A first: in the place of what is suggested.
     phone
-        .write("[name='key.limits.day_sats_max']", "100")
+        .write("[name='key.limits.day_sats_max']", "\u{e009}a\u{e000}100")
         .await?;
     phone.look("member-admit").await?;
     phone.touch("#admit").await

@@ -64,6 +64,10 @@ readers = \"known\"
 listen = \"127.0.0.1:17014\"
 others = [\"http://127.0.0.1:17004\",\"http://127.0.0.1:17024\",\"http://127.0.0.1:17034\"]
 
+[vault]
+file = \"vault\"
+key_file = \"vault.key\"
+
 [chain]
 backend = \"simulated\"
 url = \"http://127.0.0.1:17900\"

@@ -52,7 +52,7 @@ impl Action for MachineSet {
             })?;
         }
         if view.rules > 0 {
-            public_key::check("machine.key", &wanted.key)?;
+            public_key::check_harmless("machine.key", &wanted.key)?;
         }
         let holder = Principal::find(view.state, &wanted.key);
         let own = Principal::Machine(wanted.id.clone());

@@ -95,7 +95,7 @@ impl Action for MemberSet {
                 ids::name("member.name", &member.name)?;
             }
             if before.is_none() {
-                public_key::check("member.key", &member.key)?;
+                public_key::check_harmless("member.key", &member.key)?;
             }
         }
         // Whose they are, they change themselves.

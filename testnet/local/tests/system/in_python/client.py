@@ -26,6 +26,7 @@ from dctrl.v1 import (
     ledger_pb2,
     node_pb2,
     payout_pb2,
+    site_pb2,
     tab_pb2,
 )
 
@@ -152,6 +153,8 @@ def who_they_are(node: Service) -> bytes:
 
 def what_is_for_officers(node: Service) -> ledger_pb2.Vend:
     """Asks for people, and money that came in and went out; the vend that it came for."""
+    caller = node.GetCaller(site_pb2.GetCallerRequest())
+    assert caller.principal == "member/operator" and "operator" in caller.roles
     graph = node.GetDag(node_pb2.GetDagRequest(events_max=50))
     assert graph.nodes == 4 and 0 < len(graph.events) <= 50
     members = {one.id for one in all_rows(node.ListMembers, "members")}
