@@ -19,8 +19,8 @@ use crate::machine::Sending;
 
 /// How long a node may take to take an action.
 const SUBMIT_TIMEOUT: Duration = Duration::from_secs(4);
-/// What a machine says of an order.
-const ANSWERS: [&str; 2] = ["machine.accept", "machine.receipt"];
+/// What a machine says of an order or a quote.
+const ANSWERS: [&str; 3] = ["lightning.hash", "machine.accept", "machine.receipt"];
 /// A stop lets a receipt and an acceptance go out for so long. A receipt is said
 /// again after the next start anyway.
 const FAREWELL: Duration = Duration::from_secs(3);

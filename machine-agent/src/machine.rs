@@ -18,6 +18,7 @@
 
 mod begin;
 mod durable;
+mod lightning;
 mod orders;
 mod outgoing;
 mod rejoin;
@@ -181,6 +182,8 @@ pub struct Machine {
     report_retry: Retry,
     report_in_flight: Option<(u64, u64, SignedAction)>,
     accused: BTreeSet<[u8; 32]>,
+    /// Vends for which a payment hash is asked, and since when.
+    asked: VecDeque<(String, u64)>,
 }
 
 impl Machine {
@@ -209,6 +212,7 @@ impl Machine {
             report_retry: Retry::default(),
             report_in_flight: None,
             accused: BTreeSet::new(),
+            asked: VecDeque::new(),
         }
     }
 
@@ -278,6 +282,7 @@ impl Machine {
         self.vend(now, out);
         self.beat(now, out);
         self.send_receipt(now, out);
+        self.send_hashes(now, out);
         self.send_report(now, out);
         self.note_position(out);
     }
@@ -306,6 +311,11 @@ impl Machine {
                 self.on_order(held, frame.roster, out);
             }
             Some(Event::Beacon(beacon)) => self.on_beacon(&beacon, out),
+            Some(Event::Invoice(asked)) => {
+                if let Some(invoice) = asked.invoice {
+                    self.on_invoice(invoice.id, frame.body.time_ms);
+                }
+            }
             Some(Event::Machine(changed)) => {
                 if let Some(status) = changed.machine {
                     self.on_status(frame.position, status, out);

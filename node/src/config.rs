@@ -2,6 +2,7 @@
 //! (`DCTRL_NODE__API__LISTEN`), read once at the start.
 
 mod chain;
+mod lightning;
 mod price;
 mod vault;
 mod web;
@@ -17,6 +18,8 @@ use serde::Deserialize;
 
 use chain::KEYS as CHAIN;
 pub use chain::{BackendSetting, Chain, ChainBackend};
+use lightning::KEYS as LIGHTNING;
+pub use lightning::Lightning;
 use price::SOURCE as PRICE_SOURCE;
 pub use price::{Price, PriceSource, PriceSourceError};
 use vault::KEYS as VAULT;
@@ -59,6 +62,9 @@ pub struct Config {
     pub mail: MailConfig,
     /// The bitcoin backend.
     pub chain: Chain,
+    /// The Lightning node.
+    #[serde(default)]
+    pub lightning: Lightning,
     /// Price sources.
     pub price: Price,
     /// The event log.
@@ -217,6 +223,12 @@ pub const SCHEMA: &[Key] = &[
     CHAIN[6],
     CHAIN[7],
     CHAIN[8],
+    LIGHTNING[0],
+    LIGHTNING[1],
+    LIGHTNING[2],
+    LIGHTNING[3],
+    LIGHTNING[4],
+    LIGHTNING[5],
     Key::optional(
         "price.fixed",
         Kind::TextList,

@@ -20,6 +20,7 @@ use dctrl_effects::{
 };
 use dctrl_follow::{Federation, FederationError, Rosters, RostersError};
 use dctrl_ledger::query;
+use dctrl_lightning::teller;
 use dctrl_proto::v1::Policy;
 use dctrl_store::Store;
 use dctrl_subscriber::{Common, Running, Seat};
@@ -28,7 +29,7 @@ use thiserror::Error;
 use crate::{
     admission::wall_clock_ms,
     config::{Config, PriceSourceError},
-    log_folder,
+    lightning, log_folder,
     membership::Membership,
     run::{RunError, blocking},
     stopping::{self, Shutdown},
@@ -68,6 +69,9 @@ pub enum EffectsError {
     /// The bitcoin backends are not set as they must be.
     #[error(transparent)]
     Chain(#[from] ChainError),
+    /// The settings of Lightning.
+    #[error(transparent)]
+    Lightning(#[from] lightning::Unfit),
     /// An effect refused.
     #[error(transparent)]
     Start(#[from] dctrl_effects::StartError),
@@ -186,6 +190,7 @@ pub(crate) fn start(
         deadline_effect,
     ];
     running.extend(settings.payout()?);
+    running.extend(settings.lightning()?);
     Ok(Effects {
         running,
         deadlines,
@@ -321,6 +326,21 @@ impl<'a> Settings<'a> {
         }
         let config = PayoutConfig::new(self.backends.clone(), self.chain_genesis()?);
         Ok(Some(payout::start(self.common.clone(), config)?))
+    }
+
+    /// Where the settings name a Lightning node.
+    fn lightning(&self) -> Result<Option<Running>, EffectsError> {
+        let genesis = &self.membership.genesis;
+        let Some(kind) = lightning::kind(self.config, &genesis.network)? else {
+            return Ok(None);
+        };
+        let config = teller::Config {
+            kind,
+            name: genesis.name.clone(),
+            low_sats: self.config.lightning.low_sats,
+        };
+        let started = teller::start(self.common.clone(), config);
+        Ok(Some(started.map_err(dctrl_effects::StartError::from)?))
     }
 
     fn chain_genesis(&self) -> Result<Hash, EffectsError> {

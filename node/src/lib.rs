@@ -26,6 +26,7 @@ pub mod exit;
 mod fill;
 mod hint;
 mod inbox;
+pub mod lightning;
 mod live;
 pub mod log_folder;
 mod machines;

@@ -11,7 +11,7 @@ use anyhow::Context;
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use dctrl_consensus::{OrderRule, Ordering, Profile};
 use dctrl_node::{
-    Fill, RunError, UNSTOPPED, backup, config, crash_report::CrashReport, db, fill_bulk,
+    Fill, RunError, UNSTOPPED, backup, config, crash_report::CrashReport, db, fill_bulk, lightning,
     opaque::OpaqueConfig, run, run_effect, run_filled, shutdown, vault::command::VaultCommand,
 };
 use dctrl_process::{log_to_stderr, write_manual};
@@ -101,6 +101,17 @@ enum Command {
         #[command(subcommand)]
         command: VaultCommand,
     },
+    /// Carry out a command of `dctrl lightning`.
+    #[command(hide = true)]
+    Lightning {
+        /// The configuration file.
+        config: PathBuf,
+        /// In JSON.
+        command: String,
+    },
+    /// Be the built-in Lightning node; a node starts this by itself.
+    #[command(hide = true, name = dctrl_lightning::ldk::COMMAND)]
+    LightningProcess,
     /// Print every setting with its meaning and default.
     Settings,
     /// Run one notifier alone, beside a node, by the same code.
@@ -294,10 +305,16 @@ impl From<EffectName> for dctrl_node::EffectKind {
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
     log_to_stderr(arguments.log_json);
-    if let Command::Db(db) = arguments.command {
-        return db.run();
-    }
-    match perform(arguments.command) {
+    let outcome = match arguments.command {
+        Command::Db(db) => return db.run(),
+        Command::LightningProcess => lightning::process(),
+        Command::Lightning { config, command } => {
+            println!("{}", lightning::manage(&config, &command));
+            Ok(())
+        }
+        command => perform(command),
+    };
+    match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             tracing::error!("{error:#}");
@@ -394,8 +411,8 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             println!("{RESTORED}");
         }
         Command::Vault { config, command } => command.run(&config)?,
-        // It has an exit code of its own.
-        Command::Db(_) => {}
+        // They run without this runtime.
+        Command::Db(_) | Command::Lightning { .. } | Command::LightningProcess => {}
         Command::CrashPoints => {
             for name in dctrl_node::crash::all() {
                 println!("{name}");

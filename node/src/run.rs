@@ -158,6 +158,7 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
     dctrl_ledger::genesis(&membership.genesis).map_err(BootError::Genesis)?;
     config.price.sources().map_err(EffectsError::from)?;
+    crate::lightning::kind(config, &membership.genesis.network).map_err(EffectsError::from)?;
     Pages::new(config)?;
     vault::check(config)?;
     Ok(())

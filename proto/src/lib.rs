@@ -19,6 +19,7 @@ pub mod currency;
 pub mod decimal;
 pub mod genesis;
 mod json;
+pub mod lightning;
 pub mod member_key;
 pub mod order;
 mod payload;

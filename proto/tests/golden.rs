@@ -62,6 +62,7 @@ fn order() -> Order {
         price_sats: 1500,
         issued_at_ms: 1_700_000_000_000,
         expires_at_ms: 1_700_000_060_000,
+        payment_hash: Vec::new(),
     }
 }
 
@@ -139,6 +140,7 @@ fn observations_and_receipts_keep_their_bytes() {
         reason: String::new(),
         previous_receipt_hash: vec![0; 32],
         pulses: 1,
+        preimage: Vec::new(),
     };
     check("machine_receipt", &receipt.encode_to_vec());
 }

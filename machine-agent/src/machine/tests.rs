@@ -2,6 +2,7 @@
 
 mod begin;
 mod firing;
+mod lightning;
 mod orders;
 mod outgoing;
 mod rejoin;

@@ -74,6 +74,11 @@ impl Machine {
             Some((Outcome::Expired, reason.to_owned()))
         } else if time.latest(now) >= held.order.expires_at_ms {
             Some((Outcome::Expired, "it came too late".to_owned()))
+        } else if !self.can_be_paid(&held.order) {
+            Some((
+                Outcome::Failed,
+                "its payment hash is of another key".to_owned(),
+            ))
         } else if !self.facts.slots.contains_key(&held.order.slot) {
             let slot = &held.order.slot;
             Some((Outcome::Failed, format!("there is no slot {slot:?}")))
@@ -135,6 +140,7 @@ impl Machine {
             reason: shortened(&end.reason),
             previous_receipt_hash: life.receipt_hash.to_vec(),
             pulses: end.pulses,
+            preimage: self.revealed(&held.order, end.outcome),
         };
         let (action, expires_at_ms) = self.sign(now, RECEIPT_LIFE_MS, &receipt);
         self.append(

@@ -325,6 +325,10 @@ impl Desk {
                 if offline && stage.step == Step::Pay {
                     return Scene::Offline;
                 }
+                // A code that changes under the camera would be paid the slow way.
+                if purchase.vend.awaits_invoice() {
+                    return Scene::Asking(purchase.vend.slot.clone());
+                }
                 return Scene::Buying(Box::new(Sale {
                     stage,
                     product: inside.counter.product(&purchase.vend.product_id),

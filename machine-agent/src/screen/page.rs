@@ -105,9 +105,11 @@ fn sale_of(sale: &Sale, look: &Look) -> Markup {
         // Nothing can be done while the machine is at work.
         Step::Coming if vend.state() != VendState::Authorised => html! {},
         Step::Seen | Step::Coming => act("/back", "back", "act second", "Let the next one choose"),
-        Step::Held => act("/back", "back", "act", "I have the code"),
+        Step::Held if stage::worth(vend).is_some() => {
+            act("/back", "back", "act", "I have the code")
+        }
         Step::Take => act("/back", "back", "act second", "Buy something else"),
-        Step::Pay | Step::Over => act("/back", "back", "act", "Choose again"),
+        Step::Pay | Step::Held | Step::Over => act("/back", "back", "act", "Choose again"),
     };
     match stage::worth(vend) {
         Some(worth) => html! { (head) p { (stage.sentence) } (claim(sale, look, worth, &acts)) },
@@ -124,6 +126,7 @@ fn till(sale: &Sale, look: &Look) -> Markup {
         ..
     } = sale;
     let is_begun = vend.received_sats > 0;
+    let has_lightning = vend.bolt11().is_some() || vend.lightning.iter().any(|it| it.was_held());
     let play = look.pages.as_ref().filter(|_| look.plays);
     let acts = html! {
         @if is_begun {
@@ -141,7 +144,7 @@ fn till(sale: &Sale, look: &Look) -> Markup {
         }
     };
     html! {
-        @if is_begun { p { (sale.stage.sentence) } } @else { p { "Scan the code with a bitcoin wallet." } }
+        @if is_begun || has_lightning { p { (sale.stage.sentence) } } @else { p { "Scan the code with a bitcoin wallet." } }
         (Till::of(vend, product, sale.time_ms).show(&acts))
     }
 }
@@ -155,7 +158,7 @@ fn claim(sale: &Sale, look: &Look, worth: &str, acts: &Markup) -> Markup {
     };
     let sats = match sale.stage.step {
         Step::Take => vend.credited_sats,
-        _ => vend.received_sats,
+        _ => vend.received_sats.saturating_sub(vend.lightning_sats),
     };
     html! {
         div class="till" {

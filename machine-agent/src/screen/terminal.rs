@@ -62,7 +62,15 @@ fn draw(desk: &Desk, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()>
         looks += 1;
         if shown != Some(version) || looks >= AGAIN {
             (shown, looks) = (Some(version), 0);
-            let text = text(&desk.scene(&Pictures::default()), look, &typed);
+            let rows = terminal::window_size()
+                .ok()
+                .map(|size| usize::from(size.rows));
+            let text = fitted(
+                desk.scene(&Pictures::default()),
+                look,
+                &typed,
+                rows.filter(|rows| *rows > 0),
+            );
             let mut to = io::stdout().lock();
             queue!(
                 to,
@@ -111,6 +119,21 @@ fn press(desk: &Desk, code: KeyCode, typed: &mut String) {
     };
     typed.clear();
     desk.press(&key);
+}
+
+/// A code that is cut off is of no use: a small display shows the address without the invoice.
+fn fitted(mut scene: Scene, look: &Look, typed: &str, rows: Option<usize>) -> String {
+    let whole = text(&scene, look, typed);
+    match &mut scene {
+        Scene::Buying(sale)
+            if sale.vend.bolt11().is_some()
+                && rows.is_some_and(|rows| rows < whole.lines().count()) =>
+        {
+            sale.vend.lightning = None;
+            text(&scene, look, typed)
+        }
+        _ => whole,
+    }
 }
 
 fn text(scene: &Scene, look: &Look, typed: &str) -> String {

@@ -10,6 +10,8 @@ pub(crate) fn tab(snapshot: &Snapshot<'_>, member_id: &str) -> Result<TabReply, 
     Ok(TabReply {
         height: snapshot.height()?,
         tab: Some(query::tab(snapshot, member_id)?),
+        lightning_sats_max: query::top_up_sats_max(snapshot),
+        invoice: query::last_top_up(snapshot, member_id),
     })
 }
 

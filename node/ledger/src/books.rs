@@ -30,6 +30,12 @@ pub(crate) const UNCONFIRMED: &str = "asset:unconfirmed";
 pub(crate) const DEBTS: &str = "asset:debt:";
 /// Taken in cash, by who recorded it.
 pub(crate) const CASH: &str = "asset:cash:";
+/// Taken by Lightning, by the operator who owes it.
+pub(crate) const LIGHTNING: &str = "asset:lightning:";
+/// Held by Lightning and neither taken nor returned yet, by operator.
+pub(crate) const LIGHTNING_HELD: &str = "asset:lightning-held:";
+/// Top-ups that are held by Lightning.
+pub(crate) const TOP_UPS: &str = "liability:top-ups";
 /// What members have, by member; what they owe within their limit where it is
 /// a debit.
 pub(crate) const TABS: &str = "liability:tab:";

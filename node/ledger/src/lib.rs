@@ -20,6 +20,7 @@ mod books;
 mod catalogue;
 mod decisions;
 mod invitations;
+mod lightning;
 mod machines;
 mod members;
 mod nodes;
@@ -45,7 +46,7 @@ use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
-static FEATURES: [&core::feature::Feature; 14] = [
+static FEATURES: [&core::feature::Feature; 15] = [
     &books::FEATURE,
     &prices::FEATURE,
     &payments::FEATURE,
@@ -60,6 +61,7 @@ static FEATURES: [&core::feature::Feature; 14] = [
     &sites::FEATURE,
     &invitations::FEATURE,
     &tokens::FEATURE,
+    &lightning::FEATURE,
 ];
 
 /// What all keys begin with.

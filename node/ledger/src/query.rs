@@ -8,6 +8,7 @@ pub use crate::books::query::*;
 pub use crate::catalogue::query::*;
 pub use crate::decisions::query::*;
 pub use crate::invitations::issue::open_invitation;
+pub use crate::lightning::top_up::{last_top_up, top_up_sats_max};
 pub use crate::machines::query::*;
 pub use crate::members::query::*;
 pub use crate::nodes::query::*;

@@ -56,12 +56,15 @@ pub(crate) fn exist(state: &dyn StateRead) -> bool {
 }
 
 /// A site and those above it, the nearest first.
-fn lineage<'s>(state: &'s dyn StateRead, id: &str) -> impl Iterator<Item = Site> + use<'s> {
+pub(crate) fn lineage<'s>(
+    state: &'s dyn StateRead,
+    id: &str,
+) -> impl Iterator<Item = Site> + use<'s> {
     std::iter::successors(find(state, id), |site| find(state, &site.parent))
 }
 
 /// The ids of the machines that stand at a site.
-fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
+pub(crate) fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
     let all = tables::rows::<Machine>(state, machines::keys::MACHINES);
     all.filter(|one| one.site == id).map(|one| one.id).collect()
 }

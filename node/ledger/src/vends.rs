@@ -4,7 +4,7 @@
 //! Quoted -> Reserved <-> PaymentSeen <-> Underpaid        waits for money
 //!              |             |              |
 //!              +------> Authorised <--------+             waits for the machine;
-//!              |             |                            from a tab at once
+//!              |             |                            from a tab or by Lightning at once
 //!              |             |
 //!           Expired      Dispatched -> Accepted           waits for a receipt
 //!              |             |            |
@@ -29,7 +29,9 @@ mod window;
 
 pub(crate) use deadline::schedule as reschedule;
 pub(crate) use end::{decide, dispensed, failed, uncertain};
-pub(crate) use open::{at_stake_sats, give_up, missing_sats, pay_from_tab, reconsider};
+pub(crate) use open::{
+    at_stake_sats, give_up, missing_sats, pay_at_once, pay_from_tab, reconsider,
+};
 pub(crate) use window::{dispatch_next, leave_queue, order_timeout_ms};
 
 use dctrl_proto::v1::VendState::{
@@ -40,12 +42,12 @@ use dctrl_proto::v1::{
     HeldReason, Machine, Refusal, Vend, VendCancel, VendQuote, VendResolve, VendStep,
 };
 
-use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::refuse::{not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::{StateRead, lightning};
 
 pub(crate) static FEATURE: Feature = Feature {
     tables: &[keys::TABLES],
@@ -148,6 +150,7 @@ pub(crate) fn step(scope: &mut Scope<'_>, vend: &mut Vend, to: VendState, detail
     if matches!(to, Failed | Uncertain | Credited | Expired | PaidLate) {
         detail.clone_into(&mut vend.reason);
     }
+    lightning::sale::follow(scope, vend);
     note(scope, vend, detail);
     if to != Quoted && !is_open(to) {
         quotes::closed(scope, vend);

@@ -54,6 +54,7 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
                 product.id, product.name
             )]
         }
+        Some(Kind::Lightning(it)) => vec![crate::lightning::terms(it)],
         Some(Kind::Resume(it)) => vec![format!("{} go on", part(it.part()))],
     }
 }

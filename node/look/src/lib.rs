@@ -5,7 +5,7 @@
 //! - [`stage`]: what the state of a vend means to whoever pays for it,
 //! - [`till`]: where the money goes, with its [`qr`] code,
 //! - [`form`]: what a reader's own key signs,
-//! - [`decisions`]: what operators decide, in words,
+//! - [`decisions`] and [`lightning`]: what operators decide, and what they owe, in words,
 //! - [`money`] and [`accent`]: amounts, and a site's own colour.
 //!
 //! Markup is escaped by `maud`: what people have typed stays text.
@@ -18,6 +18,7 @@ pub mod decisions;
 pub mod form;
 pub mod goods;
 mod icon;
+pub mod lightning;
 pub mod money;
 pub mod page;
 pub mod pictures;

@@ -7,6 +7,8 @@ use dctrl_proto::{
 
 /// Satoshi in one bitcoin.
 const SATS_PER_BITCOIN: u128 = 100_000_000;
+/// What an invoice follows in a link. Not every wallet reads it in upper case.
+const LIGHTNING: &str = "&lightning=";
 /// Decimals of a rate.
 const RATE_DECIMALS: u32 = 2;
 
@@ -78,9 +80,19 @@ pub fn uri(address: &str, amount: u64) -> String {
     format!("bitcoin:{address}?amount={whole}.{part:08}")
 }
 
+/// The same with a Lightning invoice, where there is one. A wallet takes the way that it knows.
+#[must_use]
+pub fn unified(address: &str, amount: u64, invoice: Option<&str>) -> String {
+    let invoice = invoice.map(|text| format!("{LIGHTNING}{text}"));
+    uri(address, amount) + &invoice.unwrap_or_default()
+}
+
 /// The same for a QR code: upper case takes a smaller one, and wallets read it as well.
 #[must_use]
 pub fn scanned(uri: &str) -> String {
+    if let Some((on_chain, invoice)) = uri.split_once(LIGHTNING) {
+        return format!("{}{LIGHTNING}{}", scanned(on_chain), invoice.to_uppercase());
+    }
     let parts = uri
         .strip_prefix("bitcoin:")
         .and_then(|rest| rest.split_once('?'));

@@ -7,6 +7,18 @@ use qrcode::{Color, EcLevel, QrCode, render::unicode::Dense1x2, types::QrError};
 
 /// Modules of white around a code, without which scanners do not find it.
 const QUIET: usize = 4;
+/// From this length on, as with an invoice, a camera gains more by larger modules than by
+/// correction.
+const LONG: usize = 256;
+
+fn encode(text: &str) -> Result<QrCode, QrError> {
+    let level = if text.len() < LONG {
+        EcLevel::M
+    } else {
+        EcLevel::L
+    };
+    QrCode::with_error_correction_level(text, level)
+}
 
 /// The code of `text`; nothing where that is too long for one. `says` is for those who
 /// do not see it.
@@ -28,7 +40,7 @@ pub fn code(text: &str, says: &str) -> Markup {
 /// as the path of an SVG picture; nothing where the text is too long.
 #[must_use]
 pub fn path(text: &str) -> Option<(usize, String)> {
-    let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
+    let code = encode(text).ok()?;
     let width = code.width();
     let mut path = String::new();
     for (row, modules) in code.to_colors().chunks(width).enumerate() {
@@ -51,7 +63,7 @@ pub fn path(text: &str) -> Option<(usize, String)> {
 /// # Errors
 /// Where `text` is longer than a QR code can hold.
 pub fn blocks(text: &str) -> Result<String, QrError> {
-    let code = QrCode::with_error_correction_level(text, EcLevel::M)?;
+    let code = encode(text)?;
     let mut drawing = code
         .render::<Dense1x2>()
         .dark_color(Dense1x2::Light)

@@ -76,9 +76,56 @@ fn credit(vend: &Vend) -> String {
     }
 }
 
+/// What is otherwise because of Lightning.
+fn by_lightning(vend: &Vend) -> Option<Stage> {
+    use VendState::{
+        Accepted, Authorised, Credited, Dispatched, Dispensed, Failed, Reserved, Uncertain,
+    };
+    let invoice = vend.lightning.as_ref()?;
+    let back = format!(
+        "Your {} were never taken, and go back to your wallet.",
+        sats(invoice.sats)
+    );
+    let is_paid = vend.lightning_sats + vend.returned_sats > 0;
+    let (step, word, sentence) = match vend.state() {
+        Reserved if vend.bolt11().is_some() => (
+            Step::Pay,
+            "Pay",
+            "Scan the code. With Lightning you pay only if it comes out.".to_owned(),
+        ),
+        Reserved if invoice.was_held() => (
+            Step::Pay,
+            "Lightning did not work",
+            format!("{back} Pay on the chain, or cancel."),
+        ),
+        Authorised | Dispatched | Accepted if is_paid => (
+            Step::Coming,
+            "It is coming",
+            "Your payment is held, and taken only if it comes out.".to_owned(),
+        ),
+        Failed | Credited if is_paid => (Step::Held, "It did not come out", back),
+        Uncertain if is_paid => (
+            Step::Held,
+            "Did it come out?",
+            format!("The machine cannot say. {back}"),
+        ),
+        Dispensed if vend.returned_sats > 0 => (Step::Take, "Take it", back),
+        _ => return None,
+    };
+    Some(Stage {
+        step,
+        word,
+        sentence,
+    })
+}
+
 /// Where this one stands.
 #[must_use]
 pub fn of(vend: &Vend) -> Stage {
+    by_lightning(vend).unwrap_or_else(|| by_state(vend))
+}
+
+fn by_state(vend: &Vend) -> Stage {
     let stage = |step, word, sentence: String| Stage {
         step,
         word,
@@ -154,6 +201,15 @@ pub fn of(vend: &Vend) -> Stage {
 pub fn worth(vend: &Vend) -> Option<&'static str> {
     if vend.claim_key.is_empty() || !vend.redeemed_by.is_empty() {
         return None;
+    }
+    // Lightning goes back by itself; but somebody may have paid on the chain as well.
+    let is_seen = vend
+        .history
+        .iter()
+        .any(|step| step.state() == VendState::PaymentSeen);
+    if vend.lightning_sats + vend.returned_sats > 0 {
+        return (is_seen || vend.credited_sats > 0)
+            .then_some("This code is worth what you have paid on the chain as well.");
     }
     match of(vend).step {
         Step::Pay | Step::Seen | Step::Coming => {

@@ -16,6 +16,8 @@ pub struct Till {
     pub price: Option<String>,
     /// Until nobody should pay any more.
     pub left_s: u64,
+    /// The Lightning invoice, where there is one.
+    pub invoice: Option<String>,
 }
 
 impl Till {
@@ -28,13 +30,14 @@ impl Till {
             sats: vend.price_sats.saturating_sub(vend.received_sats),
             price: in_currency.then(|| money::price(product)),
             left_s: vend.expires_at_ms.saturating_sub(now_ms) / 1000,
+            invoice: vend.bolt11().map(str::to_owned),
         }
     }
 
     /// The link that opens a wallet.
     #[must_use]
     pub fn uri(&self) -> String {
-        money::uri(&self.address, self.sats)
+        money::unified(&self.address, self.sats, self.invoice.as_deref())
     }
 
     /// The time that is left, such as `14:59`.
@@ -59,6 +62,18 @@ impl Till {
                     code class="code" id="address" { (self.address) }
                 }
             }
+        }
+    }
+}
+
+/// An invoice for a wallet that takes nothing else: as a link, and to be copied.
+#[must_use]
+pub fn invoice(bolt11: &str) -> Markup {
+    html! {
+        details {
+            summary { "The Lightning invoice alone" }
+            p { a class="act second" href={"lightning:" (bolt11)} { "Open Lightning wallet" } }
+            code class="code" id="invoice" { (bolt11) }
         }
     }
 }

@@ -63,7 +63,13 @@ impl Chain {
     /// # Errors
     /// What is missing or does not fit, by its key.
     pub fn backends(&self) -> Result<Backends, ChainError> {
-        let list = match &self.backend {
+        let grace = Duration::from_secs(self.disagree_grace_s);
+        Ok(Backends::new(self.list()?)?.with_grace(grace))
+    }
+
+    /// The same as a list, the preferred one first.
+    pub(crate) fn list(&self) -> Result<Vec<(String, Backend)>, ChainError> {
+        Ok(match &self.backend {
             BackendSetting::Only(kind) => vec![("chain.backend".to_owned(), {
                 let mut only = self.only.clone();
                 only.kind.clone_from(kind);
@@ -79,9 +85,7 @@ impl Chain {
                 });
                 keyed.collect::<Result<_, _>>()?
             }
-        };
-        let grace = Duration::from_secs(self.disagree_grace_s);
-        Ok(Backends::new(list)?.with_grace(grace))
+        })
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::{
     collections::BTreeMap,
-    time::{SystemTime, UNIX_EPOCH},
+    time::{Duration, SystemTime, UNIX_EPOCH},
 };
 
 use dctrl_access::{Identity, fresh_request_id};
@@ -14,6 +14,7 @@ use dctrl_proto::{
         SignedAction, Stage, Status as NodeStatus, SubmitRequest, Vend, dctrl_server::Dctrl,
     },
 };
+use tokio::time::{Instant, timeout_at};
 use tonic::{Request, Response, Status, metadata::MetadataMap};
 
 use crate::Site;
@@ -22,6 +23,8 @@ use crate::Site;
 pub(crate) const PAGE_ROWS: u32 = 1_000;
 /// How long an action may wait for its order, milliseconds.
 const EXPIRY_MS: u64 = 60_000;
+/// How long a page waits for an invoice.
+const INVOICE_WAIT: Duration = Duration::from_secs(5);
 
 /// Milliseconds since the Unix epoch.
 pub(crate) fn now_ms() -> u64 {
@@ -114,6 +117,28 @@ impl Site {
         let request = GetVendRequest { id: id.to_owned() };
         let found = said(self.service.get_vend(Request::new(request)).await)?;
         Ok(found.vend.unwrap_or_default())
+    }
+
+    /// Asks again with each block while a Lightning invoice is being made, so that a page is
+    /// whole when it is first seen.
+    pub(crate) async fn with_invoice<T, F>(
+        &self,
+        ask: impl Fn() -> F,
+        is_awaited: impl Fn(&T) -> bool,
+    ) -> Result<T, Refusal>
+    where
+        F: Future<Output = Result<T, Refusal>>,
+    {
+        let mut progress = self.service.gateway().progress.clone();
+        let until = Instant::now() + INVOICE_WAIT;
+        loop {
+            let answer = ask().await?;
+            if !is_awaited(&answer)
+                || !matches!(timeout_at(until, progress.changed()).await, Ok(Ok(())))
+            {
+                return Ok(answer);
+            }
+        }
     }
 
     /// Has an action of the node's own carried out; the id of what it is about, once a

@@ -10,7 +10,7 @@ use dctrl_look::{
     money,
     page::Page,
     stage::{self, Step},
-    till::Till,
+    till::{self, Till},
 };
 use dctrl_proto::{
     claim::{CLAIM_SECRET_BYTES, ClaimKey},
@@ -46,7 +46,10 @@ pub(crate) async fn page(
     let site = &shared.site;
     let back = purchase(&id, query.as_deref());
     let fault = |refusal| Fault::of_purchase(refusal, back.clone());
-    let vend = site.vend(&id).await.map_err(fault)?;
+    let vend = site
+        .with_invoice(|| site.vend(&id), Vend::awaits_invoice)
+        .await
+        .map_err(fault)?;
     let products = site.products().await.map_err(fault)?;
     shared.tray.look(&id);
     let product = products.get(&vend.product_id).cloned().unwrap_or_default();
@@ -74,6 +77,7 @@ pub(crate) async fn page(
         @if stage.step == Step::Pay {
             @let till = Till::of(&vend, &product, ask::now_ms());
             (till.show(&acts(&till, &vend, site.play_money.is_some(), &query)))
+            @if let Some(invoice) = &till.invoice { (till::invoice(invoice)) }
         }
         @if let Some((code, worth)) = code.as_ref().zip(stage::worth(&vend)) { (claim(code, worth)) }
         @if ended {
@@ -127,6 +131,9 @@ fn details(vend: &Vend) -> Markup {
             dt { "Purchase" } dd { code { (vend.id) } }
             @if vend.received_sats > 0 {
                 dt { "Received" } dd { (money::sats(vend.received_sats)) }
+            }
+            @if vend.returned_sats > 0 {
+                dt { "Returned" } dd { (money::sats(vend.returned_sats)) }
             }
             @if vend.credited_sats > 0 {
                 dt { "Kept for you" } dd { (money::sats(vend.credited_sats)) }

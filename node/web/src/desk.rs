@@ -1,5 +1,6 @@
 //! The desk: what needs an operator, copayer or staff now, each with what can be done.
 
+mod lightning;
 pub(crate) mod people;
 
 use axum::{extract::RawQuery, response::Response};
@@ -63,7 +64,9 @@ fn rows() -> ListRequest {
 /// `GET /desk`
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let facts = holder.facts(&["decision", "rules", "site"]).await?;
+    let facts = holder
+        .facts(&["decision", "rules", "site", "lightning."])
+        .await?;
     let status = holder
         .ask(GetStatusRequest {}, |to, it| to.get_status(it))
         .await?;
@@ -96,6 +99,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         (navigation(&holder, "/desk"))
         @if needs.0.is_empty() { p id="calm" { "Nothing needs you now." } }
         (needs)
+        (lightning::debts(&holder, &facts))
         // By the first release's rules, an id that is taken would get the new key.
         @if holder.is("operator") && status.rules > 0 {
             (register(&holder.shared, code.as_deref()))
@@ -124,6 +128,7 @@ async fn machines(holder: &Holder, facts: &Facts) -> Result<Markup, Refusal> {
         @for (machine, _) in own(VendResolve::ACTION) {
             @for vend in uncertain.iter().filter(|vend| vend.machine_id == machine.id) { (uncertain_vend(vend)) }
         }
+        (lightning::losses(holder, facts, &|id| own(VendResolve::ACTION).any(|(machine, _)| machine.id == id)))
         @for (machine, view) in own(SlotRestock::ACTION) {
             @if !view.not_sellable.is_empty() {
                 section { h2 { "Machine " (machine.id) " does not sell" } p { (view.not_sellable) } }
@@ -164,6 +169,7 @@ fn uncertain_vend(vend: &Vend) -> Markup {
             p {
                 "Machine " (vend.machine_id) ", slot " (vend.slot) ", "
                 (money::sats(vend.price_sats)) ". " (vend.reason) " Look into the machine."
+                @if vend.returned_sats > 0 { " The buyer has the money back: this is for the stock." }
             }
             div class="acts" {
                 (resolve("Dispensed", "seen at the machine", "It came out"))

@@ -13,9 +13,9 @@ use dctrl_proto::{
     action::Description,
     site::is_office,
     v1::{
-        CallerReply, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation, MachineView,
-        Member, OpenDecision, Refusal, RefusalCode, SiteMember, bus_body::Event,
-        dctrl_server::Dctrl,
+        CallerReply, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
+        LightningInvoice, LightningNode, MachineView, Member, OpenDecision, Refusal, RefusalCode,
+        SiteMember, bus_body::Event, dctrl_server::Dctrl,
     },
 };
 use maud::{Markup, html};
@@ -61,6 +61,8 @@ pub(crate) struct Facts {
     pub(crate) sites: Vec<dctrl_proto::v1::Site>,
     pub(crate) roles: Vec<SiteMember>,
     pub(crate) invitations: Vec<IssuedInvitation>,
+    pub(crate) lightning: Vec<LightningNode>,
+    pub(crate) invoices: Vec<LightningInvoice>,
 }
 
 impl FromRequestParts<Arc<Shared>> for Visitor {
@@ -193,6 +195,8 @@ impl Holder {
                     Some(Event::Site(it)) => facts.sites.extend(it.site),
                     Some(Event::Role(it)) => facts.roles.extend(it.member),
                     Some(Event::Invitation(it)) => facts.invitations.extend(it.invitation),
+                    Some(Event::LightningNode(it)) => facts.lightning.extend(it.node),
+                    Some(Event::Invoice(it)) => facts.invoices.extend(it.invoice),
                     _ => {}
                 }
             }

@@ -15,7 +15,8 @@ use crate::{Shared, fault::Fault};
 /// What of a vend is shown.
 fn shown(vend: &Vend) -> String {
     let (received, credited) = (vend.received_sats, vend.credited_sats);
-    format!("{}-{received}-{credited}", vend.state)
+    let has_invoice = vend.bolt11().is_some();
+    format!("{}-{received}-{credited}-{has_invoice}", vend.state)
 }
 
 /// Where the page of a vend that is shown like this hears of changes.

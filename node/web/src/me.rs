@@ -1,6 +1,7 @@
 //! A member's own page: what they have, what they bought, and with which devices they sign.
 
 mod keys;
+mod lightning;
 
 use axum::{
     extract::{Path, RawQuery},
@@ -8,8 +9,8 @@ use axum::{
 };
 use dctrl_look::{form, money, qr, stage};
 use dctrl_proto::v1::{
-    GetTabRequest, ListRequest, Member, MemberStatus, OpenDecision, TabView, Vend,
-    dctrl_server::Dctrl, decision::Kind,
+    GetTabRequest, LightningInvoice, ListRequest, Member, MemberStatus, OpenDecision, TabReply,
+    TabView, Vend, dctrl_server::Dctrl, decision::Kind,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -101,8 +102,10 @@ async fn tab(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
     let question = GetTabRequest {
         member_id: member.id.clone(),
     };
-    let view = holder.ask(question, |to, it| to.get_tab(it)).await?.tab;
-    let view = view.unwrap_or_default();
+    let ask = || holder.ask(question.clone(), |to, it| to.get_tab(it));
+    let is_awaited = |reply: &TabReply| reply.invoice.iter().any(LightningInvoice::is_awaited);
+    let reply = holder.site().with_invoice(ask, is_awaited).await?;
+    let view = reply.tab.clone().unwrap_or_default();
     let address = view.tab.clone().unwrap_or_default();
     Ok(html! {
         section {
@@ -120,6 +123,7 @@ async fn tab(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
                     (form::button("tab.top_up", &json!({}), "Top up"))
                 }
             }
+            (lightning::top_up(&reply, holder.session.is_some()))
             @if !address.address.is_empty() && !address.address_used {
                 details {
                     summary { "Top up" }

@@ -54,7 +54,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
             story.step("Result");
             story.tell(outcome.describe());
             if !arguments.once {
-                stay(&federation, &mut story, &mut interrupt).await;
+                stay(&federation, arguments.lightning, &mut story, &mut interrupt).await;
             }
             stop(&mut federation, &mut story).await;
             if arguments.json {
@@ -88,7 +88,12 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
 }
 
 /// Stays up and says what to try, until Ctrl-C.
-async fn stay(federation: &Federation, story: &mut Story, interrupt: &mut Interrupt) {
+async fn stay(
+    federation: &Federation,
+    lightning: bool,
+    story: &mut Story,
+    interrupt: &mut Interrupt,
+) {
     story.step("The federation stays up. Open in a browser:");
     story.tell(Urls::new(federation).describe());
     story.tell("\nTry in another terminal:");
@@ -98,6 +103,7 @@ async fn stay(federation: &Federation, story: &mut Story, interrupt: &mut Interr
         federation.cli_config().display()
     ));
     story.tell(steps::next_commands(federation));
+    story.tell(steps::lightning_commands(federation, lightning));
     story.tell("Ctrl-C stops everything.");
     interrupt.wait().await;
 }

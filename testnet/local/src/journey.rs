@@ -9,6 +9,7 @@ mod found;
 mod kiosk;
 mod lan;
 mod liar;
+mod lightning;
 mod mailbox;
 mod member;
 mod phone;
@@ -24,6 +25,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::{
+    chain::ChainKind,
     federation::{Federation, MACHINE, Options},
     process::tail,
     programs::Programs,
@@ -39,6 +41,8 @@ pub enum Name {
     Kiosk,
     /// Somebody buys with a phone, also without scripts. Twin: the site's node dies
     Phone,
+    /// Somebody pays by Lightning. Twins: a jam, and the money is back; no channel; the node dies
+    Lightning,
     /// Somebody becomes a member and buys on the tab. Twin: a browser that was signed out
     Member,
     /// An invitation, a password and a code. Twins: a refresh token used twice; ten wrong passwords
@@ -88,7 +92,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         for name in Name::value_variants() {
             let value = name.to_possible_value().context("each has a name")?;
             let help = value.get_help().map(ToString::to_string);
-            println!("{:8} {}", value.get_name(), help.unwrap_or_default());
+            println!("{:9} {}", value.get_name(), help.unwrap_or_default());
         }
         return Ok(ExitCode::SUCCESS);
     };
@@ -113,30 +117,28 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         .tempdir()?;
     let dir = folder.path().join("federation");
     story.step("Making a federation of 4 operators");
-    let mut federation = Federation::init(Options::default(), founders, &dir).await?;
-    let gone = async {
-        let mailbox = match name {
-            Name::SignIn => Some(sign_in::prepare(&federation).await?),
-            _ => None,
-        };
-        federation.start().await?;
-        let Some(studio) = &studio else {
-            return upgrade::go(&mut federation, &programs, &mut story).await;
-        };
-        let stage = Stage {
-            federation: &mut federation,
-            studio,
-            story: &mut story,
-        };
-        match (name, mailbox) {
-            (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
-            (Name::Kiosk, _) => kiosk::go(stage).await,
-            (Name::Member, _) => member::go(stage).await,
-            // The others have ended above.
-            _ => phone::go(stage).await,
+    let mut options = Options::default();
+    if name == Name::Lightning {
+        options.chain = ChainKind::Bitcoind;
+    }
+    let mut federation = Federation::init(options, founders, &dir).await?;
+    let gone = match &studio {
+        Some(studio) => {
+            with_pages(
+                name,
+                Stage {
+                    federation: &mut federation,
+                    studio,
+                    story: &mut story,
+                },
+            )
+            .await
         }
+        None => match federation.start().await {
+            Ok(()) => upgrade::go(&mut federation, &programs, &mut story).await,
+            Err(error) => Err(error),
+        },
     };
-    let gone = gone.await;
     if gone.is_err() {
         // It outlives us, for whoever looks for the reason.
         let kept = folder.keep();
@@ -148,6 +150,24 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     federation.stop().await;
     let seen = studio.map_or_else(|| json!({}), |studio| studio.seen());
     Ok(end(&story, &arguments, name, gone, seen))
+}
+
+/// Starts the federation with what the journey needs in its settings, and goes.
+async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
+    if name == Name::Lightning {
+        return lightning::go(stage).await;
+    }
+    let mailbox = match name {
+        Name::SignIn => Some(sign_in::prepare(stage.federation).await?),
+        _ => None,
+    };
+    stage.federation.start().await?;
+    match (name, mailbox) {
+        (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
+        (Name::Kiosk, _) => kiosk::go(stage).await,
+        (Name::Member, _) => member::go(stage).await,
+        _ => phone::go(stage).await,
+    }
 }
 
 /// Where the code on the machine leads.

@@ -21,6 +21,7 @@ pub mod crash_points;
 pub mod demo;
 mod federation;
 pub mod journey;
+pub mod lightning;
 mod namespace;
 pub mod payout;
 mod ports;

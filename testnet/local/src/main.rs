@@ -4,7 +4,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::{Parser, Subcommand};
-use dctrl_testnet::{Programs, chaos, crash_points, demo, journey, payout, reorgs};
+use dctrl_testnet::{Programs, chaos, crash_points, demo, journey, lightning, payout, reorgs};
 
 /// Drive a federation of processes on this machine.
 #[derive(Debug, Parser)]
@@ -33,6 +33,8 @@ enum Command {
     CrashPoints(crash_points::Arguments),
     /// Blocks of a real bitcoind are undone at each step of vends and payouts
     Reorgs(reorgs::Arguments),
+    /// Node, agent and Lightning are killed at each step of payments: no can, no payment
+    Lightning(lightning::campaign::Arguments),
 }
 
 #[tokio::main(flavor = "current_thread")]
@@ -58,6 +60,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
         Command::Chaos(campaign) => chaos::run(campaign, programs).await,
         Command::Vends(campaign) => chaos::vends::run(campaign, programs).await,
         Command::CrashPoints(campaign) => crash_points::run(campaign, programs).await,
+        Command::Lightning(campaign) => lightning::campaign::run(campaign, programs).await,
         Command::Reorgs(campaign) => reorgs::run(campaign, programs).await,
     }
 }

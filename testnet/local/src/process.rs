@@ -147,6 +147,22 @@ impl Process {
         self.kill();
     }
 
+    /// Kills the processes that it has started, and lets it live. Returns how many there were.
+    ///
+    /// # Errors
+    /// Where it has ended.
+    pub fn kill_children(&mut self) -> Result<usize> {
+        self.must_live()?;
+        let threads = std::fs::read_dir(format!("/proc/{}/task", self.id()))?;
+        let lists = threads
+            .filter_map(|one| std::fs::read_to_string(one.ok()?.path().join("children")).ok());
+        let all: String = lists.collect();
+        let ids = all.split_whitespace().filter_map(|id| id.parse().ok());
+        Ok(ids
+            .filter(|id| kill(Pid::from_raw(*id), Signal::SIGKILL).is_ok())
+            .count())
+    }
+
     /// Holds it where it is (SIGSTOP) until [`Self::thaw`].
     pub fn freeze(&mut self) {
         self.signal(Signal::SIGSTOP);

@@ -23,6 +23,7 @@ use crate::{
         federation::FederationCommand,
         invitations::InvitationsCommand,
         key::KeyCommand,
+        lightning::LightningCommand,
         machines::MachinesCommand,
         members::MembersCommand,
         nodes::NodesCommand,
@@ -125,6 +126,9 @@ pub enum Command {
     /// What consensus decides about a graph of events, and pictures of it
     #[command(subcommand)]
     Dag(DagCommand),
+    /// Payments by Lightning: your node's channels, and who owes what
+    #[command(subcommand)]
+    Lightning(LightningCommand),
     /// The data of a stopped node on this machine
     #[command(subcommand)]
     Db(DbCommand),

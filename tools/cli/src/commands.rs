@@ -17,6 +17,7 @@ pub mod facts;
 pub mod federation;
 pub mod invitations;
 pub mod key;
+pub mod lightning;
 pub mod machines;
 pub mod members;
 pub mod nodes;

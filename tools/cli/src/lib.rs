@@ -46,8 +46,8 @@ use output::Output;
 pub async fn run(cli: Cli) -> Result<(), Failure> {
     use commands::{
         action, actions, authproxy, balance, block, chain, claim, dag, db, decisions, doctor,
-        events, export, facts, federation, invitations, key, machines, members, nodes, payments,
-        payout, products, sites, slots, status, submit, tab, vend, vends, wallet,
+        events, export, facts, federation, invitations, key, lightning, machines, members, nodes,
+        payments, payout, products, sites, slots, status, submit, tab, vend, vends, wallet,
     };
     let global = cli.global;
     let asked = match cli.command {
@@ -61,6 +61,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Chain(command) => return chain::run(&global, command).await,
         Command::Dag(command) => return dag::run(&global, command).await,
         Command::Db(command) => return db::run(&command, global.json),
+        Command::Lightning(command) => return lightning::run(&global, command).await,
         Command::Log(command) => return db::log(&command),
         Command::Wallet(command) => return wallet::run(&global, command),
         Command::Federation(command) => return federation::run(&global, command).await,
@@ -103,6 +104,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         | Command::Chain(_)
         | Command::Dag(_)
         | Command::Db(_)
+        | Command::Lightning(_)
         | Command::Log(_)
         | Command::Wallet(_)
         | Command::Federation(_)

@@ -26,7 +26,7 @@ pub(crate) const FRAME_TIMEOUT: Duration = Duration::from_secs(10);
 pub struct Quote {
     /// The vend as the federation signed it.
     pub vend: Vend,
-    /// BIP-21.
+    /// BIP-21, with the Lightning invoice where there is one.
     pub uri: String,
     /// Who signed.
     #[serde(rename = "final")]
@@ -80,14 +80,21 @@ pub async fn certified(
         match vend_of(verified).filter(reserved) {
             Some(vend) => {
                 found = Some((vend.clone(), verified.signatures));
-                Ok(ControlFlow::Break(()))
+                Ok(if vend.awaits_invoice() {
+                    ControlFlow::Continue(())
+                } else {
+                    ControlFlow::Break(())
+                })
             }
             None => Ok(ControlFlow::Continue(())),
         }
     });
-    tokio::time::timeout(FRAME_TIMEOUT, search)
-        .await
-        .map_err(|_| Failure::Deadline("no node sent the certified quote".to_owned()))??;
+    let searched = tokio::time::timeout(FRAME_TIMEOUT, search).await;
+    // Without its invoice, a quote can still be paid.
+    if found.is_none() {
+        searched
+            .map_err(|_| Failure::Deadline("no node sent the certified quote".to_owned()))??;
+    }
     let Some((vend, signatures)) = found else {
         return Err(Failure::Unreachable(
             "no node sent the certified quote".to_owned(),
@@ -96,7 +103,7 @@ pub async fn certified(
     check_address(context.genesis()?, vend.address_index, &vend.address)?;
     Ok(Some(Answered {
         reply: Quote {
-            uri: money::uri(&vend.address, vend.price_sats),
+            uri: money::unified(&vend.address, vend.price_sats, vend.bolt11()),
             vend,
             signatures,
             action_id: hex::encode(&reply.action_id),

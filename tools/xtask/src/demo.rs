@@ -32,6 +32,8 @@ enum Chain {
 enum What {
     /// A payment becomes one vend.
     Vend,
+    /// The same by Lightning, over a real channel on a real bitcoind.
+    Lightning,
     /// Money leaves the wallet, signed by two copayers, one of them with Electrum.
     Payout,
 }
@@ -78,19 +80,20 @@ impl Demo {
             self.kill
         );
         setup::prepare(place)?;
-        let bitcoind = match self.chain {
-            Chain::Bitcoind => Some(setup::bitcoind::install(place)?),
-            Chain::Simulated => None,
-        };
+        let is_real = self.chain == Chain::Bitcoind || self.what == What::Lightning;
+        let bitcoind = is_real
+            .then(|| setup::bitcoind::install(place))
+            .transpose()?;
         let electrum = match self.what {
             What::Payout => self.electrum(place),
-            What::Vend => None,
+            What::Vend | What::Lightning => None,
         };
         build::federation(place, Profile::Development, Driver::Testnet)?;
         let mut command = driver(place, Profile::Development);
         match self.what {
-            What::Vend => {
+            What::Vend | What::Lightning => {
                 command.arg("demo");
+                command.args((self.what == What::Lightning).then_some("--lightning"));
                 command.args(["--nodes", &self.nodes.to_string()]);
                 command.args(["--kill", &self.kill.to_string()]);
             }
@@ -180,6 +183,9 @@ pub(crate) fn journey(place: &Place, arguments: &[String]) -> Result<()> {
         let mut command = driver(place, Profile::Development);
         command.arg("journey").args(arguments);
         return become_program(command.arg("--released").arg(released));
+    }
+    if arguments.iter().any(|one| one == "lightning") {
+        setup::bitcoind::install(place)?;
     }
     let axe = setup::browser::install(place)?;
     build::federation(place, Profile::Development, Driver::Testnet)?;

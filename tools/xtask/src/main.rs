@@ -140,6 +140,14 @@ enum Campaign {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         arguments: Vec<String>,
     },
+    /// Node, agent and Lightning process are killed at each step of payments by
+    /// Lightning; none may be claimed without a can. Arguments are its own (try `--help`).
+    #[command(disable_help_flag = true)]
+    Lightning {
+        /// Arguments for the campaign.
+        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+        arguments: Vec<String>,
+    },
     /// Blocks of a real bitcoind are undone, one to six, at each step of vends
     /// and payouts; nothing may be counted, credited or paid twice. Arguments are
     /// its own (`--json`, `--depths N,N`).
@@ -190,6 +198,12 @@ fn run(place: &Place, command: Command) -> anyhow::Result<()> {
         } => {
             setup::bitcoind::install(place)?;
             demo::faults(place, "reorgs", &arguments)
+        }
+        Command::Campaign {
+            what: Campaign::Lightning { arguments },
+        } => {
+            setup::bitcoind::install(place)?;
+            demo::faults(place, "lightning", &arguments)
         }
         Command::Package(package) => package.run(place),
         Command::Tidy => tidy::run(place),

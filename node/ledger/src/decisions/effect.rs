@@ -15,6 +15,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, decided, ids, public_key};
 use crate::invitations::issue;
+use crate::lightning::takers;
 use crate::members::{self, check_member, is_operator};
 use crate::sites::handover;
 use crate::{catalogue, payouts};
@@ -38,6 +39,7 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         Kind::Member(change) => changed(view.state, change).map(drop),
         Kind::Recovery(recovery) => recovered(view.state, recovery).map(drop),
         Kind::Site(owner) => handover::check(view.state, owner),
+        Kind::Lightning(terms) => takers::check(view.state, terms).map(drop),
         Kind::Invitation(invitation) => issue::check_decided(view, invitation),
         Kind::Product(change) => {
             change.check()?;
@@ -94,6 +96,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             decided::keep(scope, rules);
         }
         Some(Kind::Site(owner)) => handover::carry_out(scope, owner),
+        Some(Kind::Lightning(terms)) => takers::carry_out(scope, terms),
         Some(Kind::Invitation(invitation)) => {
             issue::carry_out(scope, invitation.clone(), proposed_by);
         }

@@ -1,6 +1,6 @@
 //! Payloads as the rules of the first release know them: without the slots that a
-//! machine serves. Names and numbers are those of the `.proto` files, and what is said of
-//! a damaged payload has them, too.
+//! machine serves, and without preimages. Names and numbers are those of the `.proto` files, and
+//! what is said of a damaged payload has them, too.
 
 use dctrl_proto::v1;
 use prost::{DecodeError, Message};
@@ -59,6 +59,30 @@ struct Machine {
     last_report_number: u64,
     #[prost(bool, tag = "15")]
     quarantined: bool,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct MachineReceipt {
+    #[prost(string, tag = "1")]
+    machine_id: String,
+    #[prost(uint32, tag = "2")]
+    incarnation: u32,
+    #[prost(uint64, tag = "3")]
+    sequence: u64,
+    #[prost(bytes = "vec", tag = "4")]
+    order_hash: Vec<u8>,
+    #[prost(int32, tag = "5")]
+    outcome: i32,
+    #[prost(string, tag = "6")]
+    reason: String,
+    #[prost(bytes = "vec", tag = "7")]
+    previous_receipt_hash: Vec<u8>,
+    #[prost(uint32, tag = "8")]
+    pulses: u32,
+}
+
+pub(super) fn receipt(payload: &[u8]) -> Result<v1::MachineReceipt, DecodeError> {
+    read_as::<MachineReceipt, _>(payload)
 }
 
 pub(super) fn heartbeat(payload: &[u8]) -> Result<v1::MachineHeartbeat, DecodeError> {

@@ -10,12 +10,12 @@ use dctrl_proto::v1::VendState::{Authorised, Expired, PaidLate, Reserved};
 use dctrl_proto::v1::{Payment, Policy, Vend};
 
 use super::risk;
-use crate::books;
 use crate::core::money::COINBASE_DEPTH;
 use crate::core::scope::Scope;
 use crate::tabs;
 use crate::tabs::purse::{self, Purse};
 use crate::vends::{at_stake_sats, is_open, leave_queue, note, step};
+use crate::{books, lightning};
 
 /// Payments listed in a vend's record; more are counted all the same.
 const LISTED_MAX: usize = 64;
@@ -142,6 +142,7 @@ fn count(scope: &mut Scope<'_>, vend: &mut Vend, payment: &Payment) {
     let (debit, credit) = (standing(payment), books::vend(vend));
     books::transfer(scope, &reference(payment), "received", debit, &credit, sats);
     vend.received_sats += sats;
+    lightning::sale::follow(scope, vend);
     list(vend, payment);
 }
 

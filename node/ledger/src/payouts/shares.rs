@@ -19,7 +19,7 @@ use crate::core::address;
 use crate::core::refuse::invalid;
 use crate::core::scope::Scope;
 use crate::tabs::purse::{self, Purse};
-use crate::{StateRead, books, machines};
+use crate::{StateRead, books, lightning, machines};
 
 /// The whole of a sale, in thousandths.
 const WHOLE: u64 = 1_000;
@@ -59,14 +59,18 @@ pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: u64) {
     let owed: Vec<(String, u64)> = {
         let shares = of_site(scope.view().genesis, &site);
         let parts = cut(shares, sats);
-        let account = |share: &Share| books::share(&share.member_id);
-        shares.iter().map(account).zip(parts).collect()
+        let member = |share: &Share| share.member_id.clone();
+        shares.iter().map(member).zip(parts).collect()
     };
     let all: u64 = owed.iter().map(|(_, sats)| sats).sum();
     let mut postings = vec![(books::SHARED, books::signed(all))];
-    let parts = owed.iter();
-    postings.extend(parts.map(|(account, sats)| (account.as_str(), -books::signed(*sats))));
+    let accounts: Vec<String> = owed.iter().map(|(id, _)| books::share(id)).collect();
+    let parts = accounts.iter().zip(&owed);
+    postings.extend(parts.map(|(account, (_, sats))| (account.as_str(), -books::signed(*sats))));
     books::post(scope, &vend.id, "shares of a sale", &postings);
+    for (member_id, sats) in owed {
+        lightning::debt::set_off(scope, &vend.id, &member_id, sats);
+    }
 }
 
 /// What is owed to each member who has a share: the account, the address, and

@@ -36,7 +36,7 @@ fn vends_are_where_their_money_is(state: &dyn StateRead, found: &mut Findings) {
             .filter(|payment| payment.booked)
             .map(|payment| payment.amount_sats)
             .sum();
-        let received = received + vend.tab_sats;
+        let received = received + vend.tab_sats + vend.lightning_sats;
         found.expect(received == vend.received_sats, || {
             format!(
                 "Vend {id} received {received} sats, not {}.",

@@ -59,7 +59,7 @@ fn fire(scope: &mut Scope<'_>, vend: &mut Vend) {
         // A vend that goes on waiting needs its later deadline.
         schedule(scope, vend);
     } else if is_ordered(state) {
-        uncertain(scope, vend, "No receipt came in time.");
+        uncertain(scope, vend, false, "No receipt came in time.");
     } else if state == Authorised {
         window::leave_queue(scope, vend);
         failed(scope, vend, "The machine was not free in time.");

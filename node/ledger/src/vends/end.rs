@@ -9,6 +9,7 @@ use crate::catalogue::stock;
 use crate::core::money::{self, DAY_MS};
 use crate::core::scope::Scope;
 use crate::core::spent::Cap;
+use crate::lightning::sale;
 use crate::payouts::shares;
 use crate::tabs::purse::{self, Purse};
 use crate::vends::keys;
@@ -25,6 +26,7 @@ fn price_account(vend: &Vend) -> String {
 /// The machine dispensed: the unit is sold and the price is earned.
 pub(crate) fn dispensed(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) {
     let from = price_account(vend);
+    sale::give_back(scope, vend, &from, detail);
     books::transfer(
         scope,
         &vend.id,
@@ -41,16 +43,18 @@ pub(crate) fn dispensed(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) {
 /// Nothing was dispensed: the unit goes back on sale, the payer is credited.
 pub(crate) fn failed(scope: &mut Scope<'_>, vend: &mut Vend, reason: &str) {
     let from = price_account(vend);
+    sale::give_back(scope, vend, &from, reason);
     step(scope, vend, Failed, reason);
     stock::release(scope, vend);
     credit(scope, vend, &from, reason);
 }
 
 /// Nobody can know: the price is held and the unit stays held.
-pub(crate) fn uncertain(scope: &mut Scope<'_>, vend: &mut Vend, reason: &str) {
+pub(crate) fn uncertain(scope: &mut Scope<'_>, vend: &mut Vend, has_receipt: bool, reason: &str) {
     let (from, to) = (books::vend(vend), books::held(vend));
     let sats = at_stake_sats(vend);
     books::transfer(scope, &vend.id, "uncertain", &from, &to, sats);
+    sale::doubt(scope, vend, has_receipt, reason);
     step(scope, vend, Uncertain, reason);
 }
 
@@ -68,6 +72,7 @@ pub(crate) fn decide(scope: &mut Scope<'_>, vend: &mut Vend, outcome: VendState,
 }
 
 fn credit(scope: &mut Scope<'_>, vend: &mut Vend, from: &str, reason: &str) {
+    sale::give_back(scope, vend, from, reason);
     let (purse, sats) = (Purse::of(vend), at_stake_sats(vend));
     purse::give(scope, &vend.id, "credit", from, &purse, sats);
     vend.credited_sats += sats;

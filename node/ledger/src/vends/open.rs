@@ -16,9 +16,9 @@ fn unspent_sats(vend: &Vend) -> u64 {
     vend.received_sats - vend.credited_sats
 }
 
-/// What a paid vend moves when it ends: its price, less what was forgiven.
+/// What a paid vend moves when it ends: its price, less what was forgiven or has gone back.
 pub(crate) fn at_stake_sats(vend: &Vend) -> u64 {
-    vend.price_sats - vend.forgiven_sats
+    vend.price_sats - vend.forgiven_sats - vend.returned_sats
 }
 
 /// What must still come until the vend counts as paid.
@@ -131,8 +131,13 @@ pub(crate) fn pay_from_tab(scope: &mut Scope<'_>, vend: &mut Vend) {
     let (purse, to, price) = (Purse::of(vend), books::vend(vend), vend.price_sats);
     purse::spend(scope, &vend.id, "held on the tab", &purse, &to, price);
     vend.tab_sats = price;
-    vend.received_sats = price;
-    let detail = "The price is held on the tab.";
+    pay_at_once(scope, vend, "The price is held on the tab.");
+}
+
+/// The whole price lies in the books for a vend that had received nothing.
+pub(crate) fn pay_at_once(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) {
+    assert_eq!(vend.received_sats, 0, "vend {} is paid twice", vend.id);
+    vend.received_sats = vend.price_sats;
     step(scope, vend, Authorised, detail);
     window::enqueue(scope, vend);
 }

@@ -10,6 +10,7 @@ use prost::Message;
 use super::step;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::lightning::sale;
 use crate::machines;
 use crate::vends::{self, keys};
 
@@ -52,10 +53,13 @@ pub(crate) fn leave_queue(scope: &mut Scope<'_>, vend: &Vend) {
 
 /// Issues the order of the oldest paid vend where the machine is free.
 pub(crate) fn dispatch_next(scope: &mut Scope<'_>, machine_id: &str) {
-    let machine = tables::must(machines::find(scope, machine_id));
-    if let Some(oldest) = machine.queue.first() {
-        let mut vend = tables::must(vends::find(scope, oldest));
-        dispatch(scope, &mut vend);
+    for oldest in tables::must(machines::find(scope, machine_id)).queue {
+        let mut vend = tables::must(vends::find(scope, &oldest));
+        let Some(why) = sale::hindrance(scope, &vend) else {
+            return dispatch(scope, &mut vend);
+        };
+        leave_queue(scope, &vend);
+        vends::failed(scope, &mut vend, why);
     }
 }
 
@@ -96,6 +100,9 @@ fn dispatch(scope: &mut Scope<'_>, vend: &mut Vend) {
         price_sats: vend.price_sats,
         issued_at_ms: scope.time_ms(),
         expires_at_ms: scope.time_ms() + u64::from(scope.policy().order_ms),
+        payment_hash: sale::held(vend)
+            .map(|one| one.payment_hash.clone())
+            .unwrap_or_default(),
     };
     vend.incarnation = order.incarnation;
     vend.sequence = order.sequence;

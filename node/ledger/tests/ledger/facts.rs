@@ -29,6 +29,10 @@ pub(crate) fn all(state: &dyn StateRead, topics: &[&str], events: usize) -> Vec<
 pub(crate) fn fold<'b>(known: &mut Known, bodies: impl IntoIterator<Item = &'b BusBody>) {
     for body in bodies {
         let event = body.event.clone().expect("a body has its event");
+        // A question to a machine does not last.
+        if body.topic.starts_with("machine.") && matches!(event, Event::Invoice(_)) {
+            continue;
+        }
         let Some(name) = name(&event) else {
             continue;
         };
@@ -111,6 +115,7 @@ fn told(mut event: Event) -> Option<Event> {
         }
         Event::Proposal(it) if it.state() != dctrl_proto::v1::ProposalState::Open => return None,
         Event::Decision(it) if it.state() != dctrl_proto::v1::ProposalState::Open => return None,
+        Event::Invoice(it) if it.removed => return None,
         Event::Site(it) if it.removed => return None,
         Event::Role(it) if it.member.as_ref()?.roles.is_empty() => return None,
         // Says to people what has just happened.

@@ -16,6 +16,7 @@ mod genesis;
 mod grid;
 mod held;
 mod invitations;
+mod lightning;
 mod machine;
 mod member_keys;
 mod nodes;

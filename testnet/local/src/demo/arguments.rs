@@ -23,6 +23,9 @@ pub struct Arguments {
     /// Where bitcoin comes from
     #[arg(long, value_enum, default_value = "simulated")]
     pub chain: ChainKind,
+    /// Pay by Lightning; that takes `--chain bitcoind`
+    #[arg(long)]
+    pub lightning: bool,
     /// How many nodes
     #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u16).range(4..=10))]
     pub nodes: u16,
@@ -49,6 +52,10 @@ impl Arguments {
             "a federation of {} nodes goes on without {faults} of them, not without {}",
             self.nodes,
             self.kill
+        );
+        ensure!(
+            !self.lightning || (self.chain == ChainKind::Bitcoind && self.kill == 0),
+            "Lightning takes bitcoind, and the site's node: leave out --kill"
         );
         Ok(())
     }

@@ -3,13 +3,14 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::v1::{Vend, VendState};
+use dctrl_proto::v1::{InvoiceState, Vend, VendState};
 
 use super::{Arguments, Outcome, outcome::Urls};
 use crate::{
     chain::{Chain, ChainKind},
     client::Client,
     federation::{Federation, MACHINE, NODE_NAMES, SLOT_SATS},
+    lightning::{self, Lightning},
     story::Story,
     trace::now_ms,
     wait::until,
@@ -27,7 +28,18 @@ pub(super) async fn play(
     federation: &mut Federation,
     story: &mut Story,
 ) -> Result<Outcome> {
+    let lightning = arguments
+        .lightning
+        .then(|| Lightning::prepare(federation))
+        .transpose()?;
     start(federation, story).await?;
+    if let Some(lightning) = &lightning {
+        story.step(
+            "The operators let node alpha take Lightning, and a customer opens a channel to it",
+        );
+        Lightning::allow(federation, 1_000_000).await?;
+        lightning.open(federation).await?;
+    }
 
     story.step("A customer asks machine m1 for a Club-Mate: `dctrl vend quote`");
     let vend = quote(federation, story).await?;
@@ -44,16 +56,25 @@ pub(super) async fn play(
     }
 
     story.step(format!("The customer pays {} sats", vend.price_sats));
-    let txid = federation
-        .chain()?
-        .pay(&vend.address, vend.price_sats)
-        .await?;
-    let paid_at_ms = now_ms();
-    story.tell(format!("transaction {txid} is in the mempool"));
+    let paid_at_ms = pay(federation, lightning.as_ref(), story, &vend).await?;
 
     story.step("The federation sees, orders and certifies");
     let vend = follow(federation, story, &vend.id).await?;
     who_saw(federation, story, &vend).await?;
+    if lightning.is_some() {
+        let invoice = lightning::ended(federation, &vend.id)
+            .await?
+            .lightning
+            .unwrap_or_default();
+        ensure!(
+            invoice.state() == InvoiceState::Claimed,
+            "the payment was not claimed"
+        );
+        story.tell(format!(
+            "claimed with the preimage {}",
+            hex::encode(invoice.preimage)
+        ));
+    }
 
     story.step("Comparing what the nodes hold");
     let (height, equal) = compare(federation, story).await?;
@@ -69,6 +90,32 @@ pub(super) async fn play(
         payment_to_pulse_ms: pulses.first().map(|pulse| pulse.after_ms(paid_at_ms)),
         height,
         urls: Urls::new(federation),
+    })
+}
+
+/// Returns when it was paid, milliseconds since the Unix epoch.
+async fn pay(
+    federation: &Federation,
+    lightning: Option<&Lightning>,
+    story: &Story,
+    vend: &Vend,
+) -> Result<u64> {
+    Ok(if let Some(lightning) = lightning {
+        let sent_ms = now_ms();
+        lightning
+            .wallet
+            .send(vend.bolt11().context("the quote has no invoice")?)
+            .await?;
+        story
+            .tell("node alpha holds the payment, and can take it only with the machine's preimage");
+        sent_ms
+    } else {
+        let txid = federation
+            .chain()?
+            .pay(&vend.address, vend.price_sats)
+            .await?;
+        story.tell(format!("transaction {txid} is in the mempool"));
+        now_ms()
     })
 }
 
@@ -231,6 +278,27 @@ pub(super) fn next_commands(federation: &Federation) -> String {
          dctrl events --follow                 # certified events, verified here\n\
          dctrl balance                         # the books\n\
          dctrl --help"
+    )
+}
+
+/// What to try with Lightning, or how to get it.
+pub(super) fn lightning_commands(federation: &Federation, has_it: bool) -> String {
+    if !has_it {
+        return "To pay by Lightning, stop this and run `cargo xtask demo lightning`.".to_owned();
+    }
+    let of = |node| {
+        federation
+            .node_dir(node)
+            .join("node.toml")
+            .display()
+            .to_string()
+    };
+    format!(
+        "dctrl lightning pay '<uri or invoice>' --node-config {}    # the customer\n\
+         dctrl lightning status --node-config {}    # the site\n\
+         dctrl lightning list                  # who owes what",
+        of(federation.len() - 1),
+        of(lightning::SITE),
     )
 }
 

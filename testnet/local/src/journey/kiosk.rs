@@ -93,11 +93,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     }))
 }
 
-fn slot() -> String {
+pub(super) fn slot() -> String {
     format!("#slot-{SLOT_SATS}")
 }
 
-async fn go_back(browser: &Browser<'_>) -> Result<()> {
+pub(super) async fn go_back(browser: &Browser<'_>) -> Result<()> {
     tokio::time::sleep(FRESH).await;
     browser.touch("#back").await
 }

@@ -90,7 +90,7 @@ fn become_node(node: &mut Command) -> Result<(), Failure> {
 }
 
 /// The one beside this program, or else the one in the search path.
-fn program() -> PathBuf {
+pub(super) fn program() -> PathBuf {
     let own = std::env::current_exe().ok();
     let beside = own
         .as_deref()

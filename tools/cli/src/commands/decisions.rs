@@ -14,8 +14,8 @@ use dctrl_proto::{
     proposal::decision_id,
     v1::{
         Decision, DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPart,
-        FederationPause, FederationResume, FederationRules, KeyRecovery, MemberChange,
-        OpenDecision, SiteOwner, bus_body::Event, decision::Kind,
+        FederationPause, FederationResume, FederationRules, KeyRecovery, LightningTerms,
+        MemberChange, OpenDecision, SiteOwner, bus_body::Event, decision::Kind,
     },
 };
 use serde::Serialize;
@@ -102,6 +102,24 @@ pub enum DecisionsCommand {
         /// What changes.
         #[command(flatten)]
         product: ProductArgs,
+        /// How to propose.
+        #[command(flatten)]
+        propose: ProposeArgs,
+    },
+    /// Propose that a node takes payments by Lightning, and how much its operator may owe for them
+    ProposeLightning {
+        /// The node's name
+        #[arg(value_name = "NODE")]
+        name: String,
+        /// Who owes what it takes
+        #[arg(long, value_name = "ID")]
+        operator: String,
+        /// A site whose machines it takes payments for; may be repeated
+        #[arg(long, value_name = "ID")]
+        site: Vec<String>,
+        /// The most that the operator may owe; 0 switches it off
+        #[arg(long, value_name = "SATS", value_parser = crate::typed::sats)]
+        limit: u64,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
@@ -277,6 +295,21 @@ fn proposed(command: DecisionsCommand) -> Option<(Kind, ProposeArgs)> {
                 machine_ids: machine,
             };
             (Kind::Site(owner), propose)
+        }
+        DecisionsCommand::ProposeLightning {
+            name,
+            operator,
+            site,
+            limit,
+            propose,
+        } => {
+            let terms = LightningTerms {
+                node: name,
+                operator_id: operator,
+                sites: site,
+                debt_sats_max: limit,
+            };
+            (Kind::Lightning(terms), propose)
         }
         DecisionsCommand::ProposeResume { part, propose } => {
             let part = FederationPart::from(part).into();

@@ -45,6 +45,7 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
         needs.extend(payouts(context).await?);
     }
     needs.extend(machines(context, caller.as_ref()).await?);
+    needs.extend(losses(context).await?);
     context.out.show(&needs, |needs| words(needs))
 }
 
@@ -109,6 +110,19 @@ async fn payouts(context: &Context) -> Result<Vec<Need>, Failure> {
         })
         .collect();
     Ok(needs)
+}
+
+async fn losses(context: &Context) -> Result<Vec<Need>, Failure> {
+    let invoices = super::lightning::known(context).await?.invoices;
+    let listed = invoices.iter().filter(|one| one.needs_operator());
+    Ok(listed
+        .map(|one| {
+            need(
+                dctrl_look::lightning::loss(one),
+                format!("dctrl lightning dismiss {}", one.id),
+            )
+        })
+        .collect())
 }
 
 fn to_resolve(vend: &Vend) -> Need {

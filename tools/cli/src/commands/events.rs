@@ -146,6 +146,8 @@ pub(super) fn what(body: &BusBody) -> String {
             format!("{} tops up at {}", top_up.member_id, top_up.address)
         }),
         Event::Refund(one) => one.refund.as_ref().map_or_else(String::new, refund),
+        Event::Invoice(one) => one.invoice.iter().map(super::lightning::line).collect(),
+        Event::LightningNode(one) => one.node.iter().map(dctrl_look::lightning::node).collect(),
         Event::Evidence(one) => format!("evidence against {}: {}", one.subject, one.detail),
         #[allow(unreachable_patterns, reason = "a new event needs no words of its own")]
         other => serde_json::to_string(other).unwrap_or_default(),

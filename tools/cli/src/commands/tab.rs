@@ -250,6 +250,8 @@ mod tests {
     fn a_tab_says_what_is_there_and_what_can_be_spent() {
         let reply = TabReply {
             height: 7,
+            lightning_sats_max: 0,
+            invoice: None,
             tab: Some(TabView {
                 tab: Some(Tab {
                     member_id: "alice".into(),

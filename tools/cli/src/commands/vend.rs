@@ -3,7 +3,7 @@
 use std::{io::IsTerminal, ops::ControlFlow};
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_look::qr;
+use dctrl_look::{lightning, money, qr};
 use dctrl_proto::v1::{GetVendRequest, Vend, VendQuote, VendReply, VendResolve, VendState};
 use serde::Serialize;
 
@@ -268,7 +268,7 @@ fn describe_quote(quote: &Quote, draw: bool) -> String {
         quote.signatures,
         quote.request_id,
     );
-    if draw && let Ok(code) = qr::blocks(&quote.uri) {
+    if draw && let Ok(code) = qr::blocks(&money::scanned(&quote.uri)) {
         text += &format!("\n{code}");
     }
     text
@@ -289,6 +289,12 @@ fn describe(reply: &VendReply) -> String {
     );
     if vend.credited_sats > 0 {
         text += &format!("credited {}\n", sats(vend.credited_sats));
+    }
+    if let Some(invoice) = &vend.lightning {
+        text += &format!(
+            "invoice  {}\n",
+            crate::table::printable(&lightning::invoice(invoice))
+        );
     }
     if !vend.reason.is_empty() {
         text += &format!("reason   {}\n", crate::table::printable(&vend.reason));

@@ -6,15 +6,15 @@
 use dctrl_proto::order::receipt_hash;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Evidence, Machine, MachineReceipt, Outcome, Refusal, Vend, VendState};
-use prost::Message;
+use prost::{DecodeError, Message};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::machines::{self, keys, same_incarnation};
-use crate::vends;
+use crate::machines::{self, keys, rules_0, same_incarnation};
+use crate::{lightning, vends};
 
 /// What a receipt means, by what came before it.
 pub(crate) enum Plan {
@@ -26,11 +26,21 @@ pub(crate) enum Plan {
 impl Action for MachineReceipt {
     type Plan = Plan;
 
+    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
+        match rules {
+            0 => rules_0::receipt(payload),
+            _ => Self::decode(payload),
+        }
+    }
+
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
         ids::bytes32("order_hash", &self.order_hash)?;
         ids::bytes32("previous_receipt_hash", &self.previous_receipt_hash)?;
         ids::text("reason", &self.reason)?;
+        if !self.preimage.is_empty() {
+            ids::bytes32("preimage", &self.preimage)?;
+        }
         ensure(self.outcome() != Outcome::Unspecified, || {
             invalid("machine.outcome", "outcome", "The outcome is missing.")
         })
@@ -94,6 +104,9 @@ fn end(scope: &mut Scope<'_>, mut vend: Vend, receipt: &MachineReceipt) {
     } else {
         format!("The machine reported {told}: {}.", receipt.reason)
     };
+    if outcome == Outcome::Dispensed {
+        lightning::sale::reveal(scope, &mut vend, &receipt.preimage);
+    }
     let state = vend.state();
     if !vends::is_ordered(state) && state != VendState::Uncertain {
         vends::note(
@@ -109,7 +122,9 @@ fn end(scope: &mut Scope<'_>, mut vend: Vend, receipt: &MachineReceipt) {
         Outcome::Unknown | Outcome::Unspecified if state == VendState::Uncertain => {
             vends::note(scope, &mut vend, &reason);
         }
-        Outcome::Unknown | Outcome::Unspecified => vends::uncertain(scope, &mut vend, &reason),
+        Outcome::Unknown | Outcome::Unspecified => {
+            vends::uncertain(scope, &mut vend, true, &reason)
+        }
     }
 }
 

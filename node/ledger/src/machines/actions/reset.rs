@@ -44,7 +44,7 @@ impl Action for MachineReset {
             && vends::is_ordered(vend.state())
         {
             let reason = "The machine lost its journal while the order was out.";
-            vends::uncertain(scope, &mut vend, reason);
+            vends::uncertain(scope, &mut vend, false, reason);
         }
         if !self.key.is_empty() {
             let who = Principal::Machine(machine.id.clone());

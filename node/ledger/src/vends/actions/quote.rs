@@ -21,7 +21,7 @@ use crate::machines::sellable;
 use crate::prices::rates;
 use crate::sites::rights;
 use crate::vends::{self, keys, quotes};
-use crate::{members, tabs};
+use crate::{lightning, members, tabs};
 
 /// What was found out about the sale.
 pub(crate) struct Plan {
@@ -129,6 +129,9 @@ impl Action for VendQuote {
         scope.put_bytes(keys::vend_newest(address_index), vend.id.as_bytes());
         vends::step(scope, &mut vend, Quoted, "A price was quoted.");
         stock::hold(scope, &mut vend);
+        if !self.from_tab {
+            lightning::sale::offer(scope, &mut vend);
+        }
         vends::step(scope, &mut vend, Reserved, "One unit is held.");
         if self.from_tab {
             members::limits::count(scope, caller, vend.price_sats);

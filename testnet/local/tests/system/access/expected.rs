@@ -29,6 +29,7 @@ const RUN_A_SITE: Those = &[OPERATORS, &[SiteOperator]];
 const INVITE: Those = &[OPERATORS, &[SiteOperator, SiteStaff]];
 const SELL: Those = &[OPERATORS, &[Staff, SiteOperator, SiteStaff]];
 const BUY: Those = &[MEMBERS, &[Node, Machine]];
+const RESOLVE: Those = &[OPERATORS, &[SiteOperator, SiteTreasurer]];
 const PAY_OUT: Those = &[OPERATORS, &[Copayer]];
 
 /// Who may sign each action somewhere. At which site, the ledger's own tests say.
@@ -45,6 +46,15 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("invitation.make", INVITE),
     ("key.add", &[MEMBERS]),
     ("key.revoke", &[MEMBERS, &[Suspended]]),
+    ("lightning.dismiss", RESOLVE),
+    ("lightning.end", &[&[Node]]),
+    ("lightning.hash", &[&[Machine]]),
+    ("lightning.hold", &[&[Node]]),
+    ("lightning.issue", &[&[Node]]),
+    ("lightning.liquidity", &[&[Node]]),
+    ("lightning.prove", &[MEMBERS]),
+    ("lightning.settle", &[MEMBERS]),
+    ("lightning.top_up", &[MEMBERS]),
     ("machine.accept", &[&[Machine]]),
     ("machine.heartbeat", &[&[Machine]]),
     ("machine.receipt", &[&[Machine]]),
@@ -95,7 +105,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("token.revoke", KNOWN),
     ("vend.cancel", BUY),
     ("vend.quote", BUY),
-    ("vend.resolve", &[OPERATORS, &[SiteOperator, SiteTreasurer]]),
+    ("vend.resolve", RESOLVE),
 ];
 
 /// Each query with its path, and who is answered; nobody is named where no token is looked at.

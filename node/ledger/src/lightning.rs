@@ -1,0 +1,64 @@
+//! Payments by Lightning: one node holds them, and the ledger says what becomes of them.
+//!
+//! ```text
+//! AwaitsMachine -> AwaitsNode -> Open -> Held -> Claiming -> Claimed
+//!       |              |          |       |         |
+//!       +--> Closed <--+          +-> Returning     +-> Returned    too late to claim
+//!                                         |
+//!                                 Closed | Returned
+//! ```
+//!
+//! A top-up has no machine: it begins at `AwaitsNode`, and is claimed as soon as it is held.
+//!
+//! Nobody can check what a node says of its channels. So its word makes nothing but a debt of
+//! its own operator ([`debt`]), within a limit that the operators have decided ([`takers`]).
+
+mod actions {
+    pub(super) mod dismiss;
+    pub(super) mod end;
+    pub(super) mod hash;
+    pub(super) mod hold;
+    pub(super) mod issue;
+    pub(super) mod liquidity;
+    pub(super) mod prove;
+    pub(super) mod settle;
+    pub(super) mod top_up;
+}
+mod audit;
+mod bolt11;
+mod deadline;
+pub(crate) mod debt;
+mod facts;
+mod invoices;
+mod keys;
+pub(crate) mod sale;
+pub(crate) mod takers;
+pub(crate) mod top_up;
+
+use dctrl_proto::v1::{
+    LightningDismiss, LightningEnd, LightningHash, LightningHold, LightningIssue,
+    LightningLiquidity, LightningProve, LightningSettle, LightningTopUp,
+};
+
+use crate::core::feature::Feature;
+use crate::core::registry::action;
+
+pub(crate) static FEATURE: Feature = Feature {
+    tables: &[keys::TABLES],
+    actions: &[
+        action::<LightningDismiss>(),
+        action::<LightningEnd>(),
+        action::<LightningHash>(),
+        action::<LightningHold>(),
+        action::<LightningIssue>(),
+        action::<LightningLiquidity>(),
+        action::<LightningProve>(),
+        action::<LightningSettle>(),
+        action::<LightningTopUp>(),
+    ],
+    facts: &[facts::NODES, facts::INVOICES],
+    deadlines: &[&deadline::QUEUE],
+    realign: takers::realign,
+    audit: audit::full,
+    ..Feature::NONE
+};

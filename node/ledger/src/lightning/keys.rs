@@ -1,0 +1,38 @@
+//! Keys of invoices, and of the nodes that take payments.
+
+use crate::core::keys::text;
+
+pub(super) const NODES: &[u8] = b"lightning-node/";
+pub(super) const INVOICES: &[u8] = b"lightning-invoice/";
+pub(super) const DEADLINES: &[u8] = b"lightning-deadline/";
+pub(super) const DUE: &[u8] = b"lightning-due/";
+const HASHES: &[u8] = b"lightning-hash/";
+const LAST: &[u8] = b"lightning-last/";
+const ASKED: &[u8] = b"lightning-asked/";
+
+/// Where all of its rows are.
+pub(super) const TABLES: &[&[u8]] = &[NODES, INVOICES, DEADLINES, DUE, HASHES, LAST, ASKED];
+
+pub(super) fn node(name: &str) -> Vec<u8> {
+    text(NODES, name)
+}
+
+/// An invoice, as long as somebody has to act on it or to see it.
+pub(super) fn invoice(id: &str) -> Vec<u8> {
+    text(INVOICES, id)
+}
+
+/// A payment hash that is used, for ever. Of a top-up the row is the invoice, else it is empty.
+pub(super) fn hash(hash: &[u8]) -> Vec<u8> {
+    [HASHES, hash].concat()
+}
+
+/// The id of a member's last top-up.
+pub(super) fn last(member_id: &str) -> Vec<u8> {
+    text(LAST, member_id)
+}
+
+/// How many top-ups a member has asked for lately.
+pub(super) fn asked(member_id: &str) -> Vec<u8> {
+    text(ASKED, member_id)
+}

@@ -1,0 +1,145 @@
+//! What is needed of a Lightning node.
+
+use std::{fmt::Display, time::Duration};
+
+use serde::{Deserialize, Serialize};
+
+/// A payment hash, or its preimage.
+pub type Hash = [u8; 32];
+
+/// Longest wait for a node's answer: less than a stop waits for the teller.
+pub(crate) const CALL_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// Why something was not done.
+#[derive(Debug, thiserror::Error)]
+pub enum LightningError {
+    /// It may have been done all the same.
+    #[error("the Lightning node does not answer: {0}")]
+    Away(String),
+    /// The node's or the system's words.
+    #[error("{0}")]
+    Refused(String),
+}
+
+pub(crate) fn refused(why: impl Display) -> LightningError {
+    LightningError::Refused(why.to_string())
+}
+
+/// An invoice that is to be made.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Wanted {
+    /// Of a preimage that the Lightning node does not know.
+    pub hash: Hash,
+    /// The amount.
+    pub sats: u64,
+    /// What the wallet shows.
+    pub memo: String,
+    /// For how long it can be paid.
+    pub expiry_s: u32,
+}
+
+/// How an invoice stands at the Lightning node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Hold {
+    /// Nobody has paid.
+    Unpaid,
+    /// The whole amount is there.
+    Held {
+        /// It can be claimed before this block.
+        deadline_height: u32,
+    },
+    /// The money is the node's.
+    Claimed,
+    /// Nothing is held, and nothing will be.
+    Returned,
+}
+
+/// Whether payments come through a channel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ChannelState {
+    /// It waits for blocks.
+    Opening,
+    /// They do.
+    Usable,
+    /// Its peer is not connected.
+    Offline,
+}
+
+/// One channel.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Channel {
+    /// By which it is closed.
+    pub id: String,
+    /// The other node's key.
+    pub peer: String,
+    /// Whether payments come through.
+    pub state: ChannelState,
+    /// What can still come in.
+    pub inbound_sats: u64,
+    /// The most of that in one payment.
+    pub payment_sats_max: u64,
+    /// What can be paid through it.
+    pub outbound_sats: u64,
+    /// What the peer takes of payers: millisatoshi and millionths.
+    pub peer_fee: Option<(u32, u32)>,
+    /// What miners would take of this node if it were closed now.
+    pub closing_fee_sats: u64,
+}
+
+/// What a Lightning node has, and can take.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Liquidity {
+    /// Its key.
+    pub node_id: String,
+    /// Its newest block.
+    pub height: u32,
+    /// Whether it follows the chain. Without that it knows no deadline.
+    pub synced: bool,
+    /// What its own wallet can spend.
+    pub chain_sats: u64,
+    /// What that keeps back to close channels with.
+    pub reserve_sats: u64,
+    /// What is on its way back from closed channels.
+    pub closing_sats: u64,
+    /// Those that are not closed.
+    pub channels: Vec<Channel>,
+}
+
+impl Liquidity {
+    fn usable(&self) -> impl Iterator<Item = &Channel> {
+        self.channels
+            .iter()
+            .filter(|one| self.synced && one.state == ChannelState::Usable)
+    }
+
+    /// What can come in now, in all.
+    #[must_use]
+    pub fn inbound_sats(&self) -> u64 {
+        self.usable().map(|one| one.inbound_sats).sum()
+    }
+
+    /// The largest payment that comes in now, also from a wallet that cannot split it.
+    #[must_use]
+    pub fn payment_sats_max(&self) -> u64 {
+        self.usable()
+            .map(|one| one.payment_sats_max)
+            .max()
+            .unwrap_or_default()
+    }
+}
+
+/// A Lightning node. Each call fails where it is away or refuses.
+pub trait Backend: Send {
+    /// Makes an invoice (BOLT 11) whose payment is held. A hash that the node knows is refused,
+    /// so that nobody gets at the operator's other invoices.
+    fn invoice(&self, wanted: &Wanted) -> Result<String, LightningError>;
+    /// How an invoice stands.
+    fn held(&self, hash: &Hash) -> Result<Hold, LightningError>;
+    /// Takes a held payment; only [`Self::held`] says whether that worked.
+    fn claim(&self, preimage: &Hash) -> Result<(), LightningError>;
+    /// Returns what is held, and whatever comes later. It may be repeated.
+    fn fail(&self, hash: &Hash) -> Result<(), LightningError>;
+    /// What it has, and can take.
+    fn liquidity(&self) -> Result<Liquidity, LightningError>;
+}

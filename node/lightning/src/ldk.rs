@@ -1,0 +1,48 @@
+//! The Lightning node that is built in: ldk-node, in a second process of the node's program.
+//!
+//! A kill in the middle of a payment can cost ldk-node its channel. In a process of its own it
+//! ends in order when the node dies, and its own end takes no vote from the federation.
+//!
+//! The node writes the [`Settings`] to its standard input and closes that to stop it. Each line
+//! on its standard output is news: an empty one of a payment, another one why it ends. Everything
+//! else goes over a socket in its folder.
+
+mod folder;
+mod holds;
+mod process;
+mod socket;
+mod source;
+mod supervisor;
+mod typed;
+mod wallet;
+
+use std::{net::SocketAddr, path::PathBuf, time::UNIX_EPOCH};
+
+use bitcoin::Network;
+use serde::{Deserialize, Serialize};
+
+pub use process::run;
+pub use socket::Client;
+pub use source::{Login, Source};
+pub(crate) use supervisor::supervise;
+
+/// The command of the node's program that calls [`run`].
+pub const COMMAND: &str = "lightning-process";
+
+/// How it runs.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Settings {
+    /// Of its keys and channels.
+    pub folder: PathBuf,
+    /// The federation's.
+    pub network: Network,
+    /// Where other Lightning nodes reach it.
+    pub listen: Option<SocketAddr>,
+    /// Where it reads the chain.
+    pub source: Source,
+}
+
+/// As ldk-node counts time.
+fn now_s() -> u64 {
+    UNIX_EPOCH.elapsed().unwrap_or_default().as_secs()
+}

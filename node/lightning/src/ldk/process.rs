@@ -1,0 +1,186 @@
+//! The built-in node's process, from its settings to its end.
+
+use std::{
+    io::{self, Write},
+    os::unix::net::UnixListener,
+    sync::{
+        Arc,
+        mpsc::{Receiver, RecvTimeoutError, Sender, channel},
+    },
+    thread,
+    time::Duration,
+};
+
+use ldk_node::{
+    Builder, Node,
+    logger::{LogLevel, LogRecord, LogWriter},
+};
+use serde_json::{Value, json};
+
+use super::{
+    Settings, folder,
+    holds::Holds,
+    socket::{self, Request},
+    wallet::Wallet,
+};
+use crate::{LightningError, backend::refused};
+
+/// Pause between two looks at deadlines, and at the login.
+const TICK: Duration = Duration::from_secs(2);
+/// Longest pause before a peer is called again; ldk-node does it once a minute.
+const REDIAL_MAX: Duration = Duration::from_secs(60);
+
+type End = Result<(), LightningError>;
+
+/// Runs until standard input ends or `signalled` returns. Outside of any runtime of tokio.
+///
+/// # Errors
+/// Why it cannot start or go on; the node has been told, too.
+pub fn run(signalled: impl FnOnce() + Send + 'static) -> End {
+    // Half a node would look alive, and watch no channel.
+    let report = std::panic::take_hook();
+    std::panic::set_hook(Box::new(move |panic| {
+        report(panic);
+        std::process::abort();
+    }));
+    let mut line = String::new();
+    io::stdin().read_line(&mut line).map_err(refused)?;
+    let settings = serde_json::from_str(&line).map_err(refused)?;
+    let (end, ended) = channel();
+    ends_with(&end, || {
+        io::copy(&mut io::stdin(), &mut io::sink())
+            .map(drop)
+            .map_err(refused)
+    });
+    ends_with(&end, || {
+        signalled();
+        Ok(())
+    });
+    serve(&settings, &end, &ended).inspect_err(|error| tell(&error.to_string()))
+}
+
+/// A thread whose end is that of the process.
+fn ends_with(end: &Sender<End>, work: impl FnOnce() -> End + Send + 'static) {
+    let end = end.clone();
+    thread::spawn(move || end.send(work()));
+}
+
+/// A node that does not listen has closed standard input, too.
+fn tell(line: &str) {
+    let _ = writeln!(io::stdout(), "{line}");
+}
+
+fn serve(settings: &Settings, end: &Sender<End>, ended: &Receiver<End>) -> End {
+    let place = &settings.folder;
+    let there = |error| refused(format!("{}: {error}", place.display()));
+    // Held until the process is gone: its threads may write to the last.
+    std::mem::forget(folder::take(place).map_err(there)?);
+    let (seed, login) = (
+        folder::seed(place).map_err(there)?,
+        settings.source.login()?,
+    );
+    let mut builder = Builder::new();
+    builder
+        .set_network(settings.network)
+        .set_storage_dir_path(place.display().to_string())
+        .set_entropy_bip39_mnemonic(seed, None)
+        .set_custom_logger(Arc::new(Log));
+    settings.source.set(&mut builder, &login)?;
+    if let Some(listen) = settings.listen {
+        builder
+            .set_listening_addresses(vec![listen.into()])
+            .map_err(refused)?;
+    }
+    let node = Arc::new(builder.build().map_err(refused)?);
+    let holds = Arc::new(Holds::open(node.clone(), place).map_err(there)?);
+    let wallet = Arc::new(Wallet::new(node.clone(), place));
+    node.start().map_err(refused)?;
+    holds.resume()?;
+    let listener = socket::listen(place).map_err(there)?;
+    ends_with(end, {
+        let (holds, wallet) = (holds.clone(), wallet.clone());
+        move || accept(&listener, &holds, &wallet)
+    });
+    ends_with(end, {
+        let (node, holds) = (node.clone(), holds.clone());
+        move || hear(&node, &holds, &wallet)
+    });
+    let dialler = node.clone();
+    thread::spawn(move || redial(&dialler));
+    let why = loop {
+        match ended.recv_timeout(TICK) {
+            Err(RecvTimeoutError::Timeout) => {}
+            other => break other.unwrap_or(Ok(())),
+        }
+        if settings.source.login().is_ok_and(|now| now != login) {
+            break Err(refused("bitcoind has a new cookie"));
+        }
+        if let Err(error) = holds.tidy() {
+            break Err(error);
+        }
+    };
+    why.and(node.stop().map_err(refused))
+}
+
+fn accept(listener: &UnixListener, holds: &Arc<Holds>, wallet: &Arc<Wallet>) -> End {
+    loop {
+        let (stream, _) = listener.accept().map_err(refused)?;
+        let (holds, wallet) = (holds.clone(), wallet.clone());
+        thread::spawn(move || socket::answer(&stream, |request| answer(request, &holds, &wallet)));
+    }
+}
+
+fn answer(request: Request, holds: &Holds, wallet: &Wallet) -> Result<Value, LightningError> {
+    Ok(match request {
+        Request::Invoice(wanted) => json!(holds.invoice(&wanted)?),
+        Request::Held(hash) => json!(holds.held(&hash)),
+        Request::Claim(preimage) => json!(holds.claim(&preimage)?),
+        Request::Fail(hash) => json!(holds.fail(&hash)?),
+        Request::Liquidity => json!(wallet.liquidity()),
+        Request::Manage(command) => json!(wallet.manage(command)?),
+    })
+}
+
+/// An event comes again until it is handled, and never after that.
+fn hear(node: &Node, holds: &Holds, wallet: &Wallet) -> End {
+    tell("");
+    loop {
+        let event = node.wait_next_event();
+        holds.hear(&event)?;
+        wallet.hear(&event);
+        tell("");
+        node.event_handled().map_err(refused)?;
+    }
+}
+
+fn redial(node: &Node) {
+    let mut pause = TICK;
+    loop {
+        thread::sleep(pause);
+        let away = node
+            .list_peers()
+            .into_iter()
+            .filter(|peer| !peer.is_connected);
+        let calls = away.map(|peer| node.connect(peer.node_id, peer.address, false));
+        let failed = calls.filter(Result::is_err).count();
+        pause = if failed == 0 {
+            TICK
+        } else {
+            (pause + TICK).min(REDIAL_MAX)
+        };
+    }
+}
+
+/// Into the node's log, one level quieter: it tells of each step of a payment.
+struct Log;
+
+impl LogWriter for Log {
+    fn log(&self, record: LogRecord<'_>) {
+        match record.level {
+            LogLevel::Error => tracing::warn!(target: "ldk", "{}", record.args),
+            LogLevel::Warn => tracing::info!(target: "ldk", "{}", record.args),
+            LogLevel::Info => tracing::debug!(target: "ldk", "{}", record.args),
+            _ => tracing::trace!(target: "ldk", "{}", record.args),
+        }
+    }
+}

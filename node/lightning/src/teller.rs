@@ -1,0 +1,242 @@
+//! The thread between the ledger and the Lightning node.
+//!
+//! It keeps nothing. At each turn it compares the two, so that after a crash of either side it
+//! goes on where they stand.
+
+mod alerts;
+mod deed;
+
+use std::{
+    collections::BTreeMap,
+    time::{Duration, Instant},
+};
+
+use dctrl_proto::{
+    lightning::{INVOICES_TOPIC, NODES_TOPIC},
+    v1::{
+        LightningInvoice, LightningLiquidity, LightningNode, Refusal, RefusalCode, bus_body::Event,
+    },
+};
+use dctrl_subscriber::{
+    Common, Health, Running, StartError, Stop,
+    frames::{Feed, Lost},
+    outbox::{Ended, Outbox},
+};
+
+use crate::{Backend, LightningError, Liquidity, ldk, lnd::Lnd};
+use deed::{Counter, Report};
+
+/// Pause between two looks at the channels; and while they take nothing, or the node is away.
+const LIQUIDITY_EVERY: Duration = Duration::from_secs(10);
+const AGAIN: Duration = Duration::from_secs(1);
+/// Pause between two looks at open invoices, where the node does not tell of payments.
+const POLL: Duration = Duration::from_millis(200);
+
+/// Which Lightning node.
+pub enum Kind {
+    /// The one that is built in.
+    Ldk(ldk::Settings),
+    /// The operator's own.
+    Lnd(Lnd),
+}
+
+/// How the teller works.
+pub struct Config {
+    /// Which Lightning node.
+    pub kind: Kind,
+    /// The federation's name, which wallets show.
+    pub name: String,
+    /// The operator is told when less can come in.
+    pub low_sats: u64,
+}
+
+/// Starts the teller, and the Lightning node where that is built in.
+///
+/// # Errors
+/// The bus cannot be followed, or the system gives no thread.
+pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
+    let health = Health::default();
+    let mut running = Running::new("lightning", health.clone());
+    let stop = running.stop_flag();
+    let feed = common.feed(&[NODES_TOPIC, INVOICES_TOPIC], &health, &stop)?;
+    let (backend, poll): (Box<dyn Backend>, _) = match config.kind {
+        Kind::Lnd(lnd) => (Box::new(lnd), POLL),
+        Kind::Ldk(settings) => {
+            let client = ldk::Client::new(&settings.folder);
+            let (stop, health, waker) = (stop.clone(), health.clone(), feed.waker());
+            running.spawn(move || ldk::supervise(&settings, &stop, &health, &|| waker.wake()))?;
+            (Box::new(client), AGAIN)
+        }
+    };
+    let teller = Teller {
+        counter: Counter {
+            backend,
+            secret: common.identity.seed(),
+            cluster: common.federation.cluster,
+            name: config.name,
+        },
+        common,
+        health,
+        low_sats: config.low_sats,
+        poll,
+        terms: None,
+        invoices: BTreeMap::new(),
+        liquidity: None,
+        measure_at: Instant::now(),
+        outbox: Outbox::default(),
+    };
+    running.spawn(move || teller.run(feed, &stop))?;
+    Ok(running)
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Subject {
+    Invoice(String),
+    Liquidity,
+}
+
+struct Teller {
+    common: Common,
+    counter: Counter,
+    health: Health,
+    low_sats: u64,
+    poll: Duration,
+    terms: Option<LightningNode>,
+    /// This node's that have not ended, by id.
+    invoices: BTreeMap<String, LightningInvoice>,
+    liquidity: Option<Liquidity>,
+    measure_at: Instant,
+    outbox: Outbox<Subject>,
+}
+
+impl Teller {
+    fn run(mut self, mut feed: Feed, stop: &Stop) {
+        let door = self.common.door();
+        let mut rest = AGAIN;
+        while !stop.is_set() {
+            match feed.next(rest) {
+                // All that has come is heard before anything is done.
+                Ok(Some(told)) => {
+                    self.hear(told.into_body().event);
+                    rest = Duration::ZERO;
+                }
+                Ok(None) if feed.is_caught_up() => {
+                    self.serve(stop);
+                    self.measure();
+                    for (subject, ended) in self.outbox.work((self.common.clock)(), &door) {
+                        if let (Subject::Invoice(id), Ended::Refused(refusal)) = (subject, ended) {
+                            self.refused(id, &refusal);
+                        }
+                    }
+                    rest = self.measure_at.saturating_duration_since(Instant::now());
+                    if !self.invoices.is_empty() || !self.outbox.is_empty() {
+                        rest = rest.min(self.poll);
+                    }
+                }
+                Ok(None) => rest = AGAIN,
+                Err(Lost) => return,
+            }
+        }
+    }
+
+    fn hear(&mut self, event: Option<Event>) {
+        let is_own = |seat| Some(seat) == (self.common.seat)();
+        match event {
+            Some(Event::LightningNode(changed)) => {
+                if let Some(node) = changed.node.filter(|node| is_own(node.seat)) {
+                    if self
+                        .terms
+                        .iter()
+                        .any(|before| before.inbound_sats != node.inbound_sats)
+                    {
+                        self.outbox.cancel(&Subject::Liquidity);
+                    }
+                    self.terms = Some(node);
+                }
+            }
+            Some(Event::Invoice(changed)) => {
+                if let Some(invoice) = changed.invoice.filter(|invoice| is_own(invoice.seat)) {
+                    self.outbox.cancel(&Subject::Invoice(invoice.id.clone()));
+                    if invoice.has_ended() {
+                        self.invoices.remove(&invoice.id);
+                        self.measure_at = self.measure_at.min(Instant::now() + AGAIN);
+                    } else {
+                        self.invoices.insert(invoice.id.clone(), invoice);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Does what each invoice needs, unless a report of it is on its way.
+    fn serve(&mut self, stop: &Stop) {
+        let mut trouble = None;
+        for (id, invoice) in self.invoices.iter().take_while(|_| !stop.is_set()) {
+            let subject = Subject::Invoice(id.clone());
+            if self.outbox.holds(&subject) {
+                continue;
+            }
+            let (outbox, common) = (&mut self.outbox, &self.common);
+            // What finds no room in the outbox comes up again.
+            match self.counter.serve(invoice, (common.clock)()) {
+                Ok(Some(Report::Issue(said))) => drop(outbox.put(common, subject, &said)),
+                Ok(Some(Report::Hold(said))) => drop(outbox.put(common, subject, &said)),
+                Ok(Some(Report::End(said))) => drop(outbox.put(common, subject, &said)),
+                Ok(None) => {}
+                Err(LightningError::Away(_)) => {
+                    self.measure_at = self.measure_at.min(Instant::now() + AGAIN);
+                    break;
+                }
+                Err(error) => trouble = Some(format!("invoice {id}: {error}")),
+            }
+        }
+        alerts::set(&self.health, "invoice", trouble);
+    }
+
+    /// Tells the ledger and the operator what the channels take.
+    fn measure(&mut self) {
+        if Instant::now() >= self.measure_at {
+            let answer = self.counter.backend.liquidity();
+            alerts::set(
+                &self.health,
+                "backend",
+                answer.as_ref().err().map(ToString::to_string),
+            );
+            self.liquidity = answer.ok();
+            let takes = self.liquidity.iter().any(|it| it.inbound_sats() > 0);
+            self.measure_at = Instant::now() + if takes { LIQUIDITY_EVERY } else { AGAIN };
+        }
+        let (terms, liquidity) = (self.terms.as_ref(), self.liquidity.as_ref());
+        for (cause, sentence) in alerts::of(terms, liquidity, self.low_sats) {
+            alerts::set(&self.health, cause, sentence);
+        }
+        let inbound_sats = rounded(liquidity.map_or(0, Liquidity::payment_sats_max));
+        let is_news = terms.is_some_and(|terms| terms.inbound_sats != inbound_sats);
+        if is_news && !self.outbox.holds(&Subject::Liquidity) {
+            self.outbox.put(
+                &self.common,
+                Subject::Liquidity,
+                &LightningLiquidity { inbound_sats },
+            );
+        }
+    }
+
+    fn refused(&mut self, id: String, refusal: &Refusal) {
+        match refusal.code() {
+            // Its end stood in blocks that were not read.
+            RefusalCode::Notfound => drop(self.invoices.remove(&id)),
+            RefusalCode::Invalid => {
+                let said = deed::declined(&id, &refusal.message);
+                self.outbox.put(&self.common, Subject::Invoice(id), &said);
+            }
+            _ => tracing::debug!(id, %refusal, "the ledger has gone on meanwhile"),
+        }
+    }
+}
+
+/// Down to two digits, so that not every can takes a report.
+fn rounded(sats: u64) -> u64 {
+    let step = 10_u64.pow(sats.checked_ilog10().unwrap_or_default().saturating_sub(1));
+    sats - sats % step
+}

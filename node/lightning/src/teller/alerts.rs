@@ -1,0 +1,107 @@
+//! What the operator is told, before buyers notice.
+
+use dctrl_look::money::sats;
+use dctrl_proto::v1::LightningNode;
+use dctrl_subscriber::Health;
+
+use crate::{ChannelState, Liquidity};
+
+/// Raises a trouble, or ends it.
+pub(super) fn set(health: &Health, cause: &str, sentence: Option<String>) {
+    match sentence {
+        Some(sentence) => health.raise(cause, format!("Lightning: {sentence}")),
+        None => health.clear(cause),
+    }
+}
+
+/// Each cause, and what is the matter with it.
+pub(super) fn of(
+    terms: Option<&LightningNode>,
+    liquidity: Option<&Liquidity>,
+    low_sats: u64,
+) -> [(&'static str, Option<String>); 4] {
+    let declined = terms.map(|it| &it.declined).filter(|why| !why.is_empty());
+    let closing = liquidity.map(|it| it.closing_sats).filter(|sats| *sats > 0);
+    [
+        ("terms", debt(terms)),
+        ("channels", liquidity.and_then(|it| channels(it, low_sats))),
+        (
+            "declined",
+            declined.map(|why| format!("the last buyer could pay on the chain only. {why}")),
+        ),
+        (
+            "closing",
+            closing.map(|it| format!("a channel is closed, and {} wait for blocks.", sats(it))),
+        ),
+    ]
+}
+
+fn debt(terms: Option<&LightningNode>) -> Option<String> {
+    let Some(terms) = terms.filter(|it| it.debt_sats_max > 0) else {
+        return Some("this node takes nothing until the operators decide so: `dctrl decisions propose-lightning`.".to_owned());
+    };
+    let (owed, most) = (terms.debt_sats, terms.debt_sats_max);
+    (owed >= most - most / 5).then(|| {
+        let (operator, owed, most) = (&terms.operator_id, sats(owed), sats(most));
+        format!("{operator} owes {owed}, and invoices stop at {most}: `dctrl lightning settle`.")
+    })
+}
+
+fn channels(liquidity: &Liquidity, low_sats: u64) -> Option<String> {
+    let has = |state| liquidity.channels.iter().any(|one| one.state == state);
+    let inbound = liquidity.inbound_sats();
+    let cause = if !liquidity.synced {
+        "the node is behind the chain, and makes no invoices".to_owned()
+    } else if inbound >= low_sats.max(1) {
+        return None;
+    } else if has(ChannelState::Usable) {
+        format!(
+            "the channels run dry: only {} more can come in",
+            sats(inbound)
+        )
+    } else if has(ChannelState::Offline) {
+        "no channel's peer is connected, so there are no invoices".to_owned()
+    } else {
+        "no channel is open, so there are no invoices".to_owned()
+    };
+    Some(format!("{cause}. See `dctrl lightning status`."))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Channel;
+
+    fn told(debt_sats: u64, inbound_sats: u64, state: ChannelState) -> String {
+        let terms = LightningNode {
+            debt_sats,
+            debt_sats_max: 1000,
+            ..LightningNode::default()
+        };
+        let channel = Channel {
+            id: String::new(),
+            peer: String::new(),
+            state,
+            inbound_sats,
+            payment_sats_max: inbound_sats,
+            outbound_sats: 0,
+            peer_fee: None,
+            closing_fee_sats: 0,
+        };
+        let liquidity = Liquidity {
+            synced: true,
+            channels: vec![channel],
+            ..Liquidity::default()
+        };
+        let all = of(Some(&terms), Some(&liquidity), 500).into_iter();
+        all.filter_map(|(_, sentence)| sentence).collect()
+    }
+
+    #[test]
+    fn the_operator_is_told_while_there_is_still_room() {
+        assert_eq!(told(799, 500, ChannelState::Usable), "");
+        assert!(told(800, 500, ChannelState::Usable).contains("lightning settle"));
+        assert!(told(0, 499, ChannelState::Usable).contains("run dry"));
+        assert!(told(0, 500, ChannelState::Offline).contains("connected"));
+    }
+}

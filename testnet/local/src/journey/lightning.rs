@@ -1,0 +1,200 @@
+//! Somebody pays the machine's QR code from a real Lightning node, and takes the can; a member
+//! tops up, and the operator settles. What goes wrong is in [`twins`].
+
+mod twins;
+
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use dctrl_proto::v1::InvoiceState;
+use serde_json::{Value, json};
+
+use super::{
+    Stage,
+    browser::{Browser, KIOSK, PHONE, PLAIN},
+    kiosk::{go_back, slot},
+    member::open_office,
+    sticker,
+};
+use crate::{
+    federation::{Federation, SLOT_SATS},
+    lightning::{LIMIT, Lightning, ended, text},
+    trace::now_ms,
+    wait::until,
+};
+
+/// Payments that are timed.
+const TIMED: usize = 9;
+/// The machine's least pause between two cans.
+const SPACING: Duration = Duration::from_millis(500);
+
+pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
+    let Stage {
+        federation,
+        studio,
+        story,
+    } = stage;
+    let lightning = &Lightning::prepare(federation)?;
+    federation.start().await?;
+    story.step("Without a channel there is no invoice, and the operator is told");
+    Lightning::allow(federation, 1_000_000).await?;
+    twins::no_invoice(federation, "no channel is open").await?;
+    story.step("The buyer's node opens a channel to the site's");
+    lightning.open(federation).await?;
+
+    story.step(format!("{TIMED} cans, timed from the payment to the pin"));
+    let times = timed(federation, lightning).await?;
+    story.tell(format!("{times:?} ms"));
+
+    story.step("Somebody scans the machine's screen, and takes the can");
+    let screen = studio.browser(KIOSK).await?;
+    screen.open(&federation.screen_url()).await?;
+    screen.read(&slot()).await?;
+    let tap_to_qr_ms = screen.touch_until(&slot(), "svg.qr").await?;
+    screen.look("lightning-pay").await?;
+    let paid = lightning
+        .wallet
+        .run(&["pay", &screen.scan().await?])
+        .await?;
+    screen.read(".mark.take").await?;
+    go_back(&screen).await?;
+
+    story.step("Somebody pays with an old phone, without scripts");
+    let phone = studio.browser(PLAIN).await?;
+    phone.open(&sticker(federation).await?).await?;
+    phone.touch(&slot()).await?;
+    phone.read("#wallet").await?;
+    let link = phone.link("#wallet").await?;
+    phone.look("lightning-phone").await?;
+    lightning.wallet.run(&["pay", &link]).await?;
+    phone.read(".mark.take").await?;
+    phone.close().await?;
+    let cans = federation.trace().pulses()?.len();
+    ensure!(cans == TIMED + 2, "{cans} pulses");
+
+    story.step("The motor jams: the money is back in the wallet");
+    let returned_sats = twins::jam(federation, lightning, &screen).await?;
+    screen.close().await?;
+    story.step("A code is paid after its purchase was cancelled: the money is back");
+    twins::cancelled(federation, lightning).await?;
+    story.step("The site's node dies while the can falls: it claims when it is back");
+    twins::node_dies(federation, lightning, false).await?;
+    story.step("It stays away for too long: the money is back, and the operators are told");
+    twins::node_dies(federation, lightning, true).await?;
+
+    story.step("The operator tops up by Lightning, and settles at the desk");
+    let office = studio.browser(PHONE).await?;
+    let owed_sats = settle(federation, lightning, &office).await?;
+    office.close().await?;
+    story.step("The operator closes the channel, and takes the coins out");
+    close(federation, lightning).await?;
+    Ok(json!({
+        "payment_to_pin_p50_ms": times[TIMED / 2], "payment_to_pin_ms": times, "tap_to_qr_ms": tap_to_qr_ms,
+        "paid_sats": paid["payment"]["sats"], "returned_after_jam_sats": returned_sats, "owed_sats": owed_sats,
+    }))
+}
+
+/// Milliseconds of each, ascending.
+async fn timed(federation: &Federation, lightning: &Lightning) -> Result<Vec<u64>> {
+    let mut times = Vec::new();
+    for number in 0..TIMED {
+        tokio::time::sleep(SPACING).await;
+        let vend = federation.quote(SLOT_SATS).await?;
+        let sent_ms = now_ms();
+        lightning
+            .wallet
+            .send(vend.bolt11().context("no invoice")?)
+            .await?;
+        let invoice = ended(federation, &vend.id)
+            .await?
+            .lightning
+            .unwrap_or_default();
+        ensure!(invoice.state() == InvoiceState::Claimed, "{invoice:?}");
+        times.push(
+            federation
+                .trace()
+                .pulses()?
+                .get(number)
+                .context("no pulse")?
+                .after_ms(sent_ms),
+        );
+    }
+    times.sort_unstable();
+    Ok(times)
+}
+
+/// What the operator owes in the end.
+async fn settle(
+    federation: &Federation,
+    lightning: &Lightning,
+    office: &Browser<'_>,
+) -> Result<Value> {
+    let (home, cli) = (federation.pages_url(0), federation.cli());
+    let owed =
+        async || anyhow::Ok(cli.line("lightning list").await?["nodes"][0]["debt_sats"].take());
+    let before = owed().await?;
+    ensure!(before == (TIMED + 4) * 1500, "{before} sats are owed");
+    open_office(federation, office, &format!("{home}me")).await?;
+    let first = cli.line("lightning top-up --sats 100").await?;
+    lightning
+        .wallet
+        .run(&["pay", text(&first["invoice"]["bolt11"])?])
+        .await?;
+    office.open(&format!("{home}me")).await?;
+    office.shows("Topped up").await?;
+    office.touch("#by-lightning").await?;
+    office.write("details[open] [name=sats]", "800").await?;
+    office.touch("#ask-invoice").await?;
+    office.read("#top-up #wallet").await?;
+    let link = office.link("#top-up #wallet").await?;
+    office.look("lightning-top-up").await?;
+    lightning.wallet.run(&["pay", &link]).await?;
+    office.shows("Topped up").await?;
+    let balance = office.read("#balance").await?;
+    ensure!(balance.starts_with("900"), "the tab has {balance}");
+    office.open(&format!("{home}desk")).await?;
+    office.touch("#lightning summary").await?;
+    office.write("#lightning [name=sats]", "900").await?;
+    office.look("lightning-desk").await?;
+    office.touch("#settle").await?;
+    until(LIMIT, "the debt to be as before", async || {
+        Ok((owed().await? == before).then_some(()))
+    })
+    .await?;
+    office.touch(".loss button").await?;
+    until(LIMIT, "the loss to be off the list", async || {
+        Ok((!cli.line("doctor").await?.to_string().contains("dismiss")).then_some(()))
+    })
+    .await?;
+    Ok(before)
+}
+
+async fn close(federation: &Federation, lightning: &Lightning) -> Result<()> {
+    let (site, bitcoind) = (&lightning.site, federation.chain()?.bitcoind()?);
+    let status = site.run(&["status"]).await?;
+    site.run(&["close", &text(&status["status"]["channels"][0]["id"])?[..8]])
+        .await?;
+    // What it was funded with, all cans but the one that was not claimed, and the top-ups.
+    let all = 100_000 + (TIMED + 3) * 1500 + 900;
+    until(
+        LIMIT,
+        format!("{all} sats in the node's wallet"),
+        async || {
+            lightning.mine(federation, 1).await?;
+            let status = site.status().await?;
+            ensure!(status["chain_sats"] == all, "{status}");
+            Ok(Some(()))
+        },
+    )
+    .await?;
+    let address = bitcoind.run(&["getnewaddress"]).await?;
+    site.run(&["withdraw", &address, "--sats", "50,000"])
+        .await?;
+    until(LIMIT, "the coins to come", async || {
+        let came = bitcoind
+            .run(&["getreceivedbyaddress", address.trim(), "0"])
+            .await?;
+        Ok((came.trim() == "0.00050000").then_some(()))
+    })
+    .await
+}

@@ -1,0 +1,140 @@
+//! `dctrl lightning`: what the federation knows of payments by Lightning.
+
+mod own;
+mod top_up;
+
+use clap::Subcommand;
+use dctrl_look::lightning as words;
+use dctrl_proto::v1::{
+    LightningDismiss, LightningInvoice, LightningNode, LightningProve, LightningSettle,
+    bus_body::Event,
+};
+use serde::Serialize;
+
+use crate::{
+    context::Context,
+    failure::Failure,
+    options::Global,
+    submit::{SubmitArgs, submit_and_show},
+    table::printable,
+    typed,
+};
+
+/// Payments by Lightning.
+#[derive(Debug, Subcommand)]
+pub enum LightningCommand {
+    /// With the own Lightning node.
+    #[command(flatten)]
+    Own(own::OwnCommand),
+    /// Which nodes take payments, what their operators owe, and the invoices that go on
+    List,
+    /// Pay from your tab what you owe for payments that your node has taken
+    Settle {
+        /// How much
+        #[arg(long, value_parser = typed::sats)]
+        sats: u64,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Take a vend whose goods came out unpaid off the operators' list
+    Dismiss {
+        /// The vend's id
+        vend: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Ask for an invoice whose payment is credited to your tab
+    TopUp(top_up::TopUpArgs),
+    /// Get a top-up that your wallet has paid and that is not on your tab
+    Prove {
+        /// What the wallet shows as proof of payment
+        #[arg(value_parser = preimage)]
+        preimage: [u8; 32],
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+fn preimage(typed: &str) -> Result<[u8; 32], String> {
+    let digits: String = typed.chars().filter(char::is_ascii_graphic).collect();
+    hex::FromHex::from_hex(digits).map_err(|_| "a preimage has 64 hexadecimal digits".to_owned())
+}
+
+/// What the caller may see.
+#[derive(Default, Serialize)]
+pub(super) struct Known {
+    nodes: Vec<LightningNode>,
+    pub(super) invoices: Vec<LightningInvoice>,
+}
+
+/// Runs `dctrl lightning …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(global: &Global, command: LightningCommand) -> Result<(), Failure> {
+    let context = || Context::new(global);
+    match command {
+        LightningCommand::Own(command) => own::run(command, global.json),
+        LightningCommand::List => {
+            let mut context = context()?;
+            let known = known(&context).await?;
+            context.out.show(&known, list)
+        }
+        LightningCommand::Settle { sats, submit } => {
+            submit_and_show(&mut context()?, &submit, &LightningSettle { sats }).await
+        }
+        LightningCommand::Dismiss { vend, submit } => {
+            submit_and_show(
+                &mut context()?,
+                &submit,
+                &LightningDismiss { invoice_id: vend },
+            )
+            .await
+        }
+        LightningCommand::TopUp(args) => top_up::run(&mut context()?, args).await,
+        LightningCommand::Prove { preimage, submit } => {
+            let preimage = preimage.to_vec();
+            submit_and_show(&mut context()?, &submit, &LightningProve { preimage }).await
+        }
+    }
+}
+
+pub(super) async fn known(context: &Context) -> Result<Known, Failure> {
+    let mut known = Known::default();
+    for event in super::facts::all(context, &["lightning."]).await? {
+        match event {
+            Event::LightningNode(it) => known.nodes.extend(it.node),
+            Event::Invoice(it) => known.invoices.extend(it.invoice),
+            _ => {}
+        }
+    }
+    Ok(known)
+}
+
+/// One invoice in a line.
+pub(super) fn line(it: &LightningInvoice) -> String {
+    format!(
+        "{} for {}{}: {}",
+        it.id,
+        it.machine_id,
+        it.member_id,
+        words::invoice(it)
+    )
+}
+
+fn list(known: &Known) -> String {
+    let lines = known
+        .nodes
+        .iter()
+        .map(words::node)
+        .chain(known.invoices.iter().map(line));
+    let text: String = lines.map(|line| printable(&line) + "\n").collect();
+    if text.is_empty() {
+        "No node that takes Lightning is shown to you, and no invoice.\n".to_owned()
+    } else {
+        text
+    }
+}

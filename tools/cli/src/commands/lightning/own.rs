@@ -1,0 +1,152 @@
+//! The operator's own Lightning node, on this computer. The node's program asks it, since that
+//! knows the settings.
+
+use std::{
+    path::PathBuf,
+    process::{Command, Stdio},
+};
+
+use anyhow::{Context, anyhow};
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+
+use crate::{
+    commands::db,
+    failure::Failure,
+    output::Output,
+    table::printable,
+    typed::{self, Payee},
+};
+
+/// Which node.
+#[derive(Args, Debug)]
+pub struct At {
+    /// The settings of the node on this computer
+    #[arg(
+        long,
+        value_name = "FILE",
+        env = "DCTRL_NODE_CONFIG",
+        default_value = "/etc/dctrl/node.toml"
+    )]
+    node_config: PathBuf,
+}
+
+/// What is done with it.
+#[derive(Debug, Subcommand)]
+pub enum OwnCommand {
+    /// What buyers can pay, what is yours, and each channel with its fees
+    Status(At),
+    /// An address of your Lightning node's own wallet
+    Fund(At),
+    /// The words that bring back that wallet's coins
+    Backup(At),
+    /// Stay connected to a peer, so that it can open a channel to you
+    Connect {
+        /// KEY@HOST:PORT
+        peer: String,
+        #[command(flatten)]
+        at: At,
+    },
+    /// Open a channel with your own coins
+    Open {
+        /// KEY@HOST:PORT
+        peer: String,
+        /// Its size
+        #[arg(long, value_parser = typed::sats)]
+        sats: u64,
+        #[command(flatten)]
+        at: At,
+    },
+    /// Close a channel; your part comes to your Lightning node's wallet
+    Close {
+        /// Its id, or how that begins
+        channel: String,
+        /// Without the peer: that costs more and takes days
+        #[arg(long)]
+        force: bool,
+        #[command(flatten)]
+        at: At,
+    },
+    /// Send coins of that wallet to an address
+    Withdraw {
+        /// Where to
+        #[arg(value_parser = typed::payee)]
+        address: Payee,
+        /// How much
+        #[arg(long, value_parser = typed::sats)]
+        sats: Option<u64>,
+        /// All but the reserve for channels
+        #[arg(long, conflicts_with = "sats")]
+        all: bool,
+        #[command(flatten)]
+        at: At,
+    },
+    /// Pay an invoice from your channels, which makes room for buyers
+    Pay {
+        /// The invoice, or a link with one
+        invoice: String,
+        /// Return as soon as it is sent
+        #[arg(long)]
+        no_wait: bool,
+        #[command(flatten)]
+        at: At,
+    },
+    /// Whether you have paid an invoice
+    Payment {
+        /// The invoice, or a link with one
+        invoice: String,
+        #[command(flatten)]
+        at: At,
+    },
+}
+
+fn request(command: OwnCommand) -> Result<(At, Value), Failure> {
+    Ok(match command {
+        OwnCommand::Status(at) => (at, json!("status")),
+        OwnCommand::Fund(at) => (at, json!("fund")),
+        OwnCommand::Backup(at) => (at, json!("backup")),
+        OwnCommand::Connect { peer, at } => (at, json!({"connect": {"peer": peer}})),
+        OwnCommand::Open { peer, sats, at } => (at, json!({"open": {"peer": peer, "sats": sats}})),
+        OwnCommand::Close { channel, force, at } => {
+            (at, json!({"close": {"channel": channel, "force": force}}))
+        }
+        OwnCommand::Withdraw {
+            address,
+            all: true,
+            at,
+            ..
+        } => (at, json!({"withdraw": {"address": address.address}})),
+        OwnCommand::Withdraw {
+            address, sats, at, ..
+        } => {
+            let (address, sats) = address.payment(sats)?;
+            (at, json!({"withdraw": {"address": address, "sats": sats}}))
+        }
+        OwnCommand::Pay {
+            invoice,
+            no_wait,
+            at,
+        } => (at, json!({"pay": {"invoice": invoice, "wait": !no_wait}})),
+        OwnCommand::Payment { invoice, at } => (at, json!({"payment": {"invoice": invoice}})),
+    })
+}
+
+pub(super) fn run(command: OwnCommand, json: bool) -> Result<(), Failure> {
+    let (at, request) = request(command)?;
+    let said = Command::new(db::program())
+        .args(["lightning", "--"])
+        .arg(at.node_config)
+        .arg(request.to_string())
+        .stderr(Stdio::inherit())
+        .output()
+        .context("cannot run dctrl-node: this command is for the node's own computer")?;
+    let answer: Value =
+        serde_json::from_slice(&said.stdout).context("dctrl-node gave no answer")?;
+    if let Some(error) = answer["error"].as_str() {
+        let lines: Vec<String> = error.lines().map(printable).collect();
+        return Err(anyhow!(lines.join("\n")).into());
+    }
+    Output::stdout(json).show(&answer["done"], |_| {
+        answer["words"].as_str().unwrap_or_default().to_owned()
+    })
+}
