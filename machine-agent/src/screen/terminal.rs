@@ -62,15 +62,9 @@ fn draw(desk: &Desk, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()>
         looks += 1;
         if shown != Some(version) || looks >= AGAIN {
             (shown, looks) = (Some(version), 0);
-            let rows = terminal::window_size()
-                .ok()
-                .map(|size| usize::from(size.rows));
-            let text = fitted(
-                desk.scene(&Pictures::default()),
-                look,
-                &typed,
-                rows.filter(|rows| *rows > 0),
-            );
+            let size = terminal::window_size().ok().filter(|size| size.rows > 0);
+            let size = size.map(|size| (size.columns.into(), size.rows.into()));
+            let text = fitted(desk.scene(&Pictures::default()), look, &typed, size);
             let mut to = io::stdout().lock();
             queue!(
                 to,
@@ -122,13 +116,13 @@ fn press(desk: &Desk, code: KeyCode, typed: &mut String) {
 }
 
 /// A code that is cut off is of no use: a small display shows the address without the invoice.
-fn fitted(mut scene: Scene, look: &Look, typed: &str, rows: Option<usize>) -> String {
+fn fitted(mut scene: Scene, look: &Look, typed: &str, size: Option<(usize, usize)>) -> String {
     let whole = text(&scene, look, typed);
+    let fits = |(columns, rows)| {
+        whole.lines().count() <= rows && whole.lines().all(|line| line.chars().count() <= columns)
+    };
     match &mut scene {
-        Scene::Buying(sale)
-            if sale.vend.bolt11().is_some()
-                && rows.is_some_and(|rows| rows < whole.lines().count()) =>
-        {
+        Scene::Buying(sale) if sale.vend.bolt11().is_some() && !size.is_none_or(fits) => {
             sale.vend.lightning = None;
             text(&scene, look, typed)
         }
@@ -286,5 +280,33 @@ mod tests {
             time_ms: 0,
         };
         text(&Scene::Buying(Box::new(sale)), &look(), "")
+    }
+
+    #[test]
+    fn a_display_that_is_too_small_for_the_invoice_shows_a_whole_code_without_it() {
+        use dctrl_proto::v1::{LightningInvoice, Product, Vend};
+        let lightning = Some(LightningInvoice {
+            bolt11: "q".repeat(450),
+            ..LightningInvoice::default()
+        });
+        let vend = Vend {
+            lightning,
+            ..Vend::default()
+        };
+        let sale = Sale {
+            stage: stage::of(&vend),
+            vend,
+            product: Product::default(),
+            code: String::new(),
+            time_ms: 0,
+        };
+        let scene = Scene::Buying(Box::new(sale));
+        let lines = |size| {
+            fitted(scene.clone(), &look(), "", Some(size))
+                .lines()
+                .count()
+        };
+        assert!(lines((80, 32)) <= 32 && lines((60, 60)) <= 32);
+        assert!(lines((80, 48)) > 32);
     }
 }

@@ -79,6 +79,8 @@ pub struct Channel {
     pub inbound_sats: u64,
     /// The most of that in one payment.
     pub payment_sats_max: u64,
+    /// This node's part of it.
+    pub own_sats: u64,
     /// What can be paid through it.
     pub outbound_sats: u64,
     /// What the peer takes of payers: millisatoshi and millionths.

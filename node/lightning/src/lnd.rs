@@ -78,6 +78,7 @@ fn channel(it: &Value) -> Channel {
         },
         inbound_sats,
         payment_sats_max: inbound_sats.min(number(&remote["max_pending_amt_msat"]) / 1000),
+        own_sats: number(&it["local_balance"]),
         outbound_sats: free("local_balance", local),
         peer_fee: None,
         closing_fee_sats: if it["initiator"] == true {

@@ -178,7 +178,8 @@ fn channel(f: &mut fmt::Formatter<'_>, it: &Channel) -> fmt::Result {
     writeln!(f, "\nChannel {} {state}.\n  Peer {}", it.id, it.peer)?;
     writeln!(
         f,
-        "  {} can come in, {} can go out.",
+        "  {} are yours. {} can come in, {} can go out.",
+        sats(it.own_sats),
         sats(it.inbound_sats),
         sats(it.outbound_sats)
     )?;

@@ -160,4 +160,14 @@ mod tests {
         );
         assert_eq!(scanned("bitcoin:1BoAt?amount=1"), "bitcoin:1BoAt?amount=1");
     }
+
+    #[test]
+    fn one_code_has_address_and_invoice_in_upper_case_and_the_keys_in_lower() {
+        let link = unified("bc1qx", 1_500, Some("lnbc15u1x"));
+        assert_eq!(link, "bitcoin:bc1qx?amount=0.00001500&lightning=lnbc15u1x");
+        assert_eq!(
+            scanned(&link),
+            "BITCOIN:BC1QX?amount=0.00001500&lightning=LNBC15U1X"
+        );
+    }
 }

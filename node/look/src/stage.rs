@@ -279,4 +279,24 @@ mod tests {
             );
         }
     }
+
+    #[test]
+    fn what_lightning_returns_is_in_the_wallet_and_needs_no_code() {
+        for state in [
+            VendState::Credited,
+            VendState::Uncertain,
+            VendState::Dispensed,
+        ] {
+            let mut vend = Vend {
+                state: state.into(),
+                claim_key: vec![1],
+                returned_sats: 5,
+                lightning: Some(Default::default()),
+                ..Vend::default()
+            };
+            assert!(of(&vend).sentence.contains("your wallet") && worth(&vend).is_none());
+            vend.credited_sats = 5;
+            assert!(worth(&vend).is_some(), "it was paid on the chain as well");
+        }
+    }
 }

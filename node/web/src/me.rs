@@ -126,7 +126,7 @@ async fn tab(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
             (lightning::top_up(&reply, holder.session.is_some()))
             @if !address.address.is_empty() && !address.address_used {
                 details {
-                    summary { "Top up" }
+                    summary { "Top up on the chain" }
                     @let uri = format!("bitcoin:{}", address.address);
                     (qr::code(&uri.to_uppercase(), "Your address as a QR code for a wallet"))
                     p { a class="act second" href=(uri) { "Open wallet" } }

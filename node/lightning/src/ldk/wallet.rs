@@ -137,8 +137,14 @@ impl Wallet {
 
     /// Says how much there is, where that is the cause.
     fn unable(&self, error: NodeError) -> LightningError {
-        if error != NodeError::InsufficientFunds {
-            return refused(error);
+        match error {
+            NodeError::InsufficientFunds => {}
+            NodeError::ChannelCreationFailed => {
+                return refused(
+                    "no such channel can be opened: most peers want 20,000 sats or more. The node's log says more",
+                );
+            }
+            other => return refused(other),
         }
         let has = sats(self.node.list_balances().spendable_onchain_balance_sats);
         refused(format!(
@@ -204,6 +210,12 @@ impl Wallet {
             .and_then(|it| it.require_network(network));
         let address =
             checked.map_err(|_| refused(format!("{address:?} is no address of {network}")))?;
+        let least = address.script_pubkey().minimal_non_dust().to_sat();
+        if sats.is_some_and(|sats| sats < least) {
+            return Err(refused(format!(
+                "the chain carries no less than {least} sats to this address"
+            )));
+        }
         let coins = self.node.onchain_payment();
         let sent = match sats {
             Some(sats) => coins.send_to_address(&address, sats, None),
@@ -285,14 +297,16 @@ fn wait_for<T>(look: impl Fn() -> Option<T>) -> Option<T> {
 }
 
 fn channel(one: &ChannelDetails, claims: &[LightningBalance]) -> Channel {
-    let fee = claims.iter().find_map(|claim| match claim {
+    let at_close = claims.iter().find_map(|claim| match claim {
         LightningBalance::ClaimableOnChannelClose {
             channel_id,
+            amount_satoshis,
             transaction_fee_satoshis,
             ..
-        } if *channel_id == one.channel_id => Some(*transaction_fee_satoshis),
+        } if *channel_id == one.channel_id => Some((*amount_satoshis, *transaction_fee_satoshis)),
         _ => None,
     });
+    let (own_sats, closing_fee_sats) = at_close.unwrap_or_default();
     let most_msat = one.inbound_htlc_maximum_msat.unwrap_or(u64::MAX);
     let base = one.counterparty_forwarding_info_fee_base_msat;
     Channel {
@@ -308,6 +322,7 @@ fn channel(one: &ChannelDetails, claims: &[LightningBalance]) -> Channel {
         payment_sats_max: one.inbound_capacity_msat.min(most_msat) / 1000,
         outbound_sats: one.outbound_capacity_msat / 1000,
         peer_fee: base.zip(one.counterparty_forwarding_info_fee_proportional_millionths),
-        closing_fee_sats: fee.unwrap_or_default(),
+        own_sats,
+        closing_fee_sats,
     }
 }

@@ -84,6 +84,7 @@ mod tests {
             state,
             inbound_sats,
             payment_sats_max: inbound_sats,
+            own_sats: 0,
             outbound_sats: 0,
             peer_fee: None,
             closing_fee_sats: 0,

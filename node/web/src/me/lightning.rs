@@ -53,8 +53,8 @@ fn stage(invoice: &LightningInvoice) -> Stage {
         InvoiceState::Claimed => (Step::Take, "Topped up", format!("{sats} have come.")),
         InvoiceState::Returning | InvoiceState::Returned | InvoiceState::Closed => (
             Step::Over,
-            "No top-up",
-            format!("No money was taken. {}", invoice.detail),
+            "The invoice is over",
+            format!("Nothing has come by Lightning. {}", invoice.detail),
         ),
         _ => (
             Step::Coming,

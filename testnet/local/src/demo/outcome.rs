@@ -57,7 +57,7 @@ impl Urls {
     pub(super) fn describe(&self) -> String {
         format!(
             "{}\n    the machine's screen: touch a product\n\
-             {}\n    its page for phones: choose, and pay with play money\n\
+             {}\n    its page for phones: choose, and pay (on the simulated chain with play money)\n\
              {}\n    for programs",
             self.screen, self.machine, self.api
         )

@@ -1,5 +1,5 @@
 //! Short campaigns: what `cargo xtask chaos` and `cargo xtask campaign vends`,
-//! `crash-points` and `reorgs` do for longer.
+//! `crash-points`, `reorgs` and `lightning` do for longer.
 
 use std::{process::Stdio, time::Duration};
 
@@ -125,5 +125,14 @@ async fn blocks_undone_at_any_step_count_credit_and_pay_nothing_twice() -> Resul
         number(checked, "books_sats") == number(checked, "chain_sats"),
         "{result:#}"
     );
+    Ok(())
+}
+
+#[tokio::test]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn no_kill_makes_anybody_pay_by_lightning_without_a_can() -> Result<()> {
+    let result = sound(&["lightning", "--payments", "21", "--json"]).await?;
+    let sold = number(&result["checked"]["ends"], "claimed_with_can");
+    ensure!(sold > Some(0), "{result:#}");
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! Bad settings are refused at the start, all faults at once.
 
-use std::fs;
+use std::{fs, process::Command};
 
 use anyhow::{Context, Result, ensure};
 use dctrl_testnet::{Options, within};
@@ -35,6 +35,36 @@ async fn a_node_refuses_a_bad_file_and_names_every_fault() -> Result<()> {
     let log = fs::read_to_string(node.log())?;
     for fault in ["kye", "`key`", "litecoin", "gossip.extra"] {
         ensure!(log.contains(fault), "{fault} is not named in: {log}");
+    }
+    stage.end().await
+}
+
+#[tokio::test]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn settings_of_lightning_that_do_not_fit_together_are_named() -> Result<()> {
+    let stage = Stage::init(Options::default()).await?;
+    let file = stage.node_dir(0).join("node.toml");
+    let good = fs::read_to_string(&file)?;
+    for (keys, cause) in [
+        ("folder = 'ln'", "needs bitcoind"),
+        ("folder = 'data/ln'", "outside of data"),
+        ("folder = 'ln'\nlnd = 'https://127.0.0.1:1'", "not both"),
+        ("macaroon = 'm'", "all three"),
+        (
+            "lnd = '127.0.0.1:1'\nmacaroon = 'm'\ncertificate = 'c'",
+            "https://",
+        ),
+    ] {
+        fs::write(&file, format!("{good}\n[lightning]\n{keys}\n"))?;
+        let said = Command::new(stage.programs().node())
+            .args(["check", "--config"])
+            .arg(&file)
+            .output()?;
+        let log = String::from_utf8_lossy(&said.stderr);
+        ensure!(
+            !said.status.success() && log.contains(cause),
+            "{keys}: {log}"
+        );
     }
     stage.end().await
 }

@@ -73,7 +73,7 @@ pub enum OwnCommand {
         #[arg(value_parser = typed::payee)]
         address: Payee,
         /// How much
-        #[arg(long, value_parser = typed::sats)]
+        #[arg(long, value_parser = typed::sats, required_unless_present = "all")]
         sats: Option<u64>,
         /// All but the reserve for channels
         #[arg(long, conflicts_with = "sats")]
