@@ -14,7 +14,8 @@ use std::{
 use dctrl_proto::{
     lightning::{INVOICES_TOPIC, NODES_TOPIC},
     v1::{
-        LightningInvoice, LightningLiquidity, LightningNode, Refusal, RefusalCode, bus_body::Event,
+        InvoiceState, LightningInvoice, LightningLiquidity, LightningNode, Refusal, RefusalCode,
+        bus_body::Event,
     },
 };
 use dctrl_subscriber::{
@@ -81,6 +82,7 @@ pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
         poll,
         terms: None,
         invoices: BTreeMap::new(),
+        looked_at: String::new(),
         liquidity: None,
         measure_at: Instant::now(),
         outbox: Outbox::default(),
@@ -104,6 +106,8 @@ struct Teller {
     terms: Option<LightningNode>,
     /// This node's that have not ended, by id.
     invoices: BTreeMap<String, LightningInvoice>,
+    /// The id of the last one whose turn it was.
+    looked_at: String,
     liquidity: Option<Liquidity>,
     measure_at: Instant,
     outbox: Outbox<Subject>,
@@ -121,7 +125,7 @@ impl Teller {
                     rest = Duration::ZERO;
                 }
                 Ok(None) if feed.is_caught_up() => {
-                    self.serve(stop);
+                    let pause = self.serve(stop);
                     self.measure();
                     for (subject, ended) in self.outbox.work((self.common.clock)(), &door) {
                         if let (Subject::Invoice(id), Ended::Refused(refusal)) = (subject, ended) {
@@ -130,7 +134,7 @@ impl Teller {
                     }
                     rest = self.measure_at.saturating_duration_since(Instant::now());
                     if !self.invoices.is_empty() || !self.outbox.is_empty() {
-                        rest = rest.min(self.poll);
+                        rest = rest.min(pause);
                     }
                 }
                 Ok(None) => rest = AGAIN,
@@ -169,10 +173,27 @@ impl Teller {
         }
     }
 
-    /// Does what each invoice needs, unless a report of it is on its way.
-    fn serve(&mut self, stop: &Stop) {
-        let mut trouble = None;
-        for (id, invoice) in self.invoices.iter().take_while(|_| !stop.is_set()) {
+    /// Does what invoices need, unless a report is on its way; returns when to go on. Those that
+    /// only wait come last and take turns, so that a slow node keeps no buyer waiting for them.
+    fn serve(&mut self, stop: &Stop) -> Duration {
+        let (mut trouble, mut pause, since) = (None, self.poll, Instant::now());
+        let is_urgent = |it: &LightningInvoice| {
+            matches!(
+                it.state(),
+                InvoiceState::AwaitsNode | InvoiceState::Claiming
+            )
+        };
+        let mut all: Vec<_> = self.invoices.iter().collect();
+        all.sort_by_key(|(id, invoice)| (!is_urgent(invoice), **id <= self.looked_at));
+        let mut has_looked = false;
+        for (id, invoice) in all.into_iter().take_while(|_| !stop.is_set()) {
+            if !is_urgent(invoice) {
+                if std::mem::replace(&mut has_looked, true) && since.elapsed() > POLL {
+                    pause = Duration::ZERO;
+                    break;
+                }
+                self.looked_at.clone_from(id);
+            }
             let subject = Subject::Invoice(id.clone());
             if self.outbox.holds(&subject) {
                 continue;
@@ -186,12 +207,14 @@ impl Teller {
                 Ok(None) => {}
                 Err(LightningError::Away(_)) => {
                     self.measure_at = self.measure_at.min(Instant::now() + AGAIN);
-                    break;
+                    return AGAIN;
                 }
                 Err(error) => trouble = Some(format!("invoice {id}: {error}")),
             }
         }
+        let pause = if trouble.is_some() { AGAIN } else { pause };
         alerts::set(&self.health, "invoice", trouble);
+        pause
     }
 
     /// Tells the ledger and the operator what the channels take.

@@ -68,7 +68,7 @@ pub fn invoice(it: &LightningInvoice) -> String {
 pub fn loss(it: &LightningInvoice) -> String {
     let (machine, price) = (&it.machine_id, sats(it.sats));
     format!(
-        "Machine {machine} has dispensed, and the buyer has got the {price} back. {}",
-        it.loss
+        "Machine {machine} has dispensed, and the buyer has got the {price} back. {} The price is owed by {}.",
+        it.loss, it.operator_id
     )
 }

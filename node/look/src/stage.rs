@@ -216,6 +216,9 @@ pub fn worth(vend: &Vend) -> Option<&'static str> {
             Some("If nothing comes out, this code is worth your money.")
         }
         Step::Held => Some("This code is worth your money."),
+        Step::Over if vend.lightning.is_some() => Some(
+            "Lightning goes back by itself. If you have paid on the chain, this code is worth your money.",
+        ),
         Step::Over => Some("If you have paid all the same, this code is worth your money."),
         Step::Take if vend.credited_sats > 0 => {
             Some("You have paid more than the price: this code is worth the rest.")

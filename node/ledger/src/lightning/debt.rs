@@ -62,6 +62,17 @@ pub(super) fn take(scope: &mut Scope<'_>, invoice: &LightningInvoice) {
     );
 }
 
+/// Goods have come out for a payment that goes back: the sale is the operator's to pay.
+pub(super) fn charge(scope: &mut Scope<'_>, invoice: &LightningInvoice) {
+    book(
+        scope,
+        invoice,
+        "sale whose payment went back",
+        &owed(&invoice.operator_id),
+        books::SALES,
+    );
+}
+
 /// A share has just accrued: it pays off what its member owes, and payouts pay only the rest.
 pub(crate) fn set_off(scope: &mut Scope<'_>, reference: &str, member_id: &str, share_sats: u64) {
     let sats = owed_sats(scope, member_id).min(share_sats);

@@ -13,6 +13,7 @@ use crate::{StateRead, payments, vends};
 /// Blocks of bitcoin that must be left to claim in. With one, any block would be too late.
 const ROOM_BLOCKS: u32 = 2;
 
+const CANNOT: &str = "Lightning cannot take it now.";
 pub(super) const TOO_NEAR: &str = "The payment would run out before it could be taken.";
 
 pub(super) fn find(state: &dyn StateRead, id: &str) -> Result<LightningInvoice, Refusal> {
@@ -103,13 +104,25 @@ pub(super) fn withdraw(invoice: &mut LightningInvoice, why: &str) {
     why.clone_into(&mut invoice.detail);
 }
 
-/// There is none, and the operator is told why.
+/// There is none, and only operators are told why.
 pub(super) fn decline(scope: &mut Scope<'_>, mut invoice: LightningInvoice, why: &str) {
     takers::change(scope, invoice.seat, |node| {
         why.clone_into(&mut node.declined)
     });
-    withdraw(&mut invoice, why);
+    withdraw(&mut invoice, CANNOT);
     save(scope, invoice);
+}
+
+/// Nobody is to pay the node in this seat any more.
+pub(super) fn withdraw_all(scope: &mut Scope<'_>, seat: u32) {
+    let all = tables::rows::<LightningInvoice>(scope, keys::INVOICES);
+    let unpaid: Vec<_> = all
+        .filter(|one| one.seat == seat && is_unpaid(one))
+        .collect();
+    for mut invoice in unpaid {
+        withdraw(&mut invoice, CANNOT);
+        save(scope, invoice);
+    }
 }
 
 /// Its node has done with it. For goods that came out its operator owes in any case.
@@ -117,9 +130,7 @@ pub(super) fn end(scope: &mut Scope<'_>, mut invoice: LightningInvoice, claimed:
     if invoice.state() == Claiming && invoice.is_top_up() {
         top_up::end(scope, &invoice, claimed);
     } else if invoice.state() == Claiming && !claimed {
-        let operator = &invoice.operator_id;
-        invoice.loss =
-            format!("The node did not take it in time; {operator} owes it all the same.");
+        "The node did not take it in time.".clone_into(&mut invoice.loss);
     }
     invoice.set_state(match (claimed, invoice.was_held()) {
         (true, _) => Claimed,

@@ -9,9 +9,10 @@ pub(super) const DUE: &[u8] = b"lightning-due/";
 const HASHES: &[u8] = b"lightning-hash/";
 const LAST: &[u8] = b"lightning-last/";
 const ASKED: &[u8] = b"lightning-asked/";
+const DOUBTS: &[u8] = b"lightning-doubts/";
 
 /// Where all of its rows are.
-pub(super) const TABLES: &[&[u8]] = &[NODES, INVOICES, DEADLINES, DUE, HASHES, LAST, ASKED];
+pub(super) const TABLES: &[&[u8]] = &[NODES, INVOICES, DEADLINES, DUE, HASHES, LAST, ASKED, DOUBTS];
 
 pub(super) fn node(name: &str) -> Vec<u8> {
     text(NODES, name)
@@ -35,4 +36,9 @@ pub(super) fn last(member_id: &str) -> Vec<u8> {
 /// How many top-ups a member has asked for lately.
 pub(super) fn asked(member_id: &str) -> Vec<u8> {
     text(ASKED, member_id)
+}
+
+/// What went back lately for uncertain vends of a machine.
+pub(super) fn doubts(machine_id: &str) -> Vec<u8> {
+    text(DOUBTS, machine_id)
 }

@@ -7,10 +7,22 @@ use dctrl_proto::v1::InvoiceState::{AwaitsMachine, Claiming, Held};
 use dctrl_proto::v1::VendState::{Authorised, Uncertain};
 use dctrl_proto::v1::{LightningInvoice, Vend};
 
-use super::{deadline, debt, facts, invoices, takers};
+use super::{deadline, debt, facts, invoices, keys, takers};
 use crate::core::scope::Scope;
-use crate::core::tables;
+use crate::core::spent::Cap;
+use crate::core::{money, tables};
+use crate::payouts::shares;
 use crate::{StateRead, books, machines, vends};
+
+/// What may go back at one machine in a day although the goods may have come out. Without it,
+/// whoever pulls the plug at the right moment could empty the machine.
+fn doubts(scope: &Scope<'_>) -> Cap {
+    Cap {
+        period_ms: money::DAY_MS,
+        before: 0,
+        sats_max: money::held_day_sats_max(scope.policy()),
+    }
+}
 
 /// A price was quoted: asks the machine for a hash, if a node can take the payment.
 pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
@@ -20,7 +32,10 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
     let Some(node) = serving.min_by_key(|node| takers::hindrance(node, sats).is_some()) else {
         return;
     };
-    if let Some(why) = takers::hindrance(&node, sats) {
+    let is_trusted =
+        doubts(scope).allows(scope, &keys::doubts(&vend.machine_id), scope.time_ms(), 0);
+    let distrust = (!is_trusted).then_some("Too many vends of its machine were uncertain today.");
+    if let Some(why) = takers::hindrance(&node, sats).or(distrust) {
         takers::change(scope, node.seat, |node| why.clone_into(&mut node.declined));
         return;
     }
@@ -78,22 +93,29 @@ pub(crate) fn hindrance(state: &dyn StateRead, vend: &Vend) -> Option<&'static s
 }
 
 /// The machine says that it has dispensed. With the preimage, the node can take the payment.
+///
+/// Its operator owes the price in any case: a node that was told to return a payment may have
+/// kept it, and waited for this receipt.
 pub(crate) fn reveal(scope: &mut Scope<'_>, vend: &mut Vend, preimage: &[u8]) {
     let Some(invoice) = &mut vend.lightning else {
         return;
     };
-    if vend.returned_sats > 0 {
-        "The machine's receipt came too late.".clone_into(&mut invoice.loss);
+    let loss = if vend.returned_sats > 0 {
+        "The machine's receipt came too late."
     } else if invoice.state() != Held {
         return;
     } else if preimage.len() == 32 && invoice.payment_hash == payment_hash(preimage) {
         invoice.preimage = preimage.to_vec();
         invoice.set_state(Claiming);
         debt::take(scope, invoice);
+        return invoices::keep(scope, invoice);
     } else {
-        "The machine did not reveal the preimage.".clone_into(&mut invoice.loss);
-    }
+        "The machine did not reveal the preimage."
+    };
+    loss.clone_into(&mut invoice.loss);
     invoices::keep(scope, invoice);
+    debt::charge(scope, invoice);
+    shares::accrue(scope, vend, vend.price_sats);
 }
 
 /// The vend ends: a payment that is still held for it, in `account`, goes back.
@@ -111,10 +133,14 @@ pub(crate) fn give_back(scope: &mut Scope<'_>, vend: &mut Vend, account: &str, w
 /// Nobody knows what the machine did: the payment goes back as soon as it can dispense no more.
 /// One that was reset may not know it, and carry out the order until that has run out.
 pub(crate) fn doubt(scope: &mut Scope<'_>, vend: &mut Vend, has_receipt: bool, why: &str) {
+    if held(vend).is_none() {
+        return;
+    }
+    doubts(scope).add(scope, keys::doubts(&vend.machine_id), vend.price_sats);
     let over_ms = vends::order_timeout_ms(vend);
     if has_receipt || over_ms <= scope.time_ms() {
         give_back(scope, vend, &books::held(vend), why);
-    } else if held(vend).is_some() {
+    } else {
         deadline::QUEUE.set(scope, &vend.id, Some(over_ms));
     }
 }

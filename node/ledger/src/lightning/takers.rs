@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::{LightningInvoice, LightningNode, LightningTerms, Refusal};
 
-use super::{debt, facts, keys};
+use super::{debt, facts, invoices, keys};
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::scope::Scope;
@@ -115,6 +115,9 @@ pub(crate) fn check(state: &dyn StateRead, terms: &LightningTerms) -> Result<u32
 /// Puts terms in force that [`check`] let pass.
 pub(crate) fn carry_out(scope: &mut Scope<'_>, terms: &LightningTerms) {
     let seat = check(scope, terms).expect("it was checked");
+    if terms.debt_sats_max == 0 {
+        invoices::withdraw_all(scope, seat);
+    }
     let node = LightningNode {
         id: terms.node.clone(),
         seat,
@@ -133,6 +136,7 @@ pub(super) fn realign(scope: &mut Scope<'_>) {
         .filter(|node| !scope.federation().has(node.seat))
         .collect();
     for node in gone {
+        invoices::withdraw_all(scope, node.seat);
         save(
             scope,
             LightningNode {

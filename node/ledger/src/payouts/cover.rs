@@ -29,6 +29,9 @@ fn owed(state: &dyn StateRead) -> (i64, i64) {
             sums.0 += credit;
         }
     }
+    // What Lightning only holds is still its payers' own.
+    let held = books::query::balances(state, books::LIGHTNING_HELD);
+    sums.0 -= held.iter().map(|one| one.balance_sats).sum::<i64>();
     sums
 }
 

@@ -29,6 +29,8 @@ use crate::{LightningError, backend::refused};
 const TICK: Duration = Duration::from_secs(2);
 /// Longest pause before a peer is called again; ldk-node does it once a minute.
 const REDIAL_MAX: Duration = Duration::from_secs(60);
+/// Longer than ldk-node waits for its own tasks.
+const STOP_MAX: Duration = Duration::from_secs(45);
 
 type End = Result<(), LightningError>;
 
@@ -47,10 +49,13 @@ pub fn run(signalled: impl FnOnce() + Send + 'static) -> End {
     io::stdin().read_line(&mut line).map_err(refused)?;
     let settings = serde_json::from_str(&line).map_err(refused)?;
     let (end, ended) = channel();
-    ends_with(&end, || {
-        io::copy(&mut io::stdin(), &mut io::sink())
-            .map(drop)
-            .map_err(refused)
+    let orphaned = end.clone();
+    thread::spawn(move || {
+        let _ = io::copy(&mut io::stdin(), &mut io::sink());
+        let _ = orphaned.send(Ok(()));
+        thread::sleep(STOP_MAX);
+        tracing::error!("Lightning does not stop in order, and makes way for the next start");
+        std::process::exit(1);
     });
     ends_with(&end, || {
         signalled();

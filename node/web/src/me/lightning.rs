@@ -54,12 +54,15 @@ fn stage(invoice: &LightningInvoice) -> Stage {
         InvoiceState::Returning | InvoiceState::Returned | InvoiceState::Closed => (
             Step::Over,
             "The invoice is over",
-            format!("Nothing has come by Lightning. {}", invoice.detail),
+            format!(
+                "{} If your wallet has paid it all the same, keep its proof of payment and ask an operator.",
+                invoice.detail
+            ),
         ),
         _ => (
             Step::Coming,
             "One moment",
-            format!("Your top-up of {sats} is on its way."),
+            format!("Your top-up of {sats} is being prepared."),
         ),
     };
     Stage {

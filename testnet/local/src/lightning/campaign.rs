@@ -6,7 +6,7 @@
 mod round;
 mod verdict;
 
-use std::{collections::BTreeMap, process::ExitCode, time::Instant};
+use std::{collections::BTreeMap, fs, process::ExitCode, time::Instant};
 
 use anyhow::{Context, Result};
 use clap::Args;
@@ -102,6 +102,12 @@ async fn play(
     .await?;
     cli.line(&format!("slots restock {slot} --added 9000"))
         .await?;
+    // So many uncertain vends would switch Lightning off for the day.
+    fs::write(
+        federation.dir().join("rules.toml"),
+        "[policy.money]\nheld_day_sats_max = 10000000\n",
+    )?;
+    cli.line("decisions propose-rules rules.toml").await?;
     Lightning::allow(federation, 100_000_000).await?;
     lightning.open(federation).await?;
     let mut campaign = Campaign {

@@ -77,7 +77,14 @@ fn the_books_hold_the_limit_holds_and_everything_ends() {
                 [what, how],
             );
             let node = it.taker();
-            assert!(node.debt_sats + node.held_sats <= LIMIT, "seed {seed}");
+            let late = vends
+                .iter()
+                .filter(|vend| it.invoice(vend).loss.contains("too late"))
+                .map(|_| PRICE);
+            assert!(
+                node.debt_sats + node.held_sats <= LIMIT + late.sum::<u64>(),
+                "seed {seed}"
+            );
         }
         for _ in 0..3 {
             it.wait(31 * 86_400_000);

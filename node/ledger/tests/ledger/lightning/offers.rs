@@ -185,3 +185,25 @@ fn by_the_released_rules_a_receipt_has_no_preimage() {
         without
     );
 }
+
+#[test]
+fn the_invoices_of_a_node_that_is_switched_off_or_gone_are_shown_no_more() {
+    for leaves in [false, true] {
+        let mut federation = taking(10_000);
+        let vend = federation.invoiced();
+        if leaves {
+            assert_eq!(
+                federation.says(
+                    SITE,
+                    "node.leave",
+                    &json!({"name": "node-0", "force": true})
+                ),
+                ""
+            );
+        } else {
+            propose(&mut federation, OPERATOR, Kind::Lightning(terms(0))).unwrap();
+        }
+        assert_eq!(federation.quote().lightning, None);
+        assert_eq!(federation.vend(&vend.id).bolt11(), None);
+    }
+}

@@ -85,7 +85,18 @@ fn a_can_without_its_payment_is_listed_until_an_operator_has_seen_it() {
             Outcome::Dispensed,
             if is_late { &vend.id } else { "another" },
         );
-        federation.assert_returning(&vend, Dispensed);
+        assert_eq!(
+            (
+                federation.state_of(&vend),
+                federation.invoice(&vend).state()
+            ),
+            (Dispensed, Returning)
+        );
+        assert_eq!(
+            (federation.balance(OWED), federation.balance("income:sales")),
+            (1500, -1500),
+            "the node may have kept the payment"
+        );
         federation.ends(&vend.id, false);
         assert!(federation.invoice(&vend).needs_operator() && federation.listed() == 1);
         assert_eq!(
@@ -152,4 +163,18 @@ fn what_is_paid_on_the_chain_as_well_is_credited() {
         ),
         (-1500, Returning)
     );
+}
+
+#[test]
+fn pulling_the_plug_gives_cans_only_up_to_the_cap_of_the_day() {
+    let mut federation = taking(10_000);
+    for _ in 0..=10_000 / PRICE {
+        let vend = federation.held_vend();
+        federation.finish(&vend, Outcome::Unknown);
+    }
+    assert_eq!(federation.quote().lightning, None);
+    assert!(federation.taker().declined.contains("uncertain"));
+    federation.wait(86_400_000);
+    federation.heartbeat(true);
+    federation.invoiced();
 }

@@ -55,7 +55,9 @@ impl Campaign<'_> {
             let has_can = pulsed.contains(&vend.sequence) && !one.jams;
             let end = judge(&vend, has_can, has_paid).with_context(|| format!("{vend:?}"))?;
             *ends.entry(end).or_default() += 1;
-            owed += i64::try_from(vend.lightning_sats)?;
+            if vend.state() == VendState::Dispensed {
+                owed += i64::try_from(vend.price_sats)?;
+            }
         }
         let (mut accounts, sum) = client.balances().await?;
         let mut expected = vec![
