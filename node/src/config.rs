@@ -12,7 +12,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use dctrl_effects::mail::MailConfig;
+use dctrl_effects::{biller::Biller, mail::MailConfig};
 use dctrl_settings::{Detours, Key, Kind, SettingsError};
 use serde::Deserialize;
 
@@ -60,6 +60,9 @@ pub struct Config {
     /// The mail server.
     #[serde(default)]
     pub mail: MailConfig,
+    /// The outside biller.
+    #[serde(default)]
+    pub biller: Biller,
     /// The bitcoin backend.
     pub chain: Chain,
     /// The Lightning node.
@@ -214,6 +217,9 @@ pub const SCHEMA: &[Key] = &[
     VAULT[6],
     VAULT[7],
     VAULT[8],
+    VAULT[9],
+    VAULT[10],
+    VAULT[11],
     CHAIN[0],
     CHAIN[1],
     CHAIN[2],

@@ -31,6 +31,7 @@ mod live;
 pub mod log_folder;
 mod machines;
 pub mod membership;
+mod office;
 pub mod opaque;
 mod pages;
 pub mod pipeline;

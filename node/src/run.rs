@@ -18,7 +18,6 @@ use dctrl_net::{
     zap::{AllowList, Zap},
 };
 use dctrl_store::{Options, Store};
-use dctrl_vault::Keeper;
 use thiserror::Error;
 use tokio::sync::{oneshot, watch};
 
@@ -37,6 +36,7 @@ use crate::{
     live::LiveViews,
     machines::Machines,
     membership::{Membership, MembershipError},
+    office::Office,
     pages::{Pages, PagesError},
     pipeline::{self, LedgerApplication, PipelineHandle, Publisher, Worth},
     previous,
@@ -203,7 +203,7 @@ struct Rooms {
     admission: Admission,
     api: ApiConfig,
     pages: Option<Pages>,
-    keeper: Option<Keeper>,
+    office: Option<Office>,
     effects: Effects,
     bus: Arc<Bus>,
     engine: Engine,
@@ -296,7 +296,7 @@ impl Node {
         Ok(Rooms {
             data: self.config.data.clone(),
             admission,
-            keeper: vault::start(&self.config, &mut gateway)?,
+            office: vault::start(&self.config, &self.identity, &mut gateway)?,
             gateway,
             api: self.api_config(),
             pages: Pages::new(&self.config)?,
@@ -428,6 +428,7 @@ impl Node {
             live: Arc::new(move || views.read()),
             window: Arc::new(move |events_max| pipeline.window(events_max)),
             seen: Arc::default(),
+            details: None,
             transactions: previous::reader(self.config.chain.clone()),
         }
     }
@@ -436,6 +437,7 @@ impl Node {
 impl Rooms {
     /// Opens the API, the last room.
     async fn serve(mut self) -> Result<Started, RunError> {
+        let keeper = self.office.as_ref().map(|office| office.vault.clone());
         let (stop_api, stopped) = oneshot::channel();
         let stopped = async {
             // A dropped sender asks for the same.
@@ -447,7 +449,7 @@ impl Rooms {
                 let identity = self.renewal.identity.clone();
                 Some(
                     pages
-                        .open(self.gateway.clone(), identity, self.keeper.clone())
+                        .open(self.gateway.clone(), identity, keeper.clone())
                         .await?,
                 )
             }
@@ -455,13 +457,14 @@ impl Rooms {
         };
         let progress = self.gateway.progress.clone();
         Ok(Started {
+            office: self.office.take().map(Office::start),
             hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
             disk_space: tokio::spawn(self.disk_space.clone().run()),
             control: tokio::spawn(control::run(
                 self.data.clone(),
                 self.gateway.store.clone(),
-                self.keeper.clone(),
+                keeper.clone(),
             )),
             scrub: tokio::spawn(scrub::run(self.gateway.store.clone(), self.damage.clone())),
             rooms: self,

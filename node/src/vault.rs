@@ -5,17 +5,21 @@ pub mod command;
 
 use std::{io, sync::Arc};
 
+use dctrl_access::Identity;
 use dctrl_api::Gateway;
+use dctrl_effects::biller::BillerError;
 use dctrl_effects::mail::{self, Mail, MailError, Mailer, Server};
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};
+use dctrl_subscriber::Health;
 use dctrl_vault::{
     Keeper, Kept, Secret, Vault,
     sign_in::{Letter, Outside},
 };
 use thiserror::Error;
+use tokio::runtime::Handle;
 
-use crate::{admission::wall_clock_ms, config::Config};
+use crate::{admission::wall_clock_ms, config::Config, office::Office};
 
 /// Why the settings make no vault.
 #[derive(Debug, Error)]
@@ -23,6 +27,9 @@ pub enum VaultError {
     /// The mail server.
     #[error(transparent)]
     Mail(#[from] MailError),
+    /// The outside biller.
+    #[error(transparent)]
+    Biller(#[from] BillerError),
     /// One setting is of no use without another.
     #[error("{0} needs {1}, too")]
     Needs(&'static str, &'static str),
@@ -34,6 +41,10 @@ pub enum VaultError {
 /// Checks the settings, and gives the mail server if there is one.
 pub(crate) fn check(config: &Config) -> Result<Option<Server>, VaultError> {
     let (has_mail, has_vault) = (!config.mail.host.is_empty(), config.vault.file.is_some());
+    let has_biller = !config.biller.url.is_empty();
+    if has_biller {
+        config.biller.check()?;
+    }
     for (is_set, name, is_there, needed) in [
         (
             config.vault.key_file.is_some(),
@@ -43,6 +54,13 @@ pub(crate) fn check(config: &Config) -> Result<Option<Server>, VaultError> {
         ),
         (has_mail, "mail.host", has_vault, "vault.file"),
         (has_mail, "mail.host", config.web.url.is_some(), "web.url"),
+        (has_biller, "biller.url", has_vault, "vault.file"),
+        (
+            has_biller,
+            "biller.url",
+            !config.biller.sites.is_empty(),
+            "biller.sites",
+        ),
     ] {
         if is_set && !is_there {
             return Err(VaultError::Needs(name, needed));
@@ -53,8 +71,13 @@ pub(crate) fn check(config: &Config) -> Result<Option<Server>, VaultError> {
 
 /// Starts it, and has the node's status tell of its troubles. A vault that stays sealed keeps no
 /// machine from selling.
-pub(crate) fn start(config: &Config, gateway: &mut Gateway) -> Result<Option<Keeper>, VaultError> {
-    let mailer = check(config)?.map(Mailer::start).transpose()?;
+pub(crate) fn start(
+    config: &Config,
+    identity: &Arc<Identity>,
+    gateway: &mut Gateway,
+) -> Result<Option<Office>, VaultError> {
+    let server = check(config)?;
+    let mailer = server.clone().map(Mailer::start).transpose()?;
     let Some(files) = config.vault.files() else {
         return Ok(None);
     };
@@ -74,16 +97,31 @@ pub(crate) fn start(config: &Config, gateway: &mut Gateway) -> Result<Option<Kee
         url: config.web.url.clone().unwrap_or_default(),
     };
     let keeper = Keeper::start(Kept::new(vault, around))?;
+    let (asked, health) = (keeper.clone(), Health::default());
+    gateway.details = Some(Arc::new(move |who, persons| {
+        Handle::current().block_on(
+            asked.ask(move |kept, now| kept.vault.unsealed()?.details(&who, &persons, now)),
+        )
+    }));
+    let office = Office::new(
+        config,
+        gateway.clone(),
+        Arc::clone(identity),
+        keeper.clone(),
+        server,
+        health.clone(),
+    );
     let (live, asked) = (Arc::clone(&gateway.live), keeper.clone());
     gateway.live = Arc::new(move || {
         let mut status = live();
         status.alerts.extend(asked.trouble());
+        status.alerts.extend(health.troubles());
         status
             .alerts
             .extend(mailer.as_ref().and_then(Mailer::trouble));
         status
     });
-    Ok(Some(keeper))
+    Ok(Some(office))
 }
 
 struct Around {

@@ -6,7 +6,8 @@
 //! ([`topic`]), which digests a machine's answers, an approval and a block name
 //! ([`order`], [`proposal`], [`receipt`]), what a new key signs ([`member_key`]), how many decimals a currency has
 //! ([`currency`]), by which number of rules a federation works ([`rules`]), how decimal numbers
-//! are read ([`decimal`]), what the roles at a [`site`] permit, and how messages look in JSON.
+//! are read ([`decimal`]), what the roles at a [`site`] permit, when a club's days begin
+//! ([`calendar`]), what a [`mail`] may say, and how messages look in JSON.
 //!
 //! Deliberately absent: any decision. Nothing here verifies a signature or
 //! knows a state.
@@ -14,15 +15,19 @@
 pub mod action;
 #[cfg(feature = "rpc")]
 pub mod bearer;
+pub mod calendar;
 pub mod claim;
 pub mod currency;
 pub mod decimal;
+mod dues;
 pub mod genesis;
 mod json;
 pub mod lightning;
+pub mod mail;
 pub mod member_key;
 pub mod order;
 mod payload;
+mod person;
 pub mod proposal;
 pub mod receipt;
 #[cfg(feature = "rpc")]

@@ -7,7 +7,7 @@
 //! ([`key_file`]). What a key may do is decided by the ledger, never here.
 //!
 //! [`scopes`] narrow a token, [`proxy`] binds one to each message, and [`seen`] knows what has
-//! come before. An [`invitation`] is a key that follows from a code.
+//! come before. An [`invitation`] is a key that follows from a code. Personal data is [`sealed`].
 //!
 //! Deliberately absent: verification of action signatures (the ledger does it
 //! under ZIP-215 rules, so that every node has one verdict), and any secret in
@@ -19,6 +19,7 @@ pub mod key_code;
 pub mod key_file;
 pub mod proxy;
 pub mod scopes;
+pub mod sealed;
 pub mod seen;
 pub mod token;
 

@@ -4,7 +4,9 @@ use std::{fmt, sync::Arc};
 
 use dctrl_access::seen::Seen;
 use dctrl_consensus::explain::Window;
-use dctrl_proto::v1::{Genesis, PayoutOrigin, PeerStatus, Refusal, SignedAction, Submitted};
+use dctrl_proto::v1::{
+    Genesis, PayoutOrigin, PeerStatus, Person, PersonalDetails, Refusal, SignedAction, Submitted,
+};
 use dctrl_store::Store;
 use tokio::sync::watch;
 
@@ -30,6 +32,11 @@ pub type ShowWindow = Arc<dyn Fn(usize) -> Result<Window, Refusal> + Send + Sync
 /// does not have all of them. Called on a blocking thread, a few at a time.
 pub type Transactions = Arc<dyn Fn(&[PayoutOrigin]) -> Result<Vec<Vec<u8>>, Refusal> + Send + Sync>;
 
+/// Opens personal data, and notes for whom; nothing where the node has no key to it. Called on a
+/// blocking thread.
+pub type Details =
+    Arc<dyn Fn(String, Vec<Person>) -> Result<Vec<Option<PersonalDetails>>, Refusal> + Send + Sync>;
+
 /// The handles through which the API sees its node.
 #[derive(Clone)]
 pub struct Gateway {
@@ -54,6 +61,8 @@ pub struct Gateway {
     pub transactions: Transactions,
     /// The tokens for one request that were shown, over whichever transport.
     pub seen: Arc<Seen>,
+    /// The node's vault, if it has one.
+    pub details: Option<Details>,
 }
 
 impl fmt::Debug for Gateway {

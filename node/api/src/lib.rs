@@ -14,6 +14,7 @@ mod acknowledge;
 mod asker;
 mod block;
 mod dag;
+mod details;
 mod follow;
 mod gateway;
 mod inputs;
@@ -31,8 +32,8 @@ mod status;
 
 pub use acknowledge::{ActionId, Question, acknowledge};
 pub use gateway::{
-    Expire, Gateway, Live, LiveStatus, NodeFacts, Progress, ShowWindow, Submit, Transactions,
-    Waiting,
+    Details, Expire, Gateway, Live, LiveStatus, NodeFacts, Progress, ShowWindow, Submit,
+    Transactions, Waiting,
 };
 pub use read::ReadError;
 pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve};

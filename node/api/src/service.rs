@@ -1,5 +1,6 @@
 //! The service of `node.proto`, a method each.
 
+mod clubs;
 mod reading;
 
 use std::{pin::Pin, sync::Arc};
@@ -12,14 +13,15 @@ use dctrl_ledger::{
 use dctrl_proto::{
     action::{ACTION_BYTES_MAX, action_id},
     v1::{
-        ActionBody, Balances, BlockReply, BusFrame, CallerReply, DagReply, FactsReply,
+        ActionBody, Balances, BlockReply, BusFrame, CallerReply, ClubReply, DagReply, FactsReply,
         FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest, GetBlockRequest,
-        GetCallerRequest, GetDagRequest, GetFacts, GetGenesisRequest, GetPayoutRequest,
-        GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, Invitation, JournalList,
-        ListNodesRequest, ListRequest, MachineList, MemberList, NodeList, PaymentList,
-        PayoutInputs, PayoutList, PayoutReply, ProductList, RefundList, RosterChain, RosterList,
-        SignedAction, Stage, Status as NodeStatus, SubmitReply, SubmitRequest, TabList, TabReply,
-        VendList, VendReply, dctrl_server::Dctrl,
+        GetCallerRequest, GetClubRequest, GetDagRequest, GetFacts, GetGenesisRequest,
+        GetMembershipRequest, GetPayoutRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
+        GetTabRequest, GetVendRequest, Invitation, JournalList, ListMembershipsRequest,
+        ListNodesRequest, ListRequest, MachineList, MemberList, MembershipList, MembershipReply,
+        NodeList, PaymentList, PayoutInputs, PayoutList, PayoutReply, ProductList, RefundList,
+        Report, RosterChain, RosterList, SignedAction, Stage, Status as NodeStatus, SubmitReply,
+        SubmitRequest, TabList, TabReply, VendList, VendReply, dctrl_server::Dctrl,
     },
 };
 use prost::Message;
@@ -51,6 +53,7 @@ pub struct Service {
     followers: Arc<Semaphore>,
     waiters: Arc<Semaphore>,
     lookups: Semaphore,
+    reports: Arc<Semaphore>,
     streams: Room,
     drafts: Drafts,
 }
@@ -67,6 +70,7 @@ impl Service {
             followers: Arc::new(Semaphore::new(limits::FOLLOWERS_MAX)),
             waiters: Arc::new(Semaphore::new(limits::WAITERS_MAX)),
             lookups: Semaphore::new(limits::LOOKUPS_MAX),
+            reports: Arc::new(Semaphore::new(1)),
             streams: Room::new(limits::FOLLOWERS_MAX, limits::FOLLOWERS_EACH_MAX),
             drafts: Drafts::default(),
         }
@@ -317,6 +321,32 @@ impl Dctrl for Service {
 
     async fn list_tabs(&self, request: Request<ListRequest>) -> Answer<TabList> {
         self.list_people("tab", request, money::tabs).await
+    }
+
+    async fn get_club(&self, request: Request<GetClubRequest>) -> Answer<ClubReply> {
+        let asker = self.asker_for("club", &request)?;
+        self.read_for(asker, move |snapshot, reader| {
+            Ok(query::club(snapshot, reader, request.get_ref())?)
+        })
+        .await
+    }
+
+    async fn get_membership(
+        &self,
+        request: Request<GetMembershipRequest>,
+    ) -> Answer<MembershipReply> {
+        self.membership(request).await
+    }
+
+    async fn list_memberships(
+        &self,
+        request: Request<ListMembershipsRequest>,
+    ) -> Answer<MembershipList> {
+        self.memberships(request).await
+    }
+
+    async fn get_report(&self, request: Request<GetReportRequest>) -> Answer<Report> {
+        self.report(request).await
     }
 
     async fn list_uncertain(&self, request: Request<ListRequest>) -> Answer<VendList> {

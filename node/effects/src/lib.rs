@@ -8,7 +8,7 @@
 //! - [`event_logger`]: keeps a hash-chained copy of everything,
 //! - [`deadlines`]: asks for a block when a deadline of the ledger has passed.
 //!
-//! [`mail`] follows nothing: it sends what it is handed.
+//! [`mail`] and [`biller`] follow nothing: they send what they are handed.
 //!
 //! Bitcoin has a crate of its own, `dctrl_chain`. Times are milliseconds since the
 //! Unix epoch, prices are hundredths of the currency for one bitcoin; there are no
@@ -17,6 +17,7 @@
 //! Deliberately absent: any decision about money or machines. An effect
 //! reports what it sees; the ledger counts the votes.
 
+pub mod biller;
 pub mod deadlines;
 pub mod event_logger;
 pub mod machine;

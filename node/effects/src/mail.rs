@@ -3,9 +3,11 @@
 //! A mail that the server does not take now is tried again, ever more rarely; one that it refuses
 //! is given up. Both are told to the operator until a mail goes out again.
 //!
-//! Deliberately absent: a disk. These mails hold codes, and are of use for minutes.
+//! Deliberately absent: a disk. These mails hold codes, and are of use for minutes. Those that the
+//! ledger [`owed`] go by a connection of their own, so no code waits for them.
 
 mod outbox;
+pub mod owed;
 
 use std::io;
 use std::net::IpAddr;
@@ -56,6 +58,8 @@ pub struct MailConfig {
     pub user: Option<String>,
     /// The sender.
     pub from: String,
+    /// The only clubs whose mail is sent; none for all.
+    pub sites: Vec<String>,
 }
 
 /// Why no mail can be sent with these settings.
@@ -135,11 +139,15 @@ impl Server {
         })
     }
 
-    fn prepare(&self, mail: &Mail<'_>) -> Option<Ready> {
+    fn connection(&self, password: Option<&str>) -> SmtpTransportBuilder {
         let mut transport = self.transport.clone();
-        if let Some((user, password)) = self.user.clone().zip(mail.password) {
+        if let Some((user, password)) = self.user.clone().zip(password) {
             transport = transport.credentials(Credentials::new(user, password.to_owned()));
         }
+        transport
+    }
+
+    fn prepare(&self, mail: &Mail<'_>) -> Option<Ready> {
         let unique: [u8; 16] = ring::rand::generate(&ring::rand::SystemRandom::new())
             .ok()?
             .expose();
@@ -154,7 +162,7 @@ impl Server {
             .subject(mail.subject)
             .header(ContentType::TEXT_PLAIN)
             .body(mail.text.to_owned());
-        Some((transport.build(), message.ok()?))
+        Some((self.connection(mail.password).build(), message.ok()?))
     }
 }
 

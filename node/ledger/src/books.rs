@@ -51,6 +51,14 @@ pub(crate) const RESERVED: &str = "liability:payout:";
 pub(crate) const LIABILITIES: &str = "liability:";
 /// Earned by dispensing.
 pub(crate) const SALES: &str = "income:sales";
+/// Billed as dues, less what was waived.
+pub(crate) const DUES: &str = "income:dues";
+/// Open dues, by member.
+pub(crate) const DUES_OWED: &str = "asset:dues:";
+/// Given for dues and not needed yet, by member.
+pub(crate) const DUES_CREDIT: &str = "liability:dues:";
+/// Dues that were paid to a club itself.
+pub(crate) const DUES_KEPT: &str = "expense:dues-kept";
 
 /// Of sales, what operators share.
 pub(crate) const SHARED: &str = "expense:shares";

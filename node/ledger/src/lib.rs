@@ -18,15 +18,20 @@ mod core;
 
 mod books;
 mod catalogue;
+mod clubs;
 mod decisions;
+mod dues;
 mod invitations;
 mod lightning;
 mod machines;
+mod mail;
 mod members;
 mod nodes;
 mod payments;
 mod payouts;
+mod persons;
 mod prices;
+mod reports;
 mod sites;
 mod tabs;
 mod tokens;
@@ -46,7 +51,7 @@ use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
-static FEATURES: [&core::feature::Feature; 15] = [
+static FEATURES: [&core::feature::Feature; 20] = [
     &books::FEATURE,
     &prices::FEATURE,
     &payments::FEATURE,
@@ -62,6 +67,11 @@ static FEATURES: [&core::feature::Feature; 15] = [
     &invitations::FEATURE,
     &tokens::FEATURE,
     &lightning::FEATURE,
+    &persons::FEATURE,
+    &clubs::FEATURE,
+    &dues::FEATURE,
+    &mail::FEATURE,
+    &reports::FEATURE,
 ];
 
 /// What all keys begin with.

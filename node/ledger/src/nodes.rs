@@ -48,13 +48,15 @@ pub(crate) use proposals::{
 pub(crate) use settle::{leave, renew, renewed_ms, staying};
 pub(crate) use upgrade::AHEAD_MAX;
 
+use std::collections::BTreeMap;
+
 use dctrl_proto::v1::{
     Genesis, Node, NodeApprove, NodeLeave, NodePropose, NodeRenew, NodeRoster, NodeUpgrade,
     NodeWithdraw, Refusal, RosterNode, TimeTick,
 };
 
 use crate::StateRead;
-use crate::core::caller::{Principal, hold_key};
+use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::feature::Feature;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
@@ -93,6 +95,20 @@ pub(crate) const FIRST_INCARNATION: u32 = 1;
 pub(crate) fn present(state: &dyn StateRead) -> NodeRoster {
     let number = tables::meta(state).roster_number;
     tables::read(state, &keys::roster(number)).expect("every roster is kept")
+}
+
+/// The names of the present nodes, by seat.
+pub(crate) fn names(state: &dyn StateRead) -> BTreeMap<u32, String> {
+    present(state)
+        .nodes
+        .iter()
+        .map(|one| (one.seat, row(one).name.clone()))
+        .collect()
+}
+
+/// The name of the node that has signed.
+pub(crate) fn name(state: &dyn StateRead, caller: &Caller) -> String {
+    names(state).remove(&caller.node()).unwrap_or_default()
 }
 
 fn found(scope: &mut Scope<'_>, genesis: &Genesis) {

@@ -142,8 +142,8 @@ pub(crate) fn top_up(state: &dyn StateRead, address_index: u32) -> Option<TopUp>
     tables::read(state, &keys::top_up(address_index))
 }
 
-/// Gives a member a fresh address.
-pub(crate) fn issue(scope: &mut Scope<'_>, member_id: &str) {
+/// A fresh address, whose payments go to a member's tab or dues. It is still to be told.
+pub(crate) fn address(scope: &mut Scope<'_>, member_id: &str, for_dues: bool) -> TopUp {
     let address_index = scope.take_address_index();
     let address = scope
         .wallet()
@@ -151,15 +151,22 @@ pub(crate) fn issue(scope: &mut Scope<'_>, member_id: &str) {
         .to_string();
     let top_up = TopUp {
         address_index,
-        address: address.clone(),
+        address,
+        for_dues,
         member_id: member_id.to_owned(),
         height: scope.height(),
         time_ms: scope.time_ms(),
     };
     scope.put(keys::top_up(address_index), &top_up);
+    top_up
+}
+
+/// Gives a member's tab a fresh address.
+pub(crate) fn issue(scope: &mut Scope<'_>, member_id: &str) {
+    let top_up = address(scope, member_id, false);
     let tab = Tab {
-        address,
-        address_index,
+        address: top_up.address.clone(),
+        address_index: top_up.address_index,
         address_used: false,
         ..tab(scope, member_id)
     };

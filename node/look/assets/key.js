@@ -198,6 +198,14 @@ function payload(form) {
 }
 
 /**
+ * What a form says, with its personal data sealed by the node.
+ * @param {{plain?: unknown}} body
+ */
+async function sealed(body) {
+  return body.plain ? await post("/me/seal", body) : body;
+}
+
+/**
  * Idempotency keys of what may have happened or not, by what was asked. Whoever asks for the
  * same again, because no answer came, gets it once.
  * @type {Map<string, string>}
@@ -272,7 +280,7 @@ async function submit(event) {
   if (form.dataset.busy) return;
   form.dataset.busy = "yes";
   try {
-    if (action) await act(action, payload(form));
+    if (action) await act(action, await sealed(payload(form)));
     else if (invitation) await join(invitation, member, named(form, "name"));
     else await post("/me/knock", await agreed("key", "", member));
     delete form.dataset.busy;

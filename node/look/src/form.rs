@@ -117,6 +117,15 @@ pub fn number(label: &str, name: &str) -> Markup {
     }
 }
 
+/// 0 to 100, with what it is now.
+#[must_use]
+pub fn percent(label: &str, name: &str, value: u32) -> Markup {
+    html! {
+        label { (label) input name=(name) type="number" inputmode="numeric" min="0" max="100" value=(value); }
+        (hidden(NUMBER, name))
+    }
+}
+
 /// One of some values, each with its words. The first one is chosen.
 #[must_use]
 pub fn choice(label: &str, name: &str, values: &[(&str, &str)]) -> Markup {

@@ -6,6 +6,7 @@
 //! - [`till`]: where the money goes, with its [`qr`] code,
 //! - [`form`]: what a reader's own key signs,
 //! - [`decisions`] and [`lightning`]: what operators decide, and what they owe, in words,
+//! - [`dues`], and the [`letter`]s about them; a [`report`], also as [`csv`],
 //! - [`money`] and [`accent`]: amounts, and a site's own colour.
 //!
 //! Markup is escaped by `maud`: what people have typed stays text.
@@ -14,14 +15,18 @@
 //! elsewhere.
 
 pub mod accent;
+pub mod csv;
 pub mod decisions;
+pub mod dues;
 pub mod form;
 pub mod goods;
 mod icon;
+pub mod letter;
 pub mod lightning;
 pub mod money;
 pub mod page;
 pub mod pictures;
 pub mod qr;
+pub mod report;
 pub mod stage;
 pub mod till;

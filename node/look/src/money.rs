@@ -1,7 +1,7 @@
 //! Amounts as people read them.
 
 use dctrl_proto::{
-    currency::decimals_of,
+    currency::{DECIMALS_MAX, decimals_of},
     v1::{FiatPrice, Product, Rate, product::Price},
 };
 
@@ -30,6 +30,18 @@ pub fn grouped(amount: u64) -> String {
         text.push(digit);
     }
     text
+}
+
+/// The sign of smallest units, the whole ones, and the rest with its point.
+pub(crate) fn parts(units: i64, decimals: u32) -> (&'static str, u64, String) {
+    let (size, decimals) = (units.unsigned_abs(), decimals.min(DECIMALS_MAX));
+    let one = 10_u64.pow(decimals);
+    let part = (decimals > 0).then(|| format!(".{:01$}", size % one, decimals as usize));
+    (
+        if units < 0 { "-" } else { "" },
+        size / one,
+        part.unwrap_or_default(),
+    )
 }
 
 /// `1.50 EUR`, `500 JPY`.

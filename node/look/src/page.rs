@@ -3,7 +3,10 @@
 use maud::{DOCTYPE, Markup, html};
 
 /// The one stylesheet.
-pub const STYLE: &str = include_str!("../assets/style.css");
+pub const STYLE: &str = concat!(
+    include_str!("../assets/style.css"),
+    include_str!("../assets/report.css")
+);
 /// What is live where scripts run. Everything works without it.
 pub const SCRIPT: &str = include_str!("../assets/live.js");
 /// Makes a browser's own key, and signs with it.

@@ -1,4 +1,4 @@
-//! Secrets and mail: the keys of `[vault]` and `[mail]`.
+//! Secrets, and who needs them: the keys of `[vault]`, `[mail]` and `[biller]`.
 
 use std::path::PathBuf;
 
@@ -30,8 +30,8 @@ impl Vault {
     }
 }
 
-/// The keys of both.
-pub(super) const KEYS: [Key; 9] = [
+/// The keys of all three.
+pub(super) const KEYS: [Key; 12] = [
     Key::optional(
         "vault.file",
         Kind::Path,
@@ -81,5 +81,20 @@ pub(super) const KEYS: [Key; 9] = [
         "mail.from",
         Kind::Text,
         "The sender, such as \"Mate <mate@example.org>\".",
+    ),
+    Key::optional(
+        "mail.sites",
+        Kind::TextList,
+        "The only clubs whose mail this node sends; else all that name it as a keeper.",
+    ),
+    Key::optional(
+        "biller.url",
+        Kind::Text,
+        "An outside biller that collects dues. Its token is `biller/token` in the vault.",
+    ),
+    Key::optional(
+        "biller.sites",
+        Kind::TextList,
+        "The clubs for which it is asked.",
     ),
 ];

@@ -11,7 +11,7 @@ use tokio::{sync::oneshot, task::JoinHandle};
 use super::{Rooms, RunError};
 use crate::{
     engine::EngineError,
-    pages,
+    office, pages,
     pipeline::PipelineError,
     stopping::{self, Shutdown},
 };
@@ -21,6 +21,7 @@ pub(super) struct Started {
     pub(super) rooms: Rooms,
     pub(super) stop_api: oneshot::Sender<()>,
     pub(super) api: Api,
+    pub(super) office: Option<office::Working>,
     pub(super) pages: Option<pages::Open>,
     pub(super) hints: JoinHandle<()>,
     pub(super) renewal: JoinHandle<()>,
@@ -62,6 +63,9 @@ impl Started {
     /// The phases of [`stopping`].
     pub(super) async fn stop(self) -> Result<(), RunError> {
         let mut shutdown = Shutdown::default();
+        if let Some(office) = self.office {
+            office.stop().await;
+        }
         let Rooms {
             gateway,
             admission,

@@ -1,9 +1,9 @@
 //! Keep secrets sealed, and open sessions for who knows a password.
 //!
 //! A [`Vault`] is one file under AES-256-GCM and an audit log beside it. It holds secrets by
-//! path, the leases by which programs read them, and the accounts of members who sign in at this
-//! node ([`sign_in`]). Nothing is answered before the log has it on disk. One thread touches all
-//! of that, and the others ask its [`Keeper`].
+//! path, the leases by which programs read them, the keys to personal data, and the accounts of
+//! members who sign in at this node ([`sign_in`]). Nothing is answered before the log has it on
+//! disk. One thread touches all of that, and the others ask its [`Keeper`].
 //!
 //! Times are seconds since the Unix epoch, and an argument.
 //!
@@ -11,6 +11,7 @@
 
 mod audit;
 mod cipher;
+mod data_keys;
 mod keeper;
 mod leases;
 mod lock;
@@ -20,6 +21,7 @@ pub mod sign_in;
 mod unsealed;
 mod vault;
 
+pub use data_keys::Custody;
 pub use keeper::{Keeper, Kept};
 pub use leases::{Granted, LeaseTerms, LeaseView};
 pub use lock::Locking;

@@ -13,6 +13,7 @@ use zeroize::Zeroizing;
 use crate::Secret;
 use crate::audit::Audit;
 use crate::cipher::{self, Key};
+use crate::data_keys::DataKeys;
 use crate::leases::Lease;
 use crate::lock::{Lock, Locking};
 use crate::secrets::{OPERATOR, Version};
@@ -61,6 +62,8 @@ pub(crate) struct Contents {
     pub(crate) leases: BTreeMap<String, Lease>,
     /// By member.
     pub(crate) accounts: BTreeMap<String, Account>,
+    #[serde(default)]
+    pub(crate) data_keys: DataKeys,
 }
 
 /// Strangers may be told of it, so only the node's log says where the file is.

@@ -1,7 +1,10 @@
 //! The desk: what needs an operator, copayer or staff now, each with what can be done.
 
 mod lightning;
+pub(crate) mod member;
+pub(crate) mod members;
 pub(crate) mod people;
+pub(crate) mod reports;
 
 use axum::{extract::RawQuery, response::Response};
 use dctrl_access::key_code;
@@ -42,9 +45,14 @@ fn require_desk(holder: &Holder) -> Result<(), Refusal> {
 /// The pages of the desk, of which one is shown.
 pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     let nodes = holder.caller.is_officer().then_some(("/chain", "Nodes"));
-    let pages = [("/desk", "To do"), ("/desk/people", "People")]
-        .into_iter()
-        .chain(nodes);
+    let pages = [
+        ("/desk", "To do"),
+        (members::HERE, "Members"),
+        ("/desk/people", "Sites"),
+        ("/desk/reports", "Reports"),
+    ]
+    .into_iter()
+    .chain(nodes);
     html! {
         nav aria-label=(TITLE) {
             @for (path, name) in pages {
@@ -65,7 +73,7 @@ fn rows() -> ListRequest {
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
     let facts = holder
-        .facts(&["decision", "rules", "site", "lightning."])
+        .facts(&["decision", "rules", "site", "lightning.", "club"])
         .await?;
     let status = holder
         .ask(GetStatusRequest {}, |to, it| to.get_status(it))
@@ -92,6 +100,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         @for payout in &payouts { (payout_to_approve(payout, &holder)) }
         @for open in &facts.open { (decision(open, &holder, &lines(open))) }
         (machines(&holder, &facts).await?)
+        (members::needs(&holder, &facts).await?)
     };
     let code = field(query.unwrap_or_default().as_bytes(), "code");
     let main = html! {

@@ -13,7 +13,7 @@ use dctrl_proto::{
     action::Description,
     site::is_office,
     v1::{
-        CallerReply, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
+        CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
         LightningInvoice, LightningNode, MachineView, Member, OpenDecision, Refusal, RefusalCode,
         SiteMember, bus_body::Event, dctrl_server::Dctrl,
     },
@@ -63,6 +63,16 @@ pub(crate) struct Facts {
     pub(crate) invitations: Vec<IssuedInvitation>,
     pub(crate) lightning: Vec<LightningNode>,
     pub(crate) invoices: Vec<LightningInvoice>,
+    pub(crate) clubs: Vec<Club>,
+}
+
+impl Facts {
+    pub(crate) fn name_of<'f>(&'f self, site_id: &'f str) -> &'f str {
+        self.sites
+            .iter()
+            .find(|site| site.id == site_id)
+            .map_or(site_id, |site| &site.name)
+    }
 }
 
 impl FromRequestParts<Arc<Shared>> for Visitor {
@@ -197,6 +207,7 @@ impl Holder {
                     Some(Event::Invitation(it)) => facts.invitations.extend(it.invitation),
                     Some(Event::LightningNode(it)) => facts.lightning.extend(it.node),
                     Some(Event::Invoice(it)) => facts.invoices.extend(it.invoice),
+                    Some(Event::Club(it)) => facts.clubs.push(it),
                     _ => {}
                 }
             }

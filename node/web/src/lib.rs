@@ -10,6 +10,7 @@
 //! - [`tray`]: prices that this node has asked for and nobody has paid,
 //! - [`me`]: a member's own page, for whoever shows a key ([`holder`]), and how a browser gets
 //!   one that counts ([`knock`]),
+//! - [`club`], [`details`] and [`opt_out`]: a membership, personal data, and less mail,
 //! - [`join`]: where an invitation leads,
 //! - [`sign_in`]: passwords, with a [`session`] for whose forms the node's vault will [`sign`],
 //! - [`desk`]: what needs an operator, copayer or staff now; [`chain`]: how the nodes are,
@@ -23,7 +24,9 @@ mod ask;
 mod buy;
 mod chain;
 mod checkout;
+mod club;
 mod desk;
+mod details;
 mod fault;
 mod holder;
 mod join;
@@ -32,6 +35,7 @@ mod knock;
 mod leases;
 mod live;
 mod me;
+mod opt_out;
 mod reference;
 mod sent;
 mod session;
@@ -65,6 +69,7 @@ use tokio::sync::watch;
 
 use fault::Fault;
 use knock::Knocks;
+pub use opt_out::opt_out_path;
 use tray::Tray;
 
 /// Pages that are told of changes at one time, in all and of one address.
@@ -136,6 +141,14 @@ pub fn router(site: Site) -> Router {
         .route("/desk", get(desk::page).post(sign::sent))
         .route("/desk/people", get(desk::people::page).post(sign::sent))
         .route("/desk/invite", get(desk::people::invite).post(sign::sent))
+        .route("/me/dues", get(me::membership::page).post(sign::sent))
+        .route("/me/details", get(details::page).post(sign::sent))
+        .route("/desk/members", get(desk::members::page))
+        .route(
+            "/desk/members/{member}",
+            get(desk::member::page).post(sign::sent),
+        )
+        .route("/desk/reports", get(desk::reports::page))
         .route("/chain", get(chain::page))
         .route_layer(from_fn_with_state(Arc::clone(&shared), session::carry));
     Router::new()
@@ -147,6 +160,8 @@ pub fn router(site: Site) -> Router {
         .route("/pay/{vend}/cancel", post(buy::cancel))
         .route("/pay/{vend}/play", post(buy::play))
         .route("/me/knock", post(knock::knock))
+        .route("/me/seal", post(details::seal_for_script))
+        .route(opt_out::ROUTE, get(opt_out::page).post(opt_out::sent))
         .route("/join/{code}", get(join::page).post(join::accept))
         .route("/chain/block/{height}", get(chain::block))
         .merge(for_members)

@@ -2,6 +2,7 @@
 
 mod keys;
 mod lightning;
+pub(crate) mod membership;
 
 use axum::{
     extract::{Path, RawQuery},
@@ -9,8 +10,8 @@ use axum::{
 };
 use dctrl_look::{form, money, qr, stage};
 use dctrl_proto::v1::{
-    GetTabRequest, LightningInvoice, ListRequest, Member, MemberStatus, OpenDecision, TabReply,
-    TabView, Vend, dctrl_server::Dctrl, decision::Kind,
+    GetTabRequest, LightningInvoice, ListRequest, Member, MemberStatus, OpenDecision, Refusal,
+    TabReply, TabView, Vend, dctrl_server::Dctrl, decision::Kind,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -37,7 +38,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         return Ok(holder.page("One more key", &keys::admit(&holder, &knock, then)));
     }
     let main = html! {
-        h1 { (member.name) }
+        h1 { @if member.name.is_empty() { (member.id) } @else { (member.name) } }
         p class="quiet" id="who" {
             (member.id)
             @for row in &holder.caller.sites { " · " (row.roles.join(", ")) " at " (row.site_id) }
@@ -45,7 +46,8 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         (standing(member))
         @if holder.has_desk() { div class="acts" { a class="act second" href="/desk" { "The desk" } } }
         @for open in recoveries(&holder, &member.id).await? { (objection(&open)) }
-        (tab(&holder, member).await?)
+        (membership::summary(&holder).await?)
+        (tab(&holder).await?)
         (bought(&holder, member).await?)
         (keys::devices(&holder))
         (keys::password(&holder).await)
@@ -98,13 +100,17 @@ fn objection(open: &OpenDecision) -> Markup {
     }
 }
 
-async fn tab(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
+async fn tab_of(holder: &Holder) -> Result<TabReply, Refusal> {
     let question = GetTabRequest {
-        member_id: member.id.clone(),
+        member_id: holder.member.id.clone(),
     };
     let ask = || holder.ask(question.clone(), |to, it| to.get_tab(it));
     let is_awaited = |reply: &TabReply| reply.invoice.iter().any(LightningInvoice::is_awaited);
-    let reply = holder.site().with_invoice(ask, is_awaited).await?;
+    holder.site().with_invoice(ask, is_awaited).await
+}
+
+async fn tab(holder: &Holder) -> Result<Markup, Fault> {
+    let reply = tab_of(holder).await?;
     let view = reply.tab.clone().unwrap_or_default();
     let address = view.tab.clone().unwrap_or_default();
     Ok(html! {

@@ -15,7 +15,10 @@ use maud::{Markup, html};
 use ring::digest::{SHA256, digest};
 use serde_json::Value;
 
-use crate::{Shared, ask::now_ms, buy::see, fault::Fault, sent::Sent, session::Session, sign_in};
+use crate::{
+    Shared, ask::now_ms, buy::see, details, fault::Fault, holder::Visitor, sent::Sent,
+    session::Session, sign_in,
+};
 
 /// For how long the forms of a page can be sent, milliseconds.
 const PAGE_LIFE_MS: u64 = 60 * 60 * 1000;
@@ -31,7 +34,7 @@ pub(crate) fn stamp() -> String {
     )
 }
 
-fn wanted(sent: &Sent) -> Result<(Unsigned, Value), Refusal> {
+async fn wanted(sent: &Sent, visitor: Visitor) -> Result<(Unsigned, Value), Refusal> {
     let old = || {
         Refusal::rule(
             RefusalCode::Invalid,
@@ -44,11 +47,17 @@ fn wanted(sent: &Sent) -> Result<(Unsigned, Value), Refusal> {
     let expires_at_ms = end.filter(|end| now_ms() < *end).ok_or_else(old)?;
     let body = form::payload(&sent.fields().collect::<Vec<_>>()).ok_or_else(old)?;
     let action = action::find(sent.text(form::ACTION))?;
-    let payload = action.payload_from_json(&body.to_string())?;
+    let signed = match visitor {
+        Visitor::Member(holder) if body.get(details::PLAIN).is_some() => {
+            details::seal(&holder, &body).await?
+        }
+        _ => body.clone(),
+    };
+    let payload = action.payload_from_json(&signed.to_string())?;
     let mut request_id = [0; REQUEST_ID_BYTES];
     let all = digest(
         &SHA256,
-        format!("{stamp} {} {body}", action.name).as_bytes(),
+        format!("{stamp} {} {signed}", action.name).as_bytes(),
     );
     request_id.copy_from_slice(&all.as_ref()[..REQUEST_ID_BYTES]);
     Ok((
@@ -67,6 +76,7 @@ pub(crate) async fn sent(
     State(shared): State<Arc<Shared>>,
     session: Option<Extension<Session>>,
     uri: Uri,
+    visitor: Visitor,
     sent: Sent,
 ) -> Result<Response, Fault> {
     let site = &shared.site;
@@ -79,7 +89,9 @@ pub(crate) async fn sent(
         );
         return Err(Fault::unpaid(refusal, "/sign-in"));
     };
-    let (wanted, body) = wanted(&sent).map_err(|refusal| Fault::unpaid(refusal, here))?;
+    let (wanted, body) = wanted(&sent, visitor)
+        .await
+        .map_err(|refusal| Fault::unpaid(refusal, here))?;
     let (action, code) = (wanted.action, sent.secret(CODE));
     let signed = match site
         .sign_in(move |it| it.sign(&refresh, wanted, code.expose()))

@@ -5,6 +5,7 @@
 //! JSON object: `ok`, `journey` and what was seen.
 
 mod browser;
+mod dues;
 mod found;
 mod kiosk;
 mod lan;
@@ -47,6 +48,8 @@ pub enum Name {
     Member,
     /// An invitation, a password and a code. Twins: a refresh token used twice; ten wrong passwords
     SignIn,
+    /// Invoice, reminder, lock, pay, unlock. Twins: a stale price locks nobody; a sender of mail dies
+    Dues,
     /// Four operators found a federation and sell. Twins: another genesis; a clock an hour off
     Found,
     /// Nodes of the last release are upgraded one by one. Twin: one operator never does
@@ -156,6 +159,9 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
 async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
     if name == Name::Lightning {
         return lightning::go(stage).await;
+    }
+    if name == Name::Dues {
+        return dues::go(stage).await;
     }
     let mailbox = match name {
         Name::SignIn => Some(sign_in::prepare(stage.federation).await?),

@@ -26,6 +26,7 @@ mod checks;
 mod clock;
 mod copayer_keys;
 mod disk;
+pub mod dues;
 mod engine;
 pub mod full;
 pub mod grid;

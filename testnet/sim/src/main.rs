@@ -26,7 +26,7 @@ const CELLS_PROGRESS_EVERY: u64 = 256;
 #[command(version)]
 struct Arguments {
     /// What is simulated: the core alone under a toy application and liars, or
-    /// the whole system, or payouts alone.
+    /// the whole system, or payouts or dues alone.
     #[arg(long, value_enum, default_value_t = WorldName::Core)]
     world: WorldName,
     /// In the whole system, how much is sold in each run.
@@ -35,6 +35,9 @@ struct Arguments {
     /// Payouts of the world of payouts; each run of 50 has a seed of its own.
     #[arg(long, default_value_t = 1_000)]
     payouts: u64,
+    /// Years of the world of dues, which has 500 members and the seed `--first`.
+    #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=50))]
+    years: u64,
     /// In the whole system, a kill at every named crash point for each seed.
     #[arg(long)]
     sweep: bool,
@@ -108,6 +111,7 @@ enum WorldName {
     Core,
     Full,
     Payouts,
+    Dues,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -178,6 +182,14 @@ fn main() -> anyhow::Result<()> {
         run_grid(&arguments)
     } else if arguments.world == WorldName::Payouts {
         run_payouts(&arguments)
+    } else if arguments.world == WorldName::Dues {
+        let (seed, years) = (arguments.first, arguments.years);
+        let counts = dctrl_sim::dues::run(seed, years, 500)?;
+        println!(
+            "{}",
+            serde_json::json!({"ok": true, "seed": seed, "years": years, "counts": counts})
+        );
+        Ok(())
     } else if arguments.planted {
         run_planted()
     } else if arguments.world == WorldName::Full {
@@ -315,6 +327,7 @@ fn run_grid(arguments: &Arguments) -> anyhow::Result<()> {
             WorldName::Core => GridWorld::ALL.to_vec(),
             WorldName::Full => vec![GridWorld::Full],
             WorldName::Payouts => vec![GridWorld::Payouts],
+            WorldName::Dues => anyhow::bail!("the world of dues has no grid"),
         },
         steps: arguments.steps.clone(),
         depths: if arguments.depths.is_empty() {

@@ -14,9 +14,11 @@ use crate::{
         block::BlockArgs,
         chain::ChainCommand,
         claim::ClaimCommand,
+        club::ClubCommand,
         dag::DagCommand,
         db::{DbCommand, LogCommand},
         decisions::DecisionsCommand,
+        dues::DuesCommand,
         events::EventsArgs,
         export::ExportCommand,
         facts::FactsArgs,
@@ -25,11 +27,13 @@ use crate::{
         key::KeyCommand,
         lightning::LightningCommand,
         machines::MachinesCommand,
+        mail::MailCommand,
         members::MembersCommand,
         nodes::NodesCommand,
         payments::PaymentsCommand,
         payout::PayoutCommand,
         products::ProductsCommand,
+        report::ReportArgs,
         sites::SitesCommand,
         slots::SlotsCommand,
         submit::AnyArgs,
@@ -62,9 +66,20 @@ pub enum Command {
     Status,
     /// What needs you now, and with which command
     Doctor,
-    /// Members and their roles
+    /// Members: their roles, and the records of clubs
     #[command(subcommand)]
     Members(MembersCommand),
+    /// A site whose members pay dues: its plans and rules
+    #[command(subcommand)]
+    Club(ClubCommand),
+    /// Invoices, and what pays them
+    #[command(subcommand)]
+    Dues(DuesCommand),
+    /// Mail to members: news, templates, bounces
+    #[command(subcommand)]
+    Mail(MailCommand),
+    /// Income, members, balances, aging, groups, stock, settlement
+    Report(ReportArgs),
     /// Sites, and who has which role there
     #[command(subcommand)]
     Sites(SitesCommand),

@@ -11,6 +11,7 @@
 
 pub mod args;
 pub mod claim;
+mod clubs;
 pub mod commands;
 pub mod config;
 pub mod context;
@@ -24,6 +25,7 @@ pub mod pages;
 mod prove;
 pub mod quote;
 mod rosters;
+mod sheets;
 pub mod standard;
 pub mod submit;
 pub mod table;
@@ -35,6 +37,11 @@ pub mod verify;
 
 use args::{Cli, Command};
 use clap::CommandFactory;
+use commands::{
+    action, actions, authproxy, balance, block, chain, club, dag, db, decisions, doctor, dues,
+    events, export, facts, federation, invitations, key, lightning, machines, mail, members,
+    payments, payout, products, report, sites, slots, status, tab, vend, vends, wallet,
+};
 use context::Context;
 use failure::Failure;
 use output::Output;
@@ -44,11 +51,6 @@ use output::Output;
 /// # Errors
 /// Why it did not do what it was asked.
 pub async fn run(cli: Cli) -> Result<(), Failure> {
-    use commands::{
-        action, actions, authproxy, balance, block, chain, claim, dag, db, decisions, doctor,
-        events, export, facts, federation, invitations, key, lightning, machines, members, nodes,
-        payments, payout, products, sites, slots, status, submit, tab, vend, vends, wallet,
-    };
     let global = cli.global;
     let asked = match cli.command {
         Command::Actions(args) => {
@@ -77,10 +79,14 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Status => status::run(context).await,
         Command::Doctor => doctor::run(context).await,
         Command::Members(command) => members::run(context, command).await,
+        Command::Club(command) => club::run(context, command).await,
+        Command::Dues(command) => dues::run(context, command).await,
+        Command::Mail(command) => mail::run(context, command).await,
+        Command::Report(args) => report::run(context, args).await,
         Command::Sites(command) => sites::run(context, command).await,
         Command::Invitations(command) => invitations::run(context, command).await,
         Command::Authproxy(command) => authproxy::run(context, command).await,
-        Command::Nodes(command) => nodes::run(context, command).await,
+        Command::Nodes(command) => commands::nodes::run(context, command).await,
         Command::Decisions(command) => decisions::run(context, command).await,
         Command::Products(command) => products::run(context, command).await,
         Command::Machines(command) => machines::run(context, command).await,
@@ -90,14 +96,14 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Payments(command) => payments::run(context, command).await,
         Command::Payout(command) => payout::run(context, command).await,
         Command::Tab(command) => tab::run(context, command).await,
-        Command::Claim(command) => claim::run(context, command).await,
+        Command::Claim(command) => commands::claim::run(context, command).await,
         Command::Export(command) => export::run(context, command).await,
         Command::Events(args) => events::run(context, args).await,
         Command::Facts(args) => facts::run(context, args).await,
         Command::Balance(args) => balance::run(context, args).await,
         Command::Block(args) => block::run(context, args).await,
         Command::Action(args) => action::run(context, args).await,
-        Command::Submit(args) => submit::run(context, args).await,
+        Command::Submit(args) => commands::submit::run(context, args).await,
         Command::Actions(_)
         | Command::Key(_)
         | Command::Testnet(_)

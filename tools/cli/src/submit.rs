@@ -50,6 +50,16 @@ pub struct SubmitArgs {
 }
 
 impl SubmitArgs {
+    /// For a command with many actions: each has a request id of its own.
+    pub(crate) fn usual() -> Self {
+        Self {
+            wait: Wait::Final,
+            timeout: 20,
+            request_id: None,
+            fresh: false,
+        }
+    }
+
     /// These arguments with a request id that stays, and when it was made:
     /// for payloads that name a time, which a repeated request must not change.
     #[must_use]

@@ -31,8 +31,15 @@ impl Table {
     /// Adds a row with one cell for each heading.
     pub fn row<const N: usize>(&mut self, cells: [String; N]) {
         assert_eq!(N, self.headings.len(), "a row fills every column");
+        self.cells(cells.into_iter());
+    }
+
+    /// The same where a node says how many there are.
+    pub fn cells(&mut self, cells: impl Iterator<Item = String>) {
         // A line break or an escape code in a member's name must not reach the terminal.
-        self.rows.push(cells.map(|cell| printable(&cell)).to_vec());
+        let mut row: Vec<String> = cells.map(|cell| printable(&cell)).collect();
+        row.resize(self.headings.len(), String::new());
+        self.rows.push(row);
     }
 
     fn line(&self, f: &mut fmt::Formatter<'_>, cells: &[String], widths: &[usize]) -> fmt::Result {

@@ -189,7 +189,7 @@ pub(crate) fn journey(place: &Place, arguments: &[String]) -> Result<()> {
     }
     let axe = setup::browser::install(place)?;
     build::federation(place, Profile::Development, Driver::Testnet)?;
-    become_program(&mut journeying(place, &axe, arguments))
+    become_program(&mut journeying(place, &axe, arguments)?)
 }
 
 /// The journey on which nobody sees a page.
@@ -202,13 +202,27 @@ pub(crate) fn founding(place: &Place) -> Command {
     command
 }
 
-/// The command that goes on a journey with pages.
-pub(crate) fn journeying<A: AsRef<OsStr>>(place: &Place, axe: &Path, arguments: &[A]) -> Command {
+/// The command that goes on a journey with pages; what only that journey needs is fetched.
+///
+/// # Errors
+/// Where that cannot be had.
+pub(crate) fn journeying<A: AsRef<OsStr>>(
+    place: &Place,
+    axe: &Path,
+    arguments: &[A],
+) -> Result<Command> {
     let mut command = driver(place, Profile::Development);
     command.arg("journey").args(arguments);
     command.arg("--axe").arg(axe);
     command.arg("--pictures").arg(place.target.join("journeys"));
-    command
+    let is = |name: &str| arguments.iter().any(|one| one.as_ref() == name);
+    if is("dues") {
+        setup::needed_clock()?;
+    }
+    if is("dues") || is("sign-in") {
+        command.env("DCTRL_SMTP", setup::mail::install(place)?);
+    }
+    Ok(command)
 }
 
 fn driver(place: &Place, profile: Profile) -> Command {

@@ -113,6 +113,8 @@ enum Extra {
     Schemathesis,
     /// Fetch what journeys need: Debian's Chromium, and axe.
     Browser,
+    /// Fetch Exim, the mail server of journeys, into the cache folder.
+    Mail,
 }
 
 #[derive(Debug, Subcommand)]
@@ -221,6 +223,7 @@ fn fetch(place: &Place, extra: &Extra) -> anyhow::Result<()> {
         Extra::Grpc => setup::python::GRPC.install(place).map(drop),
         Extra::Hwi => setup::python::HWI.install(place).map(drop),
         Extra::Schemathesis => setup::python::SCHEMATHESIS.install(place).map(drop),
+        Extra::Mail => setup::mail::install(place).map(drop),
         Extra::Browser => setup::browser::install(place).map(drop),
     }
 }

@@ -6,6 +6,7 @@
 pub(crate) mod bitcoind;
 pub(crate) mod browser;
 pub(crate) mod electrum;
+pub(crate) mod mail;
 pub(crate) mod python;
 pub(crate) mod released;
 mod rocksdb;
@@ -73,18 +74,26 @@ pub(crate) fn packages() -> Result<()> {
     packages_of(&NEEDS)
 }
 
-/// What gives one operator of a journey a wrong clock. Without it the journey
-/// leaves that out, and says so.
+/// What gives a node of a journey a wrong clock. Without it `found` leaves that out, and
+/// says so; `dues` cannot do without.
 const CLOCK: Need = Need {
     package: "libfaketime",
-    why: "shows one process a wrong clock, on the journey `found`",
+    why: "shows a process a wrong clock, on the journeys `found` and `dues`",
 };
 
 /// Installs [`CLOCK`] where that can be done.
 pub(crate) fn clock() {
-    if let Err(error) = packages_of(&[CLOCK]) {
+    if let Err(error) = needed_clock() {
         say(&format!("all clocks will be right: {error:#}"));
     }
+}
+
+/// Installs [`CLOCK`].
+///
+/// # Errors
+/// As [`packages`].
+pub(crate) fn needed_clock() -> Result<()> {
+    packages_of(&[CLOCK])
 }
 
 /// Installs what makes and tries a package.
@@ -163,9 +172,13 @@ fn parse_installed(text: &str) -> BTreeSet<String> {
         .collect()
 }
 
-fn install(packages: &[&str]) -> Result<()> {
+fn update() -> Result<()> {
     execute(apt_get().arg("update").arg("--quiet"))
-        .context("apt-get update failed: is this machine online?")?;
+        .context("apt-get update failed: is this machine online?")
+}
+
+fn install(packages: &[&str]) -> Result<()> {
+    update()?;
     execute(
         apt_get()
             .args(["install", "--yes", "--quiet", "--no-install-recommends"])

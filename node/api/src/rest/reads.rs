@@ -4,9 +4,10 @@ use std::{future::Future, pin::Pin, sync::Arc};
 
 use axum::http::HeaderMap;
 use dctrl_proto::v1::{
-    GetActionRequest, GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetDagRequest,
-    GetFacts, GetGenesisRequest, GetPayoutRequest, GetRosterChain, GetStatusRequest, GetTabRequest,
-    GetVendRequest, ListNodesRequest, ListRequest, dctrl_server::Dctrl,
+    GetActionRequest, GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetClubRequest,
+    GetDagRequest, GetFacts, GetGenesisRequest, GetMembershipRequest, GetPayoutRequest,
+    GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest,
+    ListMembershipsRequest, ListNodesRequest, ListRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -65,6 +66,10 @@ pub(super) const READS: &[Read] = reads! {
     "/payments" ListPayments ListRequest list_payments;
     "/tabs" ListTabs ListRequest list_tabs;
     "/tabs/{member_id}" GetTab GetTabRequest get_tab;
+    "/clubs/{site_id}" GetClub GetClubRequest get_club;
+    "/clubs/{site_id}/memberships" ListMemberships ListMembershipsRequest list_memberships;
+    "/memberships/{member_id}" GetMembership GetMembershipRequest get_membership;
+    "/reports/{kind}" GetReport GetReportRequest get_report;
     "/refunds" ListRefunds ListRequest list_refunds;
     "/payouts" ListPayouts ListRequest list_payouts;
     "/payouts/{id}" GetPayout GetPayoutRequest get_payout;

@@ -334,6 +334,7 @@ fn gateway(
         }),
         expire: Arc::new(|_| {}),
         seen: Arc::default(),
+        details: None,
         progress,
         live: Arc::new(|| LiveStatus {
             round: 77,

@@ -3,6 +3,7 @@
 //! Ids carry only letters, digits and `-`, so that none can escape the
 //! segment of the key or topic it is put into.
 
+use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::Refusal;
 
 use crate::core::refuse::{ensure, invalid};
@@ -37,6 +38,22 @@ pub(crate) fn id_or_none(field: &str, value: &str) -> Result<(), Refusal> {
         Ok(())
     } else {
         id(field, value)
+    }
+}
+
+/// A day, such as `2027-01-31`.
+pub(crate) fn day(field: &str, value: &str) -> Result<(), Refusal> {
+    ensure(Day::parse(value).is_some(), || {
+        invalid("day.format", field, "A day is written like 2027-01-31.")
+    })
+}
+
+/// A day, or nothing.
+pub(crate) fn day_or_none(field: &str, value: &str) -> Result<(), Refusal> {
+    if value.is_empty() {
+        Ok(())
+    } else {
+        day(field, value)
     }
 }
 

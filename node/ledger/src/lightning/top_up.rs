@@ -1,4 +1,4 @@
-//! Invoices whose payment is credited to a tab.
+//! Invoices whose payment is credited to a tab, or pays dues.
 
 use dctrl_proto::v1::InvoiceState::Claiming;
 use dctrl_proto::v1::LightningInvoice;
@@ -6,7 +6,7 @@ use dctrl_proto::v1::LightningInvoice;
 use super::{debt, invoices, keys, takers};
 use crate::core::scope::Scope;
 use crate::tabs::purse::{self, Purse};
-use crate::{StateRead, books};
+use crate::{StateRead, books, dues};
 
 /// The largest top-up that a node takes now.
 #[must_use]
@@ -32,6 +32,15 @@ pub(super) fn hold(scope: &mut Scope<'_>, invoice: &mut LightningInvoice) {
 pub(super) fn end(scope: &mut Scope<'_>, invoice: &LightningInvoice, claimed: bool) {
     if claimed {
         debt::take(scope, invoice);
+        if invoice.for_dues {
+            return dues::money::receive(
+                scope,
+                &invoice.id,
+                books::TOP_UPS,
+                &invoice.member_id,
+                invoice.sats,
+            );
+        }
         let tab = Purse::tab(&invoice.member_id);
         purse::give(
             scope,

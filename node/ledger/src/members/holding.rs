@@ -2,12 +2,12 @@
 
 use dctrl_proto::v1::Member;
 
-use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::members::{facts, find, keys};
+use crate::{StateRead, dues};
 
 /// Most keys of one member.
 pub(crate) const KEYS_MAX: usize = 16;
@@ -16,6 +16,7 @@ pub(crate) const KEYS_MAX: usize = 16;
 pub(crate) fn all_keys(member: &Member) -> impl Iterator<Item = &Vec<u8>> {
     [&member.key]
         .into_iter()
+        .filter(|key| !key.is_empty())
         .chain(member.keys.iter().map(|one| &one.key))
 }
 
@@ -31,12 +32,18 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
     }
     let stays = member.keys.iter().any(|one| one.key == before.key);
     let replaced: &[u8] = if stays { &[] } else { &before.key };
-    hold_key(scope, &who, replaced, &member.key);
+    if !member.key.is_empty() {
+        hold_key(scope, &who, replaced, &member.key);
+    }
     for further in &member.keys {
         hold_key(scope, &who, &[], &further.key);
     }
     scope.put(keys::member(&member.id), &member);
+    let is_same = before.status == member.status;
     scope.tell(facts::member(member));
+    if !is_same {
+        dues::review(scope, &before.id);
+    }
 }
 
 /// Each key of each member leads to that member.

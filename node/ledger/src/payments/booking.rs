@@ -15,7 +15,7 @@ use crate::core::scope::Scope;
 use crate::tabs;
 use crate::tabs::purse::{self, Purse};
 use crate::vends::{at_stake_sats, is_open, leave_queue, note, step};
-use crate::{books, lightning};
+use crate::{books, dues, lightning};
 
 /// Payments listed in a vend's record; more are counted all the same.
 const LISTED_MAX: usize = 64;
@@ -72,7 +72,10 @@ pub(super) fn follow(
 /// counts when it is deep, and never before.
 pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &mut Payment) {
     let purse = Purse::tab(&payment.member_id);
-    if payment.booked {
+    if tabs::top_up(scope, payment.address_index).is_some_and(|one| one.for_dues) {
+        payment.booked |= is_deep(scope.policy(), payment);
+        dues::chain::follow(scope, &reference(payment), before, payment);
+    } else if payment.booked {
         let (from, to) = (account(before.state()), account(payment.state()));
         moved(scope, &purse, payment, from, to);
     } else if is_deep(scope.policy(), payment) {

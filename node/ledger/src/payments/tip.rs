@@ -9,7 +9,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::votes::Federation;
 use crate::payments::{self, facts, keys};
-use crate::payouts;
+use crate::{dues, payouts};
 
 /// Takes in a node's best block.
 pub(crate) fn observe_tip(scope: &mut Scope<'_>, vote: ChainVote) {
@@ -61,6 +61,7 @@ fn tell(scope: &mut Scope<'_>, tip: &ChainTip) {
         conclude(scope, payment);
     }
     payouts::tip_moved(scope);
+    dues::chain::tip_moved(scope);
 }
 
 #[cfg(test)]

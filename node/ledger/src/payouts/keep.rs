@@ -7,11 +7,11 @@ use dctrl_proto::v1::{
 use super::{
     STEPS_MAX, awaits, coins, current, expiry, is_over, money, rules, source, standing, version_of,
 };
-use crate::StateRead;
 use crate::core::refuse::not_found;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::payouts::{facts, keys};
+use crate::{StateRead, mail};
 
 /// The payout with this id.
 ///
@@ -45,6 +45,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
     }
     expiry::schedule(scope, &payout);
     source::follow(scope, &payout);
+    mail::officers::payout_changed(scope, before.as_ref(), &payout);
     let silent = |payout: &Payout| Payout {
         votes: Vec::new(),
         ..payout.clone()

@@ -56,8 +56,13 @@ fn cut(shares: &[Share], sats: u64) -> Vec<u64> {
 /// A sale is shared.
 pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: u64) {
     let site = machines::find(scope, &vend.machine_id).map_or(String::new(), |one| one.site);
+    accrue_at(scope, &site, &vend.id, "shares of a sale", sats);
+}
+
+/// What a site has earned is shared.
+pub(crate) fn accrue_at(scope: &mut Scope<'_>, site: &str, reference: &str, text: &str, sats: u64) {
     let owed: Vec<(String, u64)> = {
-        let shares = of_site(scope.view().genesis, &site);
+        let shares = of_site(scope.view().genesis, site);
         let parts = cut(shares, sats);
         let member = |share: &Share| share.member_id.clone();
         shares.iter().map(member).zip(parts).collect()
@@ -67,9 +72,9 @@ pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: u64) {
     let accounts: Vec<String> = owed.iter().map(|(id, _)| books::share(id)).collect();
     let parts = accounts.iter().zip(&owed);
     postings.extend(parts.map(|(account, (_, sats))| (account.as_str(), -books::signed(*sats))));
-    books::post(scope, &vend.id, "shares of a sale", &postings);
+    books::post(scope, reference, text, &postings);
     for (member_id, sats) in owed {
-        lightning::debt::set_off(scope, &vend.id, &member_id, sats);
+        lightning::debt::set_off(scope, reference, &member_id, sats);
     }
 }
 

@@ -80,6 +80,15 @@ pub(crate) fn welcome(scope: &mut Scope<'_>, operator_id: &str, member_id: &str)
     }
 }
 
+/// Who was a member at a site is a guest there, and still at home.
+pub(crate) fn make_guest(scope: &mut Scope<'_>, site_id: &str, member_id: &str) {
+    let mut row = with(scope, site_id, member_id, &["guest".to_owned()]);
+    if let Some(at) = row.roles.iter().position(|role| role == "member") {
+        row.roles.remove(at);
+        save(scope, row);
+    }
+}
+
 /// Refuses a row that would leave a site without an operator, or a member with too many sites.
 pub(crate) fn require_fit(state: &dyn StateRead, row: &SiteMember) -> Result<(), Refusal> {
     let SiteMember {

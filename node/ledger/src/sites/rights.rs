@@ -28,6 +28,18 @@ pub(crate) fn has(
     permits(&roles(state, member_id, site_id), permission)
 }
 
+/// The members who have a permission at a site.
+pub(crate) fn holders(
+    state: &dyn StateRead,
+    site_id: &str,
+    permission: Permission,
+) -> BTreeSet<String> {
+    let rows = lineage(state, site_id).flat_map(|site| people::at(state, &site.id));
+    rows.filter(|row| permits(&row.roles, permission))
+        .map(|row| row.member_id)
+        .collect()
+}
+
 /// Whether a member has a permission at any site.
 pub(crate) fn has_somewhere(
     state: &dyn StateRead,

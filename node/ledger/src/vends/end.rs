@@ -10,6 +10,7 @@ use crate::core::money::{self, DAY_MS};
 use crate::core::scope::Scope;
 use crate::core::spent::Cap;
 use crate::lightning::sale;
+use crate::mail::officers;
 use crate::payouts::shares;
 use crate::tabs::purse::{self, Purse};
 use crate::vends::keys;
@@ -56,6 +57,7 @@ pub(crate) fn uncertain(scope: &mut Scope<'_>, vend: &mut Vend, has_receipt: boo
     books::transfer(scope, &vend.id, "uncertain", &from, &to, sats);
     sale::doubt(scope, vend, has_receipt, reason);
     step(scope, vend, Uncertain, reason);
+    officers::vend_uncertain(scope, vend);
 }
 
 /// An operator decides an uncertain vend.

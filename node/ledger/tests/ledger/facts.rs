@@ -57,6 +57,9 @@ fn name(event: &Event) -> Option<String> {
         }
         Event::Site(it) => it.site?.id,
         Event::Role(it) => it.member.map(|row| row.site_id + "/" + &row.member_id)?,
+        Event::Club(it) => it.site_id,
+        Event::Membership(it) => it.member_id,
+        Event::Dues(it) => it.id,
         Event::Slot(it) => it.slot?.slot,
         Event::Proposal(it) => hex::encode(it.proposal?.digest),
         Event::Tab(it) => it.tab?.tab?.member_id,

@@ -7,6 +7,7 @@ mod address;
 mod answers;
 mod catalogue;
 mod claims;
+mod clubs;
 mod common;
 mod deadlines;
 mod decisions;

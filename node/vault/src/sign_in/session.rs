@@ -32,8 +32,9 @@ const BROWSER_GRACE: u64 = 20;
 const REFRESHES_FREE: u64 = 20;
 /// What is signed without the second factor: a member's own business within the key's limits,
 /// and the daily work at a machine. Any other action asks for it, also one that is added later.
-const EVERYDAY: [&str; 11] = [
+const EVERYDAY: [&str; 12] = [
     "claim.redeem",
+    "dues.pay",
     "key.revoke",
     "lightning.dismiss",
     "lightning.top_up",

@@ -5,6 +5,7 @@
     reason = "this is test code, outside a test module"
 )]
 
+mod data_keys;
 mod leases;
 mod member;
 mod sealed;

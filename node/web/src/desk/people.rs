@@ -224,6 +224,7 @@ pub(crate) async fn invite(
                 key: key.to_vec(),
                 site_id: named("site").unwrap_or_default(),
                 roles: named("role").into_iter().collect(),
+                member_id: named("member").unwrap_or_default(),
                 uses: number("uses"),
                 expires_at_ms: when::in_days(number("days").into()),
                 ..Invitation::default()
@@ -244,7 +245,8 @@ pub(crate) async fn invite(
 fn terms(invitation: &Invitation) -> Markup {
     html! {
         p {
-            @if invitation.uses == 1 { "One person" } @else { (invitation.uses) " people" }
+            @if !invitation.member_id.is_empty() { (invitation.member_id) }
+            @else if invitation.uses == 1 { "One person" } @else { (invitation.uses) " people" }
             " can join with its link, as " strong { (gives(invitation)) } ". It ends "
             (when::time(invitation.expires_at_ms)) "."
         }

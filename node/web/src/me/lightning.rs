@@ -5,7 +5,7 @@ use dctrl_look::{
     stage::{Stage, Step},
     till,
 };
-use dctrl_proto::v1::{InvoiceState, LightningInvoice, Tab, TabReply};
+use dctrl_proto::v1::{InvoiceState, LightningInvoice, TabReply};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -15,12 +15,12 @@ use crate::ask::now_ms;
 pub(super) fn top_up(reply: &TabReply, stands_still: bool) -> Markup {
     let tab = reply.tab.as_ref().and_then(|view| view.tab.as_ref());
     html! {
-        @if let Some(invoice) = &reply.invoice {
+        @if let Some(invoice) = reply.invoice.as_ref().filter(|it| !it.for_dues) {
             @let stage = stage(invoice);
             div id="top-up" {
                 (stage.mark())
                 p { (stage.sentence) }
-                @if stage.step == Step::Pay { (bill(invoice, tab)) }
+                @if stage.step == Step::Pay { (bill(invoice, tab.map_or("", |tab| &tab.address))) }
                 @if stands_still && !stage.step.is_end() { a class="act third" href="/me" { "Look again" } }
             }
         }
@@ -73,11 +73,10 @@ fn stage(invoice: &LightningInvoice) -> Stage {
 }
 
 /// With the member's address, for wallets without Lightning.
-fn bill(invoice: &LightningInvoice, tab: Option<&Tab>) -> Markup {
-    let address = tab.map_or("", |tab| &tab.address);
+pub(super) fn bill(invoice: &LightningInvoice, address: &str) -> Markup {
     let uri = money::unified(address, invoice.sats, Some(&invoice.bolt11));
     html! {
-        (qr::code(&money::scanned(&uri), "The top-up as a QR code for a bitcoin wallet"))
+        (qr::code(&money::scanned(&uri), "The invoice as a QR code for a bitcoin wallet"))
         p { a class="act second" id="wallet" href=(uri) { "Open wallet" } }
         (till::invoice(&invoice.bolt11))
     }

@@ -1,4 +1,4 @@
-//! The first node's vault, as its operator uses it.
+//! A node's vault, as its operator uses it.
 
 use std::{process::Stdio, time::Duration};
 
@@ -9,17 +9,22 @@ use super::Federation;
 use crate::wait::within;
 
 impl Federation {
-    /// What `dctrl-node vault` prints for these words, with `input` typed.
+    /// What `dctrl-node vault` prints at the first node for these words, with `input` typed.
     ///
     /// # Errors
     /// What it says where it fails.
     pub async fn vault(&self, words: &str, input: &str) -> Result<String> {
+        self.vault_of(0, words, input).await
+    }
+
+    /// The same at any node.
+    pub(crate) async fn vault_of(&self, node: usize, words: &str, input: &str) -> Result<String> {
         let mut command = Command::new(self.programs().node());
         command
             .arg("vault")
             .args(words.split(' '))
             .arg("--config")
-            .arg(self.node_dir(0).join("node.toml"));
+            .arg(self.node_dir(node).join("node.toml"));
         command
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())

@@ -200,6 +200,11 @@ impl Clock {
 
     /// For `env`, in front of a command: `nsenter` with its options follows.
     fn words(&self) -> Vec<std::ffi::OsString> {
+        [self.variables(), vec!["nsenter".into()]].concat()
+    }
+
+    /// What `env` sets for it.
+    pub(super) fn variables(&self) -> Vec<std::ffi::OsString> {
         let mut words = Vec::new();
         if let Self::Ahead(seconds, file) = self {
             let mut preload = std::ffi::OsString::from("LD_PRELOAD=");
@@ -208,7 +213,6 @@ impl Clock {
             words.push(format!("FAKETIME={seconds:+}").into());
             words.push("FAKETIME_DONT_FAKE_MONOTONIC=1".into());
         }
-        words.push("nsenter".into());
         words
     }
 }

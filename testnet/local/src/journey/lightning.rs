@@ -85,6 +85,8 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("The operator tops up by Lightning, and settles at the desk");
     let office = studio.browser(PHONE).await?;
     let owed_sats = settle(federation, lightning, &office).await?;
+    story.step("The operator pays dues by Lightning");
+    dues(federation, lightning, &office).await?;
     office.close().await?;
     story.step("The operator closes the channel, and takes the coins out");
     close(federation, lightning).await?;
@@ -169,13 +171,36 @@ async fn settle(
     Ok(before)
 }
 
+async fn dues(federation: &Federation, lightning: &Lightning, office: &Browser<'_>) -> Result<()> {
+    for line in [
+        "sites set lab",
+        "club set lab --keepers alpha",
+        "club plan lab full --price 700 --pro-rata false",
+        "members enrol lab operator --plan full",
+        "members end operator",
+    ] {
+        federation.cli().line(line).await?;
+    }
+    office
+        .open(&format!("{}me/dues", federation.pages_url(0)))
+        .await?;
+    office.touch("#by-lightning").await?;
+    office.read("#wallet").await?;
+    office.look("lightning-dues").await?;
+    lightning
+        .wallet
+        .run(&["pay", &office.link("#wallet").await?])
+        .await?;
+    office.shows("700 sats have come").await
+}
+
 async fn close(federation: &Federation, lightning: &Lightning) -> Result<()> {
     let (site, bitcoind) = (&lightning.site, federation.chain()?.bitcoind()?);
     let status = site.run(&["status"]).await?;
     site.run(&["close", &text(&status["status"]["channels"][0]["id"])?[..8]])
         .await?;
-    // What it was funded with, all cans but the one that was not claimed, and the top-ups.
-    let all = 100_000 + (TIMED + 3) * 1500 + 900;
+    // What it was funded with, all cans but the one that was not claimed, top-ups and dues.
+    let all = 100_000 + (TIMED + 3) * 1500 + 900 + 700;
     until(
         LIMIT,
         format!("{all} sats in the node's wallet"),

@@ -1,60 +1,116 @@
-//! A mail server on this computer that wants a password, is not ready the first time, and keeps
-//! what it gets.
+//! A real mail server on this computer: Exim, which wants STARTTLS and a password, keeps what it
+//! gets and relays nothing.
+//!
+//! `gone@…` is refused with 550, and each `later@…` is put off once with 451.
 
-use std::time::Duration;
+mod queue;
 
-use anyhow::{Context, Result};
-use tokio::{
-    io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
-    net::{TcpListener, TcpStream},
+use std::{
+    env, fs,
+    net::Ipv4Addr,
+    os::unix::fs::{MetadataExt, PermissionsExt, chown},
+    path::Path,
+    process::Command,
+    time::Duration,
 };
 
-use crate::wait::within;
+use anyhow::{Context, Result};
+use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
+use tempfile::TempDir;
 
-pub(super) const USER: &str = "node";
+use crate::{
+    ports::{Ports, free_ports},
+    process::Process,
+    wait::until,
+};
+
+const USER: &str = "node";
 pub(super) const PASSWORD: &str = "postage";
-/// Both, as SMTP says them.
-const SIGN_IN: &str = "AUTH PLAIN AG5vZGUAcG9zdGFnZQ==";
 
-/// It answers while somebody waits for a mail.
+/// User and group of the server where we are root, which Exim refuses as its user.
+const NOBODY: u32 = 65_534;
+
+/// How long the server may take to start, and a mail to come.
+const PATIENCE: Duration = Duration::from_secs(60);
+
+/// One mail to one recipient, decoded. Lines end with `\n`, and what the mail lacks is empty.
+#[derive(Clone, Debug)]
+pub(super) struct Letter {
+    /// As the envelope says.
+    pub(super) to: String,
+    /// Without its angle brackets.
+    pub(super) message_id: String,
+    pub(super) subject: String,
+    pub(super) text: String,
+    pub(super) html: String,
+    /// Headers and body, not decoded.
+    pub(super) raw: String,
+}
+
+/// The server ends, and its folder goes, when this is dropped.
 pub(super) struct Mailbox {
-    listener: TcpListener,
-    is_ready: bool,
+    server: Process,
+    folder: TempDir,
+    ports: Ports,
+    /// How many letters [`Self::next`] has passed.
+    seen: usize,
 }
 
 impl Mailbox {
+    /// Starts the program that `DCTRL_SMTP` names, and waits until it listens.
     pub(super) async fn open() -> Result<Self> {
+        let program = env::var_os("DCTRL_SMTP")
+            .context("DCTRL_SMTP names no mail server: go by `cargo xtask journey`")?;
+        let folder = tempfile::Builder::new().prefix("dctrl-mail-").tempdir()?;
+        let (home, ports) = (folder.path(), free_ports()?);
+        // The server's user may not reach root's cache folder.
+        fs::copy(&program, home.join("exim"))
+            .with_context(|| format!("no mail server at {}", program.display()))?;
+        certify(home)?;
+        configure(home, ports.base())?;
+        let mut server = Process::start("the mail server", &command(home)?, &home.join("log"))?;
+        until(PATIENCE, "the mail server", async || {
+            server.must_live()?;
+            let log = fs::read_to_string(home.join("mainlog"))?;
+            Ok(log.contains("listening for SMTP").then_some(()))
+        })
+        .await?;
         Ok(Self {
-            listener: TcpListener::bind("127.0.0.1:0").await?,
-            is_ready: false,
+            server,
+            folder,
+            ports,
+            seen: 0,
         })
     }
 
-    pub(super) fn port(&self) -> Result<u16> {
-        Ok(self.listener.local_addr()?.port())
+    /// The section of a `node.toml`; [`PASSWORD`] belongs in the vault.
+    pub(super) fn settings(&self) -> String {
+        format!(
+            "[mail]\nhost = '{}'\nport = {}\nsecurity = 'starttls'\nauthority = '{}'\n\
+             user = '{USER}'\nfrom = 'Mate <mate@example.org>'\n",
+            Ipv4Addr::LOCALHOST,
+            self.ports.base(),
+            self.folder.path().join("authority.pem").display()
+        )
     }
 
-    /// The next mail with these words, with its lines joined as quoted-printable has broken them.
+    /// All that was accepted so far, in order, and twice what came twice.
+    pub(super) fn all(&self) -> Result<Vec<Letter>> {
+        queue::read(self.folder.path())
+    }
+
+    /// The text of the next mail with these words.
     pub(super) async fn next(&mut self, words: &str) -> Result<String> {
-        let coming = async {
-            loop {
-                let (mut stream, _) = self.listener.accept().await?;
-                if !std::mem::replace(&mut self.is_ready, true) {
-                    stream.write_all(b"421 later\r\n").await?;
-                    continue;
-                }
-                // A sender that has waited too long comes again.
-                let mail = receive(stream).await.unwrap_or_default();
-                if mail.contains(words) {
-                    return Ok(mail.replace("=\n", "").replace("=3D", "="));
+        until(PATIENCE, format!("the mail {words:?}"), async || {
+            self.server.must_live()?;
+            for letter in self.all()?.into_iter().skip(self.seen) {
+                self.seen += 1;
+                if letter.subject.contains(words) || letter.text.contains(words) {
+                    return Ok(Some(letter.text));
                 }
             }
-        };
-        within(
-            Duration::from_secs(60),
-            format!("the mail {words:?}"),
-            coming,
-        )
+            Ok(None)
+        })
         .await
     }
 
@@ -66,28 +122,66 @@ impl Mailbox {
     }
 }
 
-async fn receive(mut stream: TcpStream) -> Result<String> {
-    let (read, mut write) = stream.split();
-    let mut lines = BufReader::new(read).lines();
-    let (mut mail, mut is_known) = (String::new(), false);
-    write.write_all(b"220 here\r\n").await?;
-    while let Some(line) = lines.next_line().await? {
-        is_known |= line == SIGN_IN;
-        let answer = match line.get(..4).unwrap_or_default() {
-            "EHLO" => "250-here\r\n250 AUTH PLAIN\r\n",
-            "QUIT" => break,
-            _ if !is_known => "530 sign in\r\n",
-            "AUTH" => "235 welcome\r\n",
-            "DATA" => {
-                write.write_all(b"354 go on\r\n").await?;
-                while let Some(line) = lines.next_line().await?.filter(|line| line != ".") {
-                    mail += &(line + "\n");
-                }
-                "250 taken\r\n"
-            }
-            _ => "250 good\r\n",
-        };
-        write.write_all(answer.as_bytes()).await?;
+impl Drop for Mailbox {
+    fn drop(&mut self) {
+        // Each connection has a process of its own.
+        self.server.kill_all();
     }
-    Ok(mail)
+}
+
+/// rcgen's certificates are valid from 1975 on, so also for a node whose clock is set back.
+fn certify(home: &Path) -> Result<()> {
+    let mut authority = CertificateParams::default();
+    authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+    authority
+        .distinguished_name
+        .push(DnType::CommonName, "Mail");
+    let authority = CertifiedIssuer::self_signed(authority, KeyPair::generate()?)?;
+    let key = KeyPair::generate()?;
+    let server = CertificateParams::new([Ipv4Addr::LOCALHOST.to_string()])?;
+    let server = server.signed_by(&key, &authority)?;
+    fs::write(home.join("authority.pem"), authority.pem())?;
+    fs::write(home.join("server.pem"), server.pem() + &key.serialize_pem())?;
+    Ok(())
+}
+
+fn configure(home: &Path, port: u16) -> Result<()> {
+    let text = format!(
+        "FOLDER = {}\nPORT = {port}\nUSER = {USER}\nPASSWORD = {PASSWORD}\n{}",
+        home.display(),
+        include_str!("mailbox/exim.conf")
+    );
+    Ok(fs::write(home.join("exim.conf"), text)?)
+}
+
+/// Hands the folder to the server's user; the command that runs Exim as that user.
+fn command(home: &Path) -> Result<Command> {
+    let mut command = Command::new("setpriv");
+    let ours = fs::metadata("/proc/self")?;
+    let (user, group) = if ours.uid() == 0 {
+        command.args([format!("--reuid={NOBODY}"), format!("--regid={NOBODY}")]);
+        // A change of user makes the kernel forget that the process ends with us.
+        command.args(["--clear-groups", "--pdeathsig=keep"]);
+        (NOBODY, NOBODY)
+    } else {
+        (ours.uid(), ours.gid())
+    };
+    // Exim does not start without a user of this name.
+    let account = format!("Debian-exim:x:{user}:{group}::/:/bin/false\n");
+    fs::write(home.join("passwd"), account)?;
+    fs::write(home.join("group"), format!("Debian-exim:x:{group}:\n"))?;
+    for file in fs::read_dir(home)? {
+        chown(file?.path(), Some(user), Some(group))?;
+    }
+    fs::set_permissions(home, fs::Permissions::from_mode(0o700))?;
+    chown(home, Some(user), Some(group))?;
+    command
+        .arg(home.join("exim"))
+        // In the foreground, and without a socket for queue runners.
+        .args(["-bdf", "-oY", "-C"])
+        .arg(home.join("exim.conf"))
+        .env("LD_PRELOAD", "libnss_wrapper.so")
+        .env("NSS_WRAPPER_PASSWD", home.join("passwd"))
+        .env("NSS_WRAPPER_GROUP", home.join("group"));
+    Ok(command)
 }

@@ -31,10 +31,8 @@ pub(super) async fn prepare(federation: &Federation) -> Result<Mailbox> {
         federation.node_dir(0).join("node.toml"),
     );
     let mail = format!(
-        "[mail]\nhost = '127.0.0.1'\nport = {}\nsecurity = 'none'\nuser = '{}'\n\
-         from = 'Mate <mate@example.org>'\n\n[web]\nurl = '{}'",
-        mailbox.port()?,
-        mailbox::USER,
+        "{}\n[web]\nurl = '{}'",
+        mailbox.settings(),
         federation.pages_url(0)
     );
     fs::write(&file, fs::read_to_string(&file)?.replace("[web]", &mail))?;
@@ -127,18 +125,16 @@ async fn join(phone: &Browser<'_>, link: &str) -> Result<()> {
         .await
 }
 
-async fn choose_password(browser: &Browser<'_>, id: &str) -> Result<()> {
+async fn choose_password(browser: &Browser<'_>, id: &str, address: &str) -> Result<()> {
     browser.write("[name=member_id]", id).await?;
     browser.write("[name=password]", PASSWORD).await?;
-    browser
-        .write("[name=address]", &format!("{id}@example.org"))
-        .await
+    browser.write("[name=address]", address).await
 }
 
 /// Bob's app, and his recovery codes.
 async fn set_up(phone: &Browser<'_>) -> Result<(totp_rs::Totp, Vec<String>)> {
     phone.touch("#set-up").await?;
-    choose_password(phone, "bob").await?;
+    choose_password(phone, "bob", "bob@example.org").await?;
     phone.look("sign-in-new").await?;
     phone.touch("#begin").await?;
     phone.read("#here").await?;

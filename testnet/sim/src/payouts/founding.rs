@@ -18,7 +18,7 @@ use super::plan::Plan;
 use crate::copayer_keys::Keys;
 
 /// When the genesis was made.
-pub(super) const START_MS: u64 = 1_800_000_000_000;
+pub(crate) const START_MS: u64 = 1_800_000_000_000;
 /// How long an action may wait for its order.
 const ACTION_LIFE_MS: u64 = 120_000;
 /// Up to here one approval suffices.
@@ -41,7 +41,7 @@ const FEE_BPS_MAX: u32 = 9_000;
 
 /// Who acts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Party {
+pub(crate) enum Party {
     Node(usize),
     Copayer(usize),
     Operator,
@@ -57,7 +57,7 @@ pub(super) struct Founding {
 }
 
 /// Every signature holds.
-pub(super) struct Trusted;
+pub(crate) struct Trusted;
 
 impl Signatures for Trusted {
     fn hold(&self, claims: &[Claim<'_>]) -> Vec<bool> {
@@ -73,7 +73,7 @@ fn member_id(member: usize) -> String {
     format!("member{member}")
 }
 
-fn key(party: Party) -> Vec<u8> {
+pub(crate) fn key(party: Party) -> Vec<u8> {
     let (kind, number) = match party {
         Party::Node(seat) => (1, seat),
         Party::Copayer(number) => (2, number),
@@ -132,7 +132,7 @@ impl Founding {
     }
 }
 
-fn member(id: String, party: Party, role: &str) -> Member {
+pub(crate) fn member(id: String, party: Party, role: &str) -> Member {
     Member {
         name: id.clone(),
         id,
@@ -143,7 +143,7 @@ fn member(id: String, party: Party, role: &str) -> Member {
     }
 }
 
-fn node(seat: usize) -> Node {
+pub(crate) fn node(seat: usize) -> Node {
     let endpoint = |port: u16| format!("tcp://192.0.2.{}:{port}", seat + 1);
     let mut curve_key = vec![0x63; 32];
     curve_key[0] = u8::try_from(seat).unwrap_or(u8::MAX);
@@ -157,7 +157,7 @@ fn node(seat: usize) -> Node {
     }
 }
 
-fn policy() -> Policy {
+pub(crate) fn policy() -> Policy {
     Policy {
         quote_ms: 600_000,
         order_ms: 30_000,

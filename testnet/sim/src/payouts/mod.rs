@@ -21,7 +21,7 @@ mod backend;
 mod campaign;
 mod checks;
 mod copayers;
-mod founding;
+pub(crate) mod founding;
 mod grid;
 mod liars;
 mod net;

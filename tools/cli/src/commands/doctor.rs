@@ -3,6 +3,7 @@
 
 use dctrl_proto::{
     action::Payload,
+    site::{Permission, permits},
     v1::{
         CallerReply, GetCallerRequest, GetStatusRequest, ListRequest, PayoutState, SlotRestock,
         Vend, VendResolve,
@@ -10,8 +11,8 @@ use dctrl_proto::{
 };
 use serde::Serialize;
 
-use super::{decisions, sites};
-use crate::{context::Context, failure::Failure, table::printable, text::sats};
+use super::{club, decisions, sites};
+use crate::{clubs, context::Context, failure::Failure, table::printable, text::sats};
 
 /// Rows of each list that are looked at.
 const ROWS: u32 = 1000;
@@ -46,6 +47,7 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
     }
     needs.extend(machines(context, caller.as_ref()).await?);
     needs.extend(losses(context).await?);
+    needs.extend(of_clubs(context, &caller.unwrap_or_default()).await?);
     context.out.show(&needs, |needs| words(needs))
 }
 
@@ -70,6 +72,20 @@ async fn alerts(context: &Context) -> Result<Vec<Need>, Failure> {
         .await?
         .reply;
     Ok(status.alerts.into_iter().map(|one| need(one, "")).collect())
+}
+
+async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {
+    let mut needs = Vec::new();
+    for row in caller
+        .sites
+        .iter()
+        .filter(|row| permits(&row.roles, Permission::Read))
+    {
+        if let Some((_, reply)) = clubs::if_any(clubs::club(context, &row.site_id, &[]).await)? {
+            needs.extend(club::needs(&reply).map(|what| need(what, "")));
+        }
+    }
+    Ok(needs)
 }
 
 async fn decided(context: &Context) -> Result<Vec<Need>, Failure> {

@@ -4,13 +4,13 @@
 //! moved meanwhile, where a list is longer than can be read, or where the lists
 //! do not reconcile.
 
-mod csv;
 mod reconcile;
 mod tables;
 
 use std::{io::IsTerminal, time::Duration};
 
 use clap::{Args, Subcommand, ValueEnum};
+use dctrl_look::csv::Dialect;
 use dctrl_proto::{
     status::to_status,
     v1::{
@@ -27,7 +27,6 @@ use crate::{
     failure::Failure,
     nodes::{Client, QUERY_TIMEOUT},
 };
-use csv::{Dialect, Separator};
 use tables::{table, timed};
 
 /// How long one node may take to show all its books.
@@ -75,6 +74,27 @@ pub enum Format {
     Json,
 }
 
+/// What stands between two cells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Separator {
+    /// `,`
+    Comma,
+    /// `;`, which Excel expects in languages that write 1,5
+    Semicolon,
+    /// A tab
+    Tab,
+}
+
+impl Separator {
+    pub(crate) fn sign(self) -> char {
+        match self {
+            Self::Comma => ',',
+            Self::Semicolon => ';',
+            Self::Tab => '\t',
+        }
+    }
+}
+
 /// Everything, read at one height.
 #[derive(Default, Serialize)]
 struct Books {
@@ -106,7 +126,7 @@ pub async fn run(context: &mut Context, command: ExportCommand) -> Result<(), Fa
     } else {
         let dialect = Dialect {
             spreadsheet: args.format == Format::Spreadsheet,
-            separator: args.separator,
+            separator: args.separator.sign(),
         };
         if !dialect.spreadsheet && is_kept_by_a_person() {
             eprintln!("to open this with Excel or LibreOffice, add --format spreadsheet");

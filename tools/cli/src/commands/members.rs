@@ -1,5 +1,9 @@
 //! `dctrl members`
 
+mod export;
+mod import;
+mod records;
+
 use clap::{Subcommand, ValueEnum};
 use dctrl_proto::v1::{Member, MemberList, MemberSet, MemberStatus, MemberSuspend};
 
@@ -50,6 +54,9 @@ pub enum MembersCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
+    /// A club's records.
+    #[command(flatten)]
+    Records(Box<records::RecordsCommand>),
 }
 
 /// What a member may do.
@@ -95,6 +102,7 @@ impl From<StatusArg> for MemberStatus {
 /// A refusal, or no node.
 pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), Failure> {
     match command {
+        MembersCommand::Records(command) => records::run(context, *command).await,
         MembersCommand::List(page) => {
             let answer = context
                 .nodes
@@ -116,6 +124,11 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
             submit,
         } => {
             let known = find_row!(context.nodes, list_members, members, |one| one.id == id);
+            if known.as_ref().is_some_and(|one| one.key.is_empty()) {
+                let message =
+                    format!("{id} gets a key first, by `dctrl invitations make --for {id}`");
+                return Err(Failure::usage("member.key", message));
+            }
             let mut member = known.unwrap_or_else(|| Member {
                 id: id.clone(),
                 name: id.clone(),

@@ -415,6 +415,18 @@ impl dctrl_server::Dctrl for Script {
     async fn list_tabs(&self, _: Request<ListRequest>) -> Answer<TabList> {
         unscripted()
     }
+    async fn get_club(&self, _: Request<GetClubRequest>) -> Answer<ClubReply> {
+        unscripted()
+    }
+    async fn get_membership(&self, _: Request<GetMembershipRequest>) -> Answer<MembershipReply> {
+        unscripted()
+    }
+    async fn list_memberships(&self, _: Request<ListMembershipsRequest>) -> Answer<MembershipList> {
+        unscripted()
+    }
+    async fn get_report(&self, _: Request<GetReportRequest>) -> Answer<Report> {
+        unscripted()
+    }
     async fn list_uncertain(&self, _: Request<ListRequest>) -> Answer<VendList> {
         unscripted()
     }

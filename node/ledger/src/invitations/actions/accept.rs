@@ -1,10 +1,12 @@
 //! `invitation.accept`: become a member, or get further roles.
 
 use dctrl_proto::member_key::{invitation_id, invitation_proof_bytes};
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     FederationPart, InvitationAccept, Member, MemberStatus, Refusal, SiteMember,
 };
 
+use crate::clubs;
 use crate::core::caller::{Caller, Principal, limits};
 use crate::core::keys::text;
 use crate::core::refuse::{denied, ensure, exists, unauth};
@@ -13,7 +15,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids, public_key, signatures, tables};
 use crate::invitations::{self, ACCEPTED, issue};
 use crate::members::{self, all_keys};
-use crate::sites::people;
+use crate::sites::{people, rights};
 
 /// Who somebody is afterwards.
 pub(crate) struct Joined {
@@ -28,9 +30,28 @@ fn accepted(caller: &Caller, member_id: &str) -> Vec<u8> {
     )
 }
 
-fn newcomer(view: &View<'_>, accept: &InvitationAccept) -> Result<Member, Refusal> {
+/// Whether the invitation gives a member whom a club has listed their first key: it names them,
+/// and is of somebody who looks after that club's people.
+fn is_first_key(view: &View<'_>, caller: &Caller, member: &Member) -> bool {
+    let issued = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
+    let site_id = clubs::site_of(view.state, &member.id);
+    member.key.is_empty()
+        && member.status() == MemberStatus::Active
+        && member.roles == ["member"]
+        && issued
+            .invitation
+            .is_some_and(|one| one.member_id == member.id)
+        && rights::has(view.state, &issued.made_by, &site_id, Permission::People)
+}
+
+fn newcomer(
+    view: &View<'_>,
+    caller: &Caller,
+    accept: &InvitationAccept,
+) -> Result<Member, Refusal> {
     ensure(
-        members::find(view.state, &accept.member_id).is_none(),
+        members::find(view.state, &accept.member_id)
+            .is_none_or(|one| is_first_key(view, caller, &one)),
         || {
             exists(
                 "member.id",
@@ -102,7 +123,7 @@ impl Action for InvitationAccept {
             },
         )?;
 
-        let mut member = known.map_or_else(|| newcomer(view, self), Ok)?;
+        let mut member = known.map_or_else(|| newcomer(view, caller, self), Ok)?;
         if invitation.operator && !member.roles.iter().any(|role| role == "operator") {
             member.roles.push("operator".to_owned());
         }

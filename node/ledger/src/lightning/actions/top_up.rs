@@ -9,7 +9,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::lightning::{invoices, keys, takers, top_up};
 use crate::sites::people;
-use crate::tabs;
+use crate::{clubs, tabs};
 
 /// Invoices, not satoshi, of one member within an hour: each is kept for ever.
 const ASKED: Cap = Cap {
@@ -27,6 +27,9 @@ impl Action for LightningTopUp {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let (state, member_id) = (view.state, caller.member_id()?);
+        if self.for_dues {
+            clubs::require_billed(state, member_id)?;
+        }
         tabs::has_room(state, member_id, self.sats)?;
         ensure(
             ASKED.allows(state, &keys::asked(member_id), view.time_ms, 1),
@@ -58,6 +61,7 @@ impl Action for LightningTopUp {
             seat: node.seat,
             operator_id: node.operator_id,
             sats: self.sats,
+            for_dues: self.for_dues,
             expires_at_ms: view.time_ms + u64::from(view.policy().quote_ms),
             state: InvoiceState::AwaitsNode.into(),
             ..LightningInvoice::default()

@@ -1,14 +1,14 @@
 //! `member.leave`: a member with whom all is settled goes.
 
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::{MemberLeave, MemberStatus, Refusal, SiteMember};
+use dctrl_proto::v1::{MemberLeave, MemberStatus, Membership, Refusal, SiteMember};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::people;
-use crate::{members, tabs};
+use crate::{clubs, members, tabs};
 
 impl Action for MemberLeave {
     /// The member at their sites, without roles.
@@ -30,6 +30,16 @@ impl Action for MemberLeave {
             },
         )?;
         let id = caller.member_id()?;
+        let is_free = |one: Membership| one.standing().has_ended() && one.open.is_empty();
+        ensure(
+            clubs::membership(view.state, id).ok().is_none_or(is_free),
+            || {
+                precond(
+                    "member.club",
+                    "Your club membership has to end first, with each invoice paid.",
+                )
+            },
+        )?;
         let tab = tabs::view(view.state, id);
         ensure(tab.balance_sats == 0 && tab.debt_sats == 0, || {
             let message = "Your tab is not at zero: pay what you owe, and have the rest paid \

@@ -3,6 +3,7 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Site, SiteRemove};
 
+use crate::clubs;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
@@ -30,6 +31,7 @@ impl Action for SiteRemove {
             .filter(|row| row.member_id != own);
         let left: Vec<String> = machines
             .map(|id| format!("machine {id}"))
+            .chain(clubs::find(state, &site.id).map(|_| "the records of its club".to_owned()))
             .chain(below.map(|one| format!("site {}", one.id)))
             .chain(others.map(|row| format!("member {}", row.member_id)))
             .collect();

@@ -21,7 +21,7 @@ use crate::machines::sellable;
 use crate::prices::rates;
 use crate::sites::rights;
 use crate::vends::{self, keys, quotes};
-use crate::{lightning, members, tabs};
+use crate::{clubs, lightning, members, tabs};
 
 /// What was found out about the sale.
 pub(crate) struct Plan {
@@ -82,6 +82,7 @@ impl Action for VendQuote {
         let price_sats = price_sats(view, &product)?;
         if self.from_tab {
             own_tab(caller, &self.member_id)?;
+            clubs::require_unlocked(view.state, &self.member_id)?;
             members::limits::require(view, caller, price_sats)?;
             tabs::can_spend(view.state, &self.member_id, price_sats)?;
         }

@@ -65,7 +65,15 @@ fn the_books_hold_the_limit_holds_and_everything_ends() {
     for seed in 0..runs {
         let mut it = taking(LIMIT);
         let vends = [it.invoiced(), it.invoiced(), it.invoiced()];
-        let top_up = it.submit(ALICE, &LightningTopUp { sats: PRICE }).unwrap();
+        let top_up = it
+            .submit(
+                ALICE,
+                &LightningTopUp {
+                    sats: PRICE,
+                    for_dues: false,
+                },
+            )
+            .unwrap();
         it.issues(&top_up);
         for step in 0..30 {
             let [what, how, whose, ..] = hash(&format!("{seed} {step}"));

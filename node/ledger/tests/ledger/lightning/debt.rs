@@ -11,7 +11,13 @@ const TAB: &str = "liability:tab:alice";
 
 fn top_up(federation: &mut Federation) -> String {
     let id = federation
-        .submit(ALICE, &LightningTopUp { sats: PRICE })
+        .submit(
+            ALICE,
+            &LightningTopUp {
+                sats: PRICE,
+                for_dues: false,
+            },
+        )
         .unwrap();
     assert_eq!(federation.issues(&id), "");
     id

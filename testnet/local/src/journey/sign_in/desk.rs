@@ -13,7 +13,8 @@ pub(super) async fn without_scripts(
 ) -> Result<()> {
     let home = &federation.pages_url(0);
     plain.open(&format!("{home}sign-in/new")).await?;
-    choose_password(plain, "operator").await?;
+    // The server puts the first mail off, so the node must try again.
+    choose_password(plain, "operator", "later@example.org").await?;
     plain.touch("option[value=mail]").await?;
     plain.touch("#begin").await?;
     plain.touch("summary").await?;
@@ -53,11 +54,28 @@ pub(super) async fn without_scripts(
     confirm(plain, "_code", &code).await?;
     plain.read("#calm").await?;
 
+    details(plain, mailbox).await?;
     plain.touch("[href='/me']").await?;
     plain.touch("#sign-out").await?;
     plain.read("#sign-in").await?;
     ensure!(plain.cookies().await?.is_empty());
     Ok(())
+}
+
+/// The node seals what the form says, and signs it after the code.
+async fn details(plain: &Browser<'_>, mailbox: &mut Mailbox) -> Result<()> {
+    plain.touch("[href='/desk/reports']").await?;
+    plain.read("#csv").await?;
+    plain.look("sign-in-report").await?;
+    plain.touch("[href='/me']").await?;
+    plain.touch("#my-details").await?;
+    plain.write("[name='plain.name']", "Olga Örn").await?;
+    plain.touch("#save").await?;
+    confirm(plain, "_code", &mailbox.code().await?).await?;
+    plain
+        .read("#done ~ #details [value='Olga Örn']")
+        .await
+        .map(drop)
 }
 
 pub(super) async fn with_scripts(federation: &Federation, office: &Browser<'_>) -> Result<()> {

@@ -184,8 +184,10 @@ pub(super) async fn queries(cast: &Cast) -> Result<()> {
                         .question(way, method, path, token.as_deref())
                         .await?;
                     let expected = those.map_or("", |those| of_query(those, who, proof));
-                    let is_none =
-                        expected.is_empty() && (path.contains("/none") || *method == "GetAction");
+                    let is_none = expected.is_empty()
+                        && (path.contains("/none")
+                            || path.starts_with("clubs/")
+                            || *method == "GetAction");
                     let holds = if is_none {
                         said.starts_with("NOTFOUND")
                     } else {

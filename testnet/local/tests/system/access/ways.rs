@@ -9,8 +9,8 @@ use dctrl_proto::{
     status::from_status,
     v1::{
         DoorReply, DoorRequest, FollowRequest, GetActionRequest, GetBlockRequest, GetFacts,
-        GetTabRequest, GetVendRequest, Node, Refusal, SignedAction, Stage as Wait, SubmitReply,
-        SubmitRequest, door_reply::Reply, door_request::Request,
+        GetReportRequest, GetTabRequest, GetVendRequest, Node, Refusal, SignedAction,
+        Stage as Wait, SubmitReply, SubmitRequest, door_reply::Reply, door_request::Request,
     },
 };
 use dctrl_testnet::web;
@@ -157,26 +157,18 @@ impl Ways {
             .to_owned();
         match method {
             "Follow" => {
-                self.grpc(
-                    method,
-                    FollowRequest {
-                        topics: vec![last],
-                        ..Default::default()
-                    },
-                    token,
-                )
-                .await
+                let question = FollowRequest {
+                    topics: vec![last],
+                    ..Default::default()
+                };
+                self.grpc(method, question, token).await
             }
             "GetFacts" => {
-                self.grpc(
-                    method,
-                    GetFacts {
-                        topics: vec![last],
-                        ..Default::default()
-                    },
-                    token,
-                )
-                .await
+                let question = GetFacts {
+                    topics: vec![last],
+                    ..Default::default()
+                };
+                self.grpc(method, question, token).await
             }
             "GetAction" => {
                 let question = GetActionRequest {
@@ -190,7 +182,16 @@ impl Ways {
                 self.grpc(method, GetBlockRequest { height: 1 }, token)
                     .await
             }
-            "GetTab" => {
+            "GetReport" => {
+                let question = GetReportRequest {
+                    kind: 1,
+                    site_id: last,
+                    ..Default::default()
+                };
+                self.grpc(method, question, token).await
+            }
+            "GetClub" | "ListMemberships" => self.grpc(method, "alpha".to_owned(), token).await,
+            "GetTab" | "GetMembership" => {
                 self.grpc(method, GetTabRequest { member_id: last }, token)
                     .await
             }

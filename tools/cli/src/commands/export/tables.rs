@@ -2,14 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use dctrl_look::csv::{Cell, Dialect};
 use dctrl_proto::v1::{JournalEntry, Payment, Payout, PayoutKind};
 use serde::Serialize;
 
-use super::{
-    Books,
-    csv::{Cell, Dialect},
-    reconcile,
-};
+use super::{Books, reconcile};
 use crate::{commands::payout, text::payment_state};
 
 /// A payment and when it was counted.

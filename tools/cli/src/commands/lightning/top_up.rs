@@ -27,6 +27,9 @@ pub struct TopUpArgs {
     /// How much
     #[arg(long, value_parser = typed::sats)]
     sats: u64,
+    /// It pays your dues instead
+    #[arg(long)]
+    for_dues: bool,
     /// Draw the QR code even where the output is no terminal
     #[arg(long)]
     qr: bool,
@@ -35,7 +38,15 @@ pub struct TopUpArgs {
 }
 
 pub(super) async fn run(context: &mut Context, args: TopUpArgs) -> Result<(), Failure> {
-    let outcome = submit(context, &args.submit, &LightningTopUp { sats: args.sats }).await?;
+    let outcome = submit(
+        context,
+        &args.submit,
+        &LightningTopUp {
+            sats: args.sats,
+            for_dues: args.for_dues,
+        },
+    )
+    .await?;
     let reply = &outcome.reply.reply;
     let (Stage::Final, Some(receipt)) = (reply.stage(), &reply.receipt) else {
         return context

@@ -7,9 +7,10 @@
 
 use std::fmt::Write;
 
-use clap::ValueEnum;
+use dctrl_proto::calendar::Day;
+use jiff::Timestamp;
 
-use crate::text::time;
+use crate::money;
 
 /// Columns that hold a time.
 const TIMES: [&str; 2] = ["time", "proposed"];
@@ -25,60 +26,46 @@ const MONTHS: &str = "january february march april may june july august septembe
 const MONTH_MIN: usize = 3;
 
 /// What a cell holds, so that it can be written as what it is.
-pub(super) enum Cell {
+pub enum Cell {
     /// An id, or words of people.
     Text(String),
     /// An amount, a height or a number.
     Number(i128),
+    /// Smallest units, and how many decimals they are.
+    Decimal(i64, u32),
     /// Milliseconds since the Unix epoch; 0 for none.
     Time(u64),
+    /// A day of the calendar, or none.
+    Day(Option<Day>),
 }
 
 impl Cell {
-    pub(super) fn text(text: impl Into<String>) -> Self {
+    /// See [`Cell::Text`].
+    pub fn text(text: impl Into<String>) -> Self {
         Self::Text(text.into())
     }
 
-    pub(super) fn number(number: impl Into<i128>) -> Self {
+    /// See [`Cell::Number`].
+    pub fn number(number: impl Into<i128>) -> Self {
         Self::Number(number.into())
-    }
-}
-
-/// What stands between two cells.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(super) enum Separator {
-    /// `,`
-    Comma,
-    /// `;`, which Excel expects in languages that write 1,5
-    Semicolon,
-    /// A tab
-    Tab,
-}
-
-impl Separator {
-    fn sign(self) -> char {
-        match self {
-            Self::Comma => ',',
-            Self::Semicolon => ';',
-            Self::Tab => '\t',
-        }
     }
 }
 
 /// How a table is written.
 #[derive(Clone, Copy)]
-pub(super) struct Dialect {
+pub struct Dialect {
     /// For a person with a spreadsheet: a byte-order mark, and a time as a date
     /// and a time of day. Of the forms that both programs take for a date without
     /// being asked to, ISO 8601's date is the only one that means the same in every
     /// country.
-    pub(super) spreadsheet: bool,
-    pub(super) separator: Separator,
+    pub spreadsheet: bool,
+    /// What stands between two cells.
+    pub separator: char,
 }
 
 impl Dialect {
     /// The table, under its headings.
-    pub(super) fn table(self, headings: &[&str], rows: impl Iterator<Item = Vec<Cell>>) -> String {
+    pub fn table(self, headings: &[&str], rows: impl Iterator<Item = Vec<Cell>>) -> String {
         let mut table = String::new();
         if self.spreadsheet {
             table.push('\u{feff}');
@@ -106,8 +93,24 @@ impl Dialect {
             Cell::Text(text) if self.would_change(&text) => vec![format!("'{text}")],
             Cell::Text(text) => vec![text],
             Cell::Number(number) => vec![number.to_string()],
+            Cell::Decimal(units, decimals) => {
+                let (sign, whole, part) = money::parts(units, decimals);
+                let has_comma = self.spreadsheet && self.separator == ';';
+                vec![format!(
+                    "{sign}{whole}{}",
+                    if has_comma {
+                        part.replace('.', ",")
+                    } else {
+                        part
+                    }
+                )]
+            }
+            Cell::Day(day) => vec![day.map(|day| day.to_string()).unwrap_or_default()],
             Cell::Time(ms) => {
-                let text = if ms == 0 { String::new() } else { time(ms) };
+                let time = Timestamp::from_millisecond(ms.cast_signed())
+                    .ok()
+                    .filter(|_| ms > 0);
+                let text = time.map(|time| format!("{time:.3}")).unwrap_or_default();
                 if !self.spreadsheet {
                     return vec![text];
                 }
@@ -128,7 +131,7 @@ impl Dialect {
     }
 
     fn line(self, table: &mut String, cells: impl Iterator<Item = String>) {
-        let separator = self.separator.sign();
+        let separator = self.separator;
         for (number, cell) in cells.enumerate() {
             if number > 0 {
                 table.push(separator);
@@ -161,7 +164,7 @@ mod tests {
 
     const PIPE: Dialect = Dialect {
         spreadsheet: false,
-        separator: Separator::Comma,
+        separator: ',',
     };
     const PERSON: Dialect = Dialect {
         spreadsheet: true,
@@ -220,12 +223,23 @@ mod tests {
     #[test]
     fn a_cell_with_a_separator_is_quoted_whichever_it_is() {
         let semicolon = Dialect {
-            separator: Separator::Semicolon,
+            separator: ';',
             ..PIPE
         };
         let texts = ["a;b", "c,d", "say \"e\""];
         let quoted = "text\r\n\"a;b\";\"c,d\";\"say \"\"e\"\"\"\r\n";
         assert_eq!(table(semicolon, &texts), quoted);
         assert!(table(PIPE, &["a;b"]).ends_with("\r\na;b\r\n"));
+    }
+
+    #[test]
+    fn decimals_have_a_comma_where_cells_have_semicolons() {
+        let row = || std::iter::once(vec![Cell::Decimal(-5, 2), Cell::Decimal(1500, 0)]);
+        assert!(PERSON.table(&[], row()).ends_with("\n-0.05,1500\r\n"));
+        let german = Dialect {
+            separator: ';',
+            ..PERSON
+        };
+        assert!(german.table(&[], row()).ends_with("\n\"-0,05\";1500\r\n"));
     }
 }

@@ -1,0 +1,92 @@
+//! Personal data under a key of its own, and that key wrapped for keepers: `person.proto`.
+
+use dctrl_proto::v1::{
+    DataKeeper, PersonalDetails, Refusal, RefusalCode, SealedDetails, WrappedKey,
+};
+use dryoc::classic::crypto_box::{crypto_box_seal, crypto_box_seal_open};
+use prost::Message;
+use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
+use zeroize::Zeroizing;
+
+use crate::{curve_public_of, random};
+
+/// A data key, or the secret key of a keeper.
+pub type Key = Zeroizing<[u8; 32]>;
+
+/// What is sealed for one member opens in no other's record.
+fn cipher(key: &Key, member_id: &str) -> (LessSafeKey, Aad<String>) {
+    let key = UnboundKey::new(&AES_256_GCM, &**key).expect("a key has 32 bytes");
+    (
+        LessSafeKey::new(key),
+        Aad::from(format!("dctrl/person/1\0{member_id}")),
+    )
+}
+
+/// Seals a member's details under a fresh key, which only these keepers can unwrap.
+///
+/// # Errors
+/// What is wrong with the details, or that there is no keeper.
+pub fn seal(
+    member_id: &str,
+    details: PersonalDetails,
+    keepers: &[DataKeeper],
+) -> Result<SealedDetails, Refusal> {
+    let details = details.tidied();
+    details.check()?;
+    let (key, nonce) = (Key::new(random()), random::<NONCE_LEN>());
+    let wraps: Vec<_> = keepers
+        .iter()
+        .filter_map(|keeper| wrap(&key, keeper))
+        .collect();
+    if wraps.is_empty() {
+        let message = "No keeper has an unsealed vault yet, so personal data cannot be kept.";
+        return Err(Refusal::rule(
+            RefusalCode::Precond,
+            "person.keeper",
+            message,
+        ));
+    }
+    let (mut bytes, (cipher, bound)) = (details.encode_to_vec(), cipher(&key, member_id));
+    cipher
+        .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), bound, &mut bytes)
+        .expect("details are short");
+    Ok(SealedDetails {
+        sealed: [&nonce, &bytes[..]].concat(),
+        wraps,
+        has_mail: !details.mail.is_empty(),
+    })
+}
+
+/// Nothing for another key or member. Whoever sealed them may not have tidied them.
+#[must_use]
+pub fn open(member_id: &str, sealed: &[u8], key: &Key) -> Option<PersonalDetails> {
+    let (nonce, rest) = sealed.split_first_chunk()?;
+    let (mut bytes, (cipher, bound)) = (rest.to_vec(), cipher(key, member_id));
+    let plain = cipher
+        .open_in_place(Nonce::assume_unique_for_key(*nonce), bound, &mut bytes)
+        .ok()?;
+    PersonalDetails::decode(&*plain)
+        .ok()
+        .map(PersonalDetails::tidied)
+}
+
+/// Nothing for a keeper whose key is none.
+#[must_use]
+pub fn wrap(key: &Key, keeper: &DataKeeper) -> Option<WrappedKey> {
+    let mut wrapped = vec![0; 80];
+    crypto_box_seal(&mut wrapped, &**key, keeper.key.as_slice().try_into().ok()?).ok()?;
+    Some(WrappedKey {
+        node: keeper.node.clone(),
+        key: keeper.key.clone(),
+        wrapped,
+        generation: 0,
+    })
+}
+
+/// The data key, for the keeper with this secret key.
+#[must_use]
+pub fn unwrap(wrap: &WrappedKey, secret: &Key) -> Option<Key> {
+    let mut key = Key::default();
+    crypto_box_seal_open(&mut *key, &wrap.wrapped, &curve_public_of(secret), secret).ok()?;
+    Some(key)
+}

@@ -1,0 +1,85 @@
+//! Personal data in answers. It takes a key's token, also where everybody may read all else.
+
+use dctrl_ledger::{StateRead, query};
+use dctrl_proto::v1::{MembershipView, Refusal};
+use tonic::metadata::MetadataMap;
+
+use crate::{Details, Gateway, asker::Asker};
+
+/// The scope that a narrowed token needs.
+const SCOPE: &str = "person";
+
+/// Somebody asks for personal data.
+pub(crate) struct Wish {
+    asker: Asker,
+    open: Option<Details>,
+}
+
+impl Wish {
+    pub(crate) fn new(
+        asker: &Asker,
+        shown: &MetadataMap,
+        gateway: &Gateway,
+    ) -> Result<Self, Refusal> {
+        let asker = match asker {
+            Asker::Trusted => Asker::of(shown, gateway, "")?,
+            known => known.clone(),
+        };
+        asker.require(SCOPE)?;
+        Ok(Self {
+            asker,
+            open: gateway.details.clone(),
+        })
+    }
+
+    /// Puts it into each view, or why this node cannot.
+    pub(crate) fn grant(
+        &self,
+        state: &dyn StateRead,
+        views: &mut [MembershipView],
+    ) -> Result<(), Refusal> {
+        // Refuses a token that is revoked.
+        self.asker.reader(state)?;
+        let caller = self.asker.caller(state)?;
+        let (mut wanted, mut persons) = (Vec::new(), Vec::new());
+        for view in views {
+            let person =
+                query::person(state, view.person.as_ref().map_or("", |one| &one.member_id));
+            query::require_details(state, &caller, &person.member_id)?;
+            if let Some(details) = &person.details {
+                let nodes: Vec<&str> = details
+                    .wraps
+                    .iter()
+                    .map(|wrap| wrap.node.as_str())
+                    .collect();
+                view.withheld = format!(
+                    "This node cannot open the personal data. Ask {}.",
+                    nodes.join(" or ")
+                );
+                wanted.push(view);
+                persons.push(person);
+            }
+        }
+        match self
+            .open
+            .as_ref()
+            .filter(|_| !persons.is_empty())
+            .map(|open| open(caller.principal, persons))
+        {
+            Some(Ok(opened)) => {
+                for (view, details) in wanted
+                    .into_iter()
+                    .zip(opened)
+                    .filter(|(_, one)| one.is_some())
+                {
+                    (view.details, view.withheld) = (details, String::new());
+                }
+            }
+            Some(Err(refusal)) => wanted
+                .into_iter()
+                .for_each(|view| view.withheld.clone_from(&refusal.message)),
+            None => {}
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,106 @@
+//! Ask an outside biller to collect an invoice. Only its plain word counts: an error, a timeout
+//! and an answer that is not understood are all silence.
+
+use std::net::IpAddr;
+use std::time::Duration;
+
+use dctrl_proto::v1::DuesInvoice;
+use serde::Deserialize;
+use serde_json::json;
+use thiserror::Error;
+use ureq::http::Uri;
+
+const PATIENCE: Duration = Duration::from_secs(20);
+const ANSWER_BYTES_MAX: u64 = 64 << 10;
+
+/// Whom the node asks, and for which clubs.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct Biller {
+    /// Empty where there is none.
+    pub url: String,
+    /// No other club can have its members charged there.
+    pub sites: Vec<String>,
+}
+
+/// What a biller says.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(tag = "status", rename_all = "lowercase")]
+pub enum Answer {
+    /// The club has the money.
+    Paid,
+    /// It will not get it this way.
+    Refused,
+    /// Ask again later.
+    Pending,
+}
+
+/// Why there is no answer.
+#[derive(Debug, Error)]
+pub enum BillerError {
+    /// The setting.
+    #[error("biller.url begins with https://, or with http:// for this computer")]
+    Url,
+    /// The way there.
+    #[error("{0}")]
+    Http(#[from] ureq::Error),
+    /// Its body.
+    #[error("what it says is no JSON with a `status` of paid, refused or pending")]
+    Unclear,
+    /// Neither a success nor 402.
+    #[error("HTTP status {0}")]
+    Status(u16),
+}
+
+impl Biller {
+    /// # Errors
+    /// Where the token would cross the network in clear.
+    pub fn check(&self) -> Result<(), BillerError> {
+        let url: Uri = self.url.parse().map_err(|_| BillerError::Url)?;
+        let host = url.host().unwrap_or_default().trim_matches(['[', ']']);
+        match url.scheme_str() {
+            Some("https") => Ok(()),
+            Some("http")
+                if host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback()) =>
+            {
+                Ok(())
+            }
+            _ => Err(BillerError::Url),
+        }
+    }
+
+    /// Asks once. Each time for one invoice it is the same request, with the same key.
+    ///
+    /// # Errors
+    /// Silence.
+    pub fn ask(
+        &self,
+        cluster: &[u8; 32],
+        invoice: &DuesInvoice,
+        token: Option<&str>,
+    ) -> Result<Answer, BillerError> {
+        let config = ureq::Agent::config_builder()
+            .timeout_global(Some(PATIENCE))
+            .http_status_as_error(false);
+        let agent = config.max_redirects(0).proxy(None).build().new_agent();
+        let key = format!("{}.{}", hex::encode(&cluster[..8]), invoice.id);
+        let mut request = agent.post(&self.url).header("idempotency-key", key);
+        if let Some(token) = token {
+            request = request.header("authorization", format!("Bearer {token}"));
+        }
+        let mut answer = request.send_json(json!({
+            "invoice_id": invoice.id, "member_id": invoice.member_id, "site_id": invoice.site_id,
+            "from_on": invoice.from_on, "to_on": invoice.to_on, "amount": invoice.billed_amount,
+            "currency": invoice.currency, "decimals": invoice.decimals,
+        }))?;
+        match answer.status().as_u16() {
+            200..300 | 402 => answer
+                .body_mut()
+                .with_config()
+                .limit(ANSWER_BYTES_MAX)
+                .read_json()
+                .map_err(|_| BillerError::Unclear),
+            other => Err(BillerError::Status(other)),
+        }
+    }
+}

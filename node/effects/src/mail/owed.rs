@@ -1,0 +1,153 @@
+//! One try to send a mail of the ledger's outbox.
+
+use std::time::Duration;
+
+use dctrl_proto::{mail::is_dead_address, v1::MailState};
+use lettre::message::header::{ContentType, HeaderName, HeaderValue};
+use lettre::message::{Attachment, Mailbox, MultiPart};
+use lettre::{Message, Transport};
+
+use super::Server;
+
+/// For each step. Who gives up on a server that is still scanning a mail sends it twice.
+const PATIENCE: Duration = Duration::from_secs(120);
+/// Answers to the node's own signing in: they say nothing about the mail.
+const NOT_SIGNED_IN: [u32; 4] = [530, 534, 535, 538];
+
+/// A mail in text and HTML.
+#[derive(Clone, Debug, Default)]
+pub struct Owed {
+    /// With its angle brackets.
+    pub message_id: String,
+    /// The reader's name; may be empty.
+    pub name: String,
+    /// The address.
+    pub to: String,
+    /// One line.
+    pub subject: String,
+    /// Plain.
+    pub text: String,
+    /// The same as a document.
+    pub html: String,
+    /// Where a POST ends such mail (RFC 8058).
+    pub opt_out: Option<String>,
+    /// CSV files by name.
+    pub tables: Vec<(String, String)>,
+}
+
+/// Why a mail has not gone out.
+#[derive(Clone, Debug)]
+pub struct Unsent {
+    /// WAITING where another try may do.
+    pub state: MailState,
+    /// Of SMTP; 0 for none.
+    pub code: u32,
+    /// For the operator. Never the server's words, which may hold the address.
+    pub why: String,
+}
+
+impl Server {
+    fn message(&self, mail: Owed) -> Option<Message> {
+        let header = |name, value: &str| {
+            HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned())
+        };
+        let name = Some(mail.name.replace(char::is_control, " ")).filter(|name| !name.is_empty());
+        let mut head = Message::builder()
+            .from(self.from.clone())
+            .to(Mailbox::new(name, mail.to.parse().ok()?))
+            .message_id(Some(mail.message_id))
+            .subject(mail.subject.replace(char::is_control, " "))
+            .raw_header(header("Auto-Submitted", "auto-generated"));
+        if let Some(link) = mail.opt_out {
+            head = head
+                .raw_header(header("List-Unsubscribe", &format!("<{link}>")))
+                .raw_header(header(
+                    "List-Unsubscribe-Post",
+                    "List-Unsubscribe=One-Click",
+                ));
+        }
+        let mut body = MultiPart::alternative_plain_html(mail.text, mail.html);
+        if !mail.tables.is_empty() {
+            body = MultiPart::mixed().multipart(body);
+        }
+        for (name, table) in mail.tables {
+            body = body.singlepart(
+                Attachment::new(name)
+                    .body(table, ContentType::parse("text/csv; charset=utf-8").ok()?),
+            );
+        }
+        head.multipart(body).ok()
+    }
+
+    /// Waits until the server has taken it.
+    ///
+    /// # Errors
+    /// Where it has not.
+    pub fn deliver(&self, mail: Owed, password: Option<&str>) -> Result<(), Unsent> {
+        let unsent = |state, code, why| Unsent { state, code, why };
+        let message = self
+            .message(mail)
+            .ok_or_else(|| unsent(MailState::Bounced, 0, "its address is none".to_owned()))?;
+        let connection = self.connection(password).timeout(Some(PATIENCE));
+        let Err(error) = connection.build().send(&message) else {
+            return Ok(());
+        };
+        let Some(code) = error.status().map(|code| u32::from(u16::from(code))) else {
+            return Err(unsent(MailState::Waiting, 0, error.to_string()));
+        };
+        let (state, what) = if NOT_SIGNED_IN.contains(&code) {
+            (
+                MailState::Waiting,
+                "`mail.user` or the vault's `mail/password`",
+            )
+        } else if !error.is_permanent() {
+            (MailState::Waiting, "it for now")
+        } else if error.to_string().split_whitespace().any(is_dead_address) {
+            (MailState::Bounced, "the address")
+        } else {
+            (MailState::Failed, "it")
+        };
+        Err(unsent(
+            state,
+            code,
+            format!("the server refuses {what} ({code})"),
+        ))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::mail::MailConfig;
+
+    #[test]
+    fn no_name_adds_a_header_or_a_reader() {
+        let config = MailConfig {
+            host: "localhost".into(),
+            from: "club@example.org".into(),
+            ..MailConfig::default()
+        };
+        for name in [
+            "Eve\r\nBcc: spy@example.org",
+            "a\" <spy@example.org>, \"b",
+            "Müller, Jörg (Kasse) \\",
+        ] {
+            let mail = Owed {
+                name: name.into(),
+                subject: name.into(),
+                to: "eve@example.org".into(),
+                ..Owed::default()
+            };
+            let message = Server::new(&config).unwrap().message(mail).expect(name);
+            assert_eq!(
+                message.envelope().to(),
+                ["eve@example.org".parse().unwrap()]
+            );
+            assert!(
+                !String::from_utf8(message.formatted())
+                    .unwrap()
+                    .contains("\nBcc")
+            );
+        }
+    }
+}

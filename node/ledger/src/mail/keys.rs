@@ -1,0 +1,65 @@
+//! Keys of mail.
+
+use dctrl_proto::mail::Lane;
+use dctrl_proto::v1::{MailState, MemberMail};
+
+use crate::core::keys::text;
+
+const MAILS: &[u8] = b"mail/";
+const LANES: &[u8] = b"mail-lane/";
+const WAITING: &[u8] = b"mail-waiting/";
+const FAILED: &[u8] = b"mail-failed/";
+const TEMPLATES: &[u8] = b"mail-template/";
+/// By id: a `MailTemplate`.
+pub(super) const NEWS: &[u8] = b"mail-news/";
+/// By club: how many news it has sent lately.
+pub(super) const NEWS_SENT: &[u8] = b"mail-news-sent/";
+/// The last id.
+pub(super) const NUMBER: &[u8] = b"mail-number";
+pub(super) const ENDS: &[u8] = b"mail-end/";
+pub(super) const END_TIMES: &[u8] = b"mail-end-at/";
+
+/// Where all of its rows are.
+pub(super) const TABLES: &[&[u8]] = &[
+    MAILS, LANES, WAITING, FAILED, TEMPLATES, NEWS, NEWS_SENT, NUMBER, ENDS, END_TIMES,
+];
+
+pub(super) fn mail(id: u64) -> Vec<u8> {
+    [MAILS, &id.to_be_bytes()].concat()
+}
+
+/// The ids of what waits there, by when it is due.
+pub(super) fn lane(lane: Lane) -> Vec<u8> {
+    [LANES, &[lane as u8]].concat()
+}
+
+pub(super) fn waiting(site_id: &str) -> Vec<u8> {
+    text(WAITING, &format!("{site_id}/"))
+}
+
+pub(super) fn failed(site_id: &str) -> Vec<u8> {
+    text(FAILED, &format!("{site_id}/"))
+}
+
+/// All places at which a mail's id stands. Of failed ones the newest is first.
+pub(super) fn indexes(mail: &MemberMail) -> Vec<Vec<u8>> {
+    let id = mail.id.to_be_bytes();
+    match mail.state() {
+        MailState::Waiting => vec![
+            [
+                &lane(mail.kind().lane())[..],
+                &mail.due_ms.to_be_bytes(),
+                &id,
+            ]
+            .concat(),
+            [&waiting(&mail.site_id)[..], &id].concat(),
+        ],
+        MailState::Sent | MailState::Bounced => Vec::new(),
+        _ => vec![[&failed(&mail.site_id)[..], &(!mail.id).to_be_bytes()].concat()],
+    }
+}
+
+/// Without a kind, what those of a club begin with.
+pub(super) fn template(site_id: &str, kind: &str) -> Vec<u8> {
+    text(TEMPLATES, &format!("{site_id}/{kind}"))
+}

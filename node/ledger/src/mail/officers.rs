@@ -1,0 +1,41 @@
+//! Who hears of what needs them.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{MailKind, Payout, PayoutState, Vend};
+
+use crate::core::scope::Scope;
+use crate::sites::rights;
+use crate::{machines, mail, members, sites};
+
+/// The copayers whom a payout awaits, whenever it awaits something else of them.
+pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, payout: &Payout) {
+    let task = |one: &Payout| (one.state() == PayoutState::Proposed, one.versions.len());
+    let knows = |who: &&String| {
+        before.is_some_and(|before| task(before) == task(payout) && before.awaited.contains(who))
+    };
+    for id in payout
+        .awaited
+        .iter()
+        .filter(|who| !knows(who))
+        .filter_map(|who| who.strip_prefix("member/"))
+    {
+        mail::post(scope, id, "", MailKind::Payout, &payout.id);
+    }
+}
+
+/// Those who can decide an uncertain vend.
+pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
+    let site_id = machines::find(scope, &vend.machine_id)
+        .unwrap_or_default()
+        .site;
+    let deciders = match sites::find(scope, &site_id) {
+        Some(_) => rights::holders(scope, &site_id, Permission::Resolve),
+        None => members::operators(scope)
+            .into_iter()
+            .map(|one| one.id)
+            .collect(),
+    };
+    for id in deciders {
+        mail::post(scope, &id, "", MailKind::Uncertain, &vend.id);
+    }
+}

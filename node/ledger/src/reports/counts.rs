@@ -1,0 +1,106 @@
+//! The reports that count people and goods.
+
+use std::collections::BTreeMap;
+
+use super::{Past, Table, past::is_meant};
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Report, Slot, SlotChanged, Standing};
+
+pub(super) fn members(past: &Past<'_>) -> Report {
+    use Standing::{Active, Applied, Grace, Locked, Overdue, PendingPayment, Suspended};
+    let counted = [
+        Active,
+        PendingPayment,
+        Grace,
+        Overdue,
+        Locked,
+        Suspended,
+        Applied,
+    ];
+    let (mut table, mut standings, mut log) =
+        (Table::new(), BTreeMap::new(), past.log().peekable());
+    for month in past.months.iter().take_while(|month| **month <= past.last) {
+        let (row, end_ms) = (
+            table.row(&[&month.month()]),
+            past.zone.at_ms(month.first(1), 0),
+        );
+        while let Some(change) = log.next_if(|one| one.time_ms < end_ms) {
+            if let Some(Event::Membership(one)) = change.event {
+                let now = if is_meant(&past.request, &one) {
+                    one.standing()
+                } else {
+                    Standing::Left
+                };
+                let ran = standings
+                    .insert(one.member_id, now)
+                    .is_some_and(Standing::runs);
+                if ran != now.runs() && past.span_ms.contains(&change.time_ms) {
+                    row[counted.len() + usize::from(ran)] += 1;
+                }
+            }
+        }
+        for column in standings
+            .values()
+            .filter_map(|one| counted.iter().position(|it| it == one))
+        {
+            row[column] += 1;
+        }
+    }
+    let numbers = [
+        "active",
+        "pending_payment",
+        "grace",
+        "overdue",
+        "locked",
+        "suspended",
+        "applied",
+        "came",
+        "went",
+    ];
+    Report {
+        totals: Vec::new(),
+        ..table.report(&["month"], numbers, "Members at the end of each month.")
+    }
+}
+
+pub(super) fn stock(past: &Past<'_>) -> Report {
+    let (mut table, mut slots, mut first) = (Table::new(), BTreeMap::<_, Slot>::new(), None);
+    let mut height = 0;
+    for row in past.log() {
+        height = row.height;
+        let begins = *first.get_or_insert(height) == height;
+        let Some(Event::Slot(SlotChanged { slot: Some(now) })) = row.event else {
+            continue;
+        };
+        let before = slots
+            .insert((now.machine_id.clone(), now.slot.clone()), now.clone())
+            .unwrap_or_default();
+        if !begins
+            && past.span_ms.contains(&row.time_ms)
+            && past.has_machine(&now.machine_id, height)
+        {
+            let [was, is] = [&before, &now]
+                .map(|one| [one.received, one.sold, one.shrinkage].map(u64::cast_signed));
+            for (at, sum) in table
+                .row(&[&now.machine_id, &now.slot, &now.product_id])
+                .iter_mut()
+                .take(3)
+                .enumerate()
+            {
+                *sum += is[at] - was[at];
+            }
+        }
+    }
+    for slot in slots
+        .values()
+        .filter(|slot| past.has_machine(&slot.machine_id, height))
+    {
+        table.row(&[&slot.machine_id, &slot.slot, &slot.product_id])[3] = slot.stock.into();
+    }
+    let note = format!("In units; what is left was there on {}.", past.last);
+    table.report(
+        &["machine", "slot", "product"],
+        ["put_in", "sold", "missing", "left"],
+        &note,
+    )
+}

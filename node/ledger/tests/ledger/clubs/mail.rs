@@ -1,0 +1,244 @@
+//! The outbox.
+
+use dctrl_ledger::query;
+use dctrl_ledger::{BlockInput, apply};
+use dctrl_proto::mail::LEASE_MS;
+use dctrl_proto::v1::{
+    DuesTransfer, GetClubRequest, MailKind, MailNews, MailState, MailTake, MemberMail,
+    MembershipSet, Outcome,
+};
+use prost::Message;
+use serde_json::{Value, json};
+
+use super::{HOUR, club, club_with, sealed};
+use crate::common::{ALICE, Federation, Key, NODES, OPERATOR};
+use crate::sites::{BOB, reader_of};
+
+fn mail(club: &Federation, id: u64) -> MemberMail {
+    query::mail_matter(&club.state, id).unwrap().mail
+}
+
+/// All nodes try; says who has the first mail then.
+fn race(club: &mut Federation) -> String {
+    let tries = NODES.map(|node| club.action(node, &MailTake { mail_ids: vec![1] }));
+    club.block(&tries);
+    Some(mail(club, 1))
+        .filter(|it| it.taken)
+        .unwrap_or_default()
+        .sender
+}
+
+fn news() -> Value {
+    json!({"site_id": "hall", "subject": "Hi", "text": "Hello {name}"})
+}
+
+#[test]
+fn one_keeper_has_a_mail_and_the_next_one_only_after_its_lease() {
+    let mut club = club();
+    assert_eq!(race(&mut club), "node-1");
+    club.wait(LEASE_MS - 10);
+    assert_eq!(race(&mut club), "node-1");
+    club.wait(10);
+    assert_eq!(race(&mut club), "node-0");
+    let sent = json!({"mail_id": 1, "state": "Sent"});
+    assert_eq!(
+        [2, 0].map(|node| club.says(NODES[node], "mail.report", &sent)),
+        ["mail.sender", ""]
+    );
+    club.wait(HOUR);
+    assert_eq!(race(&mut club), "");
+}
+
+#[test]
+fn one_that_is_put_off_waits_ever_longer_is_given_up_and_forgotten() {
+    let mut club = club();
+    for (node, wait) in [(1, 15_000), (0, 30_000), (1, 60_000)] {
+        race(&mut club);
+        club.does(
+            NODES[node],
+            "mail.report",
+            json!({"mail_id": 1, "state": "Waiting", "code": 451}),
+        );
+        assert_eq!(mail(&club, 1).due_ms - club.now_ms, wait);
+        club.wait(wait);
+    }
+    (0..12).for_each(|_| club.wait(12 * HOUR));
+    let request = GetClubRequest {
+        site_id: "hall".into(),
+        transfers: vec![],
+    };
+    let failed = |seed| {
+        query::club(&club.state, &reader_of(&club, seed), &request)
+            .unwrap()
+            .mails_failed
+            .len()
+    };
+    assert_eq!([OPERATOR, ALICE].map(failed), [1, 0]);
+    club.wait(32 * 24 * HOUR);
+    assert!(query::mail_matter(&club.state, 1).is_none());
+}
+
+#[test]
+fn quiet_hours_end_by_the_clubs_clock_also_when_summer_time_begins() {
+    let mut club = club_with(
+        json!({"quiet_from": 22, "quiet_until": 8}),
+        json!({"plan_id": "year"}),
+    );
+    club.sleep_to("2027-01-15", 21);
+    assert_eq!(race(&mut club), "");
+    club.sleep_to("2027-01-16", 7);
+    assert_eq!(race(&mut club), "node-1");
+    club.sleep_to("2027-03-27", 21);
+    assert_eq!(club.outbox()[0].due_ms - club.now_ms + 1, 9 * HOUR);
+}
+
+#[test]
+fn who_opts_out_gets_what_is_essential_and_who_bounces_nothing() {
+    let mut club = club();
+    let choice = json!({"member_id": "bob", "only_essential": true});
+    assert_eq!(
+        [ALICE, NODES[3], NODES[0]].map(|who| club.says(who, "mail.choose", &choice)),
+        ["site.permission", "person", ""]
+    );
+    club.does(OPERATOR, "mail.news", news());
+    assert_eq!(club.post(), [MailKind::Invoice]);
+    club.sleep_to("2027-01-26", 9);
+    club.does(OPERATOR, "mail.bounce", json!({"mail_id": 1}));
+    club.sleep_to("2027-01-31", 9);
+    assert_eq!(club.post(), []);
+    club.does(
+        BOB,
+        "person.set",
+        json!({"member_id": "bob", "details": sealed(&[0])}),
+    );
+    club.live_to("2027-02-03");
+    assert_eq!(club.post(), [MailKind::Locked]);
+}
+
+#[test]
+fn a_template_with_an_unknown_placeholder_or_a_second_header_is_refused() {
+    let mut club = club();
+    for (subject, text, rule) in [
+        ("{club}", "{{ {amount}", ""),
+        ("a", "{ammount}", "mail.template"),
+        ("a", "{name", "mail.template"),
+        ("a\r\nBcc: b", "c", "mail.template"),
+    ] {
+        let body = json!({"site_id": "hall", "template": {"kind": "Invoice", "subject": subject, "text": text}});
+        assert_eq!(club.says(OPERATOR, "mail.template", &body), rule);
+    }
+}
+
+#[test]
+fn an_uncertain_vend_and_a_receipt_overtake_5000_newsletters() {
+    let mut club = club();
+    club.does(
+        OPERATOR,
+        "person.set",
+        json!({"member_id": "olga", "details": sealed(&[0, 1])}),
+    );
+    let vend = club.dispatched();
+    let mut actions = Vec::new();
+    for at in 0..5_000 {
+        let set = json!({"member_id": format!("m{at}"), "site_id": "hall", "terms": {"plan_id": "year", "reduction_percent": 100}, "details": sealed(&[0, 1])});
+        actions.push(club.action(
+            OPERATOR,
+            &serde_json::from_value::<MembershipSet>(set).unwrap(),
+        ));
+    }
+    actions.push(club.action(
+        OPERATOR,
+        &serde_json::from_value::<MailNews>(news()).unwrap(),
+    ));
+    actions.push(club.action(
+        OPERATOR,
+        &DuesTransfer {
+            member_id: "bob".into(),
+            amount: 12_000,
+            id: "1".into(),
+            returned: false,
+        },
+    ));
+    actions.push(club.action(
+        crate::common::MACHINE,
+        &club.receipt(&vend, Outcome::Unknown),
+    ));
+    // Without the audit, which would take most of the time.
+    let bytes: Vec<_> = actions.iter().map(Message::encode_to_vec).collect();
+    let transactions = &bytes.iter().map(Vec::as_slice).collect::<Vec<_>>();
+    let applied = apply(
+        &club.state,
+        &BlockInput {
+            height: club.height + 1,
+            time_ms: club.now_ms,
+            transactions,
+        },
+    );
+    club.state.apply(&applied.changes);
+    assert_eq!(applied.receipts[5_000].subject, "5001");
+    assert!(club.outbox()[..3].iter().map(MemberMail::kind).eq([
+        MailKind::Uncertain,
+        MailKind::Receipt,
+        MailKind::News
+    ]));
+}
+
+#[test]
+fn a_payout_writes_to_whom_it_awaits_once_for_each_task() {
+    use crate::common::payouts::{CAROL, COPAYERS, DAVE};
+    let mut all = Federation::rich(&[90_000]);
+    all.announce();
+    for seed in COPAYERS {
+        let id = query::caller(&all.state, &Key::new(seed).public())
+            .unwrap()
+            .member
+            .unwrap()
+            .id;
+        all.does(
+            seed,
+            "person.set",
+            json!({"member_id": id, "details": sealed(&[0])}),
+        );
+    }
+    let payout = all.propose_payout(CAROL, &[20_000]).unwrap();
+    assert!(
+        all.outbox()
+            .iter()
+            .map(|it| format!("member/{}", it.member_id))
+            .eq(payout.awaited.clone())
+    );
+    assert!(!all.post().is_empty());
+    all.approve_payout(DAVE, &payout).unwrap();
+    assert_eq!(all.post(), [MailKind::Payout; 3]);
+    all.signed_by(&payout, &[0, 1]);
+    assert_eq!(all.post(), []);
+}
+
+#[test]
+fn a_slow_senders_word_counts_after_its_lease() {
+    let mut club = club();
+    race(&mut club);
+    club.wait(LEASE_MS);
+    assert_eq!(race(&mut club), "node-0");
+    club.does(
+        NODES[1],
+        "mail.report",
+        json!({"mail_id": 1, "state": "Sent"}),
+    );
+    assert_eq!(club.post(), []);
+}
+
+#[test]
+fn what_one_server_refuses_the_next_keeper_tries() {
+    let mut club = club();
+    for (node, then) in [(1, MailState::Waiting), (0, MailState::Failed)] {
+        race(&mut club);
+        club.does(
+            NODES[node],
+            "mail.report",
+            json!({"mail_id": 1, "state": "Failed", "code": 554}),
+        );
+        assert_eq!(mail(&club, 1).state(), then);
+        club.wait(15_000);
+    }
+}

@@ -1,0 +1,123 @@
+//! Personal data opens as long as the ledger says so, and never afterwards.
+
+use dctrl_access::sealed;
+use dctrl_proto::v1::{DataKeeper, Person, PersonalDetails};
+use dctrl_vault::Custody;
+use tempfile::TempDir;
+
+use crate::{NOW, boot, rule};
+
+struct Node {
+    folder: TempDir,
+    ledger: Custody,
+}
+
+impl Node {
+    fn new() -> Self {
+        let keeper = DataKeeper {
+            node: "alpha".into(),
+            ..Default::default()
+        };
+        let mut node = Self {
+            folder: TempDir::new().unwrap(),
+            ledger: Custody {
+                height: 0,
+                keeper,
+                persons: vec![],
+            },
+        };
+        node.turn();
+        node
+    }
+
+    /// After a restart; what it announces is ordered. Says how many keys it hands on.
+    fn turn(&mut self) -> usize {
+        self.ledger.height += 1;
+        let (announce, shares) = boot(&self.folder)
+            .unwrap()
+            .unsealed()
+            .unwrap()
+            .keep_up(&self.ledger, NOW)
+            .unwrap();
+        (self.ledger.keeper.key, self.ledger.keeper.owes_renewal) = (announce.key, false);
+        shares.len()
+    }
+
+    fn add(&mut self, id: &str) -> Person {
+        let details = PersonalDetails {
+            name: id.into(),
+            ..Default::default()
+        };
+        let details = sealed::seal(id, details, std::slice::from_ref(&self.ledger.keeper)).ok();
+        let person = Person {
+            member_id: id.into(),
+            details,
+            ..Default::default()
+        };
+        self.ledger.persons.push((person.clone(), vec![]));
+        person
+    }
+
+    fn opens(&self, person: &Person) -> bool {
+        boot(&self.folder)
+            .unwrap()
+            .unsealed()
+            .unwrap()
+            .details("test", std::slice::from_ref(person), NOW)
+            .unwrap()[0]
+            .is_some()
+    }
+}
+
+#[test]
+fn after_an_erasure_the_old_blocks_open_nothing_and_all_others_still_do() {
+    let mut node = Node::new();
+    let (bob, eva) = (node.add("bob"), node.add("eva"));
+    node.turn();
+    node.ledger.persons[0].0.details = None;
+    node.ledger.keeper.owes_renewal = true;
+    // Sealed for the old key, and ordered just before the new one.
+    let late = node.add("late");
+    let row = node.ledger.persons.pop().unwrap();
+    node.turn();
+    assert!(node.opens(&bob), "until the new key is ordered");
+    node.ledger.persons.push(row);
+    node.turn();
+    assert_eq!(
+        [bob, eva, late].map(|one| node.opens(&one)),
+        [false, true, true]
+    );
+}
+
+#[test]
+fn what_is_copied_into_another_record_is_neither_opened_nor_handed_on() {
+    let (mut node, other) = (Node::new(), Node::new().ledger.keeper);
+    let copy = Person {
+        member_id: "thief".into(),
+        ..node.add("bob")
+    };
+    node.ledger
+        .persons
+        .push((copy.clone(), vec![other.clone()]));
+    assert_eq!((node.turn(), node.opens(&copy)), (0, false));
+    node.ledger.persons[0].1.push(other);
+    assert_eq!(node.turn(), 1);
+}
+
+#[test]
+fn a_node_that_catches_up_from_an_old_state_destroys_nothing() {
+    let mut node = Node::new();
+    let old = node.ledger.clone();
+    node.add("bob");
+    node.turn();
+    assert_eq!(
+        rule(
+            boot(&node.folder)
+                .unwrap()
+                .unsealed()
+                .unwrap()
+                .keep_up(&old, NOW)
+        ),
+        "vault.ahead"
+    );
+}

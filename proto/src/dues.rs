@@ -1,0 +1,126 @@
+//! What follows from the records of clubs and invoices.
+
+use crate::calendar::{Day, Zone};
+use crate::v1::{Club, DuesInvoice, DuesPlan, DuesState, Membership, MembershipView, Standing};
+
+/// What is left of an IBAN or a creditor reference by the check of ISO 7064: 1 for a right one.
+pub(crate) fn remainder(text: &str) -> Option<u32> {
+    let (front, rest) = text.split_at_checked(4)?;
+    rest.chars().chain(front.chars()).try_fold(0, |left, sign| {
+        let value = sign.to_digit(36)?;
+        Some((left * if value < 10 { 10 } else { 100 } + value) % 97)
+    })
+}
+
+impl Club {
+    /// Its present and former members: news and changes of the club go through them all.
+    pub const LISTED_MAX: u32 = 10_000;
+
+    /// Its time zone.
+    #[must_use]
+    pub fn clocks(&self) -> Zone {
+        Zone::parse(&self.zone_rule).unwrap_or_default()
+    }
+
+    /// The plan with this id.
+    #[must_use]
+    pub fn plan(&self, id: &str) -> Option<&DuesPlan> {
+        self.plans.iter().find(|plan| plan.id == id)
+    }
+}
+
+impl DuesPlan {
+    /// The period that a day lies in.
+    #[must_use]
+    pub fn period(&self, day: Day) -> std::ops::Range<Day> {
+        let months = i64::from(self.months.clamp(1, 12));
+        let begins = day.first(-((i64::from(day.0.month()) - 1) % months));
+        begins..begins.first(months)
+    }
+}
+
+impl Standing {
+    /// Whether the membership was one, and is none any more; or never became one.
+    #[must_use]
+    pub fn has_ended(self) -> bool {
+        matches!(self, Self::Banned | Self::Left)
+    }
+
+    /// Whether they are a member now.
+    #[must_use]
+    pub fn runs(self) -> bool {
+        !self.has_ended() && !matches!(self, Self::Unspecified | Self::Applied)
+    }
+
+    /// Such as `pending_payment`.
+    #[must_use]
+    pub fn word(self) -> String {
+        self.as_str_name()
+            .trim_start_matches("STANDING_")
+            .to_lowercase()
+    }
+}
+
+impl Membership {
+    /// What the member writes on each bank transfer: a creditor reference of ISO 11649.
+    #[must_use]
+    pub fn reference(&self) -> String {
+        let number = format!("{:08}", self.number);
+        let check = 98 - remainder(&format!("RF00{number}")).unwrap_or_default();
+        format!("RF{check:02}{number}")
+    }
+
+    /// Empty where another member pays.
+    #[must_use]
+    pub fn plan_id(&self) -> &str {
+        self.terms.as_ref().map_or("", |terms| &terms.plan_id)
+    }
+
+    /// Empty for who pays themselves.
+    #[must_use]
+    pub fn payer_id(&self) -> &str {
+        self.terms.as_ref().map_or("", |terms| &terms.payer_id)
+    }
+
+    /// Their groups.
+    #[must_use]
+    pub fn groups(&self) -> &[String] {
+        self.terms.as_ref().map_or(&[], |terms| &terms.groups)
+    }
+}
+
+impl MembershipView {
+    /// The open invoices that a payment would go to, in that order.
+    pub fn payable(&self) -> impl Iterator<Item = &DuesInvoice> {
+        self.open
+            .iter()
+            .filter(|one| one.state() != DuesState::Disputed)
+    }
+}
+
+impl DuesInvoice {
+    /// What is still to pay in bitcoin.
+    #[must_use]
+    pub fn open_sats(&self) -> u64 {
+        let settled = [self.paid_sats, self.transferred_sats, self.waived_sats];
+        settled.into_iter().fold(self.sats, u64::saturating_sub)
+    }
+
+    /// The same in the club's currency. Parts that were paid at the bank add up to the cent.
+    #[must_use]
+    pub fn open_amount(&self) -> u64 {
+        if self.open_sats() == 0 {
+            return 0;
+        }
+        let otherwise = u128::from(self.paid_sats.saturating_add(self.waived_sats));
+        let otherwise = otherwise * u128::from(self.amount) / u128::from(self.sats);
+        let settled = [
+            self.transferred_amount,
+            u64::try_from(otherwise).unwrap_or(u64::MAX),
+        ];
+        settled
+            .into_iter()
+            .fold(self.amount, u64::saturating_sub)
+            .max(1)
+    }
+}

@@ -1,0 +1,154 @@
+//! The kinds of mail, and the templates that give them words.
+
+use crate::v1::{MailKind, MailTemplate, Person, Refusal, RefusalCode};
+
+/// For how long a mail that a node has taken is that node's alone.
+pub const LEASE_MS: u64 = 60_000;
+/// Mails that are taken at once.
+pub const TAKEN_MAX: usize = 20;
+const SUBJECT_BYTES_MAX: usize = 200;
+const TEXT_BYTES_MAX: usize = 32 << 10;
+
+/// Which mail goes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lane {
+    /// Somebody has to act; it knows no quiet hours.
+    Urgent,
+    /// For one member.
+    Usual,
+    /// For many.
+    Bulk,
+}
+
+/// The Message-ID of a mail, whichever node sends it.
+#[must_use]
+pub fn message_id(cluster: &[u8; 32], id: u64) -> String {
+    format!("<{id}.{}@dctrl.invalid>", hex::encode(&cluster[..8]))
+}
+
+/// Whether a status of RFC 3463 says that the address takes no mail. Other refusals may be the
+/// sender's own fault, and must not mark everybody.
+#[must_use]
+pub fn is_dead_address(status: &str) -> bool {
+    ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"].contains(&status)
+}
+
+impl MailKind {
+    /// Such as `invoice`.
+    #[must_use]
+    pub fn word(self) -> String {
+        self.as_str_name()
+            .trim_start_matches("MAIL_KIND_")
+            .to_lowercase()
+    }
+
+    /// Where it waits.
+    #[must_use]
+    pub fn lane(self) -> Lane {
+        match self {
+            Self::Payout | Self::Uncertain => Lane::Urgent,
+            Self::News => Lane::Bulk,
+            _ => Lane::Usual,
+        }
+    }
+
+    /// Whether nobody can opt out of it.
+    #[must_use]
+    pub fn is_essential(self) -> bool {
+        !matches!(self, Self::Reminder | Self::Receipt | Self::News)
+    }
+
+    /// Whether it is about an invoice. A club can give these its own words.
+    #[must_use]
+    pub fn is_of_dues(self) -> bool {
+        matches!(
+            self,
+            Self::Invoice
+                | Self::Reminder
+                | Self::Warning
+                | Self::Locked
+                | Self::Receipt
+                | Self::Reopened
+        )
+    }
+
+    /// What its template may name.
+    #[must_use]
+    pub fn placeholders(self) -> Vec<&'static str> {
+        let own: &[&str] = match self {
+            _ if self.is_of_dues() => &[
+                "invoice",
+                "period",
+                "amount",
+                "open",
+                "pay_by",
+                "how_to_pay",
+                "lock",
+            ],
+            Self::News => &[],
+            _ => &["what"],
+        };
+        [&["name", "club", "link"], own].concat()
+    }
+}
+
+impl Person {
+    /// Whether they can get such mail, and want it.
+    #[must_use]
+    pub fn gets(&self, kind: MailKind) -> bool {
+        self.details.as_ref().is_some_and(|one| one.has_mail)
+            && !self.bounced
+            && (kind.is_essential() || !self.only_essential)
+    }
+}
+
+/// A text with each `{placeholder}` replaced, once: what is put in stays text. `{{` is a brace.
+///
+/// # Errors
+/// The first placeholder that has no value.
+pub fn fill<'v>(mut text: &str, value: impl Fn(&str) -> Option<&'v str>) -> Result<String, String> {
+    let mut filled = String::new();
+    while let Some((before, rest)) = text.split_once('{') {
+        let next = rest.strip_prefix('{').map(|rest| ("{", rest)).or_else(|| {
+            let (name, rest) = rest.split_once('}')?;
+            Some((value(name)?, rest))
+        });
+        let Some((put, rest)) = next else {
+            let named = rest.split_inclusive(['}', '\n']).next().unwrap_or_default();
+            return Err(format!("{{{:.40}", named.trim_end()));
+        };
+        filled.extend([before, put]);
+        text = rest;
+    }
+    Ok(filled + text)
+}
+
+impl MailTemplate {
+    /// # Errors
+    /// INVALID where it is empty or too long, or names what its kind does not know.
+    pub fn check(&self) -> Result<(), Refusal> {
+        let known = self.kind().placeholders();
+        for (field, text, most, breaks) in [
+            ("subject", &self.subject, SUBJECT_BYTES_MAX, ""),
+            ("text", &self.text, TEXT_BYTES_MAX, "\r\n\t"),
+        ] {
+            let refuse =
+                |message| Refusal::field(RefusalCode::Invalid, "mail.template", field, message);
+            let hides = text
+                .chars()
+                .any(|sign| sign.is_control() && !breaks.contains(sign));
+            if hides || text.trim_ascii().is_empty() || text.len() > most {
+                return Err(refuse(format!(
+                    "The {field} has 1 to {most} bytes, and no control characters."
+                )));
+            }
+            fill(text, |name| known.contains(&name).then_some("")).map_err(|named| {
+                refuse(format!(
+                    "{named} is no placeholder. There are {{{}}}; and {{{{ is a brace.",
+                    known.join("}, {")
+                ))
+            })?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,144 @@
+//! Who can read personal data, and what all nodes have alike.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use super::{House, house::LIMIT, post::DOOMED, weeks::CARLA};
+use crate::wait::until;
+use anyhow::{Result, ensure};
+use dctrl_proto::v1::{ClubReply, PersonalDetails};
+
+/// The other keeper hands it the keys. No other node, and no officer of the federation, reads.
+pub(super) async fn lose_a_vault(house: &mut House<'_>) -> Result<()> {
+    for name in ["vault", "vault.audit", "vault.key"] {
+        fs::remove_file(house.federation.node_dir(DOOMED).join(name))?;
+    }
+    house.federation.start_node(DOOMED)?;
+    let at = |node| {
+        format!(
+            "members details {CARLA} --node {}",
+            house.federation.api_url(node)
+        )
+    };
+    house
+        .wait(&at(1), |it: &PersonalDetails| {
+            it.mail == "carla@example.org"
+        })
+        .await?;
+    for (line, why) in [
+        (at(2), "cannot open"),
+        (at(0) + " --key keys/copayer-1.key", "person.reader"),
+        (at(0) + " --key keys/alice.key", "reader.role"),
+    ] {
+        let said = format!("{:?}", house.run(&line).await);
+        ensure!(said.contains(why), "{said}");
+    }
+    (0..4).try_for_each(|node| {
+        require_unwritten(&house.federation.node_dir(node))?;
+        require_unwritten(&house.federation.node_log(node))
+    })
+}
+
+fn require_unwritten(path: &Path) -> Result<()> {
+    if path.is_dir() {
+        return fs::read_dir(path)?.try_for_each(|entry| require_unwritten(&entry?.path()));
+    }
+    let bytes = fs::read(path).unwrap_or_default();
+    let text = String::from_utf8_lossy(&bytes);
+    ensure!(
+        !["Müller", "carla@", "gone@ex"]
+            .iter()
+            .any(|word| text.contains(word)),
+        "{} has personal data",
+        path.display()
+    );
+    Ok(())
+}
+
+pub(super) async fn erase(house: &House<'_>) -> Result<()> {
+    let before: ClubReply = house.wait("club show lab", |_| true).await?;
+    let has_them = async || {
+        anyhow::Ok(
+            house
+                .run("members export lab")
+                .await?
+                .to_string()
+                .contains("friend0@"),
+        )
+    };
+    ensure!(has_them().await?);
+    house.run("members end lab-5 --ban").await?;
+    house.run("members erase lab-5").await?;
+    ensure!(!has_them().await?);
+    let are_new = |it: &ClubReply| {
+        it.keepers
+            .iter()
+            .zip(&before.keepers)
+            .all(|(now, before)| now.key != before.key && !now.owes_renewal)
+    };
+    house.wait("club show lab", are_new).await?;
+    house
+        .run(&format!("members details {CARLA}"))
+        .await
+        .map(drop)
+}
+
+/// The club names a third node alone.
+pub(super) async fn hand_over(house: &House<'_>) -> Result<()> {
+    let at = |node| {
+        format!(
+            "members details {CARLA} --node {}",
+            house.federation.api_url(node)
+        )
+    };
+    house.run("club set lab --keepers charlie").await?;
+    until(LIMIT, "the old keeper to forget", async || {
+        Ok(format!("{:?}", house.run(&at(0)).await)
+            .contains("Ask charlie.")
+            .then_some(()))
+    })
+    .await?;
+    ensure!(house.run(&at(2)).await?["mail"] == "carla@example.org");
+    Ok(())
+}
+
+/// Says how many were compared.
+pub(super) async fn same_reports(house: &House<'_>) -> Result<usize> {
+    let (height, digests) = house.federation.digests().await?;
+    ensure!(
+        digests.values().collect::<BTreeSet<_>>().len() == 1,
+        "the states differ"
+    );
+    let kinds = [
+        "income --site lab",
+        "members --site lab",
+        "balances",
+        "aging",
+        "groups",
+        "stock",
+        "settlement",
+    ];
+    for kind in kinds {
+        let mut all = BTreeSet::new();
+        for node in 0..4 {
+            let line = format!(
+                "report {kind} --format csv --height {height} --node {}",
+                house.federation.api_url(node)
+            );
+            all.insert(
+                house
+                    .federation
+                    .cli()
+                    .run(&line.split(' ').collect::<Vec<_>>())
+                    .await?
+                    .ok()?,
+            );
+        }
+        ensure!(
+            all.len() == 1 && all.iter().all(|text| text.lines().count() > 1),
+            "{all:?}"
+        );
+    }
+    Ok(kinds.len())
+}

@@ -1,0 +1,118 @@
+//! What Bob and the club's operator see.
+
+use anyhow::{Context, Result, ensure};
+use dctrl_proto::v1::DuesState;
+
+use super::{House, weeks::BOB};
+use crate::federation::MACHINE;
+use crate::journey::browser::Browser;
+use crate::journey::member::open_office;
+
+pub(super) async fn pay(
+    house: &House<'_>,
+    office: &Browser<'_>,
+    phone: &Browser<'_>,
+) -> Result<()> {
+    let home = house.federation.pages_url(0);
+    open_office(house.federation, office, &format!("{home}me")).await?;
+    office.open(&format!("{home}desk/members")).await?;
+    office.write("[name=find]", "locked").await?;
+    office.touch("#find").await?;
+    office.read("[name=find][value=locked]").await?;
+    office.shows("Bob Müller").await?;
+    office.look("dues-members").await?;
+    office.touch(&format!("[href$='/{BOB}']")).await?;
+    office.read("#standing.locked").await?;
+    office.look("dues-member").await?;
+    office.touch("#first-key").await?;
+    office.touch("#invite").await?;
+    phone.open(&office.read("#link").await?).await?;
+    phone.write("[name=name]", "Bob").await?;
+    phone.touch("#accept").await?;
+    phone.read("#standing.locked").await?;
+    phone.look("dues-locked").await?;
+
+    house
+        .run(&format!("tab cash {BOB} --sats 5000 --reason cash"))
+        .await?;
+    let buy = async || {
+        phone.open(&format!("{home}me/buy")).await?;
+        phone.touch(&format!("#tab-{MACHINE}-A1")).await
+    };
+    buy().await?;
+    phone.shows("locked for unpaid dues").await?;
+    phone.open(&format!("{home}me/dues")).await?;
+    phone.read("#address").await?;
+    phone.look("dues-pay").await?;
+    let link = phone.link("#bill [href^=bitcoin]").await?;
+    let (address, amount) = link
+        .trim_start_matches("bitcoin:")
+        .split_once("?amount=0.")
+        .context("no amount")?;
+    house
+        .federation
+        .chain()?
+        .pay(address, amount.parse()?)
+        .await?;
+    house.invoice(BOB, DuesState::Paused).await?;
+    buy().await?;
+    phone.shows("Bought").await?;
+    house.federation.chain()?.mine(6).await?;
+    house.invoice(BOB, DuesState::Paid).await?;
+    phone.touch("#dues").await?;
+    phone.read("#standing.active ~ #invoices").await?;
+    phone.look("dues-paid").await?;
+    house.run("payout propose --to bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080=30000 --purpose solder").await?;
+    Ok(())
+}
+
+pub(super) async fn desk(
+    house: &House<'_>,
+    office: &Browser<'_>,
+    phone: &Browser<'_>,
+) -> Result<()> {
+    let home = house.federation.pages_url(0);
+    phone.open(&format!("{home}me/details")).await?;
+    phone
+        .write("[name='plain.iban']", "de89 3704 0044 0532 0130 0")
+        .await?;
+    phone.touch("#save").await?;
+    phone.shows("is mistyped").await?;
+    phone.write("[name='plain.iban']", "0").await?;
+    phone.touch("#save").await?;
+    phone.read("#done").await?;
+    phone.look("dues-details").await?;
+    let details = house.run(&format!("members details {BOB}")).await?;
+    ensure!(
+        details["iban"] == "DE89370400440532013000" && details["number"] == "1",
+        "{details}"
+    );
+
+    house
+        .run("members apply lab full --key keys/alice.key")
+        .await?;
+    office.open(&format!("{home}desk")).await?;
+    office.shows("to lab-3 has come back").await?;
+    office.look("dues-desk").await?;
+    office.touch("#club-lab [href$='/alice']").await?;
+    office.touch("#take-in").await?;
+    office.read("#standing.pending_payment").await?;
+    office.touch("#invoices li:last-child summary").await?;
+    office.touch("#invoices li:last-child button").await?;
+    office.read("#standing.active").await?;
+    for kind in ["income", "members", "aging"] {
+        office
+            .open(&format!("{home}desk/reports?kind={kind}"))
+            .await?;
+        office.read(".plot").await?;
+        office.look(&format!("dues-report-{kind}")).await?;
+    }
+    ensure!(
+        house
+            .letter("copayer", "a payout awaits")
+            .await?
+            .text
+            .contains("solder")
+    );
+    Ok(())
+}

@@ -1,0 +1,96 @@
+//! News for many, whatever becomes of its sender.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+
+use super::{House, house::LIMIT};
+use crate::journey::browser::{PLAIN, Studio};
+use crate::journey::mailbox::Letter;
+use crate::wait::until;
+use crate::web;
+
+pub(super) const READERS: usize = 100;
+/// The keeper that dies.
+pub(super) const DOOMED: usize = 1;
+
+fn news(house: &House<'_>) -> Result<Vec<Letter>> {
+    Ok(house
+        .mailbox
+        .all()?
+        .into_iter()
+        .filter(|one| one.subject == "Assembly")
+        .collect())
+}
+
+fn is_from(house: &House<'_>, letter: &Letter, node: u16) -> bool {
+    letter.text.contains(&house.federation.pages_url(node))
+}
+
+/// In the middle of its half. Says how many had arrived in all.
+pub(super) async fn kill_a_sender(house: &mut House<'_>) -> Result<usize> {
+    house.write("news.txt", "Assembly\nHello {name}, come to {club}!")?;
+    let preview = house.run("mail news lab news.txt --preview").await?;
+    ensure!(
+        preview["html"].to_string().contains("come to Fablab!"),
+        "{preview}"
+    );
+    house.run("mail news lab news.txt --group friends").await?;
+    until(LIMIT, "the sender to be halfway", async || {
+        Ok((news(house)?
+            .iter()
+            .filter(|one| is_from(house, one, 1))
+            .count()
+            >= READERS / 4)
+            .then_some(()))
+    })
+    .await?;
+    house.federation.kill_node(DOOMED);
+    let arrived = news(house)?.len();
+    ensure!(arrived < READERS, "it died too late");
+    Ok(arrived)
+}
+
+/// Says whether the one that was on its way came a second time.
+pub(super) async fn all_arrive(house: &House<'_>) -> Result<usize> {
+    until(2 * LIMIT, "the successor", async || {
+        tokio::time::sleep(Duration::from_millis(500)).await;
+        Ok((house.run("club show lab").await?["mails_waiting"] == 0).then_some(()))
+    })
+    .await?;
+    let all = news(house)?;
+    let distinct =
+        |part: fn(&Letter) -> &String| all.iter().map(part).collect::<BTreeSet<_>>().len();
+    let (readers, ids) = (distinct(|one| &one.to), distinct(|one| &one.message_id));
+    ensure!(
+        [readers, ids] == [READERS; 2] && all.len() <= READERS + 1,
+        "{} mails with {ids} ids to {readers} readers",
+        all.len()
+    );
+    Ok(all.len() - READERS)
+}
+
+pub(super) async fn less_mail(house: &House<'_>, studio: &Studio) -> Result<()> {
+    let all: Vec<_> = news(house)?
+        .into_iter()
+        .filter(|one| is_from(house, one, 0))
+        .collect();
+    let link = all[0].text.lines().last().context("no link")?;
+    ensure!(all[0].raw.contains("List-Unsubscribe=One-Click"));
+    ensure!(web::ask("POST", &link.replace("/lab-", "/lab-1"), &[], "")?.status == 404);
+    let plain = studio.browser(PLAIN).await?;
+    plain.open(link).await?;
+    plain.look("dues-less-mail").await?;
+    plain.touch("#opt-out").await?;
+    plain.read("#done").await?;
+    plain.close().await?;
+    house.write(
+        "bounce.eml",
+        format!("Action: failed\nStatus: 5.1.1\n\n{}", all[1].raw),
+    )?;
+    house.run("mail bounce bounce.eml").await?;
+    let sent = house.run("mail news lab news.txt --group friends").await?;
+    ensure!(sent["receipt"]["subject"] == "98", "{sent}");
+    Ok(())
+}

@@ -1,0 +1,177 @@
+//! What all commands about clubs ask the nodes.
+
+use std::time::{Duration, Instant};
+
+use dctrl_proto::v1::{
+    Club, ClubReply, GetCallerRequest, GetClubRequest, GetMembershipRequest,
+    ListMembershipsRequest, MembershipReply, MembershipView, RefusalCode,
+};
+use tonic::Response;
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::table::printable;
+use crate::typed;
+
+const KEEPERS_WAIT: Duration = Duration::from_secs(5);
+
+pub(crate) async fn club(
+    context: &Context,
+    site_id: &str,
+    transfers: &[String],
+) -> Result<(Club, ClubReply), Failure> {
+    let request = GetClubRequest {
+        site_id: site_id.to_owned(),
+        transfers: transfers.to_vec(),
+    };
+    let reply = context
+        .nodes
+        .query(async |mut client| client.get_club(request.clone()).await)
+        .await?
+        .reply;
+    Ok((reply.club.clone().unwrap_or_default(), reply))
+}
+
+/// The same for who will seal: keepers take a moment for their keys when a club is new, and after
+/// an erasure.
+pub(crate) async fn with_keepers(
+    context: &Context,
+    site_id: &str,
+) -> Result<(Club, ClubReply), Failure> {
+    let until = Instant::now() + KEEPERS_WAIT;
+    loop {
+        let (club, reply) = club(context, site_id, &[]).await?;
+        let is_ready =
+            !reply.keepers.is_empty() && !reply.keepers.iter().any(|one| one.owes_renewal);
+        if is_ready || Instant::now() > until {
+            return Ok((club, reply));
+        }
+        tokio::time::sleep(KEEPERS_WAIT / 20).await;
+    }
+}
+
+/// A node that cannot open personal data counts as away, so that the next one is asked.
+fn opened<T>(
+    answer: Response<T>,
+    views: fn(&T) -> &[MembershipView],
+) -> Result<Response<T>, tonic::Status> {
+    let views = views(answer.get_ref());
+    match views.iter().find(|view| !view.withheld.is_empty()) {
+        Some(view) if views.iter().all(|one| one.details.is_none()) => {
+            Err(tonic::Status::unavailable(&view.withheld))
+        }
+        _ => Ok(answer),
+    }
+}
+
+/// The id that is named, or that of the key's holder.
+pub(crate) async fn id_or_own(context: &Context, named: Option<String>) -> Result<String, Failure> {
+    if let Some(id) = named {
+        return Ok(id);
+    }
+    let caller = context
+        .nodes
+        .query(async |mut client| client.get_caller(GetCallerRequest::default()).await)
+        .await?;
+    Ok(caller.reply.member.unwrap_or_default().id)
+}
+
+pub(crate) async fn membership(
+    context: &Context,
+    member_id: &str,
+    details: bool,
+) -> Result<MembershipReply, Failure> {
+    let request = GetMembershipRequest {
+        member_id: member_id.to_owned(),
+        details,
+    };
+    let answer = context.nodes.query(async |mut client| {
+        opened(client.get_membership(request.clone()).await?, |it| {
+            it.view.as_slice()
+        })
+    });
+    Ok(answer.await?.reply)
+}
+
+/// All of a club, in the order in which they came.
+pub(crate) async fn everybody(
+    context: &Context,
+    site_id: &str,
+    details: bool,
+) -> Result<Vec<MembershipView>, Failure> {
+    let mut request = ListMembershipsRequest {
+        site_id: site_id.to_owned(),
+        details,
+        ..ListMembershipsRequest::default()
+    };
+    let mut all = Vec::new();
+    loop {
+        let page = context.nodes.query(async |mut client| {
+            opened(client.list_memberships(request.clone()).await?, |it| {
+                &it.views
+            })
+        });
+        let page = page.await?.reply;
+        all.extend(page.views);
+        if page.next <= request.after {
+            break;
+        }
+        request.after = page.next;
+    }
+    for person in all
+        .iter()
+        .filter(|view| !view.withheld.is_empty())
+        .filter_map(|view| view.person.as_ref())
+    {
+        eprintln!(
+            "note: the node cannot open the personal data of {}",
+            printable(&person.member_id)
+        );
+    }
+    all.sort_by_key(|view| view.membership.as_ref().map(|one| one.number));
+    Ok(all)
+}
+
+/// Nothing where it is not there.
+pub(crate) fn if_any<T>(found: Result<T, Failure>) -> Result<Option<T>, Failure> {
+    match found {
+        Err(Failure::Refused(refusal)) if refusal.code() == RefusalCode::Notfound => Ok(None),
+        found => found.map(Some),
+    }
+}
+
+/// A typed amount, in the smallest unit of the club's currency, which need not be named.
+pub(crate) fn amount(club: &Club, text: &str) -> Result<u64, Failure> {
+    use dctrl_proto::{currency::decimals_of, v1::product::Price};
+    let sign = [("EUR", "€"), ("GBP", "£"), ("USD", "$"), ("JPY", "¥")]
+        .into_iter()
+        .find(|(code, _)| *code == club.currency);
+    let bare = text
+        .to_uppercase()
+        .replace(&club.currency, "")
+        .replace(sign.map_or("", |(_, sign)| sign), "");
+    let read = match bare.trim_matches([' ', ':']) {
+        "0" => Ok(0),
+        _ if club.currency.is_empty() => typed::sats(text),
+        bare => typed::price(&format!("{}:{bare}", club.currency)).map(|price| match price {
+            Price::PriceFiat(it) => {
+                it.minor_units
+                    .saturating_mul(10_u64.saturating_pow(club.decimals))
+                    / 10_u64.pow(decimals_of(&it))
+            }
+            Price::PriceSats(sats) => sats,
+        }),
+    };
+    read.map_err(|why| Failure::usage("dues.amount", why))
+}
+
+/// The same for `Müller, Jörg` and `JOERG MUELLER`.
+pub(crate) fn name_key(name: &str) -> String {
+    let name = dctrl_sheets::folded(name);
+    let mut words: Vec<&str> = name
+        .split(|sign: char| !sign.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect();
+    words.sort_unstable();
+    words.join(" ")
+}

@@ -1,0 +1,261 @@
+//! `dctrl dues`
+
+mod matching;
+mod statement;
+
+use clap::Subcommand;
+use dctrl_look::{dues, letter, money};
+use dctrl_proto::v1::{
+    Club, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesTransfer, MembershipReply,
+    MembershipView,
+};
+use serde_json::json;
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::submit::{SubmitArgs, submit_and_show};
+use crate::table::{Table, printable};
+use crate::text::or_dash;
+use crate::{clubs, sheets, typed};
+
+/// Invoices of a club's members.
+#[derive(Debug, Subcommand)]
+pub enum DuesCommand {
+    /// A member's standing and invoices, and how to pay, by the word of one node
+    Show {
+        /// The member's id [default: your own]
+        member_id: Option<String>,
+    },
+    /// All members of a club, with what is open
+    List {
+        /// The club's site
+        site_id: String,
+    },
+    /// Pay your own from your tab. By Lightning: `dctrl lightning top-up --for-dues`
+    Pay {
+        /// How much; more than is open pays in advance [default: all that is open]
+        #[arg(long, value_parser = typed::sats)]
+        sats: Option<u64>,
+        /// Put what was paid in advance onto the tab
+        #[arg(long)]
+        back: bool,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Match a bank statement, CAMT.053 or CSV, to invoices. No transfer counts twice
+    Import(statement::ImportArgs),
+    /// Record what the club has received in cash
+    Record {
+        /// The member's id
+        member_id: String,
+        /// In the club's currency
+        amount: String,
+        /// It has gone back, or was recorded by mistake
+        #[arg(long)]
+        returned: bool,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Object to an invoice of yours
+    Dispute {
+        /// The invoice's id
+        invoice_id: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Let off what is open of an invoice
+    Waive {
+        /// The invoice's id
+        invoice_id: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Give more time for an invoice; that ends its lock or dispute
+    Extend {
+        /// The invoice's id
+        invoice_id: String,
+        /// The day by which to pay [default: as for a new invoice]
+        #[arg(long, value_name = "DAY", value_parser = sheets::day)]
+        until: Option<String>,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+pub(crate) async fn run(context: &mut Context, command: DuesCommand) -> Result<(), Failure> {
+    match command {
+        DuesCommand::Show { member_id } => {
+            let reply =
+                clubs::membership(context, &clubs::id_or_own(context, member_id).await?, false)
+                    .await?;
+            context.out.show(&reply, one)
+        }
+        DuesCommand::List { site_id } => {
+            let (club, _) = clubs::club(context, &site_id, &[]).await?;
+            let all = clubs::everybody(context, &site_id, false).await?;
+            context
+                .out
+                .show(&json!({"members": all}), |_| list(&club, &all))
+        }
+        DuesCommand::Pay { sats, back, submit } => pay(context, sats, back, &submit).await,
+        DuesCommand::Import(args) => statement::run(context, args).await,
+        DuesCommand::Record {
+            member_id,
+            amount,
+            returned,
+            submit,
+        } => {
+            let club = clubs::membership(context, &member_id, false)
+                .await?
+                .club
+                .unwrap_or_default();
+            let (submit, _) = submit.pinned();
+            let (id, amount) = (
+                hex::encode(submit.request_bytes()),
+                clubs::amount(&club, &amount)?,
+            );
+            let action = DuesTransfer {
+                member_id,
+                amount,
+                id,
+                returned,
+            };
+            submit_and_show(context, &submit, &action).await
+        }
+        DuesCommand::Dispute { invoice_id, submit } => {
+            submit_and_show(context, &submit, &DuesDispute { invoice_id }).await
+        }
+        DuesCommand::Waive { invoice_id, submit } => {
+            let action = DuesDecide {
+                invoice_id,
+                waive: true,
+                pay_by: String::new(),
+            };
+            submit_and_show(context, &submit, &action).await
+        }
+        DuesCommand::Extend {
+            invoice_id,
+            until,
+            submit,
+        } => {
+            let action = DuesDecide {
+                invoice_id,
+                waive: false,
+                pay_by: until.unwrap_or_default(),
+            };
+            submit_and_show(context, &submit, &action).await
+        }
+    }
+}
+
+async fn pay(
+    context: &mut Context,
+    sats: Option<u64>,
+    back: bool,
+    submit: &SubmitArgs,
+) -> Result<(), Failure> {
+    let view = clubs::membership(context, &clubs::id_or_own(context, None).await?, false)
+        .await?
+        .view
+        .unwrap_or_default();
+    let all = if back {
+        view.credit_sats
+    } else {
+        view.payable().map(DuesInvoice::open_sats).sum()
+    };
+    match sats.unwrap_or(all) {
+        0 => Err(Failure::not_found(
+            "dues.settled",
+            if back {
+                "Nothing is paid in advance."
+            } else {
+                "Nothing is open."
+            },
+        )),
+        sats => submit_and_show(context, submit, &DuesPay { sats, back }).await,
+    }
+}
+
+fn one(reply: &MembershipReply) -> String {
+    let (view, club) = (
+        reply.view.clone().unwrap_or_default(),
+        reply.club.clone().unwrap_or_default(),
+    );
+    let Some(it) = &view.membership else {
+        return "in no club\n".to_owned();
+    };
+    let mut head = Table::new(&[
+        "member",
+        &printable(&format!("{} at {}", it.member_id, it.site_id)),
+    ]);
+    let advance = [
+        (view.credit_sats, money::sats(view.credit_sats)),
+        (it.credit_amount, dues::amount(&club, it.credit_amount)),
+    ];
+    let rows = [
+        (
+            "standing",
+            format!("{}. {} {}", dues::standing(it).word, it.cause, it.paused),
+        ),
+        ("terms", dues::terms(&club, it)),
+        ("joined", it.joined_on.clone()),
+        ("last day", it.last_on.clone()),
+        ("reference", it.reference()),
+    ];
+    let advance = advance
+        .into_iter()
+        .filter(|(units, _)| *units > 0)
+        .map(|(_, text)| ("in advance", text));
+    for (name, text) in rows
+        .into_iter()
+        .chain(advance)
+        .filter(|(_, text)| !text.is_empty())
+    {
+        head.row([name.to_owned(), text]);
+    }
+    let mut table = Table::new(&["INVOICE", "FOR", ">AMOUNT", "PAY BY", "STATE", "LAST STEP"]);
+    for invoice in reply.upcoming.iter().chain(&reply.invoices) {
+        let state = dues::state(invoice);
+        table.row([
+            invoice.id.clone(),
+            dues::period(invoice),
+            dues::billed(invoice),
+            or_dash(&invoice.pay_by).to_owned(),
+            state.word.to_owned(),
+            state.sentence,
+        ]);
+    }
+    let ways = view
+        .payable()
+        .last()
+        .and_then(|newest| letter::of_invoice(&club, &view, newest).remove("how_to_pay"));
+    let ways: String = ways
+        .iter()
+        .flat_map(|text| text.lines())
+        .map(|line| printable(line) + "\n")
+        .collect();
+    format!("{head}\n{table}\n{ways}")
+}
+
+fn list(club: &Club, all: &[MembershipView]) -> String {
+    let mut table = Table::new(&["MEMBER", "STANDING", ">OPEN", "PAY BY", "TERMS"]);
+    for view in all {
+        let one = view.membership.clone().unwrap_or_default();
+        table.row([
+            one.member_id.clone(),
+            dues::standing(&one).word.to_owned(),
+            dues::amount(club, view.open.iter().map(DuesInvoice::open_amount).sum()),
+            view.open
+                .first()
+                .map_or("-", |first| &first.pay_by)
+                .to_owned(),
+            dues::terms(club, &one),
+        ]);
+    }
+    table.to_string()
+}

@@ -1,0 +1,264 @@
+//! `dctrl mail`
+
+mod bounce;
+
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use std::path::{Path, PathBuf};
+
+use clap::{Args, Subcommand};
+use dctrl_look::letter;
+use dctrl_proto::v1::{
+    ClubReply, DuesInvoice, MailChoose, MailKind, MailNews, MailTemplate, MailTemplateSet,
+    MembershipView,
+};
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::submit::{SubmitArgs, now_ms, submit, submit_and_show};
+use crate::{clubs, sheets};
+
+/// Mail to members.
+#[derive(Debug, Subcommand)]
+pub enum MailCommand {
+    /// Show the words of a kind of mail, or give it the club's own
+    Template {
+        /// The club's site
+        site_id: String,
+        /// Which mail
+        #[arg(value_parser = kind(), ignore_case = true)]
+        kind: MailKind,
+        /// Its first line is the subject, and the rest the text
+        file: Option<PathBuf>,
+        /// The standard words again
+        #[arg(long, conflicts_with = "file")]
+        reset: bool,
+        /// Whether to only look at it.
+        #[command(flatten)]
+        how: How,
+    },
+    /// Write to a club's members; {name}, {club} and {link} are filled in
+    News {
+        /// The club's site
+        site_id: String,
+        /// Its first line is the subject, and the rest the text
+        file: PathBuf,
+        /// Only to this group
+        #[arg(long)]
+        group: Option<String>,
+        /// Whether to only look at it.
+        #[command(flatten)]
+        how: How,
+    },
+    /// Read a mail that has come back, and stop writing to its address
+    Bounce {
+        /// The whole mail, or - for standard input
+        file: PathBuf,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Get only essential mail
+    OptOut {
+        /// The member's id [default: your own]
+        member_id: Option<String>,
+        /// Get all mail again
+        #[arg(long)]
+        undo: bool,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+/// Whether to do it.
+#[derive(Args, Debug)]
+pub struct How {
+    /// Only show it, as a member would read it
+    #[arg(long, alias = "dry-run")]
+    preview: bool,
+    /// The same as a page
+    #[arg(long, requires = "preview")]
+    html: bool,
+    /// How to submit.
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+fn kind() -> impl TypedValueParser<Value = MailKind> {
+    let names = PossibleValuesParser::new([
+        "invoice", "reminder", "warning", "locked", "receipt", "reopened",
+    ]);
+    names.map(|name| {
+        MailKind::from_str_name(&format!("MAIL_KIND_{}", name.to_uppercase())).unwrap_or_default()
+    })
+}
+
+fn read(file: &Path, kind: MailKind) -> Result<MailTemplate, Failure> {
+    let all = sheets::read(file, dctrl_sheets::text)?;
+    let (first, text) = all.trim().split_once('\n').unwrap_or((all.trim(), ""));
+    let subject = first
+        .split_once(':')
+        .filter(|(name, _)| name.eq_ignore_ascii_case("subject"))
+        .map_or(first, |(_, rest)| rest);
+    let template = MailTemplate {
+        kind: kind.into(),
+        subject: subject.trim().to_owned(),
+        text: text.trim().to_owned(),
+    };
+    template.check().map_err(Failure::Refused)?;
+    Ok(template)
+}
+
+pub(crate) async fn run(context: &mut Context, command: MailCommand) -> Result<(), Failure> {
+    match command {
+        MailCommand::Template {
+            site_id,
+            kind,
+            file,
+            reset,
+            how,
+        } => {
+            let (_, reply) = clubs::club(context, &site_id, &[]).await?;
+            let new = file.map(|file| read(&file, kind)).transpose()?;
+            if !how.preview && (reset || new.is_some()) {
+                let template = new.or(Some(MailTemplate {
+                    kind: kind.into(),
+                    ..MailTemplate::default()
+                }));
+                return submit_and_show(
+                    context,
+                    &how.submit,
+                    &MailTemplateSet { site_id, template },
+                )
+                .await;
+            }
+            let own = reply
+                .templates
+                .iter()
+                .find(|one| one.kind() == kind && !reset)
+                .cloned();
+            let template = new.or(own).unwrap_or_else(|| letter::standard(kind));
+            if how.preview {
+                return preview(context, reply, &template, how.html);
+            }
+            eprintln!("it may name {{{}}}", kind.placeholders().join("}, {"));
+            context.out.show(&template, |it| {
+                format!("Subject: {}\n\n{}\n", it.subject, it.text)
+            })
+        }
+        MailCommand::News {
+            site_id,
+            file,
+            group,
+            how,
+        } => {
+            news(
+                context,
+                site_id,
+                &file,
+                group.unwrap_or_default().to_lowercase(),
+                how,
+            )
+            .await
+        }
+        MailCommand::Bounce { file, submit } => bounce::run(context, &file, &submit).await,
+        MailCommand::OptOut {
+            member_id,
+            undo,
+            submit,
+        } => {
+            let member_id = clubs::id_or_own(context, member_id).await?;
+            let action = MailChoose {
+                member_id,
+                only_essential: !undo,
+            };
+            submit_and_show(context, &submit, &action).await
+        }
+    }
+}
+
+async fn news(
+    context: &mut Context,
+    site_id: String,
+    file: &Path,
+    group: String,
+    how: How,
+) -> Result<(), Failure> {
+    let template = read(file, MailKind::News)?;
+    if how.preview {
+        let mut all = clubs::everybody(context, &site_id, false).await?;
+        all.retain(|view| {
+            view.membership.iter().any(|one| {
+                one.standing().runs() && (group.is_empty() || one.groups().contains(&group))
+            })
+        });
+        let readers = all
+            .iter()
+            .filter(|view| view.person.iter().any(|one| one.gets(MailKind::News)))
+            .count();
+        eprintln!("it would go to {readers} of {} members", all.len());
+        let (_, reply) = clubs::club(context, &site_id, &[]).await?;
+        return preview(context, reply, &template, how.html);
+    }
+    let MailTemplate { subject, text, .. } = template;
+    let outcome = submit(
+        context,
+        &how.submit,
+        &MailNews {
+            site_id,
+            group,
+            subject,
+            text,
+        },
+    )
+    .await?;
+    context.out.answer(&outcome, |it| match &it.reply.receipt {
+        Some(receipt) => format!("it goes to {} members\n", receipt.subject),
+        None => crate::submit::describe("mail.news", it),
+    })
+}
+
+/// With a member and an invoice that are made up.
+fn preview(
+    context: &mut Context,
+    reply: ClubReply,
+    template: &MailTemplate,
+    html: bool,
+) -> Result<(), Failure> {
+    let club = reply.club.unwrap_or_default();
+    let (from, amount) = (
+        club.clocks().day(now_ms()).first(1),
+        club.plans.first().map_or(0, |plan| plan.amount).max(1),
+    );
+    let invoice = DuesInvoice {
+        id: "example.0001".to_owned(),
+        from_on: from.to_string(),
+        to_on: from.first(1).plus(-1).to_string(),
+        pay_by: from.to_string(),
+        lock_on: from.plus(22).to_string(),
+        amount,
+        sats: if club.currency.is_empty() {
+            amount
+        } else {
+            21_000
+        },
+        currency: club.currency.clone(),
+        decimals: club.decimals,
+        address: "ADDRESS".to_owned(),
+        ..DuesInvoice::default()
+    };
+    let mut values = letter::of_invoice(&club, &MembershipView::default(), &invoice);
+    values.extend([
+        ("name", "Alex Example".to_owned()),
+        ("club", reply.name),
+        ("link", "https://example.org/me".to_owned()),
+    ]);
+    let opt_out = (!template.kind().is_essential()).then_some("https://example.org/mail/off");
+    context.out.show(
+        &letter::write(template, &values, opt_out),
+        |it| match html {
+            true => format!("{}\n", it.html),
+            false => format!("Subject: {}\n\n{}", it.subject, it.text),
+        },
+    )
+}

@@ -1,0 +1,328 @@
+//! What each row of a list would do. An empty cell changes nothing.
+
+use dctrl_look::dues;
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{
+    Club, Membership, MembershipSet, MembershipTerms, MembershipView, PersonalDetails, Standing,
+};
+use dctrl_sheets::folded;
+use dctrl_sheets::members::Row;
+
+use super::known::{Known, Somebody};
+use crate::clubs;
+use crate::sheets::{Does, Verdict};
+
+/// What holds for all rows.
+pub(super) struct Rules<'c> {
+    pub(super) club: &'c Club,
+    pub(super) today: Day,
+    pub(super) plan: Option<String>,
+    pub(super) billed_from: Option<String>,
+}
+
+/// What is to be signed, and to be sealed for that.
+pub(super) struct Deed {
+    pub(super) set: MembershipSet,
+    pub(super) details: Option<PersonalDetails>,
+}
+
+/// Why a row changes nothing.
+type Passed = (Does, String);
+
+fn details(row: &Row, before: &PersonalDetails) -> PersonalDetails {
+    let newer = |cell: &String, before: &String| {
+        if cell.is_empty() {
+            before.clone()
+        } else {
+            cell.clone()
+        }
+    };
+    let details = PersonalDetails {
+        name: newer(&row.name, &before.name),
+        mail: newer(&row.mail, &before.mail),
+        phone: newer(&row.phone, &before.phone),
+        address: newer(&row.address, &before.address),
+        born_on: row
+            .born_on
+            .map_or_else(|| before.born_on.clone(), |day| day.to_string()),
+        iban: newer(&row.iban, &before.iban),
+        number: newer(&row.number, &before.number),
+        notes: newer(&row.notes, &before.notes),
+    };
+    details.tidied()
+}
+
+/// Whether another member pays: lists often name the head of a family in their own row, too.
+fn has_payer(row: &Row) -> bool {
+    let payer = clubs::name_key(&row.payer);
+    !payer.is_empty()
+        && [&row.id, &row.number, &row.name]
+            .iter()
+            .all(|own| clubs::name_key(own) != payer)
+}
+
+/// What keeps a row out although each of its cells is right.
+fn misfits(
+    known: &Known,
+    was: &Membership,
+    has_id: bool,
+    name: &str,
+    joined_on: &str,
+) -> Vec<String> {
+    let mut faults = Vec::new();
+    if !has_id && !joined_on.is_empty() && known.erased.contains(joined_on) {
+        faults.push("Somebody who joined on that day was erased: remove the row, or give it a new member_id.".to_owned());
+    }
+    if !has_id && name.is_empty() {
+        faults.push("There is no name.".to_owned());
+    }
+    if !was.joined_on.is_empty() && !joined_on.is_empty() && was.joined_on != joined_on {
+        faults.push(format!(
+            "They have joined on {}, and that stays.",
+            was.joined_on
+        ));
+    }
+    if was.member_id.is_empty() && known.count() >= Club::LISTED_MAX as usize {
+        faults.push(format!("A club lists {} people at most.", Club::LISTED_MAX));
+    }
+    faults
+}
+
+impl Rules<'_> {
+    /// In the order in which to carry them out: who pays comes first.
+    pub(super) fn judge(
+        &self,
+        rows: &[Row],
+        present: &[MembershipView],
+    ) -> Vec<(Verdict, Option<Deed>)> {
+        let mut known = Known::default();
+        for view in present.iter().cloned() {
+            known.add(Somebody {
+                membership: view.membership.unwrap_or_default(),
+                details: view.details.unwrap_or_default(),
+                line: None,
+            });
+        }
+        let mut rows: Vec<&Row> = rows.iter().collect();
+        rows.sort_by_cached_key(|row| has_payer(row));
+        let judge = |row: &Row| {
+            let mut member_id = String::new();
+            let (does, what, deed) = match self.one(row, &mut known, &mut member_id) {
+                Ok((does, what, deed)) => (does, what, Some(deed)),
+                Err((does, why)) => (does, why, None),
+            };
+            let what = if row.name.is_empty() {
+                what
+            } else {
+                format!("{}: {what}", row.name)
+            };
+            (
+                Verdict {
+                    line: row.line,
+                    does,
+                    member_id,
+                    what,
+                },
+                deed,
+            )
+        };
+        rows.into_iter().map(judge).collect()
+    }
+
+    fn one(
+        &self,
+        row: &Row,
+        known: &mut Known,
+        id: &mut String,
+    ) -> Result<(Does, String, Deed), Passed> {
+        let found = known
+            .find(
+                &row.id.to_lowercase(),
+                &details(row, &PersonalDetails::default()),
+            )
+            .map_err(|why| (Does::Cannot, why))?;
+        let (is_new, before) = (found.is_none(), found.cloned().unwrap_or_default());
+        id.clone_from(&before.membership.member_id);
+        self.require_running(row, &before)?;
+        let (set, now) = self.wanted(row, known, &before)?;
+        id.clone_from(&set.member_id);
+        let differ = now
+            .fields()
+            .into_iter()
+            .zip(before.details.fields())
+            .filter(|(now, before)| now != before);
+        let changed: Vec<&str> = differ
+            .map(|((name, _), _)| name)
+            .chain((set.terms != before.membership.terms).then_some("terms"))
+            .collect();
+        let changed = changed.join(", ");
+        match before.line {
+            Some(line) if changed.is_empty() => {
+                return Err((Does::Nothing, format!("a duplicate of line {line}")));
+            }
+            Some(line) => {
+                return Err((
+                    Does::Cannot,
+                    format!("Line {line} is the same person, with another {changed}."),
+                ));
+            }
+            None => {}
+        }
+        let membership = Membership {
+            member_id: id.clone(),
+            terms: set.terms.clone(),
+            standing: Standing::Active.into(),
+            ..before.membership
+        };
+        let (does, mut what) = match is_new {
+            true => (
+                Does::Add,
+                format!(
+                    "{}, from {}",
+                    dues::terms(self.club, &membership),
+                    set.billed_from
+                ),
+            ),
+            false => (Does::Change, changed.clone()),
+        };
+        what.extend(
+            row.left_on
+                .filter(|_| is_new)
+                .map(|day| format!("; give notice before {day}")),
+        );
+        known.add(Somebody {
+            membership,
+            details: now.clone(),
+            line: Some(row.line),
+        });
+        if changed.is_empty() {
+            return Err((Does::Nothing, "up to date".to_owned()));
+        }
+        let details = (now != before.details).then_some(now);
+        Ok((does, what, Deed { set, details }))
+    }
+
+    /// A list ends no membership, and brings none back.
+    fn require_running(&self, row: &Row, before: &Somebody) -> Result<(), Passed> {
+        let (it, has_left) = (
+            &before.membership,
+            row.left_on
+                .map_or(row.has_left, |day| Day(day) < self.today),
+        );
+        if has_left && it.standing().runs() && before.line.is_none() && it.last_on.is_empty() {
+            Err((
+                Does::Unclear,
+                format!("has left by the list: `dctrl members end {}`", it.member_id),
+            ))
+        } else if has_left {
+            Err((Does::Nothing, "has left".to_owned()))
+        } else if !it.member_id.is_empty() && !it.standing().runs() {
+            Err((
+                Does::Nothing,
+                format!(
+                    "{}; `dctrl members enrol` takes them in",
+                    it.standing().word()
+                ),
+            ))
+        } else {
+            Ok(())
+        }
+    }
+
+    /// What the row makes of somebody, or all that is wrong with it.
+    fn wanted(
+        &self,
+        row: &Row,
+        known: &Known,
+        before: &Somebody,
+    ) -> Result<(MembershipSet, PersonalDetails), Passed> {
+        let (now, was, mut faults) = (
+            details(row, &before.details),
+            &before.membership,
+            row.faults.clone(),
+        );
+        faults.extend(now.check().err().map(|refusal| refusal.message));
+        let terms = self
+            .terms(row, known, was)
+            .map_err(|why| faults.push(why))
+            .ok();
+        let plan = terms
+            .as_ref()
+            .and_then(|terms| self.club.plan(&terms.plan_id));
+        let next = plan.map_or(self.today.first(1), |plan| plan.period(self.today).end);
+        let named = [was.member_id.clone(), row.id.to_lowercase()]
+            .into_iter()
+            .find(|id| !id.is_empty());
+        let joined_on = row.joined_on.map(|day| day.to_string()).unwrap_or_default();
+        faults.extend(misfits(known, was, named.is_some(), &now.name, &joined_on));
+        let set = MembershipSet {
+            only_new: named.is_none(),
+            member_id: named.unwrap_or_else(|| known.fresh_id(&self.club.site_id)),
+            site_id: self.club.site_id.clone(),
+            billed_from: self
+                .billed_from
+                .clone()
+                .unwrap_or_else(|| next.to_string())
+                .max(joined_on.clone()),
+            terms,
+            joined_on,
+            details: None,
+        };
+        if set.terms.is_some() {
+            faults.extend(
+                dctrl_ledger::query::check_membership(&set)
+                    .err()
+                    .map(|it| format!("{}: {}", it.field, it.message)),
+            );
+        }
+        if faults.is_empty() {
+            Ok((set, now))
+        } else {
+            Err((Does::Cannot, faults.join(" ")))
+        }
+    }
+
+    fn terms(
+        &self,
+        row: &Row,
+        known: &Known,
+        before: &Membership,
+    ) -> Result<MembershipTerms, String> {
+        let (mut terms, plans) = (before.terms.clone().unwrap_or_default(), &self.club.plans);
+        terms.reduction_percent = row.reduction_percent.unwrap_or(terms.reduction_percent);
+        if !row.groups.is_empty() && row.groups != terms.groups {
+            terms.groups = super::group_ids(&row.groups);
+        }
+        if has_payer(row) {
+            let payer = known
+                .named(&row.payer)
+                .map(|one| &one.membership)
+                .filter(|one| one.standing().runs() && one.payer_id().is_empty());
+            let payer = payer.ok_or_else(|| {
+                format!(
+                    "{:?} is not one member with a plan, who could pay.",
+                    row.payer
+                )
+            })?;
+            (terms.plan_id, terms.payer_id) = (String::new(), payer.member_id.clone());
+        } else if !row.plan.is_empty() || before.terms.is_none() {
+            let only = plans
+                .first()
+                .filter(|_| plans.len() == 1)
+                .map(|plan| &plan.id);
+            let named = Some(&row.plan)
+                .filter(|cell| !cell.is_empty())
+                .or(self.plan.as_ref())
+                .or(only);
+            let named = named.ok_or("It names no plan: give one with --plan.")?;
+            let plan = self.club.plan(named).or_else(|| {
+                plans
+                    .iter()
+                    .find(|plan| [folded(&plan.id), folded(&plan.name)].contains(&folded(named)))
+            });
+            let plan = plan.ok_or_else(|| format!("The club has no plan called {named:?}."))?;
+            (terms.plan_id, terms.payer_id) = (plan.id.clone(), String::new());
+        }
+        Ok(terms)
+    }
+}

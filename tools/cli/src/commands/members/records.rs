@@ -1,0 +1,263 @@
+//! `dctrl members`: a club's records.
+
+use clap::{Args, Subcommand};
+use dctrl_access::sealed;
+use dctrl_proto::v1::{
+    DataKeeper, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms, PersonErase,
+    PersonSet, PersonalDetails, SealedDetails,
+};
+
+use super::{export, import};
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::submit::{SubmitArgs, submit_and_show};
+use crate::table::printable;
+use crate::text::or_dash;
+use crate::{clubs, sheets};
+
+/// Members of clubs.
+#[derive(Debug, Subcommand)]
+pub enum RecordsCommand {
+    /// Take a club's list in, from CSV. Who is there already is brought up to date
+    Import(import::ImportArgs),
+    /// A club's list with personal data, as CSV
+    Export(export::ExportArgs),
+    /// Take somebody into a club, or change what is named here and keep the rest
+    #[command(alias = "enroll")]
+    Enrol(EnrolArgs),
+    /// Ask to be taken into a club
+    Apply {
+        /// The club's site
+        site_id: String,
+        /// The plan's id
+        plan_id: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Show personal data, or change what is named here and keep the rest
+    Details(DetailsArgs),
+    /// Give notice, or turn an application down
+    End {
+        /// The member's id
+        member_id: String,
+        /// At once, and they cannot apply again
+        #[arg(long)]
+        ban: bool,
+        /// Take a notice back
+        #[arg(long)]
+        withdraw: bool,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Destroy the key to somebody's personal data, for good
+    Erase {
+        /// The member's id
+        member_id: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+/// The terms of a membership.
+#[derive(Args, Debug)]
+pub struct EnrolArgs {
+    /// The club's site
+    site_id: String,
+    /// Their id. It stays in the books for good, so a new one had better not be their name
+    member_id: String,
+    /// The plan's id
+    #[arg(long, conflicts_with = "payer")]
+    plan: Option<String>,
+    /// The member of the family who pays
+    #[arg(long, value_name = "MEMBER")]
+    payer: Option<String>,
+    /// How much less they pay
+    #[arg(long, value_name = "PERCENT")]
+    reduction: Option<u32>,
+    /// All their groups
+    #[arg(long, value_delimiter = ',')]
+    groups: Option<Vec<String>>,
+    /// Whether the outside biller collects
+    #[arg(long)]
+    by_biller: Option<bool>,
+    /// When they joined [default: today]
+    #[arg(long, value_name = "DAY", value_parser = sheets::day)]
+    joined: Option<String>,
+    /// The first day that is billed [default: today]
+    #[arg(long, value_name = "DAY", value_parser = sheets::day)]
+    billed_from: Option<String>,
+    #[command(flatten)]
+    fields: Fields,
+    /// How to submit.
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// Whose personal data.
+#[derive(Args, Debug)]
+pub struct DetailsArgs {
+    /// The member's id [default: your own]
+    member_id: Option<String>,
+    #[command(flatten)]
+    fields: Fields,
+    /// Keep nothing of what is there, which then need not be opened
+    #[arg(long)]
+    replace: bool,
+    /// How to submit.
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+#[derive(Args, Debug, Default, PartialEq)]
+struct Fields {
+    /// Full name
+    #[arg(long)]
+    name: Option<String>,
+    /// Mail address
+    #[arg(long)]
+    mail: Option<String>,
+    /// Telephone
+    #[arg(long)]
+    phone: Option<String>,
+    /// Postal address
+    #[arg(long)]
+    address: Option<String>,
+    /// Date of birth
+    #[arg(long, value_name = "DAY")]
+    born: Option<String>,
+    /// The account from which they pay
+    #[arg(long)]
+    iban: Option<String>,
+    /// Their number in the club's own list
+    #[arg(long)]
+    number: Option<String>,
+    /// Notes, which the member reads, too
+    #[arg(long)]
+    notes: Option<String>,
+}
+
+impl Fields {
+    fn sealed(
+        self,
+        id: &str,
+        before: PersonalDetails,
+        keepers: &[DataKeeper],
+    ) -> Result<SealedDetails, Failure> {
+        let details = PersonalDetails {
+            name: self.name.unwrap_or(before.name),
+            mail: self.mail.unwrap_or(before.mail),
+            phone: self.phone.unwrap_or(before.phone),
+            address: self.address.unwrap_or(before.address),
+            born_on: self
+                .born
+                .map_or(before.born_on, |typed| sheets::day(&typed).unwrap_or(typed)),
+            iban: self.iban.unwrap_or(before.iban),
+            number: self.number.unwrap_or(before.number),
+            notes: self.notes.unwrap_or(before.notes),
+        };
+        sealed::seal(id, details, keepers).map_err(Failure::Refused)
+    }
+}
+
+pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Result<(), Failure> {
+    match command {
+        RecordsCommand::Import(args) => import::run(context, args).await,
+        RecordsCommand::Export(args) => export::run(context, args).await,
+        RecordsCommand::Enrol(args) => enrol(context, args).await,
+        RecordsCommand::Apply {
+            site_id,
+            plan_id,
+            submit,
+        } => submit_and_show(context, &submit, &MembershipApply { site_id, plan_id }).await,
+        RecordsCommand::Details(args) => details(context, args).await,
+        RecordsCommand::End {
+            member_id,
+            ban,
+            withdraw,
+            submit,
+        } => {
+            submit_and_show(
+                context,
+                &submit,
+                &MembershipEnd {
+                    member_id,
+                    ban,
+                    withdraw,
+                },
+            )
+            .await
+        }
+        RecordsCommand::Erase { member_id, submit } => {
+            submit_and_show(context, &submit, &PersonErase { member_id }).await
+        }
+    }
+}
+
+async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
+    // A site's staff is not told whether an id of others is there.
+    let known = match clubs::membership(context, &args.member_id, false).await {
+        Err(Failure::Refused(refusal)) if refusal.rule == "reader.role" => None,
+        found => clubs::if_any(found)?.and_then(|reply| reply.view),
+    };
+    let (only_new, view) = (known.is_none(), known.unwrap_or_default());
+    let before = view
+        .membership
+        .and_then(|one| one.terms)
+        .unwrap_or_default();
+    let (plan_id, payer_id) = match (args.plan, args.payer) {
+        (None, None) => (before.plan_id, before.payer_id),
+        (plan, payer) => (plan.unwrap_or_default(), payer.unwrap_or_default()),
+    };
+    let mut details = None;
+    if args.fields != Fields::default() {
+        let mut kept = None;
+        if view.person.is_some_and(|one| one.details.is_some()) {
+            kept = clubs::membership(context, &args.member_id, true)
+                .await?
+                .view
+                .and_then(|view| view.details);
+        }
+        let (_, club) = clubs::with_keepers(context, &args.site_id).await?;
+        details = Some(args.fields.sealed(
+            &args.member_id,
+            kept.unwrap_or_default(),
+            &club.keepers,
+        )?);
+    }
+    let set = MembershipSet {
+        details,
+        member_id: args.member_id,
+        site_id: args.site_id,
+        terms: Some(MembershipTerms {
+            plan_id,
+            payer_id,
+            reduction_percent: args.reduction.unwrap_or(before.reduction_percent),
+            groups: args
+                .groups
+                .map_or(before.groups, |names| import::group_ids(&names)),
+            by_biller: args.by_biller.unwrap_or(before.by_biller),
+        }),
+        joined_on: args.joined.unwrap_or_default(),
+        billed_from: args.billed_from.unwrap_or_default(),
+        only_new,
+    };
+    submit_and_show(context, &args.submit, &set).await
+}
+
+async fn details(context: &mut Context, args: DetailsArgs) -> Result<(), Failure> {
+    let member_id = clubs::id_or_own(context, args.member_id).await?;
+    let reply = clubs::membership(context, &member_id, !args.replace).await?;
+    let before = reply.view.and_then(|view| view.details).unwrap_or_default();
+    if args.fields == Fields::default() && !args.replace {
+        return context.out.show(&before, |it| {
+            it.fields()
+                .map(|(name, value)| format!("{name:9}{}\n", printable(or_dash(value))))
+                .concat()
+        });
+    }
+    let details = Some(args.fields.sealed(&member_id, before, &reply.keepers)?);
+    submit_and_show(context, &args.submit, &PersonSet { member_id, details }).await
+}

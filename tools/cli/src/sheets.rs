@@ -1,0 +1,201 @@
+//! Files that people bring, and what is said of each of their rows.
+
+use std::io::Read;
+
+use dctrl_sheets::{BYTES_MAX, DateOrder, Options, SheetError};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use clap::{Args, ValueEnum};
+use dctrl_proto::calendar::Zone;
+use dctrl_proto::v1::{Refusal, RefusalCode};
+use serde::Serialize;
+use serde_json::json;
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::submit::{SubmitArgs, now_ms, submit};
+use crate::table::{Table, printable};
+use crate::text::or_dash;
+
+/// A file with rows, and how to read it.
+#[derive(Args, Debug)]
+pub(crate) struct SheetArgs {
+    /// The file, or - for standard input
+    file: PathBuf,
+    /// Only say what each row would do
+    #[arg(long)]
+    pub(crate) dry_run: bool,
+    /// Whether 03/04/2027 begins with the day or the month, if the file does not show it
+    #[arg(long, value_enum, ignore_case = true)]
+    dates: Option<Dates>,
+    /// What a column holds, if its header is not understood
+    #[arg(long, value_name = "FIELD=HEADER", value_parser = pair)]
+    column: Vec<(String, String)>,
+}
+
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum Dates {
+    Dmy,
+    Mdy,
+}
+
+pub(crate) fn pair(text: &str) -> Result<(String, String), String> {
+    let (left, right) = text.split_once('=').ok_or("there is no = in it")?;
+    Ok((left.trim().to_owned(), right.trim().to_owned()))
+}
+
+fn usual() -> Options {
+    Options {
+        today: Zone::default().day(now_ms()).0,
+        dates: None,
+        columns: Vec::new(),
+    }
+}
+
+/// A typed day, as the ledger writes it.
+pub(crate) fn day(text: &str) -> Result<String, String> {
+    dctrl_sheets::day(text, &usual())
+        .map(|day| day.to_string())
+        .map_err(|error| error.to_string())
+}
+
+/// What `read` makes of a file.
+pub(crate) fn read<T>(
+    file: &Path,
+    read: impl FnOnce(&[u8]) -> Result<T, SheetError>,
+) -> Result<T, Failure> {
+    let wrong = |why: &dyn std::error::Error| {
+        Failure::usage("input.file", format!("{}: {why}", file.display()))
+    };
+    let from: Box<dyn Read> = match file.to_str() {
+        Some("-") => Box::new(std::io::stdin()),
+        _ => Box::new(std::fs::File::open(file).map_err(|error| wrong(&error))?),
+    };
+    let mut bytes = Vec::new();
+    from.take(BYTES_MAX as u64 + 1)
+        .read_to_end(&mut bytes)
+        .map_err(|error| wrong(&error))?;
+    read(&bytes).map_err(|error| wrong(&error))
+}
+
+impl SheetArgs {
+    pub(crate) fn read<T>(
+        &self,
+        with: impl FnOnce(&[u8], &Options) -> Result<T, SheetError>,
+    ) -> Result<T, Failure> {
+        let dates = self.dates.map(|dates| match dates {
+            Dates::Dmy => DateOrder::DayFirst,
+            Dates::Mdy => DateOrder::MonthFirst,
+        });
+        read(&self.file, |bytes| {
+            with(
+                bytes,
+                &Options {
+                    dates,
+                    columns: self.column.clone(),
+                    ..usual()
+                },
+            )
+        })
+    }
+
+    /// Prints what each row does. A real run fails if one cannot.
+    pub(crate) fn tell(
+        &self,
+        context: &mut Context,
+        mut rows: Vec<Verdict>,
+        notes: &[String],
+    ) -> Result<(), Failure> {
+        rows.sort_by_key(|row| row.line);
+        let (mut counts, mut table) = (
+            BTreeMap::<_, usize>::new(),
+            Table::new(&[">LINE", "DOES", "MEMBER", "WHAT"]),
+        );
+        for row in &rows {
+            let word = format!("{:?}", row.does).to_lowercase();
+            *counts.entry(word.clone()).or_default() += 1;
+            table.row([
+                row.line.to_string(),
+                word,
+                or_dash(&row.member_id).to_owned(),
+                row.what.clone(),
+            ]);
+        }
+        context.out.show(
+            &json!({"dry_run": self.dry_run, "counts": counts, "rows": rows, "notes": notes}),
+            |_| {
+                let counts: Vec<String> = counts
+                    .iter()
+                    .map(|(word, count)| format!("{word}: {count}"))
+                    .collect();
+                let notes: String = notes.iter().map(|note| printable(note) + "\n").collect();
+                format!(
+                    "{table}{notes}{}{}\n",
+                    if counts.is_empty() {
+                        "no rows".to_owned()
+                    } else {
+                        counts.join(", ")
+                    },
+                    if self.dry_run {
+                        "; nothing was changed"
+                    } else {
+                        ""
+                    }
+                )
+            },
+        )?;
+        if self.dry_run || rows.iter().all(|row| row.does != Does::Cannot) {
+            return Ok(());
+        }
+        let message = "some rows cannot be taken; the others were. Mend them and run it again";
+        Err(Failure::Refused(Refusal::rule(
+            RefusalCode::Invalid,
+            "input.rows",
+            message,
+        )))
+    }
+}
+
+/// What a row does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Does {
+    Add,
+    Change,
+    Pay,
+    Nothing,
+    Unclear,
+    Cannot,
+}
+
+/// The same with its reason.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct Verdict {
+    pub(crate) line: usize,
+    pub(crate) does: Does,
+    pub(crate) member_id: String,
+    pub(crate) what: String,
+}
+
+impl Verdict {
+    /// Carries it out. A refusal of this row alone lets the others go on.
+    pub(crate) async fn carry_out(
+        &mut self,
+        context: &Context,
+        action: &impl dctrl_proto::action::Payload,
+    ) -> Result<(), Failure> {
+        match submit(context, &SubmitArgs::usual(), action).await {
+            Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => {
+                (self.does, self.what) = (Does::Cannot, refusal.message)
+            }
+            done => drop(done.inspect_err(|_| {
+                eprintln!(
+                    "stopped at line {}; run it again, and no row counts twice",
+                    self.line
+                )
+            })?),
+        }
+        Ok(())
+    }
+}

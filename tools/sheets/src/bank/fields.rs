@@ -1,0 +1,100 @@
+//! The fields of a bank's CSV, and the headers that banks give them.
+
+use crate::columns::Field;
+
+pub(super) const BOOKED_ON: Field = Field::best(
+    "booked_on",
+    "bookedon bookingdate buchungstag buchungsdatum buchung postingdate posteddate postdate \
+     completeddate datecompleted finishedon dateprocessed datedecomptabilisation boekingsdatum \
+     boekdatum date datum fecha transactiondate transactiedatum dateoperation datedoperation \
+     fechaoperacion valuedate wertstellung valutadatum datedevaleur fechavalor created",
+);
+pub(super) const AMOUNT: Field = Field::best(
+    "amount",
+    "amount betrag betragin amountin umsatz umsatzin transactionamount montant bedrag \
+     transactiebedrag importe sourceamountafterfees buchungsbetrag gross brutto value",
+);
+/// Wise says apart what arrived, which may be in another currency.
+pub(super) const RECEIVED: Field = Field::best("received", "targetamountafterfees");
+pub(super) const RECEIVED_CURRENCY: Field = Field::best("received_currency", "targetcurrency");
+pub(super) const DEBIT: Field = Field::best(
+    "debit",
+    "debit debits debitamount paidout moneyout withdrawal withdrawals outflow soll belastung \
+     lastschrift ausgang debet cargo debe",
+);
+pub(super) const CREDIT: Field = Field::best(
+    "credit",
+    "credit credits creditamount paidin moneyin deposit deposits inflow haben gutschrift \
+     eingang abono haber",
+);
+pub(super) const DIRECTION: Field = Field::best(
+    "direction",
+    "direction sh sollhaben sollhabenkennzeichen dc cd drcr crdr debitcredit creditdebit \
+     creditdebitindicator afbij sens",
+);
+pub(super) const CURRENCY: Field = Field::best(
+    "currency",
+    "betrag>waehrung paymentcurrency currency waehrung whg sourcecurrency devise monn munt \
+     muntsoort moneda divisa",
+);
+pub(super) const NAME: Field = Field::best(
+    "name",
+    "partnername counterpartyname namezahlungsbeteiligter beguenstigterzahlungspflichtiger \
+     auftraggeberempfaenger empfaengerauftraggeber auftraggeberbeguenstigter \
+     beguenstigterauftraggeber empfaengerzahlungspflichtiger naamtegenpartij naamomschrijving \
+     name naam nom nombre counterparty merchantname",
+);
+pub(super) const PAYER: Field = Field::best(
+    "payer",
+    "payer payername sourcename sender zahlungspflichtiger auftraggeber ordenante",
+);
+pub(super) const PAYEE: Field = Field::best(
+    "payee",
+    "payee payeename targetname beneficiary recipient zahlungsempfaengerin zahlungsempfaenger \
+     empfaenger beguenstigter beneficiaire beneficiario",
+);
+/// A bare account number is the other party's only where it follows that party's name.
+pub(super) const IBAN: Field = Field::best(
+    "iban",
+    "partneriban counterpartyiban ibanzahlungsbeteiligter kontonummeriban tegenrekening \
+     tegenrekeningibanbban rekeningnummertegenpartij account>counterparty iban \
+     empfaenger>kontonummer payee>accountnumber verwendungszweck>kontonummer \
+     beguenstigterzahlungspflichtiger>kontonummer",
+);
+pub(super) const TEXT: Field = Field::all(
+    "text",
+    "text reference paymentreference description transactiondescription desc details memo \
+     narrative label reason purpose message notesandtags verwendungszweck \
+     vorgangverwendungszweck vwz beschreibung zahlungsreferenz kundenreferenz endtoendid \
+     mitteilung avisierungstext libelle communication omschrijving mededelingen vrijemededeling \
+     gestructureerdemededeling betalingskenmerk concepto descripcion",
+);
+pub(super) const KIND: Field = Field::all(
+    "kind",
+    "kind type transactiontype postingtext buchungstext umsatzart umsatztyp transaktionstyp \
+     vorgang mutatiesoort",
+);
+pub(super) const STATUS: Field = Field::best("status", "status state info statut estado");
+pub(super) const BALANCE: Field = Field::best(
+    "balance",
+    "balance runningbalance saldo saldonachbuchung kontostand solde",
+);
+
+pub(super) const ALL: &[Field] = &[
+    BOOKED_ON,
+    AMOUNT,
+    RECEIVED,
+    RECEIVED_CURRENCY,
+    DEBIT,
+    CREDIT,
+    DIRECTION,
+    CURRENCY,
+    NAME,
+    PAYER,
+    PAYEE,
+    IBAN,
+    TEXT,
+    KIND,
+    STATUS,
+    BALANCE,
+];

@@ -1,0 +1,79 @@
+//! Turn bytes into text, and name the files that are none.
+
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use unicode_normalization::UnicodeNormalization;
+
+use crate::{BYTES_MAX, SheetError};
+
+pub(crate) const SAVE_AS_CSV: &str = "open it and save the sheet as CSV (UTF-8)";
+
+/// How much of a file is looked at to tell its kind.
+const START_BYTES: usize = 4096;
+
+/// Decodes UTF-8, UTF-16 or Windows-1252 into composed text (NFC) with `\n` line ends.
+///
+/// Fails for a file that is too large, is not text, or mixes encodings.
+pub fn text(bytes: &[u8]) -> Result<String, SheetError> {
+    if bytes.len() > BYTES_MAX {
+        return Err(SheetError::TooLarge);
+    }
+    let start = &bytes[..bytes.len().min(START_BYTES)];
+    if let Some((kind, remedy)) = binary_format(start) {
+        return Err(SheetError::Format { kind, remedy });
+    }
+    // A byte order mark goes before the guess.
+    let (decoded, _, is_damaged) = utf_16(start).unwrap_or_else(|| narrow(bytes)).decode(bytes);
+    let decoded = decoded.trim_end_matches(['\0', '\x1a']);
+    if decoded.contains('\0') {
+        return Err(SheetError::Format {
+            kind: "not text",
+            remedy: "save it as text (UTF-8)",
+        });
+    }
+    let lines = decoded.replace("\r\n", "\n").replace('\r', "\n");
+    if is_damaged {
+        let before = lines.lines().take_while(|line| !line.contains('\u{fffd}'));
+        return Err(SheetError::Encoding {
+            line: before.count() + 1,
+        });
+    }
+    Ok(lines.replace(['\u{feff}', '\u{200b}'], "").nfc().collect())
+}
+
+fn binary_format(start: &[u8]) -> Option<(&'static str, &'static str)> {
+    let has = |mark: &[u8]| start.windows(mark.len()).any(|window| window == mark);
+    let is_zip = start.starts_with(b"PK\x03\x04");
+    if is_zip && has(b"opendocument") {
+        Some(("an OpenDocument file (ods)", SAVE_AS_CSV))
+    } else if is_zip && (has(b"xl/") || has(b"[Content_Types]") || has(b"docProps/")) {
+        Some(("an Excel workbook (xlsx)", SAVE_AS_CSV))
+    } else if is_zip || start.starts_with(b"\x1f\x8b") {
+        Some(("an archive", "unpack it and use the files inside"))
+    } else if start.starts_with(b"\xd0\xcf\x11\xe0") {
+        Some(("an Excel workbook (xls)", SAVE_AS_CSV))
+    } else if start.starts_with(b"%PDF") {
+        Some((
+            "a PDF",
+            "export the data as CSV, or a bank statement as CAMT.053",
+        ))
+    } else {
+        None
+    }
+}
+
+/// Latin letters in UTF-16 have a zero in every other byte.
+fn utf_16(start: &[u8]) -> Option<&'static Encoding> {
+    let zeros = |at: usize| start.chunks_exact(2).filter(|pair| pair[at] == 0).count();
+    let at = (0..2).find(|&at| zeros(at) > zeros(1 - at) + start.len() / 8)?;
+    Some([UTF_16BE, UTF_16LE][at])
+}
+
+/// One line of real UTF-8 rules out Windows-1252, which would garble it.
+fn narrow(bytes: &[u8]) -> &'static Encoding {
+    let mut lines = bytes.split(|byte| b"\r\n".contains(byte));
+    if lines.any(|line| !line.is_ascii() && str::from_utf8(line).is_ok()) {
+        UTF_8
+    } else {
+        WINDOWS_1252
+    }
+}

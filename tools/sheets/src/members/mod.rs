@@ -1,0 +1,74 @@
+//! Read a list of members. Duplicates, and whether a mail address or IBAN is valid, are the caller's.
+
+mod fields;
+mod row;
+
+use jiff::civil::Date;
+
+use crate::{Options, SheetError, dates::Calendar, table::Table};
+
+/// The members in a file.
+#[derive(Clone, Default, Debug, PartialEq)]
+pub struct List {
+    /// In the order of the file, with those that have faults.
+    pub rows: Vec<Row>,
+    /// The headers of the columns that were not read.
+    pub ignored: Vec<String>,
+}
+
+/// One member. What the file does not say is empty.
+#[derive(Clone, Default, Debug, PartialEq)]
+pub struct Row {
+    /// The line on which the row begins, from 1.
+    pub line: usize,
+    /// Only from a column `member_id`; `ID` and `Nr.` are the number.
+    pub id: String,
+    /// The number that the club gave.
+    pub number: String,
+    /// The whole name, also from a first and a last name.
+    pub name: String,
+    /// The mail address.
+    pub mail: String,
+    /// Phone numbers, with a comma between those of several columns.
+    pub phone: String,
+    /// One line, also from street, postcode, town and country.
+    pub address: String,
+    /// Without spaces, in upper case.
+    pub iban: String,
+    /// Free text, which may have several lines.
+    pub notes: String,
+    /// The plan, as the file names it.
+    pub plan: String,
+    /// Who pays for this member, as the file names them.
+    pub payer: String,
+    /// Each group once.
+    pub groups: Vec<String>,
+    /// From 0 to 100.
+    pub reduction_percent: Option<u32>,
+    /// The day of birth.
+    pub born_on: Option<Date>,
+    /// The day of joining.
+    pub joined_on: Option<Date>,
+    /// The day of leaving, which may lie ahead.
+    pub left_on: Option<Date>,
+    /// Whether a status says so. A day in `left_on` does not set it.
+    pub has_left: bool,
+    /// All that is wrong with this row, without its line.
+    pub faults: Vec<String>,
+}
+
+/// Reads a CSV file. Fails unless a column has names, numbers, ids or mail addresses.
+pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
+    use fields::*;
+    let who = [NAME, FIRST_NAME, LAST_NAME, ID, NUMBER, MAIL];
+    let table = Table::read(crate::text(bytes)?, ALL, &[&who], options)?;
+    let calendar = Calendar::of(table.every(&[BORN_ON, JOINED_ON, LEFT_ON]), options);
+    let rows = table
+        .rows
+        .iter()
+        .map(|record| row::read(&table, record, &calendar, options.today));
+    Ok(List {
+        rows: rows.collect(),
+        ignored: table.ignored(),
+    })
+}

@@ -1,0 +1,220 @@
+//! Find the table in a text: its separator, its header below any title, its rows above any footer.
+
+use crate::columns::{Columns, Field, Vocabulary};
+use crate::encoding::SAVE_AS_CSV;
+use crate::records::{ROWS_MAX, Record, Records};
+use crate::words::{folded, has_digit, is_among, shown};
+use crate::{Options, SheetError};
+
+/// How many lines that are not empty are tried as the header.
+const TITLE_LINES_MAX: usize = 60;
+/// Bounds the work per try.
+const HEADER_BYTES_MAX: usize = 32 << 10;
+
+/// A footer may consist of these words and numbers alone.
+const TOTALS: &str = "total totals totaal subtotal grand sum summe gesamt gesamtsumme insgesamt \
+    anzahl count members mitglieder rows records zeilen eintraege datensaetze end of report list";
+/// These begin a footer only if a number or a colon follows, since Page is a name too.
+const REMARKS: &str = "page seite stand exported exportiert generated erstellt created printed \
+    gedruckt source quelle note hinweis total summe gesamt";
+
+pub(crate) struct Table {
+    headers: Record,
+    columns: Columns,
+    pub(crate) separator: u8,
+    pub(crate) rows: Vec<Record>,
+}
+
+impl Table {
+    /// Reads a table that has at least one field of each group in `needed`.
+    pub(crate) fn read(
+        mut text: String,
+        fields: &[Field],
+        needed: &[&[Field]],
+        options: &Options,
+    ) -> Result<Self, SheetError> {
+        if text.trim_start().starts_with('<') {
+            return Err(SheetError::Format {
+                kind: "XML or HTML",
+                remedy: SAVE_AS_CSV,
+            });
+        }
+        text.push('\n');
+        let vocabulary = Vocabulary::new(fields, &options.columns)?;
+        let mut records = Vec::new();
+        let (offset, line, separator) = header(&text, &vocabulary, needed);
+        let mut reader = Records::new(&text[offset..], separator, line);
+        let headers = reader.read()?.ok_or(SheetError::Empty)?;
+        let columns = vocabulary.columns(&headers);
+        let listed = || headers.filled().map(shown).collect::<Vec<_>>().join(", ");
+        if let Some(header) = vocabulary.lacking(&headers) {
+            return Err(SheetError::UnknownHeader {
+                header: shown(header),
+                line,
+                headers: listed(),
+            });
+        }
+        if let Some(field) = missing(&columns, needed) {
+            return Err(SheetError::MissingColumn {
+                field,
+                line,
+                headers: listed(),
+            });
+        }
+        while let Some(record) = reader.read()? {
+            if records.len() == ROWS_MAX {
+                return Err(SheetError::TooManyCells { line: record.line });
+            }
+            let is_rule = record
+                .cells
+                .as_slice()
+                .chars()
+                .all(|c| "-=_:+*` ".contains(c));
+            if !is_rule && record.cells != headers.cells {
+                records.push(record);
+            }
+        }
+        while records.pop_if(|record| is_footer(record)).is_some() {}
+        Ok(Self {
+            headers,
+            columns,
+            separator,
+            rows: records,
+        })
+    }
+
+    /// The cells of a field that are not empty.
+    pub(crate) fn cells<'a>(
+        &'a self,
+        row: &'a Record,
+        field: Field,
+    ) -> impl Iterator<Item = &'a str> {
+        let columns = self.columns.get(field.name).into_iter().flatten();
+        columns
+            .filter_map(|&at| row.cells.get(at))
+            .filter(|cell| !is_blank(cell))
+    }
+
+    pub(crate) fn cell<'a>(&'a self, row: &'a Record, field: Field) -> &'a str {
+        self.first(row, &[field])
+    }
+
+    /// The cell of the first of these fields that has one.
+    pub(crate) fn first<'a>(&'a self, row: &'a Record, fields: &[Field]) -> &'a str {
+        fields
+            .iter()
+            .find_map(|&field| self.cells(row, field).next())
+            .unwrap_or_default()
+    }
+
+    /// The cells of these fields in all rows.
+    pub(crate) fn every<'a>(&'a self, fields: &'a [Field]) -> impl Iterator<Item = &'a str> {
+        self.rows
+            .iter()
+            .flat_map(move |row| fields.iter().flat_map(move |&field| self.cells(row, field)))
+    }
+
+    /// Empty if the field has no column.
+    pub(crate) fn header(&self, field: Field) -> &str {
+        self.cell(&self.headers, field)
+    }
+
+    pub(crate) fn ignored(&self) -> Vec<String> {
+        let is_used = |at| self.columns.values().any(|taken| taken.contains(&at));
+        let headers = self.headers.cells.iter().enumerate();
+        headers
+            .filter(|&(at, header)| !is_used(at) && !header.is_empty())
+            .map(|(_, header)| header.to_owned())
+            .collect()
+    }
+
+    /// The last cell of a row that is one cell longer than the header.
+    pub(crate) fn one_beyond<'a>(&self, row: &'a Record) -> Option<&'a str> {
+        let width = self.headers.cells.len();
+        row.cells
+            .get(width)
+            .filter(|_| row.cells.len() == width + 1)
+    }
+
+    /// The fault of a row whose cells may have slipped into the wrong columns.
+    pub(crate) fn overflow(&self, row: &Record) -> Option<String> {
+        let (cells, headers) = (row.cells.len(), self.headers.cells.len());
+        let separator = char::from(self.separator);
+        (cells > headers).then(|| {
+            format!(
+                "{cells} cells under {headers} headers: \
+                 put quotes around a cell that holds {separator:?}, or add the missing header"
+            )
+        })
+    }
+}
+
+/// The offset, line and separator of the first row in which most is understood.
+fn header(text: &str, vocabulary: &Vocabulary, needed: &[&[Field]]) -> (usize, usize, u8) {
+    let mut separators: &[u8] = b";,\t|";
+    let (mut best, mut best_score) = ((0, 1, b';'), (false, 0, 0));
+    let lines = text.split_inclusive('\n').scan(0, |end, content| {
+        *end += content.len();
+        Some((*end - content.len(), content))
+    });
+    let lines = lines
+        .zip(1..)
+        .filter(|((_, content), _)| content.contains(char::is_alphanumeric));
+    for ((offset, content), line) in lines.take(TITLE_LINES_MAX) {
+        if let [b's', b'e', b'p', b'=', said, ..] = content.trim_start_matches('"').as_bytes()
+            && (said.is_ascii_punctuation() || *said == b'\t')
+        {
+            separators = std::slice::from_ref(said);
+            continue;
+        }
+        let start = &text[offset..text.floor_char_boundary(offset + HEADER_BYTES_MAX)];
+        for &separator in separators {
+            let Ok(Some(row)) = Records::new(start, separator, line).read() else {
+                continue;
+            };
+            let columns = vocabulary.columns(&row);
+            // A header is words; a row that has numbers or addresses is more likely data.
+            let labels = row
+                .filled()
+                .filter(|cell| !has_digit(cell) && !cell.contains('@'));
+            let width = if columns.is_empty() {
+                row.cells.len()
+            } else {
+                labels.count()
+            };
+            let score = (missing(&columns, needed).is_none(), columns.len(), width);
+            if score > best_score {
+                (best, best_score) = ((offset, line, separator), score);
+            }
+        }
+    }
+    best
+}
+
+fn missing(columns: &Columns, needed: &[&[Field]]) -> Option<&'static str> {
+    let group = needed
+        .iter()
+        .find(|group| !group.iter().any(|field| columns.contains_key(field.name)))?;
+    Some(group.first()?.name)
+}
+
+fn is_blank(cell: &str) -> bool {
+    matches!(
+        cell,
+        "" | "-" | "--" | "–" | "—" | "n/a" | "N/A" | "#N/A" | "NULL" | "\\N"
+    )
+}
+
+fn is_footer(row: &Record) -> bool {
+    let first = row.filled().next().unwrap_or_default();
+    let plain = folded(first);
+    let mut words = plain.split(' ').filter(|word| !has_digit(word)).peekable();
+    let is_remark = words.peek().is_some_and(|word| is_among(word, REMARKS))
+        && (has_digit(first) || first.contains(':'));
+    let is_total = words.peek().is_some() && words.all(|word| is_among(word, TOTALS));
+    (is_remark || is_total)
+        && row
+            .filled()
+            .skip(1)
+            .all(|cell| has_digit(cell) && !cell.contains('@'))
+}
