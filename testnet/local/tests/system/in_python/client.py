@@ -22,10 +22,12 @@ import grpc
 from dctrl.v1 import (
     bus_pb2,
     chain_pb2,
+    club_pb2,
     envelope_pb2,
     ledger_pb2,
     node_pb2,
     payout_pb2,
+    report_pb2,
     site_pb2,
     tab_pb2,
 )
@@ -224,6 +226,36 @@ def ask_for_a_refund(
     assert "vend" in told
 
 
+def found_a_club(node: Service, cluster: bytes, key: Path) -> None:
+    """Takes somebody in, and finds their invoices in the list and in a report."""
+    club = club_pb2.Club(
+        site_id="lab",
+        zone="UTC",
+        zone_rule="UTC0",
+        notice_days=14,
+        grace_days=14,
+        keepers=["alpha"],
+        plans=[club_pb2.DuesPlan(id="full", name="Full", amount=20_000, months=1)],
+    )
+    terms = club_pb2.MembershipTerms(plan_id="full")
+    membership = club_pb2.MembershipSet(member_id="eva", site_id="lab", terms=terms)
+    for name, payload in [
+        ("site.set", site_pb2.SiteSet(site=site_pb2.Site(id="lab", name="Lab"))),
+        ("club.set", club_pb2.ClubSet(club=club)),
+        ("membership.set", membership),
+    ]:
+        action = signed(name, payload, cluster, key)
+        request = bus_pb2.SubmitRequest(action=action, wait_for=bus_pb2.STAGE_FINAL)
+        assert node.Submit(request).stage == bus_pb2.STAGE_FINAL
+
+    assert node.GetClub(club_pb2.GetClubRequest(site_id="lab")).club == club
+    eva = node.GetMembership(club_pb2.GetMembershipRequest(member_id="eva"))
+    listed = node.ListMemberships(club_pb2.ListMembershipsRequest(site_id="lab"))
+    assert list(listed.views) == [eva.view]
+    aging = report_pb2.GetReportRequest(kind=report_pb2.REPORT_KIND_AGING)
+    assert node.GetReport(aging).totals[0] == sum(one.sats for one in eva.invoices) > 0
+
+
 def spend(parent: chain_pb2.SimTransaction) -> bytes:
     """A transaction without signatures that gives its parent's first output back, less a fee."""
     output = parent.outputs[0]
@@ -288,6 +320,7 @@ def main() -> None:
     node.metadata = [("authorization", f"Bearer {token(cluster, Path(key))}")]
     vend = what_is_for_officers(node)
     ask_for_a_refund(node, cluster, vend, Path(key))
+    found_a_club(node, cluster, Path(key))
     play_with_the_chain(chain)
     unused = [
         f"{one.name}.{call}" for one in found.values() for call in sorted(one.unused)
