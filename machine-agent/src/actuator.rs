@@ -6,8 +6,8 @@
 //! unless a drop sensor decides. High and low say what the line sees; which of them
 //! is at rest, the settings say.
 //!
-//! When the process is killed in the middle of a pulse, nothing here can run:
-//! the hardware needs a one-shot or a watchdog relay behind the line.
+//! When the process is killed in the middle of a pulse, a second one puts the GPIO
+//! lines to rest: see [`stand_guard`].
 
 mod fake;
 mod gpio;
@@ -22,8 +22,8 @@ use crate::machine::{Pulse, PulseEnd};
 use crate::stopping::Cut;
 
 pub use fake::{FakeActuator, Physics, TraceLine};
-pub(crate) use gpio::gpio_input;
-pub use gpio::{DropSensor, GpioActuator};
+pub(crate) use gpio::Input;
+pub use gpio::{Chip, DropSensor, GpioActuator, Interface, stand_guard};
 pub use level::Level;
 pub use script::ScriptActuator;
 
@@ -47,6 +47,9 @@ pub enum ActuatorError {
         /// What the kernel said.
         message: String,
     },
+    /// Nobody would put the lines to rest if the agent died.
+    #[error("the guard of the GPIO lines does not start: {0}")]
+    Guard(std::io::Error),
     /// The local program cannot be run.
     #[error("program {path}: {source}")]
     Program {
@@ -117,6 +120,19 @@ impl Actuator {
         };
         cut.rests();
         end
+    }
+
+    /// Switches a line on or off and returns at once. The caller bounds how long it is
+    /// on; [`Actuator::make_safe`] and the end of the agent switch it off.
+    ///
+    /// # Errors
+    /// A line that the actuator was not opened with or cannot reach; any line of a program.
+    pub fn hold(&mut self, line: u32, on: bool) -> Result<(), String> {
+        match self {
+            Self::Gpio(gpio) => gpio.hold(line, on),
+            Self::Script(_) => Err("a program can pulse, but cannot hold a line".to_owned()),
+            Self::Fake(fake) => fake.hold(line, on).map_err(|error| error.to_string()),
+        }
     }
 
     /// What a drop sensor that remembers says, after a restart.

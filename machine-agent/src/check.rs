@@ -48,7 +48,7 @@ pub fn check(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentErro
             return Ok(());
         }
         let lines = config.lines(&slots)?;
-        GpioActuator::look(chip, &lines, config.drop_sensor())?;
+        GpioActuator::look(&config.chip(), &lines, config.drop_sensor())?;
     } else {
         let mut actuator = config.open_actuator(&slots)?;
         actuator.make_safe()?;

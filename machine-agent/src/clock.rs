@@ -1,6 +1,6 @@
 //! The clocks of the machine.
 
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use nix::time::{ClockId, clock_gettime};
 
@@ -13,6 +13,11 @@ pub struct Now {
     /// The wall clock, milliseconds since the Unix epoch; for people, and for
     /// the expiry of actions before there is a beacon. Never for firing.
     pub wall_ms: u64,
+}
+
+/// `CLOCK_MONOTONIC`, by which the kernel stamps the edges of lines.
+pub(crate) fn monotonic() -> Duration {
+    clock_gettime(ClockId::CLOCK_MONOTONIC).map_or(Duration::ZERO, Duration::from)
 }
 
 /// Reads both clocks.

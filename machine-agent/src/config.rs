@@ -1,6 +1,7 @@
 //! The agent's settings: `agent.toml`, overridden by `DCTRL_AGENT__…`.
 
 mod hands;
+mod readers;
 mod schema;
 
 use std::net::SocketAddr;
@@ -11,9 +12,10 @@ use dctrl_proto::v1::Genesis;
 use dctrl_settings::{Detours, GenesisError, SettingsError, read_genesis};
 use serde::Deserialize;
 
-use crate::actuator::{ActuatorError, LINES_MAX};
+use crate::actuator::{ActuatorError, Interface, LINES_MAX};
 use crate::sensor::Source;
 
+pub use readers::{ReaderConfig, ReaderFormat, ReaderKind};
 pub use schema::SCHEMA;
 
 /// Prefix of the environment variables.
@@ -52,6 +54,8 @@ pub struct Config {
     pub slot: Vec<SlotConfig>,
     /// GPIO lines whose changes are reported.
     pub sensor: Vec<SensorConfig>,
+    /// Readers of fobs, and keypads.
+    pub reader: Vec<ReaderConfig>,
     /// What people see.
     pub screen: ScreenKind,
     /// Where a browser on the machine finds it.
@@ -101,6 +105,7 @@ pub struct ActuatorConfig {
     pub script: Option<PathBuf>,
     pub script_timeout_ms: u64,
     pub chip: PathBuf,
+    pub interface: Interface,
     pub line: Option<u32>,
     pub active_low: bool,
     pub pulse_ms: u32,
@@ -157,7 +162,7 @@ pub enum ConfigError {
     #[error("line {0} is of two slots, of which one says `active_low` and the other does not")]
     Levels(u32),
     /// A line cannot be pulsed and listened to.
-    #[error("line {0} is a slot's, and a sensor's or button's, too")]
+    #[error("line {0} is a slot's, and a sensor's, button's or reader's, too")]
     LineOfBoth(u32),
     /// A setting that this kind of actuator needs.
     #[error("`actuator.{0}` is required for this kind of actuator")]
@@ -207,12 +212,12 @@ impl Config {
     /// Where sensor reports come from.
     #[must_use]
     pub fn sources(&self) -> Vec<Source> {
-        let lines = self.sensor.iter().map(|row| Source::Line {
-            sensor: row.name.clone(),
-            chip: self.actuator.chip.clone(),
-            line: row.line,
+        let rows = self.sensor.iter().map(|row| (row.name.clone(), row.line));
+        let gpio = (!self.sensor.is_empty()).then(|| Source::Gpio {
+            chip: self.chip(),
+            lines: rows.collect(),
         });
         let file = self.sensor_lines.clone().map(Source::Lines);
-        lines.chain(file).collect()
+        gpio.into_iter().chain(file).collect()
     }
 }

@@ -9,16 +9,16 @@
 //! - [`journal`]: what survives a power cut; written and synced before the deed.
 //! - [`actuator`]: the hands, a closed set: GPIO line, local program, fake.
 //! - [`sensor`]: door, drop and tilt, debounced and numbered.
+//! - [`reader`]: fobs and keypads, by Wiegand, as a keyboard or on a serial port.
 //! - [`screen`]: what people see and press; it gives no orders to the machine.
 //! - [`stopping`]: the phases of an orderly end, and how a pulse is cut short.
 //! - [`check`]: what the settings do to the goods, in words.
 //! - [`agent`]: the loop that performs effects, with the two threads that talk
 //!   to the federation.
 //!
-//! Hardware requirement: the level of a GPIO line after its process has died
-//! depends on the chip, and a killed agent cannot switch anything off. The motor
-//! must hang behind a hardware one-shot or watchdog relay that bounds its
-//! on-time; the agent bounds the pulse in every case that software can.
+//! Hardware requirement: a guard process puts the GPIO lines to rest when the agent
+//! dies, but nothing does where the agent or the kernel hangs. The motor must be behind
+//! a hardware one-shot or watchdog relay that bounds its on-time.
 //!
 //! Deliberately absent: any retry of a pulse, and prices, members and payments wherever
 //! goods are moved.
@@ -32,6 +32,8 @@ pub mod crash;
 pub mod journal;
 pub mod link;
 pub mod machine;
+pub mod reader;
 pub mod screen;
 pub mod sensor;
 pub mod stopping;
+mod waiting;

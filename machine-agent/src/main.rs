@@ -1,5 +1,6 @@
 //! `dctrl-agent`: actuate one machine.
 
+use std::io::Write;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -9,6 +10,7 @@ use clap::{CommandFactory, Parser};
 use dctrl_agent::agent::Agent;
 use dctrl_agent::check::check;
 use dctrl_agent::config::{Config, SCHEMA};
+use dctrl_agent::reader::{self, Read};
 use dctrl_agent::screen::restore_terminal;
 use dctrl_agent::stopping::{Phase, STOP_MAX, UNSTOPPED};
 use dctrl_process::{log_to_stderr, write_manual};
@@ -22,12 +24,19 @@ const TOLD_TWICE: i32 = 130;
 #[command(version)]
 struct Arguments {
     /// The agent's configuration file.
-    #[arg(long, value_name = "FILE", required_unless_present_any = ["document", "manual"])]
+    #[arg(long, value_name = "FILE", required_unless_present_any = ["document", "manual", "guard"])]
     config: Option<PathBuf>,
     /// Read the configuration, say what it does to the goods, try the key and the
     /// actuator without moving anything, and leave.
     #[arg(long)]
     check: bool,
+    /// Print the fobs and keys that the readers read, until Ctrl-C, and move nothing.
+    /// Stop the agent first: only one program can have a reader.
+    #[arg(long, conflicts_with = "check")]
+    read: bool,
+    /// Be the process that an agent starts to put its lines to rest when it dies.
+    #[arg(long, hide = true, exclusive = true)]
+    guard: bool,
     /// Print an annotated example configuration and leave.
     #[arg(long)]
     document: bool,
@@ -41,6 +50,9 @@ struct Arguments {
 
 fn main() -> anyhow::Result<()> {
     let arguments = Arguments::parse();
+    if arguments.guard {
+        return dctrl_agent::actuator::stand_guard().context("the guard of the GPIO lines");
+    }
     if let Some(share) = arguments.manual {
         return Ok(write_manual(Arguments::command(), &share)?);
     }
@@ -57,6 +69,9 @@ fn main() -> anyhow::Result<()> {
         check(&config, &mut |sentence| println!("{sentence}"))?;
         return Ok(());
     }
+    if arguments.read {
+        return print_reads(&config);
+    }
     let (stop, phase) = (Arc::new(AtomicBool::new(false)), Arc::new(Phase::default()));
     stop_on_signal(Arc::clone(&stop), Arc::clone(&phase))?;
     let agent = Agent::start(&config, stop);
@@ -68,6 +83,30 @@ fn main() -> anyhow::Result<()> {
     restore_terminal();
     ended?;
     tracing::info!("the agent has stopped");
+    Ok(())
+}
+
+/// For installers, and the only place where a fob's number is shown.
+fn print_reads(config: &Config) -> anyhow::Result<()> {
+    anyhow::ensure!(!config.reader.is_empty(), "the settings have no [[reader]]");
+    let (to, reads) = std::sync::mpsc::sync_channel(0);
+    for (row, place) in config.reader.iter().zip(1..) {
+        let to = to.clone();
+        let deliver = Box::new(move |read| to.send((place, read)).is_ok());
+        reader::start(config, row, Arc::default(), deliver)?;
+    }
+    drop(to);
+    for (place, read) in reads {
+        let said = match read {
+            Read::Fob(number) => format!("fob {number} (hex {number:X})"),
+            Read::Digit(digit) => format!("key {digit}"),
+            Read::Enter => "key Enter".to_owned(),
+            Read::Clear => "key Clear".to_owned(),
+            Read::Health(Ok(())) => "ready".to_owned(),
+            Read::Health(Err(why)) => format!("not ready: {why}"),
+        };
+        writeln!(std::io::stdout(), "reader {place}: {said}")?;
+    }
     Ok(())
 }
 

@@ -1,16 +1,16 @@
 //! Door, drop, tilt and coin: changes that are seen, debounced and passed on.
 //!
 //! Each source runs on its own thread and sends [`Report`]s; the state machine
-//! numbers and journals them. A source is a GPIO line, or for tests and
+//! numbers and journals them. A source is lines of a GPIO chip, or for tests and
 //! drivers of other hardware a FIFO or file of lines `<sensor> <value>`.
 //!
 //! Deliberately absent: what a change means.
 
 mod debounce;
 
-use std::fs::OpenOptions;
+use std::fs::File;
 use std::io::{Read, Seek, SeekFrom};
-use std::os::unix::fs::{FileTypeExt, OpenOptionsExt};
+use std::os::fd::AsFd;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,13 +19,12 @@ use std::time::Duration;
 
 pub use debounce::Debouncer;
 
-use crate::actuator::{ActuatorError, Level, gpio_input};
+use crate::actuator::{ActuatorError, Chip, Input, Level};
 use crate::clock;
 use crate::machine::Report;
+use crate::waiting::{self, STOP_LOOK};
 
-/// Pause between two looks at a GPIO line.
-const LINE_LOOK: Duration = Duration::from_millis(1);
-/// Pause between two looks at a file that had nothing new.
+/// Pause between two looks at a plain file, which cannot be waited on.
 const FILE_LOOK: Duration = Duration::from_millis(5);
 /// Longest line of a FIFO or file, bytes.
 const LINE_BYTES_MAX: usize = 256;
@@ -33,16 +32,14 @@ const LINE_BYTES_MAX: usize = 256;
 const NAME_BYTES_MAX: usize = 32;
 
 /// Where changes come from.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone)]
 pub enum Source {
-    /// A line of a GPIO chip.
-    Line {
-        /// The sensor's name.
-        sensor: String,
+    /// Lines of a GPIO chip; high is 1.
+    Gpio {
         /// The chip.
-        chip: PathBuf,
-        /// The line's offset.
-        line: u32,
+        chip: Chip,
+        /// Each sensor's name, and the offset of its line.
+        lines: Vec<(String, u32)>,
     },
     /// A FIFO or file of lines `<sensor> <value>`.
     Lines(PathBuf),
@@ -81,46 +78,38 @@ pub fn start(
         debouncer: Debouncer::new(quiet_ms),
         stop,
         deliver,
+        is_wanted: true,
     };
     match source {
-        Source::Line { sensor, chip, line } => {
-            let input = gpio_input(chip, *line)?;
-            let sensor = sensor.clone();
+        Source::Gpio { chip, lines } => {
+            let inputs = lines.iter().map(|(_, line)| Input::open(chip, *line, None));
+            let mut inputs = inputs.collect::<Result<Vec<_>, _>>()?;
+            let sensors: Vec<String> = lines.iter().map(|(name, _)| name.clone()).collect();
             Ok(thread::spawn(move || {
-                while watch.goes_on() {
-                    match input.level() {
-                        Ok(level) => watch.feed(&sensor, i64::from(level == Level::High)),
-                        Err(error) => {
-                            tracing::error!(sensor, error, "the sensor's line is lost");
-                            return;
-                        }
-                    }
-                    thread::sleep(LINE_LOOK);
+                if let Err(error) = watch.gpio(&sensors, &mut inputs) {
+                    tracing::error!(error, "the lines of sensors or buttons are lost");
                 }
             }))
         }
         Source::Lines(path) => {
             let mut file = open_lines(path)?;
-            Ok(thread::spawn(move || watch.lines(&mut file)))
+            Ok(thread::spawn(move || {
+                if let Err(error) = watch.lines(&mut file) {
+                    tracing::error!(%error, "the sensor source is lost");
+                }
+            }))
         }
     }
 }
 
 /// A file is read from its present end on, a FIFO from what is written to it.
-fn open_lines(path: &Path) -> Result<std::fs::File, SensorError> {
+fn open_lines(path: &Path) -> Result<File, SensorError> {
     let io = |source| SensorError::Io {
         path: path.to_owned(),
         source,
     };
-    let fifo = std::fs::metadata(path).map_err(io)?.file_type().is_fifo();
-    let mut options = OpenOptions::new();
-    // A FIFO that this process can write to never ends when a writer leaves.
-    options.read(true).write(fifo);
-    if fifo {
-        options.custom_flags(nix::fcntl::OFlag::O_NONBLOCK.bits());
-    }
-    let mut file = options.open(path).map_err(io)?;
-    if !fifo {
+    let mut file = waiting::open(path).map_err(io)?;
+    if file.metadata().map_err(io)?.is_file() {
         file.seek(SeekFrom::End(0)).map_err(io)?;
     }
     Ok(file)
@@ -130,60 +119,97 @@ struct Watch {
     debouncer: Debouncer,
     stop: Arc<AtomicBool>,
     deliver: Deliver,
+    is_wanted: bool,
 }
 
+/// All times are by [`clock::monotonic`].
 impl Watch {
-    /// Passes on what has settled; false when it is time to stop.
-    fn goes_on(&mut self) -> bool {
-        let now = clock::now();
-        for (sensor, value) in self.debouncer.settle(now.boot_ms) {
-            if !self.pass(sensor, value) {
-                return false;
-            }
-        }
-        !self.stop.load(Ordering::Relaxed)
+    fn goes_on(&self) -> bool {
+        self.is_wanted && !self.stop.load(Ordering::Relaxed)
     }
 
-    fn feed(&mut self, sensor: &str, value: i64) {
-        if let Some(value) = self.debouncer.feed(sensor, value, clock::now().boot_ms) {
-            self.pass(sensor.to_owned(), value);
+    /// How long the thread may sleep if nothing happens.
+    fn patience(&self) -> Duration {
+        let due = self
+            .debouncer
+            .due_ms()
+            .map_or(Duration::MAX, Duration::from_millis);
+        due.saturating_sub(clock::monotonic()).min(STOP_LOOK)
+    }
+
+    fn settle(&mut self, at: Duration) {
+        for (sensor, value) in self.debouncer.settle(milliseconds(at)) {
+            self.pass(sensor, value, at);
         }
     }
 
-    fn pass(&self, sensor: String, value: i64) -> bool {
-        (self.deliver)(Report {
+    fn feed(&mut self, sensor: &str, value: i64, at: Duration) {
+        if let Some(value) = self.debouncer.feed(sensor, value, milliseconds(at)) {
+            self.pass(sensor.to_owned(), value, at);
+        }
+    }
+
+    fn pass(&mut self, sensor: String, value: i64, at: Duration) {
+        let age_ms = milliseconds(clock::monotonic().saturating_sub(at));
+        self.is_wanted &= (self.deliver)(Report {
             sensor,
             value,
-            observed_at_ms: clock::now().wall_ms,
-        })
+            observed_at_ms: clock::now().wall_ms.saturating_sub(age_ms),
+        });
     }
 
-    fn lines(&mut self, file: &mut impl Read) {
-        let mut waiting = Vec::new();
+    /// Edges count with the kernel's times, so that bounces are bounces and two coins
+    /// are two, however late this thread gets to them.
+    fn gpio(&mut self, sensors: &[String], inputs: &mut [Input]) -> Result<(), String> {
+        while self.goes_on() {
+            let (mut edges, mut levels) = (Vec::new(), Vec::new());
+            for (sensor, input) in sensors.iter().zip(inputs.iter_mut()) {
+                // The level has the last word: the kernel drops edges that are too many.
+                let (at, level) = (clock::monotonic(), input.level()?);
+                let new = input.edges()?;
+                if new.last().is_none_or(|edge| edge.at < at) {
+                    levels.push((sensor, level, at));
+                }
+                edges.extend(new.into_iter().map(|edge| (sensor, edge)));
+            }
+            edges.sort_by_key(|(_, edge)| edge.at);
+            for (sensor, edge) in edges {
+                self.settle(edge.at);
+                self.feed(sensor, i64::from(edge.to == Level::High), edge.at);
+            }
+            for (sensor, level, at) in levels {
+                self.feed(sensor, i64::from(level == Level::High), at);
+            }
+            Input::wait(inputs, self.patience())?;
+        }
+        Ok(())
+    }
+
+    fn lines(&mut self, file: &mut File) -> std::io::Result<()> {
+        let mut unfinished = Vec::new();
         let mut chunk = [0; 4096];
         while self.goes_on() {
+            self.settle(clock::monotonic());
             match file.read(&mut chunk) {
                 Ok(0) => thread::sleep(FILE_LOOK),
                 Ok(length) => {
-                    waiting.extend_from_slice(&chunk[..length]);
-                    self.take_lines(&mut waiting);
+                    unfinished.extend_from_slice(&chunk[..length]);
+                    self.take_lines(&mut unfinished);
                 }
                 Err(error) if error.kind() == std::io::ErrorKind::WouldBlock => {
-                    thread::sleep(FILE_LOOK);
+                    waiting::readable([file.as_fd()], self.patience())?;
                 }
-                Err(error) => {
-                    tracing::error!(%error, "the sensor source is lost");
-                    return;
-                }
+                Err(error) => return Err(error),
             }
         }
+        Ok(())
     }
 
     fn take_lines(&mut self, waiting: &mut Vec<u8>) {
         while let Some(end) = waiting.iter().position(|byte| *byte == b'\n') {
             let line: Vec<u8> = waiting.drain(..=end).collect();
             match parse(&line) {
-                Some((sensor, value)) => self.feed(&sensor, value),
+                Some((sensor, value)) => self.feed(&sensor, value, clock::monotonic()),
                 None => tracing::warn!("a line of the sensor source is malformed"),
             }
         }
@@ -192,6 +218,10 @@ impl Watch {
             waiting.clear();
         }
     }
+}
+
+fn milliseconds(time: Duration) -> u64 {
+    u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
 }
 
 /// `<sensor> <value>`, with a sensor of lower-case letters, digits and dashes.
@@ -230,7 +260,7 @@ mod tests {
         let stop = Arc::new(AtomicBool::new(false));
         let deliver: Deliver = Box::new(move |report| to.send(report).is_ok());
         let thread = start(&Source::Lines(path.clone()), 5, stop.clone(), deliver).unwrap();
-        let mut file = OpenOptions::new().append(true).open(&path).unwrap();
+        let mut file = File::options().append(true).open(&path).unwrap();
         file.write_all(b"door 1\ntilt").unwrap();
         file.write_all(b" 7\nnonsense\ncoin 2\n").unwrap();
         for expected in [("door", 1), ("tilt", 7), ("coin", 2)] {

@@ -3,6 +3,7 @@
 //! Each change of the line is one synced line of JSON. The physics of a bad
 //! machine can be had too: jams, late drops, a sensor that never rests.
 
+use std::collections::BTreeSet;
 use std::fs::{File, OpenOptions};
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -39,9 +40,9 @@ pub struct TraceLine {
     pub line: u32,
     /// 1 for high, 0 for low.
     pub level: u8,
-    /// The order's sequence.
+    /// The order's sequence; 0 for a line that is held.
     pub sequence: u64,
-    /// The machine's incarnation.
+    /// The machine's incarnation; 0 for a line that is held.
     pub incarnation: u32,
 }
 
@@ -53,6 +54,7 @@ pub struct FakeActuator {
     /// How long the drop sensor is watched; none where there is no sensor.
     sensor_wait: Option<Duration>,
     high: Option<Pulse>,
+    held: BTreeSet<u32>,
 }
 
 impl FakeActuator {
@@ -79,10 +81,38 @@ impl FakeActuator {
             physics,
             sensor_wait,
             high: None,
+            held: BTreeSet::new(),
         })
     }
 
     pub(super) fn make_safe(&mut self) -> Result<(), ActuatorError> {
+        self.end_pulse()?;
+        self.held
+            .clone()
+            .into_iter()
+            .try_for_each(|line| self.hold(line, false))
+    }
+
+    pub(super) fn hold(&mut self, line: u32, on: bool) -> Result<(), ActuatorError> {
+        if self.held.contains(&line) == on {
+            return Ok(());
+        }
+        self.write(&TraceLine {
+            at_ms: clock::now().wall_ms,
+            line,
+            level: on.into(),
+            sequence: 0,
+            incarnation: 0,
+        })?;
+        if on {
+            self.held.insert(line);
+        } else {
+            self.held.remove(&line);
+        }
+        Ok(())
+    }
+
+    fn end_pulse(&mut self) -> Result<(), ActuatorError> {
         match self.high.take() {
             Some(pulse) => self.level(&pulse, 0),
             None => Ok(()),
@@ -104,7 +134,7 @@ impl FakeActuator {
         }
         dctrl_crash::point("agent.pulse_high");
         let whole = cut.holds(Duration::from_millis(u64::from(pulse.pulse_ms)));
-        if let Err(error) = self.make_safe() {
+        if let Err(error) = self.end_pulse() {
             return unknown(error.to_string());
         }
         cut.rests();
@@ -144,14 +174,17 @@ impl FakeActuator {
     }
 
     fn level(&mut self, pulse: &Pulse, level: u8) -> Result<(), ActuatorError> {
-        let line = TraceLine {
+        self.write(&TraceLine {
             at_ms: clock::now().wall_ms,
             line: pulse.line,
             level,
             sequence: pulse.sequence,
             incarnation: pulse.incarnation,
-        };
-        let written = serde_json::to_vec(&line)
+        })
+    }
+
+    fn write(&mut self, line: &TraceLine) -> Result<(), ActuatorError> {
+        let written = serde_json::to_vec(line)
             .map_err(std::io::Error::from)
             .and_then(|mut text| {
                 text.push(b'\n');

@@ -4,6 +4,8 @@
 //! switches it on. It is requested at rest when the agent starts, put back to rest
 //! after every pulse, and kept, so that no other process can have it.
 
+mod guard;
+mod input;
 mod line;
 #[cfg(test)]
 mod recording;
@@ -18,9 +20,18 @@ use super::{ActuatorError, LOOK, Level, cut_short, failed, pulsed, unknown};
 use crate::machine::{Pulse, PulseEnd};
 use crate::stopping::Cut;
 
-use line::{Chip, Purpose};
+use guard::{Duty, Guard};
+use line::{Line, Purpose};
 
-pub(crate) use line::Line;
+pub use guard::stand_guard;
+pub(crate) use input::Input;
+pub use line::{Chip, Interface};
+
+/// How long an output is asked for: the guard of the agent before has it for a moment.
+const HANDOVER_MAX: Duration = Duration::from_millis(500);
+/// So late it is noticed that the process must end, while all lines rest and the drop
+/// is awaited.
+const CUT_LOOK: Duration = Duration::from_millis(50);
 
 /// The line that sees the goods fall.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,11 +44,6 @@ pub struct DropSensor {
     pub wait: Duration,
 }
 
-/// Requests a line as an input.
-pub(crate) fn gpio_input(chip: &Path, line: u32) -> Result<Line, ActuatorError> {
-    Chip::Device(chip.to_owned()).request(line, Purpose::Input)
-}
-
 /// A line that switches something on.
 struct Output {
     line: Line,
@@ -45,17 +51,67 @@ struct Output {
 }
 
 impl Output {
+    fn open(chip: &Chip, offset: u32, on: Level) -> Result<Self, ActuatorError> {
+        let end = Instant::now() + HANDOVER_MAX;
+        loop {
+            match chip.request(offset, Purpose::Output(on.other())) {
+                Err(_) if chip.is_ours(offset).is_ok() && Instant::now() < end => {
+                    std::thread::sleep(LOOK)
+                }
+                line => return Ok(Self { line: line?, on }),
+            }
+        }
+    }
+
     fn switch(&self, on: bool) -> Result<(), String> {
         self.line.set(if on { self.on } else { self.on.other() })
     }
 }
 
 struct Sensor {
-    line: Line,
+    line: Input,
     is: DropSensor,
 }
 
 impl Sensor {
+    fn open(chip: &Chip, is: DropSensor) -> Result<Self, ActuatorError> {
+        let line = Input::open(chip, is.line, Some(is.falls))?;
+        Ok(Self { line, is })
+    }
+
+    /// Whether something falls, or has fallen since the last time.
+    fn saw(&mut self) -> Result<bool, String> {
+        Ok(!self.line.edges()?.is_empty() || self.sees()?)
+    }
+
+    /// Lets the whole pulse pass, whatever the sensor does; whether something fell.
+    fn during(&mut self, length: Duration, cut: &Cut) -> Result<bool, String> {
+        let end = Instant::now() + length;
+        let mut dropped = Ok(false);
+        while let Some(left) = end.checked_duration_since(Instant::now()) {
+            if dropped == Ok(false) {
+                dropped = self.saw();
+            }
+            if !cut.holds(self.line.unwatched(left)) {
+                break;
+            }
+        }
+        dropped
+    }
+
+    /// Waits for the drop after a pulse, unless the process must end.
+    fn after(&mut self, cut: &Cut) -> Result<bool, String> {
+        let end = Instant::now() + self.is.wait;
+        while !self.saw()? {
+            let left = end.saturating_duration_since(Instant::now());
+            if left.is_zero() || cut.is_cut() {
+                return Ok(false);
+            }
+            Input::wait(std::slice::from_ref(&self.line), left.min(CUT_LOOK))?;
+        }
+        Ok(true)
+    }
+
     fn sees(&self) -> Result<bool, String> {
         Ok(self.line.level()? == self.is.falls)
     }
@@ -72,20 +128,29 @@ impl Sensor {
 pub struct GpioActuator {
     outputs: BTreeMap<u32, Output>,
     sensor: Option<Sensor>,
+    /// Dropped after the outputs, which it waits for.
+    guard: Option<Guard>,
 }
 
 impl GpioActuator {
     /// Requests the lines that may be pulsed, each at rest: `lines` names the level
-    /// that switches it on.
+    /// that switches it on. Starts their guard, so the running program must answer
+    /// `--guard` with [`stand_guard`].
     ///
     /// # Errors
     /// A chip or line that is missing or in use.
     pub fn open(
-        chip: &Path,
+        chip: &Chip,
         lines: &BTreeMap<u32, Level>,
         sensor: Option<DropSensor>,
     ) -> Result<Self, ActuatorError> {
-        Self::on(&Chip::Device(chip.to_owned()), lines, sensor)
+        let mut gpio = Self::on(chip, lines, sensor)?;
+        let duty = Duty {
+            chip: chip.clone(),
+            rests: lines.iter().map(|(line, on)| (*line, on.other())).collect(),
+        };
+        gpio.guard = Some(Guard::start(duty).map_err(ActuatorError::Guard)?);
+        Ok(gpio)
     }
 
     fn on(
@@ -95,17 +160,14 @@ impl GpioActuator {
     ) -> Result<Self, ActuatorError> {
         let mut outputs = BTreeMap::new();
         for (offset, on) in lines {
-            let line = chip.request(*offset, Purpose::Output(on.other()))?;
-            outputs.insert(*offset, Output { line, on: *on });
+            outputs.insert(*offset, Output::open(chip, *offset, *on)?);
         }
-        let sensor = match sensor {
-            Some(is) => Some(Sensor {
-                line: chip.request(is.line, Purpose::Input)?,
-                is,
-            }),
-            None => None,
-        };
-        Ok(Self { outputs, sensor })
+        let sensor = sensor.map(|is| Sensor::open(chip, is)).transpose()?;
+        Ok(Self {
+            outputs,
+            sensor,
+            guard: None,
+        })
     }
 
     /// The GPIO chips of this computer.
@@ -129,20 +191,19 @@ impl GpioActuator {
     /// # Errors
     /// A chip or line that is missing, or that somebody else holds.
     pub fn look(
-        chip: &Path,
+        chip: &Chip,
         lines: &BTreeMap<u32, Level>,
         sensor: Option<DropSensor>,
     ) -> Result<(), ActuatorError> {
         for line in lines.keys() {
-            line::is_ours(chip, *line)?;
+            chip.is_ours(*line)?;
         }
         if let Some(is) = sensor
-            && !line::is_ours(chip, is.line)?
+            && !chip.is_ours(is.line)?
         {
-            let line = gpio_input(chip, is.line)?;
-            Sensor { line, is }
+            Sensor::open(chip, is)?
                 .test()
-                .map_err(|message| line::wrong(chip, is.line, message))?;
+                .map_err(|message| line::wrong(&chip.path, is.line, message))?;
         }
         Ok(())
     }
@@ -161,25 +222,54 @@ impl GpioActuator {
         safe
     }
 
-    pub(super) fn self_test(&self) -> Result<(), String> {
+    pub(super) fn self_test(&mut self) -> Result<(), String> {
+        self.keep_guard()?;
         self.sensor.as_ref().map_or(Ok(()), Sensor::test)?;
         let mut outputs = self.outputs.values();
         outputs.try_for_each(|output| output.line.level().map(|_| ()))
     }
 
+    fn keep_guard(&mut self) -> Result<(), String> {
+        let kept = self.guard.as_mut().map_or(Ok(()), Guard::keep);
+        kept.map_err(|error| ActuatorError::Guard(error).to_string())
+    }
+
+    pub(super) fn hold(&mut self, line: u32, on: bool) -> Result<(), String> {
+        if on {
+            self.keep_guard()?;
+        }
+        let output = self.outputs.get(&line).ok_or_else(|| not_allowed(line))?;
+        output.switch(on).inspect_err(|_| {
+            // The kernel may have moved the line before it failed.
+            let _ = output.switch(false);
+        })
+    }
+
     pub(super) fn pulse(&mut self, pulse: &Pulse, cut: &Cut) -> PulseEnd {
+        if let Err(error) = self.keep_guard() {
+            return failed(error);
+        }
         let Some(output) = self.outputs.get(&pulse.line) else {
-            return failed(format!("line {} is not among the allowed ones", pulse.line));
+            return failed(not_allowed(pulse.line));
         };
+        // What passed the sensor before is not the goods of this order.
+        if let Some(Err(error)) = self.sensor.as_mut().map(Sensor::saw) {
+            return failed(format!("the drop sensor does not answer: {error}"));
+        }
         if let Err(error) = output.switch(true) {
             // The kernel may have moved the line before it failed.
             let _ = output.switch(false);
             return unknown(error);
         }
         dctrl_crash::point("agent.pulse_high");
-        let mut dropped = false;
         let length = Duration::from_millis(u64::from(pulse.pulse_ms));
-        let watched = self.watch(length, &mut dropped, false, cut);
+        let during = match &mut self.sensor {
+            Some(sensor) => sensor.during(length, cut),
+            None => {
+                cut.holds(length);
+                Ok(false)
+            }
+        };
         let rests = output.switch(false).or_else(|_| output.switch(false));
         let is_short = cut.is_cut();
         cut.rests();
@@ -187,40 +277,23 @@ impl GpioActuator {
         if let Err(error) = rests {
             return unknown(format!("the line could not be put to rest: {error}"));
         }
-        let wait = self.sensor.as_ref().map(|sensor| sensor.is.wait);
-        let watched = watched.and_then(|()| match wait {
-            Some(wait) => self.watch(wait, &mut dropped, true, cut),
-            None => Ok(()),
+        let dropped = self.sensor.as_mut().map(|sensor| {
+            if during == Ok(true) {
+                return during;
+            }
+            sensor
+                .after(cut)
+                .and_then(|fell| if fell { Ok(true) } else { during })
         });
-        match watched {
-            _ if dropped => pulsed(Some(true)),
-            _ if is_short || (wait.is_some() && cut.is_cut()) => cut_short(),
-            Ok(()) => pulsed(wait.map(|_| dropped)),
+        match dropped.transpose() {
+            Ok(Some(true)) => pulsed(Some(true)),
+            _ if is_short || (self.sensor.is_some() && cut.is_cut()) => cut_short(),
+            Ok(dropped) => pulsed(dropped),
             Err(error) => unknown(format!("the drop sensor does not answer: {error}")),
         }
     }
+}
 
-    /// Looks at the drop sensor for `length`, or until it saw something where
-    /// `until_drop` is set, or until the process must end.
-    fn watch(
-        &self,
-        length: Duration,
-        dropped: &mut bool,
-        until_drop: bool,
-        cut: &Cut,
-    ) -> Result<(), String> {
-        let end = Instant::now() + length;
-        let mut problem = Ok(());
-        while Instant::now() < end && !(until_drop && *dropped) {
-            match self.sensor.as_ref().map_or(Ok(false), Sensor::sees) {
-                Ok(seen) => *dropped |= seen,
-                // The pulse must keep its length all the same.
-                Err(error) => problem = Err(error),
-            }
-            if !cut.holds(LOOK.min(end.saturating_duration_since(Instant::now()))) {
-                break;
-            }
-        }
-        problem
-    }
+fn not_allowed(line: u32) -> String {
+    format!("line {line} is not among the allowed ones")
 }

@@ -84,6 +84,19 @@ fn a_panic_in_mid_pulse_puts_the_line_to_rest() {
     assert_eq!(levels(&trace), [1, 0]);
 }
 
+#[test]
+fn a_held_line_outlasts_a_pulse_and_is_released_at_the_end() {
+    let folder = tempfile::tempdir().unwrap();
+    let trace = folder.path().join("trace");
+    let mut actuator = Actuator::Fake(FakeActuator::open(&trace, Physics::Normal, None).unwrap());
+    actuator.hold(3, true).unwrap();
+    actuator.hold(3, true).unwrap();
+    actuator.pulse(&pulse(1), &Cut::default());
+    assert_eq!(levels(&trace), [1, 1, 0]);
+    drop(actuator);
+    assert_eq!(levels(&trace), [1, 1, 0, 0]);
+}
+
 fn script(body: &str, timeout_ms: u64) -> PulseEnd {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("vend.sh");
@@ -140,7 +153,7 @@ fn a_program_that_is_not_there_or_not_executable_makes_the_machine_not_ready() {
 
 #[test]
 fn a_chip_that_is_missing_is_named() {
-    let chip = Path::new("/dev/gpiochip-none");
+    let chip = &Chip::new(Path::new("/dev/gpiochip-none"), Interface::Auto);
     let opened = GpioActuator::open(chip, &[(1, Level::High)].into(), None);
     let error = opened.err().unwrap().to_string();
     assert!(error.contains("/dev/gpiochip-none line 1"), "{error}");

@@ -9,7 +9,8 @@ use dctrl_proto::v1::Genesis;
 
 use super::{Config, ConfigError};
 use crate::actuator::{
-    Actuator, DropSensor, FakeActuator, GpioActuator, LINES_MAX, Level, Physics, ScriptActuator,
+    Actuator, Chip, DropSensor, FakeActuator, GpioActuator, LINES_MAX, Level, Physics,
+    ScriptActuator,
 };
 use crate::machine::SlotLine;
 
@@ -18,6 +19,12 @@ impl Config {
     #[must_use]
     pub fn is_gpio(&self) -> bool {
         self.actuator.kind == "gpio"
+    }
+
+    /// The chip of all GPIO lines.
+    #[must_use]
+    pub fn chip(&self) -> Chip {
+        Chip::new(&self.actuator.chip, self.actuator.interface)
     }
 
     /// The slots that may be pulsed.
@@ -77,6 +84,8 @@ impl Config {
         }
         let reported = self.sensor.iter().map(|sensor| sensor.line);
         let reported = reported.chain(self.button.iter().map(|button| button.line));
+        let wires = self.reader.iter().flat_map(|reader| [reader.d0, reader.d1]);
+        let reported = reported.chain(wires.flatten());
         let mut sensors = self.actuator.sensor_line.into_iter().chain(reported);
         match sensors.find(|line| lines.contains_key(line)) {
             Some(line) => Err(ConfigError::LineOfBoth(line)),
@@ -111,7 +120,7 @@ impl Config {
         match actuator.kind.as_str() {
             "gpio" => {
                 let lines = self.lines(slots)?;
-                let gpio = GpioActuator::open(&actuator.chip, &lines, self.drop_sensor())?;
+                let gpio = GpioActuator::open(&self.chip(), &lines, self.drop_sensor())?;
                 Ok(Actuator::Gpio(gpio))
             }
             "script" => {

@@ -2,13 +2,14 @@
 
 use dctrl_settings::{Key, Kind};
 
+use super::readers::READER;
 use crate::actuator::PULSE_MS_MAX;
 
 const PULSE: Kind = Kind::Integer {
     min: 1,
     max: PULSE_MS_MAX as i64,
 };
-const LINE: Kind = Kind::Integer {
+pub(super) const LINE: Kind = Kind::Integer {
     min: 0,
     max: u32::MAX as i64,
 };
@@ -147,6 +148,12 @@ pub const SCHEMA: &[Key] = &[
         "/dev/gpiochip0",
         "For gpio: the chip.",
     ),
+    Key::with_default(
+        "actuator.interface",
+        Kind::Choice(&["auto", "v1", "v2"]),
+        "auto",
+        "Version of the kernel's GPIO interface; auto takes the newest that the chip answers.",
+    ),
     Key::optional(
         "actuator.line",
         LINE,
@@ -194,6 +201,11 @@ pub const SCHEMA: &[Key] = &[
         "sensor",
         Kind::Tables(SENSOR),
         "GPIO lines whose changes are reported.",
+    ),
+    Key::optional(
+        "reader",
+        Kind::Tables(READER),
+        "Readers of fobs, and keypads.",
     ),
     Key::with_default(
         "screen",

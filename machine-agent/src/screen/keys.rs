@@ -2,19 +2,13 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
 
 use dctrl_subscriber::Running;
 
 use super::ScreenError;
 use super::desk::{Desk, Key};
-use crate::actuator::{Level, gpio_input};
-use crate::clock;
 use crate::config::Config;
-use crate::sensor::{self, Debouncer, Deliver, SensorError, Source};
-
-/// Pause between two looks at all buttons; a finger is slower.
-const LOOK: Duration = Duration::from_millis(10);
+use crate::sensor::{self, Deliver, Source};
 
 /// A key by its name in the settings; what is no word is a slot.
 fn named(does: &str) -> Key {
@@ -34,10 +28,10 @@ pub(super) fn start(
     desk: &Arc<Desk>,
 ) -> Result<(), ScreenError> {
     let stop = running.stop_flag();
+    let ended = Arc::new(AtomicBool::new(false));
+    let ends = Arc::clone(&ended);
+    stop.wakes(move || ends.store(true, Ordering::Relaxed));
     if let Some(path) = &config.button_lines {
-        let ended = Arc::new(AtomicBool::new(false));
-        let ends = Arc::clone(&ended);
-        stop.wakes(move || ends.store(true, Ordering::Relaxed));
         let desk = Arc::clone(desk);
         let press: Deliver = Box::new(move |report| {
             // Letting go does nothing.
@@ -46,31 +40,31 @@ pub(super) fn start(
             }
             true
         });
-        sensor::start(&Source::Lines(path.clone()), 0, ended, press)?;
+        sensor::start(&Source::Lines(path.clone()), 0, Arc::clone(&ended), press)?;
     }
-    let mut buttons = Vec::new();
-    for row in &config.button {
-        let input = gpio_input(&config.actuator.chip, row.line).map_err(SensorError::from)?;
-        buttons.push((row.clone(), input));
-    }
-    if buttons.is_empty() {
+    if config.button.is_empty() {
         return Ok(());
     }
-    let (desk, mut debouncer) = (Arc::clone(desk), Debouncer::new(config.debounce_ms));
-    running.spawn(move || {
-        while !stop.wait(LOOK) {
-            for (row, input) in &buttons {
-                let Ok(level) = input.level() else {
-                    tracing::error!(button = row.does, "the line of a button is lost");
-                    return;
-                };
-                let pressed = i64::from((level == Level::High) != row.active_low);
-                if debouncer.feed(&row.does, pressed, clock::now().boot_ms) == Some(1) {
-                    desk.press(&named(&row.does));
-                }
-            }
+    // Two buttons may do the same, so each is named by its line.
+    let lines = config
+        .button
+        .iter()
+        .map(|row| (row.line.to_string(), row.line));
+    let source = Source::Gpio {
+        chip: config.chip(),
+        lines: lines.collect(),
+    };
+    let (desk, rows) = (Arc::clone(desk), config.button.clone());
+    let press: Deliver = Box::new(move |report| {
+        let row = rows
+            .iter()
+            .find(|row| report.sensor.parse() == Ok(row.line));
+        if let Some(row) = row.filter(|row| (report.value == 1) != row.active_low) {
+            desk.press(&named(&row.does));
         }
-    })?;
+        true
+    });
+    sensor::start(&source, config.debounce_ms, ended, press)?;
     Ok(())
 }
 

@@ -50,6 +50,16 @@ impl Debouncer {
         contact.settle(now_ms, self.quiet_ms)
     }
 
+    /// When [`Debouncer::settle`] has something to say, if nothing changes until then.
+    #[must_use]
+    pub fn due_ms(&self) -> Option<u64> {
+        let unsettled = self
+            .contacts
+            .values()
+            .filter(|contact| contact.passed != Some(contact.seen));
+        unsettled.map(|contact| contact.quiet_until_ms).min()
+    }
+
     /// The sensors that rest at another value now that they are listened to again.
     pub fn settle(&mut self, now_ms: u64) -> Vec<(String, i64)> {
         let quiet_ms = self.quiet_ms;
@@ -100,8 +110,10 @@ mod tests {
         debouncer.feed("drop", 0, 0);
         assert_eq!(debouncer.feed("drop", 1, 100), Some(1));
         assert_eq!(debouncer.feed("drop", 0, 103), None);
+        assert_eq!(debouncer.due_ms(), Some(120));
         assert!(debouncer.settle(119).is_empty());
         assert_eq!(debouncer.settle(120), [("drop".to_owned(), 0)]);
+        assert_eq!(debouncer.due_ms(), None);
         assert!(debouncer.settle(200).is_empty());
     }
 

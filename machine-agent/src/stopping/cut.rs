@@ -6,7 +6,7 @@
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-/// How long a line may take to come to rest: it is looked at each millisecond.
+/// How long a line may take to come to rest.
 const REST_MAX: Duration = Duration::from_secs(1);
 
 /// Stands between the thread that pulses and the one that ends the process.

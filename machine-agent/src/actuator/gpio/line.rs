@@ -9,38 +9,61 @@
 
 use std::path::{Path, PathBuf};
 
-use gpio_cdev::{LineHandle, LineRequestFlags};
+use gpio_cdev::{EventRequestFlags, LineEventHandle, LineHandle, LineRequestFlags};
 use gpiocdev::Request;
-use gpiocdev::line::{Bias, Value};
+use gpiocdev::line::{Bias, EdgeDetection, Value};
 use gpiocdev::request::Builder;
+use serde::{Deserialize, Serialize};
 
+use super::input::EDGES_MAX;
 use crate::actuator::{ActuatorError, GpioActuator, Level};
 
 /// What the kernel shows as the holder of the lines.
 const CONSUMER: &str = "dctrl-agent";
 
+/// `GPIOHANDLE_REQUEST_BIAS_PULL_UP` of Linux 5.5, which gpio-cdev has no name for.
+const PULL_UP: LineRequestFlags = LineRequestFlags::from_bits_retain(1 << 5);
+/// `GPIOHANDLE_REQUEST_BIAS_PULL_DOWN`.
+const PULL_DOWN: LineRequestFlags = LineRequestFlags::from_bits_retain(1 << 6);
+
 /// What a line is requested for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// To be listened to.
+    /// To be looked at.
     Input,
+    /// To report its edges towards this level, or all.
+    Edges(Option<Level>),
     /// To be driven, from the first moment at this level.
     Output(Level),
 }
 
+/// The version of the kernel's interface that is to be spoken.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Interface {
+    /// The newest that the chip answers.
+    Auto,
+    /// Version 1, which new kernels may lack.
+    V1,
+    /// Version 2, since Linux 5.10.
+    V2,
+}
+
 /// Where lines are requested.
-#[derive(Clone)]
-pub(crate) enum Chip {
-    /// A character device.
-    Device(PathBuf),
-    /// A list of all that is asked for.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Chip {
+    pub(super) path: PathBuf,
+    interface: Interface,
+    /// Stands in for the device.
     #[cfg(test)]
-    Recorded(super::recording::Recording),
+    #[serde(skip)]
+    recording: Option<super::recording::Recording>,
 }
 
 /// A requested line.
 pub(crate) enum Line {
     V1(LineHandle),
+    V1Edges(LineEventHandle),
     V2(Request),
     #[cfg(test)]
     Recorded(super::recording::RecordedLine),
@@ -61,36 +84,67 @@ struct Info {
 }
 
 impl Chip {
+    /// Names a character device; nothing is opened yet.
+    #[must_use]
+    pub fn new(path: &Path, interface: Interface) -> Self {
+        Self {
+            path: path.to_owned(),
+            interface,
+            #[cfg(test)]
+            recording: None,
+        }
+    }
+
+    #[cfg(test)]
+    pub(super) fn recorded(recording: &super::recording::Recording) -> Self {
+        Self {
+            recording: Some(recording.clone()),
+            ..Self::new(Path::new("recorded"), Interface::Auto)
+        }
+    }
+
     /// Requests a line.
     ///
     /// # Errors
     /// A chip or line that is missing or in use.
     pub(crate) fn request(&self, line: u32, purpose: Purpose) -> Result<Line, ActuatorError> {
-        match self {
-            Self::Device(chip) => match info(chip, line)?.version {
-                Version::V1 => first(chip, line, purpose).map_err(|error| wrong(chip, line, error)),
-                Version::V2 => {
-                    let mut builder = second(chip, line, purpose);
-                    let request = builder.request();
-                    // Not every chip pulls its outputs.
-                    let request = request.or_else(|_| builder.with_bias(None).request());
-                    request
-                        .map(Line::V2)
-                        .map_err(|error| wrong(chip, line, error))
-                }
-            },
-            #[cfg(test)]
-            Self::Recorded(recording) => Ok(Line::Recorded(recording.request(line, purpose))),
+        let chip = &self.path;
+        #[cfg(test)]
+        if let Some(recording) = &self.recording {
+            return match purpose {
+                Purpose::Edges(_) => Err(wrong(chip, line, "has no interrupt")),
+                _ => Ok(Line::Recorded(recording.request(line, purpose))),
+            };
         }
+        match info(chip, self.interface, line)?.version {
+            Version::V1 => first(chip, line, purpose).map_err(|error| wrong(chip, line, error)),
+            Version::V2 => {
+                let mut builder = second(chip, line, purpose);
+                let request = match builder.request() {
+                    // Not every chip pulls its outputs.
+                    Err(error) if !is_busy(&error) => builder.with_bias(None).request(),
+                    request => request,
+                };
+                request
+                    .map(Line::V2)
+                    .map_err(|error| wrong(chip, line, error))
+            }
+        }
+    }
+
+    /// Whether a line can be requested: it is there, and nobody else holds it. It is
+    /// only asked after, so that its level stays what it is. True where a running agent
+    /// holds it already.
+    pub(super) fn is_ours(&self, line: u32) -> Result<bool, ActuatorError> {
+        let holder = info(&self.path, self.interface, line)?.holder;
+        is_agent(holder.as_deref()).map_err(|message| wrong(&self.path, line, message))
     }
 }
 
-/// Whether a line can be requested: it is there, and nobody else holds it. It is
-/// only asked after, so that its level stays what it is. True where a running agent
-/// holds it already.
-pub(super) fn is_ours(chip: &Path, line: u32) -> Result<bool, ActuatorError> {
-    let holder = info(chip, line)?.holder;
-    is_agent(holder.as_deref()).map_err(|message| wrong(chip, line, message))
+/// Whether a request failed because the line is held. It may be free a moment later, and
+/// must not be had without its pull then. Both crates keep the code only in a type of their own.
+fn is_busy(error: &impl ToString) -> bool {
+    error.to_string().contains("busy")
 }
 
 /// Whether who holds a line is an agent, and not nobody.
@@ -112,7 +166,7 @@ pub(super) fn wrong(chip: &Path, line: u32, message: impl ToString) -> ActuatorE
 }
 
 /// Asks the chip after a line, and thereby which version it answers.
-fn info(chip: &Path, line: u32) -> Result<Info, ActuatorError> {
+fn info(chip: &Path, interface: Interface, line: u32) -> Result<Info, ActuatorError> {
     if !chip.exists() {
         let others = GpioActuator::chips();
         let others: Vec<String> = others.iter().map(|one| one.display().to_string()).collect();
@@ -122,12 +176,17 @@ fn info(chip: &Path, line: u32) -> Result<Info, ActuatorError> {
         };
         return Err(wrong(chip, line, message));
     }
-    let second = gpiocdev::chip::Chip::from_path(chip).and_then(|chip| chip.line_info(line));
-    if let Ok(info) = second {
-        return Ok(Info {
-            version: Version::V2,
-            holder: info.used.then_some(info.consumer),
-        });
+    if interface != Interface::V1 {
+        match gpiocdev::chip::Chip::from_path(chip).and_then(|chip| chip.line_info(line)) {
+            Ok(info) => {
+                return Ok(Info {
+                    version: Version::V2,
+                    holder: info.used.then_some(info.consumer),
+                });
+            }
+            Err(error) if interface == Interface::V2 => return Err(wrong(chip, line, error)),
+            Err(_) => {}
+        }
     }
     let first = gpio_cdev::Chip::new(chip).and_then(|mut chip| chip.get_line(line)?.info());
     let info = first.map_err(|error| wrong(chip, line, error))?;
@@ -140,12 +199,31 @@ fn info(chip: &Path, line: u32) -> Result<Info, ActuatorError> {
 }
 
 fn first(chip: &Path, line: u32, purpose: Purpose) -> Result<Line, gpio_cdev::Error> {
-    let (flags, level) = match purpose {
-        Purpose::Input => (LineRequestFlags::INPUT, 0),
-        Purpose::Output(level) => (LineRequestFlags::OUTPUT, bit(level)),
-    };
     let line = gpio_cdev::Chip::new(chip)?.get_line(line)?;
-    line.request(flags, level, CONSUMER).map(Line::V1)
+    let (input, output) = (LineRequestFlags::INPUT, LineRequestFlags::OUTPUT);
+    match purpose {
+        Purpose::Input => line.request(input, 0, CONSUMER).map(Line::V1),
+        Purpose::Edges(towards) => {
+            let edges = match towards {
+                Some(Level::Low) => EventRequestFlags::FALLING_EDGE,
+                Some(Level::High) => EventRequestFlags::RISING_EDGE,
+                None => EventRequestFlags::BOTH_EDGES,
+            };
+            line.events(input, edges, CONSUMER).map(Line::V1Edges)
+        }
+        Purpose::Output(level) => {
+            let pull = if level == Level::High {
+                PULL_UP
+            } else {
+                PULL_DOWN
+            };
+            let request = |flags| line.request(flags, bit(level), CONSUMER).map(Line::V1);
+            match request(LineRequestFlags::OUTPUT | pull) {
+                Err(error) if !is_busy(&error) => request(output),
+                request => request,
+            }
+        }
+    }
 }
 
 fn second(chip: &Path, line: u32, purpose: Purpose) -> Builder {
@@ -156,6 +234,14 @@ fn second(chip: &Path, line: u32, purpose: Purpose) -> Builder {
         .with_line(line);
     match purpose {
         Purpose::Input => builder.as_input(),
+        Purpose::Edges(towards) => builder
+            .as_input()
+            .with_kernel_event_buffer_size(EDGES_MAX)
+            .with_edge_detection(match towards {
+                Some(Level::Low) => EdgeDetection::FallingEdge,
+                Some(Level::High) => EdgeDetection::RisingEdge,
+                None => EdgeDetection::BothEdges,
+            }),
         Purpose::Output(level) => builder.as_output(value(level)).with_bias(pull(level)),
     };
     builder
@@ -187,6 +273,7 @@ impl Line {
             Self::V1(handle) => handle
                 .set_value(bit(level))
                 .map_err(|error| error.to_string()),
+            Self::V1Edges(_) => Err("the line is an input".to_owned()),
             Self::V2(request) => request
                 .set_lone_value(value(level))
                 .map_err(|error| error.to_string()),
@@ -199,6 +286,10 @@ impl Line {
     pub(crate) fn level(&self) -> Result<Level, String> {
         let is_high = match self {
             Self::V1(handle) => handle
+                .get_value()
+                .map(|value| value != 0)
+                .map_err(|error| error.to_string()),
+            Self::V1Edges(handle) => handle
                 .get_value()
                 .map(|value| value != 0)
                 .map_err(|error| error.to_string()),

@@ -1,4 +1,4 @@
-//! A chip that is a list: what was asked of it, in order.
+//! A chip that is a list: what was asked of it, in order. It has no interrupts.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -14,14 +14,14 @@ pub(crate) enum Seen {
     Released(u32),
 }
 
-#[derive(Default)]
+#[derive(Debug, Default)]
 struct State {
     seen: Vec<Seen>,
     levels: BTreeMap<u32, Level>,
 }
 
 /// Clones share one list.
-#[derive(Clone, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Recording(Arc<Mutex<State>>);
 
 pub(crate) struct RecordedLine {

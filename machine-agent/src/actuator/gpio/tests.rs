@@ -14,7 +14,7 @@ const BARRIER: u32 = 6;
 /// A relay that low switches on beside a motor that high does.
 fn board(recording: &Recording, sensor: Option<DropSensor>) -> Actuator {
     let lines = [(RELAY, Level::Low), (MOTOR, Level::High)].into();
-    let chip = Chip::Recorded(recording.clone());
+    let chip = Chip::recorded(recording);
     Actuator::Gpio(GpioActuator::on(&chip, &lines, sensor).unwrap())
 }
 
@@ -92,6 +92,18 @@ fn a_pulse_that_is_cut_short_ends_at_rest() {
     let end = actuator.pulse(&pulse(MOTOR), &cut);
     assert_eq!((end.outcome, end.pulses), (Outcome::Failed, 0));
     assert!(recording.take().is_empty());
+}
+
+#[test]
+fn only_a_line_of_the_settings_can_be_held() {
+    let recording = Recording::default();
+    let mut actuator = board(&recording, None);
+    recording.take();
+    assert!(actuator.hold(BARRIER, true).is_err());
+    actuator.hold(RELAY, true).unwrap();
+    assert_eq!(recording.take(), [Seen::Set(RELAY, Level::Low)]);
+    actuator.make_safe().unwrap();
+    assert_eq!(recording.level(RELAY), Level::High);
 }
 
 #[test]

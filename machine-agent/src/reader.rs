@@ -1,0 +1,135 @@
+//! Readers of fobs, and keypads: by Wiegand, as a keyboard, or on a serial port.
+//!
+//! Each reader has a thread, which sleeps until its device speaks, and opens a device
+//! that is missing again. The decoders are pure; time is their argument.
+//!
+//! A fob's number and a PIN open doors, so neither is in any log, error or `Debug`.
+//!
+//! Deliberately absent: whose fob it is, and what it may do.
+
+mod device;
+#[cfg(test)]
+mod tests;
+mod text;
+mod wiegand;
+
+use std::fmt;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread::{self, JoinHandle};
+use std::time::Duration;
+
+use crate::clock;
+use crate::config::{Config, ReaderConfig};
+use crate::waiting::STOP_LOOK;
+use device::{Device, Wiring};
+
+/// A fob counts again once it was not read for this long.
+const AWAY: Duration = Duration::from_secs(1);
+
+/// What a reader says.
+#[derive(Clone, PartialEq, Eq)]
+pub enum Read {
+    /// The data bits or digits as a number; of an EM4100 frame the 32 bits that are
+    /// printed on the fob.
+    Fob(u128),
+    /// A key from 0 to 9.
+    Digit(u8),
+    /// Enter, or `#`.
+    Enter,
+    /// Escape, Backspace, or `*`.
+    Clear,
+    /// Whether the device can be read, or why not: first of all, then on each change.
+    Health(Result<(), String>),
+}
+
+impl fmt::Debug for Read {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Fob(_) => f.write_str("Fob(..)"),
+            Self::Digit(_) => f.write_str("Digit(..)"),
+            Self::Enter => f.write_str("Enter"),
+            Self::Clear => f.write_str("Clear"),
+            Self::Health(health) => write!(f, "Health({health:?})"),
+        }
+    }
+}
+
+/// Why a row of `[[reader]]` is of no use.
+#[derive(Debug, thiserror::Error)]
+pub enum ReaderError {
+    /// A setting that this kind needs.
+    #[error("[[reader]]: `{0}` is required for this kind of reader")]
+    Needed(&'static str),
+    /// Zeros and ones cannot be told apart.
+    #[error("[[reader]]: `d0` and `d1` are both line {0}")]
+    OneLine(u32),
+}
+
+/// Takes what was read; false where nobody wants any more.
+pub type Deliver = Box<dyn Fn(Read) -> bool + Send>;
+
+/// Checks a row without opening anything.
+///
+/// # Errors
+/// As [`start`].
+pub fn check(config: &Config, row: &ReaderConfig) -> Result<(), ReaderError> {
+    Wiring::of(config, row).map(|_| ())
+}
+
+/// Reads on a thread of its own until `stop` is set. A device that is there is open when
+/// this returns.
+///
+/// # Errors
+/// A row that is incomplete. What is wrong with a device is told by [`Read::Health`].
+pub fn start(
+    config: &Config,
+    row: &ReaderConfig,
+    stop: Arc<AtomicBool>,
+    deliver: Deliver,
+) -> Result<JoinHandle<()>, ReaderError> {
+    let wiring = Wiring::of(config, row)?;
+    let mut device = wiring.open();
+    Ok(thread::spawn(move || {
+        let mut news = News::default();
+        let mut tell = |read| !news.is_new(&read, clock::monotonic()) || deliver(read);
+        while !stop.load(Ordering::Relaxed) {
+            let health = device.as_ref().map(|_| ()).map_err(String::clone);
+            if !tell(Read::Health(health)) {
+                return;
+            }
+            match device.as_mut().map(Device::read) {
+                Ok(Ok(reads)) => {
+                    if !reads.into_iter().all(&mut tell) {
+                        return;
+                    }
+                }
+                Ok(Err(error)) => device = Err(format!("{wiring}: {error}")),
+                Err(_) => {
+                    thread::sleep(STOP_LOOK);
+                    device = wiring.open();
+                }
+            }
+        }
+    }))
+}
+
+/// Tells news from repetitions: many readers repeat a fob while it is held to them.
+#[derive(Default)]
+struct News {
+    fob: Option<(u128, Duration)>,
+    health: Option<Result<(), String>>,
+}
+
+impl News {
+    fn is_new(&mut self, read: &Read, now: Duration) -> bool {
+        match read {
+            Read::Fob(number) => {
+                let before = self.fob.replace((*number, now));
+                before.is_none_or(|(last, at)| last != *number || now >= at + AWAY)
+            }
+            Read::Health(health) => self.health.replace(health.clone()).as_ref() != Some(health),
+            Read::Digit(_) | Read::Enter | Read::Clear => true,
+        }
+    }
+}
