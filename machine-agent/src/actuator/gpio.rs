@@ -33,6 +33,9 @@ const HANDOVER_MAX: Duration = Duration::from_millis(500);
 /// is awaited.
 const CUT_LOOK: Duration = Duration::from_millis(50);
 
+/// How long goods may take to pass the drop sensor.
+const PASSING_MAX: Duration = Duration::from_millis(500);
+
 /// The line that sees the goods fall.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DropSensor {
@@ -110,6 +113,13 @@ impl Sensor {
             Input::wait(std::slice::from_ref(&self.line), left.min(CUT_LOOK))?;
         }
         Ok(true)
+    }
+
+    /// Goods that are still in front of the sensor would fail the next self-test, and
+    /// count for the next order.
+    fn let_pass(&self, cut: &Cut) {
+        let end = Instant::now() + PASSING_MAX;
+        while self.sees() == Ok(true) && Instant::now() < end && cut.holds(LOOK) {}
     }
 
     fn sees(&self) -> Result<bool, String> {
@@ -278,12 +288,11 @@ impl GpioActuator {
             return unknown(format!("the line could not be put to rest: {error}"));
         }
         let dropped = self.sensor.as_mut().map(|sensor| {
-            if during == Ok(true) {
+            if during != Ok(true) && !sensor.after(cut)? {
                 return during;
             }
-            sensor
-                .after(cut)
-                .and_then(|fell| if fell { Ok(true) } else { during })
+            sensor.let_pass(cut);
+            Ok(true)
         });
         match dropped.transpose() {
             Ok(Some(true)) => pulsed(Some(true)),
