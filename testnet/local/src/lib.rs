@@ -22,6 +22,7 @@ pub mod demo;
 mod federation;
 pub mod journey;
 pub mod lightning;
+pub mod lines;
 mod namespace;
 pub mod payout;
 mod ports;

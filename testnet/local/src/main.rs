@@ -4,7 +4,9 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::{Parser, Subcommand};
-use dctrl_testnet::{Programs, chaos, crash_points, demo, journey, lightning, payout, reorgs};
+use dctrl_testnet::{
+    Programs, chaos, crash_points, demo, journey, lightning, lines, payout, reorgs,
+};
 
 /// Drive a federation of processes on this machine.
 #[derive(Debug, Parser)]
@@ -35,6 +37,11 @@ enum Command {
     Reorgs(reorgs::Arguments),
     /// Node, agent and Lightning are killed at each step of payments: no can, no payment
     Lightning(lightning::campaign::Arguments),
+    /// The agent drives GPIO lines of a guest kernel, whose trace is judged
+    Lines(lines::Arguments),
+    /// The first process of that guest
+    #[command(hide = true)]
+    LinesGuest,
 }
 
 #[tokio::main(flavor = "current_thread")]
@@ -50,17 +57,19 @@ async fn main() -> ExitCode {
 
 async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
     let programs = match arguments.programs {
-        Some(folder) => Programs::new(folder)?,
-        None => Programs::find()?,
+        Some(folder) => Programs::new(folder),
+        None => Programs::find(),
     };
     match arguments.command {
-        Command::Demo(demo) => demo::run(demo, programs).await,
-        Command::Journey(journey) => journey::run(journey, programs).await,
-        Command::DemoPayout(demo) => payout::run(demo, programs).await,
-        Command::Chaos(campaign) => chaos::run(campaign, programs).await,
-        Command::Vends(campaign) => chaos::vends::run(campaign, programs).await,
-        Command::CrashPoints(campaign) => crash_points::run(campaign, programs).await,
-        Command::Lightning(campaign) => lightning::campaign::run(campaign, programs).await,
-        Command::Reorgs(campaign) => reorgs::run(campaign, programs).await,
+        Command::Demo(demo) => demo::run(demo, programs?).await,
+        Command::Journey(journey) => journey::run(journey, programs?).await,
+        Command::DemoPayout(demo) => payout::run(demo, programs?).await,
+        Command::Chaos(campaign) => chaos::run(campaign, programs?).await,
+        Command::Vends(campaign) => chaos::vends::run(campaign, programs?).await,
+        Command::CrashPoints(campaign) => crash_points::run(campaign, programs?).await,
+        Command::Lightning(campaign) => lightning::campaign::run(campaign, programs?).await,
+        Command::Lines(campaign) => lines::run(campaign, programs?).await,
+        Command::LinesGuest => lines::inside::serve().map(|()| ExitCode::SUCCESS),
+        Command::Reorgs(campaign) => reorgs::run(campaign, programs?).await,
     }
 }

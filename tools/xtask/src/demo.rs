@@ -158,6 +158,20 @@ pub(crate) fn faults(place: &Place, name: &str, arguments: &[String]) -> Result<
     become_program(command.arg(name).args(arguments))
 }
 
+/// As [`faults`] for the campaign `lines`, which needs its guest.
+///
+/// # Errors
+/// Where a preparation fails.
+pub(crate) fn lines(place: &Place, mut arguments: Vec<String>) -> Result<()> {
+    if !arguments.iter().any(|one| one == "--help") {
+        arguments.push(format!(
+            "--guest={}",
+            setup::guest::install(place)?.display()
+        ));
+    }
+    faults(place, "lines", &arguments)
+}
+
 /// Prepares, builds and becomes a journey, which reads the rest of its arguments.
 ///
 /// # Errors

@@ -115,6 +115,8 @@ enum Extra {
     Browser,
     /// Fetch Exim, the mail server of journeys, into the cache folder.
     Mail,
+    /// Fetch QEMU and compile a kernel with simulated GPIO lines, into the cache folder.
+    Guest,
 }
 
 #[derive(Debug, Subcommand)]
@@ -146,6 +148,14 @@ enum Campaign {
     /// Lightning; none may be claimed without a can. Arguments are its own (try `--help`).
     #[command(disable_help_flag = true)]
     Lightning {
+        /// Arguments for the campaign.
+        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+        arguments: Vec<String>,
+    },
+    /// The agent drives GPIO lines of a guest kernel and is killed at each step; the
+    /// kernel's trace is judged. Arguments are its own (try `--help`).
+    #[command(disable_help_flag = true)]
+    Lines {
         /// Arguments for the campaign.
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         arguments: Vec<String>,
@@ -207,6 +217,9 @@ fn run(place: &Place, command: Command) -> anyhow::Result<()> {
             setup::bitcoind::install(place)?;
             demo::faults(place, "lightning", &arguments)
         }
+        Command::Campaign {
+            what: Campaign::Lines { arguments },
+        } => demo::lines(place, arguments),
         Command::Package(package) => package.run(place),
         Command::Tidy => tidy::run(place),
         Command::Deny => deny::run(place),
@@ -223,6 +236,7 @@ fn fetch(place: &Place, extra: &Extra) -> anyhow::Result<()> {
         Extra::Grpc => setup::python::GRPC.install(place).map(drop),
         Extra::Hwi => setup::python::HWI.install(place).map(drop),
         Extra::Schemathesis => setup::python::SCHEMATHESIS.install(place).map(drop),
+        Extra::Guest => setup::guest::install(place).map(drop),
         Extra::Mail => setup::mail::install(place).map(drop),
         Extra::Browser => setup::browser::install(place).map(drop),
     }

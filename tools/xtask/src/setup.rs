@@ -6,6 +6,7 @@
 pub(crate) mod bitcoind;
 pub(crate) mod browser;
 pub(crate) mod electrum;
+pub(crate) mod guest;
 pub(crate) mod mail;
 pub(crate) mod python;
 pub(crate) mod released;
