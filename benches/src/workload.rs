@@ -76,6 +76,7 @@ impl Workload {
             sensor: "temperature".to_owned(),
             value: 7,
             observed_at_ms: START_MS,
+            ..MachineReport::default()
         })
     }
 

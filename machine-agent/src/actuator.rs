@@ -9,6 +9,7 @@
 //! When the process is killed in the middle of a pulse, a second one puts the GPIO
 //! lines to rest: see [`stand_guard`].
 
+mod driver;
 mod fake;
 mod gpio;
 mod level;
@@ -21,6 +22,7 @@ use dctrl_proto::v1::Outcome;
 use crate::machine::{Pulse, PulseEnd};
 use crate::stopping::Cut;
 
+pub use driver::DriverActuator;
 pub use fake::{FakeActuator, Physics, TraceLine};
 pub(crate) use gpio::Input;
 pub use gpio::{Chip, DropSensor, GpioActuator, Interface, stand_guard};
@@ -74,6 +76,8 @@ pub enum Actuator {
     Gpio(GpioActuator),
     /// A local program.
     Script(ScriptActuator),
+    /// A vendor's board.
+    Driver(DriverActuator),
     /// A file that records what a line would have seen.
     Fake(FakeActuator),
 }
@@ -86,7 +90,7 @@ impl Actuator {
     pub fn make_safe(&mut self) -> Result<(), ActuatorError> {
         match self {
             Self::Gpio(gpio) => gpio.make_safe(),
-            Self::Script(_) => Ok(()),
+            Self::Script(_) | Self::Driver(_) => Ok(()),
             Self::Fake(fake) => fake.make_safe(),
         }
     }
@@ -99,6 +103,7 @@ impl Actuator {
         match self {
             Self::Gpio(gpio) => gpio.self_test(),
             Self::Script(script) => script.self_test(),
+            Self::Driver(it) => it.driver.health(),
             Self::Fake(fake) => fake.self_test(),
         }
     }
@@ -116,6 +121,7 @@ impl Actuator {
         let end = match self {
             Self::Gpio(gpio) => gpio.pulse(pulse, cut),
             Self::Script(script) => script.pulse(pulse, cut),
+            Self::Driver(it) => it.pulse(pulse),
             Self::Fake(fake) => fake.pulse(pulse, cut),
         };
         cut.rests();
@@ -130,7 +136,9 @@ impl Actuator {
     pub fn hold(&mut self, line: u32, on: bool) -> Result<(), String> {
         match self {
             Self::Gpio(gpio) => gpio.hold(line, on),
-            Self::Script(_) => Err("a program can pulse, but cannot hold a line".to_owned()),
+            Self::Script(_) | Self::Driver(_) => {
+                Err("a program can pulse, but cannot hold a line".to_owned())
+            }
             Self::Fake(fake) => fake.hold(line, on).map_err(|error| error.to_string()),
         }
     }
@@ -142,7 +150,7 @@ impl Actuator {
     pub fn latch(&mut self) -> Option<bool> {
         match self {
             // A light barrier shows the present, not the past.
-            Self::Gpio(_) | Self::Script(_) => None,
+            Self::Gpio(_) | Self::Script(_) | Self::Driver(_) => None,
             Self::Fake(fake) => fake.latch(),
         }
     }

@@ -5,6 +5,11 @@
 //! the lines are put to rest and the process leaves, because a restart is the only
 //! way to know what the disk holds.
 
+mod cashier;
+mod entrance;
+mod error;
+mod senses;
+
 use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -12,23 +17,26 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, TrySendError, sync_channel};
 use std::time::{Duration, Instant};
 
-use dctrl_access::{Identity, KeyFileError};
-use dctrl_follow::{
-    Door, Federation, FederationError, FollowError, Follower, FollowerConfig, Position, Rosters,
-    RostersError, Verified, Waker,
-};
+use dctrl_access::Identity;
+use dctrl_driver::Driver;
+use dctrl_follow::{Federation, FollowError, Position, Rosters, Verified, Waker};
 use dctrl_process::Watchdog;
 
-use crate::actuator::{Actuator, ActuatorError};
+use crate::actuator::{Actuator, DriverActuator};
+use crate::alarms::Alarms;
 use crate::check;
 use crate::clock;
-use crate::config::{Config, ConfigError};
-use crate::journal::{Journal, JournalError};
+use crate::config::Config;
+use crate::journal::Journal;
 use crate::link;
 use crate::machine::{Effect, Facts, Input, Machine, OrderInHand, Report, SlotLine};
-use crate::screen::{self, ScreenError};
-use crate::sensor::{self, SensorError};
+use crate::screen::{self, Screen};
 use crate::stopping::Phase;
+use crate::{door, reader};
+use cashier::Cashier;
+use entrance::Entrance;
+
+pub use error::AgentError;
 
 /// Events that wait for the loop.
 const EVENTS_MAX: usize = 256;
@@ -54,47 +62,13 @@ pub(crate) enum Event {
     CaughtUp(Position),
     Skipped(Position),
     Sensed(Report),
-}
-
-/// Why an agent does not start, or stopped.
-#[derive(Debug, thiserror::Error)]
-pub enum AgentError {
-    /// The configuration.
-    #[error(transparent)]
-    Config(#[from] ConfigError),
-    /// The key file.
-    #[error(transparent)]
-    Key(#[from] KeyFileError),
-    /// The genesis.
-    #[error(transparent)]
-    Federation(#[from] FederationError),
-    /// The rosters that the agent has obeyed cannot be read.
-    #[error(transparent)]
-    Rosters(#[from] RostersError),
-    /// The journal: nothing was or is done without it.
-    #[error(transparent)]
-    Journal(#[from] JournalError),
-    /// The actuator.
-    #[error(transparent)]
-    Actuator(#[from] ActuatorError),
-    /// A sensor.
-    #[error(transparent)]
-    Sensor(#[from] SensorError),
-    /// The screen.
-    #[error(transparent)]
-    Screen(#[from] ScreenError),
-    /// The machine could not vend now.
-    #[error("the actuator is not ready: {0}")]
-    NotReady(String),
-    /// The federation cannot be followed.
-    #[error(transparent)]
-    Follow(#[from] FollowError),
-    /// The operating system gave no random bytes.
-    #[error("the operating system gives no random bytes: {0}")]
-    Randomness(getrandom::Error),
-    /// A thread ended before its time.
-    #[error("the thread that follows the federation has ended")]
-    LinkLost,
+    /// What the file of the sensor with this name holds.
+    Gauge(String, Result<i64, String>),
+    /// Of the reader with this number.
+    Read(usize, reader::Read),
+    /// Of the driver with this name.
+    Driver(String, dctrl_driver::Event),
+    Tick,
 }
 
 /// The running agent.
@@ -107,7 +81,12 @@ pub struct Agent {
     events: Receiver<Event>,
     stop: Arc<AtomicBool>,
     threads: Threads,
-    screen: Option<dctrl_subscriber::Running>,
+    screen: Option<Screen>,
+    alarms: Alarms,
+    entrance: Option<Entrance>,
+    cashier: Option<Cashier>,
+    fob_key: Option<Identity>,
+    drivers: Vec<Arc<Driver>>,
     tested: Option<Instant>,
     phase: Arc<Phase>,
 }
@@ -132,40 +111,31 @@ impl Agent {
         let identity = Arc::new(Identity::load(&config.key)?);
 
         // Safe lines first: whatever was left on before is switched off now.
-        let actuator = at_rest(config, &slots)?;
+        let (to_events, events) = sync_channel(EVENTS_MAX);
+        let own = at_rest(config, &slots)?;
         dctrl_crash::point("agent.after_safe_state");
         let (journal, durable) = Journal::open(&config.journal, config.journal_bytes_max)?;
         dctrl_crash::point("agent.after_journal_open");
+        // Behind the journal's lock: two drivers must not speak with one board.
+        let drivers = senses::drivers(config, &to_events).map_err(AgentError::Driver)?;
 
-        let context = zmq::Context::new();
         let rosters = Rosters::open(&federation, &config.journal.join(ROSTERS_FILE))?;
-        let follower = Follower::start(FollowerConfig {
-            context: context.clone(),
-            federation: federation.clone(),
-            rosters: rosters.clone(),
-            nodes: nodes.clone(),
-            curve_secret: identity.curve_secret(),
-            topics: vec![format!("machine.{}.", config.machine)],
-            after: Position {
-                height: durable.followed.height,
-                sub_index: durable.followed.sub_index,
-            },
-        })?;
-        let screen = screen::start(screen::Place {
+        let (entrance, fob_key) = (Entrance::open(config, &rosters)?, senses::fob_key(config)?);
+        let cluster = federation.cluster;
+        let place = screen::Place {
             config,
             genesis: &genesis,
-            context: context.clone(),
-            federation: federation.clone(),
-            rosters: rosters.clone(),
-            nodes: nodes.clone(),
+            context: zmq::Context::new(),
+            federation,
+            rosters,
+            nodes,
             identity: Arc::clone(&identity),
-        });
-        let door = Door::connect(context, &federation, &nodes, identity.curve_secret());
-        let door = door.among(rosters);
+        };
+        let (follower, door) = link::connect(&place, durable.followed)?;
         let mut nonce_seed = [0; 32];
         getrandom::fill(&mut nonce_seed).map_err(AgentError::Randomness)?;
         let facts = Facts {
-            cluster: federation.cluster,
+            cluster,
             machine_id: config.machine.clone(),
             slots,
             spacing_ms: config.spacing_ms,
@@ -173,16 +143,17 @@ impl Agent {
             nonce_seed,
         };
 
-        let (to_events, events) = sync_channel(EVENTS_MAX);
         let (actions, to_door) = sync_channel(ACTIONS_MAX);
-        let mut others = listen(config, &to_events, &stop)?;
+        let mut others = senses::listen(config, &to_events, &stop)?;
         others.push(link::submit(door, to_door, Arc::clone(&stop)));
         let wake_follow = follower.waker();
         let follow = link::follow(follower, to_events, Arc::clone(&stop));
         Ok(Self {
             machine: Machine::new(facts, identity, durable),
             journal,
-            actuator,
+            actuator: own
+                .or_else(|| by_driver(config, &drivers))
+                .ok_or(crate::config::ConfigError::Needed("driver"))?,
             evidence: config.journal.clone(),
             actions,
             events,
@@ -192,7 +163,12 @@ impl Agent {
                 wake_follow,
                 others,
             },
-            screen,
+            screen: screen::start(place),
+            alarms: Alarms::new(&config.sensor),
+            cashier: Cashier::of(config, &drivers),
+            entrance,
+            fob_key,
+            drivers,
             tested: None,
             phase: Arc::default(),
         })
@@ -215,6 +191,7 @@ impl Agent {
         self.stop.store(true, Ordering::Relaxed);
         self.threads.wake_follow.wake();
         let safe = self.actuator.make_safe();
+        self.offer_cash();
         self.phase.enter("sensors");
         let outcome = outcome.and_then(|()| self.keep_reports());
         // Senders that wait for room end when nobody listens any more.
@@ -228,7 +205,7 @@ impl Agent {
             .map(std::thread::JoinHandle::join);
         self.phase.enter("screen");
         if let Some(screen) = self.screen {
-            screen.join();
+            screen.running.join();
         }
         self.phase.enter("door and sensors");
         for thread in self.threads.others {
@@ -236,6 +213,8 @@ impl Agent {
                 tracing::error!("a thread of the agent has panicked");
             }
         }
+        self.phase.enter("drivers");
+        drop((self.drivers, self.cashier, self.actuator));
         self.phase.end();
         let followed = match followed {
             Some(Ok(result)) => result.map_err(AgentError::from),
@@ -251,15 +230,19 @@ impl Agent {
 
     fn serve(&mut self) -> Result<(), AgentError> {
         let mut watchdog = Watchdog::default();
+        self.self_test()?;
         while !self.stop.load(Ordering::Relaxed) {
             watchdog.turn();
-            self.self_test()?;
-            let tick = if self.machine.is_at_rest() {
+            let door_rests = self
+                .entrance
+                .iter()
+                .all(|it| it.keeper.is_at_rest(clock::now().boot_ms));
+            let tick = if self.machine.is_at_rest() && door_rests {
                 TICK_AT_REST
             } else {
                 TICK
             };
-            let Some(input) = heard(self.events.recv_timeout(tick), &self.stop)? else {
+            let Some(event) = heard(self.events.recv_timeout(tick), &self.stop)? else {
                 return Ok(());
             };
             let follow = self.threads.follow.as_ref();
@@ -268,21 +251,60 @@ impl Agent {
             {
                 return Err(AgentError::LinkLost);
             }
+            // An exit button or interlock that is deaf must not go unnoticed.
+            if self
+                .threads
+                .others
+                .iter()
+                .any(std::thread::JoinHandle::is_finished)
+                && !self.stop.load(Ordering::Relaxed)
+            {
+                return Err(AgentError::Deaf);
+            }
+            let input = self.take(event)?;
+            self.at_door(door::Input::Tick)?;
+            let due = self.alarms.tick(clock::now().boot_ms);
+            self.report(due)?;
+            // An interlock holds before the next order is looked at.
+            self.self_test()?;
             self.perform(input)?;
+            self.offer_cash();
         }
         Ok(())
     }
 
-    /// Journals what the sensors had seen when the stop came. Ends when the
-    /// threads have, since they look at the same flag.
-    fn keep_reports(&mut self) -> Result<(), AgentError> {
-        while let Ok(event) = self.events.recv_timeout(KEEP_TIMEOUT) {
-            if let Event::Sensed(report) = event {
-                for effect in self.machine.keep(report) {
-                    if let Effect::Append(record) = effect {
-                        self.journal.append(&record)?;
-                    }
+    /// Hands an event to whom it concerns, and says what the state machine is told.
+    fn take(&mut self, event: Event) -> Result<Input, AgentError> {
+        match event {
+            Event::Frame(frame) => {
+                if frame.body.topic.ends_with(".order") {
+                    dctrl_crash::point("agent.order_received");
                 }
+                self.cashier_hears(&frame);
+                self.door_hears(&frame)?;
+                return Ok(Input::Frame(frame));
+            }
+            Event::CaughtUp(position) => return Ok(Input::CaughtUp(position)),
+            Event::Skipped(to) => return Ok(Input::Skipped(to)),
+            Event::Sensed(it) => self.on_sensor(&it.sensor, it.value, it.observed_at_ms)?,
+            Event::Gauge(name, Ok(value)) => self.on_sensor(&name, value, 0)?,
+            Event::Gauge(name, Err(why)) => self.on_health(&name, Err(why))?,
+            Event::Read(reader, read) => self.on_read(reader, read)?,
+            Event::Driver(name, told) => self.on_driver(&name, told)?,
+            Event::Tick => {}
+        }
+        Ok(Input::Tick)
+    }
+
+    /// Journals what the sensors had seen when the stop came. Ends when the
+    /// threads have, since they look at the same flag; a driver does not.
+    fn keep_reports(&mut self) -> Result<(), AgentError> {
+        let until = Instant::now() + 3 * KEEP_TIMEOUT;
+        while Instant::now() < until
+            && let Ok(event) = self.events.recv_timeout(KEEP_TIMEOUT)
+        {
+            if matches!(event, Event::Sensed(_) | Event::Driver(..)) {
+                self.take(event)?;
             }
         }
         Ok(())
@@ -293,38 +315,49 @@ impl Agent {
             return Ok(());
         }
         self.tested = Some(Instant::now());
-        let result = self.actuator.self_test();
+        let result = self.actuator.self_test().and(self.alarms.interlock());
         self.perform(Input::Ready(result))
     }
 
     /// Steps the state machine and performs what it says, and what that leads to.
     fn perform(&mut self, input: Input) -> Result<(), AgentError> {
+        let incarnation =
+            |machine: &Machine| machine.durable().life.as_ref().map(|life| life.incarnation);
+        let before = incarnation(&self.machine);
         let mut inputs = VecDeque::from([input]);
         while let Some(input) = inputs.pop_front() {
             // What an effect brings waits until the step's effects are done.
             for effect in self.machine.step(clock::now(), input) {
-                match effect {
-                    Effect::Append(record) => {
-                        self.journal.append(&record)?;
-                    }
-                    Effect::Send(sending) => self.send(sending),
-                    Effect::Pulse(pulse) => {
-                        tracing::info!(slot = pulse.slot, sequence = pulse.sequence, "pulse");
-                        let end = self.actuator.pulse(&pulse, self.phase.cut());
-                        dctrl_crash::point("agent.after_pulse");
-                        tracing::info!(outcome = end.outcome.as_str_name(), "the pulse is over");
-                        inputs.push_back(Input::Pulsed(end));
-                    }
-                    Effect::ReadLatch => {
-                        inputs.push_back(Input::Latched(self.actuator.latch()));
-                    }
-                    Effect::Again => inputs.push_back(Input::Tick),
-                    Effect::Evidence(pair) => self.keep_evidence(&pair),
-                    Effect::Alarm(text) => tracing::error!("{text}"),
-                }
+                inputs.extend(self.carry_out(effect)?);
             }
         }
+        // A reset has made the federation forget them.
+        if before.is_some() && before != incarnation(&self.machine) {
+            self.report(self.alarms.all())?;
+        }
         Ok(())
+    }
+
+    fn carry_out(&mut self, effect: Effect) -> Result<Option<Input>, AgentError> {
+        match effect {
+            Effect::Append(record) => {
+                self.journal.append(&record)?;
+            }
+            Effect::Send(sending) => self.send(sending),
+            Effect::Pulse(pulse) => {
+                self.offer_cash();
+                tracing::info!(slot = pulse.slot, sequence = pulse.sequence, "pulse");
+                let end = self.actuator.pulse(&pulse, self.phase.cut());
+                dctrl_crash::point("agent.after_pulse");
+                tracing::info!(outcome = end.outcome.as_str_name(), "the pulse is over");
+                return Ok(Some(Input::Pulsed(end)));
+            }
+            Effect::ReadLatch => return Ok(Some(Input::Latched(self.actuator.latch()))),
+            Effect::Again => return Ok(Some(Input::Tick)),
+            Effect::Evidence(pair) => self.keep_evidence(&pair),
+            Effect::Alarm(text) => tracing::error!("{text}"),
+        }
+        Ok(None)
     }
 
     fn send(&self, sending: crate::machine::Sending) {
@@ -347,55 +380,44 @@ impl Agent {
     }
 }
 
-/// Starts a thread for each sensor.
-fn listen(
-    config: &Config,
-    to_events: &SyncSender<Event>,
-    stop: &Arc<AtomicBool>,
-) -> Result<Vec<std::thread::JoinHandle<()>>, SensorError> {
-    let start = |source| {
-        let to_events = to_events.clone();
-        let deliver: sensor::Deliver =
-            Box::new(move |report| to_events.send(Event::Sensed(report)).is_ok());
-        sensor::start(&source, config.debounce_ms, Arc::clone(stop), deliver)
-    };
-    config.sources().into_iter().map(start).collect()
+fn by_driver(config: &Config, drivers: &[Arc<Driver>]) -> Option<Actuator> {
+    Some(Actuator::Driver(DriverActuator {
+        driver: Arc::clone(&drivers[config.vending_driver()?]),
+        timeout: Duration::from_millis(config.actuator.driver_timeout_ms),
+    }))
 }
 
-/// Opens the actuator, and tells what its lines do.
-fn at_rest(config: &Config, slots: &BTreeMap<String, SlotLine>) -> Result<Actuator, AgentError> {
+/// Opens the actuator unless it is a driver, and tells what its lines do.
+fn at_rest(
+    config: &Config,
+    slots: &BTreeMap<String, SlotLine>,
+) -> Result<Option<Actuator>, AgentError> {
     for deed in check::deeds(config, slots)? {
         tracing::info!("{deed}");
     }
     for doubt in check::doubts(config, slots)? {
         tracing::warn!("{doubt}");
     }
+    if config.vending_driver().is_some() {
+        return Ok(None);
+    }
     let mut actuator = config.open_actuator(slots)?;
     actuator.make_safe()?;
-    Ok(actuator)
+    Ok(Some(actuator))
 }
 
-/// What the state machine is told; nothing where the loop is to end. The threads look
+/// What has happened; nothing where the loop is to end. The threads look
 /// at `stop` too, and may have ended before this one has: then nobody is left to hear.
 fn heard(
     event: Result<Event, RecvTimeoutError>,
     stop: &AtomicBool,
-) -> Result<Option<Input>, AgentError> {
-    let input = match event {
-        Ok(Event::Frame(frame)) => {
-            if frame.body.topic.ends_with(".order") {
-                dctrl_crash::point("agent.order_received");
-            }
-            Input::Frame(frame)
-        }
-        Ok(Event::CaughtUp(position)) => Input::CaughtUp(position),
-        Ok(Event::Skipped(to)) => Input::Skipped(to),
-        Ok(Event::Sensed(report)) => Input::Sensed(report),
-        Err(RecvTimeoutError::Timeout) => Input::Tick,
-        Err(RecvTimeoutError::Disconnected) if stop.load(Ordering::Relaxed) => return Ok(None),
-        Err(RecvTimeoutError::Disconnected) => return Err(AgentError::LinkLost),
-    };
-    Ok(Some(input))
+) -> Result<Option<Event>, AgentError> {
+    match event {
+        Ok(event) => Ok(Some(event)),
+        Err(RecvTimeoutError::Timeout) => Ok(Some(Event::Tick)),
+        Err(RecvTimeoutError::Disconnected) if stop.load(Ordering::Relaxed) => Ok(None),
+        Err(RecvTimeoutError::Disconnected) => Err(AgentError::LinkLost),
+    }
 }
 
 fn write_evidence(folder: &Path, pair: &(OrderInHand, OrderInHand)) -> std::io::Result<()> {

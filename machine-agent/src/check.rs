@@ -12,8 +12,10 @@ use dctrl_follow::Federation;
 use crate::actuator::{GpioActuator, Level};
 use crate::agent::AgentError;
 use crate::config::{Config, ConfigError};
+use crate::door::memory;
 use crate::machine::{SlotLine, can_be_ordered};
-use crate::screen;
+use crate::sensor::gauge;
+use crate::{reader, screen};
 
 /// Checks the settings and what they name; hands each sentence to `say`.
 ///
@@ -35,7 +37,9 @@ pub fn check(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentErro
     if let Some(sentence) = screen::check(config, &genesis)? {
         say(&sentence);
     }
+    parts(config, say)?;
     let count = match slots.len() {
+        _ if config.is_door() => "a door".to_owned(),
         1 => "1 slot".to_owned(),
         count => format!("{count} slots"),
     };
@@ -49,13 +53,41 @@ pub fn check(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentErro
         }
         let lines = config.lines(&slots)?;
         GpioActuator::look(&config.chip(), &lines, config.drop_sensor())?;
-    } else {
+    } else if config.vending_driver().is_none() {
         let mut actuator = config.open_actuator(&slots)?;
         actuator.make_safe()?;
         actuator.self_test().map_err(AgentError::NotReady)?;
     }
     say(&format!("{count}, ready"));
     Ok(())
+}
+
+/// No driver is started: another one may be at work on its board.
+fn parts(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentError> {
+    if let Some(file) = &config.fob_key {
+        let key = dctrl_proto::fob::short(&Identity::load(file)?.public_key());
+        say(&format!(
+            "the fob key is {key}: all readers of the federation need the same"
+        ));
+    }
+    for row in &config.reader {
+        reader::check(config, row)?;
+    }
+    for row in &config.sensor {
+        match row.file.as_deref().map(gauge::read) {
+            Some(Ok(value)) => say(&format!("{} shows {value}", row.name)),
+            Some(Err(why)) => say(&format!("warning: {} cannot be read: {why}", row.name)),
+            None => {}
+        }
+    }
+    match config.driver.iter().find(|row| !row.program.is_file()) {
+        Some(row) => Err(ConfigError::Misfits(format!(
+            "there is no driver {}",
+            row.program.display()
+        ))
+        .into()),
+        None => Ok(()),
+    }
 }
 
 /// What a vend does, for each slot.
@@ -77,7 +109,14 @@ pub(crate) fn deeds(
         let rest = on.other();
         format!("{name}: line {line} of {chip} rests {rest}; {on} for {pulse_ms} ms is a vend")
     };
-    Ok(slots.iter().map(deed).collect())
+    let lock = config.door.lock_line.map(|line| {
+        let (on, open_ms) = (lines[&line], config.door.open_ms);
+        format!(
+            "the lock: line {line} of {chip} rests {}; {on} for {open_ms} ms opens",
+            on.other()
+        )
+    });
+    Ok(slots.iter().map(deed).chain(lock).collect())
 }
 
 /// What is allowed, but may not be meant.
@@ -105,6 +144,15 @@ pub(crate) fn doubts(
             (pulled == *on).then(|| unsafe_at_rest(*line, pulled))
         });
         doubts.extend(unheld);
+    }
+    if !config.reader.is_empty() && config.fob_key.is_none() {
+        doubts.push("there is a reader, but no `fob_key`: no fob counts".to_owned());
+    }
+    if config.is_door() && memory::clocks(&config.door.clock).battery_ms.is_none() {
+        doubts.push(
+            "there is no battery clock: after a power cut no fob opens until the network is back"
+                .to_owned(),
+        );
     }
     Ok(doubts)
 }

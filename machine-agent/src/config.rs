@@ -1,6 +1,7 @@
 //! The agent's settings: `agent.toml`, overridden by `DCTRL_AGENT__…`.
 
 mod hands;
+mod parts;
 mod readers;
 mod schema;
 
@@ -15,6 +16,7 @@ use serde::Deserialize;
 use crate::actuator::{ActuatorError, Interface, LINES_MAX};
 use crate::sensor::Source;
 
+pub use parts::{DoorConfig, DriverConfig, SensorConfig};
 pub use readers::{ReaderConfig, ReaderFormat, ReaderKind};
 pub use schema::SCHEMA;
 
@@ -52,10 +54,16 @@ pub struct Config {
     pub actuator: ActuatorConfig,
     /// The slots that may be pulsed.
     pub slot: Vec<SlotConfig>,
-    /// GPIO lines whose changes are reported.
+    /// What is reported.
     pub sensor: Vec<SensorConfig>,
     /// Readers of fobs, and keypads.
     pub reader: Vec<ReaderConfig>,
+    /// The federation's key for fobs.
+    pub fob_key: Option<PathBuf>,
+    /// Programs that speak with vendors' boards.
+    pub driver: Vec<DriverConfig>,
+    /// The lock, if the machine is a door.
+    pub door: DoorConfig,
     /// What people see.
     pub screen: ScreenKind,
     /// Where a browser on the machine finds it.
@@ -104,6 +112,8 @@ pub struct ActuatorConfig {
     pub fake_sensor: bool,
     pub script: Option<PathBuf>,
     pub script_timeout_ms: u64,
+    pub driver: Option<String>,
+    pub driver_timeout_ms: u64,
     pub chip: PathBuf,
     pub interface: Interface,
     pub line: Option<u32>,
@@ -122,14 +132,6 @@ pub struct SlotConfig {
     pub line: Option<u32>,
     pub pulse_ms: u32,
     pub active_low: Option<bool>,
-}
-
-/// One row of `[[sensor]]`.
-#[derive(Debug, Clone, Deserialize)]
-#[allow(missing_docs, reason = "the schema documents each one")]
-pub struct SensorConfig {
-    pub name: String,
-    pub line: u32,
 }
 
 /// Why a configuration is of no use.
@@ -162,8 +164,11 @@ pub enum ConfigError {
     #[error("line {0} is of two slots, of which one says `active_low` and the other does not")]
     Levels(u32),
     /// A line cannot be pulsed and listened to.
-    #[error("line {0} is a slot's, and a sensor's, button's or reader's, too")]
+    #[error("line {0} is a slot's or door's, and a sensor's, button's or reader's, too")]
     LineOfBoth(u32),
+    /// Settings that do not fit together.
+    #[error("{0}")]
+    Misfits(String),
     /// A setting that this kind of actuator needs.
     #[error("`actuator.{0}` is required for this kind of actuator")]
     Needed(&'static str),
@@ -181,7 +186,7 @@ impl Config {
         file: &Path,
         env: impl Iterator<Item = (String, String)>,
     ) -> Result<Self, ConfigError> {
-        Ok(dctrl_settings::load(SCHEMA, file, ENV_PREFIX, env)?)
+        Self::fitting(dctrl_settings::load(SCHEMA, file, ENV_PREFIX, env)?)
     }
 
     /// Reads the genesis.
@@ -212,11 +217,18 @@ impl Config {
     /// Where sensor reports come from.
     #[must_use]
     pub fn sources(&self) -> Vec<Source> {
-        let rows = self.sensor.iter().map(|row| (row.name.clone(), row.line));
-        let gpio = (!self.sensor.is_empty()).then(|| Source::Gpio {
-            chip: self.chip(),
-            lines: rows.collect(),
-        });
+        let rows = self
+            .sensor
+            .iter()
+            .filter_map(|row| Some((row.name.clone(), row.line?)));
+        let gpio = self
+            .sensor
+            .iter()
+            .any(|row| row.line.is_some())
+            .then(|| Source::Gpio {
+                chip: self.chip(),
+                lines: rows.collect(),
+            });
         let file = self.sensor_lines.clone().map(Source::Lines);
         gpio.into_iter().chain(file).collect()
     }

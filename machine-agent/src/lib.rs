@@ -7,8 +7,10 @@
 //! Where to look
 //! - [`machine`]: the decisions, a pure state machine `step(now, input) -> effects`.
 //! - [`journal`]: what survives a power cut; written and synced before the deed.
-//! - [`actuator`]: the hands, a closed set: GPIO line, local program, fake.
+//! - [`actuator`]: the hands, a closed set: GPIO line, local program, driver, fake.
 //! - [`sensor`]: door, drop and tilt, debounced and numbered.
+//! - [`alarms`]: what their values mean.
+//! - [`door`]: the decisions of a door, also without a network.
 //! - [`reader`]: fobs and keypads, by Wiegand, as a keyboard or on a serial port.
 //! - [`screen`]: what people see and press; it gives no orders to the machine.
 //! - [`stopping`]: the phases of an orderly end, and how a pulse is cut short.
@@ -25,10 +27,12 @@
 
 pub mod actuator;
 pub mod agent;
+pub mod alarms;
 pub mod check;
 pub mod clock;
 pub mod config;
 pub mod crash;
+pub mod door;
 pub mod journal;
 pub mod link;
 pub mod machine;

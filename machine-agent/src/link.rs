@@ -12,10 +12,11 @@ use std::sync::mpsc::{Receiver, SyncSender};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use dctrl_follow::{Door, DoorError, FollowError, Follower, Position};
+use dctrl_follow::{Door, DoorError, FollowError, Follower, FollowerConfig, Position};
 
 use crate::agent::Event;
-use crate::machine::Sending;
+use crate::machine::{Place, Sending};
+use crate::screen;
 
 /// How long a node may take to take an action.
 const SUBMIT_TIMEOUT: Duration = Duration::from_secs(4);
@@ -32,6 +33,33 @@ const AT_REST: Duration = Duration::from_secs(2);
 /// What is said where nothing can come any more.
 const TOO_FEW: &str = "the nodes that are followed have forgotten what comes next, but are too \
                        few to be believed: name more of them";
+
+/// Connects to bus and doors, to go on behind what the journal has dealt with.
+pub(crate) fn connect(
+    place: &screen::Place<'_>,
+    after: Place,
+) -> Result<(Follower, Door), FollowError> {
+    let curve_secret = place.identity.curve_secret();
+    let follower = Follower::start(FollowerConfig {
+        context: place.context.clone(),
+        federation: place.federation.clone(),
+        rosters: place.rosters.clone(),
+        nodes: place.nodes.clone(),
+        curve_secret,
+        topics: vec![format!("machine.{}.", place.config.machine)],
+        after: Position {
+            height: after.height,
+            sub_index: after.sub_index,
+        },
+    })?;
+    let door = Door::connect(
+        place.context.clone(),
+        &place.federation,
+        &place.nodes,
+        curve_secret,
+    );
+    Ok((follower, door.among(place.rosters.clone())))
+}
 
 /// Follows the bus until `stop` is set or nobody listens.
 pub(crate) fn follow(

@@ -160,6 +160,8 @@ pub struct Machine {
     identity: Arc<Identity>,
     durable: Durable,
     time: Option<TimeBase>,
+    /// The time of this run's first beacon.
+    run_since_ms: Option<u64>,
     /// Highest consensus time of any frame: consensus is not before it.
     floor_ms: u64,
     nonces: VecDeque<(Vec<u8>, u64)>,
@@ -196,6 +198,7 @@ impl Machine {
             identity,
             durable,
             time: None,
+            run_since_ms: None,
             floor_ms: 0,
             nonces: VecDeque::new(),
             nonce_count: 0,
@@ -266,7 +269,7 @@ impl Machine {
         out
     }
 
-    /// Journals a report and decides nothing: for the moment of a stop.
+    /// Journals a report and decides nothing.
     pub fn keep(&mut self, report: Report) -> Vec<Effect> {
         let mut out = Vec::new();
         self.on_sensed(report, &mut out);

@@ -7,6 +7,7 @@
 //!
 //! - [`counter`]: what is sold, and why not,
 //! - [`till`]: the purchase at hand, a pure state machine,
+//! - [`pad`]: a fob and its PIN,
 //! - [`codes`]: the claim codes of those who have left,
 //! - [`desk`]: both, and whoever waits for a change,
 //! - [`listener`]: hears what the nodes tell,
@@ -24,6 +25,7 @@ mod counter;
 mod desk;
 mod keys;
 mod listener;
+mod pad;
 mod page;
 mod scene;
 mod serve;
@@ -49,6 +51,7 @@ use crate::sensor::SensorError;
 use desk::Desk;
 use till::{Moment, Till};
 
+pub(crate) use keys::Key;
 pub use terminal::restore as restore_terminal;
 
 /// Why there is no screen.
@@ -75,6 +78,12 @@ pub enum ScreenError {
     /// A key's line.
     #[error("a key: {0}")]
     Key(#[from] SensorError),
+}
+
+/// A screen at work.
+pub(crate) struct Screen {
+    pub(crate) running: Running,
+    pub(crate) desk: Arc<Desk>,
 }
 
 /// How it looks.
@@ -106,14 +115,14 @@ pub(crate) struct Place<'a> {
 
 /// Starts the screen that the settings name. A machine without one goes on: phones can buy
 /// from it.
-pub(crate) fn start(place: Place<'_>) -> Option<Running> {
+pub(crate) fn start(place: Place<'_>) -> Option<Screen> {
     open(place).unwrap_or_else(|error| {
         tracing::error!("there is no screen: {error}");
         None
     })
 }
 
-fn open(place: Place<'_>) -> Result<Option<Running>, ScreenError> {
+fn open(place: Place<'_>) -> Result<Option<Screen>, ScreenError> {
     let config = place.config;
     if config.screen == ScreenKind::None {
         return Ok(None);
@@ -139,16 +148,19 @@ fn open(place: Place<'_>) -> Result<Option<Running>, ScreenError> {
     let health = Health::default();
     let mut running = Running::new("screen", health.clone());
     let (desk, asks) = Desk::new(&config.machine, till, place.genesis);
+    desk.set_up(config);
     let desk = Arc::new(desk);
     keys::start(&mut running, config, &desk)?;
     listener::start(&mut running, &common, &config.machine, &desk, &health)?;
     clerk::start(&mut running, &common, &config.machine, &desk, asks)?;
     match config.screen {
         ScreenKind::None => {}
-        ScreenKind::Page => serve::start(&mut running, config.screen_listen, desk, look)?,
-        ScreenKind::Terminal => terminal::start(&mut running, desk, look)?,
+        ScreenKind::Page => {
+            serve::start(&mut running, config.screen_listen, Arc::clone(&desk), look)?
+        }
+        ScreenKind::Terminal => terminal::start(&mut running, Arc::clone(&desk), look)?,
     }
-    Ok(Some(running))
+    Ok(Some(Screen { running, desk }))
 }
 
 /// Tries the settings of the screen.

@@ -7,6 +7,7 @@
 //! Deliberately absent: what a change means.
 
 mod debounce;
+pub(crate) mod gauge;
 
 use std::fs::File;
 use std::io::{Read, Seek, SeekFrom};
@@ -155,6 +156,7 @@ impl Watch {
             sensor,
             value,
             observed_at_ms: clock::now().wall_ms.saturating_sub(age_ms),
+            ..Report::default()
         });
     }
 

@@ -12,7 +12,7 @@ use dctrl_net::zap::{AllowList, Domain};
 use dctrl_proto::{
     action::Payload,
     topic::{self, Grants},
-    v1::{MachineReset, MachineSet, Receipt},
+    v1::{DoorSet, MachineReset, MachineSet, MachineView, Receipt},
 };
 
 use crate::membership::{Membership, MembershipError, curve_key};
@@ -52,7 +52,8 @@ impl Machines {
     pub(crate) fn after_block(&self, new_nodes: bool, receipts: &[Receipt], state: &dyn StateRead) {
         let changed = receipts.iter().any(|receipt| {
             let name = receipt.name.as_str();
-            name.starts_with("node.") || [MachineSet::NAME, MachineReset::NAME].contains(&name)
+            name.starts_with("node.")
+                || [DoorSet::NAME, MachineSet::NAME, MachineReset::NAME].contains(&name)
         });
         if new_nodes || changed {
             self.refresh(state);
@@ -72,8 +73,12 @@ impl Machines {
         loop {
             // The time only decides what can be sold from, which is not asked.
             let page = query::machines(state, &Reader::Officer, MACHINES_PER_PAGE, &after, "", 0);
-            let machines = page.rows.into_iter().filter_map(|row| row.machine);
-            for machine in machines.filter(|machine| machine.enabled) {
+            // A door that is switched off has to hear it, or it would go on by its list.
+            let hears = |row: MachineView| {
+                row.machine
+                    .filter(|machine| machine.enabled || row.door.is_some())
+            };
+            for machine in page.rows.into_iter().filter_map(hears) {
                 if let Ok(key) = machine.curve_key.try_into() {
                     let of_machine = grants(&Reader::Machine(machine.id));
                     // Nobody loses anything where another machine names the same key.

@@ -57,7 +57,7 @@ pub fn refund_bytes(cluster: &[u8], vend_id: &str, sats: u64, address: &str) -> 
 }
 
 /// Each part with its length before it, so that no two lists give equal bytes.
-fn parts(domain: &[u8], fields: &[&[u8]]) -> Vec<u8> {
+pub(crate) fn parts(domain: &[u8], fields: &[&[u8]]) -> Vec<u8> {
     let mut bytes = domain.to_vec();
     for field in fields {
         bytes.extend_from_slice(&(field.len() as u64).to_be_bytes());

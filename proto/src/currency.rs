@@ -5,7 +5,7 @@
 //! currency. A price says how many decimals it has, and has two where it does
 //! not: that is how prices were stored before they could say it.
 
-use crate::v1::FiatPrice;
+use crate::v1::{FiatPrice, Product, Vend, product::Price};
 
 /// Decimals of rates, and of prices that do not say how many they have.
 pub const DECIMALS: u32 = 2;
@@ -40,6 +40,28 @@ pub fn decimals(currency: &str) -> u32 {
 #[must_use]
 pub fn decimals_of(price: &FiatPrice) -> u32 {
     price.decimals.unwrap_or(DECIMALS)
+}
+
+impl Vend {
+    /// Whether coins and notes have paid for it, and no sats.
+    #[must_use]
+    pub fn is_paid_in_cash(&self) -> bool {
+        self.cash.as_ref().is_some_and(|cash| cash.paid)
+    }
+}
+
+/// What a product costs in coins and notes, in their smallest unit. Nothing unless its price is in
+/// their currency.
+#[must_use]
+pub fn cash_price(product: &Product, currency: &str) -> Option<u32> {
+    let Some(Price::PriceFiat(price)) = &product.price else {
+        return None;
+    };
+    let units = price
+        .minor_units
+        .checked_mul(10_u64.pow(decimals(currency)))?;
+    let units = u32::try_from(units.div_ceil(10_u64.checked_pow(decimals_of(price))?)).ok()?;
+    (price.currency == currency && units > 0).then_some(units)
 }
 
 #[cfg(test)]

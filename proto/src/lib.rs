@@ -7,7 +7,8 @@
 //! ([`order`], [`proposal`], [`receipt`]), what a new key signs ([`member_key`]), how many decimals a currency has
 //! ([`currency`]), by which number of rules a federation works ([`rules`]), how decimal numbers
 //! are read ([`decimal`]), what the roles at a [`site`] permit, when a club's days begin
-//! ([`calendar`]), what a [`mail`] may say, and how messages look in JSON.
+//! ([`calendar`]), what a [`mail`] may say, how a [`fob`] proves itself, whom a [`door`] lists, and
+//! how messages look in JSON.
 //!
 //! Deliberately absent: any decision. Nothing here verifies a signature or
 //! knows a state.
@@ -19,7 +20,9 @@ pub mod calendar;
 pub mod claim;
 pub mod currency;
 pub mod decimal;
+pub mod door;
 mod dues;
+pub mod fob;
 pub mod genesis;
 mod json;
 pub mod lightning;
@@ -32,6 +35,7 @@ pub mod proposal;
 pub mod receipt;
 #[cfg(feature = "rpc")]
 pub mod reference;
+mod restock;
 pub mod rules;
 pub mod site;
 #[cfg(feature = "rpc")]

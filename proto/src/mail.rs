@@ -46,7 +46,7 @@ impl MailKind {
     #[must_use]
     pub fn lane(self) -> Lane {
         match self {
-            Self::Payout | Self::Uncertain => Lane::Urgent,
+            Self::Payout | Self::Uncertain | Self::Alarm => Lane::Urgent,
             Self::News => Lane::Bulk,
             _ => Lane::Usual,
         }

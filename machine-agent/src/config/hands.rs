@@ -33,6 +33,9 @@ impl Config {
     /// A slot named twice, too many, none at all, or a GPIO line that nobody named.
     pub fn slots(&self, genesis: &Genesis) -> Result<BTreeMap<String, SlotLine>, ConfigError> {
         let mut slots = BTreeMap::new();
+        if self.is_door() {
+            return Ok(slots);
+        }
         for row in &self.slot {
             let slot = SlotLine {
                 line: self.line(row.line)?,
@@ -65,7 +68,7 @@ impl Config {
         }
     }
 
-    /// The GPIO lines of `slots`, each with the level that switches it on.
+    /// The GPIO lines of `slots` or of the door, each with the level that switches it on.
     ///
     /// # Errors
     /// A line of which two slots say different things, or which a sensor has.
@@ -73,7 +76,10 @@ impl Config {
         &self,
         slots: &BTreeMap<String, SlotLine>,
     ) -> Result<BTreeMap<u32, Level>, ConfigError> {
-        let mut lines = BTreeMap::new();
+        let of_door = self.door.lock_line.into_iter().chain(self.door.signal_line);
+        let mut lines: BTreeMap<_, _> = of_door
+            .map(|line| (line, Level::active(self.actuator.active_low)))
+            .collect();
         for (name, slot) in slots {
             let row = self.slot.iter().find(|row| row.name == *name);
             let own = row.and_then(|row| row.active_low);
@@ -82,7 +88,7 @@ impl Config {
                 return Err(ConfigError::Levels(slot.line));
             }
         }
-        let reported = self.sensor.iter().map(|sensor| sensor.line);
+        let reported = self.sensor.iter().filter_map(|sensor| sensor.line);
         let reported = reported.chain(self.button.iter().map(|button| button.line));
         let wires = self.reader.iter().flat_map(|reader| [reader.d0, reader.d1]);
         let reported = reported.chain(wires.flatten());

@@ -2,6 +2,7 @@
 
 use dctrl_settings::{Key, Kind};
 
+use super::parts::{DRIVER, SENSOR};
 use super::readers::READER;
 use crate::actuator::PULSE_MS_MAX;
 
@@ -27,11 +28,6 @@ const SLOT: &[Key] = &[
         Kind::Bool,
         "For gpio: whether low switches this line on; as `actuator.active_low` where it is not said.",
     ),
-];
-
-const SENSOR: &[Key] = &[
-    Key::required("name", Kind::Text, "Name in reports, such as `door`."),
-    Key::required("line", LINE, "Offset of its line on `actuator.chip`."),
 ];
 
 const BUTTON: &[Key] = &[
@@ -106,7 +102,7 @@ pub const SCHEMA: &[Key] = &[
     ),
     Key::required(
         "actuator.kind",
-        Kind::Choice(&["fake", "script", "gpio"]),
+        Kind::Choice(&["fake", "script", "gpio", "driver"]),
         "What moves the goods.",
     ),
     Key::optional(
@@ -141,6 +137,20 @@ pub const SCHEMA: &[Key] = &[
         },
         "5000",
         "For script: how long it may take beyond the pulse.",
+    ),
+    Key::optional(
+        "actuator.driver",
+        Kind::Text,
+        "For driver: the name of a [[driver]].",
+    ),
+    Key::with_default(
+        "actuator.driver_timeout_ms",
+        Kind::Integer {
+            min: 1,
+            max: 60_000,
+        },
+        "25000",
+        "For driver: how long a vend may take.",
     ),
     Key::with_default(
         "actuator.chip",
@@ -200,12 +210,65 @@ pub const SCHEMA: &[Key] = &[
     Key::optional(
         "sensor",
         Kind::Tables(SENSOR),
-        "GPIO lines whose changes are reported.",
+        "Sensors whose changes are reported.",
     ),
     Key::optional(
         "reader",
         Kind::Tables(READER),
         "Readers of fobs, and keypads.",
+    ),
+    Key::optional(
+        "fob_key",
+        Kind::Path,
+        "The federation's key file for fobs; without it no fob counts.",
+    ),
+    Key::optional(
+        "driver",
+        Kind::Tables(DRIVER),
+        "Programs that speak with vendors' boards.",
+    ),
+    Key::optional(
+        "door.lock_line",
+        LINE,
+        "The line that lets the lock give way. With it the machine is a door.",
+    ),
+    Key::optional(
+        "door.signal_line",
+        LINE,
+        "The line of a buzzer or red light.",
+    ),
+    Key::with_default(
+        "door.open_ms",
+        Kind::Integer {
+            min: 100,
+            max: 30_000,
+        },
+        "5000",
+        "How long the lock gives way.",
+    ),
+    Key::with_default(
+        "door.ask_ms",
+        Kind::Integer {
+            min: 100,
+            max: 10_000,
+        },
+        "1500",
+        "How long the federation's answer is awaited before the list decides.",
+    ),
+    Key::with_default(
+        "door.held_s",
+        Kind::Integer {
+            min: 0,
+            max: 86_400,
+        },
+        "60",
+        "After so many seconds a door that stands open is an alarm; 0 for never.",
+    ),
+    Key::with_default(
+        "door.clock",
+        Kind::Text,
+        "/sys/class/rtc/rtc0/since_epoch",
+        "The battery clock: a file with seconds since 1970.",
     ),
     Key::with_default(
         "screen",

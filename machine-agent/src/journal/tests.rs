@@ -10,6 +10,7 @@ fn sensed(value: i64) -> Record {
         sensor: "door".to_owned(),
         value,
         observed_at_ms: 7,
+        ..Report::default()
     })
 }
 

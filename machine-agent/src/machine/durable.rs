@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use dctrl_proto::order;
-use dctrl_proto::v1::{BusFrame, Order, Outcome, SignedAction};
+use dctrl_proto::v1::{BusFrame, CashMoved, Order, Outcome, Passage, SignedAction};
 use prost::Message;
 use serde::{Deserialize, Serialize};
 
@@ -89,7 +89,8 @@ pub struct SettledOrder {
 }
 
 /// A change of a sensor.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Report {
     /// Such as `door`.
     pub sensor: String,
@@ -97,6 +98,18 @@ pub struct Report {
     pub value: i64,
     /// By the wall clock, milliseconds since the Unix epoch.
     pub observed_at_ms: u64,
+    /// For people; may be empty.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub words: String,
+    /// Whether somebody should come.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub alarm: bool,
+    /// Of a fob, or of a door.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub passage: Option<Passage>,
+    /// Of coins and notes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cash: Option<CashMoved>,
 }
 
 /// A position in the order of the federation.

@@ -5,7 +5,9 @@
 //! what is said and of its expiry, so saying it again is the same action.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{ActionBody, MachineHeartbeat, MachineReceipt, MachineReport, SignedAction};
+use dctrl_proto::v1::{
+    ActionBody, DoorKnock, MachineHeartbeat, MachineReceipt, MachineReport, SignedAction,
+};
 use prost::Message;
 use ring::digest::{SHA256, digest};
 
@@ -77,6 +79,13 @@ impl Retry {
     /// At once, and then from the shortest pause on.
     pub(super) fn now(&mut self) {
         *self = Self::default();
+    }
+
+    /// Ends a long pause.
+    pub(super) fn sooner(&mut self) {
+        if self.pause_ms > 4 * RETRY_MS {
+            self.due_ms = 0;
+        }
     }
 
     /// Whether it was said before, to no avail so far.
@@ -179,6 +188,21 @@ impl Machine {
         self.send_by("machine.heartbeat", action, another, out);
     }
 
+    /// A door's question about a fob.
+    #[must_use]
+    pub fn knock(&self, now: Now, fob_id: Vec<u8>, nonce: u64, another: bool) -> Sending {
+        let knock = DoorKnock {
+            machine_id: self.facts.machine_id.clone(),
+            fob_id,
+            nonce,
+        };
+        Sending {
+            name: DoorKnock::NAME,
+            action: self.sign(now, HEARTBEAT_LIFE_MS, &knock).0,
+            another,
+        }
+    }
+
     fn fresh_nonce(&mut self, now: Now) -> Vec<u8> {
         self.nonce_count += 1;
         let seed = [
@@ -264,9 +288,13 @@ impl Machine {
                     machine_id: self.facts.machine_id.clone(),
                     incarnation: life.incarnation,
                     number,
-                    sensor: report.sensor.clone(),
+                    sensor: as_id(&report.sensor),
                     value: report.value,
                     observed_at_ms: report.observed_at_ms,
+                    words: shortened(&report.words),
+                    alarm: report.alarm,
+                    passage: report.passage.clone(),
+                    cash: report.cash.clone(),
                 };
                 let (action, expires_at_ms) = self.sign(now, RECEIPT_LIFE_MS, &payload);
                 self.report_in_flight = Some((number, expires_at_ms, action.clone()));
@@ -295,6 +323,14 @@ impl Machine {
 pub(super) fn shortened(text: &str) -> String {
     let text = &text[..text.floor_char_boundary(TEXT_BYTES_MAX)];
     text.replace(char::is_control, " ")
+}
+
+/// A name that the ledger takes: one report that it refuses would hold up all behind it.
+fn as_id(name: &str) -> String {
+    let id = name
+        .to_lowercase()
+        .replace(|sign: char| !sign.is_ascii_alphanumeric(), "-");
+    format!("{id:-<1.32}")
 }
 
 fn receipt_of(action: &SignedAction) -> Option<MachineReceipt> {

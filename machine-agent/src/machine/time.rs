@@ -5,6 +5,7 @@
 //! most the beacon's time plus what has passed since the *sending*. Counting
 //! from the arrival instead would let a delayed beacon stretch a deadline.
 
+use dctrl_follow::Verified;
 use dctrl_proto::v1::Beacon;
 
 use super::{Effect, Machine};
@@ -66,7 +67,32 @@ impl Machine {
         {
             self.time = Some(base);
         }
+        self.run_since_ms.get_or_insert(beacon.time_ms);
+        // The network is there: what waits need not wait for its next turn.
+        if !self.durable.reports.is_empty() {
+            self.report_retry.sooner();
+        }
         self.on_first_beacon(beacon.time_ms, out);
+    }
+
+    /// Consensus time is not later than this; nothing before a beacon.
+    #[must_use]
+    pub fn time_ms(&self, now: Now) -> Option<u64> {
+        self.time.map(|time| time.latest(now))
+    }
+
+    /// Whether an order that has no sequence may be carried out. One from behind the first beacon
+    /// of this run was not seen by an earlier run, so that no journal is needed to do it once.
+    #[must_use]
+    pub fn is_fresh(&self, now: Now, order: &Verified, life_ms: u64) -> bool {
+        let issued_ms = order.body.time_ms;
+        !order.superseded
+            && self
+                .run_since_ms
+                .is_some_and(|since_ms| issued_ms > since_ms)
+            && self
+                .time_ms(now)
+                .is_some_and(|time_ms| time_ms < issued_ms + life_ms)
     }
 
     /// Consensus time for the expiry of actions: the beacon's where there is

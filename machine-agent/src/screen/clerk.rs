@@ -7,12 +7,14 @@ use std::time::{Duration, Instant};
 use dctrl_access::{Identity, fresh_request_id};
 use dctrl_follow::{Door, DoorError};
 use dctrl_proto::action::{Payload, action_id};
+use dctrl_proto::fob::WRONG_PIN;
 use dctrl_proto::v1::{
-    GetActionRequest, Refusal, RefusalCode, SignedAction, Stage, VendCancel, VendQuote,
+    GetActionRequest, Receipt, Refusal, RefusalCode, SignedAction, Stage, VendCancel, VendQuote,
 };
 use dctrl_subscriber::{Common, Running, StartError, Stop};
 
 use super::desk::{Ask, Desk};
+use super::pad::{Hitch, Wish};
 use super::till::Claim;
 
 /// Between two looks at the time.
@@ -71,6 +73,11 @@ impl Clerk {
                         tracing::info!(%error, "a price is not given up");
                     }
                 }
+                Ok(Ask::Pay(wish)) => {
+                    if let Err(hitch) = self.pay(&wish) {
+                        self.desk.hitch(wish, hitch);
+                    }
+                }
                 Err(RecvTimeoutError::Timeout) => self.look(),
                 Err(RecvTimeoutError::Disconnected) => return,
             }
@@ -97,6 +104,45 @@ impl Clerk {
         Ok(action)
     }
 
+    fn receipt(&self, action: &SignedAction) -> Option<Receipt> {
+        let question = GetActionRequest {
+            action_id: action_id(action).to_vec(),
+            wait_for: Stage::Final.into(),
+            timeout_ms: 500,
+            ..GetActionRequest::default()
+        };
+        self.door.action(&question, ANSWER_TIMEOUT).ok()??.receipt
+    }
+
+    /// That it has paid comes over the bus.
+    fn pay(&self, wish: &Wish) -> Result<(), Hitch> {
+        let deadline = Instant::now() + PRICE_TIMEOUT;
+        let silence =
+            || Hitch::Refused("No answer came. Try again: it is paid once at most.".to_owned());
+        let action = self
+            .submit(
+                &wish
+                    .tap
+                    .pay(&self.cluster, &wish.vend_id, wish.pin.as_deref()),
+            )
+            .map_err(|error| match error {
+                DoorError::Refused(refusal) => hitch(&refusal),
+                _ => silence(),
+            })?;
+        while Instant::now() < deadline && !self.stop.wait(FRAME) {
+            match self.receipt(&action) {
+                Some(Receipt {
+                    refusal: Some(refusal),
+                    ..
+                }) => return Err(hitch(&refusal)),
+                Some(receipt) if receipt.subject == WRONG_PIN => return Err(Hitch::WrongPin),
+                Some(_) => return Ok(()),
+                None => {}
+            }
+        }
+        Err(silence())
+    }
+
     /// Asks until the desk has the price, which comes over the bus, or says why not.
     fn price(&self, slot: String, claim: &Claim) -> Result<(), String> {
         let deadline = Instant::now() + PRICE_TIMEOUT;
@@ -113,17 +159,8 @@ impl Clerk {
                 "The machine cannot reach the others now. Nothing was paid.".to_owned()
             }
         })?;
-        let question = GetActionRequest {
-            action_id: action_id(&action).to_vec(),
-            wait_for: Stage::Final.into(),
-            timeout_ms: 500,
-            ..GetActionRequest::default()
-        };
         while self.desk.is_asking(claim) && !self.stop.is_set() {
-            let known = self.door.action(&question, ANSWER_TIMEOUT).ok().flatten();
-            let refusal = known
-                .and_then(|reply| reply.receipt)
-                .and_then(|receipt| receipt.refusal);
+            let refusal = self.receipt(&action).and_then(|receipt| receipt.refusal);
             if let Some(refusal) = refusal {
                 return Err(words(&refusal));
             }
@@ -134,6 +171,20 @@ impl Clerk {
         }
         Ok(())
     }
+}
+
+/// Whoever stands there may have found the fob, and learns nothing of its member.
+fn hitch(refusal: &Refusal) -> Hitch {
+    let why = match refusal.rule.as_str() {
+        "fob.pin" => return Hitch::Pin,
+        "fob.new_pin" => return Hitch::NewPin,
+        "fob" | "fob.tab" => "This fob cannot pay now. If you are a member, your page says why.",
+        "fob.revoked" => "This fob is blocked.",
+        "fob.day" => "That is more than this fob may spend today.",
+        "fob.pin_blocked" => "The PIN is blocked. Ask for a new one on your page.",
+        _ => "That did not work, and nothing was paid. Try again.",
+    };
+    Hitch::Refused(why.to_owned())
 }
 
 /// For whoever stands before the machine.

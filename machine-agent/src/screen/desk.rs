@@ -1,5 +1,7 @@
 //! Counter and till, with whoever waits for a change of them.
 
+mod ways;
+
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -12,6 +14,8 @@ use dctrl_proto::v1::{BusBody, Genesis, VendState};
 use tokio::sync::watch;
 
 use super::counter::Counter;
+use super::keys::Key;
+use super::pad::Wish;
 use super::scene::{Sale, Scene};
 use super::till::{Claim, Hand, Moment, Till};
 use crate::clock;
@@ -30,22 +34,12 @@ pub(super) enum Ask {
     Price { slot: String, claim: Claim },
     /// That a price is not wanted any more.
     GiveUp { vend_id: String },
-}
-
-/// A key of the machine.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Key {
-    /// The key of one slot.
-    Slot(String),
-    Next,
-    Previous,
-    /// What is marked, or the next one's turn.
-    Choose,
-    Back,
+    /// That a fob pays.
+    Pay(Wish),
 }
 
 /// What all threads of the screen share.
-pub(super) struct Desk {
+pub(crate) struct Desk {
     machine_id: String,
     inside: Mutex<Inside>,
     /// Counts the changes.
@@ -56,6 +50,7 @@ pub(super) struct Desk {
 struct Inside {
     counter: Counter,
     till: Till,
+    ways: ways::Ways,
     marked: usize,
     /// By the clock that nobody can set.
     touched_ms: u64,
@@ -100,6 +95,7 @@ impl Desk {
         let inside = Inside {
             counter,
             till,
+            ways: ways::Ways::default(),
             marked: 0,
             touched_ms: boot_ms,
             heard_ms: boot_ms,
@@ -153,7 +149,7 @@ impl Desk {
         };
         drop(inside);
         if changed {
-            self.tell();
+            self.at_pad(|_, _| None);
         }
     }
 
@@ -176,12 +172,12 @@ impl Desk {
     pub(super) fn tick(&self) {
         let mut inside = self.lock();
         let now = inside.now();
-        let freed = inside.till.tick(now);
+        let freed = inside.till.tick(now) | inside.ways.tick(now.boot_ms);
         let quiet = (inside.is_offline(now), inside.is_idle(now));
         let turned = std::mem::replace(&mut inside.quiet, quiet) != quiet;
         drop(inside);
         if freed || turned {
-            self.tell();
+            self.at_pad(|_, _| None);
         }
     }
 
@@ -218,6 +214,7 @@ impl Desk {
         let mut inside = self.lock();
         let now = inside.now();
         inside.till.refused(claim, why, now);
+        inside.ways.pad.forget();
         drop(inside);
         self.tell();
     }
@@ -235,6 +232,7 @@ impl Desk {
         if inside.till.is_fresh(now) {
             return;
         }
+        inside.ways.pad.forget();
         match inside.till.hand() {
             Hand::Free | Hand::Asking { .. } => {}
             Hand::Refused { .. } => inside.till.free(now),
@@ -259,8 +257,9 @@ impl Desk {
     }
 
     /// A key was pressed.
-    pub(super) fn press(&self, key: &Key) {
+    pub(crate) fn press(&self, key: &Key) {
         let (goods, marked) = match (self.scene(&Pictures::default()), key) {
+            (Scene::Pin { .. }, _) => return self.at_pad(|pad, now_ms| pad.press(now_ms, key)),
             (Scene::Choose { goods, marked }, _) => (goods, marked),
             (Scene::Idle, Key::Slot(_)) => (self.lock().counter.goods(&|_| false), None),
             (Scene::Idle, _) => return self.wake(),
@@ -301,7 +300,8 @@ impl Desk {
             }
             Key::Next => self.mark(step(1)),
             Key::Previous => self.mark(step(buyable.len().max(1) - 1)),
-            Key::Back => self.wake(),
+            Key::Back => self.back(),
+            Key::Digit(_) => self.wake(),
         }
     }
 
@@ -318,12 +318,27 @@ impl Desk {
         let inside = self.lock();
         let now = inside.now();
         let offline = inside.is_offline(now);
+        if inside.ways.is_door {
+            return Scene::Door(inside.ways.verdict.map(|(verdict, _)| verdict));
+        }
         match inside.till.hand() {
             Hand::Buying(purchase) => {
                 let stage = stage::of(&purchase.vend);
                 // Nobody should pay a machine that does not hear of it.
                 if offline && stage.step == Step::Pay {
                     return Scene::Offline;
+                }
+                if let Some((prompt, digits)) = inside.ways.pad.prompt() {
+                    let what = format!(
+                        "{} for {}",
+                        inside.counter.product(&purchase.vend.product_id).name,
+                        dctrl_look::money::sats(purchase.vend.price_sats)
+                    );
+                    return Scene::Pin {
+                        prompt,
+                        what,
+                        digits,
+                    };
                 }
                 // A code that changes under the camera would be paid the slow way.
                 if purchase.vend.awaits_invoice() {

@@ -6,18 +6,43 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use dctrl_subscriber::Running;
 
 use super::ScreenError;
-use super::desk::{Desk, Key};
+use super::desk::Desk;
 use crate::config::Config;
 use crate::sensor::{self, Deliver, Source};
 
-/// A key by its name in the settings; what is no word is a slot.
-fn named(does: &str) -> Key {
-    match does.to_lowercase().as_str() {
-        "next" => Key::Next,
-        "previous" => Key::Previous,
-        "choose" => Key::Choose,
-        "back" => Key::Back,
-        _ => Key::Slot(does.to_owned()),
+/// A key of the machine.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Key {
+    /// The key of one slot.
+    Slot(String),
+    /// Of a keypad.
+    Digit(u8),
+    Next,
+    Previous,
+    /// What is marked, or the next one's turn.
+    Choose,
+    Back,
+}
+
+impl Key {
+    /// A key by its name in the settings; what is no word is a slot.
+    pub(crate) fn named(does: &str) -> Key {
+        match does.to_lowercase().as_str() {
+            "next" => Key::Next,
+            "previous" => Key::Previous,
+            "choose" => Key::Choose,
+            "back" => Key::Back,
+            _ => Key::Slot(does.to_owned()),
+        }
+    }
+
+    /// For a PIN. Buttons of slots that are named by a digit do as well.
+    pub(super) fn digit(&self) -> Option<char> {
+        match self {
+            Self::Digit(digit) => char::from_digit((*digit).into(), 10),
+            Self::Slot(name) => name.parse().ok().filter(char::is_ascii_digit),
+            _ => None,
+        }
     }
 }
 
@@ -36,7 +61,7 @@ pub(super) fn start(
         let press: Deliver = Box::new(move |report| {
             // Letting go does nothing.
             if report.value == 1 {
-                desk.press(&named(&report.sensor));
+                desk.press(&Key::named(&report.sensor));
             }
             true
         });
@@ -60,7 +85,7 @@ pub(super) fn start(
             .iter()
             .find(|row| report.sensor.parse() == Ok(row.line));
         if let Some(row) = row.filter(|row| (report.value == 1) != row.active_low) {
-            desk.press(&named(&row.does));
+            desk.press(&Key::named(&row.does));
         }
         true
     });
@@ -74,7 +99,10 @@ mod tests {
 
     #[test]
     fn a_key_is_a_slot_or_a_word() {
-        assert_eq!(named("A1"), Key::Slot("A1".to_owned()));
-        assert_eq!((named("Next"), named("back")), (Key::Next, Key::Back));
+        assert_eq!(Key::named("A1"), Key::Slot("A1".to_owned()));
+        assert_eq!(
+            (Key::named("Next"), Key::named("back")),
+            (Key::Next, Key::Back)
+        );
     }
 }

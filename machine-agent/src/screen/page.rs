@@ -1,10 +1,10 @@
 //! The screen as a page.
 
 use dctrl_look::page::Page;
-use dctrl_look::stage::{self, Step};
+use dctrl_look::stage::{self, Stage, Step};
 use dctrl_look::till::Till;
-use dctrl_look::{goods, money, qr};
-use dctrl_proto::v1::VendState;
+use dctrl_look::{cash, goods, money, qr};
+use dctrl_proto::v1::{VendState, Verdict};
 use maud::{Markup, html};
 
 use super::Look;
@@ -14,7 +14,7 @@ use super::scene::{Sale, Scene};
 const AGAIN_S: u32 = 2;
 
 /// The whole page; `version` is the number of the last change in it.
-pub(super) fn page(scene: &Scene, look: &Look, version: u64) -> Markup {
+pub(super) fn page(scene: &Scene, hint: &str, look: &Look, version: u64) -> Markup {
     let live = format!("/live?{version}");
     let frame = Page {
         title: title(scene),
@@ -24,7 +24,7 @@ pub(super) fn page(scene: &Scene, look: &Look, version: u64) -> Markup {
         is_screen: true,
         ..Page::default()
     };
-    frame.with(&body(scene, look))
+    frame.with(&body(scene, hint, look))
 }
 
 fn title(scene: &Scene) -> &str {
@@ -37,10 +37,12 @@ fn title(scene: &Scene) -> &str {
         Scene::Asking(_) => "One moment",
         Scene::Refused(_) => "Not now",
         Scene::Buying(sale) => sale.stage.word,
+        Scene::Pin { .. } => "PIN",
+        Scene::Door(_) => "Door",
     }
 }
 
-fn body(scene: &Scene, look: &Look) -> Markup {
+fn body(scene: &Scene, hint: &str, look: &Look) -> Markup {
     match scene {
         Scene::Starting => html! {
             div class="end" { h1 { "Starting" } p { "The machine asks the others what it sells." } }
@@ -64,6 +66,11 @@ fn body(scene: &Scene, look: &Look) -> Markup {
         },
         Scene::Choose { goods, marked } => html! {
             h1 { "What would you like?" }
+            @if !hint.is_empty() {
+                form method="post" action="/back" {
+                    p { strong id="hint" role="status" { (hint) } " " button class="act third" id="back" { "Cancel" } }
+                }
+            }
             (goods::list(goods, "/choose", marked.as_deref()))
             @if goods.is_empty() { p { "There is nothing in this machine yet." } }
         },
@@ -77,8 +84,52 @@ fn body(scene: &Scene, look: &Look) -> Markup {
                 (act("/back", "back", "act", "Choose again"))
             }
         },
-        Scene::Buying(sale) => sale_of(sale, look),
+        Scene::Buying(sale) => sale_of(sale, hint, look),
+        Scene::Pin {
+            prompt,
+            what,
+            digits,
+        } => pin(prompt, what, *digits),
+        Scene::Door(verdict) => door(*verdict),
     }
+}
+
+fn pin(prompt: &str, what: &str, digits: usize) -> Markup {
+    let key = |value: &str, class: &str, word: &str| html! { button class=(class) id={"key-" (value)} name="key" value=(value) { (word) } };
+    html! {
+        div class="pin" {
+            div {
+                h1 { (prompt) }
+                p class="quiet" { (what) }
+                p class="sum" id={"digits-" (digits)} role="status" aria-label={(digits) " digits"} {
+                    ("●".repeat(digits)) ("○".repeat(4_usize.saturating_sub(digits)))
+                }
+            }
+            form class="keypad" method="post" action="/key" {
+                @for digit in (1..=9).map(|digit| digit.to_string()) { (key(&digit, "act second", &digit)) }
+                (key("back", "act third", if digits == 0 { "Back" } else { "Clear" }))
+                (key("0", "act second", "0"))
+                (key("choose", "act", "OK"))
+            }
+        }
+    }
+}
+
+fn door(verdict: Option<Verdict>) -> Markup {
+    let Some(verdict) = verdict else {
+        return html! { div class="end" id="door" { h1 { "Welcome" } p { "Hold your fob to the reader." } } };
+    };
+    let (step, word) = match verdict {
+        Verdict::Open => (Step::Take, "Open"),
+        Verdict::Forced | Verdict::HeldOpen => (Step::Held, "Alarm"),
+        _ => (Step::Over, "Closed"),
+    };
+    let stage = Stage {
+        step,
+        word,
+        sentence: dctrl_look::door::at_the_reader(verdict).to_owned(),
+    };
+    html! { div class="end" id="door" { (stage.mark()) h1 class="why" { (stage.sentence) } } }
 }
 
 fn act(action: &str, id: &str, class: &str, text: &str) -> Markup {
@@ -89,7 +140,7 @@ fn act(action: &str, id: &str, class: &str, text: &str) -> Markup {
     }
 }
 
-fn sale_of(sale: &Sale, look: &Look) -> Markup {
+fn sale_of(sale: &Sale, hint: &str, look: &Look) -> Markup {
     let Sale {
         stage,
         vend,
@@ -98,8 +149,23 @@ fn sale_of(sale: &Sale, look: &Look) -> Markup {
     } = sale;
     let step = stage.step;
     let head = html! { (stage.mark()) h1 { (product.name) } };
+    if let Some(it) = vend
+        .cash
+        .as_ref()
+        .filter(|it| step == Step::Pay && it.kept > 0)
+    {
+        let due = cash::amount(&it.currency, u64::from(it.price).saturating_sub(it.kept));
+        return html! {
+            div class="end" {
+                (head)
+                p class="sum" role="status" { (due) " more" }
+                p { (stage.sentence) }
+                (act("/back", "back", "act second", "Give it back"))
+            }
+        };
+    }
     if step == Step::Pay {
-        return html! { (head) (till(sale, look)) };
+        return html! { (head) (till(sale, hint, look)) };
     }
     let acts = match step {
         // Nothing can be done while the machine is at work.
@@ -118,7 +184,7 @@ fn sale_of(sale: &Sale, look: &Look) -> Markup {
 }
 
 /// What is to be paid. Of a payment that was too small the code is shown, too.
-fn till(sale: &Sale, look: &Look) -> Markup {
+fn till(sale: &Sale, hint: &str, look: &Look) -> Markup {
     let Sale {
         vend,
         product,
@@ -129,6 +195,7 @@ fn till(sale: &Sale, look: &Look) -> Markup {
     let has_lightning = vend.bolt11().is_some() || vend.lightning.iter().any(|it| it.was_held());
     let play = look.pages.as_ref().filter(|_| look.plays);
     let acts = html! {
+        @if !hint.is_empty() { p { strong id="hint" role="status" { (hint) } } }
         @if is_begun {
             p { "If you do not pay the rest, this code is worth what has come: " code id="claim" { (code) } }
             (act("/back", "back", "act second", "Let the next one choose"))

@@ -2,7 +2,7 @@
 
 use dctrl_look::goods::Good;
 use dctrl_look::stage::Stage;
-use dctrl_proto::v1::{Product, Vend};
+use dctrl_proto::v1::{Product, Vend, Verdict};
 
 /// One of these is on the screen at any time.
 #[derive(Clone, Debug)]
@@ -26,6 +26,14 @@ pub(super) enum Scene {
     Refused(String),
     /// Somebody buys.
     Buying(Box<Sale>),
+    /// A PIN is typed, for `what`.
+    Pin {
+        prompt: &'static str,
+        what: String,
+        digits: usize,
+    },
+    /// The machine is a door, which may just have decided.
+    Door(Option<Verdict>),
 }
 
 /// A purchase with what people see of it.

@@ -21,7 +21,7 @@ use tokio::sync::watch;
 
 use super::desk::Desk;
 use super::scene::Scene;
-use super::{Look, ScreenError, page};
+use super::{Key, Look, ScreenError, page};
 
 /// Longest form, bytes.
 const FORM_BYTES_MAX: usize = 1024;
@@ -71,6 +71,7 @@ fn routes(shared: Arc<Shared>) -> Router {
         .route("/", get(show))
         .route("/live", get(changes))
         .route("/choose", post(choose))
+        .route("/key", post(key))
         .route("/back", post(back))
         .route("/wake", post(wake))
         .route(STYLE_PATH, get(style))
@@ -122,7 +123,11 @@ async fn show(State(shared): State<Arc<Shared>>) -> Response {
     let version = *desk.changes().borrow();
     let scene = desk.scene(&look.pictures);
     let headers = [("content-type", "text/html; charset=utf-8")];
-    (headers, page::page(&scene, look, version).into_string()).into_response()
+    (
+        headers,
+        page::page(&scene, &desk.hint(), look, version).into_string(),
+    )
+        .into_response()
 }
 
 async fn changes(State(shared): State<Arc<Shared>>, RawQuery(seen): RawQuery) -> Response {
@@ -135,14 +140,24 @@ fn see() -> Response {
     (StatusCode::SEE_OTHER, [(header::LOCATION, "/")]).into_response()
 }
 
+/// The one field of a form from this page. It has letters, digits and dashes, which are sent as they are.
+async fn field(name: &str, headers: &HeaderMap, body: Body) -> Option<String> {
+    let form = axum::body::to_bytes(body, FORM_BYTES_MAX).await.ok()?;
+    let (field, value) = str::from_utf8(&form).ok()?.split_once('=')?;
+    (field == name && is_from_here(headers)).then(|| value.to_owned())
+}
+
+async fn key(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Body) -> Response {
+    if let Some(key) = field("key", &headers, body).await
+        && shared.desk.asks_for_pin()
+    {
+        shared.desk.press(&Key::named(&key));
+    }
+    see()
+}
+
 async fn choose(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Body) -> Response {
-    let form = axum::body::to_bytes(body, FORM_BYTES_MAX).await;
-    let form = form
-        .ok()
-        .and_then(|form| String::from_utf8(form.into()).ok());
-    // A slot has letters, digits and dashes, which a form sends as they are.
-    let slot = form.as_deref().and_then(|form| form.strip_prefix("slot="));
-    if let Some(slot) = slot.filter(|_| is_from_here(&headers)) {
+    if let Some(slot) = &field("slot", &headers, body).await {
         let mut changes = shared.desk.changes();
         if shared.desk.choose(slot) {
             let asking =

@@ -16,9 +16,9 @@ use dctrl_subscriber::{Running, Stop};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use super::desk::{Desk, Key};
+use super::desk::Desk;
 use super::scene::{Sale, Scene};
-use super::{Look, ScreenError};
+use super::{Key, Look, ScreenError};
 
 /// Between two looks at keys and changes.
 const LOOK: Duration = Duration::from_millis(100);
@@ -65,6 +65,8 @@ fn draw(desk: &Desk, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()>
             let size = terminal::window_size().ok().filter(|size| size.rows > 0);
             let size = size.map(|size| (size.columns.into(), size.rows.into()));
             let text = fitted(desk.scene(&Pictures::default()), look, &typed, size);
+            // In the empty line below the title, so that a code still fits.
+            let text = text.replacen("\n\n", &format!("\n{}\n", desk.hint()), 1);
             let mut to = io::stdout().lock();
             queue!(
                 to,
@@ -96,6 +98,7 @@ fn draw(desk: &Desk, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()>
 /// Letters and digits are the name of a slot, as far as it was typed.
 fn press(desk: &Desk, code: KeyCode, typed: &mut String) {
     let key = match code {
+        KeyCode::Char(digit) if desk.asks_for_pin() => Key::Slot(digit.to_string()),
         KeyCode::Char(letter) if letter.is_ascii_alphanumeric() || letter == '-' => {
             typed.push(letter.to_ascii_uppercase());
             return desk.wake();
@@ -158,6 +161,20 @@ fn text(scene: &Scene, look: &Look, typed: &str) -> String {
         Scene::Asking(slot) => format!("One moment: the price of {slot} is on its way.\n"),
         Scene::Refused(why) => format!("NOT NOW\n\n{why}\n\nEnter: choose again\n"),
         Scene::Buying(sale) => sale_of(sale, look),
+        Scene::Pin {
+            prompt,
+            what,
+            digits,
+        } => format!(
+            "{what}\n\n{prompt}: {}\n\nEnter: go on   Esc: back\n",
+            "*".repeat(*digits)
+        ),
+        Scene::Door(verdict) => verdict
+            .map_or(
+                "Hold your fob to the reader.",
+                dctrl_look::door::at_the_reader,
+            )
+            .to_owned(),
     };
     format!("{} - machine {}\n\n{body}", look.federation, look.machine)
 }
@@ -175,7 +192,9 @@ fn sale_of(sale: &Sale, look: &Look) -> String {
         let till = Till::of(vend, product, sale.time_ms);
         let price = till.price.as_ref().map(|price| format!(" ({price})"));
         let drawn = qr::blocks(&money::scanned(&till.uri())).unwrap_or_default();
-        let end = if vend.received_sats == 0 {
+        let end = if vend.cash.iter().any(|cash| cash.kept > 0) {
+            format!("{} Esc: cancel", stage.sentence)
+        } else if vend.received_sats == 0 {
             "Esc: cancel".to_owned()
         } else {
             format!(

@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "helpers of tests stop the test")]
 
 mod commands;
+mod parts;
 mod world;
 
 use dctrl_agent::crash::CRASH_POINTS;

@@ -123,7 +123,7 @@ pub(crate) fn balances(snapshot: &Snapshot<'_>, prefix: &str) -> Result<Balances
     })
 }
 
-fn now_ms() -> u64 {
+pub(crate) fn now_ms() -> u64 {
     let since = SystemTime::now()
         .duration_since(UNIX_EPOCH)
         .unwrap_or_default();

@@ -14,14 +14,16 @@ use dctrl_proto::{
     action::{ACTION_BYTES_MAX, action_id},
     v1::{
         ActionBody, Balances, BlockReply, BusFrame, CallerReply, ClubReply, DagReply, FactsReply,
-        FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest, GetBlockRequest,
-        GetCallerRequest, GetClubRequest, GetDagRequest, GetFacts, GetGenesisRequest,
-        GetMembershipRequest, GetPayoutRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
-        GetTabRequest, GetVendRequest, Invitation, JournalList, ListMembershipsRequest,
-        ListNodesRequest, ListRequest, MachineList, MemberList, MembershipList, MembershipReply,
-        NodeList, PaymentList, PayoutInputs, PayoutList, PayoutReply, ProductList, RefundList,
-        Report, RosterChain, RosterList, SignedAction, Stage, Status as NodeStatus, SubmitReply,
-        SubmitRequest, TabList, TabReply, VendList, VendReply, dctrl_server::Dctrl,
+        FobList, FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest,
+        GetBlockRequest, GetCallerRequest, GetClubRequest, GetDagRequest, GetFacts,
+        GetGenesisRequest, GetMembershipRequest, GetPayoutRequest, GetPickListRequest,
+        GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest,
+        Invitation, JournalList, ListFobsRequest, ListMembershipsRequest, ListNodesRequest,
+        ListPassagesRequest, ListRequest, MachineList, MemberList, MembershipList, MembershipReply,
+        NodeList, PassageList, PaymentList, PayoutInputs, PayoutList, PayoutReply, PickList,
+        ProductList, RefundList, Report, RosterChain, RosterList, SignedAction, Stage,
+        Status as NodeStatus, SubmitReply, SubmitRequest, TabList, TabReply, VendList, VendReply,
+        dctrl_server::Dctrl,
     },
 };
 use prost::Message;
@@ -324,9 +326,20 @@ impl Dctrl for Service {
     }
 
     async fn get_club(&self, request: Request<GetClubRequest>) -> Answer<ClubReply> {
-        let asker = self.asker_for("club", &request)?;
-        self.read_for(asker, move |snapshot, reader| {
-            Ok(query::club(snapshot, reader, request.get_ref())?)
+        self.query("club", request, query::club).await
+    }
+
+    async fn list_fobs(&self, request: Request<ListFobsRequest>) -> Answer<FobList> {
+        self.query(EVERYTHING, request, query::fobs).await
+    }
+
+    async fn list_passages(&self, request: Request<ListPassagesRequest>) -> Answer<PassageList> {
+        self.query(EVERYTHING, request, query::passages).await
+    }
+
+    async fn get_pick_list(&self, request: Request<GetPickListRequest>) -> Answer<PickList> {
+        self.query("slot.*", request, |state, reader, asked| {
+            query::pick_list(state, reader, asked, crate::lists::now_ms())
         })
         .await
     }

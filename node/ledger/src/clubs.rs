@@ -115,15 +115,12 @@ pub(crate) fn require_staff(
         &site_of(state, member_id),
         Permission::People,
     )?;
-    ensure(
-        caller.limits.as_ref().is_none_or(|limits| limits.desk),
-        || {
-            denied(
-                "key.limited",
-                "This key is not for the desk: sign with another one.",
-            )
-        },
-    )
+    ensure(caller.is_at_desk(), || {
+        denied(
+            "key.limited",
+            "This key is not for the desk: sign with another one.",
+        )
+    })
 }
 
 /// A member's record as it is at this club, or as it would begin there.

@@ -27,6 +27,7 @@ pub(crate) mod reader;
 pub mod receipts;
 pub(crate) mod refuse;
 pub(crate) mod registry;
+pub(crate) mod ring;
 pub(crate) mod rules;
 pub(crate) mod scope;
 pub(crate) mod signatures;

@@ -17,10 +17,14 @@
 mod core;
 
 mod books;
+mod cash;
 mod catalogue;
 mod clubs;
+mod conditions;
 mod decisions;
+mod doors;
 mod dues;
+mod fobs;
 mod invitations;
 mod lightning;
 mod machines;
@@ -32,6 +36,7 @@ mod payouts;
 mod persons;
 mod prices;
 mod reports;
+mod restocking;
 mod sites;
 mod tabs;
 mod tokens;
@@ -51,7 +56,7 @@ use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
-static FEATURES: [&core::feature::Feature; 20] = [
+static FEATURES: [&core::feature::Feature; 25] = [
     &books::FEATURE,
     &prices::FEATURE,
     &payments::FEATURE,
@@ -72,6 +77,11 @@ static FEATURES: [&core::feature::Feature; 20] = [
     &dues::FEATURE,
     &mail::FEATURE,
     &reports::FEATURE,
+    &conditions::FEATURE,
+    &cash::FEATURE,
+    &fobs::FEATURE,
+    &doors::FEATURE,
+    &restocking::FEATURE,
 ];
 
 /// What all keys begin with.

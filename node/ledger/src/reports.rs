@@ -1,6 +1,7 @@
 //! Reports, of the journal and of a [`log`] of what the journal does not say. Both are only ever
 //! appended, so a report up to a height is the same at every node and at every later time.
 
+mod cash;
 mod counts;
 pub(crate) mod log;
 mod money;
@@ -128,10 +129,14 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
         ReportKind::Groups => money::groups,
         ReportKind::Stock if request.group.is_empty() => counts::stock,
         ReportKind::Stock => return refuse("Stock belongs to no group."),
+        ReportKind::Cash if request.group.is_empty() => cash::of_machines,
+        ReportKind::Cash => return refuse("Cash belongs to no group."),
         ReportKind::Settlement if is_whole => money::settlement,
         ReportKind::Settlement => return refuse("Settlement is of the whole federation."),
         ReportKind::Unspecified => {
-            return refuse("Name income, members, balances, aging, groups, stock or settlement.");
+            return refuse(
+                "Name income, members, balances, aging, groups, stock, cash or settlement.",
+            );
         }
     };
     let past = Past::read(state, request)?;

@@ -12,7 +12,7 @@ mod actions {
 }
 mod facts;
 pub(crate) mod handover;
-mod keys;
+pub(crate) mod keys;
 pub(crate) mod people;
 pub(crate) mod rights;
 

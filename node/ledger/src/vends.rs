@@ -30,7 +30,7 @@ mod window;
 pub(crate) use deadline::schedule as reschedule;
 pub(crate) use end::{decide, dispensed, failed, uncertain};
 pub(crate) use open::{
-    at_stake_sats, give_up, missing_sats, pay_at_once, pay_from_tab, reconsider,
+    at_stake_sats, give_up, missing_sats, pay_at_once, pay_from_tab, pay_in_cash, reconsider,
 };
 pub(crate) use window::{dispatch_next, leave_queue, order_timeout_ms};
 
@@ -47,7 +47,7 @@ use crate::core::refuse::{not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{StateRead, lightning};
+use crate::{StateRead, cash, lightning};
 
 pub(crate) static FEATURE: Feature = Feature {
     tables: &[keys::TABLES],
@@ -109,6 +109,14 @@ pub(crate) fn is_open(state: VendState) -> bool {
     matches!(state, Reserved | PaymentSeen | Underpaid)
 }
 
+/// Whether this machine has asked for the price, for a guest of whom no bitcoin counts yet.
+pub(crate) fn is_on_screen(vend: &Vend, machine_id: &str) -> bool {
+    vend.quoted_by.strip_prefix("machine/") == Some(machine_id)
+        && vend.member_id.is_empty()
+        && vend.redeemed_by.is_empty()
+        && vend.received_sats == 0
+}
+
 /// Whether an order is out.
 pub(crate) fn is_ordered(state: VendState) -> bool {
     matches!(state, Dispatched | Accepted)
@@ -151,6 +159,7 @@ pub(crate) fn step(scope: &mut Scope<'_>, vend: &mut Vend, to: VendState, detail
         detail.clone_into(&mut vend.reason);
     }
     lightning::sale::follow(scope, vend);
+    cash::follow(scope, vend, from);
     note(scope, vend, detail);
     if to != Quoted && !is_open(to) {
         quotes::closed(scope, vend);

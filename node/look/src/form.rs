@@ -117,6 +117,21 @@ pub fn number(label: &str, name: &str) -> Markup {
     }
 }
 
+/// 0 or more, with what is suggested.
+#[must_use]
+pub fn count(label: &str, name: &str, value: u64) -> Markup {
+    html! {
+        label { (label) input name=(name) type="number" inputmode="numeric" min="0" value=(value); }
+        (hidden(NUMBER, name))
+    }
+}
+
+/// A line of text that may be left out.
+#[must_use]
+pub fn note(label: &str, name: &str) -> Markup {
+    html! { label { (label) input name=(name) autocomplete="off"; } }
+}
+
 /// 0 to 100, with what it is now.
 #[must_use]
 pub fn percent(label: &str, name: &str, value: u32) -> Markup {

@@ -53,6 +53,7 @@ pub fn standard(kind: MailKind) -> MailTemplate {
         ),
         MailKind::Report => ("the month's reports", "{what}"),
         MailKind::Payout => ("a payout awaits you", "{what}"),
+        MailKind::Alarm => ("a machine needs you", "{what}"),
         MailKind::Uncertain => ("did it come out?", "{what}"),
         MailKind::News | MailKind::Unspecified => ("news", ""),
     };

@@ -7,6 +7,7 @@
 //! - [`form`]: what a reader's own key signs,
 //! - [`decisions`] and [`lightning`]: what operators decide, and what they owe, in words,
 //! - [`dues`], and the [`letter`]s about them; a [`report`], also as [`csv`],
+//! - [`door`], [`cash`] and [`stock`]: passages, coins and counts, in words,
 //! - [`money`] and [`accent`]: amounts, and a site's own colour.
 //!
 //! Markup is escaped by `maud`: what people have typed stays text.
@@ -15,8 +16,10 @@
 //! elsewhere.
 
 pub mod accent;
+pub mod cash;
 pub mod csv;
 pub mod decisions;
+pub mod door;
 pub mod dues;
 pub mod form;
 pub mod goods;
@@ -29,4 +32,5 @@ pub mod pictures;
 pub mod qr;
 pub mod report;
 pub mod stage;
+pub mod stock;
 pub mod till;

@@ -5,7 +5,8 @@ use maud::{DOCTYPE, Markup, html};
 /// The one stylesheet.
 pub const STYLE: &str = concat!(
     include_str!("../assets/style.css"),
-    include_str!("../assets/report.css")
+    include_str!("../assets/report.css"),
+    include_str!("../assets/keypad.css")
 );
 /// What is live where scripts run. Everything works without it.
 pub const SCRIPT: &str = include_str!("../assets/live.js");

@@ -3,7 +3,7 @@
 use dctrl_proto::v1::{Vend, VendState};
 use maud::{Markup, html};
 
-use crate::{icon, money::sats};
+use crate::{cash, icon, money::sats};
 
 /// Where a purchase stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,7 +122,7 @@ fn by_lightning(vend: &Vend) -> Option<Stage> {
 /// Where this one stands.
 #[must_use]
 pub fn of(vend: &Vend) -> Stage {
-    by_lightning(vend).unwrap_or_else(|| by_state(vend))
+    cash::stage(vend, by_lightning(vend).unwrap_or_else(|| by_state(vend)))
 }
 
 fn by_state(vend: &Vend) -> Stage {
@@ -202,12 +202,12 @@ pub fn worth(vend: &Vend) -> Option<&'static str> {
     if vend.claim_key.is_empty() || !vend.redeemed_by.is_empty() {
         return None;
     }
-    // Lightning goes back by itself; but somebody may have paid on the chain as well.
+    // Lightning and cash go back by themselves; but somebody may have paid on the chain as well.
     let is_seen = vend
         .history
         .iter()
         .any(|step| step.state() == VendState::PaymentSeen);
-    if vend.lightning_sats + vend.returned_sats > 0 {
+    if vend.lightning_sats + vend.returned_sats > 0 || vend.is_paid_in_cash() {
         return (is_seen || vend.credited_sats > 0)
             .then_some("This code is worth what you have paid on the chain as well.");
     }

@@ -33,6 +33,7 @@ pub(super) fn draft(state: &dyn StateRead, node: &str, id: u64) -> Option<Draft>
     let (mail, mut tables) = (matter.mail, Vec::new());
     let (path, what) = match mail.kind() {
         MailKind::Payout => ("/desk", payout(&query::payout(state, &mail.about).ok()?)),
+        MailKind::Alarm => ("/desk", mail.about.clone()),
         MailKind::Uncertain => ("/desk", uncertain(&query::vend(state, &mail.about).ok()?)),
         MailKind::Report => ("/desk/reports", reports(state, &mail, &mut tables)),
         MailKind::News => ("/me", String::new()),
@@ -85,10 +86,10 @@ fn uncertain(vend: &Vend) -> String {
             reason,
             ..
         },
-        sats,
-    ) = (vend, money::sats(vend.price_sats));
+        price,
+    ) = (vend, dctrl_look::cash::price(vend));
     format!(
-        "Nobody knows whether vend {id} for {sats} has come out. {reason}\n\nLook into slot {slot} of machine {machine_id}, and say it at the desk."
+        "Nobody knows whether vend {id} for {price} has come out. {reason}\n\nLook into slot {slot} of machine {machine_id}, and say it at the desk."
     )
 }
 

@@ -48,6 +48,7 @@ fn record(chance: &mut Chance, number: u64) -> Record {
             sensor: "door".to_owned(),
             value: i64::try_from(number).unwrap(),
             observed_at_ms: number,
+            ..Report::default()
         }),
         1 => Record::Begun { time_ms: number },
         _ => Record::Followed(Place {

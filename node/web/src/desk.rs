@@ -1,14 +1,17 @@
 //! The desk: what needs an operator, copayer or staff now, each with what can be done.
 
+pub(crate) mod doors;
 mod lightning;
 pub(crate) mod member;
 pub(crate) mod members;
 pub(crate) mod people;
+pub(crate) mod pick_list;
 pub(crate) mod reports;
+pub(crate) mod visit;
 
 use axum::{extract::RawQuery, response::Response};
 use dctrl_access::key_code;
-use dctrl_look::{decisions, form, money};
+use dctrl_look::{cash, decisions, form, money};
 use dctrl_proto::{
     action::Payload,
     v1::{
@@ -47,6 +50,8 @@ pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     let nodes = holder.caller.is_officer().then_some(("/chain", "Nodes"));
     let pages = [
         ("/desk", "To do"),
+        (pick_list::HERE, "Stock"),
+        (doors::HERE, "Doors"),
         (members::HERE, "Members"),
         ("/desk/people", "Sites"),
         ("/desk/reports", "Reports"),
@@ -94,12 +99,16 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             genesis,
         )
     };
+    let machines = machines(&holder, &facts).await?;
     let needs = html! {
-        @for alert in &status.alerts { p class="fault alert" { (alert) } }
+        @for alert in status.alerts.iter().map(|alert| html! { p class="fault alert" { (alert) } }) {
+            @if !machines.0.contains(&alert.0) { (alert) }
+        }
         @for pause in &facts.rules.paused { (paused(pause, &holder, &facts.open)) }
         @for payout in &payouts { (payout_to_approve(payout, &holder)) }
         @for open in &facts.open { (decision(open, &holder, &lines(open))) }
-        (machines(&holder, &facts).await?)
+        (machines)
+        (pick_list::past_their_date(&holder, &facts).await?)
         (members::needs(&holder, &facts).await?)
     };
     let code = field(query.unwrap_or_default().as_bytes(), "code");
@@ -140,8 +149,12 @@ async fn machines(holder: &Holder, facts: &Facts) -> Result<Markup, Refusal> {
         (lightning::losses(holder, facts, &|id| own(VendResolve::ACTION).any(|(machine, _)| machine.id == id)))
         @for (machine, view) in own(SlotRestock::ACTION) {
             @if !view.not_sellable.is_empty() {
-                section { h2 { "Machine " (machine.id) " does not sell" } p { (view.not_sellable) } }
+                section {
+                    h2 { @if let Some(door) = &view.door { (door.name) " takes no orders" } @else { "Machine " (machine.id) " does not sell" } }
+                    p { (view.not_sellable) }
+                }
             }
+            @for words in view.condition.iter().flat_map(cash::needs) { p class="fault alert" { (machine.id) ": " (words) } }
         }
         @if !empty.is_empty() { (to_fill(&empty)) }
     })
@@ -177,7 +190,8 @@ fn uncertain_vend(vend: &Vend) -> Markup {
             h2 { "Did it come out?" }
             p {
                 "Machine " (vend.machine_id) ", slot " (vend.slot) ", "
-                (money::sats(vend.price_sats)) ". " (vend.reason) " Look into the machine."
+                (cash::price(vend)) ". " (vend.reason) " Look into the machine."
+                @if vend.is_paid_in_cash() { " If it did not, the cash is handed back by you." }
                 @if vend.returned_sats > 0 { " The buyer has the money back: this is for the stock." }
             }
             div class="acts" {

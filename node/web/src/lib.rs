@@ -134,23 +134,8 @@ pub fn router(site: Site) -> Router {
         knocks: Knocks::default(),
         site,
     });
-    let for_members = Router::new()
-        .route("/me", get(me::page).post(sign::sent))
-        .route("/me/buy", get(me::buy).post(sign::sent))
-        .route("/me/buy/{machine}", get(me::buy).post(sign::sent))
-        .route("/desk", get(desk::page).post(sign::sent))
-        .route("/desk/people", get(desk::people::page).post(sign::sent))
-        .route("/desk/invite", get(desk::people::invite).post(sign::sent))
-        .route("/me/dues", get(me::membership::page).post(sign::sent))
-        .route("/me/details", get(details::page).post(sign::sent))
-        .route("/desk/members", get(desk::members::page))
-        .route(
-            "/desk/members/{member}",
-            get(desk::member::page).post(sign::sent),
-        )
-        .route("/desk/reports", get(desk::reports::page))
-        .route("/chain", get(chain::page))
-        .route_layer(from_fn_with_state(Arc::clone(&shared), session::carry));
+    let for_members =
+        for_members().route_layer(from_fn_with_state(Arc::clone(&shared), session::carry));
     Router::new()
         .route("/", get(shop::home))
         .route("/m/{machine}", get(shop::machine))
@@ -177,6 +162,32 @@ pub fn router(site: Site) -> Router {
         .with_state(Arc::clone(&shared))
         .merge(rest)
         .layer(map_response_with_state(shared, guarded))
+}
+
+fn for_members() -> Router<Arc<Shared>> {
+    Router::new()
+        .route("/me", get(me::page).post(sign::sent))
+        .route("/me/buy", get(me::buy).post(sign::sent))
+        .route("/me/buy/{machine}", get(me::buy).post(sign::sent))
+        .route("/desk", get(desk::page).post(sign::sent))
+        .route("/desk/people", get(desk::people::page).post(sign::sent))
+        .route("/desk/invite", get(desk::people::invite).post(sign::sent))
+        .route("/me/dues", get(me::membership::page).post(sign::sent))
+        .route("/me/details", get(details::page).post(sign::sent))
+        .route("/desk/members", get(desk::members::page))
+        .route(
+            "/desk/members/{member}",
+            get(desk::member::page).post(sign::sent),
+        )
+        .route("/desk/reports", get(desk::reports::page))
+        .route("/me/fobs", get(me::fobs::page).post(sign::sent))
+        .route("/desk/doors", get(desk::doors::page).post(sign::sent))
+        .route("/desk/stock", get(desk::pick_list::page).post(sign::sent))
+        .route(
+            "/desk/stock/{machine}",
+            get(desk::visit::page).post(sign::sent),
+        )
+        .route("/chain", get(chain::page))
 }
 
 async fn file(kind: &'static str, text: &'static str) -> Response {

@@ -1,5 +1,6 @@
 //! A member's own page: what they have, what they bought, and with which devices they sign.
 
+pub(crate) mod fobs;
 mod keys;
 mod lightning;
 pub(crate) mod membership;
@@ -48,6 +49,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         @for open in recoveries(&holder, &member.id).await? { (objection(&open)) }
         (membership::summary(&holder).await?)
         (tab(&holder).await?)
+        (fobs::summary(&holder).await?)
         (bought(&holder, member).await?)
         (keys::devices(&holder))
         (keys::password(&holder).await)
@@ -216,7 +218,7 @@ pub(crate) async fn buy(holder: Holder, machine: Option<Path<String>>) -> Result
     let machines = holder.machines(&id).await?;
     let main = html! {
         h1 { "Buy on the tab" }
-        @for view in &machines {
+        @for view in machines.iter().filter(|view| view.door.is_none()) {
             h2 { "Machine " (view.machine.as_ref().map_or("", |one| one.id.as_str())) }
             @if !view.not_sellable.is_empty() { p role="status" { (view.not_sellable) } }
             ul class="goods" {

@@ -15,7 +15,7 @@ use dctrl_proto::v1::{MachineView, Product, Refusal, RefusalCode, Slot, Status};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::{Shared, Site, fault::Fault};
+use crate::{Shared, Site, buy::see, fault::Fault};
 
 pub(crate) fn page(page: &Page<'_>, main: &Markup) -> Response {
     let headers = [("content-type", "text/html; charset=utf-8")];
@@ -53,7 +53,8 @@ impl Site {
 /// All machines.
 pub(crate) async fn home(State(shared): State<Arc<Shared>>) -> Result<Response, Fault> {
     let site = &shared.site;
-    let machines = site.machines("").await?;
+    let mut machines = site.machines("").await?;
+    machines.retain(|view| view.door.is_none());
     let main = html! {
         h1 { "Machines" }
         @if machines.is_empty() { p { "There are none yet." } }
@@ -137,6 +138,9 @@ pub(crate) async fn machine(
         let message = format!("There is no machine {id} for guests. Members buy under My page.");
         Refusal::rule(RefusalCode::Notfound, "machine", message)
     })?;
+    if view.door.is_some() {
+        return Ok(see("/me/fobs"));
+    }
     let (status, products) = (site.status().await?, site.products().await?);
     let goods = goods(site, &view, &products, &status).into_iter();
     let goods: Vec<Good> = goods.map(|(_, good)| good).collect();

@@ -23,13 +23,13 @@ mod manifest;
 mod nets;
 mod places;
 mod promises;
-mod relay;
+pub(crate) mod relay;
 mod report;
 mod schedule;
 pub mod vends;
 mod volume;
 mod watch;
-mod weather;
+pub(crate) mod weather;
 mod world;
 
 use std::{path::PathBuf, process::ExitCode};

@@ -5,7 +5,9 @@
 //! JSON object: `ok`, `journey` and what was seen.
 
 mod browser;
+mod door;
 mod dues;
+pub(crate) mod fittings;
 mod found;
 mod kiosk;
 mod lan;
@@ -14,6 +16,7 @@ mod lightning;
 mod mailbox;
 mod member;
 mod phone;
+mod restock;
 mod sight;
 mod sign_in;
 mod upgrade;
@@ -50,6 +53,10 @@ pub enum Name {
     SignIn,
     /// Invoice, reminder, lock, pay, unlock. Twins: a stale price locks nobody; a sender of mail dies
     Dues,
+    /// A fob opens, also with the network down, and pays. Twins: a blocked fob; a list that is too old
+    Door,
+    /// Coins buy; pick list, count, fill. Twins: fewer than expected; a driver dies; a warm fridge
+    Restock,
     /// Four operators found a federation and sell. Twins: another genesis; a clock an hour off
     Found,
     /// Nodes of the last release are upgraded one by one. Twin: one operator never does
@@ -171,6 +178,8 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
     match (name, mailbox) {
         (_, Some(mailbox)) => sign_in::go(stage, mailbox).await,
         (Name::Kiosk, _) => kiosk::go(stage).await,
+        (Name::Door, _) => door::go(stage).await,
+        (Name::Restock, _) => restock::go(stage).await,
         (Name::Member, _) => member::go(stage).await,
         _ => phone::go(stage).await,
     }

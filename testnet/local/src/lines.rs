@@ -7,13 +7,14 @@
 //! Where to look
 //! - `guest`: the handle on the guest; `inside` is its other end.
 //! - `stage`: a federation, a guest and its wiring.
-//! - `deaths`, `refusals`, `senses`, `readers`: the scenes.
+//! - `deaths`, `refusals`, `senses`, `readers`, `door`: the scenes.
 //! - `judge`: what a trace may show. Pure.
 //!
-//! Deliberately absent: power cuts. The guest's files are in memory.
+//! Deliberately absent: power cuts in a write. The guest's files are in memory.
 
 mod boot;
 mod deaths;
+mod door;
 mod guest;
 pub mod inside;
 mod judge;
@@ -73,13 +74,15 @@ enum Scene {
     Readers,
     /// An expired order, an unknown slot and a pulse of a minute move nothing
     Refusals,
+    /// A fob opens a door, also after a boot without a network, until the list ends
+    Door,
     /// Without its chip the machine does not sell
     NoChip,
 }
 
 impl Scene {
     /// Returns what was measured.
-    async fn play(self, stage: &mut Stage) -> Result<Value> {
+    async fn play(self, stage: &mut Stage, image: &boot::Image) -> Result<Value> {
         let figures = match self {
             Self::Idle => senses::idle(stage).await,
             Self::Kill => deaths::in_a_pulse(stage).await,
@@ -87,6 +90,7 @@ impl Scene {
             Self::Drop => senses::drops(stage).await,
             Self::Contacts => senses::contacts(stage).await,
             Self::Readers => readers::read(stage).await,
+            Self::Door => door::opens(stage, image).await,
             Self::Refusals => refusals::orders(stage).await,
             // It leaves no line to look at, and so is the last.
             Self::NoChip => return refusals::no_chip(stage).await,
@@ -151,7 +155,7 @@ async fn campaign(
                 named.get_help().cloned().unwrap_or_default(),
             );
             story.step(format!("{interface}: {claim}"));
-            let figures = scene.play(&mut stage).await;
+            let figures = scene.play(&mut stage, &image).await;
             let figures = figures.map_err(|error| {
                 error.context(format!("--interfaces {interface} --scenes {name}"))
             })?;

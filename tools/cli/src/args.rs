@@ -18,11 +18,13 @@ use crate::{
         dag::DagCommand,
         db::{DbCommand, LogCommand},
         decisions::DecisionsCommand,
+        doors::DoorsCommand,
         dues::DuesCommand,
         events::EventsArgs,
         export::ExportCommand,
         facts::FactsArgs,
         federation::FederationCommand,
+        fobs::FobsCommand,
         invitations::InvitationsCommand,
         key::KeyCommand,
         lightning::LightningCommand,
@@ -36,6 +38,7 @@ use crate::{
         report::ReportArgs,
         sites::SitesCommand,
         slots::SlotsCommand,
+        stock::StockCommand,
         submit::AnyArgs,
         tab::TabCommand,
         vend::VendCommand,
@@ -78,7 +81,7 @@ pub enum Command {
     /// Mail to members: news, templates, bounces
     #[command(subcommand)]
     Mail(MailCommand),
-    /// Income, members, balances, aging, groups, stock, settlement
+    /// Income, members, balances, aging, groups, stock, cash, settlement
     Report(ReportArgs),
     /// Sites, and who has which role there
     #[command(subcommand)]
@@ -104,6 +107,15 @@ pub enum Command {
     /// The slots of machines
     #[command(subcommand)]
     Slots(SlotsCommand),
+    /// Restocking: pick lists, routes, counts of goods and cash
+    #[command(subcommand)]
+    Stock(StockCommand),
+    /// Doors: who may enter, and who came
+    #[command(subcommand)]
+    Doors(DoorsCommand),
+    /// Fobs: give out, allow to spend, block
+    #[command(subcommand)]
+    Fobs(FobsCommand),
     /// Buy, watch or decide one vend
     #[command(subcommand)]
     Vend(VendCommand),

@@ -142,27 +142,8 @@ pub(crate) fn if_any<T>(found: Result<T, Failure>) -> Result<Option<T>, Failure>
 
 /// A typed amount, in the smallest unit of the club's currency, which need not be named.
 pub(crate) fn amount(club: &Club, text: &str) -> Result<u64, Failure> {
-    use dctrl_proto::{currency::decimals_of, v1::product::Price};
-    let sign = [("EUR", "€"), ("GBP", "£"), ("USD", "$"), ("JPY", "¥")]
-        .into_iter()
-        .find(|(code, _)| *code == club.currency);
-    let bare = text
-        .to_uppercase()
-        .replace(&club.currency, "")
-        .replace(sign.map_or("", |(_, sign)| sign), "");
-    let read = match bare.trim_matches([' ', ':']) {
-        "0" => Ok(0),
-        _ if club.currency.is_empty() => typed::sats(text),
-        bare => typed::price(&format!("{}:{bare}", club.currency)).map(|price| match price {
-            Price::PriceFiat(it) => {
-                it.minor_units
-                    .saturating_mul(10_u64.saturating_pow(club.decimals))
-                    / 10_u64.pow(decimals_of(&it))
-            }
-            Price::PriceSats(sats) => sats,
-        }),
-    };
-    read.map_err(|why| Failure::usage("dues.amount", why))
+    typed::amount(&club.currency, club.decimals, text)
+        .map_err(|why| Failure::usage("dues.amount", why))
 }
 
 /// The same for `Müller, Jörg` and `JOERG MUELLER`.

@@ -38,9 +38,10 @@ pub mod verify;
 use args::{Cli, Command};
 use clap::CommandFactory;
 use commands::{
-    action, actions, authproxy, balance, block, chain, club, dag, db, decisions, doctor, dues,
-    events, export, facts, federation, invitations, key, lightning, machines, mail, members,
-    payments, payout, products, report, sites, slots, status, tab, vend, vends, wallet,
+    action, actions, authproxy, balance, block, chain, club, dag, db, decisions, doctor, doors,
+    dues, events, export, facts, federation, fobs, invitations, key, lightning, machines, mail,
+    members, payments, payout, products, report, sites, slots, status, stock, tab, vend, vends,
+    wallet,
 };
 use context::Context;
 use failure::Failure;
@@ -73,8 +74,11 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         }
         asked => asked,
     };
-    let mut context = Context::new(&global)?;
-    let context = &mut context;
+    ask(&mut Context::new(&global)?, asked).await
+}
+
+/// Runs a command that needs nodes.
+async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
     match asked {
         Command::Status => status::run(context).await,
         Command::Doctor => doctor::run(context).await,
@@ -91,6 +95,9 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Products(command) => products::run(context, command).await,
         Command::Machines(command) => machines::run(context, command).await,
         Command::Slots(command) => slots::run(context, command).await,
+        Command::Stock(command) => stock::run(context, command).await,
+        Command::Doors(command) => doors::run(context, command).await,
+        Command::Fobs(command) => fobs::run(context, command).await,
         Command::Vend(command) => vend::run(context, command).await,
         Command::Vends(command) => vends::run(context, command).await,
         Command::Payments(command) => payments::run(context, command).await,

@@ -4,10 +4,14 @@
 //! BIP-21 URI, and what a QR code says in capitals. What could mean two things is
 //! refused with both ways to write it.
 
+mod amount;
+mod fob;
 mod number;
 mod payee;
 mod price;
 
+pub(crate) use amount::amount;
+pub(crate) use fob::{Digits, fob};
 pub use payee::{Payee, address, payee, recipient};
 pub use price::price;
 

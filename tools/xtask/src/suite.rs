@@ -196,7 +196,17 @@ fn system_tests(place: &Place, bitcoind: &setup::bitcoind::Bitcoind, peers: &[Pe
 
 /// What people do with the product, in a real browser.
 fn journeys(place: &Place, axe: &Path) -> Result<()> {
-    let mut all = ["kiosk", "phone", "lightning", "member", "sign-in", "dues"].into_iter();
+    let mut all = [
+        "kiosk",
+        "phone",
+        "lightning",
+        "member",
+        "sign-in",
+        "dues",
+        "door",
+        "restock",
+    ]
+    .into_iter();
     all.try_for_each(|name| execute(&mut demo::journeying(place, axe, &[name])?))
 }
 

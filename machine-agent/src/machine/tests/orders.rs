@@ -164,6 +164,7 @@ fn what_waits_for_the_federation_is_bounded() {
             sensor: "tilt".to_owned(),
             value,
             observed_at_ms: 0,
+            ..Report::default()
         }));
     }
     assert_eq!(bench.machine.durable().reports.len(), durable::REPORTS_MAX);

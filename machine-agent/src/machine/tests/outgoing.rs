@@ -67,6 +67,7 @@ fn a_receipt_signed_while_the_wall_clock_was_far_ahead_is_signed_again_in_time()
         sensor: "door".to_owned(),
         value: 1,
         observed_at_ms: 0,
+        ..Report::default()
     }));
     bench.boot();
     bench.pass(60_000);
@@ -87,6 +88,7 @@ fn sensor_reports_are_numbered_and_each_arrives_once_in_order_after_an_outage() 
             sensor: "door".to_owned(),
             value,
             observed_at_ms: 77,
+            ..Report::default()
         }));
     }
     let mut bench = bench.restart();
@@ -127,4 +129,39 @@ fn a_newer_order_never_pushes_out_a_receipt_that_was_not_applied() {
     assert_eq!(bench.receipt(), first, "the oldest is said first");
     bench.apply(&first);
     assert_eq!(bench.receipt().sequence, 2);
+}
+
+#[test]
+fn a_sensor_whose_name_is_no_id_does_not_hold_up_the_reports() {
+    let mut bench = Bench::ready();
+    bench.input(Input::Sensed(Report {
+        sensor: "Tür 1".repeat(9),
+        ..Report::default()
+    }));
+    let sent: MachineReport = bench.last("machine.report").unwrap();
+    assert_eq!(sent.sensor, "t-r-1".repeat(9)[..32]);
+}
+
+#[test]
+fn an_order_without_a_sequence_counts_neither_late_nor_after_a_restart() {
+    let order = Verified {
+        position: Position::default(),
+        frame: BusFrame::default(),
+        body: BusBody {
+            time_ms: EXPIRES - 59_999,
+            ..BusBody::default()
+        },
+        roster: 0,
+        superseded: false,
+    };
+    let counts = |bench: &Bench| bench.machine.is_fresh(bench.now, &order, 15_000);
+    let mut bench = Bench::ready();
+    assert!(counts(&bench));
+    bench.pass(15_000);
+    assert!(!counts(&bench));
+    let mut bench = bench.restart();
+    bench.pass(0);
+    assert!(!counts(&bench));
+    bench.beacon(order.body.time_ms);
+    assert!(!counts(&bench));
 }

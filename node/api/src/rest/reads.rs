@@ -6,8 +6,9 @@ use axum::http::HeaderMap;
 use dctrl_proto::v1::{
     GetActionRequest, GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetClubRequest,
     GetDagRequest, GetFacts, GetGenesisRequest, GetMembershipRequest, GetPayoutRequest,
-    GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest,
-    ListMembershipsRequest, ListNodesRequest, ListRequest, dctrl_server::Dctrl,
+    GetPickListRequest, GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest,
+    GetVendRequest, ListFobsRequest, ListMembershipsRequest, ListNodesRequest, ListPassagesRequest,
+    ListRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -58,6 +59,9 @@ pub(super) const READS: &[Read] = reads! {
     "/roster-chain" RosterChain GetRosterChain roster_chain;
     "/products" ListProducts ListRequest list_products;
     "/machines" ListMachines ListRequest list_machines;
+    "/machines/{machine_id}/passages" ListPassages ListPassagesRequest list_passages;
+    "/fobs" ListFobs ListFobsRequest list_fobs;
+    "/pick-list" GetPickList GetPickListRequest get_pick_list;
     "/caller" GetCaller GetCallerRequest get_caller;
     "/members" ListMembers ListRequest list_members;
     "/vends" ListVends ListRequest list_vends;

@@ -1,7 +1,7 @@
 //! How a method reads: for whom, and which page.
 
 use dctrl_ledger::audience::{self, Reader};
-use dctrl_proto::v1::ListRequest;
+use dctrl_proto::v1::{ListRequest, Refusal};
 use dctrl_store::Snapshot;
 use tonic::{Request, Response, Status};
 
@@ -46,6 +46,20 @@ impl Service {
     ) -> Answer<T> {
         self.read(move |snapshot| answer(snapshot, &asker.reader(snapshot)?))
             .await
+    }
+
+    /// A question that the ledger answers by itself.
+    pub(super) async fn query<R: Send + 'static, T: Send + 'static>(
+        &self,
+        topics: &str,
+        request: Request<R>,
+        answer: fn(&dyn dctrl_ledger::StateRead, &Reader, &R) -> Result<T, Refusal>,
+    ) -> Answer<T> {
+        let asker = self.asker_for(topics, &request)?;
+        self.read_for(asker, move |snapshot, reader| {
+            Ok(answer(snapshot, reader, request.get_ref())?)
+        })
+        .await
     }
 
     /// A list of which each reader sees a part.

@@ -31,6 +31,8 @@ pub enum AlertKind {
     Quarantined,
     /// A sensor reports trouble.
     Sensor(String),
+    /// The machine has raised an alarm, in these words.
+    Alarm(String),
     /// Nobody knows whether a vend was carried out.
     UncertainVend {
         /// The vend.
@@ -61,6 +63,7 @@ impl Alert {
             AlertKind::Quarantined => {
                 format!("{machine} is quarantined: it signed two different receipts")
             }
+            AlertKind::Alarm(words) => format!("{machine}: {words}"),
             AlertKind::Sensor(sensor) => format!("{machine} reports {sensor}"),
             AlertKind::UncertainVend { vend, reason } if reason.is_empty() => {
                 format!("vend {vend} on {machine} is uncertain")

@@ -43,7 +43,7 @@ pub fn start(
     let (health, alerts) = (Health::default(), Alerts::default());
     let mut running = Running::new("machine-notifier", health.clone());
     let (stop, shown) = (running.stop_flag(), alerts.clone());
-    let feed = common.feed(&["machine.", "vend."], &health, &stop)?;
+    let feed = common.feed(&["machine.", "condition.", "vend."], &health, &stop)?;
     let notifier = Notifier {
         common,
         config,

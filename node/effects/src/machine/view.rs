@@ -18,6 +18,8 @@ struct Known {
     heard_ms: u64,
     /// Values other than 0.
     sensors: BTreeMap<String, i64>,
+    /// The words of its alarms.
+    alarms: Vec<String>,
 }
 
 /// The machines as the bus shows them.
@@ -47,6 +49,16 @@ impl View {
             Some(Event::Machine(changed)) => {
                 if let Some(machine) = &changed.machine {
                     self.machine(machine, body.time_ms);
+                }
+            }
+            Some(Event::Condition(condition)) => {
+                if let Some(known) = self.known(&condition.machine_id) {
+                    known.alarms = condition
+                        .readings
+                        .iter()
+                        .filter(|one| one.alarm)
+                        .map(|one| one.words.clone())
+                        .collect();
                 }
             }
             Some(Event::Beacon(beacon)) => self.heard(&beacon.machine_id, beacon.time_ms),
@@ -85,6 +97,9 @@ impl View {
             }
             if known.machine.quarantined {
                 raise(AlertKind::Quarantined);
+            }
+            for words in &known.alarms {
+                raise(AlertKind::Alarm(words.clone()));
             }
             for sensor in known.sensors.keys() {
                 raise(AlertKind::Sensor(sensor.clone()));
@@ -129,7 +144,8 @@ impl View {
         if !SENSORS.contains(&report.sensor.as_str()) {
             return;
         }
-        if report.value == 0 {
+        // An agent that gives words says itself what is an alarm.
+        if report.value == 0 || !report.words.is_empty() {
             known.sensors.remove(&report.sensor);
         } else {
             known.sensors.insert(report.sensor.clone(), report.value);

@@ -193,6 +193,11 @@ impl Caller {
         )
     }
 
+    /// Whether the signer can use their offices with this key.
+    pub(crate) fn is_at_desk(&self) -> bool {
+        self.limits.as_ref().is_none_or(|limits| limits.desk)
+    }
+
     /// Refuses a key with limits.
     pub(crate) fn require_full(&self) -> Result<(), Refusal> {
         ensure(self.limits.is_none(), || {

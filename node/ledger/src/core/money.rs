@@ -13,6 +13,7 @@ pub(crate) const DUST_SATS: u64 = 330;
 pub(crate) const UNDERPAID_BPS_MAX: u32 = 100;
 /// A day of consensus time, milliseconds.
 pub(crate) const DAY_MS: u64 = 24 * 60 * 60 * 1000;
+pub(crate) const HOUR_MS: u64 = DAY_MS / 24;
 
 const BASIS_POINTS: u128 = 10_000;
 const ZERO_CONF_WAIT_MS: u32 = 10_000;

@@ -119,6 +119,18 @@ impl<'s> Scope<'s> {
         &self.state
     }
 
+    /// The keys of a table that the block has written or deleted so far.
+    pub(crate) fn changed(&self, table: &[u8]) -> Vec<Vec<u8>> {
+        let keys = self
+            .overlay()
+            .changes()
+            .range(table.to_vec()..)
+            .map(|(key, _)| key);
+        keys.take_while(|key| key.starts_with(table))
+            .cloned()
+            .collect()
+    }
+
     pub(crate) fn wallet(&self) -> &Wallet {
         self.founded.wallet()
     }

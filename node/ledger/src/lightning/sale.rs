@@ -58,6 +58,7 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
 pub(crate) fn follow(scope: &mut Scope<'_>, vend: &mut Vend) {
     let why = match vend.received_sats {
         0 if vends::is_open(vend.state()) => return,
+        _ if vend.tab_sats > 0 || vend.is_paid_in_cash() => "It was paid at the machine.",
         0 => "The purchase is over.",
         _ => "Money has come on the chain.",
     };

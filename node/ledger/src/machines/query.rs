@@ -2,13 +2,13 @@
 
 use dctrl_proto::v1::{Machine, MachineView, Refusal};
 
-use crate::StateRead;
 use crate::catalogue::query::slots;
 use crate::core::audience::{self, Reader};
 use crate::core::page::{Page, kept_by_id};
 use crate::core::scope::Scope;
 use crate::machines::{facts, keys, sellable};
 use crate::sites::rights;
+use crate::{StateRead, conditions, doors};
 
 /// Machines by id, each with its slots and why it cannot be sold from; only `machine_id`
 /// unless it is empty. What a machine is busy with is shown to whoever may follow it.
@@ -47,17 +47,25 @@ pub fn machines(
     let scope = Scope::open(state, 0, now_ms);
     let view = scope.view();
     let show = |mut machine: Machine| {
-        let not_sellable = match sellable::require(&view, &machine) {
+        let door = doors::find(state, &machine.id);
+        let works = match door {
+            Some(_) => sellable::require_alive(&view, &machine),
+            None => sellable::require(&view, &machine),
+        };
+        let not_sellable = match works {
             Ok(()) => String::new(),
             Err(refusal) => refusal.message,
         };
-        if !audience::shows(state, reader, || facts::machine(machine.clone())) {
+        let follows = audience::shows(state, reader, || facts::machine(machine.clone()));
+        if !follows {
             machine.outstanding_vend.clear();
             machine.queue.clear();
         }
         MachineView {
             slots: slots(state, &machine.id),
             not_sellable,
+            door: door.map(|door| if follows { door } else { doors::outside(door) }),
+            condition: follows.then(|| conditions::of(state, &machine.id)),
             machine: Some(machine),
         }
     };

@@ -1,5 +1,6 @@
 //! Payloads as the rules of the first release know them: without the slots that a
-//! machine serves, and without preimages. Names and numbers are those of the `.proto` files, and
+//! machine serves, without preimages, and with nothing but a value in a report.
+//! Names and numbers are those of the `.proto` files, and
 //! what is said of a damaged payload has them, too.
 
 use dctrl_proto::v1;
@@ -79,6 +80,26 @@ struct MachineReceipt {
     previous_receipt_hash: Vec<u8>,
     #[prost(uint32, tag = "8")]
     pulses: u32,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct MachineReport {
+    #[prost(string, tag = "1")]
+    machine_id: String,
+    #[prost(uint32, tag = "2")]
+    incarnation: u32,
+    #[prost(uint64, tag = "3")]
+    number: u64,
+    #[prost(string, tag = "4")]
+    sensor: String,
+    #[prost(int64, tag = "5")]
+    value: i64,
+    #[prost(uint64, tag = "6")]
+    observed_at_ms: u64,
+}
+
+pub(super) fn report(payload: &[u8]) -> Result<v1::MachineReport, DecodeError> {
+    read_as::<MachineReport, _>(payload)
 }
 
 pub(super) fn receipt(payload: &[u8]) -> Result<v1::MachineReceipt, DecodeError> {

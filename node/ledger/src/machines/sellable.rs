@@ -13,6 +13,11 @@ const NAMED_MAX: usize = 12;
 /// Refuses with the first reason why `machine` cannot be sold from.
 pub(crate) fn require(view: &View<'_>, machine: &Machine) -> Result<(), Refusal> {
     decided::require_running(view, FederationPart::Sales)?;
+    require_alive(view, machine)
+}
+
+/// Refuses with the first reason why `machine` would not carry out an order.
+pub(crate) fn require_alive(view: &View<'_>, machine: &Machine) -> Result<(), Refusal> {
     let id = &machine.id;
     ensure(machine.enabled, || {
         precond("machine.enabled", format!("Machine {id} is switched off."))

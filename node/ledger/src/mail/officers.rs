@@ -1,7 +1,9 @@
 //! Who hears of what needs them.
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{MailKind, Payout, PayoutState, Vend};
+use dctrl_proto::v1::{Machine, MailKind, Payout, PayoutState, Vend};
 
 use crate::core::scope::Scope;
 use crate::sites::rights;
@@ -28,14 +30,30 @@ pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
     let site_id = machines::find(scope, &vend.machine_id)
         .unwrap_or_default()
         .site;
-    let deciders = match sites::find(scope, &site_id) {
-        Some(_) => rights::holders(scope, &site_id, Permission::Resolve),
+    for id in in_charge(scope, &site_id, Permission::Resolve) {
+        mail::post(scope, &id, "", MailKind::Uncertain, &vend.id);
+    }
+}
+
+/// Those who look after a machine.
+pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, words: &str) {
+    for id in in_charge(scope, &machine.site, Permission::Machines) {
+        mail::post(
+            scope,
+            &id,
+            "",
+            MailKind::Alarm,
+            &format!("{}: {words}", machine.id),
+        );
+    }
+}
+
+fn in_charge(scope: &Scope<'_>, site_id: &str, permission: Permission) -> BTreeSet<String> {
+    match sites::find(scope, site_id) {
+        Some(_) => rights::holders(scope, site_id, permission),
         None => members::operators(scope)
             .into_iter()
             .map(|one| one.id)
             .collect(),
-    };
-    for id in deciders {
-        mail::post(scope, &id, "", MailKind::Uncertain, &vend.id);
     }
 }

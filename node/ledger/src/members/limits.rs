@@ -4,15 +4,14 @@
 use dctrl_proto::v1::Refusal;
 
 use crate::core::caller::Caller;
+use crate::core::money::HOUR_MS;
 use crate::core::refuse::{denied, ensure, exhausted};
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::members::keys;
 
-const HOUR_MS: u64 = 60 * 60 * 1000;
-
 /// Within 24 hours.
-fn cap(sats_max: u64) -> Cap {
+pub(crate) fn cap(sats_max: u64) -> Cap {
     Cap {
         period_ms: HOUR_MS,
         before: 23,
@@ -20,15 +19,19 @@ fn cap(sats_max: u64) -> Cap {
     }
 }
 
-/// Refuses what the signer may not take from the own tab.
-pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: u64) -> Result<(), Refusal> {
-    let member = caller.member_id()?;
+/// Refuses while somebody is about to get the tab by another key.
+pub(crate) fn require_undisputed(view: &View<'_>, member: &str) -> Result<(), Refusal> {
     let recovering = view.state.get(&keys::recovering(member)).is_some();
     ensure(!recovering, || {
         let message = "Your key is about to be replaced, so nothing leaves your tab. \
                        If you have not asked for it, object with decision.withdraw.";
         denied("member.recovery", message)
-    })?;
+    })
+}
+
+/// Refuses what the signer may not take from the own tab.
+pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: u64) -> Result<(), Refusal> {
+    require_undisputed(view, caller.member_id()?)?;
     let Some(limits) = &caller.limits else {
         return Ok(());
     };

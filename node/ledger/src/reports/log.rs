@@ -1,8 +1,10 @@
-//! What reports need and the journal does not say: standings, time zones, stock, where machines
+//! What reports need and the journal does not say: standings, time zones, stock, cash, where machines
 //! stood, and once a day the time. A row is a `BusBody` with only that much of its event.
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, Club, Machine, MachineChanged, Membership, Slot, SlotChanged};
+use dctrl_proto::v1::{
+    BusBody, CashBox, Club, Condition, Machine, MachineChanged, Membership, Slot, SlotChanged,
+};
 
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
@@ -84,6 +86,25 @@ pub(super) fn club(scope: &mut Scope<'_>, before: &Club, now: &Club) {
     });
 }
 
+pub(crate) fn cash(scope: &mut Scope<'_>, before: &Condition, now: &Condition) {
+    add_change(scope, Some(before), now, |one| {
+        let cash = one
+            .cash
+            .iter()
+            .map(|it| CashBox {
+                inside: 0,
+                owed: 0,
+                ..it.clone()
+            })
+            .collect();
+        Event::Condition(Condition {
+            machine_id: one.machine_id.clone(),
+            readings: Vec::new(),
+            cash,
+        })
+    });
+}
+
 /// Notes what the block has changed in a table; all of it when the log begins.
 fn follow<T: prost::Message + Default>(
     scope: &mut Scope<'_>,
@@ -94,12 +115,7 @@ fn follow<T: prost::Message + Default>(
     let keys: Vec<Vec<u8>> = if begins {
         tables::walk(scope, table).map(|(key, _)| key).collect()
     } else {
-        let changed = scope.overlay().changes().range(table.to_vec()..);
-        changed
-            .map(|(key, _)| key)
-            .take_while(|key| key.starts_with(table))
-            .cloned()
-            .collect()
+        scope.changed(table)
     };
     for key in keys {
         let before = tables::read(scope.overlay().base(), &key).filter(|_| !begins);

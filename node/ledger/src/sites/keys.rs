@@ -2,8 +2,8 @@
 
 use crate::core::keys::text;
 
-pub(super) const SITES: &[u8] = b"site/";
-pub(super) const ROLES: &[u8] = b"site-role/";
+pub(crate) const SITES: &[u8] = b"site/";
+pub(crate) const ROLES: &[u8] = b"site-role/";
 pub(super) const MEMBERSHIPS: &[u8] = b"site-of/";
 
 /// Where all of its rows are.

@@ -18,6 +18,9 @@ fn unspent_sats(vend: &Vend) -> u64 {
 
 /// What a paid vend moves when it ends: its price, less what was forgiven or has gone back.
 pub(crate) fn at_stake_sats(vend: &Vend) -> u64 {
+    if vend.is_paid_in_cash() {
+        return 0;
+    }
     vend.price_sats - vend.forgiven_sats - vend.returned_sats
 }
 
@@ -113,6 +116,9 @@ fn close(scope: &mut Scope<'_>, vend: &mut Vend) {
 /// comes late, and is credited.
 pub(crate) fn give_up(scope: &mut Scope<'_>, vend: &mut Vend) {
     vend.expires_at_ms = scope.time_ms();
+    if let Some(cash) = &mut vend.cash {
+        cash.seen_ms = scope.time_ms();
+    }
     stock::release(scope, vend);
     step(scope, vend, Expired, "Given up before a payment came.");
 }
@@ -132,6 +138,12 @@ pub(crate) fn pay_from_tab(scope: &mut Scope<'_>, vend: &mut Vend) {
     purse::spend(scope, &vend.id, "held on the tab", &purse, &to, price);
     vend.tab_sats = price;
     pay_at_once(scope, vend, "The price is held on the tab.");
+}
+
+/// The machine has the price in coins and notes.
+pub(crate) fn pay_in_cash(scope: &mut Scope<'_>, vend: &mut Vend) {
+    step(scope, vend, Authorised, "Paid in cash.");
+    window::enqueue(scope, vend);
 }
 
 /// The whole price lies in the books for a vend that had received nothing.

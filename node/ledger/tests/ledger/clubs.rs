@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use crate::common::{Federation, NODES, OPERATOR};
 use crate::sites::two_sites;
 
-const HOUR: u64 = 3_600_000;
+pub(crate) const HOUR: u64 = 3_600_000;
 
 fn rules() -> Value {
     json!({
@@ -31,7 +31,7 @@ fn rules() -> Value {
     })
 }
 
-fn merged(mut all: Value, more: Value) -> Value {
+pub(crate) fn merged(mut all: Value, more: Value) -> Value {
     all.as_object_mut()
         .unwrap()
         .extend(more.as_object().unwrap().clone());
@@ -58,13 +58,13 @@ fn club_with(changes: Value, terms: Value) -> Federation {
 }
 
 /// Bob owes 12,000 sats by 25 January.
-fn club() -> Federation {
+pub(crate) fn club() -> Federation {
     club_with(json!({}), json!({"plan_id": "year"}))
 }
 
 impl Federation {
     #[track_caller]
-    fn does(&mut self, seed: u8, name: &str, json: Value) {
+    pub(crate) fn does(&mut self, seed: u8, name: &str, json: Value) {
         assert_eq!(self.says(seed, name, &json), "", "{name} {json}");
     }
 
@@ -78,7 +78,7 @@ impl Federation {
         }
     }
 
-    fn prices(&mut self) {
+    pub(crate) fn prices(&mut self) {
         for node in &NODES[..3] {
             self.does(
                 *node,
@@ -119,7 +119,7 @@ impl Federation {
         }
     }
 
-    fn lock_bob(&mut self) {
+    pub(crate) fn lock_bob(&mut self) {
         self.sleep_to("2027-01-31", 9);
         self.live_to("2027-02-03");
     }
@@ -148,7 +148,7 @@ impl Federation {
         payment
     }
 
-    fn transfer(&mut self, amount: u64, returned: bool) {
+    pub(crate) fn transfer(&mut self, amount: u64, returned: bool) {
         self.does(OPERATOR, "dues.transfer", json!({"member_id": "bob", "amount": amount, "id": self.height.to_string(), "returned": returned}));
     }
 
@@ -161,7 +161,7 @@ impl Federation {
     }
 
     /// Sends that, and says what it was.
-    fn post(&mut self) -> Vec<MailKind> {
+    pub(crate) fn post(&mut self) -> Vec<MailKind> {
         self.wait(60_000);
         let all = self.outbox();
         for mail in &all {
@@ -175,7 +175,7 @@ impl Federation {
         all.iter().map(MemberMail::kind).collect()
     }
 
-    fn fill_tab(&mut self, sats: u64) {
+    pub(crate) fn fill_tab(&mut self, sats: u64) {
         self.does(
             OPERATOR,
             "tab.cash",

@@ -49,6 +49,9 @@ fn name(event: &Event) -> Option<String> {
         Event::Order(_)
         | Event::Beacon(_)
         | Event::Report(_)
+        | Event::Door(_)
+        | Event::DoorList(_)
+        | Event::Change(_)
         | Event::Block(_)
         | Event::Evidence(_) => return None,
         Event::Payment(it) => {
@@ -57,6 +60,7 @@ fn name(event: &Event) -> Option<String> {
         }
         Event::Site(it) => it.site?.id,
         Event::Role(it) => it.member.map(|row| row.site_id + "/" + &row.member_id)?,
+        Event::Condition(it) => it.machine_id,
         Event::Club(it) => it.site_id,
         Event::Membership(it) => it.member_id,
         Event::Dues(it) => it.id,

@@ -297,6 +297,7 @@ fn reports_are_taken_in_once_and_in_order() {
         sensor: "door".into(),
         value: 1,
         observed_at_ms: 5,
+        ..MachineReport::default()
     };
     federation.submit(MACHINE, &report(1)).unwrap();
     let repeated = federation.submit(MACHINE, &report(1)).unwrap_err();

@@ -5,14 +5,17 @@
 
 mod address;
 mod answers;
+mod cash;
 mod catalogue;
 mod claims;
 mod clubs;
 mod common;
 mod deadlines;
 mod decisions;
+mod doors;
 mod envelope;
 mod facts;
+mod fobs;
 mod genesis;
 mod grid;
 mod held;
@@ -29,6 +32,7 @@ mod payouts;
 mod readers;
 mod released;
 mod replicas;
+mod restocking;
 mod risk;
 mod rosters;
 mod rules;

@@ -16,7 +16,7 @@ const PHONE: u8 = 70;
 const LAPTOP: u8 = 71;
 const HOUR_MS: u64 = 60 * 60 * 1000;
 
-fn add(
+pub(crate) fn add(
     federation: &mut Federation,
     signer: u8,
     member: &str,

@@ -32,13 +32,16 @@ const BROWSER_GRACE: u64 = 20;
 const REFRESHES_FREE: u64 = 20;
 /// What is signed without the second factor: a member's own business within the key's limits,
 /// and the daily work at a machine. Any other action asks for it, also one that is added later.
-const EVERYDAY: [&str; 12] = [
+const EVERYDAY: [&str; 15] = [
     "claim.redeem",
+    "door.open",
     "dues.pay",
+    "fob.revoke",
     "key.revoke",
     "lightning.dismiss",
     "lightning.top_up",
     "slot.restock",
+    "slot.visit",
     "tab.top_up",
     "tab.transfer",
     "token.revoke",

@@ -216,6 +216,15 @@ impl Browser<'_> {
         .await
     }
 
+    /// Writes into the field with this name, in the place of what is suggested.
+    pub(super) async fn fill(&self, name: &str, text: &str) -> Result<()> {
+        self.write(
+            &format!("[name='{name}']"),
+            &format!("\u{e009}a\u{e000}{text}"),
+        )
+        .await
+    }
+
     /// The text at a selector, once it is there.
     pub(super) async fn read(&self, css: &str) -> Result<String> {
         until(SHOWN_LIMIT, format!("{css} to be shown"), async || {

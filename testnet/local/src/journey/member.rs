@@ -77,15 +77,7 @@ pub(super) async fn open_office(
 ) -> Result<()> {
     office.open(me).await?;
     office.look("member-stranger").await?;
-    office.write("[name=member_id]", "operator").await?;
-    office.touch("#knock").await?;
-    office.read("#code").await?;
-    office.touch("summary").await?;
-    let command = office.read("code.code").await?;
-    let shown = command.split_whitespace().next_back().context("no key")?;
-    let add = ["key", "add", shown, "--label", "desk"];
-    federation.cli().json(&add).await?;
-    office.read("#balance").await?;
+    super::fittings::let_in(federation, office, "operator").await?;
     office.look("member-operator").await
 }
 
@@ -105,10 +97,7 @@ async fn admit(phone: &Browser<'_>, code: &str) -> Result<()> {
     phone.write("[name=code]", code).await?;
     phone.touch("#find").await?;
     phone.write("[name='key.label']", "tablet").await?;
-    // Control and A first: in the place of what is suggested.
-    phone
-        .write("[name='key.limits.day_sats_max']", "\u{e009}a\u{e000}100")
-        .await?;
+    phone.fill("key.limits.day_sats_max", "100").await?;
     phone.look("member-admit").await?;
     phone.touch("#admit").await
 }

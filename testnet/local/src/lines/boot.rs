@@ -27,10 +27,13 @@ const PLAIN: [&str; 5] = [
 
 /// A kernel, and files in memory: the agent, this program as the first process, `nice`,
 /// and their libraries.
+#[derive(Clone)]
 pub(super) struct Image {
     home: PathBuf,
     archive: PathBuf,
     pub(super) accelerator: &'static str,
+    /// Where the battery clock begins: `utc` for now, or a time.
+    pub(super) battery: String,
 }
 
 impl Image {
@@ -73,6 +76,7 @@ impl Image {
         Ok(Self {
             home: home.to_owned(),
             archive,
+            battery: "utc".to_owned(),
             accelerator: if is_kvm { "kvm" } else { "tcg" },
         })
     }
@@ -96,6 +100,7 @@ impl Image {
                 &format!("socket,id=host,path={}", socket.display()),
             ])
             .args(["-device", "virtserialport,chardev=host"]);
+        qemu.arg("-rtc").arg(format!("base={}", self.battery));
         qemu.arg("-kernel").arg(self.home.join("kernel"));
         qemu.arg("-initrd").arg(&self.archive);
         qemu

@@ -71,11 +71,15 @@ impl Guest {
         Ok(guest)
     }
 
-    pub(super) fn write(&mut self, path: &str, text: &str) -> Result<()> {
-        self.ask(&Request::Write(path.to_owned(), text.to_owned()))
+    pub(super) fn write(&mut self, path: &str, bytes: &(impl AsRef<[u8]> + ?Sized)) -> Result<()> {
+        self.ask(&Request::Write(path.to_owned(), bytes.as_ref().to_vec()))
     }
 
     pub(super) fn read(&mut self, path: &str) -> Result<String> {
+        Ok(String::from_utf8(self.bytes(path)?)?)
+    }
+
+    pub(super) fn bytes(&mut self, path: &str) -> Result<Vec<u8>> {
         self.ask(&Request::Read(path.to_owned()))
     }
 

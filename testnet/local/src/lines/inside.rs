@@ -25,7 +25,7 @@ pub(super) use self::{
 /// What the host asks; the methods of `Guest` explain each one.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) enum Request {
-    Write(String, String),
+    Write(String, Vec<u8>),
     Read(String),
     Start(Vec<String>, Vec<(String, String)>),
     Signal(Whom, i32),
@@ -109,8 +109,8 @@ fn port() -> Option<File> {
 
 fn answer(request: Request, devices: &mut Devices, agent: &mut Agent) -> Result<Value> {
     Ok(match request {
-        Request::Write(path, text) => json!(write(&path, &text)?),
-        Request::Read(path) => json!(fs::read_to_string(&path).context(path)?),
+        Request::Write(path, bytes) => json!(write(&path, &bytes)?),
+        Request::Read(path) => json!(fs::read(&path).context(path)?),
         Request::Start(arguments, environment) => json!(agent.start(arguments, environment)?),
         Request::Signal(whom, signal) => json!(agent.signal(whom, signal.try_into()?)?),
         Request::Ended => json!(agent.ended()?),
@@ -124,15 +124,16 @@ fn answer(request: Request, devices: &mut Devices, agent: &mut Agent) -> Result<
 }
 
 /// Files are private, as a key file must be.
-fn write(path: &str, text: &str) -> Result<()> {
+fn write(path: &str, bytes: impl AsRef<[u8]>) -> Result<()> {
     use std::os::unix::fs::OpenOptionsExt;
+    fs::create_dir_all(path.rsplit_once('/').unwrap_or_default().0)?;
     let file = File::options()
         .write(true)
         .create(true)
         .truncate(true)
         .mode(0o600)
         .open(path);
-    file.and_then(|mut file| file.write_all(text.as_bytes()))
+    file.and_then(|mut file| file.write_all(bytes.as_ref()))
         .with_context(|| path.to_owned())
 }
 

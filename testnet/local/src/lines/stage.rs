@@ -64,8 +64,8 @@ pub(super) struct Stage {
     pub(super) federation: Federation,
     /// All lines that may be driven.
     outputs: Vec<Output>,
-    interface: String,
-    ports: Vec<u16>,
+    pub(super) interface: String,
+    pub(super) ports: Vec<u16>,
     pulse_ms: u64,
 }
 
@@ -119,6 +119,12 @@ impl Stage {
         self.guest.pull(output.line, output.active_low)
     }
 
+    /// How a guest reaches the nodes.
+    pub(super) fn dial(&self) -> Vec<String> {
+        let way = |port| format!("tcp://127.0.0.1:{port}=tcp://{HOST}:{port}");
+        self.ports.iter().map(way).collect()
+    }
+
     /// Writes `agent.toml`.
     pub(super) fn configure(&mut self, settings: &Settings) -> Result<()> {
         let Settings {
@@ -126,8 +132,7 @@ impl Stage {
             slots,
             more,
         } = settings;
-        let way = |port| format!("tcp://127.0.0.1:{port}=tcp://{HOST}:{port}");
-        let dial: Vec<String> = self.ports.iter().map(way).collect();
+        let dial = self.dial();
         let mut text = format!(
             "genesis = '/genesis.json'\nkey = '/agent.key'\njournal = '/journal'\n\
              machine = '{MACHINE}'\ndial = {dial:?}\n\

@@ -48,6 +48,9 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
     needs.extend(machines(context, caller.as_ref()).await?);
     needs.extend(losses(context).await?);
     needs.extend(of_clubs(context, &caller.unwrap_or_default()).await?);
+    // The node's alerts have the alarms of machines, too.
+    let mut seen = std::collections::BTreeSet::new();
+    needs.retain(|one| seen.insert((one.what.clone(), one.command.clone())));
     context.out.show(&needs, |needs| words(needs))
 }
 
@@ -181,11 +184,15 @@ async fn machines(context: &Context, caller: Option<&CallerReply>) -> Result<Vec
             continue;
         }
         if !view.not_sellable.is_empty() {
-            needs.push(need(
-                format!("{id} does not sell: {}", view.not_sellable),
-                "",
-            ));
+            let fails = if view.door.is_some() {
+                "takes no orders"
+            } else {
+                "does not sell"
+            };
+            needs.push(need(format!("{id} {fails}: {}", view.not_sellable), ""));
         }
+        let alarms = view.condition.iter().flat_map(dctrl_look::cash::needs);
+        needs.extend(alarms.map(|words| need(format!("{id}: {words}"), "")));
         let empty = view.slots.iter().filter(|slot| slot.stock + slot.held == 0);
         needs.extend(empty.map(|slot| {
             let what = format!("{id}, slot {}: no {} left", slot.slot, slot.product_id);

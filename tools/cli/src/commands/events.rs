@@ -140,6 +140,7 @@ pub(super) fn what(body: &BusBody) -> String {
         Event::Report(one) => one.report.as_ref().map_or_else(String::new, |report| {
             format!("{} {} {}", report.machine_id, report.sensor, report.value)
         }),
+        Event::DoorList(one) => format!("a list until {}", text::time(one.ends_ms)),
         Event::Block(one) => format!("{} actions, {} refused", one.actions, one.refused),
         Event::Tab(one) => one.tab.as_ref().map_or_else(String::new, tab),
         Event::TopUp(one) => one.top_up.as_ref().map_or_else(String::new, |top_up| {

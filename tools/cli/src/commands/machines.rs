@@ -4,7 +4,8 @@ mod sticker;
 
 use clap::Subcommand;
 use dctrl_access::Identity;
-use dctrl_proto::v1::{Machine, MachineList, MachineReset, MachineSet};
+use dctrl_look::cash;
+use dctrl_proto::v1::{ListRequest, Machine, MachineList, MachineReset, MachineSet, MachineView};
 
 use super::{find_row, status::yes};
 use crate::{
@@ -160,6 +161,52 @@ pub(super) fn serves(machine: &Machine, slot: &str) -> Option<bool> {
     Some(served.slots.iter().any(|one| one == slot))
 }
 
+/// One machine, or all.
+pub(super) async fn views(context: &Context, id: &str) -> Result<Vec<MachineView>, Failure> {
+    let mut request = ListRequest {
+        limit: super::SEARCH_PAGE_ROWS,
+        machine_id: id.to_owned(),
+        after: String::new(),
+    };
+    let mut all = Vec::new();
+    for _ in 0..super::SEARCH_PAGES_MAX {
+        let page = context
+            .nodes
+            .query(async |mut client| client.list_machines(request.clone()).await)
+            .await?
+            .reply;
+        all.extend(page.machines);
+        if page.next.is_empty() {
+            break;
+        }
+        request.after = page.next;
+    }
+    Ok(all)
+}
+
+/// What sensors say, and the cash: a line for each.
+fn conditions(list: &MachineList) -> String {
+    let mut lines = String::new();
+    for one in list
+        .machines
+        .iter()
+        .filter_map(|view| view.condition.as_ref())
+    {
+        let calm = one
+            .readings
+            .iter()
+            .filter(|it| !it.alarm)
+            .map(|it| it.words.clone());
+        let needs = cash::needs(one)
+            .into_iter()
+            .map(|words| format!("ALARM: {words}"));
+        for words in needs.chain(calm).chain(one.cash.iter().map(cash::inside)) {
+            lines += &(crate::table::printable(&format!("{}: {words}", one.machine_id)) + "\n");
+        }
+    }
+    lines
+}
+
 fn human(list: &MachineList) -> String {
     let mut machines = Table::new(&[
         "MACHINE",
@@ -186,6 +233,7 @@ fn human(list: &MachineList) -> String {
             continue;
         };
         let sells = match view.not_sellable.as_str() {
+            "" if view.door.is_some() => "a door".to_owned(),
             "" => yes(true),
             why => format!("no: {why}"),
         };
@@ -213,7 +261,8 @@ fn human(list: &MachineList) -> String {
         }
     }
     format!(
-        "{machines}\n{slots}at height {}\n{}",
+        "{machines}\n{slots}{}at height {}\n{}",
+        conditions(list),
         list.height,
         more(&list.next)
     )
@@ -222,7 +271,7 @@ fn human(list: &MachineList) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use dctrl_proto::v1::{MachineView, ServedSlots, Slot};
+    use dctrl_proto::v1::{ServedSlots, Slot};
 
     fn slot(name: &str) -> Slot {
         Slot {
@@ -250,6 +299,7 @@ mod tests {
                 }),
                 slots: vec![slot("A1")],
                 not_sellable: "no heartbeat".into(),
+                ..MachineView::default()
             }],
             next: "m1".into(),
         };

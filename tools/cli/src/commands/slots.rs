@@ -1,9 +1,9 @@
 //! `dctrl slots`
 
 use clap::Subcommand;
-use dctrl_proto::v1::{ListRequest, Machine, SlotRestock, SlotSet};
+use dctrl_proto::v1::{Machine, SlotRestock, SlotSet};
 
-use super::machines::serves;
+use super::machines::{serves, views};
 use crate::{
     context::Context,
     failure::Failure,
@@ -103,16 +103,7 @@ pub async fn run(context: &mut Context, command: SlotsCommand) -> Result<(), Fai
 
 /// The machine's record, where a node shows it.
 async fn find(context: &Context, id: &str) -> Option<Machine> {
-    let request = ListRequest {
-        limit: 1,
-        machine_id: id.to_owned(),
-        ..ListRequest::default()
-    };
-    let asked = context
-        .nodes
-        .query(async |mut client| client.list_machines(request.clone()).await);
-    let mut machines = asked.await.ok()?.reply.machines;
-    machines.pop()?.machine
+    views(context, id).await.ok()?.pop()?.machine
 }
 
 /// What to tell who has set up a slot that the machine's agent cannot serve. That is

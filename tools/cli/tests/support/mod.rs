@@ -415,6 +415,15 @@ impl dctrl_server::Dctrl for Script {
     async fn list_tabs(&self, _: Request<ListRequest>) -> Answer<TabList> {
         unscripted()
     }
+    async fn list_fobs(&self, _: Request<ListFobsRequest>) -> Answer<FobList> {
+        unscripted()
+    }
+    async fn list_passages(&self, _: Request<ListPassagesRequest>) -> Answer<PassageList> {
+        unscripted()
+    }
+    async fn get_pick_list(&self, _: Request<GetPickListRequest>) -> Answer<PickList> {
+        unscripted()
+    }
     async fn get_club(&self, _: Request<GetClubRequest>) -> Answer<ClubReply> {
         unscripted()
     }

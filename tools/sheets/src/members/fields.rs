@@ -65,6 +65,11 @@ pub(super) const IBAN: Field = Field::best(
     "iban",
     "iban ibannr ibannummer bankaccount bankverbindung rekeningnummer",
 );
+pub(super) const FOB: Field = Field::best(
+    "fob",
+    "fob fobs fobid fobnumber keyfob rfid rfidtag rfidnumber transponder transpondernummer \
+     transpondernr chipnummer chipnr badge",
+);
 pub(super) const NOTES: Field = Field::all(
     "notes",
     "notes note comment comments remarks notiz notizen bemerkung bemerkungen anmerkung \
@@ -128,6 +133,7 @@ pub(super) const ALL: &[Field] = &[
     REGION,
     COUNTRY,
     IBAN,
+    FOB,
     NOTES,
     PLAN,
     PAYER,

@@ -35,6 +35,8 @@ pub struct Row {
     pub address: String,
     /// Without spaces, in upper case.
     pub iban: String,
+    /// The numbers of fobs, as the file has them.
+    pub fob: String,
     /// Free text, which may have several lines.
     pub notes: String,
     /// The plan, as the file names it.

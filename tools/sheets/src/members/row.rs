@@ -40,6 +40,7 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
         phone: one_line(&joined(distinct(table.cells(record, PHONE)), ", ")),
         address: address(table, record),
         iban: code(cell(IBAN)),
+        fob: joined(table.cells(record, FOB), "; "),
         notes: joined(table.cells(record, NOTES), "; "),
         plan: one_line(cell(PLAN)),
         payer: one_line(cell(PAYER)),

@@ -16,6 +16,7 @@ fn our_own_export_comes_back_whole() {
         50,m2,\"wood shop, board\",2020-03-04,2026-05-06,left,R1,0";
     let list = read(file.as_bytes(), &options()).unwrap();
     let ann = Row {
+        fob: String::new(),
         line: 2,
         id: "m1".into(),
         number: "007".into(),

@@ -2,19 +2,36 @@
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Machine, MachineReport, MachineReported, Refusal};
+use prost::{DecodeError, Message};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::machines::{self, keys, same_incarnation};
+use crate::machines::{self, keys, rules_0, same_incarnation};
+use crate::{cash, conditions, doors};
 
 impl Action for MachineReport {
     type Plan = Machine;
 
+    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
+        match rules {
+            0 => rules_0::report(payload),
+            _ => Self::decode(payload),
+        }
+    }
+
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
+        ids::text("words", &self.words)?;
+        if let Some(passage) = self.passage.as_ref().filter(|one| !one.fob_id.is_empty()) {
+            ids::bytes32("passage.fob_id", &passage.fob_id)?;
+        }
+        if let Some(cash) = &self.cash {
+            ids::currency("cash.currency", &cash.currency)?;
+            ids::id_or_none("cash.vend_id", &cash.vend_id)?;
+        }
         ids::id("sensor", &self.sensor)
     }
 
@@ -37,6 +54,15 @@ impl Action for MachineReport {
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
         machine.last_report_number = self.number;
         scope.put(keys::machine(&machine.id), &machine);
+        if !self.words.is_empty() {
+            conditions::read(scope, &machine, &self);
+        }
+        if let Some(passage) = &self.passage {
+            doors::passages::reported(scope, &machine.id, passage, self.observed_at_ms);
+        }
+        if let Some(moved) = &self.cash {
+            cash::moved(scope, &machine.id, moved, self.observed_at_ms);
+        }
         let topic = format!("machine.{}.report", machine.id);
         let reported = MachineReported { report: Some(self) };
         scope.emit(&topic, Event::Report(reported));

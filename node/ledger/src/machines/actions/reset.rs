@@ -10,7 +10,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
 use crate::sites::rights;
-use crate::{machines, vends};
+use crate::{conditions, machines, vends};
 
 impl Action for MachineReset {
     type Plan = Machine;
@@ -65,6 +65,7 @@ impl Action for MachineReset {
         machine.served = None;
         "reset".clone_into(&mut machine.detail);
         machines::save(scope, machine);
+        conditions::forget_readings(scope, &self.machine_id);
         self.machine_id
     }
 }

@@ -28,6 +28,8 @@ const OFFICERS: Those = &[OPERATORS, &[Copayer, Staff, Auditor, Node]];
 const RUN_A_SITE: Those = &[OPERATORS, &[SiteOperator]];
 const INVITE: Those = &[OPERATORS, &[SiteOperator, SiteStaff]];
 const SELL: Those = &[OPERATORS, &[Staff, SiteOperator, SiteStaff]];
+const FILL: Those = &[OPERATORS, &[Staff, SiteOperator, SiteStaff, SiteRestocker]];
+const CASH: Those = &[OPERATORS, &[Staff, SiteOperator, SiteStaff, SiteTreasurer]];
 const BUY: Those = &[MEMBERS, &[Node, Machine]];
 const RESOLVE: Those = &[OPERATORS, &[SiteOperator, SiteTreasurer]];
 const AT_A_SITE: Those = &[OPERATORS, &[SiteOperator, SiteTreasurer, SiteStaff]];
@@ -37,12 +39,16 @@ const PAY_OUT: Those = &[OPERATORS, &[Copayer]];
 
 /// Who may sign each action somewhere. At which site, the ledger's own tests say.
 pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = [
+    ("cash.count", CASH),
     ("chain.observe", &[&[Node]]),
     ("claim.redeem", &[MEMBERS]),
     ("club.set", RUN_A_SITE),
     ("decision.approve", &[OPERATORS]),
     ("decision.propose", &[OPERATORS]),
     ("decision.withdraw", &[MEMBERS, &[Suspended]]),
+    ("door.knock", &[&[Machine]]),
+    ("door.open", &[MEMBERS]),
+    ("door.set", RUN_A_SITE),
     ("dues.billed", &[&[Node]]),
     ("dues.decide", RESOLVE),
     ("dues.dispute", &[MEMBERS]),
@@ -51,6 +57,10 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("dues.transfer", AT_A_SITE),
     ("federation.pause", &[OPERATORS]),
     ("fee.observe", &[&[Node]]),
+    ("fob.add", RUN_A_SITE),
+    ("fob.pay", &[&[Machine]]),
+    ("fob.revoke", &[MEMBERS, &[Suspended]]),
+    ("fob.set", &[MEMBERS]),
     ("invitation.accept", &[&[Invited]]),
     ("invitation.cancel", INVITE),
     ("invitation.make", INVITE),
@@ -107,19 +117,15 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("product.set", SELL),
     ("refund.request", BUY),
     ("refund.withdraw", BUY),
+    ("route.set", FILL),
     ("site.grant", RUN_A_SITE),
     ("site.leave", &[MEMBERS]),
     ("site.remove", RUN_A_SITE),
     ("site.set", RUN_A_SITE),
-    (
-        "slot.restock",
-        &[OPERATORS, &[Staff, SiteOperator, SiteStaff, SiteRestocker]],
-    ),
+    ("slot.restock", FILL),
     ("slot.set", SELL),
-    (
-        "tab.cash",
-        &[OPERATORS, &[Staff, SiteOperator, SiteStaff, SiteTreasurer]],
-    ),
+    ("slot.visit", FILL),
+    ("tab.cash", CASH),
     ("tab.limit", RUN_A_SITE),
     ("tab.request_cash", &[MEMBERS]),
     ("tab.top_up", &[MEMBERS]),
@@ -158,6 +164,7 @@ pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ),
     ("GetPayout", "payouts/none", Some(OFFICERS)),
     ("GetPayoutInputs", "payouts/none/inputs", Some(OFFICERS)),
+    ("GetPickList", "pick-list", Some(KNOWN)),
     (
         "GetReport",
         "reports/income?site_id=alpha",
@@ -166,6 +173,7 @@ pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ("GetStatus", "status", Some(ALL)),
     ("GetTab", "tabs/sitemember", Some(READ_A_MEMBER)),
     ("GetVend", "vends/none", Some(ALL)),
+    ("ListFobs", "fobs?member_id=sitemember", Some(READ_A_MEMBER)),
     ("ListJournal", "journal", Some(OFFICERS)),
     ("ListMachines", "machines", Some(ALL)),
     ("ListMembers", "members", Some(KNOWN)),
@@ -175,6 +183,7 @@ pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
         Some(READ_A_SITE),
     ),
     ("ListNodes", "nodes", None),
+    ("ListPassages", "machines/m1/passages", Some(READ_A_SITE)),
     ("ListPayments", "payments", Some(KNOWN)),
     ("ListPayouts", "payouts", Some(OFFICERS)),
     ("ListProducts", "products", None),

@@ -190,6 +190,8 @@ impl Ways {
                 };
                 self.grpc(method, question, token).await
             }
+            "ListFobs" => self.grpc(method, "sitemember".to_owned(), token).await,
+            "ListPassages" => self.grpc(method, "m1".to_owned(), token).await,
             "GetClub" | "ListMemberships" => self.grpc(method, "alpha".to_owned(), token).await,
             "GetTab" | "GetMembership" => {
                 self.grpc(method, GetTabRequest { member_id: last }, token)

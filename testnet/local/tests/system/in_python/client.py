@@ -23,11 +23,14 @@ from dctrl.v1 import (
     bus_pb2,
     chain_pb2,
     club_pb2,
+    door_pb2,
     envelope_pb2,
+    fob_pb2,
     ledger_pb2,
     node_pb2,
     payout_pb2,
     report_pb2,
+    restock_pb2,
     site_pb2,
     tab_pb2,
 )
@@ -239,10 +242,12 @@ def found_a_club(node: Service, cluster: bytes, key: Path) -> None:
     )
     terms = club_pb2.MembershipTerms(plan_id="full")
     membership = club_pb2.MembershipSet(member_id="eva", site_id="lab", terms=terms)
+    fob_id = bytes.fromhex("58" + "66" * 31)
     for name, payload in [
         ("site.set", site_pb2.SiteSet(site=site_pb2.Site(id="lab", name="Lab"))),
         ("club.set", club_pb2.ClubSet(club=club)),
         ("membership.set", membership),
+        ("fob.add", fob_pb2.FobAdd(site_id="lab", member_id="eva", fob_id=fob_id)),
     ]:
         action = signed(name, payload, cluster, key)
         request = bus_pb2.SubmitRequest(action=action, wait_for=bus_pb2.STAGE_FINAL)
@@ -254,6 +259,11 @@ def found_a_club(node: Service, cluster: bytes, key: Path) -> None:
     assert list(listed.views) == [eva.view]
     aging = report_pb2.GetReportRequest(kind=report_pb2.REPORT_KIND_AGING)
     assert node.GetReport(aging).totals[0] == sum(one.sats for one in eva.invoices) > 0
+    fobs = node.ListFobs(fob_pb2.ListFobsRequest(member_id="eva")).fobs
+    assert [fob.id for fob in fobs] == [fob_id]
+    assert not node.ListPassages(door_pb2.ListPassagesRequest(machine_id="m1")).passages
+    stops = node.GetPickList(restock_pb2.GetPickListRequest()).stops
+    assert stops[0].machine_id == "m1"
 
 
 def spend(parent: chain_pb2.SimTransaction) -> bytes:

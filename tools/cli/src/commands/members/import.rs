@@ -1,5 +1,6 @@
 //! `dctrl members import`
 
+mod fobs;
 mod known;
 mod rows;
 #[cfg(test)]
@@ -30,6 +31,8 @@ pub struct ImportArgs {
     /// The first day that is billed [default: that of each plan's next period]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     billed_from: Option<String>,
+    #[command(flatten)]
+    fobs: fobs::FobArgs,
 }
 
 /// Groups as people call them, as ids.
@@ -44,7 +47,7 @@ pub(super) fn group_ids(names: &[String]) -> Vec<String> {
 }
 
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
-    let list = args.sheet.read(dctrl_sheets::members::read)?;
+    let mut list = args.sheet.read(dctrl_sheets::members::read)?;
     let (club, reply) = clubs::with_keepers(context, &args.site_id).await?;
     let present = clubs::everybody(context, &args.site_id, true).await?;
     if present.iter().any(|view| !view.withheld.is_empty()) {
@@ -57,6 +60,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         plan: args.plan,
         billed_from: args.billed_from,
     };
+    let mut fobs = args.fobs.read(context, &club, &mut list).await?;
     let mut verdicts = Vec::new();
     for (mut verdict, deed) in rules.judge(&list.rows, &present) {
         if let Some(rows::Deed { mut set, details }) = deed.filter(|_| !args.sheet.dry_run) {
@@ -66,6 +70,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
                 .map_err(Failure::Refused)?;
             verdict.carry_out(context, &set).await?;
         }
+        fobs.give(context, &mut verdict, args.sheet.dry_run).await?;
         verdicts.push(verdict);
     }
     let ignored = (!list.ignored.is_empty()).then(|| {

@@ -1,0 +1,184 @@
+//! Run a vendor's driver out of process, and restart it when it dies or hangs.
+//!
+//! One thread owns the process and never blocks on it; another hands events to
+//! the caller. So a caller that is slow to listen holds up neither a vend nor
+//! the watch for hangs. Nothing that a driver writes is trusted.
+//!
+//! Deliberately absent: a disk. What must outlive the agent is the caller's.
+
+mod desk;
+mod fault;
+mod log;
+mod process;
+mod run;
+mod supervisor;
+#[cfg(feature = "testing")]
+pub mod testing;
+mod wire;
+
+use std::path::PathBuf;
+use std::sync::{Arc, mpsc};
+use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+
+use desk::{Shared, Vend};
+
+/// How long an order may lie until it is seen.
+const LOOK: Duration = Duration::from_millis(10);
+/// How long a drop waits for the threads. Only a `tell` that blocks, or a
+/// process that the kernel cannot kill, takes longer.
+const STOP_MAX: Duration = Duration::from_millis(1500);
+/// The longest timeout that a frame can carry.
+const VEND_MAX: Duration = Duration::from_millis(u32::MAX as u64);
+
+/// A driver's program. It is run without a shell, with an empty environment.
+#[derive(Debug, Clone)]
+pub struct Program {
+    /// What the log calls it.
+    pub name: String,
+    /// The executable file.
+    pub path: PathBuf,
+    /// Its arguments.
+    pub arguments: Vec<String>,
+    /// It hangs if it owes a sign of life for longer.
+    pub silence_max: Duration,
+}
+
+/// What happened at the board.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Event {
+    /// The first result, and each change. An error tells people why the
+    /// machine is degraded.
+    Health(Result<(), String>),
+    /// A coin or note is in the machine for good. It may come while nothing is
+    /// due, and while the machine is degraded.
+    CashIn {
+        /// Its worth in minor units, not 0.
+        minor: u32,
+    },
+    /// The end of a [`Driver::pay_out`]. There is none if the driver died in it.
+    CashOut {
+        /// What was really given, in minor units: no more than was asked.
+        minor: u32,
+    },
+    /// Somebody wants their money back.
+    ReturnLever,
+    /// A sensor's reading.
+    Sensor {
+        /// 1 to 32 of `a-z`, `0-9` and `-`, beginning with a letter.
+        name: String,
+        /// In the sensor's own unit.
+        value: i64,
+    },
+    /// The UID of a fob, 3 to 10 bytes.
+    Fob(Vec<u8>),
+    /// A slot or word: 1 to 16 letters, digits and `-`.
+    Key(String),
+}
+
+/// How a vend ended.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Vended {
+    /// The goods came out.
+    Dispensed,
+    /// Certainly nothing came out, and why.
+    Failed(String),
+    /// Nobody knows, and why.
+    Unknown(String),
+}
+
+/// A driver that is kept running until this is dropped.
+pub struct Driver {
+    shared: Arc<Shared>,
+    threads: Vec<JoinHandle<()>>,
+}
+
+impl Driver {
+    /// Starts the program. `tell` gets the events in order, on a thread of its
+    /// own. It may block, and may call this driver.
+    ///
+    /// # Errors
+    /// Where a thread cannot be made. All else is an [`Event::Health`].
+    pub fn start(program: Program, tell: Box<dyn Fn(Event) + Send>) -> std::io::Result<Self> {
+        let mut driver = Self {
+            shared: Arc::default(),
+            threads: Vec::new(),
+        };
+        driver.spawn("driver", move |shared| {
+            supervisor::supervise(&program, shared)
+        })?;
+        driver.spawn("driver-events", move |shared| {
+            while let Some(event) = shared.next_event() {
+                tell(event);
+            }
+        })?;
+        Ok(driver)
+    }
+
+    /// Whether driver and board work now.
+    ///
+    /// # Errors
+    /// Why not, for people; also before the first result.
+    pub fn health(&self) -> Result<(), String> {
+        self.shared.lock().health()
+    }
+
+    /// Takes cash until `due_minor` has come in, as far as there is change; 0
+    /// takes nothing. What is still due is remembered over restarts. Does not
+    /// block.
+    pub fn accept(&self, due_minor: u32) {
+        let mut desk = self.shared.lock();
+        desk.due_minor = due_minor;
+        desk.due_sent = false;
+    }
+
+    /// Gives out cash, at most once, and answers with [`Event::CashOut`]: of 0
+    /// if no driver runs. Does not block.
+    pub fn pay_out(&self, minor: u32) {
+        self.shared.change(|desk| desk.order_payout(minor));
+    }
+
+    /// Moves the goods at most once, and waits for the result. A driver that
+    /// has none within `timeout` is restarted, so that it does not vend later.
+    pub fn vend(&self, slot: &str, timeout: Duration) -> Vended {
+        if !wire::is_word(slot) {
+            return Vended::Failed(format!("{slot:?} is not the name of a slot"));
+        }
+        let (answer, answered) = mpsc::channel();
+        self.shared.lock().order_vend(Vend {
+            slot: slot.to_owned(),
+            deadline: Instant::now() + timeout.min(VEND_MAX),
+            answer,
+        });
+        answered
+            .recv_timeout(timeout.min(VEND_MAX) + STOP_MAX)
+            .unwrap_or_else(|_| Vended::Unknown(fault::Fault::Overdue("vend").to_string()))
+    }
+
+    fn spawn(
+        &mut self,
+        name: &str,
+        work: impl FnOnce(&Shared) + Send + 'static,
+    ) -> std::io::Result<()> {
+        let shared = Arc::clone(&self.shared);
+        let builder = thread::Builder::new().name(name.to_owned());
+        self.threads.push(builder.spawn(move || work(&shared))?);
+        Ok(())
+    }
+}
+
+impl Drop for Driver {
+    fn drop(&mut self) {
+        self.shared.change(|desk| desk.stopping = true);
+        let deadline = Instant::now() + STOP_MAX;
+        for thread in self.threads.drain(..) {
+            while !thread.is_finished() && Instant::now() < deadline {
+                thread::sleep(LOOK);
+            }
+            if thread.is_finished() {
+                // A panic has been printed where it happened.
+                let _ = thread.join();
+            }
+        }
+    }
+}

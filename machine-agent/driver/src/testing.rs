@@ -1,0 +1,20 @@
+//! A simulated MDB bus on a pseudo-terminal, and the example driver to run on it.
+//!
+//! It judges what is said, not when: MDB's milliseconds cannot be kept on a
+//! busy computer. It shares no code with the example.
+
+mod bus;
+mod cash;
+mod changer;
+mod controller;
+mod example;
+mod line;
+mod validator;
+
+pub use bus::Mishap;
+pub use cash::CashBus;
+pub use controller::Controller;
+pub use example::{build_example, build_example_with};
+
+/// How long the simulation waits for a driver that says nothing.
+const PATIENCE: std::time::Duration = std::time::Duration::from_secs(30);

@@ -1,0 +1,8 @@
+//! Real processes under the host: drivers that misbehave, and the MDB example.
+#![cfg(test)]
+
+mod cash;
+mod cashless;
+mod frames;
+mod rig;
+mod supervision;

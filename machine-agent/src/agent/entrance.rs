@@ -1,0 +1,168 @@
+//! Performs what a door decides. A passage is in the journal before the lock gives way.
+
+use std::sync::atomic::Ordering;
+
+use dctrl_follow::{Rosters, Verified};
+use dctrl_proto::v1::Passage;
+use dctrl_proto::v1::bus_body::Event;
+
+use super::{Agent, AgentError};
+use crate::clock;
+use crate::config::Config;
+use crate::door::memory::Memory;
+use crate::door::{CONTACT, Doorkeeper, EXIT, Effect, Input, Times};
+use crate::machine::Report;
+
+/// Whoever has opened by phone waits no longer.
+const ORDER_LIFE_MS: u64 = 15_000;
+
+pub(super) struct Entrance {
+    pub(super) keeper: Doorkeeper,
+    memory: Memory,
+    /// Of lock and signal.
+    lines: [Option<u32>; 2],
+    are_on: [bool; 2],
+}
+
+impl Entrance {
+    pub(super) fn open(config: &Config, rosters: &Rosters) -> Result<Option<Self>, AgentError> {
+        if !config.is_door() {
+            return Ok(None);
+        }
+        let door = &config.door;
+        let (memory, list) = Memory::open(
+            &config.journal,
+            &door.clock,
+            &config.machine,
+            rosters.clone(),
+        )
+        .map_err(AgentError::Memory)?;
+        let times = Times {
+            open_ms: door.open_ms,
+            ask_ms: door.ask_ms,
+            held_ms: door.held_s * 1000,
+        };
+        let exit = config
+            .sensor
+            .iter()
+            .find(|row| row.name.eq_ignore_ascii_case(EXIT));
+        let mut keeper = Doorkeeper::new(
+            times,
+            exit.is_some(),
+            getrandom::u64().map_err(AgentError::Randomness)?,
+        );
+        // Only a line tells at the start how it stands.
+        keeper.step(
+            0,
+            None,
+            Input::Exit(exit.is_some_and(|row| row.line.is_some())),
+        );
+        keeper.step(0, None, list.map_or(Input::Tick, Input::List));
+        Ok(Some(Self {
+            keeper,
+            memory,
+            lines: [door.lock_line, door.signal_line],
+            are_on: [false; 2],
+        }))
+    }
+}
+
+impl Agent {
+    pub(super) fn door_hears(&mut self, frame: &Verified) -> Result<(), AgentError> {
+        let Some(entrance) = &mut self.entrance else {
+            return Ok(());
+        };
+        let is_fresh = self.machine.is_fresh(clock::now(), frame, ORDER_LIFE_MS);
+        let input = match &frame.body.event {
+            Some(Event::DoorList(list))
+                if entrance.memory.keep(frame).map_err(AgentError::Memory)? =>
+            {
+                Input::List(list.clone())
+            }
+            // The nonce of a knock shows by itself that its answer is fresh.
+            Some(Event::Door(order)) if is_fresh || (order.nonce != 0 && !frame.superseded) => {
+                Input::Order(*order)
+            }
+            _ => Input::Heard,
+        };
+        self.at_door(input)
+    }
+
+    pub(super) fn at_door(&mut self, input: Input) -> Result<(), AgentError> {
+        let (Some(entrance), now) = (&mut self.entrance, clock::now()) else {
+            return Ok(());
+        };
+        let time_ms = entrance
+            .memory
+            .time_ms(now, self.machine.time_ms(now))
+            .map_err(AgentError::Memory)?;
+        for effect in entrance.keeper.step(now.boot_ms, time_ms, input) {
+            let report = match effect {
+                Effect::Knock {
+                    fob_id,
+                    nonce,
+                    another,
+                } => {
+                    self.send(self.machine.knock(now, fob_id, nonce, another));
+                    None
+                }
+                Effect::Passed(passage) => {
+                    tracing::info!("{}", dctrl_look::door::passage(&passage));
+                    Some(Report {
+                        sensor: "fob".to_owned(),
+                        passage: Some(passage),
+                        ..Report::default()
+                    })
+                }
+                Effect::Stands(None) => {
+                    self.alarms
+                        .says(CONTACT, false, "neither forced nor held open".to_owned())
+                }
+                Effect::Stands(Some(verdict)) => {
+                    let passage = Passage {
+                        verdict: verdict.into(),
+                        ..Passage::default()
+                    };
+                    let report = self.alarms.says(
+                        CONTACT,
+                        true,
+                        dctrl_look::door::passage(&passage).to_lowercase(),
+                    );
+                    report.map(|report| Report {
+                        passage: Some(passage),
+                        ..report
+                    })
+                }
+            };
+            if let (Some(screen), Some(passage)) = (
+                &self.screen,
+                report.as_ref().and_then(|it| it.passage.as_ref()),
+            ) {
+                screen.desk.show_verdict(passage.verdict());
+            }
+            self.report(report.map(|report| Report {
+                observed_at_ms: time_ms.unwrap_or_default(),
+                ..report
+            }))?;
+        }
+        self.move_lock()
+    }
+
+    fn move_lock(&mut self) -> Result<(), AgentError> {
+        let Some(entrance) = self
+            .entrance
+            .as_mut()
+            .filter(|_| !self.stop.load(Ordering::Relaxed))
+        else {
+            return Ok(());
+        };
+        let wanted = entrance.keeper.lines(clock::now().boot_ms);
+        let were = std::mem::replace(&mut entrance.are_on, wanted);
+        for ((line, on), was) in entrance.lines.into_iter().zip(wanted).zip(were) {
+            if let Some(line) = line.filter(|_| on != was) {
+                self.actuator.hold(line, on).map_err(AgentError::NotReady)?;
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,64 @@
+//! Why an agent does not start, or stopped.
+
+use dctrl_access::KeyFileError;
+use dctrl_follow::{FederationError, FollowError, RostersError};
+
+use crate::actuator::ActuatorError;
+use crate::config::ConfigError;
+use crate::journal::JournalError;
+use crate::reader::ReaderError;
+use crate::screen::ScreenError;
+use crate::sensor::SensorError;
+
+/// Why an agent does not start, or stopped.
+#[derive(Debug, thiserror::Error)]
+pub enum AgentError {
+    /// The configuration.
+    #[error(transparent)]
+    Config(#[from] ConfigError),
+    /// The key file.
+    #[error(transparent)]
+    Key(#[from] KeyFileError),
+    /// The genesis.
+    #[error(transparent)]
+    Federation(#[from] FederationError),
+    /// The rosters that the agent has obeyed cannot be read.
+    #[error(transparent)]
+    Rosters(#[from] RostersError),
+    /// The journal: nothing was or is done without it.
+    #[error(transparent)]
+    Journal(#[from] JournalError),
+    /// The actuator.
+    #[error(transparent)]
+    Actuator(#[from] ActuatorError),
+    /// A sensor.
+    #[error(transparent)]
+    Sensor(#[from] SensorError),
+    /// A source of sensors has failed.
+    #[error("a thread that listens to sensors or readers has ended")]
+    Deaf,
+    /// A reader.
+    #[error(transparent)]
+    Reader(#[from] ReaderError),
+    /// The system gives no thread for a driver.
+    #[error("a driver cannot be started: {0}")]
+    Driver(std::io::Error),
+    /// A door's files beside the journal.
+    #[error("the door's list or time cannot be kept: {0}")]
+    Memory(std::io::Error),
+    /// The screen.
+    #[error(transparent)]
+    Screen(#[from] ScreenError),
+    /// The machine could not vend now.
+    #[error("the actuator is not ready: {0}")]
+    NotReady(String),
+    /// The federation cannot be followed.
+    #[error(transparent)]
+    Follow(#[from] FollowError),
+    /// The operating system gave no random bytes.
+    #[error("the operating system gives no random bytes: {0}")]
+    Randomness(getrandom::Error),
+    /// A thread ended before its time.
+    #[error("the thread that follows the federation has ended")]
+    LinkLost,
+}

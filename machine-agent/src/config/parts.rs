@@ -1,0 +1,223 @@
+//! Sensors, drivers and the lock of a door, and whether their settings fit together.
+
+use dctrl_settings::Key;
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use dctrl_settings::Kind;
+use serde::Deserialize;
+
+use super::ScreenKind;
+use super::schema::LINE;
+use crate::config::{Config, ConfigError};
+
+const BOUND: Kind = Kind::Integer {
+    min: -1_000_000_000,
+    max: 1_000_000_000,
+};
+
+pub(super) const SENSOR: &[Key] = &[
+    Key::required(
+        "name",
+        Kind::Text,
+        "Name in reports, such as `tilt`. A door has `exit` and `contact`.",
+    ),
+    Key::optional("line", LINE, "Offset of its line on `actuator.chip`."),
+    Key::optional(
+        "file",
+        Kind::Path,
+        "Or a file with one whole number. With neither, a driver or `sensor_lines` tells it.",
+    ),
+    Key::with_default("active_low", Kind::Bool, "false", "Whether low means 1."),
+    Key::with_default(
+        "decimals",
+        Kind::Integer { min: 0, max: 9 },
+        "0",
+        "Of its value: 3 for the kernel's temperatures.",
+    ),
+    Key::optional("unit", Kind::Text, "For people, such as °C."),
+    Key::optional("above", BOUND, "More whole units than this are an alarm."),
+    Key::optional("below", BOUND, "Fewer whole units than this are an alarm."),
+    Key::with_default(
+        "for_s",
+        Kind::Integer {
+            min: 0,
+            max: 86_400,
+        },
+        "0",
+        "But only after so many seconds.",
+    ),
+    Key::with_default(
+        "stops_sales",
+        Kind::Bool,
+        "false",
+        "Whether nothing is sold or dispensed during its alarm.",
+    ),
+];
+
+pub(super) const DRIVER: &[Key] = &[
+    Key::required("name", Kind::Text, "Name in reports, such as `coins`."),
+    Key::required("program", Kind::Path, "The driver."),
+    Key::optional("arguments", Kind::TextList, "What it is started with."),
+    Key::with_default(
+        "silence_ms",
+        Kind::Integer {
+            min: 500,
+            max: 600_000,
+        },
+        "5000",
+        "After so long without an answer it is started anew.",
+    ),
+    Key::optional(
+        "currency",
+        Kind::Text,
+        "Of the coins and notes that it takes, such as EUR.",
+    ),
+];
+
+/// One row of `[[sensor]]`.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[allow(missing_docs, reason = "the schema documents each one")]
+pub struct SensorConfig {
+    pub name: String,
+    pub line: Option<u32>,
+    pub file: Option<PathBuf>,
+    pub active_low: bool,
+    pub decimals: u32,
+    pub unit: Option<String>,
+    pub above: Option<i64>,
+    pub below: Option<i64>,
+    pub for_s: u64,
+    pub stops_sales: bool,
+}
+
+/// One row of `[[driver]]`.
+#[derive(Debug, Clone, Deserialize)]
+#[allow(missing_docs, reason = "the schema documents each one")]
+pub struct DriverConfig {
+    pub name: String,
+    pub program: PathBuf,
+    #[serde(default)]
+    pub arguments: Vec<String>,
+    pub silence_ms: u64,
+    pub currency: Option<String>,
+}
+
+/// Section `door`.
+#[derive(Debug, Clone, Deserialize)]
+#[allow(missing_docs, reason = "the schema documents each one")]
+pub struct DoorConfig {
+    pub lock_line: Option<u32>,
+    pub signal_line: Option<u32>,
+    pub open_ms: u64,
+    pub ask_ms: u64,
+    pub held_s: u64,
+    pub clock: PathBuf,
+}
+
+impl Config {
+    /// Whether the machine gives way instead of a can.
+    #[must_use]
+    pub fn is_door(&self) -> bool {
+        self.door.lock_line.is_some()
+    }
+
+    /// Of the cash that the machine takes.
+    #[must_use]
+    pub fn currency(&self) -> Option<String> {
+        self.driver
+            .iter()
+            .find_map(|row| Some(row.currency.as_ref()?.trim().to_uppercase()))
+    }
+
+    /// The place among the drivers of the one that moves the goods.
+    #[must_use]
+    pub fn vending_driver(&self) -> Option<usize> {
+        let name = self
+            .actuator
+            .driver
+            .as_ref()
+            .filter(|_| self.actuator.kind == "driver")?;
+        self.driver.iter().position(|row| row.name == *name)
+    }
+
+    /// What may not fit together, and whether it is so.
+    fn misfits(&self) -> [(bool, &'static str); 10] {
+        let (kind, currency) = (self.actuator.kind.as_str(), self.currency());
+        let names: BTreeSet<_> = self.driver.iter().map(|row| &row.name).collect();
+        let is_told = self.sensor_lines.is_some() || !self.driver.is_empty();
+        [
+            (
+                self.is_door() && !matches!(kind, "gpio" | "fake"),
+                "a door's `actuator.kind` is gpio or fake",
+            ),
+            (
+                self.is_door() && (!self.slot.is_empty() || currency.is_some()),
+                "a door has no [[slot]], and takes no cash",
+            ),
+            (
+                self.door.signal_line.is_some()
+                    && self
+                        .door
+                        .lock_line
+                        .is_none_or(|line| Some(line) == self.door.signal_line),
+                "`door.signal_line` needs a `door.lock_line`, which is another one",
+            ),
+            (
+                kind == "driver" && self.vending_driver().is_none(),
+                "`actuator.driver` names no [[driver]]",
+            ),
+            (
+                names.len() < self.driver.len(),
+                "two of [[driver]] have one name",
+            ),
+            (
+                self.driver
+                    .iter()
+                    .filter(|row| row.currency.is_some())
+                    .count()
+                    > 1,
+                "only one [[driver]] can have a `currency`",
+            ),
+            (
+                currency
+                    .iter()
+                    .any(|it| it.len() != 3 || !it.bytes().all(|byte| byte.is_ascii_uppercase())),
+                "a `currency` is three letters, such as EUR",
+            ),
+            (
+                !self.is_door()
+                    && self.screen == ScreenKind::None
+                    && (self.fob_key.is_some() || currency.is_some()),
+                "fobs and cash pay for what is on the screen: set `screen`",
+            ),
+            (
+                self.sensor.iter().any(|row| {
+                    row.line.is_some() == row.file.is_some() && (row.line.is_some() || !is_told)
+                }),
+                "a [[sensor]] has either a `line` or a `file`",
+            ),
+            (
+                self.sensor
+                    .iter()
+                    .filter_map(|row| row.above.zip(row.below))
+                    .any(|(above, below)| above < below),
+                "a [[sensor]] whose `above` is less than its `below` is always an alarm",
+            ),
+        ]
+    }
+
+    /// Refuses all of them at once.
+    pub(super) fn fitting(self) -> Result<Self, ConfigError> {
+        let misfits: Vec<&str> = self
+            .misfits()
+            .into_iter()
+            .filter_map(|(is, words)| is.then_some(words))
+            .collect();
+        if misfits.is_empty() {
+            Ok(self)
+        } else {
+            Err(ConfigError::Misfits(misfits.join("; ")))
+        }
+    }
+}

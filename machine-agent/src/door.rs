@@ -1,0 +1,230 @@
+//! What a door decides: a pure state machine.
+//!
+//! It asks the federation about each fob. Without an answer it goes by the last signed list, if it
+//! can tell that the list has not ended ([`time`]). Else it stays closed, and says why.
+
+mod contact;
+pub mod memory;
+#[cfg(test)]
+mod tests;
+pub mod time;
+
+use contact::Contact;
+use dctrl_proto::v1::{DoorList, DoorOrder, Passage, Verdict};
+
+/// The sensor that is 1 while the exit button is pressed.
+pub const EXIT: &str = "exit";
+/// The sensor that is 1 while the door stands open.
+pub const CONTACT: &str = "contact";
+/// A door that is pulled at the last moment leaves its contact so much later.
+const LATE_MS: u64 = 1_000;
+/// Of a sign, and of the pause behind it.
+const SIGN_MS: u64 = 200;
+
+/// How long things take, milliseconds.
+#[derive(Clone, Copy, Debug)]
+pub struct Times {
+    /// The lock gives way.
+    pub open_ms: u64,
+    /// The federation's answer is awaited.
+    pub ask_ms: u64,
+    /// The door may stand open; 0 for ever.
+    pub held_ms: u64,
+}
+
+/// What happened.
+#[derive(Debug)]
+pub enum Input {
+    /// The fob with this id was read.
+    Fob(Vec<u8>),
+    /// A certified answer to a knock, or a fresh order.
+    Order(DoorOrder),
+    /// A certified list that is newer than all before.
+    List(DoorList),
+    /// Anything else of the federation.
+    Heard,
+    /// Whether the exit button is pressed.
+    Exit(bool),
+    /// Whether the door stands open.
+    Contact(bool),
+    /// Nothing but time.
+    Tick,
+}
+
+/// What to do, before the lines follow [`Doorkeeper::lines`].
+#[derive(Debug, PartialEq)]
+pub enum Effect {
+    /// Ask the federation.
+    Knock {
+        /// About which fob.
+        fob_id: Vec<u8>,
+        /// By which the answer is known.
+        nonce: u64,
+        /// The node that was asked last has not answered.
+        another: bool,
+    },
+    /// Report, and show.
+    Passed(Passage),
+    /// How the door stands now: forced, held open, or in order.
+    Stands(Option<Verdict>),
+}
+
+struct Asked {
+    fob_id: Vec<u8>,
+    until_ms: u64,
+}
+
+/// A door's decisions, and what they rest on.
+pub struct Doorkeeper {
+    times: Times,
+    list: Option<DoorList>,
+    /// Of the last knock.
+    nonce: u64,
+    asked: Option<Asked>,
+    /// Nothing was heard since a knock went unanswered.
+    is_silent: bool,
+    open_until_ms: u64,
+    /// The lock gave way while the door stood open for somebody else.
+    is_for_the_next: bool,
+    /// The signs of a refusal: from, until.
+    signs_ms: (u64, u64),
+    is_pressed: bool,
+    contact: Contact,
+}
+
+impl Doorkeeper {
+    /// `nonce` is unpredictable. Without an exit button people leave by the handle, so that nothing
+    /// counts as forced.
+    #[must_use]
+    pub fn new(times: Times, has_exit_button: bool, nonce: u64) -> Self {
+        Self {
+            times,
+            list: None,
+            nonce: nonce >> 1,
+            asked: None,
+            is_silent: false,
+            open_until_ms: 0,
+            is_for_the_next: false,
+            signs_ms: (0, 0),
+            // A button that is stuck, or wired the wrong way round, opens nothing at each start.
+            is_pressed: true,
+            contact: Contact::new(has_exit_button, times.held_ms),
+        }
+    }
+
+    /// Whether the lock gives way, and whether the signal is on.
+    #[must_use]
+    pub fn lines(&self, now_ms: u64) -> [bool; 2] {
+        let (from, until) = self.signs_ms;
+        let signs =
+            (from..until).contains(&now_ms) && ((now_ms - from) / SIGN_MS).is_multiple_of(2);
+        [
+            now_ms < self.open_until_ms,
+            signs || self.contact.alarm().is_some(),
+        ]
+    }
+
+    /// Whether nothing is due soon.
+    #[must_use]
+    pub fn is_at_rest(&self, now_ms: u64) -> bool {
+        self.asked.is_none() && now_ms > self.open_until_ms.max(self.signs_ms.1) + LATE_MS
+    }
+
+    /// `now_ms` is by the clock that nobody can set. The federation's time is `time_ms` at the latest.
+    pub fn step(&mut self, now_ms: u64, time_ms: Option<u64>, input: Input) -> Vec<Effect> {
+        let mut out = Vec::new();
+        // First, so that a late answer opens nothing for whoever stands there then.
+        if let Some(asked) = self.asked.take_if(|asked| now_ms >= asked.until_ms) {
+            self.is_silent = true;
+            out.push(self.pass(
+                now_ms,
+                self.by_list(&asked.fob_id, time_ms),
+                asked.fob_id,
+                true,
+            ));
+        }
+        self.is_silent &= !matches!(input, Input::Order(_) | Input::List(_) | Input::Heard);
+        match input {
+            Input::Fob(fob_id) => out.extend(self.on_fob(now_ms, time_ms, fob_id)),
+            Input::Order(order) if order.nonce == 0 && order.verdict() == Verdict::Open => {
+                self.open(now_ms)
+            }
+            Input::Order(order) => {
+                if let Some(asked) = self.asked.take_if(|_| order.nonce == self.nonce) {
+                    out.push(self.pass(now_ms, order.verdict(), asked.fob_id, false));
+                }
+            }
+            Input::List(list) => self.list = Some(list),
+            Input::Exit(is_pressed) => {
+                if !std::mem::replace(&mut self.is_pressed, is_pressed) && is_pressed {
+                    self.open(now_ms);
+                }
+            }
+            Input::Contact(is_open) => {
+                // Nobody follows through a door that has fallen shut.
+                if self.contact.is_open() && !is_open && !self.is_for_the_next {
+                    self.open_until_ms = self.open_until_ms.min(now_ms);
+                }
+                self.is_for_the_next &= is_open;
+                self.contact
+                    .set(now_ms, is_open, now_ms < self.open_until_ms + LATE_MS);
+            }
+            Input::Heard | Input::Tick => {}
+        }
+        if self.contact.has_news(now_ms) {
+            out.push(Effect::Stands(self.contact.alarm()));
+        }
+        out
+    }
+
+    fn on_fob(&mut self, now_ms: u64, time_ms: Option<u64>, fob_id: Vec<u8>) -> Option<Effect> {
+        if self.is_silent && self.by_list(&fob_id, time_ms) == Verdict::Open {
+            return Some(self.pass(now_ms, Verdict::Open, fob_id, true));
+        }
+        // Who is impatient does not begin the wait anew.
+        if self.asked.is_some() {
+            return None;
+        }
+        self.nonce += 1;
+        self.asked = Some(Asked {
+            fob_id: fob_id.clone(),
+            until_ms: now_ms + self.times.ask_ms,
+        });
+        Some(Effect::Knock {
+            fob_id,
+            nonce: self.nonce,
+            another: self.is_silent,
+        })
+    }
+
+    fn by_list(&self, fob_id: &[u8], time_ms: Option<u64>) -> Verdict {
+        match (&self.list, time_ms) {
+            (None, _) => Verdict::NoList,
+            (_, None) => Verdict::NoTime,
+            (Some(list), Some(time_ms)) if time_ms >= list.ends_ms => Verdict::ListTooOld,
+            (Some(list), _) if list.has(fob_id) => Verdict::Open,
+            _ => Verdict::NotListed,
+        }
+    }
+
+    fn open(&mut self, now_ms: u64) {
+        self.open_until_ms = now_ms + self.times.open_ms;
+        self.is_for_the_next = self.contact.is_open();
+    }
+
+    fn pass(&mut self, now_ms: u64, verdict: Verdict, fob_id: Vec<u8>, offline: bool) -> Effect {
+        match verdict {
+            Verdict::Open => self.open(now_ms),
+            Verdict::NoList | Verdict::NoTime | Verdict::ListTooOld => {
+                self.signs_ms = (now_ms, now_ms + 10 * SIGN_MS)
+            }
+            _ => self.signs_ms = (now_ms, now_ms + 4 * SIGN_MS),
+        }
+        Effect::Passed(Passage {
+            fob_id,
+            verdict: verdict.into(),
+            offline,
+            ..Passage::default()
+        })
+    }
+}

@@ -1,0 +1,148 @@
+//! What a door keeps in the journal's folder: its list as the nodes have signed it, and the time.
+//! What is damaged is as if it were not there.
+
+use dctrl_files::Replacement;
+use dctrl_follow::Position;
+use dctrl_follow::verify::Verifier;
+use dctrl_subscriber::sealed;
+use prost::Message;
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use dctrl_follow::{Rosters, Verified};
+use dctrl_proto::v1::DoorList;
+use dctrl_proto::v1::bus_body::Event;
+
+use super::time::{Clocks, Mark};
+use crate::clock;
+use crate::clock::Now;
+use crate::machine::TimeBase;
+
+const LIST_FILE: &str = "door-list";
+const TIME_FILE: &str = "door-time";
+const KEPT: Replacement = Replacement {
+    mode: 0o600,
+    ..Replacement::new([
+        "door.half_written",
+        "door.written",
+        "door.synced",
+        "door.named",
+    ])
+};
+const BOOT_ID: &str = "/proc/sys/kernel/random/boot_id";
+/// Between two marks. A battery clock that is set back before the last one is found out.
+const MARK_MS: u64 = 600_000;
+
+/// Reads the clocks; `battery` is a file with seconds since the Unix epoch.
+#[must_use]
+pub fn clocks(battery: &Path) -> Clocks {
+    let text = |path: &Path| {
+        fs::read_to_string(path)
+            .unwrap_or_default()
+            .trim()
+            .to_owned()
+    };
+    Clocks {
+        boot: text(Path::new(BOOT_ID)),
+        boot_ms: clock::now().boot_ms,
+        battery_ms: text(battery)
+            .parse()
+            .ok()
+            .and_then(|seconds: u64| seconds.checked_mul(1000)),
+    }
+}
+
+/// Both files.
+pub struct Memory {
+    folder: PathBuf,
+    battery: PathBuf,
+    list_at: Position,
+    /// What the last mark says of this boot.
+    marked: Option<TimeBase>,
+    /// A beacon of this run stands behind it.
+    is_certified: bool,
+}
+
+impl Memory {
+    /// With the list that was kept, if a quorum has signed it for this door.
+    ///
+    /// # Errors
+    /// The folder cannot be written.
+    pub fn open(
+        folder: &Path,
+        battery: &Path,
+        machine_id: &str,
+        rosters: Rosters,
+    ) -> io::Result<(Self, Option<DoorList>)> {
+        let read = |name| fs::read(folder.join(name)).unwrap_or_default();
+        let frame = Verifier::new(rosters).decode(&read(LIST_FILE)).ok();
+        let frame = frame.filter(|frame| frame.body.topic == format!("machine.{machine_id}.list"));
+        let list_at = frame
+            .as_ref()
+            .map(|frame| frame.position)
+            .unwrap_or_default();
+        let mut memory = Self {
+            folder: folder.to_owned(),
+            battery: battery.to_owned(),
+            list_at,
+            marked: None,
+            is_certified: false,
+        };
+        let now = clocks(battery);
+        match sealed::open::<Mark>(&read(TIME_FILE)).and_then(|mark| mark.latest(&now)) {
+            Some(time_ms) => memory.mark(time_ms, now)?,
+            // A clock that was set back would pass the old mark one day.
+            None => KEPT.write(&folder.join(TIME_FILE), b"")?,
+        }
+        match frame.and_then(|frame| frame.body.event) {
+            Some(Event::DoorList(list)) => Ok((memory, Some(list))),
+            _ => Ok((memory, None)),
+        }
+    }
+
+    /// Keeps the frame of a list; false for one that is not newer.
+    ///
+    /// # Errors
+    /// The folder cannot be written.
+    pub fn keep(&mut self, list: &Verified) -> io::Result<bool> {
+        if list.position <= self.list_at {
+            return Ok(false);
+        }
+        KEPT.write(&self.folder.join(LIST_FILE), &list.frame.encode_to_vec())?;
+        self.list_at = list.position;
+        Ok(true)
+    }
+
+    /// How late it is at most: `certified` where a beacon has come, else by the last mark.
+    ///
+    /// # Errors
+    /// The folder cannot be written.
+    pub fn time_ms(&mut self, now: Now, certified: Option<u64>) -> io::Result<Option<u64>> {
+        let time_ms = certified.or(self.marked.map(|marked| marked.latest(now)));
+        let is_first = certified.is_some() && !std::mem::replace(&mut self.is_certified, true);
+        let is_due = self
+            .marked
+            .is_none_or(|marked| now.boot_ms >= marked.sent_boot_ms + MARK_MS);
+        if let Some(time_ms) = time_ms.filter(|_| is_first || is_due) {
+            self.mark(
+                time_ms,
+                Clocks {
+                    boot_ms: now.boot_ms,
+                    ..clocks(&self.battery)
+                },
+            )?;
+        }
+        Ok(time_ms)
+    }
+
+    fn mark(&mut self, time_ms: u64, clocks: Clocks) -> io::Result<()> {
+        self.marked = Some(TimeBase {
+            consensus_ms: time_ms,
+            sent_boot_ms: clocks.boot_ms,
+        });
+        KEPT.write(
+            &self.folder.join(TIME_FILE),
+            &sealed::seal(&Mark::new(time_ms, clocks))?,
+        )
+    }
+}

@@ -1,0 +1,218 @@
+use dctrl_follow::Rosters;
+use dctrl_follow::testing::FakeFederation;
+use dctrl_follow::verify::Verifier;
+use dctrl_proto::v1::bus_body::Event;
+
+use super::memory::Memory;
+use super::*;
+
+const ENDS_MS: u64 = 1_000_000;
+
+fn list() -> DoorList {
+    DoorList {
+        ends_ms: ENDS_MS,
+        fobs: [[1; 8], [3; 8]].concat(),
+    }
+}
+
+struct Bench {
+    door: Doorkeeper,
+    now_ms: u64,
+    time_ms: Option<u64>,
+}
+
+impl Bench {
+    fn new(has_exit_button: bool) -> Self {
+        let door = Doorkeeper::new(
+            Times {
+                open_ms: 5_000,
+                ask_ms: 1_500,
+                held_ms: 60_000,
+            },
+            has_exit_button,
+            0,
+        );
+        let mut bench = Self {
+            door,
+            now_ms: 10_000,
+            time_ms: Some(ENDS_MS - 1),
+        };
+        bench.step(Input::List(list()));
+        bench
+    }
+
+    fn step(&mut self, input: Input) -> Vec<Effect> {
+        self.door.step(self.now_ms, self.time_ms, input)
+    }
+
+    fn wait(&mut self, ms: u64) -> Vec<Effect> {
+        self.now_ms += ms;
+        self.step(Input::Tick)
+    }
+
+    fn tap(&mut self, fob: u8) -> Vec<Effect> {
+        self.step(Input::Fob(vec![fob; 32]))
+    }
+
+    fn answer(&mut self, nonce: u64, verdict: Verdict) -> Vec<Effect> {
+        self.step(Input::Order(DoorOrder {
+            nonce,
+            verdict: verdict.into(),
+        }))
+    }
+
+    fn is_open(&self) -> bool {
+        self.door.lines(self.now_ms)[0]
+    }
+}
+
+fn passed(fob: u8, verdict: Verdict, offline: bool) -> [Effect; 1] {
+    [Effect::Passed(Passage {
+        fob_id: vec![fob; 32],
+        verdict: verdict.into(),
+        offline,
+        ..Passage::default()
+    })]
+}
+
+#[test]
+fn the_answer_to_this_very_knock_counts_and_beats_the_list() {
+    let mut bench = Bench::new(false);
+    bench.tap(1);
+    assert_eq!(
+        bench.answer(1, Verdict::Revoked),
+        passed(1, Verdict::Revoked, false)
+    );
+    assert_eq!(bench.wait(2_000), []);
+    bench.tap(2);
+    bench.answer(1, Verdict::Open);
+    assert!(!bench.is_open());
+    assert_eq!(
+        bench.answer(2, Verdict::Open),
+        passed(2, Verdict::Open, false)
+    );
+    bench.wait(4_999);
+    assert!(bench.is_open());
+    bench.answer(2, Verdict::Open);
+    bench.wait(1);
+    assert!(!bench.is_open());
+}
+
+#[test]
+fn a_late_answer_opens_nothing() {
+    let mut bench = Bench::new(false);
+    bench.tap(2);
+    bench.now_ms += 1_500;
+    assert_eq!(
+        bench.answer(1, Verdict::Open),
+        passed(2, Verdict::NotListed, true)
+    );
+    assert!(!bench.is_open());
+}
+
+#[test]
+fn without_a_network_only_the_first_one_waits() {
+    let mut bench = Bench::new(false);
+    bench.tap(1);
+    bench.wait(1_000);
+    bench.tap(1);
+    assert_eq!(bench.wait(500), passed(1, Verdict::Open, true));
+    assert_eq!(bench.tap(3), passed(3, Verdict::Open, true));
+    bench.step(Input::Heard);
+    assert!(matches!(bench.tap(3)[..], [Effect::Knock { .. }]));
+}
+
+#[test]
+fn in_doubt_it_stays_closed_and_gives_five_signs() {
+    for (list, time_ms, verdict) in [
+        (Some(list()), Some(ENDS_MS), Verdict::ListTooOld),
+        (Some(list()), None, Verdict::NoTime),
+        (None, Some(0), Verdict::NoList),
+    ] {
+        let mut bench = Bench {
+            time_ms,
+            ..Bench::new(false)
+        };
+        bench.door.list = list;
+        bench.tap(1);
+        assert_eq!(bench.wait(1_500), passed(1, verdict, true));
+        let mut lines: Vec<_> = (0..9_000)
+            .map(|ms| bench.door.lines(bench.now_ms + ms))
+            .collect();
+        lines.dedup();
+        assert_eq!(lines, [[false, true], [false, false]].repeat(5));
+    }
+}
+
+#[test]
+fn the_exit_button_needs_no_time_and_the_lock_falls_in_with_the_door() {
+    let mut bench = Bench {
+        time_ms: None,
+        ..Bench::new(true)
+    };
+    bench.step(Input::Exit(true));
+    assert!(!bench.is_open(), "it was stuck from the start");
+    for input in [Input::Contact(false), Input::Exit(false), Input::Exit(true)] {
+        bench.step(input);
+    }
+    assert_eq!(bench.step(Input::Contact(true)), []);
+    assert!(bench.is_open());
+    bench.step(Input::Contact(false));
+    assert!(!bench.is_open());
+}
+
+#[test]
+fn who_is_let_in_while_it_falls_shut_still_gets_in() {
+    let mut bench = Bench::new(false);
+    bench.step(Input::Contact(true));
+    bench.answer(0, Verdict::Open);
+    bench.step(Input::Contact(false));
+    assert!(bench.is_open());
+}
+
+#[test]
+fn forced_and_held_are_told_once_and_end_when_it_closes() {
+    for (has_exit_button, verdict) in [(true, Verdict::Forced), (false, Verdict::HeldOpen)] {
+        let mut bench = Bench::new(has_exit_button);
+        assert_eq!(
+            bench.step(Input::Contact(true)),
+            [],
+            "it stood open at the start"
+        );
+        bench.step(Input::Contact(false));
+        let mut told = bench.step(Input::Contact(true));
+        assert_eq!(bench.wait(59_999), []);
+        told.extend(bench.wait(1).into_iter().chain(bench.wait(99_000)));
+        assert_eq!(told, [Effect::Stands(Some(verdict))]);
+        assert_eq!(bench.step(Input::Contact(false)), [Effect::Stands(None)]);
+    }
+}
+
+#[test]
+fn a_kept_list_counts_only_as_it_was_signed_for_this_door_and_no_older_one_replaces_it() {
+    let (nodes, folder) = (
+        FakeFederation::start(4, |_| {}),
+        tempfile::tempdir().unwrap(),
+    );
+    let rosters = Rosters::of(&nodes.federation);
+    let [older, newer] = [DoorList::default(), list()].map(|list| {
+        let frames = nodes.commit(
+            1,
+            vec![("machine.front.list".into(), Event::DoorList(list))],
+        );
+        Verifier::new(rosters.clone())
+            .verify(frames[0].clone())
+            .unwrap()
+    });
+    let open = |id| Memory::open(folder.path(), folder.path(), id, rosters.clone()).unwrap();
+    assert!(open("front").0.keep(&newer).unwrap());
+    assert!(!open("front").0.keep(&older).unwrap());
+    assert_eq!((open("front").1, open("back").1), (Some(list()), None));
+
+    let file = folder.path().join("door-list");
+    let mut bytes = std::fs::read(&file).unwrap();
+    let at = bytes.windows(8).position(|some| some == [3; 8]).unwrap();
+    bytes[at] = 2;
+    std::fs::write(file, bytes).unwrap();
+    assert_eq!(open("front").1, None);
+}

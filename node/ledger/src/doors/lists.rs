@@ -1,0 +1,216 @@
+//! The lists by which doors open without a network. They follow whatever a block has changed, so
+//! that no action can forget them.
+
+use dctrl_proto::door::LISTED_BYTES;
+use prost::Message;
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{
+    Door, DoorList, Fob, Machine, Member, Membership, Site, SiteMember, Standing, Verdict,
+};
+
+use super::{DOORS, Entrance};
+use crate::core::audit::Findings;
+use crate::core::deadlines::Queue;
+use crate::core::keys::text;
+use crate::core::money::HOUR_MS;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::{StateRead, clubs, doors, fobs, machines, members, sites};
+
+/// By door and fob: what stands on the list.
+const PASSES: &[u8] = b"door-pass/";
+const DEADLINES: &[u8] = b"door-deadline/";
+const DUE: &[u8] = b"door-due/";
+pub(super) const TABLES: &[&[u8]] = &[PASSES, DEADLINES, DUE];
+
+/// Changes within this make one list.
+const GATHER_MS: u64 = 2_000;
+/// A door that is heard gets a new list after this part of a list's life.
+const RENEWALS: u64 = 24;
+
+pub(super) static QUEUE: Queue = Queue {
+    table: DEADLINES,
+    times: Some(DUE),
+    fire: |scope, id| sign(scope, tables::must(doors::entrance(scope, id)).door),
+};
+
+fn pass(door: &Door, fob_id: &[u8]) -> Vec<u8> {
+    [PASSES, door.machine_id.as_bytes(), b"/", fob_id].concat()
+}
+
+fn life_ms(door: &Door) -> u64 {
+    u64::from(door.offline_hours) * HOUR_MS
+}
+
+fn all_fobs(state: &dyn StateRead) -> Vec<Vec<u8>> {
+    tables::rows(state, fobs::keys::FOBS)
+        .map(|fob: Fob| fob.id)
+        .collect()
+}
+
+fn belongs(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> bool {
+    at.door.offline_hours > 0 && at.for_fob(state, fob_id) == Verdict::Open
+}
+
+/// Keeps the door, and tells it its list.
+fn sign(scope: &mut Scope<'_>, mut door: Door) {
+    let fobs: Vec<u8> = tables::walk(scope, &pass(&door, &[]))
+        .flat_map(|(_, listed)| listed)
+        .collect();
+    door.listed_ms = scope.time_ms();
+    door.listed = u32::try_from(fobs.len() / LISTED_BYTES).unwrap_or(u32::MAX);
+    let list = DoorList {
+        ends_ms: door.listed_ms + life_ms(&door),
+        fobs,
+    };
+    scope.emit(
+        &format!("machine.{}.list", door.machine_id),
+        Event::DoorList(list),
+    );
+    scope.put(text(DOORS, &door.machine_id), &door);
+    QUEUE.set(scope, &door.machine_id, None);
+}
+
+/// Removes a door, whose last list is empty.
+pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
+    for (key, _) in tables::walk(scope, &pass(door, &[])).collect::<Vec<_>>() {
+        scope.delete(key);
+    }
+    sign(scope, door.clone());
+    scope.delete(text(DOORS, &door.machine_id));
+}
+
+fn judge(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
+    let key = pass(&at.door, fob_id);
+    match (belongs(scope, at, fob_id), scope.get(&key)) {
+        (true, None) => scope.put_bytes(key, &fob_id[..LISTED_BYTES]),
+        (false, Some(_)) => scope.delete(key),
+        _ => return,
+    }
+    if QUEUE.due_ms(scope, &at.door.machine_id).is_none() {
+        QUEUE.set(
+            scope,
+            &at.door.machine_id,
+            Some(scope.time_ms() + GATHER_MS),
+        );
+    }
+}
+
+/// The rows of a table in which the block has changed what `matters`; a deleted one as it was.
+fn changed<M: Message + Default, T: PartialEq>(
+    scope: &Scope<'_>,
+    table: &[u8],
+    matters: fn(&M) -> T,
+) -> Vec<M> {
+    let row = |key: Vec<u8>| {
+        let (before, now) = (
+            tables::read(scope.overlay().base(), &key),
+            tables::read(scope, &key),
+        );
+        let differs = before.as_ref().map(matters) != now.as_ref().map(matters);
+        now.or(before).filter(|_| differs)
+    };
+    scope.changed(table).into_iter().filter_map(row).collect()
+}
+
+/// The fobs that may open other doors than before.
+fn fobs_in_doubt(scope: &Scope<'_>) -> BTreeSet<Vec<u8>> {
+    let mut whose = BTreeSet::new();
+    whose.extend(
+        changed(scope, members::keys::MEMBERS, Member::status)
+            .into_iter()
+            .map(|one| one.id),
+    );
+    whose.extend(
+        changed(scope, sites::keys::ROLES, SiteMember::clone)
+            .into_iter()
+            .map(|one| one.member_id),
+    );
+    let is_locked = |one: &Membership| one.standing() == Standing::Locked;
+    whose.extend(
+        changed(scope, clubs::MEMBERSHIPS, is_locked)
+            .into_iter()
+            .map(|one| one.member_id),
+    );
+    let own = changed(scope, fobs::keys::FOBS, |fob: &Fob| Fob {
+        last: None,
+        ..fob.clone()
+    });
+    whose
+        .iter()
+        .flat_map(|id| fobs::of(scope, id))
+        .chain(own)
+        .map(|fob| fob.id)
+        .collect()
+}
+
+/// The machines whose lists are made anew, if they are doors.
+fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
+    let place = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
+    let mut ids: BTreeSet<String> = changed(scope, machines::keys::MACHINES, place)
+        .into_iter()
+        .map(|one| one.id)
+        .collect();
+    // One that was removed and made again in this block was never listed.
+    let rules = |door: &Door| (door.roles.clone(), door.offline_hours, door.listed_ms == 0);
+    ids.extend(
+        changed(scope, DOORS, rules)
+            .into_iter()
+            .map(|door| door.machine_id),
+    );
+    for site in changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone()) {
+        let is_below =
+            |at: &Entrance| sites::lineage(scope, &at.machine.site).any(|one| one.id == site.id);
+        ids.extend(
+            doors::all(scope)
+                .into_iter()
+                .filter(is_below)
+                .map(|at| at.machine.id),
+        );
+    }
+    ids
+}
+
+pub(super) fn conclude(scope: &mut Scope<'_>) {
+    if scope.scan(DOORS, None, 1).is_empty() {
+        return;
+    }
+    let in_doubt = fobs_in_doubt(scope);
+    if !in_doubt.is_empty() {
+        for at in doors::all(scope) {
+            in_doubt.iter().for_each(|id| judge(scope, &at, id));
+        }
+    }
+    for id in doors_in_doubt(scope) {
+        if let Ok(at) = doors::entrance(scope, &id) {
+            all_fobs(scope).iter().for_each(|id| judge(scope, &at, id));
+            sign(scope, at.door);
+        }
+    }
+    for machine in changed(scope, machines::keys::MACHINES, |one: &Machine| {
+        one.heartbeat_at_ms
+    }) {
+        let is_due = |door: &Door| {
+            door.offline_hours > 0 && scope.time_ms() >= door.listed_ms + life_ms(door) / RENEWALS
+        };
+        if let Some(door) = doors::find(scope, &machine.id).filter(is_due) {
+            sign(scope, door);
+        }
+    }
+}
+
+/// Each list has exactly the fobs that a knock would let in.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    for at in doors::all(state) {
+        let right = all_fobs(state)
+            .into_iter()
+            .filter(|id| belongs(state, &at, id))
+            .map(|id| pass(&at.door, &id));
+        let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])).map(|(key, _)| key));
+        found.expect(is_right, || {
+            format!("The list of door {} is wrong.", at.machine.id)
+        });
+    }
+}

@@ -1,0 +1,79 @@
+//! Which lots are in a slot. Goods go in at the back and leave at the front, so that a sale need
+//! not know of lots.
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{Lot, Slot, SlotLots};
+
+use crate::StateRead;
+use crate::core::keys::text;
+use crate::core::scope::Scope;
+use crate::core::tables;
+
+pub(super) const LOTS: &[u8] = b"lots/";
+
+/// The front first.
+pub(crate) struct Lots(pub(super) Vec<Lot>);
+
+fn key(slot: &Slot) -> Vec<u8> {
+    text(LOTS, &format!("{}/{}", slot.machine_id, slot.slot))
+}
+
+pub(super) fn is_past(lot: &Lot, today: Day) -> bool {
+    Day::parse(&lot.best_before).is_some_and(|day| day < today)
+}
+
+impl Lots {
+    /// What came in without a visit has no date.
+    pub(super) fn of(state: &dyn StateRead, slot: &Slot) -> Self {
+        let kept: SlotLots = tables::read(state, &key(slot)).unwrap_or_default();
+        let (mut lots, inside) = (Self(kept.lots), slot.stock + slot.held);
+        let units = u32::try_from(slot.received - kept.received)
+            .unwrap_or(inside)
+            .min(inside);
+        lots.add(Lot {
+            units,
+            ..Lot::default()
+        });
+        lots.take(lots.units(|_| true).saturating_sub(inside), |_| true);
+        lots
+    }
+
+    pub(super) fn save(self, scope: &mut Scope<'_>, slot: &Slot) {
+        scope.put(
+            key(slot),
+            &SlotLots {
+                lots: self.0,
+                received: slot.received,
+            },
+        );
+    }
+
+    pub(super) fn units(&self, is_meant: impl Fn(&Lot) -> bool) -> u32 {
+        self.0
+            .iter()
+            .filter(|lot| is_meant(lot))
+            .map(|lot| lot.units)
+            .sum()
+    }
+
+    pub(super) fn add(&mut self, lot: Lot) {
+        match self.0.last_mut() {
+            Some(last) if last.name == lot.name && last.best_before == lot.best_before => {
+                last.units += lot.units
+            }
+            _ if lot.units > 0 => self.0.push(lot),
+            _ => {}
+        }
+    }
+
+    /// Takes from the front, and says how many were not there.
+    pub(super) fn take(&mut self, mut units: u32, is_meant: impl Fn(&Lot) -> bool) -> u32 {
+        for lot in self.0.iter_mut().filter(|lot| is_meant(lot)) {
+            let taken = lot.units.min(units);
+            lot.units -= taken;
+            units -= taken;
+        }
+        self.0.retain(|lot| lot.units > 0);
+        units
+    }
+}

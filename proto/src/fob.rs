@@ -1,0 +1,105 @@
+//! A fob as a key. Its seed is HMAC-SHA256 of the fob's number under the federation's fob key,
+//! which readers have and the ledger does not: numbers are so short that a plain hash hides nothing.
+
+use ring::hmac;
+use ring::signature::{Ed25519KeyPair, KeyPair};
+
+use crate::claim::parts;
+use crate::v1::{Fob, FobPay};
+
+/// The subject of the receipt for a wrong PIN.
+pub const WRONG_PIN: &str = "wrong-pin";
+
+/// What a reader knows of a fob that was held to it.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Tap([u8; 32]);
+
+impl std::fmt::Debug for Tap {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&short(&self.id()))
+    }
+}
+
+impl Tap {
+    /// Of the fob with this number.
+    #[must_use]
+    pub fn new(fob_key: &[u8; 32], number: u128) -> Self {
+        Self::derived(fob_key, b"dctrl/fob/1\0", &number.to_be_bytes())
+    }
+
+    fn derived(key: &[u8; 32], domain: &[u8], of: &[u8]) -> Self {
+        let tag = hmac::sign(
+            &hmac::Key::new(hmac::HMAC_SHA256, key),
+            &[domain, of].concat(),
+        );
+        Self(tag.as_ref().try_into().expect("SHA-256 has 32 bytes"))
+    }
+
+    fn pair(&self) -> Ed25519KeyPair {
+        Ed25519KeyPair::from_seed_unchecked(&self.0).expect("any 32 bytes are a seed")
+    }
+
+    /// By which the ledger knows the fob.
+    #[must_use]
+    pub fn id(&self) -> Vec<u8> {
+        self.pair().public_key().as_ref().to_vec()
+    }
+
+    /// Pays for one vend, and for no other.
+    #[must_use]
+    pub fn pay(&self, cluster: &[u8], vend_id: &str, pin: Option<&str>) -> FobPay {
+        let prove = |key: &Self| {
+            (
+                key.id(),
+                key.pair()
+                    .sign(&pay_bytes(cluster, vend_id))
+                    .as_ref()
+                    .to_vec(),
+            )
+        };
+        let pin = pin.map(|pin| Self::derived(&self.0, b"dctrl/fob-pin/1\0", pin.as_bytes()));
+        let ((fob_id, proof), (pin_key, pin_proof)) =
+            (prove(self), pin.as_ref().map(prove).unwrap_or_default());
+        FobPay {
+            vend_id: vend_id.to_owned(),
+            fob_id,
+            proof,
+            pin_key,
+            pin_proof,
+        }
+    }
+}
+
+/// What the keys of fob and PIN sign.
+#[must_use]
+pub fn pay_bytes(cluster: &[u8], vend_id: &str) -> Vec<u8> {
+    parts(b"dctrl/fob-pay/1\0", &[cluster, vend_id.as_bytes()])
+}
+
+/// As much of an id as people see.
+#[must_use]
+pub fn short(id: &[u8]) -> String {
+    hex::encode(&id[..id.len().min(4)])
+}
+
+impl Fob {
+    /// Whether its PIN was wrong too often.
+    #[must_use]
+    pub fn is_pin_blocked(&self) -> bool {
+        self.wrong_pins >= 3
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The expected id is OpenSSL's. With another one, no door would know any fob.
+    #[test]
+    fn the_id_of_a_fob_never_changes() {
+        assert_eq!(
+            hex::encode(Tap::new(&[7; 32], 12_345_678).id()),
+            "9a31e64e67d2c2845597d487c868cac1d8b756887f5e1cff498a8205e3849b23"
+        );
+    }
+}

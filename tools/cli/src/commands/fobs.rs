@@ -1,0 +1,238 @@
+//! `dctrl fobs`
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use clap::Subcommand;
+use dctrl_look::door;
+use dctrl_proto::fob::{Tap, short};
+use dctrl_proto::v1::{Fob, FobAdd, FobRevoke, FobSet, ListFobsRequest};
+use serde_json::json;
+
+use crate::context::{Context, load_identity};
+use crate::failure::Failure;
+use crate::submit::{SubmitArgs, submit_and_show};
+use crate::table::Table;
+use crate::text::{or_dash, time};
+use crate::typed::Digits;
+use crate::{clubs, typed};
+
+/// Fobs.
+#[derive(Debug, Subcommand)]
+pub enum FobsCommand {
+    /// Yours, a member's, or those that a site gave out
+    List {
+        /// [default: you]
+        member: Option<String>,
+        /// In the place of a member
+        #[arg(long, value_name = "ID", conflicts_with = "member")]
+        site: Option<String>,
+    },
+    /// Give one to a member
+    Add {
+        /// Whose it becomes
+        member: String,
+        /// With --fob-key its number: 0012345678, 188,24910 or 00:BC:61:4E. With --seen-at its id in `dctrl doors log`
+        fob: String,
+        /// Which gives it out
+        #[arg(long, value_name = "ID")]
+        site: String,
+        /// The federation's fob key
+        #[arg(long, value_name = "FILE", required_unless_present = "seen_at")]
+        fob_key: Option<PathBuf>,
+        /// The number is hexadecimal
+        #[arg(long, requires = "fob_key")]
+        hex: bool,
+        /// To whose reader it was held
+        #[arg(long, value_name = "MACHINE", conflicts_with = "fob_key")]
+        seen_at: Option<String>,
+        /// How it looks, such as blue
+        #[arg(long)]
+        label: Option<String>,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Say that one is yours, and what it may spend
+    Set {
+        /// Its id or label
+        fob: String,
+        /// Within 24 hours [default: as before]
+        #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+        day: Option<u64>,
+        /// The same with its PIN; 0 for no PIN [default: as before]
+        #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+        with_pin: Option<u64>,
+        /// Choose another PIN at a machine, with a purchase within the hour
+        #[arg(long)]
+        new_pin: bool,
+        /// Whether it pays at other sites' machines, too [default: as before]
+        #[arg(long, value_name = "BOOL")]
+        everywhere: Option<bool>,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Block one that is lost or given back
+    #[command(alias = "block")]
+    Revoke {
+        /// Its id or label
+        fob: String,
+        /// Whose it is [default: yours]
+        #[arg(long, value_name = "ID")]
+        member: Option<String>,
+        /// Or the site that gave it out
+        #[arg(long, value_name = "ID", conflicts_with = "member")]
+        site: Option<String>,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+/// Runs `dctrl fobs …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Failure> {
+    match command {
+        FobsCommand::List { member, site } => {
+            let fobs = all(context, member, site).await?;
+            context.out.show(&json!({"fobs": fobs}), |_| table(&fobs))
+        }
+        FobsCommand::Add {
+            member,
+            fob,
+            site,
+            fob_key,
+            hex,
+            seen_at,
+            label,
+            submit,
+        } => {
+            let fob_id = match fob_key {
+                Some(file) => by_number(&file, &fob, hex)?,
+                None => seen(context, seen_at.unwrap_or_default(), &fob).await?,
+            };
+            let add = FobAdd {
+                site_id: site,
+                member_id: member,
+                fob_id,
+                label: label.unwrap_or_default(),
+            };
+            submit_and_show(context, &submit, &add).await
+        }
+        FobsCommand::Set {
+            fob,
+            day,
+            with_pin,
+            everywhere,
+            new_pin,
+            submit,
+        } => {
+            let fob = only(all(context, None, None).await?, &fob)?;
+            let set = FobSet {
+                fob_id: fob.id,
+                everywhere: everywhere.unwrap_or(fob.everywhere),
+                day_sats: day.unwrap_or(fob.day_sats),
+                pin_day_sats: with_pin.unwrap_or(fob.pin_day_sats),
+                new_pin,
+            };
+            submit_and_show(context, &submit, &set).await
+        }
+        FobsCommand::Revoke {
+            fob,
+            member,
+            site,
+            submit,
+        } => {
+            let fob_id = only(all(context, member, site).await?, &fob)?.id;
+            submit_and_show(context, &submit, &FobRevoke { fob_id }).await
+        }
+    }
+}
+
+fn by_number(fob_key: &std::path::Path, text: &str, is_hex: bool) -> Result<Vec<u8>, Failure> {
+    let number = typed::fob(text, if is_hex { Digits::Hex } else { Digits::Printed });
+    let number = number.map_err(|why| Failure::usage("fob.number", why))?;
+    Ok(Tap::new(&load_identity(fob_key)?.seed(), number).id())
+}
+
+async fn seen(context: &Context, machine_id: String, name: &str) -> Result<Vec<u8>, Failure> {
+    let passages = super::doors::passages(context, machine_id, 0)
+        .await?
+        .reply
+        .passages;
+    let ids: BTreeSet<Vec<u8>> = passages.into_iter().map(|one| one.fob_id).collect();
+    Ok(only(
+        ids.into_iter()
+            .map(|id| Fob {
+                id,
+                ..Fob::default()
+            })
+            .collect(),
+        name,
+    )?
+    .id)
+}
+
+/// The one that is not blocked and has this label, or whose id begins so.
+fn only(mut fobs: Vec<Fob>, name: &str) -> Result<Fob, Failure> {
+    let name = name.trim().to_lowercase();
+    let is_id = |fob: &Fob| name.len() >= 8 && hex::encode(&fob.id).starts_with(&name);
+    fobs.retain(|fob| {
+        !fob.revoked && !name.is_empty() && (is_id(fob) || fob.label.to_lowercase() == name)
+    });
+    if fobs.len() > 1 {
+        return Err(Failure::usage(
+            "fob.name",
+            "several fobs are called so: name one by its id",
+        ));
+    }
+    fobs.pop()
+        .ok_or_else(|| Failure::not_found("fob", "No such fob is there, or it is blocked already."))
+}
+
+pub(super) async fn all(
+    context: &Context,
+    member: Option<String>,
+    site: Option<String>,
+) -> Result<Vec<Fob>, Failure> {
+    let (mut request, mut all) = (ListFobsRequest::default(), Vec::new());
+    match site {
+        Some(id) => request.site_id = id,
+        None => request.member_id = clubs::id_or_own(context, member).await?,
+    }
+    for _ in 0..super::SEARCH_PAGES_MAX {
+        let page = context
+            .nodes
+            .query(async |mut client| client.list_fobs(request.clone()).await)
+            .await?
+            .reply;
+        all.extend(page.fobs);
+        if page.next.is_empty() {
+            break;
+        }
+        request.after = page.next;
+    }
+    Ok(all)
+}
+
+fn table(fobs: &[Fob]) -> String {
+    let mut table = Table::new(&["FOB", "MEMBER", "LABEL", "LAST AT A DOOR", "WHAT IT CAN DO"]);
+    for fob in fobs {
+        let last = fob
+            .last
+            .as_ref()
+            .map(|last| format!("{} {}", time(last.time_ms), door::passage(last)))
+            .unwrap_or_default();
+        table.row([
+            short(&fob.id),
+            fob.member_id.clone(),
+            or_dash(&fob.label).to_owned(),
+            or_dash(&last).to_owned(),
+            door::fob(fob),
+        ]);
+    }
+    table.to_string()
+}

@@ -1,0 +1,222 @@
+//! `dctrl stock`
+
+use clap::{Args, Subcommand};
+use dctrl_look::stock;
+use dctrl_proto::currency::decimals;
+use dctrl_proto::v1::{CashCount, GetPickListRequest, PickList, RouteSet, SlotVisit};
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::submit::{SubmitArgs, submit_and_show};
+use crate::table::Table;
+use crate::text::{or_dash, time};
+use crate::{sheets, typed};
+
+/// Restocking.
+#[derive(Debug, Subcommand)]
+pub enum StockCommand {
+    /// What to take along, and where it goes
+    Pick {
+        /// [default: all machines that you fill]
+        route: Option<String>,
+    },
+    /// A machine's lots, and its last counts
+    Show {
+        /// The machine
+        machine_id: String,
+    },
+    /// Say which machines are filled on one round
+    Route {
+        /// Such as monday
+        id: String,
+        /// In the order of the round
+        #[arg(value_delimiter = ',', required_unless_present = "remove")]
+        machine_ids: Vec<String>,
+        /// Remove the route
+        #[arg(long, conflicts_with = "machine_ids")]
+        remove: bool,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Count a slot, take out what is spoilt, and fill it
+    Visit(VisitArgs),
+    /// Count the coins and notes in a machine
+    Cash(CashArgs),
+}
+
+/// What was found and done.
+#[derive(Args, Debug)]
+pub struct VisitArgs {
+    /// The machine
+    machine_id: String,
+    /// The slot
+    slot: String,
+    /// All that was in it before
+    #[arg(long, value_name = "UNITS")]
+    counted: Option<u32>,
+    /// Taken out: first what is past its date
+    #[arg(long, value_name = "UNITS", default_value = "0")]
+    discarded: u32,
+    /// Put in
+    #[arg(long, value_name = "UNITS", default_value = "0")]
+    added: u32,
+    /// Of what was put in
+    #[arg(long, requires = "added")]
+    lot: Option<String>,
+    /// Of what was put in
+    #[arg(long, value_name = "DAY", requires = "added", value_parser = sheets::day)]
+    best_before: Option<String>,
+    /// Why some are missing, too many or spoilt
+    #[arg(long)]
+    reason: Option<String>,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// What was found and left.
+#[derive(Args, Debug)]
+pub struct CashArgs {
+    /// The machine
+    machine_id: String,
+    /// Such as EUR
+    currency: String,
+    /// All that was in it, such as 42.50
+    #[arg(long, value_name = "AMOUNT")]
+    counted: String,
+    /// What is in it afterwards
+    #[arg(long, value_name = "AMOUNT")]
+    left: String,
+    /// Why it is not what `dctrl machines list` says, or what became of change that was owed
+    #[arg(long)]
+    reason: Option<String>,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// Runs `dctrl stock …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: StockCommand) -> Result<(), Failure> {
+    match command {
+        StockCommand::Pick { route } => {
+            show(context, route.unwrap_or_default(), String::new(), to_bring).await
+        }
+        StockCommand::Show { machine_id } => show(context, String::new(), machine_id, inside).await,
+        StockCommand::Route {
+            id,
+            machine_ids,
+            submit,
+            ..
+        } => submit_and_show(context, &submit, &RouteSet { id, machine_ids }).await,
+        StockCommand::Visit(args) => {
+            let visit = SlotVisit {
+                machine_id: args.machine_id,
+                slot: args.slot,
+                expected: None,
+                counted: args.counted,
+                discarded: args.discarded,
+                added: args.added,
+                lot: args.lot.unwrap_or_default(),
+                best_before: args.best_before.unwrap_or_default(),
+                reason: args.reason.unwrap_or_default(),
+            };
+            submit_and_show(context, &args.submit, &visit).await
+        }
+        StockCommand::Cash(args) => {
+            let currency = args.currency.trim().to_uppercase();
+            let units = |text| {
+                let units = typed::amount(&currency, decimals(&currency), text).and_then(|units| {
+                    u32::try_from(units).map_err(|_| "that is more than a machine holds".to_owned())
+                });
+                units.map_err(|why| Failure::usage("cash.amount", why))
+            };
+            let count = CashCount {
+                counted: units(&args.counted)?,
+                left: units(&args.left)?,
+                machine_id: args.machine_id,
+                currency,
+                reason: args.reason.unwrap_or_default(),
+            };
+            submit_and_show(context, &args.submit, &count).await
+        }
+    }
+}
+
+async fn show(
+    context: &mut Context,
+    route_id: String,
+    machine_id: String,
+    human: fn(&PickList) -> String,
+) -> Result<(), Failure> {
+    let request = GetPickListRequest {
+        route_id,
+        machine_id,
+    };
+    let answer = context
+        .nodes
+        .query(async |mut client| client.get_pick_list(request.clone()).await)
+        .await?;
+    context.out.answer(&answer, human)
+}
+
+fn to_bring(list: &PickList) -> String {
+    let mut totals = Table::new(&[">TAKE", "PRODUCT"]);
+    for (name, units) in list.totals() {
+        totals.row([units.to_string(), name.to_owned()]);
+    }
+    let mut slots = Table::new(&["MACHINE", "SLOT", "PRODUCT", ">PAST DATE", ">PUT IN"]);
+    for one in list
+        .stops
+        .iter()
+        .flat_map(|stop| &stop.slots)
+        .filter(|one| one.bring > 0)
+    {
+        let slot = one.slot.clone().unwrap_or_default();
+        slots.row([
+            slot.machine_id,
+            slot.slot,
+            one.product_name.clone(),
+            one.expired.to_string(),
+            one.bring.to_string(),
+        ]);
+    }
+    let routes: Vec<&str> = list.routes.iter().map(|route| route.id.as_str()).collect();
+    let more = if list.more {
+        "not all machines fit on one list: name a route\n"
+    } else {
+        ""
+    };
+    format!(
+        "{totals}\n{slots}routes: {}\n{more}",
+        or_dash(&routes.join(", "))
+    )
+}
+
+fn inside(list: &PickList) -> String {
+    let (mut lots, mut visits) = (
+        Table::new(&["SLOT", "PRODUCT", "FROM THE FRONT"]),
+        Table::new(&["TIME", "WHO", "SLOT", "WHAT"]),
+    );
+    for stop in &list.stops {
+        for one in &stop.slots {
+            let all: Vec<String> = one.lots.iter().map(stock::lot).collect();
+            lots.row([
+                one.slot.clone().unwrap_or_default().slot,
+                one.product_name.clone(),
+                or_dash(&all.join("; ")).to_owned(),
+            ]);
+        }
+        for one in &stop.visits {
+            let said = one.said.clone().unwrap_or_default();
+            visits.row([
+                time(one.time_ms),
+                one.member_id.clone(),
+                said.slot.clone(),
+                stock::visit(&said),
+            ]);
+        }
+    }
+    format!("{lots}\n{visits}")
+}
