@@ -110,8 +110,8 @@ impl Agent {
         let slots = config.slots(&genesis)?;
         let identity = Arc::new(Identity::load(&config.key)?);
 
-        // Safe lines first: whatever was left on before is switched off now.
         let (to_events, events) = sync_channel(EVENTS_MAX);
+        // Safe lines first: whatever was left on before is switched off now.
         let own = at_rest(config, &slots)?;
         dctrl_crash::point("agent.after_safe_state");
         let (journal, durable) = Journal::open(&config.journal, config.journal_bytes_max)?;
