@@ -36,7 +36,7 @@ impl Devices {
         fs::create_dir_all("/config/gpio-sim/machine/bank")?;
         write(
             "/config/gpio-sim/machine/bank/num_lines",
-            &LINE_COUNT.to_string(),
+            LINE_COUNT.to_string(),
         )?;
         write(LIVE, "1")?;
         write("/tracing/trace_clock", "mono")?;
