@@ -37,6 +37,12 @@ impl Day {
         )
     }
 
+    /// The same day so many months later, or the last of that month.
+    #[must_use]
+    pub fn plus_months(self, months: impl Into<i64>) -> Self {
+        Self(self.0.saturating_add(Span::new().months(months.into())))
+    }
+
     /// Days from here to there.
     #[must_use]
     pub fn until(self, other: Self) -> i64 {

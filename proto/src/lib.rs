@@ -7,7 +7,8 @@
 //! ([`order`], [`proposal`], [`receipt`]), what a new key signs ([`member_key`]), how many decimals a currency has
 //! ([`currency`]), by which number of rules a federation works ([`rules`]), how decimal numbers
 //! are read ([`decimal`]), what the roles at a [`site`] permit, when a club's days begin
-//! ([`calendar`]), what a [`mail`] may say, how a [`fob`] proves itself, whom a [`door`] lists, and
+//! ([`calendar`]), what a [`mail`] may say, how a [`fob`] proves itself, whom a [`door`] lists, what
+//! the parties of a [`contract`] sign, how a device keeps a list of each [`promise`], and
 //! how messages look in JSON.
 //!
 //! Deliberately absent: any decision. Nothing here verifies a signature or
@@ -18,6 +19,8 @@ pub mod action;
 pub mod bearer;
 pub mod calendar;
 pub mod claim;
+pub mod contract;
+mod cost;
 pub mod currency;
 pub mod decimal;
 pub mod door;
@@ -31,6 +34,7 @@ pub mod member_key;
 pub mod order;
 mod payload;
 mod person;
+pub mod promise;
 pub mod proposal;
 pub mod receipt;
 #[cfg(feature = "rpc")]

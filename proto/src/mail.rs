@@ -55,7 +55,10 @@ impl MailKind {
     /// Whether nobody can opt out of it.
     #[must_use]
     pub fn is_essential(self) -> bool {
-        !matches!(self, Self::Reminder | Self::Receipt | Self::News)
+        !matches!(
+            self,
+            Self::Reminder | Self::Receipt | Self::News | Self::Promise
+        )
     }
 
     /// Whether it is about an invoice. A club can give these its own words.

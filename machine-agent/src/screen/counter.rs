@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use dctrl_look::goods::Good;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Machine, Product, Rate, Slot};
+use dctrl_proto::v1::{Machine, Product, Rate, Slot, Vend};
 
 /// Goods of one machine.
 #[derive(Debug, Default)]
@@ -79,14 +79,21 @@ impl Counter {
                 (_, false) => "Out of order",
                 _ => "",
             };
-            Good::new(&slot.slot, product, &rates, has_picture).but(missing)
+            Good::new(&slot.slot, &slot.offers(product), &rates, has_picture).but(missing)
         };
         self.slots.values().map(good).collect()
     }
 
-    /// The product with this id, as it is sold now.
-    pub(super) fn product(&self, id: &str) -> Product {
-        self.products.get(id).cloned().unwrap_or_default()
+    /// A vend's product, as it is sold from its slot now.
+    pub(super) fn product(&self, vend: &Vend) -> Product {
+        let posted = self
+            .slots
+            .get(&vend.slot)
+            .and_then(|slot| slot.price.as_ref());
+        self.products
+            .get(&vend.product_id)
+            .map(|product| product.at(posted))
+            .unwrap_or_default()
     }
 }
 

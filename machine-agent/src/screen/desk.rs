@@ -331,7 +331,7 @@ impl Desk {
                 if let Some((prompt, digits)) = inside.ways.pad.prompt() {
                     let what = format!(
                         "{} for {}",
-                        inside.counter.product(&purchase.vend.product_id).name,
+                        inside.counter.product(&purchase.vend).name,
                         dctrl_look::money::sats(purchase.vend.price_sats)
                     );
                     return Scene::Pin {
@@ -346,7 +346,7 @@ impl Desk {
                 }
                 return Scene::Buying(Box::new(Sale {
                     stage,
-                    product: inside.counter.product(&purchase.vend.product_id),
+                    product: inside.counter.product(&purchase.vend),
                     vend: purchase.vend.clone(),
                     code: purchase.claim.text().to_owned(),
                     time_ms: now.time_ms,

@@ -25,6 +25,9 @@ pub enum ReadError {
     /// As above, for protobuf.
     #[error("what is stored cannot be decoded")]
     Message(#[from] prost::DecodeError),
+    /// The temporary file of the search cannot be used.
+    #[error("the index cannot be used")]
+    Index(#[from] rusqlite::Error),
 }
 
 /// Runs `read` on a snapshot, on a thread that may block.

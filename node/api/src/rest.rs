@@ -11,7 +11,7 @@ mod actions;
 pub(crate) mod drafts;
 mod events;
 pub mod openapi;
-mod parameters;
+pub(crate) mod parameters;
 mod problem;
 mod reads;
 mod tag;

@@ -1,5 +1,7 @@
 //! The service of `node.proto`, a method each.
 
+mod actions;
+mod agreements;
 mod clubs;
 mod reading;
 
@@ -10,34 +12,29 @@ use dctrl_ledger::{
     audience::{self, Reader},
     facts, query,
 };
-use dctrl_proto::{
-    action::{ACTION_BYTES_MAX, action_id},
-    v1::{
-        ActionBody, Balances, BlockReply, BusFrame, CallerReply, ClubReply, DagReply, FactsReply,
-        FobList, FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest,
-        GetBlockRequest, GetCallerRequest, GetClubRequest, GetDagRequest, GetFacts,
-        GetGenesisRequest, GetMembershipRequest, GetPayoutRequest, GetPickListRequest,
-        GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest,
-        Invitation, JournalList, ListFobsRequest, ListMembershipsRequest, ListNodesRequest,
-        ListPassagesRequest, ListRequest, MachineList, MemberList, MembershipList, MembershipReply,
-        NodeList, PassageList, PaymentList, PayoutInputs, PayoutList, PayoutReply, PickList,
-        ProductList, RefundList, Report, RosterChain, RosterList, SignedAction, Stage,
-        Status as NodeStatus, SubmitReply, SubmitRequest, TabList, TabReply, VendList, VendReply,
-        dctrl_server::Dctrl,
-    },
+use dctrl_proto::v1::{
+    Balances, BlockReply, BusFrame, CallerReply, ClubReply, ContractList, ContractReply, DagReply,
+    FactsReply, FobList, FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest,
+    GetBlockRequest, GetCallerRequest, GetClubRequest, GetContractRequest, GetDagRequest, GetFacts,
+    GetGenesisRequest, GetInventoryRequest, GetMembershipRequest, GetPayoutRequest,
+    GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetReportRequest,
+    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, Inventory, Invitation,
+    JournalList, ListContractsRequest, ListFobsRequest, ListMembershipsRequest,
+    ListMessagesRequest, ListNodesRequest, ListPassagesRequest, ListPromiseListsRequest,
+    ListRequest, MachineList, MemberList, MembershipList, MembershipReply, MessageList, NodeList,
+    PassageList, PaymentList, PayoutInputs, PayoutList, PayoutReply, PickList, Prices, ProductList,
+    ProductReply, PromiseChanges, PromiseLists, RefundList, Report, RosterChain, RosterList,
+    SearchReply, SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest, TabList,
+    TabReply, VendList, VendReply, dctrl_server::Dctrl,
 };
-use prost::Message;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
+use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore, watch};
 use tokio_stream::Stream;
 use tonic::{Request, Response, Status};
 
 use crate::{
-    Gateway, acknowledge::Question, asker::Asker, block, dag, follow, inputs, limits, lists, money,
-    page::Page, refusal, rest::drafts::Drafts, stage, status,
+    Gateway, asker::Asker, block, dag, follow, inputs, limits, lists, money, page::Page, refusal,
+    rest::drafts::Drafts, search::Finder, status,
 };
-
-/// The rule that refuses an action behind its expiry.
-const EXPIRED: &str = "action.expired";
 
 /// The scope of what tells of all topics, as the books do.
 const EVERYTHING: &str = "";
@@ -58,6 +55,7 @@ pub struct Service {
     reports: Arc<Semaphore>,
     streams: Room,
     drafts: Drafts,
+    finder: Arc<Mutex<Option<Finder>>>,
 }
 
 impl Service {
@@ -75,6 +73,7 @@ impl Service {
             reports: Arc::new(Semaphore::new(1)),
             streams: Room::new(limits::FOLLOWERS_MAX, limits::FOLLOWERS_EACH_MAX),
             drafts: Drafts::default(),
+            finder: Arc::default(),
         }
     }
 
@@ -122,70 +121,11 @@ impl Service {
 #[tonic::async_trait]
 impl Dctrl for Service {
     async fn submit(&self, request: Request<SubmitRequest>) -> Answer<SubmitReply> {
-        let request = request.into_inner();
-        let wanted = stage::wanted(request.wait_for)?;
-        let patience = stage::patience(request.timeout_ms)?;
-        let action = request.action.ok_or_else(|| {
-            refusal::invalid(
-                "submit.action",
-                "action",
-                "There is no action in the request.",
-            )
-        })?;
-        if action.encoded_len() > ACTION_BYTES_MAX {
-            let message = format!("An action has at most {ACTION_BYTES_MAX} bytes.");
-            return Err(refusal::invalid("action.size", "action", message));
-        }
-        let question = question(&action, request.prove);
-        let _waiter = self.waiter()?;
-        let submit = Arc::clone(&self.gateway.submit);
-        let submitted = tokio::task::spawn_blocking(move || submit(action))
-            .await
-            .map_err(|_| Status::internal("the submission was cut off"))?;
-        // What came too late has an end too, which the ledger's time tells.
-        let (wanted, refused) = match submitted {
-            Ok(_) => (wanted, None),
-            Err(refused) if refused.rule == EXPIRED => (Stage::Final, Some(refused)),
-            Err(refused) => return Err(refusal::status(&refused)),
-        };
-        let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, patience);
-        match (reached.await?, refused) {
-            (Some(reached), _) if reached.stage() >= wanted => Ok(Response::new(reached)),
-            (_, Some(refused)) => Err(refusal::status(&refused)),
-            (reached, None) => {
-                // It was taken a moment ago, whatever has become of it since.
-                let reached = reached.unwrap_or_else(|| received(&question));
-                if reached.stage() >= wanted {
-                    Ok(Response::new(reached))
-                } else {
-                    Err(stage::too_late(wanted, &reached, patience))
-                }
-            }
-        }
+        self.hand_in(request.into_inner()).await
     }
 
     async fn get_action(&self, request: Request<GetActionRequest>) -> Answer<SubmitReply> {
-        let request = request.into_inner();
-        let question = Question::try_from(&request).map_err(|refused| refusal::status(&refused))?;
-        let wanted = stage::wanted(request.wait_for)?;
-        let patience = stage::patience(request.timeout_ms)?;
-        let _waiter = self.waiter()?;
-        // An action that is not ordered here may still be on its way from another node.
-        let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, patience);
-        match reached.await? {
-            None => {
-                let message = "This node does not know such an action.";
-                Err(refusal::status(&refusal::not_found(
-                    "action.id",
-                    "action_id",
-                    message,
-                )))
-            }
-            Some(reached) if reached.stage() < wanted => {
-                Err(stage::too_late(wanted, &reached, patience))
-            }
-            Some(reached) => Ok(Response::new(reached)),
-        }
+        self.how_far(request.into_inner()).await
     }
 
     async fn get_status(&self, request: Request<GetStatusRequest>) -> Answer<NodeStatus> {
@@ -362,6 +302,49 @@ impl Dctrl for Service {
         self.report(request).await
     }
 
+    async fn get_contract(&self, request: Request<GetContractRequest>) -> Answer<ContractReply> {
+        self.contract(request).await
+    }
+
+    async fn list_contracts(&self, request: Request<ListContractsRequest>) -> Answer<ContractList> {
+        self.contracts(request).await
+    }
+
+    async fn list_promise_lists(
+        &self,
+        request: Request<ListPromiseListsRequest>,
+    ) -> Answer<PromiseLists> {
+        self.query("list.*", request, query::promise_lists).await
+    }
+
+    async fn get_promises(&self, request: Request<GetPromisesRequest>) -> Answer<PromiseChanges> {
+        self.query("promise.*", request, query::promises).await
+    }
+
+    async fn get_inventory(&self, request: Request<GetInventoryRequest>) -> Answer<Inventory> {
+        self.query(EVERYTHING, request, query::inventory).await
+    }
+
+    async fn get_prices(&self, request: Request<GetPricesRequest>) -> Answer<Prices> {
+        self.query("prices", request, |state, reader, asked| {
+            query::prices(state, reader, asked, lists::now_ms())
+        })
+        .await
+    }
+
+    async fn get_product(&self, request: Request<GetProductRequest>) -> Answer<ProductReply> {
+        self.read(move |snapshot| Ok(query::product(snapshot, &request.get_ref().id)?))
+            .await
+    }
+
+    async fn list_messages(&self, request: Request<ListMessagesRequest>) -> Answer<MessageList> {
+        self.query("message.*", request, query::messages).await
+    }
+
+    async fn search(&self, request: Request<SearchRequest>) -> Answer<SearchReply> {
+        self.found(request).await
+    }
+
     async fn list_uncertain(&self, request: Request<ListRequest>) -> Answer<VendList> {
         self.list_people("vend.*", request, money::uncertain).await
     }
@@ -466,24 +449,5 @@ impl Dctrl for Service {
         let (gateway, stopped) = (&self.gateway, &self.stopped);
         let frames = follow::follow(gateway, stopped, &self.followers, asker, reader, request)?;
         Ok(Response::new(Box::pin(frames)))
-    }
-}
-
-/// What the action says of itself.
-fn question(action: &SignedAction, prove: bool) -> Question {
-    let body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
-    Question {
-        id: action_id(action),
-        expires_at_ms: body.expires_at_ms,
-        name: body.name,
-        prove,
-    }
-}
-
-fn received(question: &Question) -> SubmitReply {
-    SubmitReply {
-        action_id: question.id.to_vec(),
-        stage: Stage::Received.into(),
-        ..SubmitReply::default()
     }
 }

@@ -47,6 +47,10 @@ pub(crate) const REFUNDS: &str = "liability:refund:";
 pub(crate) const SHARES: &str = "liability:share:";
 /// Reserved for payouts and their fees, by payout.
 pub(crate) const RESERVED: &str = "liability:payout:";
+/// What a site has for rewards, by site.
+pub(crate) const BUDGETS: &str = "liability:budget:";
+/// The text of an entry that pays for a chore. Its reference is who has done it.
+pub(crate) const REWARD: &str = "reward for a chore";
 /// All that is owed begins so.
 pub(crate) const LIABILITIES: &str = "liability:";
 /// Earned by dispensing.
@@ -92,6 +96,15 @@ pub(crate) fn refund(id: &str) -> String {
 /// A member's share of the sales, which no payout has paid yet.
 pub(crate) fn share(member_id: &str) -> String {
     format!("{SHARES}{member_id}")
+}
+
+/// What a site has for rewards.
+pub(crate) fn budget(site_id: &str) -> String {
+    format!("{BUDGETS}{site_id}")
+}
+
+pub(crate) fn budget_sats(state: &dyn StateRead, site_id: &str) -> u64 {
+    balance_sats(state, &budget(site_id)).unsigned_abs()
 }
 
 /// The account with this name; one that nobody has touched is empty.

@@ -69,10 +69,7 @@ fn owe(scope: &mut Scope<'_>, machine_id: &str, currency: &str, amount: u64, is_
 fn taker(state: &dyn StateRead, machine_id: &str, moved: &CashMoved) -> Option<(Vend, VendCash)> {
     let vend = vends::find(state, &moved.vend_id).ok()?;
     let cash = vend.cash.clone().or_else(|| {
-        let price = cash_price(
-            &catalogue::product(state, &vend.product_id)?,
-            &moved.currency,
-        )?;
+        let price = cash_price(&catalogue::offered(state, &vend)?, &moved.currency)?;
         Some(VendCash {
             currency: moved.currency.clone(),
             price,

@@ -14,7 +14,7 @@ pub(crate) mod stock;
 
 pub(crate) use actions::set_slot::{CAPACITY_MAX, SLOTS_PER_MACHINE_MAX};
 
-use dctrl_proto::v1::{Genesis, Product, ProductSet, Refusal, Slot, SlotRestock, SlotSet};
+use dctrl_proto::v1::{Genesis, Product, ProductSet, Refusal, Slot, SlotRestock, SlotSet, Vend};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
@@ -24,7 +24,7 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use actions::set_product::check_product;
-pub(crate) use actions::set_product::{next_version, save_product};
+pub(crate) use actions::set_product::{check_price, next_version, save_product};
 
 pub(crate) static FEATURE: Feature = Feature {
     tables: &[keys::TABLES],
@@ -44,6 +44,12 @@ pub(crate) static FEATURE: Feature = Feature {
 /// The product with this id.
 pub(crate) fn product(state: &dyn StateRead, id: &str) -> Option<Product> {
     tables::read(state, &keys::product(id))
+}
+
+/// What a vend is for, at the price that everybody pays from its slot now.
+pub(crate) fn offered(state: &dyn StateRead, vend: &Vend) -> Option<Product> {
+    let slot = slot(state, &vend.machine_id, &vend.slot).ok()?;
+    Some(slot.offers(&product(state, &vend.product_id)?))
 }
 
 /// The slot of a machine.

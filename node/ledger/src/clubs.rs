@@ -6,10 +6,12 @@ mod actions {
     pub(super) mod enrol;
     pub(super) mod set;
 }
+pub(crate) mod contracted;
 mod facts;
 pub(crate) mod query;
 mod terms;
 
+use dctrl_proto::calendar::Zone;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Club, ClubSet, Membership, MembershipApply, MembershipEnd, MembershipSet, Refusal, Standing,
@@ -23,7 +25,7 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::sites::{people, rights};
-use crate::{StateRead, persons, reports};
+use crate::{StateRead, persons, reports, sites};
 
 const CLUBS: &[u8] = b"club/";
 pub(crate) const MEMBERSHIPS: &[u8] = b"membership/";
@@ -102,25 +104,24 @@ pub(crate) fn site_of(state: &dyn StateRead, member_id: &str) -> String {
     membership(state, member_id).map_or_else(|_| people::home(state, member_id), |one| one.site_id)
 }
 
-/// For what members do for themselves, and the people's staff for others. A key that is not for
-/// the desk would else get through as a member's.
+/// For what members do for themselves, and the people's staff for others.
 pub(crate) fn require_staff(
     state: &dyn StateRead,
     caller: &Caller,
     member_id: &str,
 ) -> Result<(), Refusal> {
-    rights::require_permission(
+    rights::require_at_desk(
         state,
         caller,
         &site_of(state, member_id),
         Permission::People,
-    )?;
-    ensure(caller.is_at_desk(), || {
-        denied(
-            "key.limited",
-            "This key is not for the desk: sign with another one.",
-        )
-    })
+    )
+}
+
+/// The clocks of the nearest club at or above a site, or UTC.
+pub(crate) fn zone(state: &dyn StateRead, site_id: &str) -> Zone {
+    let club = sites::lineage(state, site_id).find_map(|site| find(state, &site.id));
+    club.map(|club| club.clocks()).unwrap_or_default()
 }
 
 /// A member's record as it is at this club, or as it would begin there.

@@ -7,6 +7,7 @@ pub(crate) mod address;
 pub mod audience;
 pub mod audit;
 pub(crate) mod caller;
+pub mod circles;
 pub(crate) mod deadlines;
 pub(crate) mod decided;
 pub(crate) mod digest;

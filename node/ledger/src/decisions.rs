@@ -20,7 +20,7 @@ mod effect;
 mod facts;
 pub(crate) mod keys;
 mod open;
-mod operators;
+pub(crate) mod operators;
 pub(crate) mod query;
 mod settle;
 

@@ -16,11 +16,13 @@
 
 mod core;
 
+mod assets;
 mod books;
 mod cash;
 mod catalogue;
 mod clubs;
 mod conditions;
+mod contracts;
 mod decisions;
 mod doors;
 mod dues;
@@ -30,11 +32,14 @@ mod lightning;
 mod machines;
 mod mail;
 mod members;
+mod messages;
 mod nodes;
 mod payments;
 mod payouts;
 mod persons;
+mod price_lists;
 mod prices;
+mod promises;
 mod reports;
 mod restocking;
 mod sites;
@@ -44,19 +49,20 @@ mod vends;
 
 pub mod query;
 
+pub use contracts::verify::verify_contract;
 pub use core::digest::StateDigest;
 pub use core::envelope::EXPIRY_AHEAD_MS_MAX;
 pub use core::execute::{admit, admit_all, apply, apply_with};
 pub use core::genesis::genesis;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
-pub use core::{audience, audit, facts, receipts};
+pub use core::{audience, audit, circles, facts, receipts};
 
 use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
-static FEATURES: [&core::feature::Feature; 25] = [
+static FEATURES: [&core::feature::Feature; 30] = [
     &books::FEATURE,
     &prices::FEATURE,
     &payments::FEATURE,
@@ -74,7 +80,9 @@ static FEATURES: [&core::feature::Feature; 25] = [
     &lightning::FEATURE,
     &persons::FEATURE,
     &clubs::FEATURE,
+    &contracts::FEATURE,
     &dues::FEATURE,
+    &price_lists::FEATURE,
     &mail::FEATURE,
     &reports::FEATURE,
     &conditions::FEATURE,
@@ -82,6 +90,9 @@ static FEATURES: [&core::feature::Feature; 25] = [
     &fobs::FEATURE,
     &doors::FEATURE,
     &restocking::FEATURE,
+    &promises::FEATURE,
+    &assets::FEATURE,
+    &messages::FEATURE,
 ];
 
 /// What all keys begin with.

@@ -65,7 +65,6 @@ pub(crate) use rules::{
     check_rules, most, require_approver, require_consolidation, require_own, require_proposal,
     require_room, rules, take_day,
 };
-pub(crate) use shares::leave as leave_shares;
 pub(crate) use sign::{complete, signers};
 pub(crate) use source::{Source, of as source};
 pub(crate) use standing::list_changed;

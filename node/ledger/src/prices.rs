@@ -3,6 +3,7 @@
 mod actions {
     pub(super) mod observe;
 }
+pub(crate) mod costs;
 pub(crate) mod facts;
 pub(crate) mod keys;
 pub(crate) mod query;

@@ -131,11 +131,12 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
         ReportKind::Stock => return refuse("Stock belongs to no group."),
         ReportKind::Cash if request.group.is_empty() => cash::of_machines,
         ReportKind::Cash => return refuse("Cash belongs to no group."),
+        ReportKind::Chores => money::chores,
         ReportKind::Settlement if is_whole => money::settlement,
         ReportKind::Settlement => return refuse("Settlement is of the whole federation."),
         ReportKind::Unspecified => {
             return refuse(
-                "Name income, members, balances, aging, groups, stock, cash or settlement.",
+                "Name income, members, balances, aging, groups, stock, cash, chores or settlement.",
             );
         }
     };

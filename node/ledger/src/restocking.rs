@@ -1,19 +1,21 @@
-//! Restocking: routes, counts, and lots with their dates.
+//! Restocking: routes, counts, lots with their dates, and goods on their way.
 
 mod actions {
     pub(super) mod route;
+    pub(super) mod send;
     pub(super) mod visit;
 }
 mod lots;
 pub(crate) mod query;
+pub(crate) mod shipments;
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{RouteSet, SlotVisit};
+use dctrl_proto::v1::{RouteSet, SlotVisit, StockReceive, StockSend};
 
 use crate::core::feature::Feature;
 use crate::core::registry::action;
 use crate::core::ring::Ring;
-use crate::{StateRead, clubs, sites};
+use crate::{StateRead, clubs};
 
 const ROUTES: &[u8] = b"route/";
 const VISITS: Ring = Ring {
@@ -22,15 +24,17 @@ const VISITS: Ring = Ring {
 };
 
 pub(crate) static FEATURE: Feature = Feature {
-    tables: &[&[ROUTES, VISITS.table, lots::LOTS]],
-    actions: &[action::<RouteSet>(), action::<SlotVisit>()],
+    tables: &[&[ROUTES, VISITS.table, lots::LOTS, shipments::TABLE]],
+    actions: &[
+        action::<RouteSet>(),
+        action::<SlotVisit>(),
+        action::<StockReceive>(),
+        action::<StockSend>(),
+    ],
+    facts: &[shipments::SHIPMENTS],
     ..Feature::NONE
 };
 
-/// By the clocks of the nearest club, or in UTC.
 fn today(state: &dyn StateRead, site_id: &str, time_ms: u64) -> Day {
-    let club = sites::lineage(state, site_id).find_map(|site| clubs::find(state, &site.id));
-    club.map(|club| club.clocks())
-        .unwrap_or_default()
-        .day(time_ms)
+    clubs::zone(state, site_id).day(time_ms)
 }

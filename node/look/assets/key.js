@@ -1,12 +1,10 @@
-"use strict";
-
 // The server makes pages for members as it makes all others, for whoever shows a key. This
 // script makes the key, which never leaves this browser, shows it with each request, and signs
 // what a form asks for.
 
-const held = /** @type {HTMLElement} */ (document.querySelector("main"));
+export const held = /** @type {HTMLElement} */ (document.querySelector("main"));
 /** The federation: its identity in hexadecimal. */
-const cluster = held.dataset.cluster ?? "";
+export const cluster = held.dataset.cluster ?? "";
 
 /** Milliseconds after which the page is looked at again, while something is going on. */
 const LOOK_AGAIN = 3000;
@@ -120,7 +118,7 @@ async function token(pair) {
  * @param {string} at
  * @param {RequestInit} [how]
  */
-async function ask(at, how = {}) {
+export async function ask(at, how = {}) {
   const authorization = `Bearer ${await token(await own())}`;
   const answer = await fetch(at, { ...how, headers: { ...how.headers, authorization } });
   const date = Date.parse(answer.headers.get("date") ?? "");
@@ -129,7 +127,13 @@ async function ask(at, how = {}) {
 }
 
 /** What the server has refused, so that it has not happened. */
-class Refused extends Error {}
+export class Refused extends Error {
+  /** @param {{detail: string, rule?: string}} problem */
+  constructor(problem) {
+    super(problem.detail);
+    this.rule = problem.rule ?? "";
+  }
+}
 
 /**
  * @param {string} at
@@ -141,27 +145,29 @@ async function post(at, body, more = {}) {
   const answer = await ask(at, { method: "POST", headers, body: JSON.stringify(body) });
   const said = await answer.json().catch(() => ({ detail: "The answer cannot be read." }));
   if (answer.ok) return said;
-  throw answer.status < 500 ? new Refused(said.detail) : new Error(said.detail);
+  throw answer.status < 500 ? new Refused(said) : new Error(said.detail);
 }
 
 /** What the page showed last. */
 let last = "";
 
 /** Shows the page as it is for us. */
-async function show() {
+export async function show() {
   const answer = await ask(location.href, { headers: { accept: "text/html" } });
   if (answer.redirected) history.replaceState(null, "", answer.url);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   const fresh = page.querySelector("main");
-  if (!fresh || fresh.innerHTML === last) return;
+  if (!fresh) throw new TypeError("The page does not answer. Try again in a little while.");
+  if (fresh.innerHTML === last) return;
   last = fresh.innerHTML;
   held.replaceChildren(...fresh.childNodes);
   document.title = page.title;
+  held.dispatchEvent(new Event("shown"));
 }
 
 /** Whether somebody is typing or reading, whom a new page would disturb. */
 function isTyping() {
-  return document.activeElement?.matches("input, select") ||
+  return document.activeElement?.matches("input, select, textarea") ||
     document.querySelector("[data-busy], [data-still]");
 }
 
@@ -174,7 +180,7 @@ async function watch() {
  * @param {HTMLFormElement} form
  * @param {string} name of a field
  */
-function named(form, name) {
+export function named(form, name) {
   return String(new FormData(form).get(name) ?? "").trim();
 }
 
@@ -182,7 +188,7 @@ function named(form, name) {
  * What a form says: its fixed part, and each field at its path.
  * @param {HTMLFormElement} form
  */
-function payload(form) {
+export function payload(form) {
   const body = JSON.parse(named(form, "_body") || "{}");
   const all = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name]"));
   for (const field of all) {
@@ -213,6 +219,27 @@ async function sealed(body) {
 const unsure = new Map();
 
 /**
+ * An action with our signature.
+ * @param {string} name
+ * @param {unknown} body
+ * @param {string} key with the same one it is the same action
+ */
+export async function signed(name, body, key) {
+  const draft = await post(`/api/v1/drafts/${name}`, body, { "idempotency-key": key });
+  const pair = await own();
+  const signature = hex(await sign(pair, unhex(draft.sign)));
+  return { body: draft.body, key: await publicKey(pair), signature };
+}
+
+/**
+ * Has it ordered.
+ * @param {object} action
+ */
+export async function hand(action) {
+  await post("/api/v1/actions", { action, wait_for: "Final" });
+}
+
+/**
  * Has an action ordered that we sign.
  * @param {string} name
  * @param {unknown} body
@@ -222,11 +249,7 @@ async function act(name, body) {
   const key = unsure.get(asked) ?? crypto.randomUUID();
   unsure.set(asked, key);
   try {
-    const draft = await post(`/api/v1/drafts/${name}`, body, { "idempotency-key": key });
-    const pair = await own();
-    const signature = hex(await sign(pair, unhex(draft.sign)));
-    const action = { body: draft.body, key: await publicKey(pair), signature };
-    await post("/api/v1/actions", { action, wait_for: "Final" });
+    await hand(await signed(name, body, key));
     unsure.delete(asked);
   } catch (error) {
     if (error instanceof Refused) unsure.delete(asked);
@@ -296,7 +319,9 @@ if (globalThis.crypto?.subtle) {
   document.addEventListener("submit", submit);
   show()
     .then(() => setTimeout(watch, LOOK_AGAIN))
-    .catch((error) => tell(held, error));
+    .catch((error) => {
+      if (held.dispatchEvent(new Event("unreachable", { cancelable: true }))) tell(held, error);
+    });
 } else {
   tell(held, "This page needs an address that begins with https.");
 }

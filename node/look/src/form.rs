@@ -59,7 +59,7 @@ pub fn payload(fields: &[(&str, &str)]) -> Option<Value> {
             .parse::<u64>()
             .ok()
             .filter(|_| fields.contains(&(NUMBER, name)));
-        let value = number.map_or_else(|| json!(text), Value::from);
+        let value = number.map_or_else(|| json!(text.replace("\r\n", "\n")), Value::from);
         let mut place = &mut body;
         for part in name.splitn(DEPTH_MAX, '.') {
             place = place
@@ -129,7 +129,38 @@ pub fn count(label: &str, name: &str, value: u64) -> Markup {
 /// A line of text that may be left out.
 #[must_use]
 pub fn note(label: &str, name: &str) -> Markup {
-    html! { label { (label) input name=(name) autocomplete="off"; } }
+    line(label, name, "")
+}
+
+/// The same with what it is now.
+#[must_use]
+pub fn line(label: &str, name: &str, value: &str) -> Markup {
+    html! { label { (label) input name=(name) value=(value) autocomplete="off"; } }
+}
+
+/// Text of several lines, with what it is now.
+#[must_use]
+pub fn lines(label: &str, name: &str, value: &str, rows: u8) -> Markup {
+    html! { label { (label) textarea name=(name) rows=(rows) { (value) } } }
+}
+
+/// A day that may be left out.
+#[must_use]
+pub fn day(label: &str, name: &str, value: &str) -> Markup {
+    html! { label { (label) input type="date" name=(name) value=(value); } }
+}
+
+/// A number that may have decimals, for a form that only asks.
+#[must_use]
+pub fn amount(label: &str, name: &str, value: &str) -> Markup {
+    html! { label { (label) input name=(name) type="number" inputmode="decimal" min="0" step="any" value=(value); } }
+}
+
+/// Lets the script in [`page::LATER`](crate::page::LATER) keep the form until there is a network.
+/// `key` tells it from the others of its page, and `words` say what waits.
+#[must_use]
+pub fn later(key: &str, words: &str) -> Markup {
+    html! { (hidden("_later", key)) (hidden("_words", words)) }
 }
 
 /// 0 to 100, with what it is now.

@@ -55,6 +55,9 @@ pub fn standard(kind: MailKind) -> MailTemplate {
         MailKind::Payout => ("a payout awaits you", "{what}"),
         MailKind::Alarm => ("a machine needs you", "{what}"),
         MailKind::Uncertain => ("did it come out?", "{what}"),
+        MailKind::Contract => ("about a contract", "{what}"),
+        MailKind::Promise => ("something is due", "{what}"),
+        MailKind::Loan => ("a loan has run out", "{what}"),
         MailKind::News | MailKind::Unspecified => ("news", ""),
     };
     MailTemplate {

@@ -8,6 +8,7 @@
 //! - [`decisions`] and [`lightning`]: what operators decide, and what they owe, in words,
 //! - [`dues`], and the [`letter`]s about them; a [`report`], also as [`csv`],
 //! - [`door`], [`cash`] and [`stock`]: passages, coins and counts, in words,
+//! - a [`contract`], a [`promise`] and the [`inventory`], in words,
 //! - [`money`] and [`accent`]: amounts, and a site's own colour.
 //!
 //! Markup is escaped by `maud`: what people have typed stays text.
@@ -17,6 +18,7 @@
 
 pub mod accent;
 pub mod cash;
+pub mod contract;
 pub mod csv;
 pub mod decisions;
 pub mod door;
@@ -24,11 +26,13 @@ pub mod dues;
 pub mod form;
 pub mod goods;
 mod icon;
+pub mod inventory;
 pub mod letter;
 pub mod lightning;
 pub mod money;
 pub mod page;
 pub mod pictures;
+pub mod promise;
 pub mod qr;
 pub mod report;
 pub mod stage;

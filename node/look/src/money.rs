@@ -2,7 +2,7 @@
 
 use dctrl_proto::{
     currency::{DECIMALS_MAX, decimals_of},
-    v1::{FiatPrice, Product, Rate, product::Price},
+    v1::{Cost, FiatPrice, Product, Rate, product::Price},
 };
 
 /// Satoshi in one bitcoin.
@@ -53,6 +53,12 @@ pub fn fiat(price: &FiatPrice) -> String {
     let whole = whole.parse().map_or_else(|_| whole.to_owned(), grouped);
     let point = if decimals == 0 { "" } else { "." };
     format!("{whole}{point}{part}\u{a0}{}", price.currency)
+}
+
+/// In sats or in its currency.
+#[must_use]
+pub fn cost(cost: &Cost) -> String {
+    cost.fiat.as_ref().map_or_else(|| sats(cost.sats), fiat)
 }
 
 /// The list price of a product.

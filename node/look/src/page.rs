@@ -6,12 +6,17 @@ use maud::{DOCTYPE, Markup, html};
 pub const STYLE: &str = concat!(
     include_str!("../assets/style.css"),
     include_str!("../assets/report.css"),
+    include_str!("../assets/together.css"),
     include_str!("../assets/keypad.css")
 );
 /// What is live where scripts run. Everything works without it.
 pub const SCRIPT: &str = include_str!("../assets/live.js");
 /// Makes a browser's own key, and signs with it.
 pub const KEY: &str = include_str!("../assets/key.js");
+/// Loads that, and adds an outbox for when there is no network.
+pub const LATER: &str = include_str!("../assets/later.js");
+/// The service worker by which lists open without one.
+pub const OFFLINE: &str = include_str!("../assets/offline.js");
 
 /// What a browser shows beside the title.
 pub const ICON: &str = include_str!("../assets/icon.svg");
@@ -22,6 +27,10 @@ pub const STYLE_PATH: &str = "/look/style.css";
 pub const SCRIPT_PATH: &str = "/look/live.js";
 /// See [`STYLE_PATH`].
 pub const KEY_PATH: &str = "/look/key.js";
+/// See [`STYLE_PATH`].
+pub const LATER_PATH: &str = "/look/later.js";
+/// A worker serves only pages below its own folder.
+pub const OFFLINE_PATH: &str = "/me/offline.js";
 /// See [`STYLE_PATH`].
 pub const ICON_PATH: &str = "/look/icon.svg";
 
@@ -74,7 +83,7 @@ impl Page<'_> {
                     link rel="stylesheet" href=(STYLE_PATH);
                     link rel="icon" href=(ICON_PATH);
                     script src=(SCRIPT_PATH) defer {}
-                    @if cluster.is_some() { script src=(KEY_PATH) defer {} }
+                    @if cluster.is_some() { link rel="modulepreload" href=(KEY_PATH); script src=(LATER_PATH) type="module" {} }
                     @if self.again_s > 0 {
                         noscript { meta http-equiv="refresh" content=(self.again_s); }
                     }

@@ -8,7 +8,7 @@ use crate::csv::{Cell, Dialect};
 use crate::money;
 
 /// Every report: its name, and how many of its first columns add up to one bar.
-pub const KINDS: [(ReportKind, &str, usize); 8] = [
+pub const KINDS: [(ReportKind, &str, usize); 9] = [
     (ReportKind::Income, "income", 3),
     (ReportKind::Members, "members", 6),
     (ReportKind::Balances, "balances", 0),
@@ -16,6 +16,7 @@ pub const KINDS: [(ReportKind, &str, usize); 8] = [
     (ReportKind::Groups, "groups", 1),
     (ReportKind::Stock, "stock", 0),
     (ReportKind::Cash, "cash", 0),
+    (ReportKind::Chores, "chores", 1),
     (ReportKind::Settlement, "settlement", 1),
 ];
 

@@ -34,6 +34,9 @@ pub(super) fn draft(state: &dyn StateRead, node: &str, id: u64) -> Option<Draft>
     let (path, what) = match mail.kind() {
         MailKind::Payout => ("/desk", payout(&query::payout(state, &mail.about).ok()?)),
         MailKind::Alarm => ("/desk", mail.about.clone()),
+        MailKind::Contract => ("/me/contracts", mail.about.clone()),
+        MailKind::Promise => ("/me/lists", mail.about.clone()),
+        MailKind::Loan => ("/me/things", mail.about.clone()),
         MailKind::Uncertain => ("/desk", uncertain(&query::vend(state, &mail.about).ok()?)),
         MailKind::Report => ("/desk/reports", reports(state, &mail, &mut tables)),
         MailKind::News => ("/me", String::new()),

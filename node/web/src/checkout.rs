@@ -52,7 +52,16 @@ pub(crate) async fn page(
         .map_err(fault)?;
     let products = site.products().await.map_err(fault)?;
     shared.tray.look(&id);
-    let product = products.get(&vend.product_id).cloned().unwrap_or_default();
+    let machines = site.machines(&vend.machine_id).await.map_err(fault)?;
+    let slot = machines
+        .iter()
+        .flat_map(|view| &view.slots)
+        .find(|slot| slot.slot == vend.slot);
+    let posted = slot.and_then(|slot| slot.price.as_ref());
+    let product = products
+        .get(&vend.product_id)
+        .map(|product| product.at(posted))
+        .unwrap_or_default();
     let stage = stage::of(&vend);
     let code = code_of(query.as_deref(), &vend);
     let query = query.map(|query| format!("?{query}")).unwrap_or_default();

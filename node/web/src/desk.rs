@@ -6,6 +6,7 @@ pub(crate) mod member;
 pub(crate) mod members;
 pub(crate) mod people;
 pub(crate) mod pick_list;
+pub(crate) mod prices;
 pub(crate) mod reports;
 pub(crate) mod visit;
 
@@ -29,7 +30,7 @@ use crate::{
     buy::field,
     fault::Fault,
     holder::{Facts, Holder},
-    when,
+    together, when,
 };
 
 const TITLE: &str = "The desk";
@@ -51,6 +52,7 @@ pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     let pages = [
         ("/desk", "To do"),
         (pick_list::HERE, "Stock"),
+        (prices::HERE, "Prices"),
         (doors::HERE, "Doors"),
         (members::HERE, "Members"),
         ("/desk/people", "Sites"),
@@ -107,6 +109,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         @for pause in &facts.rules.paused { (paused(pause, &holder, &facts.open)) }
         @for payout in &payouts { (payout_to_approve(payout, &holder)) }
         @for open in &facts.open { (decision(open, &holder, &lines(open))) }
+        (together::contracts::to_sign(&holder).await?)
         (machines)
         (pick_list::past_their_date(&holder, &facts).await?)
         (members::needs(&holder, &facts).await?)

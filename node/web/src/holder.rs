@@ -11,7 +11,7 @@ use dctrl_access::token;
 use dctrl_look::form;
 use dctrl_proto::{
     action::Description,
-    site::is_office,
+    site::{Permission, is_office, permits},
     v1::{
         CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
         LightningInvoice, LightningNode, MachineView, Member, OpenDecision, Refusal, RefusalCode,
@@ -168,6 +168,21 @@ impl Holder {
     /// Whether to offer them an action at a place; `facts` has the sites.
     pub(crate) fn may(&self, action: &Description, site_id: &str, facts: &Facts) -> bool {
         self.caller.may(action, site_id, &facts.sites)
+    }
+
+    /// The sites at which they can use a permission.
+    pub(crate) fn sites(&self, permission: Permission) -> impl Iterator<Item = &str> {
+        let rows = self
+            .caller
+            .sites
+            .iter()
+            .filter(move |row| permits(&row.roles, permission));
+        rows.map(|row| row.site_id.as_str())
+    }
+
+    /// Whether this is one.
+    pub(crate) fn has(&self, permission: Permission, site_id: &str) -> bool {
+        self.sites(permission).any(|id| id == site_id)
     }
 
     /// Asks the service in the holder's name.

@@ -11,6 +11,7 @@
 //! - [`me`]: a member's own page, for whoever shows a key ([`holder`]), and how a browser gets
 //!   one that counts ([`knock`]),
 //! - [`club`], [`details`] and [`opt_out`]: a membership, personal data, and less mail,
+//! - [`together`]: lists, contracts, messages, things to borrow, and search,
 //! - [`join`]: where an invitation leads,
 //! - [`sign_in`]: passwords, with a [`session`] for whose forms the node's vault will [`sign`],
 //! - [`desk`]: what needs an operator, copayer or staff now; [`chain`]: how the nodes are,
@@ -21,6 +22,7 @@
 //! one service, as the visitor sees it.
 
 mod ask;
+mod asked;
 mod buy;
 mod chain;
 mod checkout;
@@ -42,6 +44,7 @@ mod session;
 mod shop;
 mod sign;
 mod sign_in;
+mod together;
 mod tray;
 mod when;
 
@@ -60,7 +63,10 @@ use dctrl_api::{Service, rest};
 use dctrl_http::Room;
 use dctrl_look::{
     accent::Accent,
-    page::{self, ICON, ICON_PATH, KEY, KEY_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH},
+    page::{
+        self, ICON, ICON_PATH, KEY, KEY_PATH, LATER, LATER_PATH, OFFLINE, OFFLINE_PATH, SCRIPT,
+        SCRIPT_PATH, STYLE, STYLE_PATH,
+    },
     pictures::{self, Pictures},
 };
 use dctrl_proto::v1::{Refusal, RefusalCode};
@@ -156,6 +162,8 @@ pub fn router(site: Site) -> Router {
         .route(STYLE_PATH, get(style_file))
         .route(SCRIPT_PATH, get(script))
         .route(KEY_PATH, get(|| file("text/javascript", KEY)))
+        .route(LATER_PATH, get(|| file("text/javascript", LATER)))
+        .route(OFFLINE_PATH, get(|| file("text/javascript", OFFLINE)))
         .route(ICON_PATH, get(|| file("image/svg+xml", ICON)))
         .route(&format!("{}{{product}}", pictures::PATH), get(picture))
         .fallback(missing)
@@ -187,7 +195,9 @@ fn for_members() -> Router<Arc<Shared>> {
             "/desk/stock/{machine}",
             get(desk::visit::page).post(sign::sent),
         )
+        .route(desk::prices::HERE, get(desk::prices::page).post(sign::sent))
         .route("/chain", get(chain::page))
+        .merge(together::routes())
 }
 
 async fn file(kind: &'static str, text: &'static str) -> Response {

@@ -10,14 +10,16 @@ use axum::{
     response::Response,
 };
 use dctrl_look::{form, money, qr, stage};
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    GetTabRequest, LightningInvoice, ListRequest, Member, MemberStatus, OpenDecision, Refusal,
-    TabReply, TabView, Vend, dctrl_server::Dctrl, decision::Kind,
+    GetPricesRequest, GetTabRequest, LightningInvoice, ListRequest, MachineView, Member,
+    MemberStatus, OpenDecision, Refusal, TabReply, TabView, Vend, dctrl_server::Dctrl,
+    decision::Kind,
 };
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::{buy::field, fault::Fault, holder::Holder, shop};
+use crate::{buy::field, fault::Fault, holder::Holder, shop, together};
 
 /// Purchases that are shown.
 const BOUGHT_MAX: usize = 6;
@@ -44,9 +46,11 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             (member.id)
             @for row in &holder.caller.sites { " · " (row.roles.join(", ")) " at " (row.site_id) }
         }
+        (together::navigation(""))
         (standing(member))
         @if holder.has_desk() { div class="acts" { a class="act second" href="/desk" { "The desk" } } }
         @for open in recoveries(&holder, &member.id).await? { (objection(&open)) }
+        (together::contracts::to_sign(&holder).await?)
         (membership::summary(&holder).await?)
         (tab(&holder).await?)
         (fobs::summary(&holder).await?)
@@ -210,12 +214,33 @@ async fn bought(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
     })
 }
 
+/// Puts what the member pays in the place of what everybody does.
+async fn own_prices(holder: &Holder, machines: &mut [MachineView]) -> Result<(), Refusal> {
+    for site_id in holder.sites(Permission::Buy) {
+        let question = GetPricesRequest {
+            site_id: site_id.to_owned(),
+            member_id: holder.member.id.clone(),
+        };
+        let own = holder.ask(question, |to, it| to.get_prices(it)).await?.own;
+        let there = machines
+            .iter_mut()
+            .filter(|view| view.machine.iter().any(|one| one.site == site_id));
+        for slot in there.flat_map(|view| &mut view.slots) {
+            if let Some(one) = own.iter().find(|one| one.product_id == slot.product_id) {
+                slot.price.clone_from(&one.price);
+            }
+        }
+    }
+    Ok(())
+}
+
 /// `GET /me/buy`, and of one machine.
 pub(crate) async fn buy(holder: Holder, machine: Option<Path<String>>) -> Result<Response, Fault> {
     let (site, member) = (holder.site(), &holder.member);
     let id = machine.map(|Path(id)| id).unwrap_or_default();
     let (status, products) = (site.status().await?, site.products().await?);
-    let machines = holder.machines(&id).await?;
+    let mut machines = holder.machines(&id).await?;
+    own_prices(&holder, &mut machines).await?;
     let main = html! {
         h1 { "Buy on the tab" }
         @for view in machines.iter().filter(|view| view.door.is_none()) {

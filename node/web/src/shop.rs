@@ -105,7 +105,13 @@ pub(crate) fn goods(
             _ => "",
         };
         let has_picture = |id: &str| site.pictures.has(id);
-        Good::new(&slot.slot, product, &status.rates, has_picture).but(missing)
+        Good::new(
+            &slot.slot,
+            &slot.offers(product),
+            &status.rates,
+            has_picture,
+        )
+        .but(missing)
     };
     let slots = view.slots.iter();
     slots.map(|slot| (slot.clone(), good(slot))).collect()

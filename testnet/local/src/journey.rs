@@ -5,6 +5,7 @@
 //! JSON object: `ok`, `journey` and what was seen.
 
 mod browser;
+mod chores;
 mod door;
 mod dues;
 pub(crate) mod fittings;
@@ -19,6 +20,7 @@ mod phone;
 mod restock;
 mod sight;
 mod sign_in;
+mod split;
 mod upgrade;
 
 use std::{path::PathBuf, process::ExitCode};
@@ -57,6 +59,10 @@ pub enum Name {
     Door,
     /// Coins buy; pick list, count, fill. Twins: fewer than expected; a driver dies; a warm fridge
     Restock,
+    /// A contract's shares become a payout, signed with Electrum and `dctrl`. Twin: a changed PSBT
+    Split,
+    /// A chore list on two phones, one offline; the reward is on the tab. Twin: two claim at once
+    Chores,
     /// Four operators found a federation and sell. Twins: another genesis; a clock an hour off
     Found,
     /// Nodes of the last release are upgraded one by one. Twin: one operator never does
@@ -180,6 +186,8 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         (Name::Kiosk, _) => kiosk::go(stage).await,
         (Name::Door, _) => door::go(stage).await,
         (Name::Restock, _) => restock::go(stage).await,
+        (Name::Split, _) => split::go(stage).await,
+        (Name::Chores, _) => chores::go(stage).await,
         (Name::Member, _) => member::go(stage).await,
         _ => phone::go(stage).await,
     }

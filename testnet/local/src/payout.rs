@@ -3,7 +3,7 @@
 //! One copayer signs with our own command line, another with Electrum where it
 //! is installed: an implementation that shares no line with ours.
 
-mod moves;
+pub(crate) mod moves;
 mod outcome;
 
 use std::{path::PathBuf, process::ExitCode};

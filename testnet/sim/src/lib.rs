@@ -25,6 +25,7 @@ mod campaign;
 mod checks;
 mod clock;
 mod copayer_keys;
+pub mod devices;
 mod disk;
 pub mod dues;
 mod engine;

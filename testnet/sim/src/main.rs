@@ -26,7 +26,7 @@ const CELLS_PROGRESS_EVERY: u64 = 256;
 #[command(version)]
 struct Arguments {
     /// What is simulated: the core alone under a toy application and liars, or
-    /// the whole system, or payouts or dues alone.
+    /// the whole system, or payouts, dues or the devices of one list alone.
     #[arg(long, value_enum, default_value_t = WorldName::Core)]
     world: WorldName,
     /// In the whole system, how much is sold in each run.
@@ -112,6 +112,7 @@ enum WorldName {
     Full,
     Payouts,
     Dues,
+    Devices,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -189,6 +190,10 @@ fn main() -> anyhow::Result<()> {
             "{}",
             serde_json::json!({"ok": true, "seed": seed, "years": years, "counts": counts})
         );
+        Ok(())
+    } else if arguments.world == WorldName::Devices {
+        let counts = dctrl_sim::devices::run(arguments.first..arguments.first + arguments.seeds)?;
+        println!("{}", serde_json::json!({"ok": true, "counts": counts}));
         Ok(())
     } else if arguments.planted {
         run_planted()
@@ -327,7 +332,7 @@ fn run_grid(arguments: &Arguments) -> anyhow::Result<()> {
             WorldName::Core => GridWorld::ALL.to_vec(),
             WorldName::Full => vec![GridWorld::Full],
             WorldName::Payouts => vec![GridWorld::Payouts],
-            WorldName::Dues => anyhow::bail!("the world of dues has no grid"),
+            WorldName::Dues | WorldName::Devices => anyhow::bail!("this world has no grid"),
         },
         steps: arguments.steps.clone(),
         depths: if arguments.depths.is_empty() {

@@ -9,12 +9,14 @@ use crate::{
     commands::{
         action::ActionArgs,
         actions::ActionsArgs,
+        assets::AssetsCommand,
         authproxy::AuthproxyCommand,
         balance::BalanceArgs,
         block::BlockArgs,
         chain::ChainCommand,
         claim::ClaimCommand,
         club::ClubCommand,
+        contracts::ContractsCommand,
         dag::DagCommand,
         db::{DbCommand, LogCommand},
         decisions::DecisionsCommand,
@@ -28,14 +30,19 @@ use crate::{
         invitations::InvitationsCommand,
         key::KeyCommand,
         lightning::LightningCommand,
+        lists::ListsCommand,
         machines::MachinesCommand,
         mail::MailCommand,
         members::MembersCommand,
+        messages::MessagesCommand,
         nodes::NodesCommand,
         payments::PaymentsCommand,
         payout::PayoutCommand,
+        prices::PricesCommand,
         products::ProductsCommand,
+        promises::PromisesCommand,
         report::ReportArgs,
+        search::SearchArgs,
         sites::SitesCommand,
         slots::SlotsCommand,
         stock::StockCommand,
@@ -81,8 +88,25 @@ pub enum Command {
     /// Mail to members: news, templates, bounces
     #[command(subcommand)]
     Mail(MailCommand),
-    /// Income, members, balances, aging, groups, stock, cash, settlement
+    /// Income, members, balances, aging, groups, stock, cash, chores, settlement
     Report(ReportArgs),
+    /// Membership, hosting and shares: propose, sign, give notice, verify
+    #[command(subcommand)]
+    Contracts(ContractsCommand),
+    /// Shared lists of promises, and the budgets for their rewards
+    #[command(subcommand)]
+    Lists(ListsCommand),
+    /// Chores, pledges and settlements: add, claim, confirm
+    #[command(subcommand)]
+    Promises(PromisesCommand),
+    /// Keys and tools: lend, reserve, send to another site
+    #[command(subcommand)]
+    Assets(AssetsCommand),
+    /// What the members of a site write to each other
+    #[command(subcommand)]
+    Messages(MessagesCommand),
+    /// Find words in all that you may see
+    Search(SearchArgs),
     /// Sites, and who has which role there
     #[command(subcommand)]
     Sites(SitesCommand),
@@ -101,6 +125,9 @@ pub enum Command {
     /// The catalogue
     #[command(subcommand)]
     Products(ProductsCommand),
+    /// A site's own prices, by day and for members
+    #[command(subcommand)]
+    Prices(PricesCommand),
     /// Machines and what they hold
     #[command(subcommand)]
     Machines(MachinesCommand),

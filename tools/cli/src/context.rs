@@ -37,9 +37,7 @@ impl Context {
             let message = format!("no node to ask: name one with --node, or {place}");
             return Err(Failure::usage("config.nodes", message));
         }
-        let genesis = config.genesis.as_deref().map(read_genesis).transpose();
-        let genesis = genesis
-            .map_err(|error| config.blame(Failure::usage("config.genesis", error.to_string())))?;
+        let genesis = genesis_of(&config)?;
         let mut nodes = Nodes::new(
             &config.nodes,
             config.tls_authority.as_deref(),
@@ -94,14 +92,23 @@ impl Context {
     /// # Errors
     /// As [`Context::genesis`].
     pub fn verifier(&self) -> Result<Verifier, Failure> {
-        let beside = self
-            .config
-            .genesis
-            .as_ref()
-            .map(|file| file.with_extension("rosters"));
-        let file = self.config.rosters.clone().or(beside);
-        Verifier::new(self.genesis()?, file.as_deref())
+        verifier_of(&self.config, self.genesis()?)
     }
+}
+
+/// The genesis that the settings name, if they do.
+pub(crate) fn genesis_of(config: &Config) -> Result<Option<Genesis>, Failure> {
+    let genesis = config.genesis.as_deref().map(read_genesis).transpose();
+    genesis.map_err(|error| config.blame(Failure::usage("config.genesis", error.to_string())))
+}
+
+/// A verifier with the rosters that were learnt under these settings.
+pub(crate) fn verifier_of(config: &Config, genesis: &Genesis) -> Result<Verifier, Failure> {
+    let beside = config
+        .genesis
+        .as_ref()
+        .map(|file| file.with_extension("rosters"));
+    Verifier::new(genesis, config.rosters.clone().or(beside).as_deref())
 }
 
 /// Shows nodes who asks, where a key and a federation are named. Whoever cannot reads

@@ -38,10 +38,10 @@ pub mod verify;
 use args::{Cli, Command};
 use clap::CommandFactory;
 use commands::{
-    action, actions, authproxy, balance, block, chain, club, dag, db, decisions, doctor, doors,
-    dues, events, export, facts, federation, fobs, invitations, key, lightning, machines, mail,
-    members, payments, payout, products, report, sites, slots, status, stock, tab, vend, vends,
-    wallet,
+    action, actions, assets, authproxy, balance, block, chain, club, contracts, dag, db, decisions,
+    doctor, doors, dues, events, export, facts, federation, fobs, invitations, key, lightning,
+    lists, machines, mail, members, messages, payments, payout, prices, products, promises, report,
+    search, sites, slots, status, stock, tab, vend, vends, wallet,
 };
 use context::Context;
 use failure::Failure;
@@ -62,6 +62,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
             return testnet::run(&mut Output::stdout(global.json), &command);
         }
         Command::Chain(command) => return chain::run(&global, command).await,
+        Command::Contracts(command) => return contracts::run(&global, command).await,
         Command::Dag(command) => return dag::run(&global, command).await,
         Command::Db(command) => return db::run(&command, global.json),
         Command::Lightning(command) => return lightning::run(&global, command).await,
@@ -87,6 +88,12 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Dues(command) => dues::run(context, command).await,
         Command::Mail(command) => mail::run(context, command).await,
         Command::Report(args) => report::run(context, args).await,
+        Command::Lists(command) => lists::run(context, command).await,
+        Command::Promises(command) => promises::run(context, command).await,
+        Command::Assets(command) => assets::run(context, command).await,
+        Command::Messages(command) => messages::run(context, command).await,
+        Command::Prices(command) => prices::run(context, command).await,
+        Command::Search(args) => search::run(context, args).await,
         Command::Sites(command) => sites::run(context, command).await,
         Command::Invitations(command) => invitations::run(context, command).await,
         Command::Authproxy(command) => authproxy::run(context, command).await,
@@ -115,6 +122,7 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         | Command::Key(_)
         | Command::Testnet(_)
         | Command::Chain(_)
+        | Command::Contracts(_)
         | Command::Dag(_)
         | Command::Db(_)
         | Command::Lightning(_)

@@ -60,6 +60,15 @@ pub(crate) fn day(text: &str) -> Result<String, String> {
         .map_err(|error| error.to_string())
 }
 
+/// The same, or nothing for the word `none`.
+pub(crate) fn day_or_none(text: &str) -> Result<String, String> {
+    if text.trim().eq_ignore_ascii_case("none") {
+        Ok(String::new())
+    } else {
+        day(text)
+    }
+}
+
 /// What `read` makes of a file.
 pub(crate) fn read<T>(
     file: &Path,

@@ -85,6 +85,14 @@ pub fn printable(text: &str) -> String {
         .collect()
 }
 
+/// Lines that somebody has written, each behind a bar, so that none passes for one of ours.
+#[must_use]
+pub fn prose(text: &str) -> String {
+    text.lines()
+        .map(|line| format!("| {}\n", printable(&line.replace('\t', "    "))))
+        .collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -205,6 +205,8 @@ fn journeys(place: &Place, axe: &Path) -> Result<()> {
         "dues",
         "door",
         "restock",
+        "split",
+        "chores",
     ]
     .into_iter();
     all.try_for_each(|name| execute(&mut demo::journeying(place, axe, &[name])?))

@@ -123,7 +123,7 @@ impl Desk {
             .zip(currency)
             .and_then(|(vend, currency)| match &vend.cash {
                 Some(cash) => cash.price.checked_sub(cash.kept.try_into().ok()?),
-                None => cash_price(&inside.counter.product(&vend.product_id), currency),
+                None => cash_price(&inside.counter.product(vend), currency),
             });
         let took = std::mem::replace(&mut inside.ways.takes_cash, due.is_some());
         drop(inside);

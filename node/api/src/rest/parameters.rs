@@ -17,7 +17,7 @@ const QUERY_BYTES_MAX: usize = 8 * 1024;
 static MESSAGES: LazyLock<BTreeMap<String, Message>> = LazyLock::new(reference::messages);
 
 /// The fields of a request, which are its parameters.
-pub(super) fn of(message: &str) -> &'static [Field] {
+pub(crate) fn of(message: &str) -> &'static [Field] {
     MESSAGES.get(message).map_or(&[], |found| &found.fields)
 }
 

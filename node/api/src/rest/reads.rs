@@ -5,10 +5,12 @@ use std::{future::Future, pin::Pin, sync::Arc};
 use axum::http::HeaderMap;
 use dctrl_proto::v1::{
     GetActionRequest, GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetClubRequest,
-    GetDagRequest, GetFacts, GetGenesisRequest, GetMembershipRequest, GetPayoutRequest,
-    GetPickListRequest, GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest,
-    GetVendRequest, ListFobsRequest, ListMembershipsRequest, ListNodesRequest, ListPassagesRequest,
-    ListRequest, dctrl_server::Dctrl,
+    GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest, GetInventoryRequest,
+    GetMembershipRequest, GetPayoutRequest, GetPickListRequest, GetPricesRequest,
+    GetProductRequest, GetPromisesRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
+    GetTabRequest, GetVendRequest, ListContractsRequest, ListFobsRequest, ListMembershipsRequest,
+    ListMessagesRequest, ListNodesRequest, ListPassagesRequest, ListPromiseListsRequest,
+    ListRequest, SearchRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -58,6 +60,7 @@ pub(super) const READS: &[Read] = reads! {
     "/rosters" ListRosters ListRequest list_rosters;
     "/roster-chain" RosterChain GetRosterChain roster_chain;
     "/products" ListProducts ListRequest list_products;
+    "/products/{id}" GetProduct GetProductRequest get_product;
     "/machines" ListMachines ListRequest list_machines;
     "/machines/{machine_id}/passages" ListPassages ListPassagesRequest list_passages;
     "/fobs" ListFobs ListFobsRequest list_fobs;
@@ -74,6 +77,14 @@ pub(super) const READS: &[Read] = reads! {
     "/clubs/{site_id}/memberships" ListMemberships ListMembershipsRequest list_memberships;
     "/memberships/{member_id}" GetMembership GetMembershipRequest get_membership;
     "/reports/{kind}" GetReport GetReportRequest get_report;
+    "/contracts" ListContracts ListContractsRequest list_contracts;
+    "/contracts/{id}" GetContract GetContractRequest get_contract;
+    "/lists" ListPromiseLists ListPromiseListsRequest list_promise_lists;
+    "/lists/{list_id}" GetPromises GetPromisesRequest get_promises;
+    "/inventory" GetInventory GetInventoryRequest get_inventory;
+    "/sites/{site_id}/prices" GetPrices GetPricesRequest get_prices;
+    "/sites/{site_id}/messages" ListMessages ListMessagesRequest list_messages;
+    "/search" Search SearchRequest search;
     "/refunds" ListRefunds ListRequest list_refunds;
     "/payouts" ListPayouts ListRequest list_payouts;
     "/payouts/{id}" GetPayout GetPayoutRequest get_payout;

@@ -1,13 +1,19 @@
 //! Keys of products and slots.
 
 use crate::core::keys::text;
+use crate::core::ring::Ring;
 
 pub(crate) const PRODUCTS: &[u8] = b"product/";
 pub(crate) const SLOTS: &[u8] = b"slot/";
 const OWNERS: &[u8] = b"product-site/";
+/// By product: the versions that it had.
+pub(super) const EARLIER: Ring = Ring {
+    table: b"product-earlier/",
+    rows_max: 100,
+};
 
 /// Where all of its rows are.
-pub(crate) const TABLES: &[&[u8]] = &[PRODUCTS, SLOTS, OWNERS];
+pub(crate) const TABLES: &[&[u8]] = &[PRODUCTS, SLOTS, OWNERS, EARLIER.table];
 
 pub(crate) fn product(id: &str) -> Vec<u8> {
     text(PRODUCTS, id)

@@ -1,6 +1,6 @@
-//! `product.set` as the rules of the first release know it: a price in a currency does
-//! not say how many decimals it has. Names and numbers are those of the `.proto` files,
-//! and what is said of a damaged payload has them, too.
+//! `product.set` and `slot.set` as the rules of the first release know them: a price in a
+//! currency does not say how many decimals it has, and a slot has no version. Names and numbers
+//! are those of the `.proto` files, and what is said of a damaged payload has them, too.
 
 use dctrl_proto::v1;
 use prost::{DecodeError, Message, Oneof};
@@ -45,4 +45,20 @@ struct FiatPrice {
 
 pub(super) fn product_set(payload: &[u8]) -> Result<v1::ProductSet, DecodeError> {
     read_as::<ProductSet, _>(payload)
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct SlotSet {
+    #[prost(string, tag = "1")]
+    machine_id: String,
+    #[prost(string, tag = "2")]
+    slot: String,
+    #[prost(string, tag = "3")]
+    product_id: String,
+    #[prost(uint32, tag = "4")]
+    capacity: u32,
+}
+
+pub(super) fn slot_set(payload: &[u8]) -> Result<v1::SlotSet, DecodeError> {
+    read_as::<SlotSet, _>(payload)
 }

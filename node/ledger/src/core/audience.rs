@@ -7,6 +7,7 @@ use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::bus_body::Event;
 
 use crate::core::caller::Principal;
+pub(crate) use crate::core::circles::Circle;
 use crate::core::facts::{Fact, sources};
 pub use crate::core::reader::{Reader, reader};
 use crate::core::refuse::{denied, unauth};
@@ -38,25 +39,41 @@ pub(crate) enum Whose {
     Members(Vec<String>),
     /// One member's, at a site that need not be their home.
     AtSite { member_id: String, site_id: String },
+    /// Theirs alone: staff of their homes has no part in it.
+    Circle(Circle),
     /// A guest's, who is known by nothing but the record's id.
     Guests,
 }
 
 impl Whose {
-    fn names(&self, id: &String) -> bool {
+    fn includes(&self, state: &dyn StateRead, id: &String) -> bool {
         match self {
             Self::Members(ids) => ids.contains(id),
             Self::AtSite { member_id, .. } => member_id == id,
+            Self::Circle(circle) => circle.has(state, id),
             Self::Guests => false,
         }
     }
 
-    /// The sites whose staff looks after it.
-    fn sites(self, state: &dyn StateRead) -> Vec<String> {
-        match self {
-            Self::Members(ids) => ids.iter().map(|id| people::home(state, id)).collect(),
-            Self::AtSite { site_id, .. } => vec![site_id],
-            Self::Guests => Vec::new(),
+    /// All who have it; `with_homes` the staff who look after its members, too.
+    pub(super) fn circle(self, state: &dyn StateRead, with_homes: bool) -> Circle {
+        let (members, staff_of) = match self {
+            Self::Members(ids) => {
+                let homes = ids
+                    .iter()
+                    .filter(|_| with_homes)
+                    .map(|id| people::home(state, id))
+                    .collect();
+                (ids, homes)
+            }
+            Self::AtSite { member_id, site_id } => (vec![member_id], vec![site_id]),
+            Self::Circle(circle) => return circle,
+            Self::Guests => (Vec::new(), Vec::new()),
+        };
+        Circle {
+            members,
+            staff_of,
+            people_of: Vec::new(),
         }
     }
 
@@ -83,7 +100,7 @@ fn audiences() -> impl Iterator<Item = (&'static str, Audience)> {
 }
 
 /// Who may see what has a topic.
-fn audience_of(topic: &str) -> Audience {
+pub(super) fn audience_of(topic: &str) -> Audience {
     let found = audiences().find(|(of, _)| matches(of, topic));
     found.map_or(Audience::Officers, |(_, audience)| audience)
 }
@@ -115,13 +132,20 @@ pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) 
         }
         (_, Audience::Visitors(is_shown)) => is_shown(state, reader.member_id(), event),
         (Reader::Member(id), Audience::Member(whose) | Audience::Sale(whose)) => {
-            whose(state, event).names(id)
+            whose(state, event).includes(state, id)
         }
         (Reader::Staff(id), Audience::Machine) => tends(id),
-        (Reader::Staff(id), Audience::Sale(whose)) => whose(state, event).names(id) || tends(id),
+        (Reader::Staff(id), Audience::Sale(whose)) => {
+            whose(state, event).includes(state, id) || tends(id)
+        }
         (Reader::Staff(id), Audience::Member(whose)) => {
             let whose = whose(state, event);
-            whose.names(id) || whose.sites(state).iter().any(|site| reads(id, site))
+            whose.includes(state, id)
+                || whose
+                    .circle(state, true)
+                    .staff_of
+                    .iter()
+                    .any(|site| reads(id, site))
         }
         _ => false,
     }
@@ -195,6 +219,14 @@ pub fn require_officer(reader: &Reader) -> Result<(), Refusal> {
     }
     let message = "This is for operators, copayers, staff and auditors.";
     Err(denied("reader.role", message))
+}
+
+/// Refuses whoever is neither this member nor an officer.
+pub(crate) fn require_self(reader: &Reader, member_id: &str) -> Result<(), Refusal> {
+    if reader.member_id() == Some(member_id) {
+        return Ok(());
+    }
+    require_officer(reader)
 }
 
 /// Refuses strangers.

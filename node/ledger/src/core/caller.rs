@@ -1,7 +1,9 @@
 //! Who signed an action, and in which role.
 
+use std::rc::Rc;
+
 use dctrl_proto::action::{Description, Role};
-use dctrl_proto::v1::{KeyLimits, Member, MemberStatus, Refusal};
+use dctrl_proto::v1::{KeyLimits, Member, MemberStatus, Refusal, SignedAction};
 
 use crate::core::envelope::Envelope;
 use crate::core::refuse::{denied, ensure, unauth};
@@ -114,6 +116,8 @@ pub(crate) struct Caller {
     pub(crate) key: [u8; 32],
     /// What that key may do less than the member.
     pub(crate) limits: Option<KeyLimits>,
+    /// The action as it was signed, for what keeps it as a proof.
+    pub(crate) signed: Rc<SignedAction>,
 }
 
 impl Caller {
@@ -133,6 +137,7 @@ impl Caller {
             member,
             key: envelope.key,
             limits,
+            signed: Rc::clone(&envelope.signed),
         })
     }
 

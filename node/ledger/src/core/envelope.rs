@@ -3,6 +3,8 @@
 //! What fails here has no author that the federation could answer, so that
 //! nothing of it may be kept.
 
+use std::rc::Rc;
+
 use dctrl_proto::action::{ACTION_BYTES_MAX, REQUEST_ID_BYTES, action_id, signing_bytes};
 use dctrl_proto::v1::{ActionBody, MemberKey, Refusal, SignedAction};
 use prost::Message;
@@ -22,6 +24,7 @@ pub(crate) struct Envelope {
     pub(crate) id: [u8; 32],
     pub(crate) key: [u8; 32],
     pub(crate) body: ActionBody,
+    pub(crate) signed: Rc<SignedAction>,
 }
 
 /// An action for this federation that says that `key` signed it.
@@ -104,6 +107,7 @@ pub(crate) fn read<'a>(
         id: action_id(action),
         key,
         body,
+        signed: Rc::new(action.clone()),
     };
     Ok(Unverified {
         envelope,

@@ -6,7 +6,8 @@
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::Refusal;
 
-use crate::core::refuse::{ensure, invalid};
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, invalid, precond};
 
 /// Longest id of a member, machine, product or vend, bytes.
 pub(crate) const ID_BYTES_MAX: usize = 32;
@@ -93,6 +94,35 @@ pub(crate) fn text(field: &str, value: &str) -> Result<(), Refusal> {
             field,
             format!("A text is at most {TEXT_BYTES_MAX} bytes, without control characters."),
         )
+    })
+}
+
+/// Text of several lines.
+pub(crate) fn prose(field: &str, value: &str, bytes_max: usize) -> Result<(), Refusal> {
+    let hides = |sign: char| {
+        (sign.is_control() && !"\r\n\t".contains(sign)) || matches!(sign, '\u{202d}' | '\u{202e}')
+    };
+    ensure(
+        value.len() <= bytes_max && !value.chars().any(hides),
+        || {
+            invalid(
+                "text.format",
+                field,
+                format!("This text is at most {bytes_max} bytes, without control characters."),
+            )
+        },
+    )
+}
+
+/// An id that nobody can guess, from that of the action which makes the record.
+pub(crate) fn fresh(letter: char, caller: &Caller) -> String {
+    format!("{letter}{}", hex::encode(&caller.action_id[..8]))
+}
+
+/// Refuses such an id where it is taken.
+pub(crate) fn require_free(is_free: bool) -> Result<(), Refusal> {
+    ensure(is_free, || {
+        precond("id.taken", "Ask again with another request id.")
     })
 }
 

@@ -16,6 +16,9 @@ pub const PAGE_ROWS_MAX: usize = 1000;
 /// Rows that one request may look at to find those that are wanted and may be shown.
 const FILTERED_ROWS_MAX: usize = 10_000;
 
+/// Bytes of a page of large records: a message may have 1 MiB.
+const PAGE_BYTES_MAX: usize = 512 * 1024;
+
 /// What a cursor begins with that names no row, but a place between two.
 const BETWEEN: char = '~';
 
@@ -26,6 +29,30 @@ pub struct Page<T> {
     pub rows: Vec<T>,
     /// Cursor of the next page; empty after the last.
     pub next: String,
+}
+
+impl<T: Message> Page<T> {
+    /// Without the rows that would make the answer too long; one alone stays.
+    pub(crate) fn within_bytes(mut self, cursor: impl Fn(&T) -> String) -> Self {
+        let mut bytes = 0;
+        let too_long = self.rows.iter().position(|row| {
+            bytes += row.encoded_len();
+            bytes > PAGE_BYTES_MAX
+        });
+        if let Some(kept) = too_long
+            .map(|at| at.max(1))
+            .filter(|kept| *kept < self.rows.len())
+        {
+            self.rows.truncate(kept);
+            self.next = cursor(&self.rows[kept - 1]);
+        }
+        self
+    }
+}
+
+/// Rows of a page of large records.
+pub(crate) fn few(limit: u32) -> usize {
+    page_rows(limit as usize).min(PAGE_ROWS_DEFAULT)
 }
 
 pub(crate) fn page_rows(limit: usize) -> usize {

@@ -18,7 +18,7 @@ use crate::invitations::issue;
 use crate::lightning::takers;
 use crate::members::{self, check_member, is_operator};
 use crate::sites::handover;
-use crate::{catalogue, payouts};
+use crate::{catalogue, contracts, payouts};
 
 /// Refuses what could not be carried out now.
 pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal> {
@@ -34,7 +34,8 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         Kind::Payouts(rules) => {
             require_present(decision, decided::present(view.state).payouts_since_height)?;
             let genesis = overruled(view.genesis.clone(), &with_payouts(view, rules));
-            together(payouts::check_rules(&genesis, &address::wallet(&genesis)))
+            together(payouts::check_rules(&genesis, &address::wallet(&genesis)))?;
+            contracts::decided::require_open(view, rules)
         }
         Kind::Member(change) => changed(view.state, change).map(drop),
         Kind::Recovery(recovery) => recovered(view.state, recovery).map(drop),
@@ -67,7 +68,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             decided::keep(scope, rules);
         }
         Some(Kind::Payouts(rules)) => {
-            payouts::leave_shares(scope, rules);
+            contracts::decided::follow(scope, rules);
             let rules = FederationRules {
                 payouts_since_height: since_height,
                 ..with_payouts(&scope.view(), rules)

@@ -10,7 +10,7 @@ use crate::members;
 const FOR_RECOVERY: usize = 2;
 
 /// Of so many operators, how many must approve: more than half.
-fn majority(operators: usize) -> usize {
+pub(crate) fn majority(operators: usize) -> usize {
     operators / 2 + 1
 }
 

@@ -7,7 +7,7 @@ use super::{File, day, invoices, money};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::prices::rates;
-use crate::{StateRead, books, clubs, tabs, vends};
+use crate::{StateRead, books, clubs, contracts, tabs, vends};
 
 /// Of one invoice: a bitcoin. So no club can make the books overflow.
 const SATS_MAX: u64 = 100_000_000;
@@ -49,8 +49,17 @@ pub(crate) fn upcoming(
     let family = family.filter(|one| lasts(one) && day(&one.next_on) < ends);
     let family =
         family.map(|one| plan.family_amount * percent(&one) * days(from.max(day(&one.next_on))));
+    let by_contract = contracts::membership::month_amount(
+        state,
+        club,
+        &membership.member_id,
+        &membership.next_on,
+    );
     let (parts, whole) = (
-        plan.amount * percent(membership) * days(from) + family.sum::<u64>(),
+        by_contract.map_or(plan.amount, |month| month * u64::from(plan.months))
+            * percent(membership)
+            * days(from)
+            + family.sum::<u64>(),
         100 * days(begins),
     );
     Some(DuesInvoice {

@@ -1,7 +1,8 @@
 //! The revenue that operators share: what accrues with each sale, and who is
 //! owed it.
 //!
-//! The shares of a site are in the genesis, in thousandths. A sale is cut into
+//! The shares of a site are in its contract, in thousandths; by rules that know no
+//! contracts, in the genesis. A sale is cut into
 //! whole satoshi: everybody gets the lower whole number, and what that leaves of
 //! the shared part goes, one satoshi each, to those who lost the largest
 //! fractions; of equal ones to the first in the list. So the parts of a sale
@@ -12,31 +13,56 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{Genesis, Payout, PayoutRules, Refusal, Share, SiteShares, Vend};
+use dctrl_proto::v1::{ContractSplit, Genesis, Payout, Refusal, Share, SiteShares, Vend};
 use dctrl_wallet::parse_address;
 
+use crate::contracts::{decided, splits};
 use crate::core::address;
 use crate::core::refuse::invalid;
-use crate::core::scope::Scope;
+use crate::core::scope::{Scope, View};
 use crate::tabs::purse::{self, Purse};
-use crate::{StateRead, books, lightning, machines};
+use crate::{books, lightning, machines};
 
 /// The whole of a sale, in thousandths.
 const WHOLE: u64 = 1_000;
 /// Sites with shares of their own, and shares of one site.
 const SITES_MAX: usize = 100;
-const SHARES_MAX: usize = 20;
+pub(crate) const SHARES_MAX: usize = 20;
 
-fn rows(genesis: &Genesis) -> &[SiteShares] {
+pub(crate) fn rows(genesis: &Genesis) -> &[SiteShares] {
     genesis.payouts.as_ref().map_or(&[], |rules| &rules.shares)
 }
 
-/// The shares of what a site sells.
-fn of_site<'g>(genesis: &'g Genesis, site: &str) -> &'g [Share] {
-    let rows = rows(genesis);
-    let own = rows.iter().find(|row| row.site == site);
-    let row = own.or_else(|| rows.iter().find(|row| row.site.is_empty()));
-    row.map_or(&[], |row| &row.shares)
+/// Those of the genesis, for as long as no contracts stand in their place.
+fn founded<'v>(view: &View<'v>) -> &'v [SiteShares] {
+    let rows = rows(view.genesis);
+    if rows.is_empty() || decided::are_adopted(view.state) {
+        &[]
+    } else {
+        rows
+    }
+}
+
+/// How what a site sells is shared.
+fn of_site(view: &View<'_>, site: &str) -> ContractSplit {
+    splits::of(view.state, site).unwrap_or_else(|| {
+        let rows = founded(view);
+        let own = rows.iter().find(|row| row.site == site);
+        let row = own.or_else(|| rows.iter().find(|row| row.site.is_empty()));
+        ContractSplit {
+            shares: row.map(|row| row.shares.clone()).unwrap_or_default(),
+            ..ContractSplit::default()
+        }
+    })
+}
+
+/// The address of each member who has a share.
+fn sharers(view: &View<'_>) -> BTreeMap<String, String> {
+    let founded = founded(view).iter().flat_map(|row| row.shares.clone());
+    founded
+        .chain(splits::shares(view.state))
+        .map(|share| (share.member_id, share.address))
+        .collect()
 }
 
 /// Who gets how much of `sats`, in the order of the list.
@@ -61,73 +87,63 @@ pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: u64) {
 
 /// What a site has earned is shared.
 pub(crate) fn accrue_at(scope: &mut Scope<'_>, site: &str, reference: &str, text: &str, sats: u64) {
-    let owed: Vec<(String, u64)> = {
-        let shares = of_site(scope.view().genesis, site);
-        let parts = cut(shares, sats);
-        let member = |share: &Share| share.member_id.clone();
-        shares.iter().map(member).zip(parts).collect()
-    };
-    let all: u64 = owed.iter().map(|(_, sats)| sats).sum();
-    let mut postings = vec![(books::SHARED, books::signed(all))];
-    let accounts: Vec<String> = owed.iter().map(|(id, _)| books::share(id)).collect();
-    let parts = accounts.iter().zip(&owed);
-    postings.extend(parts.map(|(account, (_, sats))| (account.as_str(), -books::signed(*sats))));
+    let ContractSplit {
+        mut shares,
+        budget_per_mille,
+        ..
+    } = of_site(&scope.view(), site);
+    let members: Vec<String> = shares.iter().map(|share| share.member_id.clone()).collect();
+    shares.push(Share {
+        per_mille: budget_per_mille,
+        ..Share::default()
+    });
+    let parts = cut(&shares, sats);
+    let accounts: Vec<String> = members
+        .iter()
+        .map(|id| books::share(id))
+        .chain([books::budget(site)])
+        .collect();
+    let mut postings = vec![(books::SHARED, books::signed(parts.iter().sum()))];
+    postings.extend(
+        accounts
+            .iter()
+            .zip(&parts)
+            .map(|(account, sats)| (account.as_str(), -books::signed(*sats))),
+    );
     books::post(scope, reference, text, &postings);
-    for (member_id, sats) in owed {
-        lightning::debt::set_off(scope, reference, &member_id, sats);
+    for (member_id, sats) in members.iter().zip(parts) {
+        lightning::debt::set_off(scope, reference, member_id, sats);
     }
 }
 
 /// What is owed to each member who has a share: the account, the address, and
 /// the satoshi, by member.
-pub(crate) fn accrued(state: &dyn StateRead, genesis: &Genesis) -> Vec<(String, String, u64)> {
-    let shares = rows(genesis).iter().flat_map(|row| &row.shares);
-    let members: BTreeMap<&str, &str> = shares
-        .map(|share| (share.member_id.as_str(), share.address.as_str()))
-        .collect();
-    members
-        .into_iter()
-        .map(|(member, address)| {
-            let account = books::share(member);
-            let owed = -books::account(state, &account).balance_sats;
-            let sats = u64::try_from(owed).unwrap_or_default();
-            (account, address.to_owned(), sats)
-        })
-        .collect()
+pub(crate) fn accrued(view: &View<'_>) -> Vec<(String, String, u64)> {
+    let owed = |(member, address): (String, String)| {
+        let account = books::share(&member);
+        let sats = u64::try_from(-books::balance_sats(view.state, &account)).unwrap_or_default();
+        (account, address, sats)
+    };
+    sharers(view).into_iter().map(owed).collect()
 }
 
-/// New rules: what has accrued to who has no share any more goes onto their tab, where no
-/// later payout of shares would find it.
-pub(crate) fn leave(scope: &mut Scope<'_>, after: &PayoutRules) {
-    let left = {
-        let shares = || after.shares.iter().flat_map(|row| &row.shares);
-        let stays = |account: &str| shares().any(|one| books::share(&one.member_id) == account);
-        let accrued = accrued(scope, scope.view().genesis).into_iter();
-        let left = accrued.filter(|(account, _, _)| !stays(account));
-        left.collect::<Vec<_>>()
-    };
-    for (account, _, _) in left {
-        onto_tab(scope, &account[books::SHARES.len()..]);
+/// What has accrued to those of these members who have no share any more goes onto their tab,
+/// where no later payout of shares would find it.
+pub(crate) fn release(scope: &mut Scope<'_>, member_ids: impl Iterator<Item = String>) {
+    let staying = sharers(&scope.view());
+    for member_id in member_ids.filter(|id| !staying.contains_key(id)) {
+        onto_tab(scope, &member_id);
     }
 }
 
 /// A payout has taken shares, or given them back: of who has none any more that concerns the
 /// tab, where the rest of them went.
 pub(super) fn square(scope: &mut Scope<'_>, payout: &Payout) {
-    let left: Vec<String> = {
-        let shares = || {
-            let rows = rows(scope.view().genesis).iter();
-            rows.flat_map(|row| &row.shares)
-        };
-        let has_share = |id: &&str| shares().any(|one| one.member_id == *id);
-        let accounts = payout.accounts.iter();
-        let members = accounts.filter_map(|account| account.strip_prefix(books::SHARES));
-        let left = members.filter(|id| !has_share(id));
-        left.map(str::to_owned).collect()
-    };
-    for member_id in left {
-        onto_tab(scope, &member_id);
-    }
+    let members = payout
+        .accounts
+        .iter()
+        .filter_map(|account| account.strip_prefix(books::SHARES));
+    release(scope, members.map(str::to_owned));
 }
 
 /// Moves all that a member is owed as shares, or has had too much of them.

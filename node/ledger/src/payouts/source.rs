@@ -1,8 +1,8 @@
 //! Whom a payout pays, and what they were owed: typed by whoever proposes, or
 //! taken from the ledger's own rows.
 //!
-//! A refund's address was signed for by its payer, and a share's is in the
-//! genesis, so that neither needs to be on the allow-list.
+//! A refund's address was signed for by its payer, and a share's by more than half
+//! of the operators, so that neither needs to be on the allow-list.
 
 use dctrl_proto::v1::{
     Payout, PayoutPropose, PayoutRecipient, PayoutState, Refund, RefundState, Refusal,
@@ -119,7 +119,7 @@ fn due_refunds(view: &View<'_>, most: u64) -> Vec<Owed> {
 
 /// The shares, or the same part of each where all are too much.
 fn due_shares(view: &View<'_>, most: u64) -> Vec<Owed> {
-    let mut due = shares::accrued(view.state, view.genesis);
+    let mut due = shares::accrued(view);
     let all: u128 = due.iter().map(|(_, _, sats)| u128::from(*sats)).sum();
     if all > u128::from(most) {
         for (_, _, sats) in &mut due {

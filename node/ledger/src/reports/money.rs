@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{JournalEntry, Membership, Posting, Report};
+use dctrl_proto::v1::{GetReportRequest, JournalEntry, Membership, Posting, Report};
 
 use super::{Past, Table};
 use crate::core::tables;
@@ -265,4 +265,32 @@ pub(super) fn settlement(past: &Past<'_>) -> Report {
         past.last
     );
     table.without_zeros().report(&["member"], numbers, &note)
+}
+
+pub(super) fn chores(past: &Past<'_>) -> Report {
+    let (mut table, GetReportRequest { site_id, group, .. }) = (Table::new(), &past.request);
+    let is_meant = |entry: &JournalEntry| {
+        entry.text == books::REWARD
+            && past.span_ms.contains(&entry.time_ms)
+            && (group.is_empty() || past.member(&entry.reference).is_some())
+    };
+    for entry in past.journal().filter(is_meant) {
+        for Posting {
+            account,
+            amount_sats,
+        } in &entry.postings
+        {
+            if let Some(site) = account
+                .strip_prefix(books::BUDGETS)
+                .filter(|site| site_id.is_empty() || site == site_id)
+            {
+                add(table.row(&[site, &entry.reference]), [*amount_sats, 1]);
+            }
+        }
+    }
+    table.report(
+        &["site", "member"],
+        ["rewards", "chores"],
+        "In sats. Only chores with a reward are counted.",
+    )
 }

@@ -10,6 +10,8 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 
 pub(super) const LOTS: &[u8] = b"lots/";
+/// Of one slot.
+pub(super) const LOTS_MAX: usize = 16;
 
 /// The front first.
 pub(crate) struct Lots(pub(super) Vec<Lot>);
@@ -64,6 +66,22 @@ impl Lots {
             _ if lot.units > 0 => self.0.push(lot),
             _ => {}
         }
+    }
+
+    /// The front ones, which are then no longer here.
+    pub(super) fn take_out(&mut self, units: u32) -> Vec<Lot> {
+        let mut left = units;
+        let part = |lot: &Lot| {
+            let units = lot.units.min(left);
+            left -= units;
+            (units > 0).then(|| Lot {
+                units,
+                ..lot.clone()
+            })
+        };
+        let taken = self.0.iter().map_while(part).collect();
+        self.take(units, |_| true);
+        taken
     }
 
     /// Takes from the front, and says how many were not there.

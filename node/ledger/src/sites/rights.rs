@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::action::{Description, Role};
 use dctrl_proto::site::{Permission, permits};
-use dctrl_proto::v1::{Machine, Refusal, Site};
+use dctrl_proto::v1::{Machine, MemberStatus, Refusal, Site};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, not_found};
 use crate::sites::{self, lineage, people};
-use crate::{StateRead, machines};
+use crate::{StateRead, machines, members};
 
 /// A member's roles at a site, with those from above.
 pub(crate) fn roles(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<String> {
@@ -26,6 +26,17 @@ pub(crate) fn has(
     permission: Permission,
 ) -> bool {
     permits(&roles(state, member_id, site_id), permission)
+}
+
+/// The same of a member who is neither suspended nor gone.
+pub(crate) fn has_while_active(
+    state: &dyn StateRead,
+    member_id: &str,
+    site_id: &str,
+    permission: Permission,
+) -> bool {
+    has(state, member_id, site_id, permission)
+        && members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
 }
 
 /// The members who have a permission at a site.
@@ -127,10 +138,36 @@ pub(crate) fn site(
     action: &Description,
     id: &str,
 ) -> Result<Site, Refusal> {
-    let site = sites::find(state, id).filter(|_| knows(state, caller, id));
-    let site = site.ok_or_else(|| not_found("site", format!("There is no site {id}.")))?;
+    let site = known_site(state, caller, id)?;
     require_permission(state, caller, id, action.permission)?;
     Ok(site)
+}
+
+/// A site of which the signer may know.
+pub(crate) fn known_site(
+    state: &dyn StateRead,
+    caller: &Caller,
+    id: &str,
+) -> Result<Site, Refusal> {
+    let site = sites::find(state, id).filter(|_| knows(state, caller, id));
+    site.ok_or_else(|| not_found("site", format!("There is no site {id}.")))
+}
+
+/// For the staff's part in an action that all members sign. A key that is not for the desk would
+/// else get through as a member's.
+pub(crate) fn require_at_desk(
+    state: &dyn StateRead,
+    caller: &Caller,
+    site_id: &str,
+    permission: Permission,
+) -> Result<(), Refusal> {
+    require_permission(state, caller, site_id, permission)?;
+    ensure(caller.is_at_desk(), || {
+        denied(
+            "key.limited",
+            "This key is not for the desk: sign with another one.",
+        )
+    })
 }
 
 /// A machine of which the signer may know.

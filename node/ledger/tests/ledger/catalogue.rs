@@ -80,6 +80,7 @@ fn the_stock_counts_what_is_added_and_what_is_missing() {
 fn a_slot_in_use_keeps_its_product_and_its_room() {
     let mut federation = Federation::new();
     let set = |product: &str, capacity| SlotSet {
+        expected_version: None,
         machine_id: "m1".into(),
         slot: "A1".into(),
         product_id: product.into(),

@@ -106,7 +106,7 @@ impl Federation {
     }
 
     /// Nothing happens until this time, in UTC.
-    fn sleep_to(&mut self, day: &str, hour: u32) {
+    pub(crate) fn sleep_to(&mut self, day: &str, hour: u32) {
         self.wait(Zone::default().at_ms(Day::parse(day).unwrap(), hour) - self.now_ms);
     }
 
@@ -124,7 +124,7 @@ impl Federation {
         self.live_to("2027-02-03");
     }
 
-    fn file(&self, id: &str) -> MembershipReply {
+    pub(crate) fn file(&self, id: &str) -> MembershipReply {
         query::membership(&self.state, &Reader::Officer, id).unwrap()
     }
 
@@ -132,7 +132,7 @@ impl Federation {
         self.file(id).view.unwrap().membership.unwrap()
     }
 
-    fn stands(&self, id: &str) -> Standing {
+    pub(crate) fn stands(&self, id: &str) -> Standing {
         self.record(id).standing()
     }
 

@@ -93,6 +93,7 @@ fn a_slot_may_be_set_up_before_the_agent_has_it() {
     let mut federation = Federation::new();
     says(&mut federation, slots(&["A1"])).unwrap();
     let set = SlotSet {
+        expected_version: None,
         machine_id: "m1".into(),
         slot: "A4".into(),
         product_id: "mate".into(),

@@ -32,7 +32,9 @@ const BROWSER_GRACE: u64 = 20;
 const REFRESHES_FREE: u64 = 20;
 /// What is signed without the second factor: a member's own business within the key's limits,
 /// and the daily work at a machine. Any other action asks for it, also one that is added later.
-const EVERYDAY: [&str; 15] = [
+const EVERYDAY: [&str; 25] = [
+    "asset.lend",
+    "asset.reserve",
     "claim.redeem",
     "door.open",
     "dues.pay",
@@ -40,8 +42,16 @@ const EVERYDAY: [&str; 15] = [
     "key.revoke",
     "lightning.dismiss",
     "lightning.top_up",
+    "list.set",
+    "message.edit",
+    "message.post",
+    "promise.edit",
+    "promise.make",
+    "promise.step",
     "slot.restock",
     "slot.visit",
+    "stock.receive",
+    "stock.send",
     "tab.top_up",
     "tab.transfer",
     "token.revoke",

@@ -269,6 +269,15 @@ impl Browser<'_> {
             .collect())
     }
 
+    /// All that its pages keep in it.
+    pub(super) async fn stored(&self) -> Result<String> {
+        Ok(self
+            .client
+            .execute("return JSON.stringify(localStorage)", Vec::new())
+            .await?
+            .to_string())
+    }
+
     pub(super) async fn forget_cookie(&self, name: &str) -> Result<()> {
         Ok(self.client.delete_cookie(name).await?)
     }

@@ -23,7 +23,7 @@ const ELECTRUM_SIGN: &str = include_str!("../electrum_sign.py");
 /// Depth from which a coin may be spent.
 const DEPTH: u32 = 6;
 /// The addresses that are paid: BIP-173's examples, as regtest writes them.
-const RECIPIENTS: [&str; 2] = [
+pub(crate) const RECIPIENTS: [&str; 2] = [
     "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080",
     "bcrt1qrp33g0q5c5txsp9arysrx4k6zdkfs4nce4xj0gdcccefvpysxf3qzf4jry",
 ];
@@ -105,7 +105,7 @@ impl Federation {
     }
 
     /// What copayer 1 makes with the command line.
-    async fn make_payout(&self, mut arguments: Vec<String>) -> Result<Payout> {
+    pub(crate) async fn make_payout(&self, mut arguments: Vec<String>) -> Result<Payout> {
         arguments.extend(["--key".to_owned(), self.copayer_file(1, "key")]);
         let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
         let answer = self.cli().json(&arguments).await?;
@@ -181,8 +181,22 @@ impl Federation {
     /// # Errors
     /// Electrum signs nothing, or what it signed is refused.
     pub async fn sign_with_electrum(&self, id: &str, copayer: u8, python: &Path) -> Result<String> {
-        let folder = self.dir().join("electrum");
-        fs::create_dir_all(&folder)?;
+        self.return_from_electrum(id, copayer, python, |_| Ok(()))
+            .await
+    }
+
+    /// The same where the PSBT is changed on its way there.
+    pub(crate) async fn return_from_electrum(
+        &self,
+        id: &str,
+        copayer: u8,
+        python: &Path,
+        change: impl FnOnce(&mut Vec<u8>) -> Result<()>,
+    ) -> Result<String> {
+        let folder = tempfile::Builder::new()
+            .prefix("electrum-")
+            .tempdir_in(self.dir())?
+            .keep();
         let script = folder.join("sign.py");
         fs::write(&script, ELECTRUM_SIGN)?;
         let (unsigned, signed) = (folder.join("unsigned.psbt"), folder.join("signed.psbt"));
@@ -192,6 +206,9 @@ impl Federation {
             .run(&["payout", "export", id, "--psbt", unsigned_path])
             .await?;
         said.ok().context("`dctrl payout export` failed")?;
+        let mut psbt = fs::read(&unsigned)?;
+        change(&mut psbt)?;
+        fs::write(&unsigned, psbt)?;
         let output = Command::new(python)
             .arg(&script)
             .arg(self.copayer_file(copayer, "json"))
@@ -328,7 +345,7 @@ impl Federation {
         Ok(sum == 0 && owed == 0)
     }
 
-    fn copayer_file(&self, copayer: u8, extension: &str) -> String {
+    pub(crate) fn copayer_file(&self, copayer: u8, extension: &str) -> String {
         let name = format!("copayer-{copayer}.{extension}");
         let path = self.dir().join("keys").join(name);
         path.to_string_lossy().into_owned()

@@ -1,12 +1,12 @@
 //! A federation with one club, as nothing but its ledger.
 
 use super::{GRACE_DAYS, HOUR_MS, LOCK_DAYS, NOTICE_DAYS, SITE};
-use crate::payouts::founding::{Party, START_MS, Trusted, key, member, node, policy};
+use crate::payouts::founding::{Party, START_MS, Trusted, bare, key, member, node, policy};
 use anyhow::{Result, bail};
 use dctrl_ledger::query;
 use dctrl_ledger::{BlockInput, MemoryState, apply_with};
 use dctrl_proto::action::{Payload, body};
-use dctrl_proto::genesis::{cluster_id, simulated_chain_genesis};
+use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{
     BusBody, Club, DuesPlan, Genesis, GetReportRequest, Policy, Report, SignedAction, SiteOwner,
 };
@@ -54,24 +54,16 @@ pub(super) fn club() -> Club {
 impl Ledger {
     pub(super) fn new() -> Result<Self> {
         let genesis = Genesis {
-            name: "sim".into(),
-            network: "regtest".into(),
-            chain_genesis_hash: simulated_chain_genesis().to_vec(),
-            descriptor: crate::copayer_keys::wallet(2, 3).descriptor.clone(),
-            nodes: (0..4).map(node).collect(),
-            members: vec![member("operator".into(), Party::Operator, "operator")],
             policy: Some(Policy {
                 price_age_ms_max: HOUR_MS.try_into()?,
                 ..policy()
             }),
-            created_at_ms: START_MS,
-            rules: dctrl_proto::rules::NEWEST,
             sites: vec![SiteOwner {
                 site_id: SITE.into(),
                 operator_id: "operator".into(),
                 machine_ids: Vec::new(),
             }],
-            ..Genesis::default()
+            ..bare(vec![member("operator".into(), Party::Operator, "operator")])
         };
         let mut state = MemoryState::default();
         state.apply(

@@ -132,6 +132,22 @@ impl Founding {
     }
 }
 
+/// Four nodes and these members, and nothing to sell.
+pub(crate) fn bare(members: Vec<Member>) -> Genesis {
+    Genesis {
+        name: "sim".into(),
+        network: "regtest".into(),
+        chain_genesis_hash: simulated_chain_genesis().to_vec(),
+        descriptor: crate::copayer_keys::wallet(2, 3).descriptor.clone(),
+        nodes: (0..4).map(node).collect(),
+        members,
+        policy: Some(policy()),
+        created_at_ms: START_MS,
+        rules: dctrl_proto::rules::NEWEST,
+        ..Genesis::default()
+    }
+}
+
 pub(crate) fn member(id: String, party: Party, role: &str) -> Member {
     Member {
         name: id.clone(),

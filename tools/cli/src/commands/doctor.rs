@@ -5,8 +5,8 @@ use dctrl_proto::{
     action::Payload,
     site::{Permission, permits},
     v1::{
-        CallerReply, GetCallerRequest, GetStatusRequest, ListRequest, PayoutState, SlotRestock,
-        Vend, VendResolve,
+        CallerReply, GetCallerRequest, GetStatusRequest, ListContractsRequest, ListRequest,
+        PayoutState, SlotRestock, Vend, VendResolve,
     },
 };
 use serde::Serialize;
@@ -47,6 +47,9 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
     }
     needs.extend(machines(context, caller.as_ref()).await?);
     needs.extend(losses(context).await?);
+    if let Some(caller) = &caller {
+        needs.extend(contracts(context, caller).await?);
+    }
     needs.extend(of_clubs(context, &caller.unwrap_or_default()).await?);
     // The node's alerts have the alarms of machines, too.
     let mut seen = std::collections::BTreeSet::new();
@@ -89,6 +92,28 @@ async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, 
         }
     }
     Ok(needs)
+}
+
+async fn contracts(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {
+    let request = ListContractsRequest {
+        proposed: true,
+        ..ListContractsRequest::default()
+    };
+    let open = context
+        .nodes
+        .query(async |mut client| client.list_contracts(request.clone()).await)
+        .await?
+        .reply
+        .contracts;
+    let awaiting = open.iter().filter(|one| caller.is_awaited(one));
+    Ok(awaiting
+        .map(|one| {
+            need(
+                format!("the contract “{}” waits for your signature", one.title),
+                format!("dctrl contracts show {}", one.id),
+            )
+        })
+        .collect())
 }
 
 async fn decided(context: &Context) -> Result<Vec<Need>, Failure> {

@@ -48,7 +48,7 @@ pub enum PayoutCommand {
         /// Pay the refunds that have waited longest, to the addresses that payers signed for
         #[arg(long, conflicts_with_all = ["recipients", "split"])]
         refunds: bool,
-        /// Pay the accrued shares of the revenue, to the addresses in the genesis
+        /// Pay the accrued shares of the revenue, to the addresses in their contracts
         #[arg(long, conflicts_with = "recipients")]
         split: bool,
         /// Pay nobody: make one coin of the smallest ones, as many as one transaction may spend

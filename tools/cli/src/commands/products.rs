@@ -1,7 +1,9 @@
 //! `dctrl products`
 
 use clap::Subcommand;
-use dctrl_proto::v1::{Product, ProductList, ProductSet, product::Price};
+use dctrl_proto::v1::{
+    GetProductRequest, Product, ProductList, ProductReply, ProductSet, product::Price,
+};
 
 use super::find_row;
 use crate::{
@@ -10,7 +12,7 @@ use crate::{
     pages::{PageArgs, more},
     submit::{SubmitArgs, submit_and_show},
     table::Table,
-    text::price,
+    text::{price, time},
     typed,
 };
 
@@ -19,6 +21,11 @@ use crate::{
 pub enum ProductsCommand {
     /// Products in order of their ids
     List(PageArgs),
+    /// One with the versions that it had
+    Show {
+        /// The product's id
+        id: String,
+    },
     /// Add a product, or change what is named here and keep the rest
     Set {
         /// What changes.
@@ -84,6 +91,14 @@ pub async fn run(context: &mut Context, command: ProductsCommand) -> Result<(), 
                 .await?;
             context.out.answer(&answer, human)
         }
+        ProductsCommand::Show { id } => {
+            let request = GetProductRequest { id };
+            let answer = context
+                .nodes
+                .query(async |mut client| client.get_product(request.clone()).await)
+                .await?;
+            context.out.answer(&answer, versions)
+        }
         ProductsCommand::Set { product, submit } => {
             let payload = product.change(context).await?;
             submit_and_show(context, &submit, &payload).await
@@ -102,6 +117,21 @@ fn human(list: &ProductList) -> String {
         ]);
     }
     format!("{table}at height {}\n{}", list.height, more(&list.next))
+}
+
+fn versions(reply: &ProductReply) -> String {
+    let mut table = Table::new(&[">VERSION", "NAME", ">PRICE", "UNTIL"]);
+    let earlier = reply.earlier.iter().map(|one| (&one.product, one.until_ms));
+    for (product, until_ms) in [(&reply.product, 0)].into_iter().chain(earlier) {
+        let it = product.clone().unwrap_or_default();
+        table.row([
+            it.version.to_string(),
+            it.name,
+            price(it.price.as_ref()),
+            time(until_ms),
+        ]);
+    }
+    table.to_string()
 }
 
 #[cfg(test)]

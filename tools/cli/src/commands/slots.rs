@@ -49,6 +49,9 @@ pub enum SlotsCommand {
         /// Units that fit
         #[arg(long)]
         capacity: u32,
+        /// Refuse it if the slot has another version by now; 0 for a new one
+        #[arg(long, value_name = "VERSION")]
+        expected_version: Option<u64>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -83,6 +86,7 @@ pub async fn run(context: &mut Context, command: SlotsCommand) -> Result<(), Fai
             slot,
             product,
             capacity,
+            expected_version,
             submit,
         } => {
             let payload = SlotSet {
@@ -90,6 +94,7 @@ pub async fn run(context: &mut Context, command: SlotsCommand) -> Result<(), Fai
                 slot,
                 product_id: product,
                 capacity,
+                expected_version,
             };
             submit_and_show(context, &submit, &payload).await?;
             let machine = find(context, &payload.machine_id).await;

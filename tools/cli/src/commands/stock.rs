@@ -3,7 +3,9 @@
 use clap::{Args, Subcommand};
 use dctrl_look::stock;
 use dctrl_proto::currency::decimals;
-use dctrl_proto::v1::{CashCount, GetPickListRequest, PickList, RouteSet, SlotVisit};
+use dctrl_proto::v1::{
+    CashCount, GetPickListRequest, PickList, RouteSet, SlotVisit, StockReceive, StockSend,
+};
 
 use crate::context::Context;
 use crate::failure::Failure;
@@ -43,6 +45,37 @@ pub enum StockCommand {
     Visit(VisitArgs),
     /// Count the coins and notes in a machine
     Cash(CashArgs),
+    /// Take goods out of a slot for another machine; `dctrl assets list` shows what is on its way
+    Send {
+        /// Where they are taken from.
+        #[command(flatten)]
+        from: SlotArgs,
+        /// How many
+        units: u32,
+        /// The site that they go to
+        site: String,
+    },
+    /// Put goods that were sent into a slot
+    Receive {
+        /// Where they are put.
+        #[command(flatten)]
+        into: SlotArgs,
+        /// As `send` has printed it
+        shipment: String,
+        /// How many [default: all that are left]
+        units: Option<u32>,
+    },
+}
+
+/// One slot.
+#[derive(Args, Debug)]
+pub struct SlotArgs {
+    /// The machine
+    machine_id: String,
+    /// The slot
+    slot: String,
+    #[command(flatten)]
+    submit: SubmitArgs,
 }
 
 /// What was found and done.
@@ -124,24 +157,48 @@ pub async fn run(context: &mut Context, command: StockCommand) -> Result<(), Fai
             };
             submit_and_show(context, &args.submit, &visit).await
         }
-        StockCommand::Cash(args) => {
-            let currency = args.currency.trim().to_uppercase();
-            let units = |text| {
-                let units = typed::amount(&currency, decimals(&currency), text).and_then(|units| {
-                    u32::try_from(units).map_err(|_| "that is more than a machine holds".to_owned())
-                });
-                units.map_err(|why| Failure::usage("cash.amount", why))
+        StockCommand::Cash(args) => count_cash(context, args).await,
+        StockCommand::Send { from, units, site } => {
+            let send = StockSend {
+                machine_id: from.machine_id,
+                slot: from.slot,
+                units,
+                to_site_id: site,
             };
-            let count = CashCount {
-                counted: units(&args.counted)?,
-                left: units(&args.left)?,
-                machine_id: args.machine_id,
-                currency,
-                reason: args.reason.unwrap_or_default(),
+            submit_and_show(context, &from.submit, &send).await
+        }
+        StockCommand::Receive {
+            into,
+            shipment,
+            units,
+        } => {
+            let receive = StockReceive {
+                shipment_id: shipment,
+                machine_id: into.machine_id,
+                slot: into.slot,
+                units: units.unwrap_or_default(),
             };
-            submit_and_show(context, &args.submit, &count).await
+            submit_and_show(context, &into.submit, &receive).await
         }
     }
+}
+
+async fn count_cash(context: &mut Context, args: CashArgs) -> Result<(), Failure> {
+    let currency = args.currency.trim().to_uppercase();
+    let units = |text| {
+        let units = typed::amount(&currency, decimals(&currency), text).and_then(|units| {
+            u32::try_from(units).map_err(|_| "that is more than a machine holds".to_owned())
+        });
+        units.map_err(|why| Failure::usage("cash.amount", why))
+    };
+    let count = CashCount {
+        counted: units(&args.counted)?,
+        left: units(&args.left)?,
+        machine_id: args.machine_id,
+        currency,
+        reason: args.reason.unwrap_or_default(),
+    };
+    submit_and_show(context, &args.submit, &count).await
 }
 
 async fn show(

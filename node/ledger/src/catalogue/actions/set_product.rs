@@ -3,7 +3,7 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::currency::{DECIMALS_MAX, decimals_of};
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{Product, ProductSet, Refusal, Slot};
+use dctrl_proto::v1::{EarlierProduct, Product, ProductSet, Refusal, Slot};
 use prost::{DecodeError, Message};
 
 use crate::catalogue::{self, facts, keys, owner, rules_0};
@@ -20,22 +20,29 @@ use crate::{StateRead, machines};
 pub(crate) fn check_product(at: &str, product: &Product) -> Result<(), Refusal> {
     ids::id(&format!("{at}.id"), &product.id)?;
     ids::text(&format!("{at}.name"), &product.name)?;
+    check_price(&format!("{at}."), "price_", product.price.as_ref())
+}
+
+/// Checks a price in itself. Its fields begin with `at`, and those of its forms with `form` then.
+pub(crate) fn check_price(at: &str, form: &str, price: Option<&Price>) -> Result<(), Refusal> {
     let positive = |field: &str, holds: bool| {
         ensure(holds, || {
             let message = "A price is more than nothing and at most what there is.";
-            invalid("product.price", format!("{at}.{field}"), message)
+            invalid("product.price", format!("{at}{field}"), message)
         })
     };
-    match &product.price {
-        Some(Price::PriceSats(sats)) => positive("price_sats", (1..=SATS_MAX).contains(sats)),
+    match price {
+        Some(Price::PriceSats(sats)) => {
+            positive(&format!("{form}sats"), (1..=SATS_MAX).contains(sats))
+        }
         Some(Price::PriceFiat(fiat)) => {
-            ids::currency(&format!("{at}.price_fiat.currency"), &fiat.currency)?;
+            ids::currency(&format!("{at}{form}fiat.currency"), &fiat.currency)?;
             ensure(decimals_of(fiat) <= DECIMALS_MAX, || {
-                let field = format!("{at}.price_fiat.decimals");
+                let field = format!("{at}{form}fiat.decimals");
                 let message = format!("A price has at most {DECIMALS_MAX} decimals.");
                 invalid("product.price", field, message)
             })?;
-            positive("price_fiat.minor_units", fiat.minor_units > 0)
+            positive(&format!("{form}fiat.minor_units"), fiat.minor_units > 0)
         }
         None => positive("price", false),
     }
@@ -107,6 +114,13 @@ pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result
 
 /// Keeps a product, and tells.
 pub(crate) fn save_product(scope: &mut Scope<'_>, product: Product) {
+    if let Some(before) = catalogue::product(scope, &product.id).filter(|_| scope.rules() > 0) {
+        let earlier = EarlierProduct {
+            product: Some(before),
+            until_ms: scope.time_ms(),
+        };
+        keys::EARLIER.add(scope, &product.id, &earlier);
+    }
     scope.put(keys::product(&product.id), &product);
     scope.tell(facts::product(product));
 }

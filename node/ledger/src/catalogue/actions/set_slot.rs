@@ -2,13 +2,15 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Slot, SlotSet};
+use prost::{DecodeError, Message};
 
-use crate::catalogue::{self, keys, owner, stock};
+use crate::catalogue::{self, keys, owner, rules_0, stock};
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{ensure, exhausted, invalid, not_found, precond};
+use crate::core::refuse::{aborted, ensure, exhausted, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::price_lists;
 use crate::sites::rights;
 
 /// Units that a slot can hold at most.
@@ -18,6 +20,13 @@ pub(crate) const SLOTS_PER_MACHINE_MAX: usize = 200;
 
 impl Action for SlotSet {
     type Plan = Slot;
+
+    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
+        match rules {
+            0 => rules_0::slot_set(payload),
+            _ => Self::decode(payload),
+        }
+    }
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
@@ -30,26 +39,38 @@ impl Action for SlotSet {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Slot, Refusal> {
-        rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
+        let machine = rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
         let product = &self.product_id;
         ensure(catalogue::product(view.state, product).is_some(), || {
             not_found("product", format!("There is no product {product}."))
         })?;
         owner::require(view.state, caller, product)?;
-        let Ok(mut slot) = catalogue::slot(view.state, &self.machine_id, &self.slot) else {
+        let mut slot = catalogue::slot(view.state, &self.machine_id, &self.slot).or_else(|_| {
             let others = keys::slots_of(&self.machine_id);
             let others = view.state.scan(&others, None, SLOTS_PER_MACHINE_MAX);
             ensure(others.len() < SLOTS_PER_MACHINE_MAX, || {
                 exhausted("slot.count", "The machine has too many slots.")
-            })?;
-            return Ok(Slot {
+            })
+            .map(|()| Slot {
                 machine_id: self.machine_id.clone(),
                 slot: self.slot.clone(),
-                product_id: self.product_id.clone(),
-                capacity: self.capacity,
                 ..Slot::default()
-            });
-        };
+            })
+        })?;
+        ensure(
+            self.expected_version
+                .is_none_or(|expected| expected == slot.version),
+            || {
+                aborted(
+                    "slot.version",
+                    format!(
+                        "The slot is at version {}, not {}.",
+                        slot.version,
+                        self.expected_version()
+                    ),
+                )
+            },
+        )?;
         let inside = slot.stock + slot.held;
         ensure(inside == 0 || slot.product_id == self.product_id, || {
             let message = format!("{inside} units of {} are in it.", slot.product_id);
@@ -60,6 +81,8 @@ impl Action for SlotSet {
         })?;
         slot.product_id.clone_from(&self.product_id);
         slot.capacity = self.capacity;
+        slot.price = price_lists::posted(view.state, &machine.site, product, view.time_ms);
+        slot.version += u64::from(view.rules > 0);
         Ok(slot)
     }
 

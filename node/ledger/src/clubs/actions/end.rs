@@ -9,7 +9,7 @@ use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::dues::{File, invoices, money, standing};
-use crate::{StateRead, clubs, dues};
+use crate::{StateRead, clubs, contracts, dues};
 
 /// The last day: that of the period that runs, or of the last one for which something was paid.
 fn last_day(state: &dyn StateRead, file: &File) -> Day {
@@ -30,6 +30,21 @@ fn last_day(state: &dyn StateRead, file: &File) -> Day {
         .filter(|_| dues::day(&file.membership.joined_on) <= file.today)
         .map(|plan| plan.period(file.today).end.plus(-1));
     billed.or(running).unwrap_or(file.today)
+}
+
+/// Lets it end with a day: invoices for later ones are waived.
+pub(in crate::clubs) fn end_with(scope: &mut Scope<'_>, file: &mut File, last: Day) {
+    let before = file.membership.next_on.clone();
+    for invoice in file
+        .open
+        .iter_mut()
+        .filter(|one| dues::day(&one.from_on) > last)
+    {
+        money::waive(scope, invoice, "The membership ends before.");
+        file.membership.next_on = invoice.from_on.clone().min(file.membership.next_on.clone());
+    }
+    dues::issue::follow_payer(scope, &file.membership, |next_on| next_on == before);
+    file.membership.last_on = last.to_string();
 }
 
 impl Action for MembershipEnd {
@@ -54,6 +69,9 @@ impl Action for MembershipEnd {
         ensure(self.ban || !membership.standing().has_ended(), || {
             precond("membership.ended", "It has ended already.")
         })?;
+        if !self.ban {
+            contracts::membership::require_none(view.state, &self.member_id, &membership.site_id)?;
+        }
         let is_own = caller.member_id()? == self.member_id;
         let given = if is_own {
             &mut membership.own_notice
@@ -77,17 +95,8 @@ impl Action for MembershipEnd {
                 file.membership.last_on.clear();
             }
         } else if file.membership.standing().runs() {
-            let (last, before) = (last_day(scope, &file), file.membership.next_on.clone());
-            for invoice in file
-                .open
-                .iter_mut()
-                .filter(|one| dues::day(&one.from_on) > last)
-            {
-                money::waive(scope, invoice, "The membership ends before.");
-                file.membership.next_on = invoice.from_on.clone().min(file.membership.next_on);
-            }
-            dues::issue::follow_payer(scope, &file.membership, |next_on| next_on == before);
-            file.membership.last_on = last.to_string();
+            let last = last_day(scope, &file);
+            end_with(scope, &mut file, last);
         } else {
             standing::enter(
                 scope,
@@ -104,6 +113,7 @@ impl Action for MembershipEnd {
                 "The club has ended it.",
             );
             file.membership.last_on = file.today.to_string();
+            contracts::membership::ban(scope, &self.member_id, &file.club.site_id, file.today);
         }
         file.close(scope);
         self.member_id

@@ -67,7 +67,11 @@ fn require_own(state: &dyn StateRead, caller: &Caller, set: &MembershipSet) -> R
 }
 
 /// Lets a membership begin.
-fn begin(set: &MembershipSet, today: Day, membership: &mut Membership) -> Result<(), Refusal> {
+pub(in crate::clubs) fn begin(
+    set: &MembershipSet,
+    today: Day,
+    membership: &mut Membership,
+) -> Result<(), Refusal> {
     let joined = Day::parse(&membership.joined_on)
         .or(Day::parse(&set.joined_on))
         .unwrap_or(today);
@@ -95,6 +99,19 @@ fn begin(set: &MembershipSet, today: Day, membership: &mut Membership) -> Result
     (membership.own_notice, membership.club_notice) = (false, false);
     membership.set_standing(Standing::Unspecified);
     Ok(())
+}
+
+/// What a new member is at the club's site.
+pub(in crate::clubs) fn at_site(
+    state: &dyn StateRead,
+    site_id: &str,
+    id: &str,
+) -> Result<SiteMember, Refusal> {
+    let mut row = people::with(state, site_id, id, &["member".to_owned()]);
+    row.roles.retain(|role| role != "guest");
+    row.home |= people::home(state, id).is_empty();
+    people::require_fit(state, &row)?;
+    Ok(row)
 }
 
 impl Action for MembershipSet {
@@ -129,11 +146,7 @@ impl Action for MembershipSet {
         let mut at_site = None;
         if !membership.standing().runs() {
             begin(self, club.clocks().day(view.time_ms), &mut membership)?;
-            let mut row = people::with(state, &self.site_id, id, &["member".to_owned()]);
-            row.roles.retain(|role| role != "guest");
-            row.home |= people::home(state, id).is_empty();
-            people::require_fit(state, &row)?;
-            at_site = Some(row);
+            at_site = Some(self::at_site(state, &self.site_id, id)?);
         }
         membership.terms.clone_from(&self.terms);
         terms::require(state, &club, &membership)?;

@@ -14,7 +14,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::prices::rates;
 use crate::sites::rights;
-use crate::{clubs, dues, nodes, persons, reports};
+use crate::{clubs, dues, nodes, persons, price_lists, reports};
 
 /// Plans, keepers, and readers of reports.
 const NAMED_MAX: usize = 32;
@@ -191,6 +191,9 @@ impl Action for ClubSet {
         }
         if before.keepers != club.keepers {
             persons::keepers::settle_club(scope, &club.site_id);
+        }
+        if before.zone_rule != club.zone_rule {
+            price_lists::zone_changed(scope, &club.site_id);
         }
         reports::club_changed(scope, &before, &club);
         club.site_id

@@ -12,7 +12,7 @@ use crate::core::signatures::holds;
 use crate::core::{ids, public_key, tables};
 use crate::fobs::keys;
 use crate::sites::rights;
-use crate::{StateRead, clubs, fobs, machines, members, tabs, vends};
+use crate::{StateRead, catalogue, clubs, fobs, machines, members, price_lists, tabs, vends};
 
 fn may_buy(view: &View<'_>, member_id: &str, site_id: &str, sats: u64) -> bool {
     let state = view.state;
@@ -63,7 +63,7 @@ impl Action for FobPay {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let state = view.state;
-        let vend = vends::find(state, &self.vend_id)?;
+        let mut vend = vends::find(state, &self.vend_id)?;
         caller.require_own(&vend.machine_id)?;
         ensure(
             vend.state() == VendState::Reserved && vends::is_on_screen(&vend, &vend.machine_id),
@@ -80,6 +80,10 @@ impl Action for FobPay {
         )?;
         let fob = fobs::find(state, &self.fob_id)?;
         fobs::require_valid(&fob)?;
+        let lists = price_lists::member::lists(view, &machine.site, &fob.member_id);
+        let own = catalogue::offered(state, &vend)
+            .and_then(|it| price_lists::member::best(view, &lists, &it, vend.price_sats));
+        vend.price_sats = own.map_or(vend.price_sats, |(_, sats)| sats);
         // A machine learns neither whose it is nor what is the matter with them.
         ensure(
             fob.confirmed

@@ -8,7 +8,7 @@ use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::people;
-use crate::{clubs, members, tabs};
+use crate::{assets, clubs, contracts, members, tabs};
 
 impl Action for MemberLeave {
     /// The member at their sites, without roles.
@@ -40,6 +40,18 @@ impl Action for MemberLeave {
                 )
             },
         )?;
+        if let Some(contract) = contracts::binding(view.state, id) {
+            return Err(precond(
+                "member.contract",
+                format!("Contract {} has to end first, with all paid.", contract.id),
+            ));
+        }
+        if let Some(asset) = assets::held_by(view.state, id) {
+            return Err(precond(
+                "member.asset",
+                format!("Bring “{}” back first.", asset.name),
+            ));
+        }
         let tab = tabs::view(view.state, id);
         ensure(tab.balance_sats == 0 && tab.debt_sats == 0, || {
             let message = "Your tab is not at zero: pay what you owe, and have the rest paid \

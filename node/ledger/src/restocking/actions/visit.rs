@@ -9,11 +9,9 @@ use crate::core::ids;
 use crate::core::refuse::{aborted, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::restocking::lots::{Lots, is_past};
+use crate::restocking::lots::{LOTS_MAX, Lots, is_past};
 use crate::sites::rights;
 use crate::{catalogue, restocking};
-
-const LOTS_MAX: usize = 16;
 
 fn left_after(visit: &SlotVisit, slot: &Slot, counted: u32) -> Result<u32, Refusal> {
     let kept = counted

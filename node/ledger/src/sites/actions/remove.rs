@@ -3,16 +3,30 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Site, SiteRemove};
 
-use crate::clubs;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::{self, facts, keys, people, rights};
+use crate::{StateRead, assets, books, clubs, contracts, messages, price_lists, promises};
 
 /// Things that a refusal names.
 const NAMED_MAX: usize = 10;
+
+/// What the next site of this name would come into.
+fn records(state: &dyn StateRead, id: &str) -> impl Iterator<Item = String> + use<> {
+    let all = [
+        (books::budget_sats(state, id) > 0, "a budget"),
+        (contracts::exist_at(state, id), "contracts"),
+        (promises::lists::exist_at(state, id), "lists"),
+        (!price_lists::of(state, id).is_empty(), "price lists"),
+        (messages::newest(state, id).is_some(), "messages"),
+    ];
+    all.into_iter()
+        .filter(|(has, _)| *has)
+        .map(|(_, what)| what.to_owned())
+}
 
 impl Action for SiteRemove {
     type Plan = Site;
@@ -32,6 +46,12 @@ impl Action for SiteRemove {
         let left: Vec<String> = machines
             .map(|id| format!("machine {id}"))
             .chain(clubs::find(state, &site.id).map(|_| "the records of its club".to_owned()))
+            .chain(
+                assets::at(state, &site.id)
+                    .into_iter()
+                    .map(|one| format!("asset {}", one.id)),
+            )
+            .chain(records(state, &site.id))
             .chain(below.map(|one| format!("site {}", one.id)))
             .chain(others.map(|row| format!("member {}", row.member_id)))
             .collect();

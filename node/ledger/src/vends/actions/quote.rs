@@ -13,15 +13,15 @@ use dctrl_wallet::Chain;
 
 use crate::catalogue::{self, stock};
 use crate::core::caller::Caller;
-use crate::core::refuse::{denied, ensure, invalid, not_found, precond, unavailable};
+use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
 use crate::machines::sellable;
-use crate::prices::rates;
+use crate::prices::{costs, rates};
 use crate::sites::rights;
 use crate::vends::{self, keys, quotes};
-use crate::{clubs, lightning, members, tabs};
+use crate::{clubs, lightning, members, price_lists, tabs};
 
 /// What was found out about the sale.
 pub(crate) struct Plan {
@@ -31,7 +31,7 @@ pub(crate) struct Plan {
 
 /// A vend's id, from the id of the action that asked for it.
 fn vend_id(caller: &Caller) -> String {
-    format!("v{}", hex::encode(&caller.action_id[..8]))
+    ids::fresh('v', caller)
 }
 
 impl Action for VendQuote {
@@ -79,7 +79,14 @@ impl Action for VendQuote {
         quotes::require_room(view, caller, &self.machine_id)?;
         let product = catalogue::product(view.state, &slot.product_id)
             .ok_or_else(|| not_found("product", "The slot's product is gone."))?;
-        let price_sats = price_sats(view, &product)?;
+        let plan = priced(
+            view,
+            caller,
+            &machine.site,
+            &self.member_id,
+            slot.offers(&product),
+        )?;
+        let price_sats = plan.price_sats;
         if self.from_tab {
             own_tab(caller, &self.member_id)?;
             clubs::require_unlocked(view.state, &self.member_id)?;
@@ -91,10 +98,7 @@ impl Action for VendQuote {
             precond("vend.id", "Ask again with another request id.")
         })?;
         quotes::require_address(view)?;
-        Ok(Plan {
-            product,
-            price_sats,
-        })
+        Ok(plan)
     }
 
     fn execute(self, plan: Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
@@ -176,17 +180,28 @@ fn own_tab(caller: &Caller, member_id: &str) -> Result<(), Refusal> {
     })
 }
 
-fn price_sats(view: &View<'_>, product: &Product) -> Result<u64, Refusal> {
-    let fiat = match &product.price {
-        Some(Price::PriceSats(sats)) => return Ok(*sats),
-        Some(Price::PriceFiat(fiat)) => fiat,
-        None => return Err(precond("product.price", "The product has no price.")),
-    };
-    let currency = &fiat.currency;
-    let rate = rates::fresh_median(view, currency).ok_or_else(|| {
-        let message = format!("There is no fresh price of a bitcoin in {currency}.");
-        unavailable("price.stale", message)
-    })?;
-    rates::in_sats(fiat, rate, view.policy().price_spread_bps)
-        .ok_or_else(|| precond("product.price", "The price is more than there is."))
+/// What everybody pays, or less for a member who asks themselves: whoever may name another one
+/// does not get their price.
+fn priced(
+    view: &View<'_>,
+    caller: &Caller,
+    site_id: &str,
+    member_id: &str,
+    mut product: Product,
+) -> Result<Plan, Refusal> {
+    let price = product
+        .price
+        .as_ref()
+        .ok_or_else(|| precond("product.price", "The product has no price."))?;
+    let mut price_sats = costs::in_sats(view, price)?;
+    if caller.member_id().is_ok_and(|own| own == member_id) {
+        let lists = price_lists::member::lists(view, site_id, member_id);
+        if let Some((price, sats)) = price_lists::member::best(view, &lists, &product, price_sats) {
+            (product.price, price_sats) = (Some(price), sats);
+        }
+    }
+    Ok(Plan {
+        product,
+        price_sats,
+    })
 }

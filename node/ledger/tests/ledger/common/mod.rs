@@ -172,6 +172,15 @@ impl Federation {
             .rule
     }
 
+    /// The same where it must be carried out: the id of what it has made.
+    #[track_caller]
+    pub(crate) fn makes(&mut self, seed: u8, name: &str, json: Value) -> String {
+        let action = self.written(seed, name, &json);
+        let receipt = self.block(&[action]).remove(0);
+        assert_eq!(receipt.refusal, None, "{name} {json}");
+        receipt.subject
+    }
+
     /// Whether it would be carried out.
     pub(crate) fn admits(&mut self, seed: u8, name: &str, json: &Value) -> Result<(), Refusal> {
         let action = self.written(seed, name, json);

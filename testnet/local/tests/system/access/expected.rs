@@ -35,14 +35,29 @@ const RESOLVE: Those = &[OPERATORS, &[SiteOperator, SiteTreasurer]];
 const AT_A_SITE: Those = &[OPERATORS, &[SiteOperator, SiteTreasurer, SiteStaff]];
 const READ_A_SITE: Those = &[OFFICERS[0], OFFICERS[1], AT_A_SITE[1]];
 const READ_A_MEMBER: Those = &[OFFICERS[0], OFFICERS[1], AT_A_SITE[1], &[SiteMember]];
+const BELONG: Those = &[
+    OFFICERS[0],
+    OFFICERS[1],
+    AT_A_SITE[1],
+    &[SiteRestocker, SiteMember],
+];
 const PAY_OUT: Those = &[OPERATORS, &[Copayer]];
 
 /// Who may sign each action somewhere. At which site, the ledger's own tests say.
 pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = [
+    ("asset.lend", FILL),
+    ("asset.move", FILL),
+    ("asset.reserve", &[MEMBERS]),
+    ("asset.set", FILL),
+    ("budget.move", &[MEMBERS]),
     ("cash.count", CASH),
     ("chain.observe", &[&[Node]]),
     ("claim.redeem", &[MEMBERS]),
     ("club.set", RUN_A_SITE),
+    ("contract.decline", &[MEMBERS]),
+    ("contract.notice", &[MEMBERS]),
+    ("contract.propose", &[MEMBERS]),
+    ("contract.sign", &[MEMBERS]),
     ("decision.approve", &[OPERATORS]),
     ("decision.propose", &[OPERATORS]),
     ("decision.withdraw", &[MEMBERS, &[Suspended]]),
@@ -76,6 +91,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("lightning.prove", &[MEMBERS]),
     ("lightning.settle", &[MEMBERS]),
     ("lightning.top_up", &[MEMBERS]),
+    ("list.leave", &[MEMBERS]),
+    ("list.set", &[MEMBERS]),
     ("machine.accept", &[&[Machine]]),
     ("machine.heartbeat", &[&[Machine]]),
     ("machine.receipt", &[&[Machine]]),
@@ -94,6 +111,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("membership.apply", &[MEMBERS]),
     ("membership.end", &[MEMBERS]),
     ("membership.set", RUN_A_SITE),
+    ("message.edit", &[MEMBERS]),
+    ("message.post", &[MEMBERS]),
     ("node.approve", &[&[Node]]),
     ("node.leave", &[&[Node]]),
     ("node.propose", &[OPERATORS, &[Node]]),
@@ -114,7 +133,11 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("person.set", &[MEMBERS]),
     ("person.share", &[&[Node]]),
     ("price.observe", &[&[Node]]),
+    ("prices.set", SELL),
     ("product.set", SELL),
+    ("promise.edit", &[MEMBERS]),
+    ("promise.make", &[MEMBERS]),
+    ("promise.step", &[MEMBERS]),
     ("refund.request", BUY),
     ("refund.withdraw", BUY),
     ("route.set", FILL),
@@ -125,6 +148,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("slot.restock", FILL),
     ("slot.set", SELL),
     ("slot.visit", FILL),
+    ("stock.receive", FILL),
+    ("stock.send", FILL),
     ("tab.cash", CASH),
     ("tab.limit", RUN_A_SITE),
     ("tab.request_cash", &[MEMBERS]),
@@ -150,6 +175,7 @@ pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ("GetBlock", "blocks/1", Some(ALL)),
     ("GetCaller", "caller", Some(KNOWN)),
     ("GetClub", "clubs/alpha", Some(KNOWN)),
+    ("GetContract", "contracts/none", Some(KNOWN)),
     ("GetDag", "graph", Some(OFFICERS)),
     (
         "GetFacts",
@@ -157,6 +183,7 @@ pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
         Some(&[MEMBERS, &[Suspended, Node]]),
     ),
     ("GetGenesis", "genesis", None),
+    ("GetInventory", "inventory", Some(KNOWN)),
     (
         "GetMembership",
         "memberships/sitemember",
@@ -165,6 +192,9 @@ pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ("GetPayout", "payouts/none", Some(OFFICERS)),
     ("GetPayoutInputs", "payouts/none/inputs", Some(OFFICERS)),
     ("GetPickList", "pick-list", Some(KNOWN)),
+    ("GetPrices", "sites/alpha/prices", Some(KNOWN)),
+    ("GetProduct", "products/none", None),
+    ("GetPromises", "lists/none", Some(KNOWN)),
     (
         "GetReport",
         "reports/income?site_id=alpha",
@@ -173,6 +203,7 @@ pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ("GetStatus", "status", Some(ALL)),
     ("GetTab", "tabs/sitemember", Some(READ_A_MEMBER)),
     ("GetVend", "vends/none", Some(ALL)),
+    ("ListContracts", "contracts", Some(KNOWN)),
     ("ListFobs", "fobs?member_id=sitemember", Some(READ_A_MEMBER)),
     ("ListJournal", "journal", Some(OFFICERS)),
     ("ListMachines", "machines", Some(ALL)),
@@ -182,17 +213,24 @@ pub(super) const QUERIES: &[(&str, &str, Option<Those>)] = &[
         "clubs/alpha/memberships",
         Some(READ_A_SITE),
     ),
+    ("ListMessages", "sites/alpha/messages", Some(BELONG)),
     ("ListNodes", "nodes", None),
     ("ListPassages", "machines/m1/passages", Some(READ_A_SITE)),
     ("ListPayments", "payments", Some(KNOWN)),
     ("ListPayouts", "payouts", Some(OFFICERS)),
     ("ListProducts", "products", None),
+    (
+        "ListPromiseLists",
+        "lists?member_id=sitemember",
+        Some(&[OFFICERS[0], OFFICERS[1], &[SiteMember]]),
+    ),
     ("ListRefunds", "refunds", Some(KNOWN)),
     ("ListRosters", "rosters", None),
     ("ListTabs", "tabs", Some(KNOWN)),
     ("ListUncertain", "vends/uncertain", Some(KNOWN)),
     ("ListVends", "vends", Some(KNOWN)),
     ("RosterChain", "roster-chain", None),
+    ("Search", "search", Some(KNOWN)),
 ];
 
 #[test]

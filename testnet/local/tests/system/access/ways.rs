@@ -190,16 +190,19 @@ impl Ways {
                 };
                 self.grpc(method, question, token).await
             }
-            "ListFobs" => self.grpc(method, "sitemember".to_owned(), token).await,
+            "ListFobs" | "ListPromiseLists" => {
+                self.grpc(method, "sitemember".to_owned(), token).await
+            }
             "ListPassages" => self.grpc(method, "m1".to_owned(), token).await,
-            "GetClub" | "ListMemberships" => self.grpc(method, "alpha".to_owned(), token).await,
+            "GetClub" | "ListMemberships" | "GetPrices" | "ListMessages" => {
+                self.grpc(method, "alpha".to_owned(), token).await
+            }
             "GetTab" | "GetMembership" => {
                 self.grpc(method, GetTabRequest { member_id: last }, token)
                     .await
             }
-            "GetVend" | "GetPayout" | "GetPayoutInputs" => {
-                self.grpc(method, GetVendRequest { id: last }, token).await
-            }
+            "GetVend" | "GetContract" | "GetProduct" | "GetPromises" | "GetPayout"
+            | "GetPayoutInputs" => self.grpc(method, GetVendRequest { id: last }, token).await,
             _ => self.grpc(method, (), token).await,
         }
     }

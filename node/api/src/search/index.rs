@@ -1,0 +1,166 @@
+//! The records and their terms, in SQLite.
+
+use std::collections::BTreeSet;
+
+use dctrl_ledger::{StateRead, circles};
+use dctrl_proto::v1::BusBody;
+use prost::Message;
+use rusqlite::{Connection, OptionalExtension, Result, Row, params};
+
+use super::document::{Document, KINDS, changes_audience};
+use super::words;
+
+/// A record's number begins with its time, so that the newest are found first without looking at
+/// all. So many bits are left for those of one millisecond.
+const NUMBER_BITS: u32 = 18;
+
+const SCHEMA: &str = "
+    PRAGMA journal_mode = OFF;
+    PRAGMA synchronous = OFF;
+    CREATE TABLE records (number INTEGER PRIMARY KEY, name TEXT UNIQUE, rests_on TEXT, body BLOB);
+    CREATE INDEX resting ON records (rests_on) WHERE rests_on IS NOT NULL;
+    CREATE VIRTUAL TABLE terms USING fts5 (
+        terms, content = '', contentless_delete = 1, detail = none, tokenize = \"ascii tokenchars '-_'\"
+    );";
+
+pub(super) struct Index(Connection);
+
+/// Nothing but what the tokenizer takes for one word: a circle is made of ids, and a word has no
+/// sign of ASCII.
+fn term(circle: &str, kind: &str, word: &str) -> String {
+    let kind = KINDS
+        .iter()
+        .position(|one| *one == kind)
+        .unwrap_or_default();
+    format!("{circle}_{kind}{word}")
+}
+
+fn body(row: &Row<'_>) -> Result<BusBody> {
+    Ok(BusBody::decode(row.get_ref(0)?.as_blob()?).unwrap_or_default())
+}
+
+impl Index {
+    /// An empty one. Its file has no name, and goes with it.
+    pub(super) fn new() -> Result<Self> {
+        let connection = Connection::open("")?;
+        connection.execute_batch(SCHEMA)?;
+        Ok(Self(connection))
+    }
+
+    pub(super) fn clear(&self) -> Result<()> {
+        self.0
+            .execute_batch("DELETE FROM records; INSERT INTO terms (terms) VALUES ('delete-all');")
+    }
+
+    /// Takes in what is told, with the audiences that `state` gives it.
+    pub(super) fn hear(&self, state: &dyn StateRead, told: &[BusBody]) -> Result<()> {
+        let together = self.0.unchecked_transaction()?;
+        for one in told {
+            self.file(state, one)?;
+        }
+        for what in told
+            .iter()
+            .filter_map(|one| changes_audience(one.event.as_ref()?))
+            .collect::<BTreeSet<_>>()
+        {
+            let mut resting = self
+                .0
+                .prepare_cached("SELECT body FROM records WHERE rests_on = ?1")?;
+            for one in resting
+                .query_map([what], body)?
+                .collect::<Result<Vec<_>>>()?
+            {
+                self.file(state, &one)?;
+            }
+        }
+        together.commit()
+    }
+
+    fn file(&self, state: &dyn StateRead, told: &BusBody) -> Result<()> {
+        let Some((event, document)) = told
+            .event
+            .as_ref()
+            .and_then(|event| Some((event, Document::of(event)?)))
+        else {
+            return Ok(());
+        };
+        let name = format!("{} {}", told.topic, document.id);
+        let mut remove = self
+            .0
+            .prepare_cached("DELETE FROM records WHERE name = ?1 RETURNING number")?;
+        if let Some(before) = remove
+            .query_row([&name], |row| row.get::<_, i64>(0))
+            .optional()?
+        {
+            self.0
+                .prepare_cached("DELETE FROM terms WHERE rowid = ?1")?
+                .execute([before])?;
+        }
+        if document.is_gone {
+            return Ok(());
+        }
+        let first = document
+            .time_ms
+            .min((1 << (62 - NUMBER_BITS)) - 1)
+            .cast_signed()
+            << NUMBER_BITS;
+        let mut last = self
+            .0
+            .prepare_cached("SELECT max(number) FROM records WHERE number BETWEEN ?1 AND ?2")?;
+        // Those without a time have all the room before the first one that has.
+        let room = if first == 0 {
+            1 << 48
+        } else {
+            1 << NUMBER_BITS
+        };
+        let number = last
+            .query_row([first, first + room - 1], |row| {
+                row.get::<_, Option<i64>>(0)
+            })?
+            .unwrap_or(first)
+            + 1;
+        let rests_on = Some(&document.rests_on).filter(|what| !what.is_empty());
+        let mut add = self
+            .0
+            .prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3, ?4)")?;
+        add.execute(params![number, name, rests_on, told.encode_to_vec()])?;
+
+        let all: BTreeSet<String> = words::of(&document.title)
+            .chain(words::of(&document.text))
+            .map(|(_, word)| word)
+            .collect();
+        let circles = circles::of_record(state, &told.topic, event);
+        let terms: Vec<String> = circles
+            .iter()
+            .flat_map(|circle| all.iter().map(|word| term(circle, document.kind, word)))
+            .collect();
+        let mut add = self
+            .0
+            .prepare_cached("INSERT INTO terms (rowid, terms) VALUES (?1, ?2)")?;
+        add.execute(params![number, terms.join(" ")]).map(drop)
+    }
+
+    /// The newest records of a kind and of these circles in which each word begins one.
+    pub(super) fn find(
+        &self,
+        circles: &[String],
+        kind: &str,
+        words: &[String],
+        most: usize,
+    ) -> Result<Vec<BusBody>> {
+        let in_any = |word: &String| {
+            let terms: Vec<String> = circles
+                .iter()
+                .map(|circle| format!("\"{}\"*", term(circle, kind, word)))
+                .collect();
+            format!("({})", terms.join(" OR "))
+        };
+        let question = words.iter().map(in_any).collect::<Vec<_>>().join(" AND ");
+        let mut found = self.0.prepare_cached(
+            "SELECT body FROM records WHERE number IN
+                (SELECT rowid FROM terms WHERE terms MATCH ?1 ORDER BY rowid DESC LIMIT ?2)
+             ORDER BY number DESC",
+        )?;
+        found.query_map(params![question, most], body)?.collect()
+    }
+}

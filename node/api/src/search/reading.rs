@@ -1,0 +1,71 @@
+//! How the index comes to know the records: first all that there are, then what is told.
+
+use std::time::Instant;
+
+use dctrl_ledger::{audience::Reader, facts};
+use dctrl_proto::v1::BusBody;
+use dctrl_store::{Snapshot, StoreError};
+use prost::Message;
+
+use super::{document::TOPICS, index::Index};
+use crate::read::ReadError;
+
+const STEP: usize = 500;
+
+/// How far it has come.
+#[derive(Default)]
+pub(super) struct Reading {
+    /// Frames behind this position are still to be read; none before the beginning.
+    position: Option<(u64, u32)>,
+    /// Where the next page of the state begins, until all are read.
+    cursor: Option<Vec<u8>>,
+}
+
+impl Reading {
+    /// Reads on until the time is over, and says whether all is read. A frame may be older than the
+    /// page that had its record: the later ones follow it.
+    pub(super) fn go_on(
+        &mut self,
+        index: &Index,
+        snapshot: &Snapshot<'_>,
+        until: Instant,
+    ) -> Result<bool, ReadError> {
+        let topics = TOPICS.map(str::to_owned);
+        let told = [&topics[..], &["list.".to_owned(), "role".to_owned()]].concat();
+        while Instant::now() < until {
+            let Some(position) = self.position else {
+                index.clear()?;
+                (self.position, self.cursor) =
+                    (Some((snapshot.height()?, u32::MAX)), Some(Vec::new()));
+                continue;
+            };
+            if let Some(cursor) = &self.cursor {
+                let page = facts::page(snapshot, &Reader::Officer, &topics, cursor, STEP)?;
+                index.hear(snapshot, &page.events)?;
+                self.cursor = Some(page.next).filter(|next| !next.is_empty());
+                continue;
+            }
+            let portion = match snapshot.frames(position, &told, STEP) {
+                Err(StoreError::Pruned { .. }) => {
+                    self.position = None;
+                    continue;
+                }
+                portion => portion?,
+            };
+            let bodies = portion
+                .frames
+                .iter()
+                .map(|frame| BusBody::decode(frame.body.as_slice()));
+            let bodies = bodies.collect::<Result<Vec<_>, _>>()?;
+            index.hear(snapshot, &bodies)?;
+            let last = bodies
+                .last()
+                .map_or(position, |body| (body.height, body.sub_index));
+            self.position = Some(last.max((portion.covered_height, u32::MAX)));
+            if !portion.more {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}

@@ -1,0 +1,102 @@
+//! Handing an action in, and waiting for what becomes of it.
+
+use std::sync::Arc;
+
+use dctrl_proto::{
+    action::{ACTION_BYTES_MAX, action_id},
+    v1::{ActionBody, GetActionRequest, SignedAction, Stage, SubmitReply, SubmitRequest},
+};
+use prost::Message;
+use tonic::{Response, Status};
+
+use super::{Answer, Service};
+use crate::{acknowledge::Question, refusal, stage};
+
+/// The rule that refuses an action behind its expiry.
+const EXPIRED: &str = "action.expired";
+
+impl Service {
+    pub(super) async fn hand_in(&self, request: SubmitRequest) -> Answer<SubmitReply> {
+        let wanted = stage::wanted(request.wait_for)?;
+        let patience = stage::patience(request.timeout_ms)?;
+        let action = request.action.ok_or_else(|| {
+            refusal::invalid(
+                "submit.action",
+                "action",
+                "There is no action in the request.",
+            )
+        })?;
+        if action.encoded_len() > ACTION_BYTES_MAX {
+            let message = format!("An action has at most {ACTION_BYTES_MAX} bytes.");
+            return Err(refusal::invalid("action.size", "action", message));
+        }
+        let question = question(&action, request.prove);
+        let _waiter = self.waiter()?;
+        let submit = Arc::clone(&self.gateway.submit);
+        let submitted = tokio::task::spawn_blocking(move || submit(action))
+            .await
+            .map_err(|_| Status::internal("the submission was cut off"))?;
+        // What came too late has an end too, which the ledger's time tells.
+        let (wanted, refused) = match submitted {
+            Ok(_) => (wanted, None),
+            Err(refused) if refused.rule == EXPIRED => (Stage::Final, Some(refused)),
+            Err(refused) => return Err(refusal::status(&refused)),
+        };
+        let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, patience);
+        match (reached.await?, refused) {
+            (Some(reached), _) if reached.stage() >= wanted => Ok(Response::new(reached)),
+            (_, Some(refused)) => Err(refusal::status(&refused)),
+            (reached, None) => {
+                // It was taken a moment ago, whatever has become of it since.
+                let reached = reached.unwrap_or_else(|| received(&question));
+                if reached.stage() >= wanted {
+                    Ok(Response::new(reached))
+                } else {
+                    Err(stage::too_late(wanted, &reached, patience))
+                }
+            }
+        }
+    }
+
+    pub(super) async fn how_far(&self, request: GetActionRequest) -> Answer<SubmitReply> {
+        let question = Question::try_from(&request).map_err(|refused| refusal::status(&refused))?;
+        let wanted = stage::wanted(request.wait_for)?;
+        let patience = stage::patience(request.timeout_ms)?;
+        let _waiter = self.waiter()?;
+        // An action that is not ordered here may still be on its way from another node.
+        let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, patience);
+        match reached.await? {
+            None => {
+                let message = "This node does not know such an action.";
+                Err(refusal::status(&refusal::not_found(
+                    "action.id",
+                    "action_id",
+                    message,
+                )))
+            }
+            Some(reached) if reached.stage() < wanted => {
+                Err(stage::too_late(wanted, &reached, patience))
+            }
+            Some(reached) => Ok(Response::new(reached)),
+        }
+    }
+}
+
+/// What the action says of itself.
+fn question(action: &SignedAction, prove: bool) -> Question {
+    let body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
+    Question {
+        id: action_id(action),
+        expires_at_ms: body.expires_at_ms,
+        name: body.name,
+        prove,
+    }
+}
+
+fn received(question: &Question) -> SubmitReply {
+    SubmitReply {
+        action_id: question.id.to_vec(),
+        stage: Stage::Received.into(),
+        ..SubmitReply::default()
+    }
+}

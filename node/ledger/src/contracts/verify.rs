@@ -1,0 +1,70 @@
+//! Whether a version is what its signers have signed: by its own bytes, without any state.
+
+use dctrl_proto::action::{Payload, signing_bytes};
+use dctrl_proto::contract::digest;
+use dctrl_proto::v1::{
+    ActionBody, ContractSign, ContractSignature, ContractTerms, ContractVersion, Refusal,
+};
+use prost::Message;
+
+use crate::core::key_kinds;
+use crate::core::refuse::{ensure, unauth};
+
+/// Checks the digest of a version with its document, that its terms are that document's, and each
+/// signature. Whose the keys are is not known here.
+///
+/// # Errors
+/// UNAUTH, with what does not hold.
+pub fn verify_contract(
+    cluster: &[u8],
+    contract_id: &str,
+    version: &ContractVersion,
+) -> Result<(), Refusal> {
+    ensure(
+        version.digest == digest(cluster, contract_id, version.number, &version.document),
+        || {
+            unauth(
+                "contract.digest",
+                "The document is not that of this digest, contract and federation.",
+            )
+        },
+    )?;
+    ensure(
+        ContractTerms::decode(version.document.as_slice()).ok() == version.terms,
+        || {
+            unauth(
+                "contract.document",
+                "The terms are not those of the document.",
+            )
+        },
+    )?;
+    let meant = ContractSign {
+        contract_id: contract_id.to_owned(),
+        version: version.number,
+        digest: version.digest.clone(),
+    };
+    version.signatures.iter().try_for_each(|one| {
+        ensure(holds(cluster, &meant, one) == Some(true), || {
+            unauth(
+                "contract.signature",
+                format!(
+                    "The signature of {} is not one of this version.",
+                    one.member_id
+                ),
+            )
+        })
+    })
+}
+
+fn holds(cluster: &[u8], meant: &ContractSign, signature: &ContractSignature) -> Option<bool> {
+    let (key, action) = (signature.key.as_ref()?, signature.action.as_ref()?);
+    let body = ActionBody::decode(action.body.as_slice()).ok()?;
+    Some(
+        body.cluster == cluster
+            && body.name == ContractSign::NAME
+            && ContractSign::decode(body.payload.as_slice()).ok()? == *meant
+            && key.key == action.key
+            && key_kinds::check(key).is_ok()
+            && key_kinds::holds(key, &signing_bytes(&action.body), &action.signature),
+    )
+}

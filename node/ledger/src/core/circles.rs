@@ -1,0 +1,103 @@
+//! An audience as names that an index can look up: a record is filed under its circles, and a
+//! reader looks only into their own. Who shares one with a record [`sees`](super::audience::sees)
+//! it, and nobody else does.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::Machine;
+use dctrl_proto::v1::bus_body::Event;
+
+use crate::core::audience::{Audience, Reader, Whose, audience_of};
+use crate::core::tables;
+use crate::sites::rights;
+use crate::{StateRead, machines, sites};
+
+const EVERYBODY: &str = "all";
+const OFFICERS: &str = "officers";
+
+/// Some members, and some of those at some sites.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Circle {
+    pub(crate) members: Vec<String>,
+    /// Who may read there.
+    pub(crate) staff_of: Vec<String>,
+    /// Who is an active member there.
+    pub(crate) people_of: Vec<String>,
+}
+
+impl Circle {
+    /// The members of one site.
+    pub(crate) fn people(site_id: &str) -> Self {
+        Self {
+            people_of: vec![site_id.to_owned()],
+            ..Self::default()
+        }
+    }
+
+    /// Whether a member belongs to it without any office.
+    pub(crate) fn has(&self, state: &dyn StateRead, id: &str) -> bool {
+        self.members.iter().any(|one| one == id)
+            || self
+                .people_of
+                .iter()
+                .any(|site| rights::has_while_active(state, id, site, Permission::Tab))
+    }
+}
+
+fn named(kind: char, ids: impl IntoIterator<Item = String>) -> impl Iterator<Item = String> {
+    ids.into_iter()
+        .filter(|id| !id.is_empty())
+        .map(move |id| format!("{kind}-{id}"))
+}
+
+/// Those of what is told under a topic. Of what visitors see, only the officers' is known.
+#[must_use]
+pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<String> {
+    let machine = topic.split('.').nth(1).map(str::to_owned);
+    let (whose, machine) = match audience_of(topic) {
+        Audience::Everybody => return vec![EVERYBODY.to_owned()],
+        Audience::Member(whose) => (whose(state, event), None),
+        Audience::Sale(whose) => (whose(state, event), machine),
+        Audience::Machine => (Whose::Guests, machine),
+        Audience::Visitors(_) | Audience::Officers => (Whose::Guests, None),
+    };
+    let mut circle = whose.circle(state, machine.is_none());
+    circle
+        .staff_of
+        .retain(|id| sites::find(state, id).is_some());
+    let mut all: Vec<String> = named('m', circle.members)
+        .chain(named('s', circle.staff_of))
+        .chain(named('p', circle.people_of))
+        .chain(named('v', machine))
+        .chain([OFFICERS.to_owned()])
+        .collect();
+    all.sort();
+    all.dedup();
+    all
+}
+
+/// Those that a reader is in now.
+#[must_use]
+pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
+    let mut all = vec![EVERYBODY.to_owned()];
+    match reader {
+        Reader::Anybody => {}
+        Reader::Officer => all.push(OFFICERS.to_owned()),
+        Reader::Machine(id) => all.extend(named('v', [id.clone()])),
+        Reader::Member(id) | Reader::Staff(id) => {
+            let with = |permission| -> Vec<String> {
+                let all = sites::all(state).map(|site| site.id);
+                all.filter(|site| rights::has_while_active(state, id, site, permission))
+                    .collect()
+            };
+            all.extend(named('m', [id.clone()]).chain(named('p', with(Permission::Tab))));
+            if matches!(reader, Reader::Staff(_)) {
+                let read = with(Permission::Read);
+                let tended = tables::rows(state, machines::keys::MACHINES)
+                    .filter(|one: &Machine| read.contains(&one.site));
+                all.extend(named('v', tended.map(|one| one.id)));
+                all.extend(named('s', read));
+            }
+        }
+    }
+    all
+}

@@ -1,0 +1,76 @@
+//! What a member pays: the least of all prices that are for them.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::product::Price;
+use dctrl_proto::v1::{PriceList, Product};
+
+use crate::core::scope::View;
+use crate::price_lists::{exist, holding, listed};
+use crate::prices::costs;
+use crate::sites::rights;
+use crate::{StateRead, clubs};
+
+/// The class of all who are members of a site.
+const MEMBERS: &str = "member";
+
+fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &str) -> bool {
+    match list.class.as_str() {
+        "" => false,
+        MEMBERS => rights::has_while_active(state, member_id, &list.site_id, Permission::Tab),
+        group => clubs::membership(state, member_id).is_ok_and(|one| {
+            let is_here =
+                crate::sites::lineage(state, &list.site_id).any(|site| site.id == one.site_id);
+            is_here && one.standing().runs() && one.groups().iter().any(|one| one == group)
+        }),
+    }
+}
+
+/// The lists that count for a member at a site. Who is locked for their dues has none.
+pub(crate) fn lists(view: &View<'_>, site_id: &str, member_id: &str) -> Vec<PriceList> {
+    if !exist(view.state) || clubs::require_unlocked(view.state, member_id).is_err() {
+        return Vec::new();
+    }
+    let mut lists = holding(view.state, site_id, view.time_ms);
+    lists.retain(|list| is_for(view.state, list, member_id));
+    lists
+}
+
+/// Rounded up, so that nothing is free.
+fn reduced(mut price: Price, percent: u32) -> Price {
+    let units = match &mut price {
+        Price::PriceSats(sats) => sats,
+        Price::PriceFiat(fiat) => &mut fiat.minor_units,
+    };
+    *units = u64::try_from((u128::from(*units) * u128::from(100 - percent)).div_ceil(100))
+        .unwrap_or(*units);
+    price
+}
+
+/// The best price that the lists have for what everybody is `offered`, and what it is now, if that
+/// is less than `usual_sats`.
+pub(crate) fn best(
+    view: &View<'_>,
+    lists: &[PriceList],
+    offered: &Product,
+    usual_sats: u64,
+) -> Option<(Price, u64)> {
+    let of = |list: &PriceList| {
+        let off = || {
+            offered
+                .price
+                .clone()
+                .filter(|_| list.percent_off > 0)
+                .map(|price| reduced(price, list.percent_off))
+        };
+        let price = listed(list, &offered.id)
+            .map(|cost| cost.price())
+            .or_else(off)?;
+        let sats = costs::in_sats(view, &price).ok()?;
+        Some((price, sats))
+    };
+    lists
+        .iter()
+        .filter_map(of)
+        .min_by_key(|(_, sats)| *sats)
+        .filter(|(_, sats)| *sats < usual_sats)
+}

@@ -1,0 +1,66 @@
+//! Reads of price lists.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::v1::{GetPricesRequest, ListedPrice, PriceList, Prices, Refusal};
+
+use crate::core::audience::{self, Reader};
+use crate::core::scope::Scope;
+use crate::price_lists::{self, member};
+use crate::prices::costs;
+use crate::{StateRead, catalogue, clubs, sites};
+
+/// The lists of a site that the reader may see, and what a member pays there at `now_ms`.
+///
+/// # Errors
+/// UNAUTH for strangers, DENIED for who asks about another member and is no officer.
+pub fn prices(
+    state: &dyn StateRead,
+    reader: &Reader,
+    asked: &GetPricesRequest,
+    now_ms: u64,
+) -> Result<Prices, Refusal> {
+    audience::require_known(reader)?;
+    let GetPricesRequest { site_id, member_id } = asked;
+    let scope = Scope::open(state, 0, now_ms);
+    let (view, mut own) = (scope.view(), BTreeMap::new());
+    if !member_id.is_empty() {
+        audience::require_self(reader, member_id)?;
+    }
+    let theirs = member::lists(&view, site_id, member_id);
+    if !theirs.is_empty()
+        && (*reader == Reader::Officer
+            || sites::rights::is_shown(state, reader.member_id(), site_id))
+    {
+        for slot in sites::machines_at(state, site_id)
+            .iter()
+            .flat_map(|id| catalogue::query::slots(state, id))
+        {
+            let offered =
+                slot.offers(&catalogue::product(state, &slot.product_id).unwrap_or_default());
+            let usual = offered
+                .price
+                .as_ref()
+                .and_then(|price| costs::in_sats(&view, price).ok());
+            let best = usual.and_then(|sats| member::best(&view, &theirs, &offered, sats));
+            own.extend(best.map(|(price, _)| (slot.product_id, price)));
+        }
+    }
+    let shows =
+        |list: &PriceList| audience::shows(state, reader, || price_lists::fact(list.clone()));
+    Ok(Prices {
+        height: crate::query::meta(state).height,
+        lists: price_lists::of(state, site_id)
+            .into_iter()
+            .filter(shows)
+            .collect(),
+        own: own
+            .into_iter()
+            .map(|(product_id, price)| ListedPrice {
+                product_id,
+                price: Some(price.into()),
+            })
+            .collect(),
+        today: clubs::zone(state, site_id).day(view.time_ms).to_string(),
+    })
+}

@@ -1,0 +1,58 @@
+//! Prices in satoshi or in a currency, wherever they stand.
+
+use dctrl_proto::v1::product::Price;
+use dctrl_proto::v1::{Cost, Refusal};
+
+use crate::StateRead;
+use crate::catalogue::check_price;
+use crate::core::refuse::{ensure, invalid, precond, unavailable};
+use crate::core::scope::View;
+use crate::prices::{keys, rates};
+
+/// What a contract asks for a month at most, in sats or minor units: so no invoice overflows.
+pub(crate) const MONTH_MAX: u64 = 10_000_000_000;
+
+/// Refuses what is no price.
+pub(crate) fn check<'c>(at: &str, cost: Option<&'c Cost>) -> Result<&'c Cost, Refusal> {
+    let cost = cost.filter(|cost| cost.sats == 0 || cost.fiat.is_none());
+    let cost =
+        cost.ok_or_else(|| invalid("product.price", at, "A price is in sats or in a currency."))?;
+    check_price(&format!("{at}."), "", Some(&cost.price()))?;
+    Ok(cost)
+}
+
+/// In whatever it is counted.
+pub(crate) fn units(cost: &Cost) -> u64 {
+    cost.fiat
+        .as_ref()
+        .map_or(cost.sats, |fiat| fiat.minor_units)
+}
+
+/// Refuses a currency of which no node reports a rate: nothing could be sold for it.
+pub(crate) fn require_known(state: &dyn StateRead, at: &str, cost: &Cost) -> Result<(), Refusal> {
+    let Some(fiat) = &cost.fiat else {
+        return Ok(());
+    };
+    ensure(
+        state.get(&keys::price_votes(&fiat.currency)).is_some(),
+        || {
+            let message = format!("No node reports a price of a bitcoin in {}.", fiat.currency);
+            invalid("currency.unknown", format!("{at}.fiat.currency"), message)
+        },
+    )
+}
+
+/// What it is now.
+pub(crate) fn in_sats(view: &View<'_>, price: &Price) -> Result<u64, Refusal> {
+    let fiat = match price {
+        Price::PriceSats(sats) => return Ok(*sats),
+        Price::PriceFiat(fiat) => fiat,
+    };
+    let currency = &fiat.currency;
+    let rate = rates::fresh_median(view, currency).ok_or_else(|| {
+        let message = format!("There is no fresh price of a bitcoin in {currency}.");
+        unavailable("price.stale", message)
+    })?;
+    rates::in_sats(fiat, rate, view.policy().price_spread_bps)
+        .ok_or_else(|| precond("product.price", "The price is more than there is."))
+}

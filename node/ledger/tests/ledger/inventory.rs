@@ -1,0 +1,206 @@
+//! Assets on loan, and goods between sites.
+
+use dctrl_ledger::audience::Reader;
+use dctrl_ledger::query;
+use dctrl_proto::v1::{GetInventoryRequest, GetPickListRequest, Inventory, MailKind, RefusalCode};
+use serde_json::{Value, json};
+
+use crate::clubs::{club, merged};
+use crate::common::{ALICE, Federation, OPERATOR};
+use crate::sites::{BOB, OTTO, grant, machine, reader_of, two_sites};
+
+fn drill(more: Value) -> Value {
+    merged(json!({"asset_id": "drill"}), more)
+}
+
+fn with_drill() -> Federation {
+    let mut all = club();
+    all.does(
+        OPERATOR,
+        "asset.set",
+        drill(json!({"site_id": "hall", "name": "Drill"})),
+    );
+    all
+}
+
+fn seen(all: &Federation, reader: &Reader) -> Inventory {
+    query::inventory(&all.state, reader, &GetInventoryRequest::default()).unwrap()
+}
+
+#[test]
+fn one_has_an_asset_at_a_time_and_nobody_on_the_days_of_another() {
+    let mut all = with_drill();
+    let days = |from: &str, until: &str| drill(json!({"from_on": from, "until_on": until}));
+    let lend = |to: &str, until: &str| drill(json!({"member_id": to, "until_on": until}));
+    assert_eq!(
+        all.says(ALICE, "asset.reserve", &days("2027-01-20", "")),
+        "asset",
+        "she is no member there"
+    );
+    assert_eq!(seen(&all, &reader_of(&all, ALICE)).assets, []);
+    grant(&mut all, OPERATOR, "hall", "alice", &["member"]);
+    all.does(ALICE, "asset.reserve", days("2027-01-20", "2027-01-22"));
+    for (by, name, payload, rule) in [
+        (
+            BOB,
+            "asset.reserve",
+            days("2027-01-22", "2027-01-23"),
+            "asset.reserved",
+        ),
+        (BOB, "asset.reserve", days("2027-01-14", ""), "asset.days"),
+        (
+            BOB,
+            "asset.reserve",
+            drill(json!({"from_on": "2027-01-20", "cancel": true})),
+            "site.permission",
+        ),
+        (BOB, "asset.lend", lend("bob", ""), "action.role"),
+        (OTTO, "asset.lend", lend("bob", ""), "asset"),
+        (OPERATOR, "asset.lend", lend("bob", ""), "asset.reserved"),
+        (
+            OPERATOR,
+            "asset.lend",
+            lend("bob", "2027-01-20"),
+            "asset.reserved",
+        ),
+        (OPERATOR, "asset.lend", lend("bob", "2027-01-17"), ""),
+        (
+            OPERATOR,
+            "asset.lend",
+            lend("alice", "2027-01-17"),
+            "asset.lent",
+        ),
+        (ALICE, "asset.reserve", days("2027-01-17", ""), "asset.lent"),
+        (
+            OPERATOR,
+            "asset.set",
+            drill(json!({"site_id": "hall", "name": "Mine"})),
+            "asset.version",
+        ),
+        (
+            OTTO,
+            "asset.set",
+            drill(json!({"site_id": "yard", "name": "Mine", "expected_version": 1})),
+            "asset.id",
+        ),
+    ] {
+        assert_eq!(all.says(by, name, &payload), rule, "{name} {payload}");
+    }
+    all.sleep_to("2027-01-18", 7);
+    assert!(!all.post().contains(&MailKind::Loan));
+    all.sleep_to("2027-01-18", 8);
+    assert!(all.post().contains(&MailKind::Loan));
+    all.does(OPERATOR, "asset.lend", drill(json!({})));
+    all.sleep_to("2027-01-20", 8);
+    all.does(OPERATOR, "asset.lend", lend("alice", "2027-01-22"));
+    let asset = seen(&all, &reader_of(&all, BOB)).assets.remove(0);
+    assert_eq!(
+        (
+            asset.holder_id.as_str(),
+            asset.reservations.len(),
+            asset.history.len()
+        ),
+        ("alice", 0, 5)
+    );
+    assert_eq!(all.says(ALICE, "member.leave", &json!({})), "member.asset");
+}
+
+#[test]
+fn an_asset_is_another_sites_when_that_says_it_has_come() {
+    let mut all = with_drill();
+    let to = |site: &str, arrived: bool| drill(json!({"site_id": site, "arrived": arrived}));
+    let steps = [
+        (OTTO, to("yard", false)),
+        (OPERATOR, to("moon", false)),
+        (OPERATOR, to("yard", false)),
+        (OPERATOR, to("yard", true)),
+    ];
+    assert_eq!(
+        steps.map(|(by, it)| all.says(by, "asset.move", &it)),
+        ["asset", "asset.site", "", "site.permission"]
+    );
+    assert_eq!(
+        all.says(OPERATOR, "asset.lend", &drill(json!({"member_id": "bob"}))),
+        "asset.state"
+    );
+    assert_eq!(
+        all.says(OTTO, "site.remove", &json!({"site_id": "yard"})),
+        "site.empty"
+    );
+    all.does(OTTO, "asset.move", to("yard", true));
+    assert_eq!(
+        (
+            seen(&all, &Reader::Officer).assets[0].site_id.as_str(),
+            seen(&all, &reader_of(&all, BOB)).assets.len()
+        ),
+        ("yard", 0)
+    );
+}
+
+#[test]
+fn goods_go_to_another_site_with_their_lots_and_none_gets_lost_or_sold_twice() {
+    let mut all = two_sites();
+    all.does(OTTO, "machine.set", machine("m3", 23, "yard"));
+    for (slot, product) in [("B1", "mate"), ("B2", "bar")] {
+        all.does(
+            OTTO,
+            "slot.set",
+            json!({"machine_id": "m3", "slot": slot, "product_id": product, "capacity": 11}),
+        );
+    }
+    all.does(OPERATOR, "slot.visit", json!({"machine_id": "m1", "slot": "A1", "added": 3, "lot": "L7", "best_before": "2027-06-30"}));
+    let send = |units: u32, to: &str| json!({"machine_id": "m1", "slot": "A1", "units": units, "to_site_id": to});
+    all.quote();
+    assert_eq!(
+        [send(13, "yard"), send(0, "yard"), send(1, "moon")].map(|it| all.says(
+            OPERATOR,
+            "stock.send",
+            &it
+        )),
+        ["slot.stock", "stock.units", "stock.site"]
+    );
+    let id = all.makes(OPERATOR, "stock.send", send(12, "yard"));
+    assert_eq!(
+        (all.stock(), all.try_quote("A1").unwrap_err().code()),
+        ((0, 1, 0), RefusalCode::Precond),
+        "the last one is held"
+    );
+
+    let into = |machine: &str, slot: &str, units: u32| json!({"shipment_id": id, "machine_id": machine, "slot": slot, "units": units});
+    for (payload, rule) in [
+        (into("m3", "B1", 0), "slot.capacity"),
+        (into("m3", "B2", 1), "slot.product"),
+        (into("m2", "B1", 1), "slot"),
+        (into("m3", "B1", 13), "stock.units"),
+    ] {
+        assert_eq!(all.says(OTTO, "stock.receive", &payload), rule, "{payload}");
+    }
+    all.does(OTTO, "stock.receive", into("m3", "B1", 11));
+    let asked = GetPickListRequest {
+        machine_id: "m3".into(),
+        ..Default::default()
+    };
+    let lots = query::pick_list(&all.state, &Reader::Officer, &asked, all.now_ms)
+        .unwrap()
+        .stops
+        .remove(0)
+        .slots
+        .remove(0)
+        .lots;
+    assert!(
+        lots.iter()
+            .map(|lot| (lot.name.as_str(), lot.units))
+            .eq([("", 10), ("L7", 1)]),
+        "{lots:?}"
+    );
+    assert_eq!(
+        [BOB, ALICE].map(|seed| seen(&all, &reader_of(&all, seed)).shipments.len()),
+        [1, 0]
+    );
+    // What does not fit goes back.
+    assert_eq!(
+        [0; 2].map(|_| all.says(OPERATOR, "stock.receive", &into("m1", "A1", 0))),
+        ["", "shipment"]
+    );
+    assert_eq!(all.stock(), (1, 1, 0));
+}

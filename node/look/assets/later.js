@@ -1,0 +1,214 @@
+// What a member does in a list goes through an outbox in this browser, so that it needs no
+// network. A page that is to be kept opens without one, and one that follows topics is live.
+//
+// An action is stored with its signature before it is sent, and the same bytes go out until their
+// end is known: it happens once, whichever answer is lost.
+
+import { ask, cluster, hand, held, named, payload, Refused, show, signed } from "./key.js";
+
+/**
+ * @typedef {{
+ *   id: string,
+ *   page: string,
+ *   form: string,
+ *   words: string,
+ *   name: string,
+ *   body: {before?: Record<string, unknown>, after?: Record<string, unknown>, fields?: object},
+ *   typed: string[],
+ *   action?: object,
+ *   refused?: string,
+ * }} Entry
+ */
+
+const OUTBOX = `dctrl later ${cluster}`;
+const PAGE = `dctrl page ${cluster} ${location.pathname}`;
+/** Milliseconds after which something is tried again. */
+const AGAIN = 3000;
+
+let isOffline = false;
+/** Whether the server would show something else now. */
+let isStale = false;
+let isFollowing = false;
+
+/** @returns {Entry[]} */
+function outbox() {
+  return JSON.parse(localStorage.getItem(OUTBOX) ?? "[]");
+}
+
+/**
+ * @param {string} id
+ * @param {Entry | undefined} entry what stands in its place, or at the end; or nothing any more
+ */
+function store(id, entry) {
+  const all = outbox();
+  const at = all.findIndex((one) => one.id === id);
+  all.splice(at < 0 ? all.length : at, 1, ...(entry ? [entry] : []));
+  localStorage.setItem(OUTBOX, JSON.stringify(all));
+}
+
+/**
+ * @param {string} tag
+ * @param {string} className
+ * @param {(Node | string)[]} inside
+ */
+function element(tag, className, ...inside) {
+  const made = Object.assign(document.createElement(tag), { className });
+  made.append(...inside);
+  return made;
+}
+
+/** @param {HTMLFormElement} form */
+function fields(form) {
+  const all = form.querySelectorAll("[name]:not([type=hidden])");
+  return [.../** @type {NodeListOf<HTMLInputElement>} */ (all)];
+}
+
+/** @param {Entry} entry */
+function row(entry) {
+  const { before = {}, after = entry.body.fields ?? {} } = entry.body;
+  const isNew = (/** @type {[string, unknown]} */ [name, value]) =>
+    value && String(value) !== String(before[name] ?? "");
+  const values = Object.entries(after).filter(isNew).map(([, value]) => value);
+  const what = element("span", "what", entry.words, element("small", "prose", values.join(" · ")));
+  if (!entry.refused) return element("li", "", what);
+  const forget = element("button", "act third", "Forget it");
+  forget.addEventListener("click", () => {
+    store(entry.id, undefined);
+    draw();
+  });
+  const why = element("p", "fault below", `Not taken: ${entry.refused}`);
+  return element("li", "", what, forget, why);
+}
+
+/** The next edit begins where one that waits has ended. */
+function refill() {
+  for (const entry of outbox().filter((one) => !one.refused && one.body.after)) {
+    const form = [...document.forms].find((one) => named(one, "_later") === entry.form);
+    if (!form || form.dataset.dirty) continue;
+    fields(form).forEach((field, at) => (field.value = entry.typed[at] ?? ""));
+    const body = /** @type {HTMLInputElement} */ (form.querySelector("[name=_body]"));
+    body.value = JSON.stringify({ ...JSON.parse(body.value), before: entry.body.after });
+  }
+}
+
+/** Shows what waits, and what was refused. */
+function draw() {
+  document.getElementById("later")?.remove();
+  const all = outbox().filter((one) => one.page === location.pathname || one.refused);
+  if (!all.length && !(isOffline && held.querySelector("[data-keep]"))) return;
+  const title = isOffline ? "No network" : "Not on the list yet";
+  const note = isOffline ? "This is how it was. What you do here is sent when it is back." : "";
+  const box = element("div", "", element("h2", "", title), note);
+  box.append(element("ul", "rows", ...all.map(row)));
+  box.id = "later";
+  box.setAttribute("role", "status");
+  held.querySelector("h1")?.after(box);
+  refill();
+}
+
+/** Sends what waits, in order, until the network fails. */
+async function send() {
+  for (let entry; (entry = outbox().find((one) => !one.refused));) {
+    try {
+      entry.action ??= await signed(entry.name, entry.body, crypto.randomUUID());
+      store(entry.id, entry);
+      await hand(entry.action);
+      store(entry.id, undefined);
+    } catch (error) {
+      if (!(error instanceof Refused) || /^(http|token|submit|node)\./.test(error.rule)) throw error;
+      // What has expired was never ordered, and is signed anew.
+      const isLate = error.rule === "action.expired";
+      store(entry.id, { ...entry, action: undefined, refused: isLate ? undefined : error.message });
+      if (isLate) throw error;
+    }
+    isStale = true;
+  }
+}
+
+/** Sends, and shows the page anew unless somebody is in the middle of something. */
+async function sync() {
+  const state = () => `${isOffline} ${localStorage.getItem(OUTBOX)}`;
+  const before = state();
+  try {
+    await navigator.locks.request(OUTBOX, send);
+    if (isStale && !held.querySelector("details[open] form, [data-dirty]")) {
+      isStale = false;
+      if (held.querySelector("[data-follow], [data-keep]")) await show();
+      isOffline = false;
+    }
+  } catch (error) {
+    isStale = true;
+    isOffline = error instanceof TypeError;
+  }
+  if (state() !== before) draw();
+}
+
+/** @param {string} at a stream of the events that change this page */
+async function follow(at) {
+  isFollowing = true;
+  try {
+    const parts = (await ask(at)).body?.pipeThrough(new TextDecoderStream()).getReader();
+    for (let part; parts && !(part = await parts.read()).done;) {
+      isStale ||= part.value.includes("data:");
+      if (isStale) await sync();
+    }
+  } catch {
+    // The next look at the page says what is the matter.
+  }
+  isFollowing = false;
+  isStale = true;
+}
+
+held.addEventListener("shown", () => {
+  isOffline = false;
+  if (held.querySelector("[data-keep]")) {
+    localStorage.setItem(PAGE, held.innerHTML);
+    navigator.serviceWorker?.register("/me/offline.js", { scope: "/me/lists" }).catch(() => {});
+  } else {
+    // A list that is shared no more is not kept either.
+    localStorage.removeItem(PAGE);
+  }
+  const at = held.querySelector("[data-follow]")?.getAttribute("data-follow");
+  if (at && !isFollowing) follow(at);
+  draw();
+});
+
+held.addEventListener("unreachable", (event) => {
+  const kept = localStorage.getItem(PAGE);
+  if (!kept) return;
+  event.preventDefault();
+  held.innerHTML = kept;
+  isOffline = isStale = true;
+  draw();
+});
+
+held.addEventListener("input", (event) => {
+  const { form } = /** @type {HTMLInputElement} */ (event.target);
+  if (form) form.dataset.dirty = "yes";
+});
+
+held.addEventListener("submit", (event) => {
+  const form = /** @type {HTMLFormElement} */ (event.target);
+  const [name, key, words] = ["_action", "_later", "_words"].map((one) => named(form, one));
+  if (!key) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const body = payload(form);
+  if (body.after || body.fields) body.written_at_ms = Date.now();
+  else if (outbox().some((one) => one.form === key && !one.refused)) return;
+  const typed = fields(form).map((field) => field.value);
+  const id = crypto.randomUUID();
+  store(id, { id, page: location.pathname, form: key, words, name, body, typed });
+  delete form.dataset.dirty;
+  form.reset();
+  form.closest("details")?.removeAttribute("open");
+  draw();
+  sync();
+});
+
+async function keepUp() {
+  await sync();
+  setTimeout(keepUp, AGAIN);
+}
+
+if (globalThis.crypto?.subtle) keepUp();

@@ -1,0 +1,44 @@
+//! Prices that stand in front of a product's own.
+
+use crate::v1::{Cost, Product, Slot, product::Price};
+
+impl Cost {
+    /// As a product has it.
+    #[must_use]
+    pub fn price(&self) -> Price {
+        self.fiat
+            .clone()
+            .map_or(Price::PriceSats(self.sats), Price::PriceFiat)
+    }
+}
+
+impl From<Price> for Cost {
+    fn from(price: Price) -> Self {
+        match price {
+            Price::PriceSats(sats) => Self { sats, fiat: None },
+            Price::PriceFiat(fiat) => Self {
+                sats: 0,
+                fiat: Some(fiat),
+            },
+        }
+    }
+}
+
+impl Product {
+    /// The same for another price, if there is one.
+    #[must_use]
+    pub fn at(&self, cost: Option<&Cost>) -> Self {
+        Self {
+            price: cost.map(Cost::price).or_else(|| self.price.clone()),
+            ..self.clone()
+        }
+    }
+}
+
+impl Slot {
+    /// Its product, as everybody can buy it from here.
+    #[must_use]
+    pub fn offers(&self, product: &Product) -> Product {
+        product.at(self.price.as_ref())
+    }
+}

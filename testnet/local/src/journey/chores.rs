@@ -1,0 +1,287 @@
+//! A site's chores on two phones, of which one has no network for a while; the reward is on the
+//! tab. The twins: two claim at once; a list that is shared no more is gone from the phone.
+
+mod around;
+
+use std::net::Ipv4Addr;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
+use url::Url;
+
+use super::Stage;
+use super::browser::{Browser, KIOSK, PHONE};
+use super::fittings::{let_in, prints, run};
+use crate::chaos::relay::{Link, Relays};
+use crate::chaos::weather::{Passage, Weather};
+use crate::federation::Federation;
+use crate::story::Story;
+
+/// From Alice's phone to the node's pages.
+const LINK: Link = (0, 0);
+
+/// A browser, and where it finds the pages.
+struct Phone<'a> {
+    browser: Browser<'a>,
+    home: String,
+}
+
+impl Phone<'_> {
+    async fn open(&self, path: &str) -> Result<()> {
+        self.browser.open(&format!("{}{path}", self.home)).await
+    }
+
+    async fn edit(&self, id: &str, fields: &[(&str, &str)]) -> Result<()> {
+        self.browser
+            .touch(&format!("#promise-{id} .edit summary"))
+            .await?;
+        for (name, text) in fields {
+            self.browser
+                .write(
+                    &format!("#promise-{id} [name='after.{name}']"),
+                    &format!("\u{e009}a\u{e000}{text}"),
+                )
+                .await?;
+        }
+        self.browser.touch(&format!("#promise-{id} .save")).await
+    }
+}
+
+pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
+    let Stage {
+        federation,
+        studio,
+        story,
+    } = stage;
+    let lines = [
+        "decisions propose-site alpha --operator operator",
+        "sites grant alpha alice --role member",
+        "key new keys/bob.key",
+        "members set bob --public-key keys/bob.key --name Bob",
+        "tab cash bob --sats 10000 --reason cash",
+        "lists budget alpha 5000 --key keys/bob.key",
+    ];
+    run(federation, &lines).await?;
+    let (home, mut relays) = (federation.pages_url(0), Relays::new(0, Ipv4Addr::LOCALHOST));
+    let port = relays
+        .open(
+            LINK,
+            (
+                Ipv4Addr::LOCALHOST,
+                Url::parse(&home)?.port().context("no port")?,
+            )
+                .into(),
+        )
+        .await?;
+    let office = Phone {
+        browser: studio.browser(KIOSK).await?,
+        home: home.clone(),
+    };
+    let bob = Phone {
+        browser: studio.browser(PHONE).await?,
+        home,
+    };
+    let alice = Phone {
+        browser: studio.browser(PHONE).await?,
+        home: format!("http://127.0.0.1:{port}/"),
+    };
+    for (one, id) in [(&office, "operator"), (&bob, "bob"), (&alice, "alice")] {
+        one.open("me").await?;
+        let_in(federation, &one.browser, id).await?;
+    }
+
+    story.step("The operator makes the site's list; what is added shows on both phones by itself");
+    let list = format!("me/lists/{}", make_list(federation, &office).await?);
+    for one in [&office, &bob, &alice] {
+        one.open(&list).await?;
+        one.browser.shows("Nothing is open.").await?;
+    }
+    let ids = add_chores(federation, &office).await?;
+    for one in [&bob, &alice] {
+        one.browser.read(&format!("#promise-{}", ids[1])).await?;
+    }
+    alice.browser.look("chores-list").await?;
+    let (conflict, late_claim) = apart(&alice, &bob, &relays, &list, &ids, story).await?;
+
+    story.step("The operator confirms what Alice has done, and the reward is on her tab");
+    office
+        .browser
+        .read(&format!("#promise-{} .refuse", ids[0]))
+        .await?;
+    office.browser.look("chores-confirm").await?;
+    office
+        .browser
+        .touch(&format!("#promise-{} .confirm", ids[0]))
+        .await?;
+    alice.browser.shows("The budget has 4\u{202f}300").await?;
+    alice.open("me").await?;
+    let tab = alice.browser.read("#balance").await?;
+    ensure!(tab.starts_with("700"), "her tab has {tab}");
+    prints(federation, "report chores", "alice").await?;
+
+    story.step("Two claim its next round at once, at two nodes");
+    let second_claim = claim_at_once(federation, &ids[0]).await?;
+    let found = around::go(federation, [&office, &bob, &alice], story).await?;
+    for one in [office, bob, alice] {
+        one.browser.close().await?;
+    }
+    Ok(
+        json!({"reward_sats": 700, "conflict": conflict, "late_claim": late_claim, "second_claim": second_claim, "found": found}),
+    )
+}
+
+async fn make_list(federation: &Federation, office: &Phone<'_>) -> Result<String> {
+    office.open("me/lists").await?;
+    office.browser.touch("#new summary").await?;
+    office.browser.fill("name", "Chores").await?;
+    office.browser.write("#new select", "alpha").await?;
+    office.browser.touch("#new button").await?;
+    office.browser.read(".rows a").await?;
+    office.browser.look("chores-lists").await?;
+    let lists = federation
+        .cli()
+        .line("lists list --key keys/alice.key")
+        .await?;
+    lists["lists"][0]["id"]
+        .as_str()
+        .map(str::to_owned)
+        .context("Alice has no list")
+}
+
+/// The ids of one with a reward, and of one without.
+async fn add_chores(federation: &Federation, office: &Phone<'_>) -> Result<[String; 2]> {
+    office.browser.touch("#new-chore summary").await?;
+    for (name, text) in [
+        ("title", "Take the bottles back"),
+        ("sats", "700"),
+        ("tags", "Kitchen"),
+    ] {
+        office.browser.fill(&format!("fields.{name}"), text).await?;
+    }
+    office.browser.write("#new-chore select", "every 2").await?;
+    office.browser.look("chores-new").await?;
+    office.browser.touch("#new-chore button").await?;
+    office.browser.shows("every 2 weeks · #kitchen").await?;
+    run(
+        federation,
+        &["promises add chores Sweep --key keys/bob.key"],
+    )
+    .await?;
+    let all = federation.cli().line("lists show chores").await?;
+    let id = |at: usize| {
+        all["promises"][at]["id"]
+            .as_str()
+            .map(str::to_owned)
+            .context("a chore is missing")
+    };
+    Ok([id(1)?, id(0)?])
+}
+
+/// Gives the conflict that is shown, and why Alice's claim was not taken.
+async fn apart(
+    alice: &Phone<'_>,
+    bob: &Phone<'_>,
+    relays: &Relays,
+    list: &str,
+    [bottles, sweep]: &[String; 2],
+    story: &mut Story,
+) -> Result<(String, String)> {
+    story.step("Alice has no network. She opens the list anew, edits it, claims one chore and does the other");
+    relays.set(LINK, Weather::closed(Passage::Refused));
+    alice.open(list).await?;
+    alice.browser.shows("No network").await?;
+    alice.edit(sweep, &[("title", "Sweep the yard")]).await?;
+    alice.open(list).await?;
+    alice
+        .edit(
+            sweep,
+            &[("title", "Sweep the whole yard"), ("tags", "outside")],
+        )
+        .await?;
+    alice
+        .browser
+        .touch(&format!("#promise-{sweep} .claim"))
+        .await?;
+    alice
+        .browser
+        .touch(&format!("#promise-{bottles} .done"))
+        .await?;
+    alice.browser.read("#later li:nth-child(4)").await?;
+    alice.browser.look("chores-offline").await?;
+
+    story.step("Meanwhile Bob changes the same chore, and claims it");
+    bob.edit(
+        sweep,
+        &[
+            ("title", "Sweep the stairs"),
+            ("notes", "The broom is in the cellar."),
+        ],
+    )
+    .await?;
+    bob.browser.shows("The broom is in the cellar.").await?;
+    bob.browser
+        .touch(&format!("#promise-{sweep} .claim"))
+        .await?;
+    bob.browser.shows("Claimed").await?;
+
+    story.step(
+        "Her network is back: both show the same, with the conflict, and she is told of her claim",
+    );
+    relays.clear();
+    let mut shown = Vec::new();
+    for one in [alice, bob] {
+        one.browser.shows("To confirm").await?;
+        shown.push(one.browser.read(".conflict p").await?);
+        let text = one.browser.read(&format!("#promise-{sweep}")).await?;
+        ensure!(
+            ["#outside", "The broom", "bob"]
+                .iter()
+                .all(|part| text.contains(part))
+                && text.matches("Two changes").count() == 1,
+            "{text}"
+        );
+    }
+    ensure!(
+        shown[0] == shown[1]
+            && shown[0].contains("“Sweep the stairs” now; alice wanted “Sweep the whole yard”"),
+        "{shown:?}"
+    );
+    let late = alice.browser.read("#later .fault").await?;
+    ensure!(late.contains("bob has claimed it already"), "{late}");
+    alice.browser.look("chores-conflict").await?;
+    alice.browser.touch("#later button").await?;
+    bob.browser.touch(".conflict button.take").await?;
+    alice
+        .browser
+        .read(&format!(
+            "#promise-{sweep} [name=_words][value='Change: Sweep the whole yard']"
+        ))
+        .await?;
+    Ok((shown.remove(0), late))
+}
+
+/// Gives what the second one is told.
+async fn claim_at_once(federation: &Federation, id: &str) -> Result<String> {
+    let cli = federation.cli();
+    let claim = async |member: &str, node: u16| {
+        cli.line(&format!(
+            "promises claim chores {id} --key keys/{member}.key --node {}",
+            federation.api_url(node)
+        ))
+        .await
+    };
+    prints(
+        federation,
+        &format!("lists show chores --node {}", federation.api_url(3)),
+        "alice has kept 1 of 1",
+    )
+    .await?;
+    match tokio::join!(claim("alice", 0), claim("bob", 3)) {
+        (Ok(_), Err(refused)) | (Err(refused), Ok(_))
+            if format!("{refused:#}").contains("promise.claimed") =>
+        {
+            Ok("promise.claimed".to_owned())
+        }
+        both => anyhow::bail!("not exactly one has it: {both:?}"),
+    }
+}

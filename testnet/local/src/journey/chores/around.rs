@@ -1,0 +1,99 @@
+//! What else the same three do with each other: write, borrow, search.
+
+use anyhow::{Context, Result, ensure};
+
+use super::Phone;
+use crate::federation::Federation;
+use crate::journey::fittings::{prints, run};
+use crate::story::Story;
+
+/// Gives the kinds in which Alice finds a word.
+pub(super) async fn go(
+    federation: &Federation,
+    [office, bob, alice]: [&Phone<'_>; 3],
+    story: &mut Story,
+) -> Result<String> {
+    story.step("Bob writes to all and corrects it, while Alice reads");
+    for one in [alice, bob] {
+        one.open("me/messages").await?;
+        one.browser.read("#post").await?;
+    }
+    bob.browser
+        .fill("text", "The <i>broom</i> is broken.")
+        .await?;
+    bob.browser.touch("#post").await?;
+    bob.browser.touch("#message-1 .edit summary").await?;
+    bob.browser
+        .write("#message-1 textarea", " I have glued it.")
+        .await?;
+    bob.browser.touch("#message-1 .save").await?;
+    alice
+        .browser
+        .shows("The <i>broom</i> is broken. I have glued it.")
+        .await?;
+    alice.browser.look("chores-messages").await?;
+
+    story.step("The site lends Bob a broom, and sends drinks to another site");
+    run(
+        federation,
+        &[
+            "assets set broom-1 --site alpha --name Broom",
+            "sites set roof --name Roof",
+            "stock send m1 A1 6 roof",
+        ],
+    )
+    .await?;
+    office.open("me/things").await?;
+    office
+        .browser
+        .touch("#asset-broom-1 .asset-lend summary")
+        .await?;
+    office.browser.fill("member_id", "bob").await?;
+    office
+        .browser
+        .touch("#asset-broom-1 .asset-lend button")
+        .await?;
+    office.browser.shows("Lent to bob").await?;
+    office
+        .browser
+        .shows("6 × club-mate from alpha to roof")
+        .await?;
+    office.browser.look("chores-things").await?;
+    prints(federation, "assets show broom-1", "lent it to bob").await?;
+
+    story.step(
+        "Alice finds the broom wherever she may look; in Bob's own list only while he shares it",
+    );
+    let made = federation
+        .cli()
+        .line("lists new Flat --share alice --key keys/bob.key")
+        .await?;
+    let flat = format!(
+        "me/lists/{}",
+        made["receipt"]["subject"].as_str().context("no list")?
+    );
+    run(federation, &["promises add flat Brooms --key keys/bob.key"]).await?;
+    alice.open(&flat).await?;
+    alice.browser.shows("Brooms").await?;
+    alice.open("me/search").await?;
+    alice.browser.fill("q", "BRÖOM").await?;
+    alice.browser.touch("#find").await?;
+    alice.browser.shows("2 promises").await?;
+    alice.browser.look("chores-search").await?;
+    run(
+        federation,
+        &["lists set flat --unshare alice --key keys/bob.key"],
+    )
+    .await?;
+    alice.open("me/search?q=broom").await?;
+    let found = alice.browser.read("#facets").await?.replace('\n', ", ");
+    ensure!(found == "All, 1 message, 1 promise, 1 asset", "{found}");
+    alice.open(&flat).await?;
+    alice.browser.shows("it is not shared with you").await?;
+    ensure!(
+        !alice.browser.stored().await?.contains("Brooms"),
+        "her phone keeps the list"
+    );
+    prints(federation, "search broom", "message 1, promise 2, asset 1").await?;
+    Ok(found)
+}

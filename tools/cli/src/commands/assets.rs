@@ -1,0 +1,275 @@
+//! `dctrl assets`
+
+use clap::{Args, Subcommand};
+use dctrl_look::inventory;
+use dctrl_proto::v1::{
+    Asset, AssetLend, AssetMove, AssetReserve, AssetSet, GetInventoryRequest, Inventory,
+};
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::sheets;
+use crate::submit::{SubmitArgs, submit_and_show};
+use crate::table::{Table, printable};
+use crate::text::time;
+
+/// Keys and tools that sites lend.
+#[derive(Debug, Subcommand)]
+pub enum AssetsCommand {
+    /// Who has which, and what is on its way
+    List {
+        /// Only this site's
+        #[arg(long)]
+        site: Option<String>,
+        /// Only what this member has or has reserved
+        #[arg(long)]
+        member: Option<String>,
+    },
+    /// What has happened to one
+    Show {
+        /// The asset
+        id: String,
+    },
+    /// List one, or change what is named here
+    Set {
+        /// Which.
+        #[command(flatten)]
+        which: Which,
+        /// Whose a new one is
+        #[arg(long)]
+        site: Option<String>,
+        /// For people
+        #[arg(long)]
+        name: Option<String>,
+        /// Where it lies, and what to know
+        #[arg(long)]
+        notes: Option<String>,
+        /// It is lost or worn out; without this it is in use
+        #[arg(long)]
+        retired: bool,
+    },
+    /// Hand one out, or give more time
+    Lend {
+        /// Which.
+        #[command(flatten)]
+        which: Which,
+        /// Who gets it
+        member: String,
+        /// The last day [default: none]
+        #[arg(long, value_name = "DAY", value_parser = sheets::day)]
+        until: Option<String>,
+    },
+    /// Take one back
+    Back(Which),
+    /// Reserve one for yourself
+    Reserve {
+        /// Which.
+        #[command(flatten)]
+        which: Which,
+        /// The first day
+        #[arg(value_parser = sheets::day)]
+        from: String,
+        /// The last day [default: the first]
+        #[arg(value_parser = sheets::day)]
+        until: Option<String>,
+        /// Cancel the reservation that begins on that day
+        #[arg(long)]
+        cancel: bool,
+    },
+    /// Send one to another site
+    Move {
+        /// Which.
+        #[command(flatten)]
+        which: Which,
+        /// The site
+        site: String,
+        /// It has come there
+        #[arg(long)]
+        arrived: bool,
+    },
+}
+
+/// One asset.
+#[derive(Args, Debug)]
+pub struct Which {
+    /// Its label, such as drill-1
+    id: String,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// Runs `dctrl assets …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: AssetsCommand) -> Result<(), Failure> {
+    match command {
+        AssetsCommand::List { site, member } => {
+            let all = all(
+                context,
+                site.unwrap_or_default(),
+                member.unwrap_or_default(),
+            )
+            .await?;
+            context.out.show(&all, table)
+        }
+        AssetsCommand::Show { id } => {
+            let found = find(context, &id)
+                .await?
+                .ok_or_else(|| Failure::not_found("asset", "your sites have no such asset"))?;
+            context.out.show(&found, history)
+        }
+        AssetsCommand::Set {
+            which,
+            site,
+            name,
+            notes,
+            retired,
+        } => {
+            let before = find(context, &which.id).await?.unwrap_or_default();
+            let set = AssetSet {
+                asset_id: which.id,
+                site_id: site.unwrap_or(before.site_id),
+                name: name.unwrap_or(before.name),
+                notes: notes.unwrap_or(before.notes),
+                expected_version: before.version,
+                retired,
+            };
+            submit_and_show(context, &which.submit, &set).await
+        }
+        AssetsCommand::Lend {
+            which,
+            member,
+            until,
+        } => {
+            submit_and_show(
+                context,
+                &which.submit,
+                &AssetLend {
+                    asset_id: which.id,
+                    member_id: member,
+                    until_on: until.unwrap_or_default(),
+                },
+            )
+            .await
+        }
+        AssetsCommand::Back(which) => {
+            submit_and_show(
+                context,
+                &which.submit,
+                &AssetLend {
+                    asset_id: which.id,
+                    ..AssetLend::default()
+                },
+            )
+            .await
+        }
+        AssetsCommand::Reserve {
+            which,
+            from,
+            until,
+            cancel,
+        } => {
+            let reserve = AssetReserve {
+                asset_id: which.id,
+                from_on: from,
+                until_on: until.unwrap_or_default(),
+                cancel,
+            };
+            submit_and_show(context, &which.submit, &reserve).await
+        }
+        AssetsCommand::Move {
+            which,
+            site,
+            arrived,
+        } => {
+            submit_and_show(
+                context,
+                &which.submit,
+                &AssetMove {
+                    asset_id: which.id,
+                    site_id: site,
+                    arrived,
+                },
+            )
+            .await
+        }
+    }
+}
+
+/// All pages as one.
+async fn all(context: &Context, site_id: String, member_id: String) -> Result<Inventory, Failure> {
+    let (mut request, mut all) = (
+        GetInventoryRequest {
+            site_id,
+            member_id,
+            ..GetInventoryRequest::default()
+        },
+        Inventory::default(),
+    );
+    loop {
+        let page = context
+            .nodes
+            .query(async |mut client| client.get_inventory(request.clone()).await)
+            .await?
+            .reply;
+        all.height = page.height;
+        all.assets.extend(page.assets);
+        all.shipments.extend(page.shipments);
+        if page.next.is_empty() {
+            return Ok(all);
+        }
+        request.after = page.next;
+    }
+}
+
+async fn find(context: &Context, id: &str) -> Result<Option<Asset>, Failure> {
+    Ok(all(context, String::new(), String::new())
+        .await?
+        .assets
+        .into_iter()
+        .find(|one| one.id == id))
+}
+
+fn table(all: &Inventory) -> String {
+    let mut table = Table::new(&["ID", "NAME", "WHERE", "RESERVED"]);
+    for one in &all.assets {
+        let reserved: Vec<String> = one
+            .reservations
+            .iter()
+            .map(|it| format!("{} {}", it.member_id, it.from_on))
+            .collect();
+        table.row([
+            one.id.clone(),
+            one.name.clone(),
+            inventory::whereabouts(one),
+            reserved.join(", "),
+        ]);
+    }
+    let goods = all
+        .shipments
+        .iter()
+        .map(|one| printable(&format!("{}: {}", one.id, inventory::shipment(one))) + "\n");
+    format!("{table}{}", goods.collect::<String>())
+}
+
+fn history(it: &Asset) -> String {
+    let mut table = Table::new(&["TIME", "WHO", "WHAT"]);
+    it.history
+        .iter()
+        .for_each(|one| table.row([time(one.time_ms), one.member_id.clone(), one.what.clone()]));
+    let lines = [
+        it.name.clone(),
+        it.notes.clone(),
+        inventory::whereabouts(it),
+    ]
+    .into_iter()
+    .chain(it.reservations.iter().map(inventory::reservation));
+    format!(
+        "{}{table}",
+        lines
+            .filter(|line| !line.is_empty())
+            .map(|line| printable(&line) + "\n")
+            .collect::<String>()
+    )
+}

@@ -1,0 +1,164 @@
+//! The terms of a contract as people type them.
+
+use std::path::PathBuf;
+
+use clap::{Args, ValueEnum};
+use dctrl_proto::contract::WHOLE;
+use dctrl_proto::v1::product::Price;
+use dctrl_proto::v1::{ContractKind, ContractTerms, Share};
+
+use crate::failure::Failure;
+use crate::submit::SubmitArgs;
+use crate::{sheets, typed};
+
+/// What a contract is for.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum Kind {
+    /// A member belongs to the site's club, for a fixed price
+    Membership,
+    /// A member pays the site for room, from the tab into its budget
+    Hosting,
+    /// What the site earns is shared; more than half of the operators sign, too
+    Shares,
+}
+
+impl From<Kind> for ContractKind {
+    fn from(kind: Kind) -> Self {
+        match kind {
+            Kind::Membership => Self::Membership,
+            Kind::Hosting => Self::Hosting,
+            Kind::Shares => Self::RevenueShare,
+        }
+    }
+}
+
+/// What can differ between versions.
+#[derive(Args, Debug)]
+pub struct TermsArgs {
+    /// For people
+    #[arg(long)]
+    title: Option<String>,
+    /// A text file with whatever else is agreed, or - for standard input
+    #[arg(long, value_name = "FILE")]
+    text: Option<PathBuf>,
+    /// The first day [default: that of the last signature]
+    #[arg(long, value_name = "DAY", value_parser = sheets::day)]
+    from: Option<String>,
+    /// The last day, or `none`
+    #[arg(long, value_name = "DAY", value_parser = sheets::day_or_none)]
+    until: Option<String>,
+    /// No notice ends it within so many months
+    #[arg(long, value_name = "MONTHS")]
+    term: Option<u32>,
+    /// How long before its end notice is given [default for a new one: 30]
+    #[arg(long, value_name = "DAYS")]
+    notice: Option<u32>,
+    /// For a month: `5000` in sats, or `EUR:20`
+    #[arg(long, value_parser = typed::price)]
+    price: Option<Price>,
+    /// The club's plan, for a membership
+    #[arg(long)]
+    plan: Option<String>,
+    /// Each member's part, such as alice=12.5=bc1q…; in a new version the address may be left out.
+    /// What no part takes stays with the federation
+    #[arg(long, value_name = "MEMBER=PERCENT=ADDRESS", value_parser = share)]
+    share: Vec<Share>,
+    /// The part for the site's budget
+    #[arg(long, value_name = "PERCENT", value_parser = per_mille)]
+    budget: Option<u32>,
+    #[command(flatten)]
+    pub(super) submit: SubmitArgs,
+}
+
+fn per_mille(text: &str) -> Result<u32, String> {
+    let bare = text
+        .trim_end_matches(|sign: char| sign == '%' || sign.is_whitespace())
+        .trim_start();
+    let (whole, tenth) = bare.split_once(['.', ',']).unwrap_or((bare, ""));
+    let tenth = tenth.trim_end_matches('0');
+    let read = format!("{whole}{tenth:0<1}")
+        .parse()
+        .ok()
+        .filter(|parts| !bare.is_empty() && tenth.len() <= 1 && *parts <= WHOLE);
+    read.ok_or_else(|| "write 0 to 100 percent with one decimal at most, such as 12.5".to_owned())
+}
+
+fn share(text: &str) -> Result<Share, String> {
+    let (member, rest) = sheets::pair(text)?;
+    let (percent, address) = rest.split_once('=').unwrap_or((&rest, ""));
+    let address = if address.is_empty() {
+        String::new()
+    } else {
+        typed::address(address)?
+    };
+    Ok(Share {
+        member_id: member.to_lowercase(),
+        address,
+        per_mille: per_mille(percent)?,
+    })
+}
+
+impl TermsArgs {
+    /// With the rest as it is in `terms`.
+    pub(super) fn over(&self, mut terms: ContractTerms) -> Result<ContractTerms, Failure> {
+        if let Some(file) = &self.text {
+            terms.text = sheets::read(file, dctrl_sheets::text)?
+                .replace("\r\n", "\n")
+                .replace('\r', "\n")
+                .trim()
+                .to_owned();
+        }
+        for (field, typed) in [
+            (&mut terms.title, &self.title),
+            (&mut terms.starts_on, &self.from),
+            (&mut terms.ends_on, &self.until),
+            (&mut terms.plan_id, &self.plan),
+        ] {
+            typed.iter().for_each(|typed| field.clone_from(typed));
+        }
+        terms.term_months = self.term.unwrap_or(terms.term_months);
+        terms.notice_days = self.notice.unwrap_or(terms.notice_days);
+        terms.price = self.price.clone().map(Into::into).or(terms.price);
+        terms.budget_per_mille = self.budget.unwrap_or(terms.budget_per_mille);
+        if !self.share.is_empty() {
+            let before = std::mem::replace(&mut terms.shares, self.share.clone());
+            for one in terms.shares.iter_mut().filter(|one| one.address.is_empty()) {
+                let known = before
+                    .iter()
+                    .find(|it| it.member_id == one.member_id)
+                    .map(|it| it.address.clone());
+                one.address = known.ok_or_else(|| {
+                    Failure::usage(
+                        "contract.address",
+                        format!("name an address for the share of {}", one.member_id),
+                    )
+                })?;
+            }
+        }
+        if terms.kind() == ContractKind::RevenueShare {
+            let given = terms
+                .shares
+                .iter()
+                .map(|one| one.per_mille)
+                .chain([terms.budget_per_mille]);
+            terms.federation_per_mille = given.fold(WHOLE, u32::saturating_sub);
+        }
+        Ok(terms)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_percentage_is_read_as_people_write_it() {
+        assert_eq!(
+            ["12.5", "12,50 %", "40%", " 100.0", "0", ".5"].map(|text| per_mille(text).unwrap()),
+            [125, 125, 400, 1000, 0, 5]
+        );
+        for wrong in ["", "%", "12.55", "100.1", "-1", "1.2.3", "half"] {
+            assert!(per_mille(wrong).is_err(), "{wrong}");
+        }
+    }
+}

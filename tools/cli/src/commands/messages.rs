@@ -1,0 +1,147 @@
+//! `dctrl messages`
+
+use clap::{Args, Subcommand};
+use dctrl_proto::v1::{ListMessagesRequest, MessageEdit, MessageList, MessagePost};
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::output::Answered;
+use crate::submit::{SubmitArgs, submit_and_show};
+use crate::table::{printable, prose};
+use crate::text::time;
+
+/// What the members of a site write to each other.
+#[derive(Debug, Subcommand)]
+pub enum MessagesCommand {
+    /// The newest first
+    List {
+        /// The site
+        site: String,
+        /// Only those before this one, or before this time in milliseconds since 1970
+        #[arg(long, value_name = "MESSAGE")]
+        before: Option<u64>,
+        /// How many
+        #[arg(long, default_value = "20", value_parser = clap::value_parser!(u32).range(1..=100))]
+        limit: u32,
+    },
+    /// Write to all members of a site
+    Post {
+        /// The site
+        site: String,
+        /// Up to 4000 bytes
+        text: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Give one of your own a new version
+    Edit {
+        /// Which.
+        #[command(flatten)]
+        which: Which,
+        /// The new version
+        text: String,
+    },
+    /// Remove one with all its versions
+    Remove(Which),
+}
+
+/// One message.
+#[derive(Args, Debug)]
+pub struct Which {
+    /// The site
+    site: String,
+    /// As `list` prints it
+    message: u64,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// Runs `dctrl messages …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: MessagesCommand) -> Result<(), Failure> {
+    let (which, text) = match command {
+        MessagesCommand::List {
+            site,
+            before,
+            limit,
+        } => {
+            let answer = ask(context, &site, before.unwrap_or_default(), limit).await?;
+            return context.out.answer(&answer, human);
+        }
+        MessagesCommand::Post { site, text, submit } => {
+            return submit_and_show(
+                context,
+                &submit,
+                &MessagePost {
+                    site_id: site,
+                    text,
+                },
+            )
+            .await;
+        }
+        MessagesCommand::Edit { which, text } => (which, Some(text)),
+        MessagesCommand::Remove(which) => (which, None),
+    };
+    let seen = ask(context, &which.site, which.message.saturating_add(1), 1)
+        .await?
+        .reply
+        .messages
+        .pop()
+        .unwrap_or_default();
+    let edit = MessageEdit {
+        site_id: which.site,
+        time_ms: which.message,
+        expected_version: seen.version,
+        remove: text.is_none(),
+        text: text.unwrap_or_default(),
+    };
+    submit_and_show(context, &which.submit, &edit).await
+}
+
+async fn ask(
+    context: &Context,
+    site_id: &str,
+    before_ms: u64,
+    limit: u32,
+) -> Result<Answered<MessageList>, Failure> {
+    let request = ListMessagesRequest {
+        site_id: site_id.to_owned(),
+        before_ms,
+        limit,
+    };
+    context
+        .nodes
+        .query(async |mut client| client.list_messages(request.clone()).await)
+        .await
+}
+
+fn human(list: &MessageList) -> String {
+    let mut text = String::new();
+    for one in &list.messages {
+        let removed = if one.removed_by.is_empty() {
+            String::new()
+        } else {
+            format!(", removed by {}", one.removed_by)
+        };
+        text += &printable(&format!(
+            "{}, {}, message {}{removed}",
+            one.author_id,
+            time(one.time_ms),
+            one.time_ms
+        ));
+        text += &format!("\n{}", prose(&one.text));
+        text.extend(
+            one.earlier
+                .iter()
+                .rev()
+                .map(|it| format!("until {}:\n{}", time(it.until_ms), prose(&it.text))),
+        );
+    }
+    if list.next_before_ms > 0 {
+        text += &format!("more with --before {}\n", list.next_before_ms);
+    }
+    text
+}

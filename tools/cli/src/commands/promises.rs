@@ -1,0 +1,285 @@
+//! `dctrl promises`
+
+use clap::{Args, Subcommand, ValueEnum};
+use dctrl_proto::promise::Repeat;
+use dctrl_proto::v1::{
+    Promise, PromiseEdit, PromiseFields, PromiseKind, PromiseMake, PromiseMove, PromiseStep,
+};
+
+use super::lists;
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::submit::{SubmitArgs, submit_and_show};
+use crate::{sheets, typed};
+
+/// One chore, pledge or settlement; `dctrl lists show` has them all.
+#[derive(Debug, Subcommand)]
+pub enum PromisesCommand {
+    /// Put one on a list
+    Add {
+        /// The list's id or name
+        list: String,
+        /// What is to be done
+        what: String,
+        /// A chore is for whoever claims it; the others bind you
+        #[arg(long, value_enum, ignore_case = true, default_value = "chore")]
+        kind: Kind,
+        /// To whom you pledge or pay
+        #[arg(long, value_name = "MEMBER")]
+        to: Option<String>,
+        /// What it says.
+        #[command(flatten)]
+        fields: FieldArgs,
+    },
+    /// Change what is named here, and keep the rest
+    Edit {
+        /// The list's id or name
+        list: String,
+        /// Its id or title
+        promise: String,
+        /// Another title
+        #[arg(long)]
+        title: Option<String>,
+        /// Tags that it loses
+        #[arg(long, value_delimiter = ',', value_name = "TAGS")]
+        untag: Vec<String>,
+        /// What changes.
+        #[command(flatten)]
+        fields: FieldArgs,
+    },
+    /// End its first conflict, with what is there now
+    Settle {
+        /// Which.
+        #[command(flatten)]
+        which: Which,
+        /// With what the other one wanted
+        #[arg(long)]
+        take: bool,
+    },
+    /// Say that you will do a chore; that fixes its reward
+    Claim(Which),
+    /// Let anybody claim it again
+    Release(Which),
+    /// Say that you have done it; a settlement is paid from your tab
+    Done(Which),
+    /// Confirm that somebody else has done it; that pays a reward
+    Confirm(Which),
+    /// Say that it is not done yet
+    Refuse(Which),
+    /// Call it off
+    Withdraw(Which),
+    /// Put it into the trash, for 30 days
+    Delete(Which),
+    /// Take it out of the trash
+    Restore(Which),
+    /// Delete it from the trash, for good
+    Purge(Which),
+}
+
+/// What is promised.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum Kind {
+    /// Whoever has the list may claim it
+    Chore,
+    /// You will do something
+    Pledge,
+    /// You will pay somebody from your tab, or bring it to zero
+    Settlement,
+}
+
+/// One of a list.
+#[derive(Args, Debug)]
+pub struct Which {
+    /// The list's id or name
+    list: String,
+    /// Its id or title
+    promise: String,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// What can be edited.
+#[derive(Args, Debug)]
+pub struct FieldArgs {
+    /// For people
+    #[arg(long)]
+    notes: Option<String>,
+    /// When it is due, or `none`
+    #[arg(long, value_name = "DAY", value_parser = sheets::day_or_none)]
+    due: Option<String>,
+    /// When it comes again: such as `week`, `3 days`, `2w`, `month`, or `never`
+    #[arg(long, value_name = "SPAN", value_parser = every)]
+    every: Option<String>,
+    /// A mail so many days before it is due; 0 for none
+    #[arg(long, value_name = "DAYS")]
+    remind: Option<u32>,
+    /// Tags that it gets
+    #[arg(long, value_delimiter = ',', value_name = "TAGS")]
+    tag: Vec<String>,
+    /// What a settlement pays, or where a chore's reward begins
+    #[arg(long, value_parser = sats)]
+    sats: Option<u64>,
+    /// By how much the reward grows in a month in which nobody claims it
+    #[arg(long, value_name = "SATS", value_parser = sats)]
+    monthly: Option<u64>,
+    /// The highest reward; 0 for no limit
+    #[arg(long, value_name = "SATS", value_parser = sats)]
+    cap: Option<u64>,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+fn sats(text: &str) -> Result<u64, String> {
+    typed::amount("", 0, text)
+}
+
+fn every(text: &str) -> Result<String, &'static str> {
+    let text = text.trim().to_lowercase();
+    let rest = text.trim_start_matches('p');
+    let (count, unit) = rest.split_at(
+        rest.find(|sign: char| !sign.is_ascii_digit())
+            .unwrap_or(rest.len()),
+    );
+    let letter = match unit.trim().trim_end_matches('s') {
+        "never" | "none" if count.is_empty() => return Ok(String::new()),
+        "d" | "day" | "daily" => "D",
+        "w" | "week" | "weekly" => "W",
+        "m" | "month" | "monthly" => "M",
+        "y" | "year" | "yearly" => "Y",
+        _ => "",
+    };
+    let written = format!("P{}{letter}", if count.is_empty() { "1" } else { count });
+    Repeat::parse(&written)
+        .map(|_| written)
+        .ok_or("write it like `week`, `3 days` or `2 months`, up to ten years")
+}
+
+impl FieldArgs {
+    /// With the rest as it is in `fields`.
+    fn over(&self, fields: PromiseFields) -> PromiseFields {
+        PromiseFields {
+            title: fields.title,
+            notes: self.notes.clone().unwrap_or(fields.notes),
+            due_on: self.due.clone().unwrap_or(fields.due_on),
+            repeat: self.every.clone().unwrap_or(fields.repeat),
+            remind_days: self.remind.unwrap_or(fields.remind_days),
+            tags: [fields.tags, self.tag.clone()].concat(),
+            sats: self.sats.unwrap_or(fields.sats),
+            month_sats: self.monthly.unwrap_or(fields.month_sats),
+            cap_sats: self.cap.unwrap_or(fields.cap_sats),
+        }
+    }
+}
+
+/// Runs `dctrl promises …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: PromisesCommand) -> Result<(), Failure> {
+    let (which, step) = match command {
+        PromisesCommand::Add {
+            list,
+            what,
+            kind,
+            to,
+            fields,
+        } => {
+            let make = PromiseMake {
+                list_id: lists::id(context, &list).await?,
+                kind: [
+                    PromiseKind::Chore,
+                    PromiseKind::Pledge,
+                    PromiseKind::Settlement,
+                ][kind as usize]
+                    .into(),
+                to_id: to.unwrap_or_default(),
+                fields: Some(fields.over(PromiseFields {
+                    title: what,
+                    ..PromiseFields::default()
+                })),
+                ..PromiseMake::default()
+            };
+            return submit_and_show(context, &fields.submit, &make).await;
+        }
+        PromisesCommand::Edit {
+            list,
+            promise,
+            title,
+            untag,
+            fields,
+        } => {
+            let it = find(context, &list, &promise).await?;
+            let mut after = fields.over(it.says().clone());
+            after.title = title.unwrap_or(after.title);
+            after
+                .tags
+                .retain(|tag| !untag.iter().any(|one| one.trim().eq_ignore_ascii_case(tag)));
+            let edit = PromiseEdit {
+                list_id: it.list_id,
+                promise_id: it.id,
+                before: it.fields,
+                after: Some(after),
+                written_at_ms: 0,
+            };
+            return submit_and_show(context, &fields.submit, &edit).await;
+        }
+        PromisesCommand::Settle { which, take } => {
+            let it = find(context, &which.list, &which.promise).await?;
+            let first = it
+                .conflicts
+                .first()
+                .ok_or_else(|| Failure::not_found("promise.conflict", "it has no conflict"))?;
+            return submit_and_show(context, &which.submit, &it.settle(first, take)).await;
+        }
+        PromisesCommand::Claim(which) => (which, PromiseMove::Claim),
+        PromisesCommand::Release(which) => (which, PromiseMove::Release),
+        PromisesCommand::Done(which) => (which, PromiseMove::Done),
+        PromisesCommand::Confirm(which) => (which, PromiseMove::Confirm),
+        PromisesCommand::Refuse(which) => (which, PromiseMove::Refuse),
+        PromisesCommand::Withdraw(which) => (which, PromiseMove::Withdraw),
+        PromisesCommand::Delete(which) => (which, PromiseMove::Trash),
+        PromisesCommand::Restore(which) => (which, PromiseMove::Restore),
+        PromisesCommand::Purge(which) => (which, PromiseMove::Purge),
+    };
+    let it = find(context, &which.list, &which.promise).await?;
+    let step = PromiseStep {
+        sats: it.worth_sats(0),
+        list_id: it.list_id,
+        promise_id: it.id,
+        round: it.round,
+        step: step.into(),
+    };
+    submit_and_show(context, &which.submit, &step).await
+}
+
+/// Of several with one title, an open one is meant.
+async fn find(context: &Context, list: &str, typed: &str) -> Result<Promise, Failure> {
+    let mut all = lists::read(context, list).await?.promises;
+    let named = |typed: &str, is_open| {
+        lists::named(
+            typed,
+            all.values()
+                .filter(|one| one.is_open() == is_open)
+                .map(|one| (&one.id, &one.says().title)),
+        )
+    };
+    let id = named(&named(typed, true)?, false)?;
+    all.remove(&id).ok_or_else(|| {
+        Failure::not_found("promise", "the list has no promise with this id or title")
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_span_is_read_as_people_say_it() {
+        let read =
+            ["week", "3 Days", "2w", "P1M", "yearly", "never"].map(|text| every(text).unwrap());
+        assert_eq!(read, ["P1W", "P3D", "P2W", "P1M", "P1Y", ""]);
+        for wrong in ["", "3", "0 days", "hour", "11 years", "2 never"] {
+            assert!(every(wrong).is_err(), "{wrong}");
+        }
+    }
+}

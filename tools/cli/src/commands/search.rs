@@ -1,0 +1,84 @@
+//! `dctrl search`
+
+use clap::Args;
+use dctrl_proto::v1::{SearchReply, SearchRequest};
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::table::{Table, printable};
+
+/// What to look for.
+#[derive(Args, Debug)]
+pub struct SearchArgs {
+    /// Words, or how they begin
+    #[arg(required = true)]
+    words: Vec<String>,
+    /// Only contract, member, product, message, promise, asset or event
+    #[arg(long)]
+    kind: Option<String>,
+    /// How many
+    #[arg(long, default_value = "20", value_parser = clap::value_parser!(u32).range(1..=100))]
+    limit: u32,
+    /// How many to pass over
+    #[arg(long, default_value = "0")]
+    offset: u32,
+}
+
+/// Runs `dctrl search`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, args: SearchArgs) -> Result<(), Failure> {
+    let kind = args
+        .kind
+        .unwrap_or_default()
+        .to_lowercase()
+        .trim_end_matches('s')
+        .to_owned();
+    let request = SearchRequest {
+        query: args.words.join(" "),
+        kind,
+        limit: args.limit,
+        offset: args.offset,
+    };
+    let answer = context
+        .nodes
+        .query(async |mut client| client.search(request.clone()).await)
+        .await?;
+    context.out.answer(&answer, human)
+}
+
+fn human(found: &SearchReply) -> String {
+    let mut table = Table::new(&["KIND", "ID", "TITLE", "TEXT"]);
+    found.hits.iter().for_each(|one| {
+        table.row([
+            one.kind.clone(),
+            one.id.clone(),
+            one.title.clone(),
+            one.snippet.concat(),
+        ])
+    });
+    let counts: Vec<String> = found
+        .facets
+        .iter()
+        .map(|one| {
+            format!(
+                "{} {}{}",
+                one.kind,
+                one.count,
+                if one.more { "+" } else { "" }
+            )
+        })
+        .collect();
+    let counts = if counts.is_empty() {
+        "nothing".to_owned()
+    } else {
+        printable(&counts.join(", "))
+    };
+    let more = if found.incomplete {
+        "the node is still reading its records: search again for all\n"
+    } else {
+        ""
+    };
+    format!("{table}found: {counts}\n{more}")
+}
