@@ -26,7 +26,7 @@ mod page;
 mod read;
 mod refusal;
 pub mod rest;
-mod search;
+pub mod search;
 mod serve;
 mod service;
 mod stage;

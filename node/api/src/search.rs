@@ -28,7 +28,7 @@ use dctrl_store::Snapshot;
 
 use crate::{read::ReadError, refusal::wrong_field};
 use document::{Document, KINDS};
-use index::Index;
+pub use index::Index;
 use reading::Reading;
 
 /// Of each kind, the newest.
@@ -87,7 +87,11 @@ fn check(asked: &SearchRequest) -> Result<(), Refusal> {
     ))
 }
 
-fn find(
+/// What a reader finds in an index, of the topics that are in the scope of their token.
+///
+/// # Errors
+/// Where its file cannot be read.
+pub fn find(
     index: &Index,
     state: &dyn StateRead,
     reader: &Reader,

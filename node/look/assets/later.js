@@ -115,7 +115,9 @@ async function send() {
       await hand(entry.action);
       store(entry.id, undefined);
     } catch (error) {
-      if (!(error instanceof Refused) || /^(http|token|submit|node)\./.test(error.rule)) throw error;
+      if (!(error instanceof Refused) || /^(http|token|submit|node)\./.test(error.rule)) {
+        throw error;
+      }
       // What has expired was never ordered, and is signed anew.
       const isLate = error.rule === "action.expired";
       store(entry.id, { ...entry, action: undefined, refused: isLate ? undefined : error.message });

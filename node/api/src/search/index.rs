@@ -20,10 +20,11 @@ const SCHEMA: &str = "
     CREATE TABLE records (number INTEGER PRIMARY KEY, name TEXT UNIQUE, rests_on TEXT, body BLOB);
     CREATE INDEX resting ON records (rests_on) WHERE rests_on IS NOT NULL;
     CREATE VIRTUAL TABLE terms USING fts5 (
-        terms, content = '', contentless_delete = 1, detail = none, tokenize = \"ascii tokenchars '-_'\"
+        words, content = '', contentless_delete = 1, detail = none, tokenize = \"ascii tokenchars '-_'\"
     );";
 
-pub(super) struct Index(Connection);
+/// The records that are searched.
+pub struct Index(Connection);
 
 /// Nothing but what the tokenizer takes for one word: a circle is made of ids, and a word has no
 /// sign of ASCII.
@@ -41,7 +42,10 @@ fn body(row: &Row<'_>) -> Result<BusBody> {
 
 impl Index {
     /// An empty one. Its file has no name, and goes with it.
-    pub(super) fn new() -> Result<Self> {
+    ///
+    /// # Errors
+    /// Where SQLite cannot make it.
+    pub fn new() -> Result<Self> {
         let connection = Connection::open("")?;
         connection.execute_batch(SCHEMA)?;
         Ok(Self(connection))
@@ -53,7 +57,10 @@ impl Index {
     }
 
     /// Takes in what is told, with the audiences that `state` gives it.
-    pub(super) fn hear(&self, state: &dyn StateRead, told: &[BusBody]) -> Result<()> {
+    ///
+    /// # Errors
+    /// Where its file cannot be written.
+    pub fn hear(&self, state: &dyn StateRead, told: &[BusBody]) -> Result<()> {
         let together = self.0.unchecked_transaction()?;
         for one in told {
             self.file(state, one)?;
@@ -136,7 +143,7 @@ impl Index {
             .collect();
         let mut add = self
             .0
-            .prepare_cached("INSERT INTO terms (rowid, terms) VALUES (?1, ?2)")?;
+            .prepare_cached("INSERT INTO terms (rowid, words) VALUES (?1, ?2)")?;
         add.execute(params![number, terms.join(" ")]).map(drop)
     }
 

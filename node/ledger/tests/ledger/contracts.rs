@@ -1,5 +1,6 @@
 //! Contracts between Bob and the hall, from 15 January 2027 on.
 
+mod any_order;
 mod shares;
 mod terms;
 

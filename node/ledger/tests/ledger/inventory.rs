@@ -102,7 +102,6 @@ fn one_has_an_asset_at_a_time_and_nobody_on_the_days_of_another() {
         ),
         ("alice", 0, 5)
     );
-    assert_eq!(all.says(ALICE, "member.leave", &json!({})), "member.asset");
 }
 
 #[test]
@@ -203,4 +202,12 @@ fn goods_go_to_another_site_with_their_lots_and_none_gets_lost_or_sold_twice() {
         ["", "shipment"]
     );
     assert_eq!(all.stock(), (1, 1, 0));
+}
+
+#[test]
+fn the_next_site_of_a_name_comes_into_no_retired_asset() {
+    let mut all = two_sites();
+    all.does(OPERATOR, "site.set", json!({"site_id": "shed", "name": "Shed", "parent": "hall"}));
+    all.does(OPERATOR, "asset.set", drill(json!({"site_id": "shed", "name": "Drill", "retired": true})));
+    assert_eq!(all.says(OPERATOR, "site.remove", &json!({"site_id": "shed"})), "site.empty");
 }

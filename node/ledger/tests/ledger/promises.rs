@@ -2,18 +2,18 @@
 
 mod devices;
 
-use dctrl_ledger::audience::Reader;
+use dctrl_ledger::audience::{self, Reader};
 use dctrl_ledger::query;
 use dctrl_proto::promise::Replica;
 use dctrl_proto::v1::{
-    GetReportRequest, MailKind, Promise, PromiseMove, PromiseState, PromiseStep, RefusalCode,
+    GetReportRequest, KeyLimits, bus_body::Event, MailKind, Promise, PromiseMove, PromiseState, PromiseStep, RefusalCode,
     ReportKind,
 };
 use serde_json::{Value, json};
 
 use crate::clubs::{HOUR, club, merged};
 use crate::common::{ALICE, Federation, OPERATOR};
-use crate::sites::{BOB, OTTO, grant, two_sites};
+use crate::sites::{BOB, OTTO, grant, reader_of, two_sites};
 
 const DAY: u64 = 24 * HOUR;
 
@@ -379,4 +379,42 @@ fn a_settlement_moves_what_was_promised_or_finds_the_tab_at_zero() {
         ),
         ("", PromiseState::Fulfilled)
     );
+}
+
+#[test]
+fn a_release_ends_the_round_and_the_time_of_the_claim_adds_nothing() {
+    let mut board = Board::of_hall();
+    board.make(OPERATOR, "bins", "Chore", json!({"sats": 500, "month_sats": 3_000}));
+    board.step(ALICE, "bins", "Done");
+    let late = board.about("bins", json!({"round": 1, "step": "Confirm", "sats": 5_000}));
+    board.all.wait(30 * DAY);
+    board.step(ALICE, "bins", "Release");
+    board.step(BOB, "bins", "Claim");
+    assert_eq!(board.all.says(OPERATOR, "promise.step", &late), "promise.round");
+    assert_eq!(board.get("bins").reward_sats, 500);
+}
+
+#[test]
+fn a_key_with_limits_pays_no_more_rewards_than_they_say() {
+    let mut board = Board::of_hall();
+    let limits = KeyLimits { day_sats_max: 1_000, desk: true, ..KeyLimits::default() };
+    crate::member_keys::add(&mut board.all, OPERATOR, "olga", 77, Some(limits)).unwrap();
+    let rules = ["bins", "floor"].map(|id| {
+        board.make(77, id, "Chore", json!({"sats": 600}));
+        board.step(ALICE, id, "Done");
+        board.step(77, id, "Confirm")
+    });
+    assert_eq!(rules, ["", "key.day"]);
+}
+
+#[test]
+fn what_was_told_of_a_promise_is_hidden_once_it_is_deleted_for_good() {
+    let mut board = Board::of_bob();
+    board.make(BOB, "gift", "Chore", json!({}));
+    let told = Event::Promise(board.get("gift"));
+    let seen = ["Trash", "Purge"].map(|step| {
+        board.step(BOB, "gift", step);
+        audience::sees(&board.all.state, &reader_of(&board.all, ALICE), "promise.x", &told)
+    });
+    assert_eq!(seen, [true, false]);
 }

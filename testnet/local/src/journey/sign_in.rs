@@ -78,6 +78,7 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     )
     .await?;
     let pulses = buy(federation, &plain, home).await?;
+    keep_list(&plain, home).await?;
 
     story.step("Bob sees that session on the phone, and signs it out");
     phone.open(&format!("{home}me")).await?;
@@ -100,6 +101,29 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
         browser.close().await?;
     }
     Ok(json!({"pulses": pulses, "stream_closed_ms": stream_closed_ms, "guessed": guessed}))
+}
+
+/// Lists need no scripts either.
+async fn keep_list(plain: &Browser<'_>, home: &str) -> Result<()> {
+    plain.open(&format!("{home}me/lists")).await?;
+    plain.touch("#new summary").await?;
+    plain.fill("name", "Mine").await?;
+    for touched in ["#new button", ".rows a", "#new-chore summary"] {
+        plain.touch(touched).await?;
+    }
+    plain.fill("fields.title", "Water the fern").await?;
+    plain
+        .fill("fields.notes", "Not too much.\nRain water.")
+        .await?;
+    plain.touch("#new-chore button").await?;
+    plain.touch(".edit summary").await?;
+    plain.fill("after.tags", "Green").await?;
+    plain.touch(".save").await?;
+    plain
+        .shows("#green\nOpen\nNot too much.\nRain water.")
+        .await?;
+    plain.touch("button.done").await?;
+    plain.shows("Nothing is open.").await
 }
 
 /// The link, as a camera reads it.

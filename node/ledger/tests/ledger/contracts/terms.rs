@@ -172,3 +172,62 @@ fn a_ban_ends_the_contract_which_does_not_let_them_in_again() {
         (Standing::Banned, ContractState::Ended)
     );
 }
+
+#[test]
+fn who_is_suspended_can_give_notice() {
+    let mut all = two_sites();
+    let id = all.agree(&[BOB, OPERATOR], "", hosting(json!({})));
+    all.does(OPERATOR, "member.suspend", json!({"member_id": "bob"}));
+    all.does(BOB, "contract.notice", json!({"contract_id": id}));
+    assert_eq!(all.contract(&id).last_on, "2027-01-31");
+}
+
+#[test]
+fn what_the_club_has_signed_before_a_ban_does_not_lift_it() {
+    let mut all = club();
+    let id = all.offer(OPERATOR, "", joining(json!({"member_id": "bob"})));
+    let signature = all.signature(&id);
+    all.does(OPERATOR, "contract.sign", signature.clone());
+    all.does(OPERATOR, "membership.end", json!({"member_id": "bob", "ban": true}));
+    assert_eq!(all.says(BOB, "contract.sign", &signature), "contract.version");
+    assert_eq!(all.stands("bob"), Standing::Banned);
+}
+
+#[test]
+fn the_club_alone_changes_neither_plan_nor_payer_nor_period() {
+    let mut all = club();
+    all.agree(&[ALICE, OPERATOR], "", joining(json!({})));
+    let set = |terms: Value| json!({"member_id": "alice", "site_id": "hall", "terms": terms});
+    assert_eq!(
+        [json!({"plan_id": "year"}), json!({"payer_id": "bob"}), json!({"plan_id": "month"})]
+            .map(|terms| all.says(OPERATOR, "membership.set", &set(terms))),
+        ["contract.holds", "contract.holds", ""]
+    );
+    let mut club = all.file("alice").club.unwrap();
+    all.does(OPERATOR, "club.set", json!({"club": club}));
+    club.plans.iter_mut().for_each(|plan| plan.months = 12);
+    assert_eq!(all.says(OPERATOR, "club.set", &json!({"club": club})), "contract.holds");
+}
+
+#[test]
+fn a_period_that_is_paid_is_not_cut_off() {
+    let mut all = club();
+    let terms = |more| merged(joining(json!({"member_id": "bob", "notice_days": 0})), more);
+    let id = all.agree(&[BOB, OPERATOR], "", terms(json!({})));
+    // His year was billed before the contract.
+    all.transfer(100, false);
+    let early = json!({"contract_id": id, "expected_version": 1, "terms": terms(json!({"ends_on": "2027-01-31"}))});
+    assert_eq!(all.admits(OPERATOR, "contract.propose", &early).unwrap_err().field, "terms.ends_on");
+    all.does(OPERATOR, "contract.notice", json!({"contract_id": id}));
+    assert_eq!(all.contract(&id).last_on, "2027-12-31");
+}
+
+#[test]
+fn a_short_membership_that_costs_nothing_ends_with_its_contract() {
+    let mut all = club();
+    let terms = json!({"starts_on": "2027-01-28", "ends_on": "2027-01-31", "price": {"sats": 1}});
+    all.agree(&[ALICE, OPERATOR], "", joining(terms));
+    all.sleep_to("2027-01-28", 0);
+    all.sleep_to("2027-02-01", 0);
+    assert_eq!(all.stands("alice"), Standing::Left);
+}
