@@ -91,9 +91,9 @@ pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Asset> {
     tables::rows(state, ASSETS).filter(is_there).collect()
 }
 
-/// One that a member has.
-pub(crate) fn held_by(state: &dyn StateRead, member_id: &str) -> Option<Asset> {
-    tables::rows(state, ASSETS).find(|one: &Asset| one.holder_id == member_id)
+/// Whether a site has any that is retired.
+pub(crate) fn retired_at(state: &dyn StateRead, site_id: &str) -> bool {
+    tables::rows(state, ASSETS).any(|one: Asset| one.retired && one.site_id == site_id)
 }
 
 /// One that is in use and that the signer sees, without the reservations that are past; and today

@@ -43,8 +43,10 @@ pub(crate) static FEATURE: Feature = Feature {
     facts: &[Source {
         number: 30,
         topic: "message.",
-        audience: Audience::Member(|_, event| match event {
-            Event::Message(it) => Whose::Circle(Circle::people(&it.site_id)),
+        audience: Audience::Member(|state, event| match event {
+            Event::Message(it) if !is_removed_since(state, it) => {
+                Whose::Circle(Circle::people(&it.site_id))
+            }
             _ => Whose::Circle(Circle::default()),
         }),
         table: MESSAGES,
@@ -52,6 +54,11 @@ pub(crate) static FEATURE: Feature = Feature {
     }],
     ..Feature::NONE
 };
+
+fn is_removed_since(state: &dyn StateRead, told: &SiteMessage) -> bool {
+    let now = tables::read(state, &key(&told.site_id, told.time_ms));
+    told.removed_by.is_empty() && now.is_some_and(|now: SiteMessage| !now.removed_by.is_empty())
+}
 
 fn fact(message: SiteMessage) -> Fact {
     Fact::new(

@@ -54,7 +54,7 @@ const PROMISES: Source = Source {
     number: 26,
     topic: "promise.",
     audience: Audience::Member(|state, event| match event {
-        Event::Promise(it) => lists::whose(state, &it.list_id),
+        Event::Promise(it) if !is_purged(state, it) => lists::whose(state, &it.list_id),
         _ => lists::whose(state, ""),
     }),
     table: keys::PROMISES,
@@ -64,6 +64,15 @@ const PROMISES: Source = Source {
             .map(fact)
     },
 };
+
+/// Whether it shows words that were deleted for good since.
+fn is_purged(state: &dyn StateRead, told: &Promise) -> bool {
+    let is_gone = |one: &Promise| one.state() == PromiseState::Gone;
+    !is_gone(told)
+        && row(state, &told.list_id, &told.id)
+            .as_ref()
+            .is_none_or(is_gone)
+}
 
 fn fact(promise: Promise) -> Fact {
     Fact::new(

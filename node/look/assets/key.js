@@ -148,16 +148,19 @@ async function post(at, body, more = {}) {
   throw answer.status < 500 ? new Refused(said) : new Error(said.detail);
 }
 
+const NO_ANSWER = "The page does not answer. Try again in a little while.";
+
 /** What the page showed last. */
 let last = "";
 
 /** Shows the page as it is for us. */
 export async function show() {
   const answer = await ask(location.href, { headers: { accept: "text/html" } });
+  if (answer.status >= 500 && held.querySelector("[data-keep]")) throw new TypeError(NO_ANSWER);
   if (answer.redirected) history.replaceState(null, "", answer.url);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   const fresh = page.querySelector("main");
-  if (!fresh) throw new TypeError("The page does not answer. Try again in a little while.");
+  if (!fresh) throw new TypeError(NO_ANSWER);
   if (fresh.innerHTML === last) return;
   last = fresh.innerHTML;
   held.replaceChildren(...fresh.childNodes);

@@ -14,7 +14,6 @@ import { ask, cluster, hand, held, named, payload, Refused, show, signed } from 
  *   words: string,
  *   name: string,
  *   body: {before?: Record<string, unknown>, after?: Record<string, unknown>, fields?: object},
- *   typed: string[],
  *   action?: object,
  *   refused?: string,
  * }} Entry
@@ -22,6 +21,8 @@ import { ask, cluster, hand, held, named, payload, Refused, show, signed } from 
 
 const OUTBOX = `dctrl later ${cluster}`;
 const PAGE = `dctrl page ${cluster} ${location.pathname}`;
+/** Characters of a page that is kept: browsers have room for about five million. */
+const PAGE_MAX = 2_000_000;
 /** Milliseconds after which something is tried again. */
 const AGAIN = 3000;
 
@@ -29,6 +30,21 @@ let isOffline = false;
 /** Whether the server would show something else now. */
 let isStale = false;
 let isFollowing = false;
+
+/**
+ * Where the browser's room is used up, the kept pages give way.
+ * @param {string} key
+ * @param {string} value
+ */
+function keep(key, value) {
+  try {
+    localStorage.setItem(key, value);
+  } catch {
+    const pages = Object.keys(localStorage).filter((one) => one.startsWith("dctrl page "));
+    pages.forEach((one) => localStorage.removeItem(one));
+    localStorage.setItem(key, value);
+  }
+}
 
 /** @returns {Entry[]} */
 function outbox() {
@@ -43,7 +59,7 @@ function store(id, entry) {
   const all = outbox();
   const at = all.findIndex((one) => one.id === id);
   all.splice(at < 0 ? all.length : at, 1, ...(entry ? [entry] : []));
-  localStorage.setItem(OUTBOX, JSON.stringify(all));
+  keep(OUTBOX, JSON.stringify(all));
 }
 
 /**
@@ -80,14 +96,20 @@ function row(entry) {
   return element("li", "", what, forget, why);
 }
 
-/** The next edit begins where one that waits has ended. */
+/** The next edit begins where one that waits has ended, or where one that was refused began. */
 function refill() {
-  for (const entry of outbox().filter((one) => !one.refused && one.body.after)) {
+  for (const entry of outbox().filter((one) => one.body.after)) {
     const form = [...document.forms].find((one) => named(one, "_later") === entry.form);
     if (!form || form.dataset.dirty) continue;
-    fields(form).forEach((field, at) => (field.value = entry.typed[at] ?? ""));
     const body = /** @type {HTMLInputElement} */ (form.querySelector("[name=_body]"));
-    body.value = JSON.stringify({ ...JSON.parse(body.value), before: entry.body.after });
+    body.value = form.dataset.shown ??= body.value;
+    form.reset();
+    if (entry.refused) continue;
+    for (const field of fields(form)) {
+      const value = entry.body.after?.[field.name.replace("after.", "")];
+      field.value = String((Array.isArray(value) ? value.shift() : value) ?? "");
+    }
+    body.value = JSON.stringify({ ...JSON.parse(body.value), before: payload(form).after });
   }
 }
 
@@ -115,12 +137,13 @@ async function send() {
       await hand(entry.action);
       store(entry.id, undefined);
     } catch (error) {
-      if (!(error instanceof Refused) || /^(http|token|submit|node)\./.test(error.rule)) {
+      if (!(error instanceof Refused) || /^((http|token|submit|node)\.|$)/.test(error.rule)) {
         throw error;
       }
-      // What has expired was never ordered, and is signed anew.
+      // What has expired is signed anew. If it was ordered after all, its id is taken by then.
       const isLate = error.rule === "action.expired";
-      store(entry.id, { ...entry, action: undefined, refused: isLate ? undefined : error.message });
+      const left = { ...entry, action: undefined, refused: isLate ? undefined : error.message };
+      store(entry.id, error.rule === "promise.id" ? undefined : left);
       if (isLate) throw error;
     }
     isStale = true;
@@ -145,8 +168,10 @@ async function sync() {
   if (state() !== before) draw();
 }
 
-/** @param {string} at a stream of the events that change this page */
-async function follow(at) {
+/** Listens to the events that change this page, unless that is done already. */
+async function follow() {
+  const at = held.querySelector("[data-follow]")?.getAttribute("data-follow");
+  if (!at || isFollowing || isOffline) return;
   isFollowing = true;
   try {
     const parts = (await ask(at)).body?.pipeThrough(new TextDecoderStream()).getReader();
@@ -164,14 +189,14 @@ async function follow(at) {
 held.addEventListener("shown", () => {
   isOffline = false;
   if (held.querySelector("[data-keep]")) {
-    localStorage.setItem(PAGE, held.innerHTML);
+    if (held.innerHTML.length < PAGE_MAX) keep(PAGE, held.innerHTML);
+    else localStorage.removeItem(PAGE);
     navigator.serviceWorker?.register("/me/offline.js", { scope: "/me/lists" }).catch(() => {});
   } else {
     // A list that is shared no more is not kept either.
     localStorage.removeItem(PAGE);
   }
-  const at = held.querySelector("[data-follow]")?.getAttribute("data-follow");
-  if (at && !isFollowing) follow(at);
+  follow();
   draw();
 });
 
@@ -198,9 +223,9 @@ held.addEventListener("submit", (event) => {
   const body = payload(form);
   if (body.after || body.fields) body.written_at_ms = Date.now();
   else if (outbox().some((one) => one.form === key && !one.refused)) return;
-  const typed = fields(form).map((field) => field.value);
   const id = crypto.randomUUID();
-  store(id, { id, page: location.pathname, form: key, words, name, body, typed });
+  if (name === "promise.make") body.promise_id = id.replaceAll("-", "");
+  store(id, { id, page: location.pathname, form: key, words, name, body });
   delete form.dataset.dirty;
   form.reset();
   form.closest("details")?.removeAttribute("open");
@@ -210,6 +235,7 @@ held.addEventListener("submit", (event) => {
 
 async function keepUp() {
   await sync();
+  follow();
   setTimeout(keepUp, AGAIN);
 }
 

@@ -30,7 +30,6 @@ pub(super) struct Document {
 /// Whose records have other readers now, though nothing is told of them.
 pub(super) fn changes_audience(event: &Event) -> Option<String> {
     match event {
-        Event::List(list) => Some(format!("list/{}", list.id)),
         Event::Role(it) => Some(format!("member/{}", it.member.as_ref()?.member_id)),
         _ => None,
     }
@@ -155,7 +154,6 @@ impl Document {
         );
         Self {
             is_gone: it.is_trashed() || it.state() == PromiseState::Gone,
-            rests_on: format!("list/{}", it.list_id),
             ..Self::new("promise", &it.id, &fields.title, text, it.round_since_ms)
         }
     }

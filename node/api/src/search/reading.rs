@@ -31,7 +31,7 @@ impl Reading {
         until: Instant,
     ) -> Result<bool, ReadError> {
         let topics = TOPICS.map(str::to_owned);
-        let told = [&topics[..], &["list.".to_owned(), "role".to_owned()]].concat();
+        let told = [&topics[..], &["role".to_owned()]].concat();
         while Instant::now() < until {
             let Some(position) = self.position else {
                 index.clear()?;

@@ -7,7 +7,7 @@ use crate::clubs::actions::{end, enrol};
 use crate::clubs::{self, terms};
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::Scope;
-use crate::dues::File;
+use crate::dues::{self, File};
 use crate::members;
 use crate::sites::people;
 
@@ -47,5 +47,7 @@ pub(crate) fn hold(
         end::end_with(scope, &mut file, last);
     }
     file.close(scope);
+    // One that has just begun runs only now, and so has not yet looked at its last day.
+    dues::review(scope, id);
     Ok(())
 }

@@ -3,12 +3,16 @@
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::currency::decimals_of;
-use dctrl_proto::v1::{Club, Contract, ContractState, ContractTerms, Cost, Refusal};
+use dctrl_proto::v1::{
+    Club, Contract, ContractKind, ContractState, ContractTerms, ContractVersion, Cost, Membership,
+    Refusal,
+};
 
 use crate::contracts::terms::rule;
 use crate::contracts::{self, keys, review};
 use crate::core::refuse::precond;
 use crate::core::scope::Scope;
+use crate::dues::invoices;
 use crate::prices::costs;
 use crate::{StateRead, clubs};
 
@@ -51,6 +55,13 @@ pub(super) fn require(state: &dyn StateRead, terms: &ContractTerms) -> Result<()
         .iter()
         .any(|price| amount(&club, price).is_some());
     rule(fits, "price", &format!("The club bills in {currency}."))?;
+    if let (Some(last), Some(paid)) = (Day::parse(&terms.ends_on), paid_until(state, terms)) {
+        rule(
+            paid <= last,
+            "ends_on",
+            &format!("Dues are paid until {paid}."),
+        )?;
+    }
     let last = Day::parse(&terms.ends_on)
         .map(|day| period_end(state, terms, day).to_string())
         .unwrap_or_default();
@@ -59,6 +70,16 @@ pub(super) fn require(state: &dyn StateRead, terms: &ContractTerms) -> Result<()
         "ends_on",
         &format!("It ends with a period of its plan, such as on {last}."),
     )
+}
+
+/// The last day for which a membership's dues are paid, also in part.
+pub(super) fn paid_until(state: &dyn StateRead, terms: &ContractTerms) -> Option<Day> {
+    let membership = clubs::membership(state, &terms.member_id).ok()?;
+    let is_meant = terms.kind() == ContractKind::Membership && membership.standing().runs();
+    invoices::newest(state, &membership)
+        .take_while(|one| is_meant && one.site_id == terms.site_id)
+        .find(|one| one.paid_sats + one.transferred_amount > 0)
+        .and_then(|one| Day::parse(&one.to_on))
 }
 
 /// The last day of the period that a day lies in: a plan's, or else a month.
@@ -116,11 +137,60 @@ pub(crate) fn require_none(
     }
 }
 
-/// A ban ends the member's contracts with the club at once.
+fn holds(contract: &Contract) -> Refusal {
+    precond(
+        "contract.holds",
+        format!(
+            "Contract {} says otherwise: propose a new version of it.",
+            contract.id
+        ),
+    )
+}
+
+/// Refuses another plan or payer than a member's contract names.
+pub(crate) fn require_terms(state: &dyn StateRead, membership: &Membership) -> Result<(), Refusal> {
+    let differs = |one: &ContractVersion| {
+        one.says().plan_id != membership.plan_id() || !membership.payer_id().is_empty()
+    };
+    let mut all = at(state, &membership.member_id, &membership.site_id);
+    all.find(|one| one.current.iter().any(differs))
+        .map_or(Ok(()), |one| Err(holds(&one)))
+}
+
+/// Refuses a change of the club by which a contract would have other periods, or no price.
+pub(crate) fn require_club(
+    state: &dyn StateRead,
+    before: &Club,
+    club: &Club,
+) -> Result<(), Refusal> {
+    let differs = |one: &ContractVersion| {
+        let terms = one.says();
+        let months = |club: &Club| club.plan(&terms.plan_id).map(|plan| plan.months);
+        months(before) != months(club)
+            || terms
+                .price
+                .iter()
+                .any(|price| amount(club, price).is_none())
+    };
+    let mut all = contracts::listed(state, &keys::of_site(&club.site_id)).into_iter();
+    all.find(|one| {
+        one.kind() == ContractKind::Membership && one.binds() && one.agreed().any(differs)
+    })
+    .map_or(Ok(()), |one| Err(holds(&one)))
+}
+
+/// A ban ends the member's contracts with the club at once, and what the club has offered.
 pub(crate) fn ban(scope: &mut Scope<'_>, member_id: &str, site_id: &str, today: Day) {
-    for mut contract in at(scope, member_id, site_id).collect::<Vec<_>>() {
-        contract.last_on = today.to_string();
-        review::end(scope, &mut contract, "The club has ended the membership.");
+    let why = "The club has ended the membership.";
+    let all = contracts::listed(scope, &keys::of_member(member_id)).into_iter();
+    for mut contract in
+        all.filter(|one| one.kind() == ContractKind::Membership && one.site_id == site_id)
+    {
+        contracts::drop_proposed(scope, &mut contract, why);
+        if contract.binds() {
+            contract.last_on = today.to_string();
+            review::end(scope, &mut contract, why);
+        }
         review::review(scope, contract);
     }
 }

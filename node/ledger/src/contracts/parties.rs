@@ -24,7 +24,7 @@ fn manages(state: &dyn StateRead, member_id: &str, contract: &Contract) -> bool 
 pub(super) fn is_site(state: &dyn StateRead, caller: &Caller, contract: &Contract) -> bool {
     caller
         .member_id()
-        .is_ok_and(|id| manages(state, id, contract))
+        .is_ok_and(|id| rights::has_while_active(state, id, &contract.site_id, Permission::Manage))
 }
 
 /// Whether the signer is a party, or can speak for one.
@@ -34,6 +34,27 @@ pub(super) fn is_party(state: &dyn StateRead, caller: &Caller, contract: &Contra
         .is_ok_and(|id| contract.member_ids.iter().any(|one| one == id))
         || is_site(state, caller, contract)
         || (contract.kind() == ContractKind::RevenueShare && caller.has(Role::Operator))
+}
+
+/// Refuses who may not put an end to the version that is being signed.
+pub(super) fn require_say(
+    state: &dyn StateRead,
+    caller: &Caller,
+    contract: &Contract,
+) -> Result<(), Refusal> {
+    let id = caller.member_id()?;
+    let has_say = contract
+        .proposed
+        .as_ref()
+        .is_none_or(|one| one.proposed_by == id)
+        || contract.member_ids.iter().any(|one| one == id)
+        || is_site(state, caller, contract);
+    ensure(has_say, || {
+        denied(
+            "contract.party",
+            "One operator does not speak for the federation: leave it unsigned.",
+        )
+    })
 }
 
 /// A contract binds more than a key's daily sum.

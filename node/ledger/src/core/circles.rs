@@ -9,7 +9,7 @@ use dctrl_proto::v1::bus_body::Event;
 use crate::core::audience::{Audience, Reader, Whose, audience_of};
 use crate::core::tables;
 use crate::sites::rights;
-use crate::{StateRead, machines, sites};
+use crate::{StateRead, machines, promises, sites};
 
 const EVERYBODY: &str = "all";
 const OFFICERS: &str = "officers";
@@ -52,6 +52,12 @@ fn named(kind: char, ids: impl IntoIterator<Item = String>) -> impl Iterator<Ite
 /// Those of what is told under a topic. Of what visitors see, only the officers' is known.
 #[must_use]
 pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<String> {
+    // A list is a circle itself, so that sharing it files nothing anew.
+    if let Event::Promise(it) = event {
+        return named('l', [it.list_id.clone()])
+            .chain([OFFICERS.to_owned()])
+            .collect();
+    }
     let machine = topic.split('.').nth(1).map(str::to_owned);
     let (whose, machine) = match audience_of(topic) {
         Audience::Everybody => return vec![EVERYBODY.to_owned()],
@@ -90,6 +96,7 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
                     .collect()
             };
             all.extend(named('m', [id.clone()]).chain(named('p', with(Permission::Tab))));
+            all.extend(named('l', promises::query::ids_of(state, id)));
             if matches!(reader, Reader::Staff(_)) {
                 let read = with(Permission::Read);
                 let tended = tables::rows(state, machines::keys::MACHINES)

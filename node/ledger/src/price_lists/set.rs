@@ -10,7 +10,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::prices::costs;
 use crate::sites::rights;
-use crate::{catalogue, clubs, price_lists};
+use crate::{StateRead, catalogue, clubs, price_lists};
 
 /// Of one site: a member's purchase reads them all.
 const LISTS_MAX: usize = 20;
@@ -27,6 +27,22 @@ fn collide(one: &PriceList, other: &PriceList) -> bool {
     one.class == other.class
         && (one.from_on == other.from_on
             || (both_end && one.from_on <= other.until_on && other.from_on <= one.until_on))
+}
+
+/// Refuses a product or a currency that there is not.
+fn require_known(state: &dyn StateRead, list: &PriceList) -> Result<(), Refusal> {
+    for (at, one) in list.prices.iter().enumerate() {
+        let is_known = catalogue::product(state, &one.product_id).is_some();
+        rule(
+            is_known,
+            &format!("prices[{at}].product_id"),
+            &format!("There is no product {}.", one.product_id),
+        )?;
+        one.price.iter().try_for_each(|price| {
+            costs::require_known(state, &format!("list.prices[{at}].price"), price)
+        })?;
+    }
+    Ok(())
 }
 
 impl Action for PriceListSet {
@@ -123,17 +139,7 @@ impl Action for PriceListSet {
             );
             return Err(invalid("prices.overlap", "list.from_on", message));
         }
-        for (at, one) in list.prices.iter().enumerate() {
-            let is_known = catalogue::product(state, &one.product_id).is_some();
-            rule(
-                is_known,
-                &format!("prices[{at}].product_id"),
-                &format!("There is no product {}.", one.product_id),
-            )?;
-            one.price.iter().try_for_each(|price| {
-                costs::require_known(state, &format!("list.prices[{at}].price"), price)
-            })?;
-        }
+        require_known(state, &list)?;
         Ok(list)
     }
 

@@ -20,6 +20,32 @@ const LISTS_MAX: usize = 500;
 const CHANGES_MAX: u32 = 500;
 const SCORES_MAX: usize = 1_000;
 
+fn sites_of(state: &dyn StateRead, id: &str) -> Vec<String> {
+    let all = sites::all(state).map(|site| site.id);
+    all.filter(|site_id| rights::has_while_active(state, id, site_id, Permission::Tab))
+        .collect()
+}
+
+/// Those of a member's lists.
+pub(crate) fn ids_of(state: &dyn StateRead, id: &str) -> Vec<String> {
+    let of_sites = sites_of(state, id)
+        .into_iter()
+        .map(|site_id| keys::of_site(&site_id));
+    let indexes = [keys::owned(id)]
+        .into_iter()
+        .chain(of_sites)
+        .chain([keys::shared(id)]);
+    let mut seen = BTreeSet::new();
+    let ids = indexes.flat_map(|index| {
+        tables::rows::<String>(state, &index)
+            .take(LISTS_MAX)
+            .collect::<Vec<_>>()
+    });
+    ids.filter(|id| seen.insert(id.clone()))
+        .take(LISTS_MAX)
+        .collect()
+}
+
 /// The lists that a member has: their own, their sites', and those that others share with them.
 ///
 /// # Errors
@@ -31,22 +57,9 @@ pub fn promise_lists(
 ) -> Result<PromiseLists, Refusal> {
     let id = &asked.member_id;
     audience::require_self(reader, id)?;
-    let at = sites::all(state).map(|site| site.id);
-    let at: Vec<String> = at
-        .filter(|site_id| rights::has_while_active(state, id, site_id, Permission::Tab))
-        .collect();
-    let indexes = [keys::owned(id)]
+    let at = sites_of(state, id);
+    let all = ids_of(state, id)
         .into_iter()
-        .chain(at.iter().map(|site_id| keys::of_site(site_id)))
-        .chain([keys::shared(id)]);
-    let mut seen = BTreeSet::new();
-    let ids = indexes.flat_map(|index| {
-        tables::rows::<String>(state, &index)
-            .take(LISTS_MAX)
-            .collect::<Vec<_>>()
-    });
-    let all = ids
-        .filter(|id| seen.insert(id.clone()))
         .filter_map(|id| lists::find(state, &id));
     let budget = |site_id: &String| Budget {
         site_id: site_id.clone(),
@@ -54,7 +67,7 @@ pub fn promise_lists(
     };
     Ok(PromiseLists {
         height: tables::meta(state).height,
-        lists: all.take(LISTS_MAX).collect(),
+        lists: all.collect(),
         budgets: at.iter().map(budget).collect(),
     })
 }

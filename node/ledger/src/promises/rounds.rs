@@ -12,11 +12,16 @@ use crate::promises::{keys, lists};
 
 const ENDED_MAX: usize = 12;
 
-/// Nobody has the chore.
-pub(super) fn release(promise: &mut Promise) {
+/// The next round, which no step for this one hits. Nobody has a chore, and its reward has not
+/// grown while somebody had.
+pub(super) fn again(promise: &mut Promise, time_ms: u64) {
+    promise.round = promise.round.saturating_add(1);
     promise.set_state(PromiseState::Pending);
-    promise.by_id.clear();
-    promise.reward_sats = 0;
+    if promise.kind() == PromiseKind::Chore {
+        promise.by_id.clear();
+        promise.reward_sats = 0;
+        promise.round_since_ms += time_ms.saturating_sub(promise.claimed_at_ms);
+    }
 }
 
 /// It was kept or not. A chore that was not is open for others.
@@ -58,11 +63,7 @@ pub(super) fn end(
     if repeat.is_none() && (is_kept || !is_chore) {
         return;
     }
-    promise.round = promise.round.saturating_add(1);
-    promise.set_state(PromiseState::Pending);
-    if is_chore {
-        release(promise);
-    }
+    again(promise, time_ms);
     if let Some(repeat) = repeat.filter(|_| is_kept || !is_chore) {
         let today = lists::zone(scope, list).day(time_ms);
         let due = Day::parse(&promise.says().due_on);

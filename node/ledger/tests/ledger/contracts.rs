@@ -140,24 +140,11 @@ fn it_binds_when_all_have_signed_the_same_text_and_changes_only_by_a_new_version
     assert_eq!(dropped, [true, false, true]);
 }
 
-#[test]
-fn terms_that_cannot_hold_are_invalid_and_say_where() {
-    let mut all = club();
-    all.agree(
-        &[BOB, OPERATOR],
-        "",
-        hosting(json!({"starts_on": "2027-03-01", "ends_on": "2027-03-31"})),
-    );
-    let joining = |more| {
-        merged(
-            merged(
-                hosting(json!({"kind": "Membership", "plan_id": "month"})),
-                json!({"machine_id": ""}),
-            ),
-            more,
-        )
-    };
-    for (terms, rule, field) in [
+/// Terms, and the rule and the field that refuse them.
+type Unfit = Vec<(Value, &'static str, &'static str)>;
+
+fn unfit_shares() -> Unfit {
+    vec![
         (
             shares::split(&[("bob", 600)], 0, 300),
             "contract.shares",
@@ -173,6 +160,13 @@ fn terms_that_cannot_hold_are_invalid_and_say_where() {
             "contract.terms",
             "terms.shares[1].member_id",
         ),
+    ]
+}
+
+fn unfit_terms() -> Unfit {
+    let joining = json!({"kind": "Membership", "plan_id": "month", "machine_id": ""});
+    let joining = |more| merged(hosting(joining.clone()), more);
+    vec![
         (
             hosting(json!({"starts_on": "2027-03-31"})),
             "contract.overlap",
@@ -224,7 +218,18 @@ fn terms_that_cannot_hold_are_invalid_and_say_where() {
             "contract.terms",
             "terms.ends_on",
         ),
-    ] {
+    ]
+}
+
+#[test]
+fn terms_that_cannot_hold_are_invalid_and_say_where() {
+    let mut all = club();
+    all.agree(
+        &[BOB, OPERATOR],
+        "",
+        hosting(json!({"starts_on": "2027-03-01", "ends_on": "2027-03-31"})),
+    );
+    for (terms, rule, field) in unfit_shares().into_iter().chain(unfit_terms()) {
         let refusal = all
             .admits(OPERATOR, "contract.propose", &json!({"terms": terms}))
             .unwrap_err();

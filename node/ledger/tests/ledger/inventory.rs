@@ -86,13 +86,17 @@ fn one_has_an_asset_at_a_time_and_nobody_on_the_days_of_another() {
     ] {
         assert_eq!(all.says(by, name, &payload), rule, "{name} {payload}");
     }
+    is_late_and_lent_again(all, &lend("alice", "2027-01-22"));
+}
+
+fn is_late_and_lent_again(mut all: Federation, next: &Value) {
     all.sleep_to("2027-01-18", 7);
     assert!(!all.post().contains(&MailKind::Loan));
     all.sleep_to("2027-01-18", 8);
     assert!(all.post().contains(&MailKind::Loan));
     all.does(OPERATOR, "asset.lend", drill(json!({})));
     all.sleep_to("2027-01-20", 8);
-    all.does(OPERATOR, "asset.lend", lend("alice", "2027-01-22"));
+    all.does(OPERATOR, "asset.lend", next.clone());
     let asset = seen(&all, &reader_of(&all, BOB)).assets.remove(0);
     assert_eq!(
         (
@@ -207,7 +211,18 @@ fn goods_go_to_another_site_with_their_lots_and_none_gets_lost_or_sold_twice() {
 #[test]
 fn the_next_site_of_a_name_comes_into_no_retired_asset() {
     let mut all = two_sites();
-    all.does(OPERATOR, "site.set", json!({"site_id": "shed", "name": "Shed", "parent": "hall"}));
-    all.does(OPERATOR, "asset.set", drill(json!({"site_id": "shed", "name": "Drill", "retired": true})));
-    assert_eq!(all.says(OPERATOR, "site.remove", &json!({"site_id": "shed"})), "site.empty");
+    all.does(
+        OPERATOR,
+        "site.set",
+        json!({"site": {"id": "shed", "name": "Shed", "parent": "hall"}}),
+    );
+    all.does(
+        OPERATOR,
+        "asset.set",
+        drill(json!({"site_id": "shed", "name": "Drill", "retired": true})),
+    );
+    assert_eq!(
+        all.says(OPERATOR, "site.remove", &json!({"site_id": "shed"})),
+        "site.empty"
+    );
 }

@@ -99,8 +99,19 @@ fn only_its_author_edits_a_message_and_only_the_sites_members_read_it() {
         (removed.number, removed.text.as_str(), removed.earlier.len()),
         (1, "", 0)
     );
-    let sees = |it| audience::sees(&all.state, &reader_of(&all, ALICE), "message.hall", &Event::Message(it));
-    assert_eq!([edited, removed].map(sees), [false, true], "nor is it among past events");
+    let sees = |it| {
+        audience::sees(
+            &all.state,
+            &reader_of(&all, ALICE),
+            "message.hall",
+            &Event::Message(it),
+        )
+    };
+    assert_eq!(
+        [edited, removed].map(sees),
+        [false, true],
+        "nor is it among past events"
+    );
     all.does(OPERATOR, "member.suspend", json!({"member_id": "bob"}));
     assert!(page(&all, BOB, 0).is_err());
 }

@@ -163,15 +163,8 @@ fn a_member_pays_the_least_with_their_own_key_or_fob_and_nobody_else_does() {
 #[test]
 fn a_list_that_cannot_hold_is_invalid_and_says_where() {
     let mut all = club();
-    all.does(
-        OPERATOR,
-        "prices.set",
-        list(
-            "party",
-            900,
-            json!({"from_on": "2027-02-05", "until_on": "2027-02-09"}),
-        ),
-    );
+    let days = json!({"from_on": "2027-02-05", "until_on": "2027-02-09"});
+    all.does(OPERATOR, "prices.set", list("party", 900, days));
     let priced = |price: Value| {
         list(
             "x",

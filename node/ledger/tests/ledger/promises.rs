@@ -6,8 +6,8 @@ use dctrl_ledger::audience::{self, Reader};
 use dctrl_ledger::query;
 use dctrl_proto::promise::Replica;
 use dctrl_proto::v1::{
-    GetReportRequest, KeyLimits, bus_body::Event, MailKind, Promise, PromiseMove, PromiseState, PromiseStep, RefusalCode,
-    ReportKind,
+    GetReportRequest, KeyLimits, MailKind, Promise, PromiseMove, PromiseState, PromiseStep,
+    RefusalCode, ReportKind, bus_body::Event,
 };
 use serde_json::{Value, json};
 
@@ -183,7 +183,14 @@ fn of_two_who_claim_at_once_one_is_paid_once_and_only_when_the_site_confirms() {
         "promise.round",
         "a claim that comes late"
     );
+}
 
+#[test]
+fn the_report_has_what_was_paid_for_chores() {
+    let mut board = Board::of_hall();
+    board.make(OPERATOR, "bins", "Chore", json!({"sats": 700}));
+    board.step(ALICE, "bins", "Done");
+    board.step(OPERATOR, "bins", "Confirm");
     let report = query::report(
         &board.all.state,
         GetReportRequest {
@@ -384,20 +391,35 @@ fn a_settlement_moves_what_was_promised_or_finds_the_tab_at_zero() {
 #[test]
 fn a_release_ends_the_round_and_the_time_of_the_claim_adds_nothing() {
     let mut board = Board::of_hall();
-    board.make(OPERATOR, "bins", "Chore", json!({"sats": 500, "month_sats": 3_000}));
+    board.make(
+        OPERATOR,
+        "bins",
+        "Chore",
+        json!({"sats": 500, "month_sats": 3_000}),
+    );
     board.step(ALICE, "bins", "Done");
-    let late = board.about("bins", json!({"round": 1, "step": "Confirm", "sats": 5_000}));
+    let late = board.about(
+        "bins",
+        json!({"round": 1, "step": "Confirm", "sats": 5_000}),
+    );
     board.all.wait(30 * DAY);
     board.step(ALICE, "bins", "Release");
     board.step(BOB, "bins", "Claim");
-    assert_eq!(board.all.says(OPERATOR, "promise.step", &late), "promise.round");
+    assert_eq!(
+        board.all.says(OPERATOR, "promise.step", &late),
+        "promise.round"
+    );
     assert_eq!(board.get("bins").reward_sats, 500);
 }
 
 #[test]
 fn a_key_with_limits_pays_no_more_rewards_than_they_say() {
     let mut board = Board::of_hall();
-    let limits = KeyLimits { day_sats_max: 1_000, desk: true, ..KeyLimits::default() };
+    let limits = KeyLimits {
+        day_sats_max: 1_000,
+        desk: true,
+        ..KeyLimits::default()
+    };
     crate::member_keys::add(&mut board.all, OPERATOR, "olga", 77, Some(limits)).unwrap();
     let rules = ["bins", "floor"].map(|id| {
         board.make(77, id, "Chore", json!({"sats": 600}));
@@ -414,7 +436,12 @@ fn what_was_told_of_a_promise_is_hidden_once_it_is_deleted_for_good() {
     let told = Event::Promise(board.get("gift"));
     let seen = ["Trash", "Purge"].map(|step| {
         board.step(BOB, "gift", step);
-        audience::sees(&board.all.state, &reader_of(&board.all, ALICE), "promise.x", &told)
+        audience::sees(
+            &board.all.state,
+            &reader_of(&board.all, ALICE),
+            "promise.x",
+            &told,
+        )
     });
     assert_eq!(seen, [true, false]);
 }

@@ -37,30 +37,8 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
         site_id: site_id.to_owned(),
         member_id: String::new(),
     };
-    let (prices, mut products) = (
-        holder.ask(question, |to, it| to.get_prices(it)).await?,
-        holder.site().products().await?,
-    );
-    let machines = holder.machines("").await?;
-    let slots = machines
-        .iter()
-        .filter(|view| {
-            view.machine
-                .iter()
-                .any(|one| sites.contains(&one.site.as_str()))
-        })
-        .flat_map(|view| &view.slots);
-    let named: Vec<&String> = slots
-        .map(|slot| &slot.product_id)
-        .chain(
-            prices
-                .lists
-                .iter()
-                .flat_map(|list| &list.prices)
-                .map(|one| &one.product_id),
-        )
-        .collect();
-    products.retain(|id, _| named.contains(&id));
+    let prices = holder.ask(question, |to, it| to.get_prices(it)).await?;
+    let products = offered(&holder, &sites, &prices.lists).await?;
     let edited = prices
         .lists
         .iter()
@@ -102,6 +80,31 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
         }
     };
     Ok(holder.page("Prices", &main))
+}
+
+/// Those that the machines of these sites sell, or that a list names.
+async fn offered(holder: &Holder, sites: &[&str], lists: &[PriceList]) -> Result<Products, Fault> {
+    let mut products = holder.site().products().await?;
+    let machines = holder.machines("").await?;
+    let slots = machines
+        .iter()
+        .filter(|view| {
+            view.machine
+                .iter()
+                .any(|one| sites.contains(&one.site.as_str()))
+        })
+        .flat_map(|view| &view.slots);
+    let named: Vec<&String> = slots
+        .map(|slot| &slot.product_id)
+        .chain(
+            lists
+                .iter()
+                .flat_map(|list| &list.prices)
+                .map(|one| &one.product_id),
+        )
+        .collect();
+    products.retain(|id, _| named.contains(&id));
+    Ok(products)
 }
 
 /// What a list says of a product, and in which currency that is typed: its own, or the catalogue's.

@@ -104,20 +104,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let (conflict, late_claim) = apart(&alice, &bob, &relays, &list, &ids, story).await?;
 
     story.step("The operator confirms what Alice has done, and the reward is on her tab");
-    office
-        .browser
-        .read(&format!("#promise-{} .refuse", ids[0]))
-        .await?;
-    office.browser.look("chores-confirm").await?;
-    office
-        .browser
-        .touch(&format!("#promise-{} .confirm", ids[0]))
-        .await?;
-    alice.browser.shows("The budget has 4\u{202f}300").await?;
-    alice.open("me").await?;
-    let tab = alice.browser.read("#balance").await?;
-    ensure!(tab.starts_with("700"), "her tab has {tab}");
-    prints(federation, "report chores", "alice").await?;
+    confirm(federation, &office, &alice, &ids[0]).await?;
 
     story.step("Two claim its next round at once, at two nodes");
     let second_claim = claim_at_once(federation, &ids[0]).await?;
@@ -128,6 +115,29 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     Ok(
         json!({"reward_sats": 700, "conflict": conflict, "late_claim": late_claim, "second_claim": second_claim, "found": found}),
     )
+}
+
+async fn confirm(
+    federation: &Federation,
+    office: &Phone<'_>,
+    alice: &Phone<'_>,
+    id: &str,
+) -> Result<()> {
+    office
+        .browser
+        .read(&format!("#promise-{id} .refuse"))
+        .await?;
+    office.browser.look("chores-confirm").await?;
+    office
+        .browser
+        .touch(&format!("#promise-{id} .confirm"))
+        .await?;
+    alice.browser.shows("The budget has 4\u{202f}300").await?;
+    alice.open("me").await?;
+    let tab = alice.browser.read("#balance").await?;
+    ensure!(tab.starts_with("700"), "her tab has {tab}");
+    prints(federation, "report chores", "alice").await?;
+    Ok(())
 }
 
 async fn make_list(federation: &Federation, office: &Phone<'_>) -> Result<String> {
@@ -177,6 +187,22 @@ async fn add_chores(federation: &Federation, office: &Phone<'_>) -> Result<[Stri
     Ok([id(1)?, id(0)?])
 }
 
+async fn change_and_claim(bob: &Phone<'_>, sweep: &str) -> Result<()> {
+    bob.edit(
+        sweep,
+        &[
+            ("title", "Sweep the stairs"),
+            ("notes", "The broom is in the cellar."),
+        ],
+    )
+    .await?;
+    bob.browser.shows("The broom is in the cellar.").await?;
+    bob.browser
+        .touch(&format!("#promise-{sweep} .claim"))
+        .await?;
+    bob.browser.shows("Claimed").await
+}
+
 /// Gives the conflict that is shown, and why Alice's claim was not taken.
 async fn apart(
     alice: &Phone<'_>,
@@ -210,19 +236,7 @@ async fn apart(
     alice.browser.look("chores-offline").await?;
 
     story.step("Meanwhile Bob changes the same chore, and claims it");
-    bob.edit(
-        sweep,
-        &[
-            ("title", "Sweep the stairs"),
-            ("notes", "The broom is in the cellar."),
-        ],
-    )
-    .await?;
-    bob.browser.shows("The broom is in the cellar.").await?;
-    bob.browser
-        .touch(&format!("#promise-{sweep} .claim"))
-        .await?;
-    bob.browser.shows("Claimed").await?;
+    change_and_claim(bob, sweep).await?;
 
     story.step(
         "Her network is back: both show the same, with the conflict, and she is told of her claim",

@@ -31,14 +31,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let electrum =
         PathBuf::from(std::env::var_os(ELECTRUM).context("this journey needs Electrum")?);
     let home = &federation.pages_url(0);
-    run(
-        federation,
-        &[
-            "decisions propose-site alpha --operator operator",
-            "sites grant alpha alice --role member",
-        ],
-    )
-    .await?;
+    let lines = [
+        "decisions propose-site alpha --operator operator",
+        "sites grant alpha alice --role member",
+    ];
+    run(federation, &lines).await?;
     let (office, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
     for (browser, id) in [(&office, "operator"), (&phone, "alice")] {
         browser.open(&format!("{home}me")).await?;

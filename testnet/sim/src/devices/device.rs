@@ -114,7 +114,7 @@ impl Device {
                 ..edit
             }));
         }
-        let mut after = before.clone();
+        let (mut after, today) = (before.clone(), Zone::default().day(now_ms));
         match world.prng.below(24) {
             0 => {
                 world.truth.deleted(&promise_id);
@@ -129,12 +129,7 @@ impl Device {
             }
             1..6 => after.title = format!("title {number}"),
             6..10 => (after.notes, after.remind_days) = (format!("notes {number}"), number),
-            10..14 => {
-                after.due_on = Zone::default()
-                    .day(now_ms)
-                    .plus(100 + 2 * number)
-                    .to_string()
-            }
+            10..14 => after.due_on = today.plus(100 + 2 * number).to_string(),
             14..20 if after.tags.len() < TAGS_MAX => after.tags.push(format!("tag-{number}")),
             _ => drop(after.tags.pop()),
         }

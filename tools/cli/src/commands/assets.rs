@@ -31,23 +31,7 @@ pub enum AssetsCommand {
         id: String,
     },
     /// List one, or change what is named here
-    Set {
-        /// Which.
-        #[command(flatten)]
-        which: Which,
-        /// Whose a new one is
-        #[arg(long)]
-        site: Option<String>,
-        /// For people
-        #[arg(long)]
-        name: Option<String>,
-        /// Where it lies, and what to know
-        #[arg(long)]
-        notes: Option<String>,
-        /// It is lost or worn out; without this it is in use
-        #[arg(long)]
-        retired: bool,
-    },
+    Set(SetArgs),
     /// Hand one out, or give more time
     Lend {
         /// Which.
@@ -98,6 +82,26 @@ pub struct Which {
     submit: SubmitArgs,
 }
 
+/// What `assets set` changes.
+#[derive(Debug, clap::Args)]
+pub struct SetArgs {
+    /// Which.
+    #[command(flatten)]
+    which: Which,
+    /// Whose a new one is
+    #[arg(long)]
+    site: Option<String>,
+    /// For people
+    #[arg(long)]
+    name: Option<String>,
+    /// Where it lies, and what to know
+    #[arg(long)]
+    notes: Option<String>,
+    /// It is lost or worn out; without this it is in use
+    #[arg(long)]
+    retired: bool,
+}
+
 /// Runs `dctrl assets …`.
 ///
 /// # Errors
@@ -105,12 +109,8 @@ pub struct Which {
 pub async fn run(context: &mut Context, command: AssetsCommand) -> Result<(), Failure> {
     match command {
         AssetsCommand::List { site, member } => {
-            let all = all(
-                context,
-                site.unwrap_or_default(),
-                member.unwrap_or_default(),
-            )
-            .await?;
+            let [site_id, member_id] = [site, member].map(Option::unwrap_or_default);
+            let all = all(context, site_id, member_id).await?;
             context.out.show(&all, table)
         }
         AssetsCommand::Show { id } => {
@@ -119,50 +119,25 @@ pub async fn run(context: &mut Context, command: AssetsCommand) -> Result<(), Fa
                 .ok_or_else(|| Failure::not_found("asset", "your sites have no such asset"))?;
             context.out.show(&found, history)
         }
-        AssetsCommand::Set {
-            which,
-            site,
-            name,
-            notes,
-            retired,
-        } => {
-            let before = find(context, &which.id).await?.unwrap_or_default();
-            let set = AssetSet {
-                asset_id: which.id,
-                site_id: site.unwrap_or(before.site_id),
-                name: name.unwrap_or(before.name),
-                notes: notes.unwrap_or(before.notes),
-                expected_version: before.version,
-                retired,
-            };
-            submit_and_show(context, &which.submit, &set).await
-        }
+        AssetsCommand::Set(args) => set(context, args).await,
         AssetsCommand::Lend {
             which,
             member,
             until,
         } => {
-            submit_and_show(
-                context,
-                &which.submit,
-                &AssetLend {
-                    asset_id: which.id,
-                    member_id: member,
-                    until_on: until.unwrap_or_default(),
-                },
-            )
-            .await
+            let lend = AssetLend {
+                asset_id: which.id,
+                member_id: member,
+                until_on: until.unwrap_or_default(),
+            };
+            submit_and_show(context, &which.submit, &lend).await
         }
         AssetsCommand::Back(which) => {
-            submit_and_show(
-                context,
-                &which.submit,
-                &AssetLend {
-                    asset_id: which.id,
-                    ..AssetLend::default()
-                },
-            )
-            .await
+            let back = AssetLend {
+                asset_id: which.id,
+                ..AssetLend::default()
+            };
+            submit_and_show(context, &which.submit, &back).await
         }
         AssetsCommand::Reserve {
             which,
@@ -183,18 +158,34 @@ pub async fn run(context: &mut Context, command: AssetsCommand) -> Result<(), Fa
             site,
             arrived,
         } => {
-            submit_and_show(
-                context,
-                &which.submit,
-                &AssetMove {
-                    asset_id: which.id,
-                    site_id: site,
-                    arrived,
-                },
-            )
-            .await
+            let moved = AssetMove {
+                asset_id: which.id,
+                site_id: site,
+                arrived,
+            };
+            submit_and_show(context, &which.submit, &moved).await
         }
     }
+}
+
+async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
+    let SetArgs {
+        which,
+        site,
+        name,
+        notes,
+        retired,
+    } = args;
+    let before = find(context, &which.id).await?.unwrap_or_default();
+    let set = AssetSet {
+        asset_id: which.id,
+        site_id: site.unwrap_or(before.site_id),
+        name: name.unwrap_or(before.name),
+        notes: notes.unwrap_or(before.notes),
+        expected_version: before.version,
+        retired,
+    };
+    submit_and_show(context, &which.submit, &set).await
 }
 
 /// All pages as one.

@@ -50,22 +50,7 @@ pub enum ContractsCommand {
         up_to: Option<u32>,
     },
     /// Propose one. All parties sign it then, you too
-    Propose {
-        /// What it is for
-        #[arg(value_enum, ignore_case = true)]
-        kind: Kind,
-        /// The site
-        site: String,
-        /// The member who pays for membership or hosting
-        #[arg(long)]
-        member: Option<String>,
-        /// The machine that is hosted
-        #[arg(long)]
-        machine: Option<String>,
-        /// What it says.
-        #[command(flatten)]
-        terms: TermsArgs,
-    },
+    Propose(ProposeArgs),
     /// Propose a new version: what is not named stays
     Amend {
         /// The contract
@@ -120,6 +105,25 @@ pub enum ContractsCommand {
     },
 }
 
+/// A new contract.
+#[derive(Debug, clap::Args)]
+pub struct ProposeArgs {
+    /// What it is for
+    #[arg(value_enum, ignore_case = true)]
+    kind: Kind,
+    /// The site
+    site: String,
+    /// The member who pays for membership or hosting
+    #[arg(long)]
+    member: Option<String>,
+    /// The machine that is hosted
+    #[arg(long)]
+    machine: Option<String>,
+    /// What it says.
+    #[command(flatten)]
+    terms: TermsArgs,
+}
+
 /// Runs `dctrl contracts …`.
 ///
 /// # Errors
@@ -154,55 +158,8 @@ pub async fn run(global: &Global, command: ContractsCommand) -> Result<(), Failu
             let answer = checked(context, &id, up_to.unwrap_or_default()).await?;
             context.out.answer(&answer, whole)
         }
-        ContractsCommand::Propose {
-            kind,
-            site,
-            member,
-            machine,
-            terms,
-        } => {
-            let kind = ContractKind::from(kind);
-            let (title, [member_id, machine_id]) = (
-                format!("{} at {site}", kind.words()),
-                [member, machine].map(Option::unwrap_or_default),
-            );
-            let base = ContractTerms {
-                kind: kind.into(),
-                site_id: site,
-                title,
-                member_id,
-                machine_id,
-                notice_days: 30,
-                ..ContractTerms::default()
-            };
-            let propose = ContractPropose {
-                terms: Some(terms.over(base)?),
-                ..ContractPropose::default()
-            };
-            submit_and_show(context, &terms.submit, &propose).await
-        }
-        ContractsCommand::Amend { id, terms } => {
-            let it = checked(context, &id, 0)
-                .await?
-                .reply
-                .contract
-                .unwrap_or_default();
-            let base = it
-                .live()
-                .next_back()
-                .map(|one| one.says().clone())
-                .unwrap_or_default();
-            let changed = terms.over(ContractTerms {
-                starts_on: String::new(),
-                ..base
-            })?;
-            let propose = ContractPropose {
-                contract_id: id,
-                expected_version: it.version,
-                terms: Some(changed),
-            };
-            submit_and_show(context, &terms.submit, &propose).await
-        }
+        ContractsCommand::Propose(args) => propose(context, args).await,
+        ContractsCommand::Amend { id, terms } => amend(context, id, terms).await,
         ContractsCommand::Sign { id, digest, submit } => {
             let sign = read_version(context, id, &digest).await?;
             submit_and_show(context, &submit, &sign).await
@@ -233,6 +190,58 @@ pub async fn run(global: &Global, command: ContractsCommand) -> Result<(), Failu
         }
         ContractsCommand::Verify { .. } => Ok(()),
     }
+}
+
+async fn propose(context: &mut Context, args: ProposeArgs) -> Result<(), Failure> {
+    let ProposeArgs {
+        kind,
+        site,
+        member,
+        machine,
+        terms,
+    } = args;
+    let kind = ContractKind::from(kind);
+    let (title, [member_id, machine_id]) = (
+        format!("{} at {site}", kind.words()),
+        [member, machine].map(Option::unwrap_or_default),
+    );
+    let base = ContractTerms {
+        kind: kind.into(),
+        site_id: site,
+        title,
+        member_id,
+        machine_id,
+        notice_days: 30,
+        ..ContractTerms::default()
+    };
+    let propose = ContractPropose {
+        terms: Some(terms.over(base)?),
+        ..ContractPropose::default()
+    };
+    submit_and_show(context, &terms.submit, &propose).await
+}
+
+async fn amend(context: &mut Context, id: String, terms: TermsArgs) -> Result<(), Failure> {
+    let it = checked(context, &id, 0)
+        .await?
+        .reply
+        .contract
+        .unwrap_or_default();
+    let base = it
+        .live()
+        .next_back()
+        .map(|one| one.says().clone())
+        .unwrap_or_default();
+    let changed = terms.over(ContractTerms {
+        starts_on: String::new(),
+        ..base
+    })?;
+    let propose = ContractPropose {
+        contract_id: id,
+        expected_version: it.version,
+        terms: Some(changed),
+    };
+    submit_and_show(context, &terms.submit, &propose).await
 }
 
 /// A contract, of whose versions none says anything else than its digest.

@@ -46,22 +46,7 @@ pub enum ListsCommand {
         submit: SubmitArgs,
     },
     /// Rename one, or change who has it
-    Set {
-        /// Its id or name
-        list: String,
-        /// For people
-        #[arg(long)]
-        name: Option<String>,
-        /// Members who get it
-        #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
-        share: Vec<String>,
-        /// Members who have it no more
-        #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
-        unshare: Vec<String>,
-        /// How to submit.
-        #[command(flatten)]
-        submit: SubmitArgs,
-    },
+    Set(SetArgs),
     /// Leave one that is shared with you
     Leave {
         /// Its id or name
@@ -87,6 +72,25 @@ pub enum ListsCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
+}
+
+/// What `lists set` changes.
+#[derive(Debug, clap::Args)]
+pub struct SetArgs {
+    /// Its id or name
+    list: String,
+    /// For people
+    #[arg(long)]
+    name: Option<String>,
+    /// Members who get it
+    #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
+    share: Vec<String>,
+    /// Members who have it no more
+    #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
+    unshare: Vec<String>,
+    /// How to submit.
+    #[command(flatten)]
+    submit: SubmitArgs,
 }
 
 /// Runs `dctrl lists …`.
@@ -133,29 +137,7 @@ pub async fn run(context: &mut Context, command: ListsCommand) -> Result<(), Fai
             };
             submit_and_show(context, &submit, &list).await
         }
-        ListsCommand::Set {
-            list,
-            name,
-            share,
-            unshare,
-            submit,
-        } => {
-            let before = read(context, &list).await?.last.list.unwrap_or_default();
-            let member_ids = before
-                .member_ids
-                .into_iter()
-                .chain(share)
-                .filter(|id| !unshare.contains(id))
-                .collect();
-            let list = ListSet {
-                list_id: before.id,
-                expected_version: before.version,
-                name: name.unwrap_or(before.name),
-                member_ids,
-                site_id: String::new(),
-            };
-            submit_and_show(context, &submit, &list).await
-        }
+        ListsCommand::Set(args) => set(context, args).await,
         ListsCommand::Leave {
             list,
             remove,
@@ -182,6 +164,31 @@ pub async fn run(context: &mut Context, command: ListsCommand) -> Result<(), Fai
             .await
         }
     }
+}
+
+async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
+    let SetArgs {
+        list,
+        name,
+        share,
+        unshare,
+        submit,
+    } = args;
+    let before = read(context, &list).await?.last.list.unwrap_or_default();
+    let member_ids = before
+        .member_ids
+        .into_iter()
+        .chain(share)
+        .filter(|id| !unshare.contains(id))
+        .collect();
+    let list = ListSet {
+        list_id: before.id,
+        expected_version: before.version,
+        name: name.unwrap_or(before.name),
+        member_ids,
+        site_id: String::new(),
+    };
+    submit_and_show(context, &submit, &list).await
 }
 
 async fn own(context: &Context) -> Result<Answered<PromiseLists>, Failure> {

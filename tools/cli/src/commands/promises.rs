@@ -87,6 +87,16 @@ pub enum Kind {
     Settlement,
 }
 
+impl From<Kind> for PromiseKind {
+    fn from(kind: Kind) -> Self {
+        match kind {
+            Kind::Chore => Self::Chore,
+            Kind::Pledge => Self::Pledge,
+            Kind::Settlement => Self::Settlement,
+        }
+    }
+}
+
 /// One of a list.
 #[derive(Args, Debug)]
 pub struct Which {
@@ -186,12 +196,7 @@ pub async fn run(context: &mut Context, command: PromisesCommand) -> Result<(), 
         } => {
             let make = PromiseMake {
                 list_id: lists::id(context, &list).await?,
-                kind: [
-                    PromiseKind::Chore,
-                    PromiseKind::Pledge,
-                    PromiseKind::Settlement,
-                ][kind as usize]
-                    .into(),
+                kind: PromiseKind::from(kind).into(),
                 to_id: to.unwrap_or_default(),
                 fields: Some(fields.over(PromiseFields {
                     title: what,
@@ -241,6 +246,10 @@ pub async fn run(context: &mut Context, command: PromisesCommand) -> Result<(), 
         PromisesCommand::Restore(which) => (which, PromiseMove::Restore),
         PromisesCommand::Purge(which) => (which, PromiseMove::Purge),
     };
+    take_step(context, which, step).await
+}
+
+async fn take_step(context: &mut Context, which: Which, step: PromiseMove) -> Result<(), Failure> {
     let it = find(context, &which.list, &which.promise).await?;
     let step = PromiseStep {
         sats: it.worth_sats(0),

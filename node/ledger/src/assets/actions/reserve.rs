@@ -15,6 +15,29 @@ const RESERVATIONS_MAX: usize = 50;
 /// So that nobody takes them all.
 const EACH_MAX: usize = 5;
 
+fn cancel(
+    view: &View<'_>,
+    caller: &Caller,
+    mut asset: Asset,
+    from_on: &str,
+) -> Result<(Asset, String), Refusal> {
+    let at = asset
+        .reservations
+        .iter()
+        .position(|one| one.from_on == from_on);
+    let at = at.ok_or_else(|| {
+        not_found(
+            "asset.reservation",
+            format!("No reservation begins on {from_on}."),
+        )
+    })?;
+    let whose = asset.reservations.remove(at).member_id;
+    if whose != caller.member_id()? {
+        rights::require_at_desk(view.state, caller, &asset.site_id, Permission::Stock)?;
+    }
+    Ok((asset, format!("cancelled {from_on} for {whose}")))
+}
+
 impl Action for AssetReserve {
     type Plan = (Asset, String);
 
@@ -31,21 +54,7 @@ impl Action for AssetReserve {
         );
         let from_on = self.from_on.clone();
         if self.cancel {
-            let at = asset
-                .reservations
-                .iter()
-                .position(|one| one.from_on == from_on);
-            let at = at.ok_or_else(|| {
-                not_found(
-                    "asset.reservation",
-                    format!("No reservation begins on {from_on}."),
-                )
-            })?;
-            let whose = asset.reservations.remove(at).member_id;
-            if whose != own {
-                rights::require_at_desk(view.state, caller, &asset.site_id, Permission::Stock)?;
-            }
-            return Ok((asset, format!("cancelled {from_on} for {whose}")));
+            return cancel(view, caller, asset, &from_on);
         }
         rights::require_permission(view.state, caller, &asset.site_id, Permission::Tab)?;
         let until_on = if self.until_on.is_empty() {

@@ -14,7 +14,7 @@ use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::{people, rights};
-use crate::{StateRead, clubs, dues, members, persons};
+use crate::{StateRead, clubs, contracts, dues, members, persons};
 
 /// What is to be kept.
 pub(crate) struct Plan {
@@ -150,6 +150,7 @@ impl Action for MembershipSet {
         }
         membership.terms.clone_from(&self.terms);
         terms::require(state, &club, &membership)?;
+        contracts::membership::require_terms(state, &membership)?;
         let mut details = None;
         if let Some(sealed) = &self.details {
             persons::require_no_peer(state, caller, id)?;

@@ -14,7 +14,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::prices::rates;
 use crate::sites::rights;
-use crate::{clubs, dues, nodes, persons, price_lists, reports};
+use crate::{clubs, contracts, dues, nodes, persons, price_lists, reports};
 
 /// Plans, keepers, and readers of reports.
 const NAMED_MAX: usize = 32;
@@ -177,6 +177,7 @@ impl Action for ClubSet {
                 )
             })?;
         }
+        contracts::membership::require_club(state, &before, &club)?;
         Ok(Club {
             statement_until: before.statement_until,
             ..club

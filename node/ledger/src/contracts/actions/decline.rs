@@ -6,7 +6,6 @@ use super::sign::proposed;
 use crate::contracts::{self, parties, review};
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{denied, ensure};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 
@@ -19,19 +18,9 @@ impl Action for ContractDecline {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Contract, Refusal> {
-        let (contract, id) = (
-            parties::own(view.state, caller, &self.contract_id)?,
-            caller.member_id()?,
-        );
-        let has_say = proposed(&contract, self.version)?.proposed_by == id
-            || contract.member_ids.iter().any(|one| one == id)
-            || parties::is_site(view.state, caller, &contract);
-        ensure(has_say, || {
-            denied(
-                "contract.party",
-                "One operator does not speak for the federation: leave it unsigned.",
-            )
-        })?;
+        let contract = parties::own(view.state, caller, &self.contract_id)?;
+        proposed(&contract, self.version)?;
+        parties::require_say(view.state, caller, &contract)?;
         Ok(contract)
     }
 

@@ -12,6 +12,8 @@ use crate::{clubs, dues};
 
 impl Action for ContractNotice {
     type Plan = Contract;
+    // Or a site could suspend its payer, and take rent for ever.
+    const ALSO_SUSPENDED: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("contract_id", &self.contract_id)
@@ -52,7 +54,15 @@ impl Action for ContractNotice {
                 .max(dues::day(&contract.first_on));
             membership::period_end(state, terms, day)
         };
-        let last = contract.agreed().map(earliest).max().unwrap_or(today);
+        let paid = contract
+            .agreed()
+            .filter_map(|one| membership::paid_until(state, one.says()));
+        let last = contract
+            .agreed()
+            .map(earliest)
+            .chain(paid)
+            .max()
+            .unwrap_or(today);
         ensure(contract.reaches(&last.plus(1).to_string()), || {
             precond(
                 "contract.ends",

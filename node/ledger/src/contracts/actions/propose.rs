@@ -83,6 +83,7 @@ fn amended(
             ),
         )
     })?;
+    parties::require_say(view.state, caller, &contract)?;
     let before = contract
         .live()
         .next()

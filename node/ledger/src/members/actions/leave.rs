@@ -8,7 +8,7 @@ use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::people;
-use crate::{assets, clubs, contracts, members, tabs};
+use crate::{clubs, contracts, members, tabs};
 
 impl Action for MemberLeave {
     /// The member at their sites, without roles.
@@ -44,12 +44,6 @@ impl Action for MemberLeave {
             return Err(precond(
                 "member.contract",
                 format!("Contract {} has to end first, with all paid.", contract.id),
-            ));
-        }
-        if let Some(asset) = assets::held_by(view.state, id) {
-            return Err(precond(
-                "member.asset",
-                format!("Bring “{}” back first.", asset.name),
             ));
         }
         let tab = tabs::view(view.state, id);

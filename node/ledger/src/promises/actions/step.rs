@@ -154,12 +154,15 @@ impl Plan {
                 if self.promise.by_id != own {
                     self.require_other_side(view, caller)?;
                 }
-                rounds::release(&mut self.promise);
+                rounds::again(&mut self.promise, view.time_ms);
             }
             Move::Confirm => {
                 self.require_other_side(view, caller)?;
                 let sats = self.promise.reward_sats;
                 require_seen(sats, step.sats)?;
+                if sats > 0 {
+                    members::limits::require(view, caller, sats)?;
+                }
                 budget::require(view.state, &self.list.site_id, &self.promise.by_id, sats)?;
                 self.pays_sats = Some(sats);
             }
@@ -239,6 +242,9 @@ impl Action for PromiseStep {
     ) -> String {
         if let Some(sats) = pays_sats {
             let (by, is_confirmed) = (Purse::tab(&promise.by_id), self.step() == Move::Confirm);
+            if sats > 0 {
+                members::limits::count(scope, caller, sats);
+            }
             if sats > 0 && is_confirmed {
                 purse::give(
                     scope,
@@ -249,7 +255,6 @@ impl Action for PromiseStep {
                     sats,
                 );
             } else if sats > 0 {
-                members::limits::count(scope, caller, sats);
                 let text = format!("settlement from {} to {}", promise.by_id, promise.to_id);
                 purse::give(
                     scope,

@@ -3,11 +3,13 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Site, SiteRemove};
 
+use crate::core::audience::Reader;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::restocking::shipments;
 use crate::sites::{self, facts, keys, people, rights};
 use crate::{StateRead, assets, books, clubs, contracts, messages, price_lists, promises};
 
@@ -19,6 +21,11 @@ fn records(state: &dyn StateRead, id: &str) -> impl Iterator<Item = String> + us
     let all = [
         (books::budget_sats(state, id) > 0, "a budget"),
         (contracts::exist_at(state, id), "contracts"),
+        (assets::retired_at(state, id), "retired assets"),
+        (
+            !shipments::shown(state, &Reader::Officer, id).is_empty(),
+            "goods on their way",
+        ),
         (promises::lists::exist_at(state, id), "lists"),
         (!price_lists::of(state, id).is_empty(), "price lists"),
         (messages::newest(state, id).is_some(), "messages"),

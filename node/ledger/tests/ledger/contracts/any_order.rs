@@ -33,7 +33,7 @@ fn terms(all: &Federation, kind: usize, id: &str, number: usize) -> Value {
     let from = today.plus([1, 1, 9, 40][number % 4]);
     let until = from.first([1, 2, 12][number % 3]).plus(-1).to_string();
     let days = json!({
-        "starts_on": if number % 4 == 0 { String::new() } else { from.to_string() },
+        "starts_on": if number.is_multiple_of(4) { String::new() } else { from.to_string() },
         "ends_on": if number % 5 < 2 { until } else { String::new() },
         "term_months": number % 3, "notice_days": number % 50,
     });

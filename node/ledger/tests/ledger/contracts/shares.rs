@@ -92,6 +92,9 @@ fn no_operator_shares_out_alone_and_what_all_have_signed_is_paid() {
         ),
         "contract.party"
     );
+    let other =
+        json!({"contract_id": id, "expected_version": 1, "terms": split(&[("alice", 1)], 0, 999)});
+    assert_eq!(all.says(OTTO, "contract.propose", &other), "contract.party");
     all.does(OTTO, "contract.sign", all.signature(&id));
     sell(&mut all);
     sell(&mut all);

@@ -188,8 +188,15 @@ fn what_the_club_has_signed_before_a_ban_does_not_lift_it() {
     let id = all.offer(OPERATOR, "", joining(json!({"member_id": "bob"})));
     let signature = all.signature(&id);
     all.does(OPERATOR, "contract.sign", signature.clone());
-    all.does(OPERATOR, "membership.end", json!({"member_id": "bob", "ban": true}));
-    assert_eq!(all.says(BOB, "contract.sign", &signature), "contract.version");
+    all.does(
+        OPERATOR,
+        "membership.end",
+        json!({"member_id": "bob", "ban": true}),
+    );
+    assert_eq!(
+        all.says(BOB, "contract.sign", &signature),
+        "contract.version"
+    );
     assert_eq!(all.stands("bob"), Standing::Banned);
 }
 
@@ -199,14 +206,21 @@ fn the_club_alone_changes_neither_plan_nor_payer_nor_period() {
     all.agree(&[ALICE, OPERATOR], "", joining(json!({})));
     let set = |terms: Value| json!({"member_id": "alice", "site_id": "hall", "terms": terms});
     assert_eq!(
-        [json!({"plan_id": "year"}), json!({"payer_id": "bob"}), json!({"plan_id": "month"})]
-            .map(|terms| all.says(OPERATOR, "membership.set", &set(terms))),
+        [
+            json!({"plan_id": "year"}),
+            json!({"payer_id": "bob"}),
+            json!({"plan_id": "month"})
+        ]
+        .map(|terms| all.says(OPERATOR, "membership.set", &set(terms))),
         ["contract.holds", "contract.holds", ""]
     );
     let mut club = all.file("alice").club.unwrap();
     all.does(OPERATOR, "club.set", json!({"club": club}));
     club.plans.iter_mut().for_each(|plan| plan.months = 12);
-    assert_eq!(all.says(OPERATOR, "club.set", &json!({"club": club})), "contract.holds");
+    assert_eq!(
+        all.says(OPERATOR, "club.set", &json!({"club": club})),
+        "contract.holds"
+    );
 }
 
 #[test]
@@ -217,7 +231,12 @@ fn a_period_that_is_paid_is_not_cut_off() {
     // His year was billed before the contract.
     all.transfer(100, false);
     let early = json!({"contract_id": id, "expected_version": 1, "terms": terms(json!({"ends_on": "2027-01-31"}))});
-    assert_eq!(all.admits(OPERATOR, "contract.propose", &early).unwrap_err().field, "terms.ends_on");
+    assert_eq!(
+        all.admits(OPERATOR, "contract.propose", &early)
+            .unwrap_err()
+            .field,
+        "terms.ends_on"
+    );
     all.does(OPERATOR, "contract.notice", json!({"contract_id": id}));
     assert_eq!(all.contract(&id).last_on, "2027-12-31");
 }

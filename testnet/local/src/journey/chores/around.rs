@@ -64,6 +64,10 @@ pub(super) async fn go(
     story.step(
         "Alice finds the broom wherever she may look; in Bob's own list only while he shares it",
     );
+    search(federation, alice).await
+}
+
+async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {
     let made = federation
         .cli()
         .line("lists new Flat --share alice --key keys/bob.key")

@@ -102,6 +102,10 @@ pub(super) async fn prove(federation: &Federation, id: &str, story: &mut Story) 
     story.step(
         "Alice's copy verifies with nothing but the genesis file, and a changed one does not",
     );
+    verify_copy(federation, id).await
+}
+
+async fn verify_copy(federation: &Federation, id: &str) -> Result<String> {
     run(
         federation,
         &[&format!(
