@@ -242,7 +242,7 @@ fn each_finds_what_they_may_see_and_the_index_gives_nothing_else() {
     world.does(
         "olga",
         "site.grant",
-        json!({"site_id": "hall", "member_id": "otto", "roles": ["member"], "home": true}),
+        json!({"site_id": "hall", "member_id": "otto", "roles": ["member"]}),
     );
     world.grant("alice", &[]);
     world.assert_circles_are_audiences();
