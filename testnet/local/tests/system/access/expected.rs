@@ -39,7 +39,7 @@ const BELONG: Those = &[
     OFFICERS[0],
     OFFICERS[1],
     AT_A_SITE[1],
-    &[SiteRestocker, SiteMember],
+    &[LimitedKey, SiteRestocker, SiteMember],
 ];
 const PAY_OUT: Those = &[OPERATORS, &[Copayer]];
 
@@ -55,7 +55,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("claim.redeem", &[MEMBERS]),
     ("club.set", RUN_A_SITE),
     ("contract.decline", &[MEMBERS]),
-    ("contract.notice", &[MEMBERS]),
+    ("contract.notice", &[MEMBERS, &[Suspended]]),
     ("contract.propose", &[MEMBERS]),
     ("contract.sign", &[MEMBERS]),
     ("decision.approve", &[OPERATORS]),
