@@ -23,14 +23,20 @@ from dctrl.v1 import (
     bus_pb2,
     chain_pb2,
     club_pb2,
+    contract_pb2,
     door_pb2,
     envelope_pb2,
     fob_pb2,
+    inventory_pb2,
     ledger_pb2,
+    message_pb2,
     node_pb2,
     payout_pb2,
+    price_list_pb2,
+    promise_pb2,
     report_pb2,
     restock_pb2,
+    search_pb2,
     site_pb2,
     tab_pb2,
 )
@@ -266,6 +272,63 @@ def found_a_club(node: Service, cluster: bytes, key: Path) -> None:
     assert stops[0].machine_id == "m1"
 
 
+def agree(node: Service, cluster: bytes, key: Path) -> None:
+    """Signs a contract, shares a list, writes and lends, and finds each again."""
+
+    def do(name: str, payload: Any) -> str:
+        action = signed(name, payload, cluster, key)
+        request = bus_pb2.SubmitRequest(action=action, wait_for=bus_pb2.STAGE_FINAL)
+        reply = node.Submit(request)
+        assert reply.stage == bus_pb2.STAGE_FINAL, reply
+        return str(reply.receipt.subject)
+
+    terms = contract_pb2.ContractTerms(
+        kind=contract_pb2.CONTRACT_KIND_HOSTING,
+        site_id="lab",
+        title="Laser corner",
+        member_id="operator",
+        price={"sats": 500},
+    )
+    made = do("contract.propose", contract_pb2.ContractPropose(terms=terms))
+    asked = contract_pb2.GetContractRequest(id=made)
+    version = node.GetContract(asked).contract.proposed
+    assert version.terms == terms
+    sign = contract_pb2.ContractSign(contract_id=made, version=1, digest=version.digest)
+    do("contract.sign", sign)
+    listed = node.ListContracts(contract_pb2.ListContractsRequest(site_id="lab"))
+    assert [one.state for one in listed.contracts] == [
+        contract_pb2.CONTRACT_STATE_ACTIVE
+    ]
+
+    list_id = do("list.set", promise_pb2.ListSet(name="Chores", site_id="lab"))
+    own = promise_pb2.ListPromiseListsRequest(member_id="operator")
+    assert [one.id for one in node.ListPromiseLists(own).lists] == [list_id]
+    cursor = node.GetPromises(promise_pb2.GetPromisesRequest(list_id=list_id)).cursor
+    chore = promise_pb2.PromiseMake(
+        list_id=list_id,
+        kind=promise_pb2.PROMISE_KIND_CHORE,
+        fields=promise_pb2.PromiseFields(title="Clean the laser"),
+    )
+    do("promise.make", chore)
+    since = promise_pb2.GetPromisesRequest(list_id=list_id, cursor=cursor)
+    assert [one.fields for one in node.GetPromises(since).promises] == [chore.fields]
+
+    do("message.post", message_pb2.MessagePost(site_id="lab", text="Lasers!"))
+    page = node.ListMessages(message_pb2.ListMessagesRequest(site_id="lab"))
+    assert [one.text for one in page.messages] == ["Lasers!"]
+    do("asset.set", inventory_pb2.AssetSet(asset_id="l", site_id="lab", name="Laser"))
+    things = node.GetInventory(inventory_pb2.GetInventoryRequest(site_id="lab"))
+    assert [one.name for one in things.assets] == ["Laser"]
+    found = node.Search(search_pb2.SearchRequest(query="LASER")).facets
+    assert [one.kind for one in found] == ["contract", "message", "promise", "asset"]
+
+    prices = node.GetPrices(price_list_pb2.GetPricesRequest(site_id="lab"))
+    assert prices.today and not prices.lists
+    product = all_rows(node.ListProducts, "products")[0]
+    wanted = price_list_pb2.GetProductRequest(id=product.id)
+    assert node.GetProduct(wanted).product == product
+
+
 def spend(parent: chain_pb2.SimTransaction) -> bytes:
     """A transaction without signatures that gives its parent's first output back, less a fee."""
     output = parent.outputs[0]
@@ -331,6 +394,7 @@ def main() -> None:
     vend = what_is_for_officers(node)
     ask_for_a_refund(node, cluster, vend, Path(key))
     found_a_club(node, cluster, Path(key))
+    agree(node, cluster, Path(key))
     play_with_the_chain(chain)
     unused = [
         f"{one.name}.{call}" for one in found.values() for call in sorted(one.unused)
