@@ -209,7 +209,7 @@ pub(super) async fn lock(house: &mut House<'_>) -> Result<()> {
     ensure!(house.invoice("finn", Paused).await?.billing() == Billing::Asked);
     let reports = house.letter("operator", "reports").await?;
     ensure!(
-        reports.text.contains("dues billed") && reports.raw.matches("text/csv").count() == 7,
+        reports.text.contains("dues billed") && reports.raw.matches("text/csv").count() == 8,
         "{reports:?}"
     );
     Ok(())
