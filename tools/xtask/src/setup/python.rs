@@ -63,14 +63,20 @@ pub(crate) const HWI: Fetched = Fetched {
     stamp: 1,
 };
 
-/// protoc and gRPC for a client in another language than ours.
+/// What clients in another language than ours need: gRPC, the bus, and webhooks.
 pub(crate) const GRPC: Fetched = Fetched {
     name: "grpc",
-    what: "protoc and gRPC for a client in Python",
-    packages: &["grpcio==1.80.0", "grpcio-tools==1.80.0"],
-    imports: "grpc, grpc_tools.protoc",
+    what: "protoc, gRPC, ZeroMQ and signatures for clients in Python",
+    packages: &[
+        "grpcio==1.80.0",
+        "grpcio-tools==1.80.0",
+        "pyzmq==27.3.0",
+        "cryptography==51.0.1",
+        "standardwebhooks==1.4.2",
+    ],
+    imports: "grpc, grpc_tools.protoc, zmq, cryptography, standardwebhooks",
     program: "bin/python",
-    stamp: 1,
+    stamp: 2,
 };
 
 /// Questions that nobody here has thought of, made from the description of REST.
