@@ -6,6 +6,7 @@
 //! as they are shipped, by `dctrl-bench`: a module for each of its commands.
 
 pub mod consensus;
+pub mod crowd;
 pub mod idle;
 pub mod lockstep;
 pub mod pages;

@@ -4,7 +4,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::{Parser, Subcommand};
-use dctrl_benches::{consensus, idle, pages, restart, vend};
+use dctrl_benches::{consensus, crowd, idle, pages, restart, vend};
 use dctrl_testnet::Programs;
 
 /// Measure a federation of processes on this machine.
@@ -30,6 +30,8 @@ enum Command {
     Restart(restart::Arguments),
     /// How long a page's first answer takes
     Pages(pages::Arguments),
+    /// What idle connections and malformed frames cost honest callers
+    Crowd(crowd::Arguments),
 }
 
 #[tokio::main(flavor = "current_thread")]
@@ -53,6 +55,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
         Command::Consensus(bench) => consensus::run(bench, programs).await,
         Command::Idle(bench) => idle::run(bench, programs).await,
         Command::Restart(bench) => restart::run(bench, programs).await,
+        Command::Crowd(bench) => crowd::run(bench, programs).await,
         Command::Pages(bench) => pages::run(bench, programs).await,
     }
 }

@@ -12,7 +12,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use dctrl_effects::{biller::Biller, mail::MailConfig};
+use dctrl_effects::{biller::Biller, mail::MailConfig, webhook::Courier};
 use dctrl_settings::{Detours, Key, Kind, SettingsError};
 use serde::Deserialize;
 
@@ -26,6 +26,8 @@ use vault::KEYS as VAULT;
 pub use vault::Vault;
 use web::KEYS as WEB;
 pub use web::Web;
+
+pub use crate::frames::Frames;
 
 /// Prefix of environment variables that override the file.
 pub const ENV_PREFIX: &str = "DCTRL_NODE";
@@ -54,6 +56,11 @@ pub struct Config {
     /// Browsers.
     #[serde(default)]
     pub web: Web,
+    /// Programs that speak TLS frames.
+    #[serde(default)]
+    pub frames: Frames,
+    /// Where webhooks may go.
+    pub webhooks: Courier,
     /// Secrets and passwords.
     #[serde(default)]
     pub vault: Vault,
@@ -208,6 +215,12 @@ pub const SCHEMA: &[Key] = &[
     WEB[4],
     WEB[5],
     WEB[6],
+    WEB[7],
+    WEB[8],
+    WEB[9],
+    WEB[10],
+    WEB[11],
+    WEB[12],
     VAULT[0],
     VAULT[1],
     VAULT[2],

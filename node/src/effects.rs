@@ -21,7 +21,7 @@ use dctrl_effects::{
 use dctrl_follow::{Federation, FederationError, Rosters, RostersError};
 use dctrl_ledger::query;
 use dctrl_lightning::teller;
-use dctrl_proto::v1::Policy;
+use dctrl_proto::v1::{ActorLag, Policy};
 use dctrl_store::Store;
 use dctrl_subscriber::{Common, Running, Seat};
 use thiserror::Error;
@@ -119,6 +119,26 @@ impl Effects {
             }
             sentences.extend(chain.troubles());
             sentences
+        })
+    }
+
+    /// How far each of them is.
+    pub(crate) fn lags(&self) -> Arc<dyn Fn() -> Vec<ActorLag> + Send + Sync> {
+        let all: Vec<_> = self
+            .running
+            .iter()
+            .map(|one| (one.name(), one.health()))
+            .collect();
+        Arc::new(move || {
+            let lags = all.iter().map(|(name, health)| {
+                let (height, lag) = health.lag();
+                ActorLag {
+                    name: (*name).to_owned(),
+                    height,
+                    lag_ms: lag.as_millis().try_into().unwrap_or(u64::MAX),
+                }
+            });
+            lags.collect()
         })
     }
 

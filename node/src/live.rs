@@ -4,13 +4,16 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use dctrl_api::LiveStatus;
 use dctrl_consensus::{PublicKey, Roster, Summary, Timestamp};
-use dctrl_proto::v1::PeerStatus;
+use dctrl_proto::v1::{ActorLag, PeerStatus};
 
 use crate::{admission::wall_clock_ms, crash_report::CrashReport, scrub::Findings, space::Space};
 
 /// A peer that was not heard from for this long is shown as unreachable,
 /// milliseconds. Idle nodes still exchange a summary every three seconds.
 const PEER_SILENT_MS_MAX: u64 = 10_000;
+
+/// An actor that has not asked for the next event for this long needs a person.
+const LAG_MS_MAX: u64 = 120_000;
 
 /// Alerts of the effects, as sentences.
 pub(crate) type Alerts = Arc<dyn Fn() -> Vec<String> + Send + Sync>;
@@ -23,6 +26,7 @@ pub(crate) struct LiveViews {
     pub(crate) alerts: Alerts,
     /// How each bitcoin backend stands, one sentence each.
     pub(crate) chain: Alerts,
+    pub(crate) actors: Arc<dyn Fn() -> Vec<ActorLag> + Send + Sync>,
     pub(crate) space: Space,
     pub(crate) damage: Findings,
     pub(crate) crash: CrashReport,
@@ -36,6 +40,7 @@ impl LiveViews {
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
             .clone();
+        let actors = (self.actors)();
         LiveStatus {
             round: summary.round,
             pool: u32::try_from(summary.pool_transactions).unwrap_or(u32::MAX),
@@ -48,7 +53,9 @@ impl LiveViews {
                 .chain(self.damage.sentences())
                 .chain(self.crash.trouble())
                 .chain((self.alerts)())
+                .chain(actors.iter().filter_map(stuck))
                 .collect(),
+            actors,
             chain_backends: (self.chain)(),
         }
     }
@@ -78,5 +85,40 @@ impl LiveViews {
                 }
             })
             .collect()
+    }
+}
+
+fn stuck(actor: &ActorLag) -> Option<String> {
+    let ActorLag {
+        name,
+        height,
+        lag_ms,
+    } = actor;
+    (*lag_ms >= LAG_MS_MAX).then(|| {
+        format!(
+            "{name} has taken no event since block {height}, for {} minutes",
+            lag_ms / 60_000
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_actor_that_is_stuck_is_named() {
+        let after = |lag_ms| {
+            stuck(&ActorLag {
+                name: "price".into(),
+                height: 7,
+                lag_ms,
+            })
+        };
+        assert_eq!(after(5_000), None);
+        assert_eq!(
+            after(180_000).unwrap(),
+            "price has taken no event since block 7, for 3 minutes"
+        );
     }
 }

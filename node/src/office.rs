@@ -7,35 +7,27 @@ mod custody;
 mod letters;
 mod post;
 
-use dctrl_access::{Identity, fresh_request_id};
-use dctrl_api::{Gateway, Service};
+use std::{ops::Deref, sync::Arc, time::Duration};
+
+use dctrl_access::Identity;
+use dctrl_api::Gateway;
 use dctrl_effects::{biller::Biller, mail::Server};
-use dctrl_ledger::StateRead;
-use dctrl_proto::{action::Payload, status::from_status, v1::dctrl_server::Dctrl};
+use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_subscriber::Health;
 use dctrl_vault::{Asker, Keeper, Secret};
-use std::sync::Arc;
-use std::time::Duration;
-use tokio::{
-    sync::{Mutex, oneshot, watch},
-    task::JoinSet,
+use tokio::{sync::Mutex, task::JoinSet};
+
+use crate::{
+    clerk::{Clerk, outside, unavailable},
+    config::Config,
+    stopping,
 };
-
-use dctrl_ledger::query;
-use dctrl_proto::v1::{Refusal, RefusalCode, Stage, SubmitRequest};
-
-use crate::{admission::wall_clock_ms, config::Config, stopping};
 
 /// Between two looks.
 const PAUSE: Duration = Duration::from_secs(1);
-/// How long an action may wait for its order.
-const EXPIRY_MS: u64 = 60_000;
 
 pub(crate) struct Office {
-    service: Service,
-    /// The service answers as long as this is there.
-    _open: watch::Sender<bool>,
-    identity: Arc<Identity>,
+    clerk: Clerk,
     pub(crate) vault: Keeper,
     health: Health,
     server: Option<Server>,
@@ -53,23 +45,12 @@ pub(crate) struct Working {
     tasks: JoinSet<()>,
 }
 
-fn unavailable(why: impl ToString) -> Refusal {
-    Refusal::rule(
-        RefusalCode::Unavailable,
-        "node.unavailable",
-        why.to_string(),
-    )
-}
+impl Deref for Office {
+    type Target = Clerk;
 
-/// Waits for a server of others on a thread that keeps no node from stopping.
-async fn outside<T: Send + 'static>(
-    work: impl FnOnce() -> T + Send + 'static,
-) -> Result<T, Refusal> {
-    let (answer, answered) = oneshot::channel();
-    std::thread::Builder::new()
-        .spawn(move || drop(answer.send(work())))
-        .map_err(unavailable)?;
-    answered.await.map_err(unavailable)
+    fn deref(&self) -> &Clerk {
+        &self.clerk
+    }
 }
 
 impl Office {
@@ -81,11 +62,8 @@ impl Office {
         server: Option<Server>,
         health: Health,
     ) -> Self {
-        let (open, stopped) = watch::channel(false);
         Self {
-            service: Service::new(gateway, true, stopped),
-            _open: open,
-            identity,
+            clerk: Clerk::new(gateway, identity),
             vault,
             health,
             server,
@@ -113,57 +91,6 @@ impl Office {
             tasks.spawn(billing::run(Arc::clone(&office)));
         }
         Working { office, tasks }
-    }
-
-    fn cluster(&self) -> [u8; 32] {
-        self.service.gateway().facts.cluster
-    }
-
-    /// Reads one state with this node's name in it. Nothing while it has no seat, or the rules
-    /// know no clubs.
-    async fn read<T: Default + Send + 'static>(
-        &self,
-        read: impl FnOnce(&dyn StateRead, &str) -> T + Send + 'static,
-    ) -> T {
-        let (store, key) = (
-            self.service.gateway().store.clone(),
-            self.identity.public_key(),
-        );
-        let found = tokio::task::spawn_blocking(move || {
-            let state = store.snapshot();
-            query::seat_of(&state, &key).filter(|_| query::meta(&state).rules > 0)?;
-            let own = query::roster(&state)
-                .nodes
-                .into_iter()
-                .filter_map(|one| one.node)
-                .find(|node| node.key == key)?;
-            Some(read(&state, &own.name))
-        });
-        found.await.ok().flatten().unwrap_or_default()
-    }
-
-    /// Has an action of the node's carried out.
-    async fn act(&self, payload: &impl Payload) -> Result<(), Refusal> {
-        let action = self.identity.sign_action(
-            &self.cluster(),
-            fresh_request_id(),
-            wall_clock_ms() + EXPIRY_MS,
-            payload,
-        );
-        let request = SubmitRequest {
-            action: Some(action),
-            wait_for: Stage::Ordered.into(),
-            ..SubmitRequest::default()
-        };
-        let reply = self.service.submit(tonic::Request::new(request)).await;
-        let reply = reply.map_err(|status| {
-            from_status(&status).unwrap_or_else(|| unavailable(status.message()))
-        })?;
-        let receipt = reply
-            .into_inner()
-            .receipt
-            .ok_or_else(|| unavailable("It was not ordered in time."))?;
-        receipt.refusal.map_or(Ok(()), Err)
     }
 
     /// A secret that need not be there.

@@ -48,13 +48,15 @@ pub(crate) struct Pages {
     url: Option<String>,
     has_mail: bool,
     others: Vec<String>,
+    origins: Vec<String>,
     chain_url: Option<String>,
 }
 
-/// Pages that are served.
+/// A listener that is served.
 pub(crate) struct Open {
-    http: Http,
-    stop: watch::Sender<bool>,
+    pub(crate) name: &'static str,
+    pub(crate) http: Http,
+    pub(crate) stop: watch::Sender<bool>,
 }
 
 impl Pages {
@@ -66,6 +68,7 @@ impl Pages {
             tls_key,
             url,
             others,
+            origins,
             accent,
             pictures,
         } = config.web.clone()
@@ -93,6 +96,10 @@ impl Pages {
             url: url.map(|url| origin(&url, "web.url")).transpose()?,
             has_mail: !config.mail.host.is_empty(),
             others: others.collect::<Result<_, _>>()?,
+            origins: origins
+                .iter()
+                .map(|one| origin(one, "web.origins"))
+                .collect::<Result<_, _>>()?,
             chain_url: config.chain.simulated().map(str::to_owned),
         }))
     }
@@ -107,6 +114,14 @@ impl Pages {
         let (stop, stopped) = watch::channel(false);
         // Strangers come here, whoever may read the API.
         let service = Arc::new(Service::new(gateway, true, stopped.clone()));
+        let origins = self
+            .url
+            .iter()
+            .chain(&self.others)
+            .chain(&self.origins)
+            .cloned()
+            .collect();
+        let socket = dctrl_api::sockets::router(Arc::clone(&service), origins);
         let site = Site {
             service,
             identity,
@@ -124,8 +139,13 @@ impl Pages {
             // A dropped sender asks for the same.
             let _ = stopped.wait_for(|stopped| *stopped).await;
         };
-        let http = dctrl_http::serve(self.place, dctrl_web::router(site), shutdown).await?;
-        Ok(Open { http, stop })
+        let http =
+            dctrl_http::serve(self.place, dctrl_web::router(site).merge(socket), shutdown).await?;
+        Ok(Open {
+            name: "pages",
+            http,
+            stop,
+        })
     }
 }
 
@@ -133,7 +153,7 @@ impl Open {
     pub(crate) async fn stop(self, shutdown: &mut Shutdown) {
         let _ = self.stop.send(true);
         shutdown
-            .hear("pages", stopping::API, self.http.join())
+            .hear(self.name, stopping::API, self.http.join())
             .await;
     }
 }

@@ -11,6 +11,8 @@ use std::{
 use dctrl_access::{Identity, KeyFileError};
 use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, ServeError, TlsFiles};
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};
+use dctrl_effects::webhook::Courier;
+use dctrl_http::Place;
 use dctrl_ledger::query;
 use dctrl_net::{
     NetError,
@@ -19,20 +21,19 @@ use dctrl_net::{
 };
 use dctrl_store::{Options, Store};
 use thiserror::Error;
-use tokio::sync::{oneshot, watch};
+use tokio::sync::watch;
 
 use crate::{
     admission::Admission,
     boot::{self, BootError},
     config::{Config, Readers},
-    control,
     crash_report::CrashReport,
     disk::{Disk, DiskError},
     door::Door,
     effects::{self, Effects, EffectsError},
     engine::{Engine, EngineError, Idle, Keeping, Network},
     fill::{Fill, fill},
-    hint,
+    frames::{self, FramesError},
     live::LiveViews,
     machines::Machines,
     membership::{Membership, MembershipError},
@@ -46,7 +47,6 @@ use crate::{
     space::DiskSpaceGuard,
     vault::{self, VaultError},
 };
-use started::Started;
 
 /// Why the node did not start, or ended by itself.
 #[derive(Debug, Error)]
@@ -78,6 +78,9 @@ pub enum RunError {
     /// The pages.
     #[error(transparent)]
     Pages(#[from] PagesError),
+    /// The listener for TLS frames.
+    #[error(transparent)]
+    Frames(#[from] FramesError),
     /// The vault or the mail.
     #[error(transparent)]
     Vault(#[from] VaultError),
@@ -160,6 +163,7 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     config.price.sources().map_err(EffectsError::from)?;
     crate::lightning::kind(config, &membership.genesis.network).map_err(EffectsError::from)?;
     Pages::new(config)?;
+    frames::place(config)?;
     vault::check(config)?;
     Ok(())
 }
@@ -203,6 +207,8 @@ struct Rooms {
     admission: Admission,
     api: ApiConfig,
     pages: Option<Pages>,
+    frames: Option<Place>,
+    courier: Courier,
     office: Option<Office>,
     effects: Effects,
     bus: Arc<Bus>,
@@ -300,6 +306,8 @@ impl Node {
             gateway,
             api: self.api_config(),
             pages: Pages::new(&self.config)?,
+            frames: frames::place(&self.config)?,
+            courier: self.config.webhooks.clone(),
             effects,
             bus,
             engine,
@@ -405,6 +413,7 @@ impl Node {
             me: PublicKey(self.identity.public_key()),
             alerts: effects.alerts(),
             chain: effects.chain(),
+            actors: effects.lags(),
             space: self.disk_space.space(),
             crash: CrashReport::in_folder(&self.config.log.dir),
             damage: self.damage.clone(),
@@ -428,49 +437,9 @@ impl Node {
             live: Arc::new(move || views.read()),
             window: Arc::new(move |events_max| pipeline.window(events_max)),
             seen: Arc::default(),
+            presence: Arc::default(),
             details: None,
             transactions: previous::reader(self.config.chain.clone()),
         }
-    }
-}
-
-impl Rooms {
-    /// Opens the API, the last room.
-    async fn serve(mut self) -> Result<Started, RunError> {
-        let keeper = self.office.as_ref().map(|office| office.vault.clone());
-        let (stop_api, stopped) = oneshot::channel();
-        let stopped = async {
-            // A dropped sender asks for the same.
-            let _ = stopped.await;
-        };
-        let api = dctrl_api::serve(self.api.clone(), self.gateway.clone(), stopped).await?;
-        let pages = match self.pages.take() {
-            Some(pages) => {
-                let identity = self.renewal.identity.clone();
-                Some(
-                    pages
-                        .open(self.gateway.clone(), identity, keeper.clone())
-                        .await?,
-                )
-            }
-            None => None,
-        };
-        let progress = self.gateway.progress.clone();
-        Ok(Started {
-            office: self.office.take().map(Office::start),
-            hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
-            renewal: tokio::spawn(self.renewal.clone().run(progress)),
-            disk_space: tokio::spawn(self.disk_space.clone().run()),
-            control: tokio::spawn(control::run(
-                self.data.clone(),
-                self.gateway.store.clone(),
-                keeper.clone(),
-            )),
-            scrub: tokio::spawn(scrub::run(self.gateway.store.clone(), self.damage.clone())),
-            rooms: self,
-            stop_api,
-            api,
-            pages,
-        })
     }
 }

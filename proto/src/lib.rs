@@ -8,8 +8,8 @@
 //! ([`currency`]), by which number of rules a federation works ([`rules`]), how decimal numbers
 //! are read ([`decimal`]), what the roles at a [`site`] permit, when a club's days begin
 //! ([`calendar`]), what a [`mail`] may say, how a [`fob`] proves itself, whom a [`door`] lists, what
-//! the parties of a [`contract`] sign, how a device keeps a list of each [`promise`], and
-//! how messages look in JSON.
+//! the parties of a [`contract`] sign, how a device keeps a list of each [`promise`], how a
+//! [`position`] in the log is written, where a [`webhook`] may lead, and how messages look in JSON.
 //!
 //! Deliberately absent: any decision. Nothing here verifies a signature or
 //! knows a state.
@@ -34,6 +34,7 @@ pub mod member_key;
 pub mod order;
 mod payload;
 mod person;
+pub mod position;
 pub mod promise;
 pub mod proposal;
 pub mod receipt;
@@ -45,6 +46,7 @@ pub mod site;
 #[cfg(feature = "rpc")]
 pub mod status;
 pub mod topic;
+pub mod webhook;
 
 /// Generated messages of package `dctrl.v1`.
 #[allow(

@@ -4,6 +4,11 @@
 //! for everything. Matching is by whole segments: `site1` never matches
 //! `site10`.
 
+use crate::v1::{Refusal, RefusalCode};
+
+/// Patterns of one inbox or webhook.
+const PATTERNS_MAX: usize = 32;
+
 /// Longest topic, bytes.
 pub const TOPIC_BYTES_MAX: usize = 64;
 
@@ -30,6 +35,52 @@ pub fn matches(subscription: &str, topic: &str) -> bool {
 #[must_use]
 pub fn matches_any(subscriptions: &[String], topic: &str) -> bool {
     subscriptions.is_empty() || subscriptions.iter().any(|one| matches(one, topic))
+}
+
+/// [`matches_any`] for patterns, in which `*` stands for one whole segment.
+#[must_use]
+pub fn fits_any(patterns: &[String], topic: &str) -> bool {
+    let fits = |pattern: &String| {
+        let mut segments = topic.split('.');
+        for wanted in pattern.split('.') {
+            match (wanted, segments.next()) {
+                ("", Some(_)) => return true,
+                (_, Some(segment)) if wanted == "*" || wanted == segment => {}
+                _ => return false,
+            }
+        }
+        segments.next().is_none()
+    };
+    patterns.is_empty() || patterns.iter().any(fits)
+}
+
+/// # Errors
+/// INVALID for too many patterns, or for what is none.
+pub fn check_patterns(patterns: &[String]) -> Result<(), Refusal> {
+    let refuse = |field: &str, message: String| {
+        Err(Refusal::field(
+            RefusalCode::Invalid,
+            "topic.pattern",
+            field,
+            message,
+        ))
+    };
+    if patterns.len() > PATTERNS_MAX {
+        return refuse(
+            "topics",
+            format!("At most {PATTERNS_MAX} topics are named."),
+        );
+    }
+    let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
+    let is_segment = |one: &str| one == "*" || (!one.is_empty() && one.bytes().all(plain));
+    for (at, pattern) in patterns.iter().enumerate() {
+        let bare = pattern.strip_suffix('.').unwrap_or(pattern);
+        if pattern.len() > TOPIC_BYTES_MAX || !bare.split('.').all(is_segment) {
+            let message = "This is no topic, such as `tab`, `vend.` or `machine.*.status`.";
+            return refuse(&format!("topics[{at}]"), message.to_owned());
+        }
+    }
+    Ok(())
 }
 
 /// Subscriptions that a subscriber may have: what they cover, and nothing else.
@@ -107,6 +158,17 @@ mod tests {
         assert!(!matches("auth", "authx"));
         assert!(matches("", "vend.m1"));
         assert!(!matches("", TIP_HINT));
+    }
+
+    #[test]
+    fn a_star_stands_for_one_whole_segment() {
+        let fits = |pattern: &str, topic| fits_any(&[pattern.to_owned()], topic);
+        assert!(fits("machine.*.status", "machine.m1.status") && fits("*.m1.", "machine.m1.order"));
+        assert!(!fits("machine.*", "machine.m1.status") && !fits("machine.*.status", "machine.m1"));
+        assert!(!fits("auth", "authx") && !fits("vend.", "vend") && fits_any(&[], "tab"));
+        for bad in ["", ".", "a..b", "ma*", "a b", "vend.#"] {
+            assert!(check_patterns(&[bad.to_owned()]).is_err(), "{bad}");
+        }
     }
 
     #[test]

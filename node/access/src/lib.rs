@@ -22,6 +22,7 @@ pub mod scopes;
 pub mod sealed;
 pub mod seen;
 pub mod token;
+pub mod webhook;
 
 pub use identity::{Identity, IdentityError, curve_public_of, fresh_request_id, random};
 pub use key_file::KeyFileError;

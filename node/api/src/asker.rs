@@ -115,6 +115,14 @@ impl Asker {
         Ok(audience::reader(state, key))
     }
 
+    /// Such as `member/alice`; empty for whom the federation does not know.
+    pub(crate) fn principal(&self, state: &dyn StateRead) -> String {
+        let caller = self
+            .holder()
+            .and_then(|holder| query::caller(state, &holder.key).ok());
+        caller.unwrap_or_default().principal
+    }
+
     /// Who they are in the federation.
     pub(crate) fn caller(&self, state: &dyn StateRead) -> Result<CallerReply, Refusal> {
         let holder = self.holder();

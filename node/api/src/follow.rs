@@ -100,7 +100,7 @@ fn is_for(state: &dyn StateRead, reader: &Reader, vend_id: &str, frame: &BusFram
 }
 
 /// Ends when what a reader has shown counts no longer: it may show that anew.
-async fn worthless(until: Option<SystemTime>) {
+pub(crate) async fn worthless(until: Option<SystemTime>) {
     match until {
         Some(until) => {
             let left = until.duration_since(SystemTime::now()).unwrap_or_default();
@@ -158,10 +158,8 @@ impl Follower {
             () = self.send_all() => {}
             () = gone.closed() => {}
             () = worthless(until) => {
-                let message = "The token has ended: follow again with a new one.";
-                let ended = Refusal::rule(RefusalCode::Unavailable, "token.expired", message);
                 // A client that reads nothing is cut off without a word.
-                let _ = gone.try_send(Err(refusal::status(&ended)));
+                let _ = gone.try_send(Err(refusal::token_ended()));
             }
             _ = stopped.wait_for(|stopped| *stopped) => {}
         }

@@ -5,10 +5,13 @@ use std::{fmt, sync::Arc};
 use dctrl_access::seen::Seen;
 use dctrl_consensus::explain::Window;
 use dctrl_proto::v1::{
-    Genesis, PayoutOrigin, PeerStatus, Person, PersonalDetails, Refusal, SignedAction, Submitted,
+    ActorLag, Genesis, PayoutOrigin, PeerStatus, Person, PersonalDetails, Refusal, SignedAction,
+    Submitted,
 };
 use dctrl_store::Store;
 use tokio::sync::watch;
+
+use crate::Presence;
 
 /// Hands an action to the pipeline, or says at once why not. Called on a
 /// blocking thread: it may read the store, but must not wait for consensus.
@@ -61,6 +64,8 @@ pub struct Gateway {
     pub transactions: Transactions,
     /// The tokens for one request that were shown, over whichever transport.
     pub seen: Arc<Seen>,
+    /// Who follows an inbox, over whichever transport.
+    pub presence: Arc<Presence>,
     /// The node's vault, if it has one.
     pub details: Option<Details>,
 }
@@ -113,4 +118,6 @@ pub struct LiveStatus {
     pub alerts: Vec<String>,
     /// How each of the node's bitcoin backends stands, one sentence each.
     pub chain_backends: Vec<String>,
+    /// What follows the blocks inside the node.
+    pub actors: Vec<ActorLag>,
 }

@@ -1,10 +1,10 @@
-//! Show state to people and programs: one service, over gRPC and REST.
+//! Show state to people and programs: one service, over gRPC, REST, WebSocket and TLS frames.
 //!
 //! Every answer about state is read from one store snapshot and names its
 //! height. Nothing here changes state: a signed action is handed to the node
 //! through [`Gateway::submit`], and its fate is read back from the store.
 //! The health service and reflection (v1) stand beside it on gRPC; [`rest`] has the same
-//! service over HTTP and JSON.
+//! service over HTTP and JSON, and [`sockets`] over connections that stay open.
 //!
 //! Times are milliseconds since the Unix epoch, amounts satoshi.
 //! Deliberately absent: the pipeline itself (the node hands in closures),
@@ -17,26 +17,31 @@ mod dag;
 mod details;
 mod follow;
 mod gateway;
+pub mod inbox;
 mod inputs;
 mod limits;
 mod lists;
 mod mask;
 mod money;
 mod page;
+mod presence;
 mod read;
 mod refusal;
 pub mod rest;
 pub mod search;
 mod serve;
 mod service;
+pub mod sockets;
 mod stage;
 mod status;
+mod watched;
 
 pub use acknowledge::{ActionId, Question, acknowledge};
 pub use gateway::{
     Details, Expire, Gateway, Live, LiveStatus, NodeFacts, Progress, ShowWindow, Submit,
     Transactions, Waiting,
 };
+pub use presence::Presence;
 pub use read::ReadError;
 pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve};
 pub use service::Service;

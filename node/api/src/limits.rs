@@ -45,3 +45,17 @@ pub(crate) const FOLLOW_READ_MAX: usize = 64;
 pub(crate) const FOLLOW_QUEUE_MAX: usize = 64;
 /// Topics of one Follow request.
 pub(crate) const FOLLOW_TOPICS_MAX: usize = 64;
+
+/// Inboxes that are followed, over all transports.
+pub(crate) const INBOXES_MAX: usize = 2_000;
+/// Of them by one member or machine: their devices.
+pub(crate) const INBOXES_EACH_MAX: usize = 16;
+/// Inboxes that are read at one time. A block wakes all, and other calls need the disk, too.
+pub(crate) const INBOX_READS_MAX: usize = 2;
+/// After so many blocks without anything for them, a reader is given a new cursor.
+pub(crate) const CURSOR_EVERY: u64 = 1_000;
+
+/// A connection on which nothing has come for so long is closed.
+pub(crate) const SILENCE: Duration = Duration::from_secs(60);
+/// gRPC connections of one address.
+pub(crate) const CHANNELS_EACH_MAX: usize = 1_000;

@@ -8,12 +8,13 @@
 //! its signer signs, for programs without protobuf.
 
 mod actions;
+pub mod asyncapi;
 pub(crate) mod drafts;
 mod events;
 pub mod openapi;
 pub(crate) mod parameters;
 mod problem;
-mod reads;
+pub(crate) mod reads;
 mod tag;
 
 use std::sync::Arc;
@@ -62,6 +63,8 @@ pub fn router(service: Arc<Service>) -> Router {
     }
     routes
         .route(&format!("{ROOT}/events"), get(events::follow))
+        .route(&format!("{ROOT}/inbox"), get(events::inbox))
+        .route(&format!("{ROOT}/asyncapi.json"), get(asyncapi::served))
         .route(&format!("{ROOT}/actions"), post(actions::submit))
         .route(&format!("{ROOT}/drafts/{{name}}"), post(actions::draft))
         .route(&format!("{ROOT}/openapi.json"), get(openapi::served))

@@ -2,15 +2,13 @@
 
 use std::{future::Future, io, net::SocketAddr, path::PathBuf};
 
+use dctrl_http::Entrance;
 use dctrl_proto::{DESCRIPTORS, v1::dctrl_server::DctrlServer};
 use thiserror::Error;
-use tokio::{net::TcpListener, sync::watch, task::JoinHandle};
-use tonic::transport::{
-    Identity, Server, ServerTlsConfig,
-    server::{Router, TcpIncoming},
-};
+use tokio::{sync::watch, task::JoinHandle};
+use tonic::transport::{Identity, Server, ServerTlsConfig, server::Router};
 
-use crate::{Gateway, limits, service::Service};
+use crate::{Gateway, limits, service::Service, watched::Watched};
 
 /// Where and how the API listens.
 #[derive(Clone, Debug)]
@@ -119,8 +117,8 @@ pub async fn serve(
         listen: config.listen,
         source,
     };
-    let listener = TcpListener::bind(config.listen).await.map_err(bind)?;
-    let address = listener.local_addr().map_err(bind)?;
+    let listener = Entrance::bind(config.listen, limits::CHANNELS_EACH_MAX).map_err(bind)?;
+    let address = listener.address().map_err(bind)?;
 
     let (health_reporter, health) = tonic_health::server::health_reporter();
     let (stop, stopped) = watch::channel(false);
@@ -139,7 +137,7 @@ pub async fn serve(
 
 async fn run(
     router: Router,
-    listener: TcpListener,
+    listener: Entrance,
     stop: watch::Sender<bool>,
     shutdown: impl Future<Output = ()> + Send + 'static,
     health: tonic_health::server::HealthReporter,
@@ -151,8 +149,13 @@ async fn run(
         // Waiting calls and streams end now, else the server would wait for them.
         let _ = stop.send(true);
     };
-    let serving = router
-        .serve_with_incoming_shutdown(TcpIncoming::from(listener).with_nodelay(Some(true)), signal);
+    let incoming = futures_util::stream::unfold(listener, async |listener| {
+        Some((
+            io::Result::Ok(Watched::new(listener.next().await)),
+            listener,
+        ))
+    });
+    let serving = router.serve_with_incoming_shutdown(incoming, signal);
     let late = async {
         // An error means that the sender is gone, which is the end as well.
         let _ = over.wait_for(|stopped| *stopped).await;

@@ -3,6 +3,7 @@
 mod actions;
 mod agreements;
 mod clubs;
+mod inboxes;
 mod reading;
 
 use std::{pin::Pin, sync::Arc};
@@ -18,14 +19,15 @@ use dctrl_proto::v1::{
     GetBlockRequest, GetCallerRequest, GetClubRequest, GetContractRequest, GetDagRequest, GetFacts,
     GetGenesisRequest, GetInventoryRequest, GetMembershipRequest, GetPayoutRequest,
     GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetReportRequest,
-    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, Inventory, Invitation,
-    JournalList, ListContractsRequest, ListFobsRequest, ListMembershipsRequest,
-    ListMessagesRequest, ListNodesRequest, ListPassagesRequest, ListPromiseListsRequest,
-    ListRequest, MachineList, MemberList, MembershipList, MembershipReply, MessageList, NodeList,
-    PassageList, PaymentList, PayoutInputs, PayoutList, PayoutReply, PickList, Prices, ProductList,
+    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem, InboxRequest,
+    Inventory, Invitation, JournalList, ListContractsRequest, ListFobsRequest,
+    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
+    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, MachineList,
+    MemberList, MembershipList, MembershipReply, MessageList, NodeList, PassageList, PaymentList,
+    PayoutInputs, PayoutList, PayoutReply, PickList, PresentList, Prices, ProductList,
     ProductReply, PromiseChanges, PromiseLists, RefundList, Report, RosterChain, RosterList,
     SearchReply, SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest, TabList,
-    TabReply, VendList, VendReply, dctrl_server::Dctrl,
+    TabReply, VendList, VendReply, WebhookList, dctrl_server::Dctrl,
 };
 use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore, watch};
 use tokio_stream::Stream;
@@ -102,6 +104,11 @@ impl Service {
         &self.streams
     }
 
+    /// Becomes true when the API stops.
+    pub(crate) fn stopped(&self) -> watch::Receiver<bool> {
+        self.stopped.clone()
+    }
+
     /// What was drafted lately.
     pub(crate) fn drafts(&self) -> &Drafts {
         &self.drafts
@@ -138,6 +145,7 @@ impl Dctrl for Service {
             if *reader != Reader::Officer || is_narrowed {
                 live.alerts.clear();
                 live.chain_backends.clear();
+                live.actors.clear();
             }
             status::status(snapshot, &facts, live)
         })
@@ -433,6 +441,20 @@ impl Dctrl for Service {
             .map_err(|_| Status::internal("the question was cut off"))?
             .map_err(|refused| refusal::status(&refused))?;
         Ok(Response::new(dag::reply(window)))
+    }
+
+    async fn list_webhooks(&self, request: Request<ListWebhooksRequest>) -> Answer<WebhookList> {
+        self.query(EVERYTHING, request, query::webhooks).await
+    }
+
+    async fn list_present(&self, request: Request<ListPresentRequest>) -> Answer<PresentList> {
+        self.present(request).await
+    }
+
+    type InboxStream = Pin<Box<dyn Stream<Item = Result<InboxItem, Status>> + Send>>;
+
+    async fn inbox(&self, request: Request<InboxRequest>) -> Answer<Self::InboxStream> {
+        Ok(Response::new(Box::pin(self.open_inbox(request).await?)))
     }
 
     type FollowStream = Pin<Box<dyn Stream<Item = Result<BusFrame, Status>> + Send>>;

@@ -36,6 +36,7 @@ pub(crate) fn status(
         rates: query::rates(snapshot),
         alerts: rules_alert(rules).into_iter().chain(live.alerts).collect(),
         chain_backends: live.chain_backends,
+        actors: live.actors,
         rules,
         rules_newest: NEWEST,
     })

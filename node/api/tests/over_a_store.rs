@@ -7,6 +7,7 @@
 
 mod acknowledged;
 mod closed;
+mod inbox;
 mod rest;
 mod support;
 

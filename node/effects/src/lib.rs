@@ -8,7 +8,7 @@
 //! - [`event_logger`]: keeps a hash-chained copy of everything,
 //! - [`deadlines`]: asks for a block when a deadline of the ledger has passed.
 //!
-//! [`mail`] and [`biller`] follow nothing: they send what they are handed.
+//! [`mail`], [`biller`] and [`webhook`] follow nothing: they send what they are handed.
 //!
 //! Bitcoin has a crate of its own, `dctrl_chain`. Times are milliseconds since the
 //! Unix epoch, prices are hundredths of the currency for one bitcoin; there are no
@@ -23,6 +23,7 @@ pub mod event_logger;
 pub mod machine;
 pub mod mail;
 pub mod price;
+pub mod webhook;
 
 mod crash;
 mod start;

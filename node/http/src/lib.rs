@@ -4,15 +4,18 @@
 //! each part of a request ([`limits`]), as much for one address as for another
 //! ([`rate`], [`room`]), and TLS wherever somebody could listen ([`tls`]). What is
 //! refused is a problem after RFC 9457 ([`problem`]); pages hear of changes by [`live`].
+//! Other protocols get the same by [`serve_streams`], or an [`Entrance`] alone.
 //!
 //! Deliberately absent: routes.
 
 mod client;
+mod entrance;
 mod limits;
 pub mod live;
 pub mod problem;
 mod rate;
 mod room;
+mod streams;
 mod tls;
 
 use std::{convert::Infallible, future::Future, io, net::SocketAddr, path::PathBuf, sync::Arc};
@@ -20,25 +23,18 @@ use std::{convert::Infallible, future::Future, io, net::SocketAddr, path::PathBu
 use axum::{Router, body::Body, extract::Request, http::StatusCode, response::Response};
 use dctrl_proto::v1::RefusalCode;
 use hyper::{body::Incoming, service::service_fn};
-use hyper_util::{
-    rt::{TokioIo, TokioTimer},
-    server::graceful::{GracefulShutdown, Watcher},
-};
+use hyper_util::rt::{TokioIo, TokioTimer};
 use thiserror::Error;
-use tokio::{
-    io::{AsyncRead, AsyncWrite},
-    net::{TcpListener, TcpStream},
-    task::JoinHandle,
-    time::timeout,
-};
+use tokio::{sync::watch, task::JoinHandle, time::timeout};
 use tokio_rustls::{TlsAcceptor, rustls};
 use tower_service::Service as _;
 
-use client::household;
 pub use client::{Client, is_from_here};
+pub use entrance::{Admitted, Entrance};
 use limits::Patience;
-use rate::Rates;
+pub use rate::Rates;
 pub use room::{Room, Ticket};
+pub use streams::{Stream, serve_streams};
 
 /// Where a server listens, and as whom.
 #[derive(Clone, Debug)]
@@ -50,11 +46,32 @@ pub struct Place {
     pub tls: Option<(PathBuf, PathBuf)>,
 }
 
+impl Place {
+    fn open(
+        &self,
+        protocols: &[&[u8]],
+    ) -> Result<(Entrance, SocketAddr, Option<TlsAcceptor>), HttpError> {
+        let listen = self.listen;
+        if self.tls.is_none() && !listen.ip().is_loopback() {
+            return Err(HttpError::PlainOutside(listen));
+        }
+        let tls = self
+            .tls
+            .as_ref()
+            .map(|files| tls::acceptor(files, protocols))
+            .transpose()?;
+        let bind = |source| HttpError::Bind { listen, source };
+        let entrance = Entrance::bind(listen, limits::CONNECTIONS_EACH_MAX).map_err(bind)?;
+        let address = entrance.address().map_err(bind)?;
+        Ok((entrance, address, tls))
+    }
+}
+
 /// Why a server could not be opened, or ended early.
 #[derive(Debug, Error)]
 pub enum HttpError {
     /// Addresses to pay to would cross the network in clear, for anybody to exchange.
-    #[error("{0} is not a loopback address, so pages need TLS: set a certificate and a key")]
+    #[error("{0} is not a loopback address, so it needs TLS: set a certificate and a key")]
     PlainOutside(SocketAddr),
     /// The address is taken or not ours.
     #[error("cannot listen on {listen}")]
@@ -122,23 +139,16 @@ async fn serve_with(
     patience: Patience,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Http, HttpError> {
-    let listen = place.listen;
-    if place.tls.is_none() && !listen.ip().is_loopback() {
-        return Err(HttpError::PlainOutside(listen));
-    }
-    let tls = place.tls.as_ref().map(tls::acceptor).transpose()?;
-    let bind = |source| HttpError::Bind { listen, source };
-    let listener = TcpListener::bind(listen).await.map_err(bind)?;
-    let address = listener.local_addr().map_err(bind)?;
+    let (entrance, address, tls) = place.open(&[b"http/1.1"])?;
     tracing::info!(%address, tls = tls.is_some(), "pages listen");
     let door = Arc::new(Door {
         routes,
         tls,
         patience,
         rates: Rates::default(),
-        waiting: Room::new(limits::CONNECTIONS_MAX, limits::REQUESTS_EACH_MAX),
+        waiting: Room::new(limits::REQUESTS_MAX, limits::REQUESTS_EACH_MAX),
     });
-    let task = tokio::spawn(accept(listener, door, shutdown));
+    let task = tokio::spawn(accept(entrance, door, shutdown));
     Ok(Http { address, task })
 }
 
@@ -152,58 +162,40 @@ struct Door {
 }
 
 async fn accept(
-    listener: TcpListener,
+    entrance: Entrance,
     door: Arc<Door>,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) {
-    let room = Room::new(limits::CONNECTIONS_MAX, limits::CONNECTIONS_EACH_MAX);
-    let open = GracefulShutdown::new();
+    let (closing, open) = watch::channel(());
     tokio::pin!(shutdown);
     loop {
-        let accepted = tokio::select! {
-            accepted = listener.accept() => accepted,
+        tokio::select! {
+            stream = entrance.next() => drop(tokio::spawn(Arc::clone(&door).open(stream, open.clone()))),
             () = &mut shutdown => break,
-        };
-        match accepted {
-            Ok((stream, peer)) => {
-                // A proxy on this computer stands for many. Whoever finds no room is hung up on,
-                // so that they do not wait in vain.
-                let address = Some(household(peer.ip())).filter(|_| !peer.ip().is_loopback());
-                if let Some(ticket) = room.enter(address) {
-                    let served = Arc::clone(&door).open(stream, peer, open.watcher());
-                    tokio::spawn(async move {
-                        served.await;
-                        drop(ticket);
-                    });
-                }
-            }
-            // Too many open files, or a peer that was gone at once.
-            Err(error) => {
-                tracing::warn!(%error, "a connection could not be taken");
-                tokio::time::sleep(limits::ACCEPT_AGAIN).await;
-            }
         }
     }
-    let _ = timeout(limits::SHUTDOWN_GRACE, open.shutdown()).await;
+    drop((entrance, open));
+    let _ = closing.send(());
+    let _ = timeout(limits::SHUTDOWN_GRACE, closing.closed()).await;
 }
 
+/// Changes at the shutdown, which waits for all that hold one.
+type Watcher = watch::Receiver<()>;
+
 impl Door {
-    async fn open(self: Arc<Self>, stream: TcpStream, peer: SocketAddr, open: Watcher) {
-        let _ = stream.set_nodelay(true);
+    async fn open(self: Arc<Self>, stream: Admitted, open: Watcher) {
+        let peer = stream.peer;
         match self.tls.clone() {
-            None => self.talk(stream, peer, open).await,
-            Some(tls) => match timeout(self.patience.head, tls.accept(stream)).await {
-                Ok(Ok(stream)) => self.talk(stream, peer, open).await,
+            None => self.talk(Box::new(stream), peer, open).await,
+            Some(tls) => match timeout(self.patience.head, Box::pin(tls.accept(stream))).await {
+                Ok(Ok(stream)) => self.talk(Box::new(stream), peer, open).await,
                 Ok(Err(error)) => tracing::debug!(%error, "a client does not agree on TLS"),
                 Err(_) => tracing::debug!("a client was too slow for TLS"),
             },
         }
     }
 
-    async fn talk<S>(self: Arc<Self>, stream: S, peer: SocketAddr, open: Watcher)
-    where
-        S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
-    {
+    async fn talk(self: Arc<Self>, stream: Box<dyn Stream>, peer: SocketAddr, mut open: Watcher) {
         let head = self.patience.head;
         let answer = service_fn(move |request: hyper::Request<Incoming>| {
             let door = Arc::clone(&self);
@@ -212,8 +204,17 @@ impl Door {
         let served = hyper::server::conn::http1::Builder::new()
             .timer(TokioTimer::new())
             .header_read_timeout(head)
-            .serve_connection(TokioIo::new(stream), answer);
-        if let Err(error) = open.watch(served).await {
+            .serve_connection(TokioIo::new(stream), answer)
+            .with_upgrades();
+        tokio::pin!(served);
+        let ended = tokio::select! {
+            ended = served.as_mut() => ended,
+            _ = open.changed() => {
+                served.as_mut().graceful_shutdown();
+                served.await
+            }
+        };
+        if let Err(error) = ended {
             tracing::debug!(%error, "a connection broke off");
         }
     }

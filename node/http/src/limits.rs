@@ -2,12 +2,20 @@
 
 use std::time::Duration;
 
-/// Open connections at most; each costs some 10 kB.
-pub(crate) const CONNECTIONS_MAX: usize = 2_000;
+/// Open connections of one listener at most.
+pub(crate) const CONNECTIONS_MAX: usize = 12_000;
+/// Open files that the process asks the system for.
+pub(crate) const FILES_WANTED: u64 = 65_536;
+/// Of them those that no connection gets; half, where there are few.
+pub(crate) const FILES_KEPT: usize = 2_000;
+/// Connections that wait to be taken.
+pub(crate) const BACKLOG: u32 = 1_024;
 /// Open connections of one address. A browser opens six, and a household or a café shares
 /// one address.
 pub(crate) const CONNECTIONS_EACH_MAX: usize = 100;
 
+/// Requests that wait for their answer.
+pub(crate) const REQUESTS_MAX: usize = 2_000;
 /// Requests of one address that wait for their answer.
 pub(crate) const REQUESTS_EACH_MAX: usize = 50;
 

@@ -14,7 +14,7 @@ use crate::{
 
 /// What is left to each address.
 #[derive(Default)]
-pub(crate) struct Rates(Mutex<HashMap<IpAddr, Bucket>>);
+pub struct Rates(Mutex<HashMap<IpAddr, Bucket>>);
 
 struct Bucket {
     left: f64,
@@ -23,7 +23,8 @@ struct Bucket {
 
 impl Rates {
     /// Whether one more request is taken.
-    pub(crate) fn allow(&self, client: Client) -> bool {
+    #[must_use]
+    pub fn allow(&self, client: Client) -> bool {
         client
             .0
             .is_none_or(|address| self.take(address, Instant::now()))

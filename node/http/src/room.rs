@@ -11,8 +11,14 @@ use std::{
 pub struct Room {
     all_max: usize,
     each_max: usize,
+    taken: Arc<Mutex<Taken>>,
+}
+
+#[derive(Default)]
+struct Taken {
+    all: usize,
     /// How many each address has; programs of this computer have none.
-    taken: Arc<Mutex<HashMap<Option<IpAddr>, usize>>>,
+    each: HashMap<Option<IpAddr>, usize>,
 }
 
 /// One of them; its room is free again when this is dropped.
@@ -36,29 +42,30 @@ impl Room {
     /// answer to.
     #[must_use]
     pub fn enter(&self, address: Option<IpAddr>) -> Option<Ticket> {
-        let mut all = self.lock();
-        let own = all.get(&address).copied().unwrap_or_default();
-        let full = all.values().sum::<usize>() >= self.all_max;
-        if full || (own >= self.each_max && address.is_some()) {
+        let mut taken = self.lock();
+        let own = taken.each.get(&address).copied().unwrap_or_default();
+        if taken.all >= self.all_max || (own >= self.each_max && address.is_some()) {
             return None;
         }
-        all.insert(address, own + 1);
+        taken.all += 1;
+        taken.each.insert(address, own + 1);
         let room = self.clone();
         Some(Ticket { room, address })
     }
 
-    fn lock(&self) -> MutexGuard<'_, HashMap<Option<IpAddr>, usize>> {
+    fn lock(&self) -> MutexGuard<'_, Taken> {
         self.taken.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 impl Drop for Ticket {
     fn drop(&mut self) {
-        let mut all = self.room.lock();
-        if let Some(own) = all.get_mut(&self.address) {
+        let mut taken = self.room.lock();
+        taken.all -= 1;
+        if let Some(own) = taken.each.get_mut(&self.address) {
             *own -= 1;
             if *own == 0 {
-                all.remove(&self.address);
+                taken.each.remove(&self.address);
             }
         }
     }
@@ -80,6 +87,6 @@ mod tests {
         held.extend(std::iter::from_fn(|| room.enter(None)));
         assert_eq!(held.len(), 5, "of this computer as many as there are");
         drop(held);
-        assert!(room.lock().is_empty());
+        assert!(room.lock().each.is_empty());
     }
 }

@@ -3,6 +3,7 @@ use std::time::Duration;
 use axum::routing::{get, post};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
+    net::TcpStream,
     sync::oneshot,
 };
 

@@ -14,7 +14,10 @@ use tokio_rustls::{
 use crate::HttpError;
 
 /// Takes TLS connections by the certificate chain and key in these PEM files.
-pub(crate) fn acceptor((chain, key): &(PathBuf, PathBuf)) -> Result<TlsAcceptor, HttpError> {
+pub(crate) fn acceptor(
+    (chain, key): &(PathBuf, PathBuf),
+    protocols: &[&[u8]],
+) -> Result<TlsAcceptor, HttpError> {
     let unfit = |path: &PathBuf, problem: String| HttpError::TlsFile {
         path: path.clone(),
         problem,
@@ -33,6 +36,6 @@ pub(crate) fn acceptor((chain, key): &(PathBuf, PathBuf)) -> Result<TlsAcceptor,
         .with_no_client_auth()
         .with_single_cert(certificates, secret)
         .map_err(HttpError::Tls)?;
-    config.alpn_protocols = vec![b"http/1.1".to_vec()];
+    config.alpn_protocols = protocols.iter().map(|name| name.to_vec()).collect();
     Ok(TlsAcceptor::from(Arc::new(config)))
 }

@@ -18,6 +18,7 @@ pub(crate) mod feature;
 pub(crate) mod founded;
 pub(crate) mod genesis;
 pub(crate) mod ids;
+pub mod inbox;
 pub(crate) mod key_kinds;
 pub(crate) mod keys;
 pub(crate) mod money;

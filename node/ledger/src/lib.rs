@@ -37,6 +37,7 @@ mod nodes;
 mod payments;
 mod payouts;
 mod persons;
+mod presence;
 mod price_lists;
 mod prices;
 mod promises;
@@ -46,6 +47,7 @@ mod sites;
 mod tabs;
 mod tokens;
 mod vends;
+mod webhooks;
 
 pub mod query;
 
@@ -56,13 +58,13 @@ pub use core::execute::{admit, admit_all, apply, apply_with};
 pub use core::genesis::genesis;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
-pub use core::{audience, audit, circles, facts, receipts};
+pub use core::{audience, audit, circles, facts, inbox, receipts};
 
 use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
-static FEATURES: [&core::feature::Feature; 30] = [
+static FEATURES: [&core::feature::Feature; 32] = [
     &books::FEATURE,
     &prices::FEATURE,
     &payments::FEATURE,
@@ -93,6 +95,8 @@ static FEATURES: [&core::feature::Feature; 30] = [
     &promises::FEATURE,
     &assets::FEATURE,
     &messages::FEATURE,
+    &presence::FEATURE,
+    &webhooks::FEATURE,
 ];
 
 /// What all keys begin with.

@@ -44,9 +44,7 @@ pub(crate) static FEATURE: Feature = Feature {
         number: 30,
         topic: "message.",
         audience: Audience::Member(|state, event| match event {
-            Event::Message(it) if !is_removed_since(state, it) => {
-                Whose::Circle(Circle::people(&it.site_id))
-            }
+            Event::Message(it) if !is_removed_since(state, it) => Whose::Circle(readers(it)),
             _ => Whose::Circle(Circle::default()),
         }),
         table: MESSAGES,
@@ -54,6 +52,24 @@ pub(crate) static FEATURE: Feature = Feature {
     }],
     ..Feature::NONE
 };
+
+/// A group is who is in it when they read.
+fn readers(message: &SiteMessage) -> Circle {
+    if message.group.is_empty() && message.member_ids.is_empty() {
+        return Circle::people(&message.site_id);
+    }
+    Circle {
+        members: message
+            .member_ids
+            .iter()
+            .chain([&message.author_id])
+            .cloned()
+            .collect(),
+        group: (!message.group.is_empty())
+            .then(|| (message.site_id.clone(), message.group.clone())),
+        ..Circle::default()
+    }
+}
 
 fn is_removed_since(state: &dyn StateRead, told: &SiteMessage) -> bool {
     let now = tables::read(state, &key(&told.site_id, told.time_ms));

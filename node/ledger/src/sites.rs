@@ -11,6 +11,7 @@ mod actions {
     pub(super) mod set;
 }
 mod facts;
+pub(crate) mod groups;
 pub(crate) mod handover;
 pub(crate) mod keys;
 pub(crate) mod people;

@@ -57,6 +57,7 @@ pub fn standard(kind: MailKind) -> MailTemplate {
         MailKind::Uncertain => ("did it come out?", "{what}"),
         MailKind::Contract => ("about a contract", "{what}"),
         MailKind::Promise => ("something is due", "{what}"),
+        MailKind::Webhook => ("a webhook is paused", "{what}"),
         MailKind::Loan => ("a loan has run out", "{what}"),
         MailKind::News | MailKind::Unspecified => ("news", ""),
     };

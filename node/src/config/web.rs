@@ -19,14 +19,17 @@ pub struct Web {
     /// URLs of other nodes' pages.
     #[serde(default)]
     pub others: Vec<String>,
+    /// Of further pages whose scripts may open a WebSocket.
+    #[serde(default)]
+    pub origins: Vec<String>,
     /// The site's colour.
     pub accent: Option<String>,
     /// Folder with pictures of products.
     pub pictures: Option<PathBuf>,
 }
 
-/// The keys of `[web]`.
-pub(super) const KEYS: [Key; 7] = [
+/// The keys of `[web]`, `[frames]` and `[webhooks]`.
+pub(super) const KEYS: [Key; 13] = [
     Key::optional(
         "web.listen",
         Kind::SocketAddress,
@@ -58,5 +61,32 @@ pub(super) const KEYS: [Key; 7] = [
         "web.pictures",
         Kind::Path,
         "Folder of pictures named by product, such as club-mate.webp; read at the start.",
+    ),
+    Key::optional(
+        "web.origins",
+        Kind::TextList,
+        "Further sites whose scripts may open the WebSocket, such as https://app.example.org.",
+    ),
+    Key::optional(
+        "frames.listen",
+        Kind::SocketAddress,
+        "Address for TLS frames; without it there are none. Without a certificate only loopback.",
+    ),
+    Key::optional(
+        "frames.tls_certificate",
+        Kind::Path,
+        "PEM certificate chain; that of the API where it is not named.",
+    ),
+    Key::optional("frames.tls_key", Kind::Path, "PEM private key."),
+    Key::with_default(
+        "webhooks.send",
+        Kind::Bool,
+        "true",
+        "Whether this node sends the webhooks that name it.",
+    ),
+    Key::optional(
+        "webhooks.private",
+        Kind::TextList,
+        "HOST:PORT of receivers that may be in the own network, and without TLS.",
     ),
 ];

@@ -10,10 +10,16 @@ use tokio::{sync::oneshot, task::JoinHandle};
 
 use super::{Rooms, RunError};
 use crate::{
+    clerk::Clerk,
+    control,
     engine::EngineError,
-    office, pages,
+    frames, hint,
+    office::{self, Office},
+    pages,
     pipeline::PipelineError,
+    scrub,
     stopping::{self, Shutdown},
+    webhooks,
 };
 
 /// A node at work.
@@ -22,12 +28,64 @@ pub(super) struct Started {
     pub(super) stop_api: oneshot::Sender<()>,
     pub(super) api: Api,
     pub(super) office: Option<office::Working>,
-    pub(super) pages: Option<pages::Open>,
+    pub(super) listeners: Vec<pages::Open>,
+    pub(super) webhooks: Option<webhooks::Sending>,
     pub(super) hints: JoinHandle<()>,
     pub(super) renewal: JoinHandle<()>,
     pub(super) disk_space: JoinHandle<()>,
     pub(super) scrub: JoinHandle<()>,
     pub(super) control: JoinHandle<()>,
+}
+
+impl Rooms {
+    /// Opens the API, the last room.
+    pub(super) async fn serve(mut self) -> Result<Started, RunError> {
+        let keeper = self.office.as_ref().map(|office| office.vault.clone());
+        let (stop_api, stopped) = oneshot::channel();
+        let stopped = async {
+            // A dropped sender asks for the same.
+            let _ = stopped.await;
+        };
+        let api = dctrl_api::serve(self.api.clone(), self.gateway.clone(), stopped).await?;
+        let pages = match self.pages.take() {
+            Some(pages) => {
+                let identity = self.renewal.identity.clone();
+                Some(
+                    pages
+                        .open(self.gateway.clone(), identity, keeper.clone())
+                        .await?,
+                )
+            }
+            None => None,
+        };
+        let frames = self
+            .frames
+            .as_ref()
+            .map(|place| frames::open(place, self.gateway.clone()))
+            .transpose()?;
+        let clerk = Clerk::new(self.gateway.clone(), self.renewal.identity.clone());
+        let progress = self.gateway.progress.clone();
+        Ok(Started {
+            office: self.office.take().map(Office::start),
+            webhooks: self
+                .courier
+                .send
+                .then(|| webhooks::start(clerk, self.courier.clone())),
+            hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
+            renewal: tokio::spawn(self.renewal.clone().run(progress)),
+            disk_space: tokio::spawn(self.disk_space.clone().run()),
+            control: tokio::spawn(control::run(
+                self.data.clone(),
+                self.gateway.store.clone(),
+                keeper.clone(),
+            )),
+            scrub: tokio::spawn(scrub::run(self.gateway.store.clone(), self.damage.clone())),
+            rooms: self,
+            stop_api,
+            api,
+            listeners: pages.into_iter().chain(frames).collect(),
+        })
+    }
 }
 
 impl Started {
@@ -66,6 +124,9 @@ impl Started {
         if let Some(office) = self.office {
             office.stop().await;
         }
+        if let Some(webhooks) = self.webhooks {
+            webhooks.stop().await;
+        }
         let Rooms {
             gateway,
             admission,
@@ -83,8 +144,8 @@ impl Started {
         }
         // The receiver is gone only when the API has ended.
         let _ = self.stop_api.send(());
-        if let Some(pages) = self.pages {
-            pages.stop(&mut shutdown).await;
+        for listener in self.listeners {
+            listener.stop(&mut shutdown).await;
         }
         let api = shutdown.hear("api", stopping::API, self.api.join()).await;
         self.hints.abort();

@@ -138,6 +138,12 @@ impl Feed {
     /// # Errors
     /// ZeroMQ is gone.
     pub fn next(&mut self, rest: Duration) -> Result<Option<Told>, Lost> {
+        self.health.asks();
+        let next = self.take(rest)?;
+        Ok(next.inspect(|told| self.health.takes(told.body().height)))
+    }
+
+    fn take(&mut self, rest: Duration) -> Result<Option<Told>, Lost> {
         if self.page.is_empty() && self.reading.is_some() {
             self.read_page();
         }

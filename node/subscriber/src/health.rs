@@ -3,12 +3,15 @@
 use std::{
     collections::BTreeMap,
     sync::{Arc, Mutex, PoisonError},
+    time::{Duration, Instant},
 };
 
 /// A shared list of present troubles; empty means healthy.
 #[derive(Clone, Debug, Default)]
 pub struct Health {
     troubles: Arc<Mutex<BTreeMap<String, String>>>,
+    /// The height of the last event that was taken, and since when no other is asked for.
+    pace: Arc<Mutex<(u64, Option<Instant>)>>,
 }
 
 impl Health {
@@ -40,6 +43,26 @@ impl Health {
         }
     }
 
+    /// The effect waits for an event.
+    pub fn asks(&self) {
+        self.pace.lock().unwrap_or_else(PoisonError::into_inner).1 = None;
+    }
+
+    /// It has been given one of this height.
+    pub fn takes(&self, height: u64) {
+        *self.pace.lock().unwrap_or_else(PoisonError::into_inner) = (height, Some(Instant::now()));
+    }
+
+    /// The height of its last event, and for how long it has not asked for the next.
+    #[must_use]
+    pub fn lag(&self) -> (u64, Duration) {
+        let (height, since) = *self.pace.lock().unwrap_or_else(PoisonError::into_inner);
+        (
+            height,
+            since.map(|since| since.elapsed()).unwrap_or_default(),
+        )
+    }
+
     fn lock(&self) -> std::sync::MutexGuard<'_, BTreeMap<String, String>> {
         self.troubles.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -48,6 +71,16 @@ impl Health {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_effect_lags_from_taking_an_event_until_it_asks_again() {
+        let health = Health::default();
+        health.takes(7);
+        std::thread::sleep(Duration::from_millis(2));
+        assert!(health.lag().1 >= Duration::from_millis(2));
+        health.asks();
+        assert_eq!(health.lag(), (7, Duration::ZERO));
+    }
 
     #[test]
     fn a_trouble_stays_until_it_is_cleared() {

@@ -9,10 +9,12 @@ pub(crate) mod pick_list;
 pub(crate) mod prices;
 pub(crate) mod reports;
 pub(crate) mod visit;
+pub(crate) mod webhooks;
 
 use axum::{extract::RawQuery, response::Response};
 use dctrl_access::key_code;
 use dctrl_look::{cash, decisions, form, money};
+use dctrl_proto::site::Permission;
 use dctrl_proto::{
     action::Payload,
     v1::{
@@ -49,6 +51,10 @@ fn require_desk(holder: &Holder) -> Result<(), Refusal> {
 /// The pages of the desk, of which one is shown.
 pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     let nodes = holder.caller.is_officer().then_some(("/chain", "Nodes"));
+    let manages = holder
+        .sites(Permission::Manage)
+        .next()
+        .map(|_| (webhooks::HERE, "Webhooks"));
     let pages = [
         ("/desk", "To do"),
         (pick_list::HERE, "Stock"),
@@ -59,6 +65,7 @@ pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
         ("/desk/reports", "Reports"),
     ]
     .into_iter()
+    .chain(manages)
     .chain(nodes);
     html! {
         nav aria-label=(TITLE) {
@@ -113,6 +120,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         (machines)
         (pick_list::past_their_date(&holder, &facts).await?)
         (members::needs(&holder, &facts).await?)
+        (webhooks::needs(&holder).await?)
     };
     let code = field(query.unwrap_or_default().as_bytes(), "code");
     let main = html! {

@@ -196,6 +196,10 @@ fn for_members() -> Router<Arc<Shared>> {
             get(desk::visit::page).post(sign::sent),
         )
         .route(desk::prices::HERE, get(desk::prices::page).post(sign::sent))
+        .route(
+            desk::webhooks::HERE,
+            get(desk::webhooks::page).post(sign::sent),
+        )
         .route("/chain", get(chain::page))
         .merge(together::routes())
 }

@@ -20,7 +20,8 @@ pub(crate) async fn page(State(shared): State<Arc<Shared>>) -> Response {
         h1 { "API" }
         p {
             "Ask with GET; answers are JSON. " a href={(ROOT) "/openapi.json"} { "OpenAPI 3.1" }
-            " describes every field."
+            " describes every field, and " a href={(ROOT) "/asyncapi.json"} { "AsyncAPI 3.0" }
+            " the WebSocket at " code { (dctrl_api::sockets::PATH) } ", the bus and webhooks."
         }
         p {
             "Records of people are shown to them alone. To see yours, send "

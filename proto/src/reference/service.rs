@@ -22,6 +22,10 @@ pub struct Method {
     pub doc: String,
     /// The message that answers.
     pub reply: String,
+    /// The message that asks.
+    pub request: String,
+    /// Whether it is answered again and again.
+    pub streams: bool,
 }
 
 /// The methods of the node's service by name.
@@ -38,10 +42,12 @@ pub fn methods() -> BTreeMap<String, Method> {
                 continue;
             }
             for (method, number) in service.method.iter().zip(0..) {
-                let reply = method.output_type().rsplit('.').next().unwrap_or_default();
+                let short = |name: &str| name.rsplit('.').next().unwrap_or_default().to_owned();
                 let known = Method {
                     doc: comment(file, &[SERVICE, at, METHOD, number]),
-                    reply: reply.to_owned(),
+                    reply: short(method.output_type()),
+                    request: short(method.input_type()),
+                    streams: method.server_streaming(),
                 };
                 methods.insert(method.name().to_owned(), known);
             }

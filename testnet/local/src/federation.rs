@@ -2,6 +2,7 @@
 
 mod ask;
 mod layout;
+mod sockets;
 mod vault;
 
 use std::{
@@ -49,6 +50,8 @@ const BUS_PORT: u16 = 1;
 const DOOR_PORT: u16 = 2;
 const API_PORT: u16 = 3;
 const PAGES_PORT: u16 = 4;
+/// Where [`Federation::with_frames`] puts them.
+const FRAMES_PORT: u16 = 5;
 /// Of the first node's ports, the machine's screen has the last.
 const SCREEN_PORT: u16 = 9;
 

@@ -30,6 +30,7 @@ mod process;
 mod programs;
 mod random;
 pub mod reorgs;
+pub mod socket;
 mod story;
 mod trace;
 mod wait;

@@ -1,16 +1,15 @@
 //! Claims about reorganisations at every step of payouts and vends.
 
 use dctrl_sim::full::{self, Planted as Vends};
-use dctrl_sim::grid::{DEPTH_MAX, Form, Grid, GridTotal, GridWorld};
+use dctrl_sim::grid::{Form, Grid, GridTotal, GridWorld};
 use dctrl_sim::payouts::{self, Planted as Payouts};
 
 fn short(world: GridWorld) -> GridTotal {
     let grid = Grid {
         worlds: vec![world],
         steps: Vec::new(),
-        // One block, the last one that undoes nothing settled and the two behind
-        // it, and as many as there may be.
-        depths: vec![1, 5, 6, 7, DEPTH_MAX],
+        // One block, and the first two that undo what is settled. The campaign has all.
+        depths: vec![1, 6, 7],
         forms: Vec::new(),
         first: 0,
         threads: 2,

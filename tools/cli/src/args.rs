@@ -27,6 +27,7 @@ use crate::{
         facts::FactsArgs,
         federation::FederationCommand,
         fobs::FobsCommand,
+        inbox::InboxArgs,
         invitations::InvitationsCommand,
         key::KeyCommand,
         lightning::LightningCommand,
@@ -38,6 +39,7 @@ use crate::{
         nodes::NodesCommand,
         payments::PaymentsCommand,
         payout::PayoutCommand,
+        present::PresentCommand,
         prices::PricesCommand,
         products::ProductsCommand,
         promises::PromisesCommand,
@@ -51,6 +53,7 @@ use crate::{
         vend::VendCommand,
         vends::VendsCommand,
         wallet::WalletCommand,
+        webhooks::WebhooksCommand,
     },
     failure::EXIT_CODES,
     options::Global,
@@ -105,6 +108,14 @@ pub enum Command {
     /// What the members of a site write to each other
     #[command(subcommand)]
     Messages(MessagesCommand),
+    /// What has come for you, a site or a machine since you looked last
+    Inbox(InboxArgs),
+    /// Who of a site is connected
+    #[command(subcommand)]
+    Present(PresentCommand),
+    /// Have what happens at a site sent to a URL
+    #[command(subcommand)]
+    Webhooks(WebhooksCommand),
     /// Find words in all that you may see
     Search(SearchArgs),
     /// Sites, and who has which role there

@@ -21,6 +21,7 @@ pub mod export;
 pub mod facts;
 pub mod federation;
 pub mod fobs;
+pub mod inbox;
 pub mod invitations;
 pub mod key;
 pub mod lightning;
@@ -32,6 +33,7 @@ pub mod messages;
 pub mod nodes;
 pub mod payments;
 pub mod payout;
+pub mod present;
 pub mod prices;
 pub mod products;
 pub mod promises;
@@ -78,3 +80,4 @@ macro_rules! find_row {
 }
 pub(crate) use find_row;
 pub mod wallet;
+pub mod webhooks;

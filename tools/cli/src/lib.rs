@@ -39,9 +39,10 @@ use args::{Cli, Command};
 use clap::CommandFactory;
 use commands::{
     action, actions, assets, authproxy, balance, block, chain, club, contracts, dag, db, decisions,
-    doctor, doors, dues, events, export, facts, federation, fobs, invitations, key, lightning,
-    lists, machines, mail, members, messages, payments, payout, prices, products, promises, report,
-    search, sites, slots, status, stock, tab, vend, vends, wallet,
+    doctor, doors, dues, events, export, facts, federation, fobs, inbox, invitations, key,
+    lightning, lists, machines, mail, members, messages, payments, payout, present, prices,
+    products, promises, report, search, sites, slots, status, stock, tab, vend, vends, wallet,
+    webhooks,
 };
 use context::Context;
 use failure::Failure;
@@ -92,6 +93,9 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Promises(command) => promises::run(context, command).await,
         Command::Assets(command) => assets::run(context, command).await,
         Command::Messages(command) => messages::run(context, command).await,
+        Command::Inbox(args) => inbox::run(context, args).await,
+        Command::Present(command) => present::run(context, command).await,
+        Command::Webhooks(command) => webhooks::run(context, command).await,
         Command::Prices(command) => prices::run(context, command).await,
         Command::Search(args) => search::run(context, args).await,
         Command::Sites(command) => sites::run(context, command).await,

@@ -47,6 +47,13 @@ pub(crate) enum Bench {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         arguments: Vec<String>,
     },
+    /// What idle connections and malformed frames cost honest callers; arguments are its own.
+    #[command(disable_help_flag = true)]
+    Crowd {
+        /// Arguments for the benchmark.
+        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+        arguments: Vec<String>,
+    },
     /// The criterion benches of consensus and ledger.
     Core {
         /// Arguments for criterion, such as a name to filter by.
@@ -67,6 +74,7 @@ impl Bench {
             Self::Consensus { arguments } => ("consensus", arguments),
             Self::Idle { arguments } => ("idle", arguments),
             Self::Restart { arguments } => ("restart", arguments),
+            Self::Crowd { arguments } => ("crowd", arguments),
             Self::Pages { arguments } => ("pages", arguments),
         };
         become_program(driver(place)?.arg(name).args(arguments))

@@ -1,5 +1,4 @@
-//! `cargo xtask test`: everything that CI checks, in the order in which it
-//! fails soonest.
+//! `cargo xtask test`: everything that CI checks.
 //!
 //! Tests that start processes or need bitcoind are marked `#[ignore]`, so that
 //! a plain `cargo test` stays quick; they run here, one at a time, because
@@ -7,6 +6,8 @@
 
 use std::{
     path::{Path, PathBuf},
+    process::Command,
+    thread,
     time::{Duration, Instant},
 };
 
@@ -14,7 +15,7 @@ use anyhow::{Result, bail};
 
 use crate::{
     build::{self, Profile, cargo},
-    command::{execute, exists, say},
+    command::{execute, exists, output, say},
     demo, deny,
     place::Place,
     scripts, setup, tidy,
@@ -41,7 +42,6 @@ pub(crate) fn run(place: &Place) -> Result<()> {
         check("scripts", || scripts::check(place)),
     ];
     build::programs_and_tests(place)?;
-    outcomes.push(check("lints", || clippy(place)));
     if deny::available(place) {
         outcomes.push(check("dependencies", || deny::offline(place)));
     } else {
@@ -49,23 +49,53 @@ pub(crate) fn run(place: &Place) -> Result<()> {
     }
     outcomes.push(check("unit tests", || unit_tests(place)));
     outcomes.push(check("documentation tests", || doc_tests(place)));
-    outcomes.push(check("simulation", || build::short_simulation(place)));
-    outcomes.push(check("whole system", || {
-        build::short_whole_simulation(place)
-    }));
-    outcomes.push(check("payouts", || build::short_payouts(place)));
-    outcomes.push(check("system tests", || {
-        system_tests(place, &bitcoind, &peers)
-    }));
-    outcomes.push(check("founding", || {
-        setup::clock();
-        execute(&mut demo::founding(place))
-    }));
-    match setup::browser::install(place) {
-        Ok(axe) => outcomes.push(check("journeys", || journeys(place, &axe))),
-        Err(error) => say(&format!("journeys are left out: {error:#}")),
-    }
+    thread::scope(|scope| {
+        let computing = scope.spawn(|| computing(place));
+        outcomes.push(check("system tests", || {
+            system_tests(place, &bitcoind, &peers)
+        }));
+        outcomes.push(check("founding", || {
+            setup::clock();
+            execute(&mut demo::founding(place))
+        }));
+        match setup::browser::install(place) {
+            Ok(axe) => outcomes.push(check("journeys", || journeys(place, &axe))),
+            Err(error) => say(&format!("journeys are left out: {error:#}")),
+        }
+        outcomes.extend(
+            computing
+                .join()
+                .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
+        );
+    });
     summary(&outcomes)
+}
+
+/// What knows no clock, with the time that real processes leave while they wait. Lints come last:
+/// they hold cargo's lock, which the system tests need to begin.
+fn computing(place: &Place) -> Vec<Outcome> {
+    if let Err(error) = give_way() {
+        say(&format!(
+            "simulations and lints keep their priority: {error:#}"
+        ));
+    }
+    vec![
+        check("simulation", || build::short_simulation(place)),
+        check("whole system", || build::short_whole_simulation(place)),
+        check("payouts", || build::short_payouts(place)),
+        check("lints", || clippy(place)),
+    ]
+}
+
+/// On Linux a priority is one thread's, and that of all which it starts.
+fn give_way() -> Result<()> {
+    let own = std::fs::read_link("/proc/thread-self")?;
+    output(
+        Command::new("renice")
+            .args(["19", "-p"])
+            .args(own.file_name()),
+    )
+    .map(drop)
 }
 
 /// A program of others that tests are compared with.
@@ -84,6 +114,7 @@ fn peers(place: &Place) -> Vec<Peer> {
     let all = [
         python("embit", "DCTRL_EMBIT", &setup::python::EMBIT),
         python("electrumx", "DCTRL_ELECTRUMX", &setup::python::ELECTRUMX),
+        python("javascript", "DCTRL_READERS", &setup::python::READERS),
         python("hwi", "DCTRL_HWI", &setup::python::HWI),
         python("in_python", "DCTRL_GRPC", &setup::python::GRPC),
         python(

@@ -11,14 +11,14 @@ use axum::{
 use dctrl_http::{Client, live};
 use dctrl_proto::status::from_status;
 use dctrl_proto::v1::{
-    BusBody, BusFrame, FollowRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
+    BusBody, BusFrame, FollowRequest, InboxRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
 };
 use prost::Message;
 use serde_json::json;
 use tokio_stream::StreamExt;
 use tonic::{Request, Status};
 
-use super::{http, metadata, parameters, problem::problem};
+use super::{http, metadata, parameters, problem::problem, reads::shown};
 use crate::{refusal::wrong_field, service::Service};
 
 /// Follows topics from a position on. A client that comes back names the last event it
@@ -57,6 +57,43 @@ pub(super) async fn follow(
     }
 }
 
+/// An inbox. Each event is an `InboxItem`, and its id the cursor.
+pub(super) async fn inbox(
+    State(service): State<Arc<Service>>,
+    RawQuery(query): RawQuery,
+    headers: HeaderMap,
+) -> Response {
+    let asked = parameters::message("InboxRequest", Vec::new(), query.as_deref()).map(
+        |mut asked: InboxRequest| {
+            if let Some(last) = headers.get("last-event-id") {
+                asked.after = String::from_utf8_lossy(last.as_bytes()).into_owned();
+            }
+            asked
+        },
+    );
+    let opened = async { service.inbox(shown(metadata(&headers), asked)?).await };
+    match opened.await {
+        Ok(items) => live::stream_of(items.into_inner().map(|item| {
+            Ok(item.map_or_else(
+                |status| end(&status),
+                |item| {
+                    Event::default()
+                        .id(&item.cursor)
+                        .data(json!(item).to_string())
+                },
+            ))
+        })),
+        Err(status) => problem(&status),
+    }
+}
+
+fn end(status: &Status) -> Event {
+    let rule = from_status(status).map(|refusal| refusal.rule);
+    Event::default()
+        .event("end")
+        .data(json!({"detail": status.message(), "rule": rule}).to_string())
+}
+
 fn wanted(headers: &HeaderMap, query: Option<&str>) -> Result<FollowRequest, Refusal> {
     let mut wanted: FollowRequest = parameters::message("FollowRequest", Vec::new(), query)?;
     if let Some(last) = headers.get("last-event-id") {
@@ -76,12 +113,7 @@ fn wanted(headers: &HeaderMap, query: Option<&str>) -> Result<FollowRequest, Ref
 fn event(frame: Result<BusFrame, Status>) -> Event {
     let frame = match frame {
         Ok(frame) => frame,
-        Err(status) => {
-            let rule = from_status(&status).map(|refusal| refusal.rule);
-            return Event::default()
-                .event("end")
-                .data(json!({"detail": status.message(), "rule": rule}).to_string());
-        }
+        Err(status) => return end(&status),
     };
     let body = BusBody::decode(frame.body.as_slice()).unwrap_or_default();
     Event::default()

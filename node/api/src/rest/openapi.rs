@@ -9,7 +9,7 @@ use axum::{
 };
 use dctrl_proto::{
     action::{ACTIONS, Description},
-    reference::{self, Field},
+    reference::{self, Field, Method},
 };
 use serde_json::{Map, Value, json};
 
@@ -50,6 +50,7 @@ pub fn operations() -> Vec<Operation> {
     });
     let others = [
         ("GET", "/events", summary("Follow")),
+        ("GET", "/inbox", summary("Inbox")),
         ("POST", "/actions", summary("Submit")),
     ];
     let others = others.map(|(method, path, summary)| Operation {
@@ -90,7 +91,16 @@ pub fn document() -> Value {
         });
         paths.insert(read.path.to_owned(), json!({"get": get}));
     }
-    paths.insert("/events".to_owned(), json!({"get": events()}));
+    let follow = "Each event has `told`, what happened, and `frame`, which proves it.";
+    for (path, method, opened) in [
+        ("/events", "Follow", follow),
+        ("/inbox", "Inbox", "Each event is an `InboxItem`."),
+    ] {
+        paths.insert(
+            path.to_owned(),
+            json!({"get": events(method, &methods[method], opened)}),
+        );
+    }
     paths.insert("/actions".to_owned(), json!({"post": submit()}));
     for action in ACTIONS {
         paths.insert(
@@ -167,19 +177,18 @@ fn refusals(all: &mut Map<String, Value>) {
     }
 }
 
-fn events() -> Value {
+fn events(name: &str, method: &Method, opened: &str) -> Value {
     let mut all = Map::new();
     let content = json!({"text/event-stream": {"schema": {"type": "string"}}});
-    let opened = "Each event has `told`, what happened, and `frame`, which proves it.";
     all.insert(
         "200".to_owned(),
         json!({"description": opened, "content": content}),
     );
     refusals(&mut all);
     json!({
-        "operationId": "Follow",
-        "summary": "Follow what happens, as server-sent events.",
-        "parameters": query("FollowRequest", "/events"),
+        "operationId": name,
+        "summary": format!("{} As server-sent events.", method.doc),
+        "parameters": query(&method.request, ""),
         "responses": all,
     })
 }
@@ -256,7 +265,7 @@ mod tests {
     fn every_read_and_every_action_is_described() {
         let document = document();
         let paths = document["paths"].as_object().unwrap();
-        assert_eq!(paths.len(), READS.len() + ACTIONS.len() + 2);
+        assert_eq!(paths.len(), READS.len() + ACTIONS.len() + 3);
         let text = document.to_string();
         let schemas = document["components"]["schemas"].as_object().unwrap();
         for part in text.split("#/components/schemas/").skip(1) {

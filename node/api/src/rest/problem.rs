@@ -2,22 +2,11 @@
 
 use axum::{http::StatusCode, response::Response};
 use dctrl_http::problem;
-use dctrl_proto::{
-    status::from_status,
-    v1::{Refusal, RefusalCode},
-};
 use tonic::{Code, Status};
 
 /// The same refusal as on gRPC.
 pub(super) fn problem(status: &Status) -> Response {
-    let refusal = from_status(status).unwrap_or_else(|| {
-        let (code, rule) = match status.code() {
-            Code::DeadlineExceeded => (RefusalCode::Unavailable, "wait.timeout"),
-            Code::Cancelled | Code::Unavailable => (RefusalCode::Unavailable, "node.unavailable"),
-            _ => (RefusalCode::Unspecified, "node.fault"),
-        };
-        Refusal::rule(code, rule, status.message())
-    });
+    let refusal = crate::refusal::of(status);
     match status.code() {
         Code::DeadlineExceeded => problem::answer(StatusCode::GATEWAY_TIMEOUT, &refusal),
         _ => problem::refused(&refusal),

@@ -9,17 +9,18 @@ use dctrl_proto::v1::{
     GetMembershipRequest, GetPayoutRequest, GetPickListRequest, GetPricesRequest,
     GetProductRequest, GetPromisesRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
     GetTabRequest, GetVendRequest, ListContractsRequest, ListFobsRequest, ListMembershipsRequest,
-    ListMessagesRequest, ListNodesRequest, ListPassagesRequest, ListPromiseListsRequest,
-    ListRequest, SearchRequest, dctrl_server::Dctrl,
+    ListMessagesRequest, ListNodesRequest, ListPassagesRequest, ListPresentRequest,
+    ListPromiseListsRequest, ListRequest, ListWebhooksRequest, Refusal, SearchRequest,
+    dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
 use tonic::{Request, Response, Status, metadata::MetadataMap};
 
 use super::{metadata, parameters};
-use crate::{refusal, service::Service};
+use crate::{refusal, service::Service, sockets::coding::Body};
 
-type Answer = Pin<Box<dyn Future<Output = Result<Value, Status>> + Send>>;
+type Answer<'c, T> = Pin<Box<dyn Future<Output = Result<T, Status>> + Send + 'c>>;
 
 /// Who asks, and with what.
 pub(super) struct Asked {
@@ -29,14 +30,16 @@ pub(super) struct Asked {
 }
 
 /// One path.
-pub(super) struct Read {
+pub(crate) struct Read {
     /// Below the root; what stands in braces is a field of the request.
     pub(super) path: &'static str,
     /// The method's name in `node.proto`.
-    pub(super) method: &'static str,
+    pub(crate) method: &'static str,
     /// The message that holds its parameters.
     pub(super) request: &'static str,
-    call: fn(Arc<Service>, Asked) -> Answer,
+    call: fn(Arc<Service>, Asked) -> Answer<'static, Value>,
+    /// The same on a connection that stays open.
+    pub(crate) on_socket: for<'c> fn(&'c Service, MetadataMap, &'c Body) -> Answer<'c, Body>,
 }
 
 macro_rules! reads {
@@ -49,11 +52,15 @@ macro_rules! reads {
                 let request: Request<$request> = asked.read(stringify!($request))?;
                 value(service.$call(request).await)
             }),
+            on_socket: |service, who, body| Box::pin(async move {
+                let request = shown::<$request>(who, body.read(stringify!($request)))?;
+                Ok(body.reply(service.$call(request).await?.get_ref()))
+            }),
         }),*]
     };
 }
 
-pub(super) const READS: &[Read] = reads! {
+pub(crate) const READS: &[Read] = reads! {
     "/status" GetStatus GetStatusRequest get_status;
     "/genesis" GetGenesis GetGenesisRequest get_genesis;
     "/nodes" ListNodes ListNodesRequest list_nodes;
@@ -84,6 +91,8 @@ pub(super) const READS: &[Read] = reads! {
     "/inventory" GetInventory GetInventoryRequest get_inventory;
     "/sites/{site_id}/prices" GetPrices GetPricesRequest get_prices;
     "/sites/{site_id}/messages" ListMessages ListMessagesRequest list_messages;
+    "/sites/{site_id}/present" ListPresent ListPresentRequest list_present;
+    "/sites/{site_id}/webhooks" ListWebhooks ListWebhooksRequest list_webhooks;
     "/search" Search SearchRequest search;
     "/refunds" ListRefunds ListRequest list_refunds;
     "/payouts" ListPayouts ListRequest list_payouts;
@@ -99,11 +108,18 @@ pub(super) const READS: &[Read] = reads! {
 
 impl Asked {
     fn read<T: serde::de::DeserializeOwned>(self, name: &str) -> Result<Request<T>, Status> {
-        let read = parameters::message(name, self.path, self.query.as_deref());
-        let mut request = Request::new(read.map_err(|refused| refusal::status(&refused))?);
-        *request.metadata_mut() = self.who;
-        Ok(request)
+        shown(
+            self.who,
+            parameters::message(name, self.path, self.query.as_deref()),
+        )
     }
+}
+
+/// A request that was read, with who asks.
+pub(crate) fn shown<T>(who: MetadataMap, read: Result<T, Refusal>) -> Result<Request<T>, Status> {
+    let mut request = Request::new(read.map_err(|refused| refusal::status(&refused))?);
+    *request.metadata_mut() = who;
+    Ok(request)
 }
 
 fn value<T: Serialize>(answered: Result<Response<T>, Status>) -> Result<Value, Status> {

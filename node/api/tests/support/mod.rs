@@ -200,6 +200,10 @@ impl TestNode {
         let signed = self
             .operator
             .sign_action(&self.cluster, fresh_request_id(), expires, payload);
+        self.take_signed(signed);
+    }
+
+    pub(crate) fn take_signed(&self, signed: SignedAction) {
         self.pool.lock().unwrap().push(signed);
     }
 
@@ -249,6 +253,11 @@ impl TestNode {
 
     /// Orders, applies and syncs what was submitted, as one block.
     pub(crate) fn order(&self) -> u64 {
+        self.order_at(now_ms())
+    }
+
+    /// The same at any consensus time.
+    pub(crate) fn order_at(&self, time_ms: u64) -> u64 {
         let transactions: Vec<Vec<u8>> = self
             .pool
             .lock()
@@ -258,7 +267,6 @@ impl TestNode {
             .collect();
         let bytes: Vec<&[u8]> = transactions.iter().map(Vec::as_slice).collect();
         let height = self.store.snapshot().height().unwrap() + 1;
-        let time_ms = now_ms();
         let input = BlockInput {
             height,
             time_ms,
@@ -334,6 +342,7 @@ fn gateway(
         }),
         expire: Arc::new(|_| {}),
         seen: Arc::default(),
+        presence: Arc::default(),
         details: None,
         progress,
         live: Arc::new(|| LiveStatus {

@@ -70,7 +70,10 @@ fn run(
 ) {
     stop.wakes_follower(&writer.follower);
     while !stop.is_set() {
-        match writer.turn(stop) {
+        let turned = writer.turn(stop, health);
+        // A trouble has an alert of its own.
+        health.asks();
+        match turned {
             Ok(()) => {
                 health.clear("log");
                 continue;
@@ -155,7 +158,7 @@ impl Writer {
     }
 
     /// Writes and syncs what comes together.
-    fn turn(&mut self, stop: &Stop) -> Result<(), Trouble> {
+    fn turn(&mut self, stop: &Stop, health: &Health) -> Result<(), Trouble> {
         let mut wait = if self.assembly.has_hole() {
             HOLE_LOOK
         } else {
@@ -163,6 +166,7 @@ impl Writer {
         };
         let mut written = 0;
         while written < BATCH_MAX && !stop.is_set() {
+            health.asks();
             let frame = self.follower.next(wait);
             let lost = |error| Trouble::Start(NotStarted::Follow(error).into());
             let Some(frame) = frame.map_err(lost)? else {
@@ -174,12 +178,14 @@ impl Writer {
                 break;
             };
             wait = Duration::ZERO;
+            health.takes(frame.body.height);
             if !self.assembly.take(frame) {
                 return Err(Trouble::Hole);
             }
             written += self.write()?;
         }
         if written > 0 {
+            health.takes(self.assembly.last().height);
             self.log.sync()?;
         }
         if written > 0 || !self.assembly.has_hole() {

@@ -46,7 +46,7 @@ pub(crate) enum Whose {
 }
 
 impl Whose {
-    fn includes(&self, state: &dyn StateRead, id: &String) -> bool {
+    pub(super) fn includes(&self, state: &dyn StateRead, id: &String) -> bool {
         match self {
             Self::Members(ids) => ids.contains(id),
             Self::AtSite { member_id, .. } => member_id == id,
@@ -73,7 +73,7 @@ impl Whose {
         Circle {
             members,
             staff_of,
-            people_of: Vec::new(),
+            ..Circle::default()
         }
     }
 
@@ -94,9 +94,25 @@ const HAPPENINGS: [(&str, Audience); 2] = [
     ("evidence", Audience::Everybody),
 ];
 
-fn audiences() -> impl Iterator<Item = (&'static str, Audience)> {
+pub(super) fn audiences() -> impl Iterator<Item = (&'static str, Audience)> {
     let told = sources().map(|source| (source.topic, source.audience));
     told.chain(HAPPENINGS)
+}
+
+/// Every topic, with who may see it in words. One that ends in `.` is followed by whose it is.
+#[must_use]
+pub fn described() -> Vec<(&'static str, &'static str)> {
+    let words = |audience| match audience {
+        Audience::Everybody => "everybody",
+        Audience::Visitors(_) => "whoever may know of its site",
+        Audience::Machine => "the machine, and staff of its site",
+        Audience::Member(_) => "those whose it is",
+        Audience::Sale(_) => "the buyer, the machine, and staff of its site",
+        Audience::Officers => "officers",
+    };
+    audiences()
+        .map(|(topic, audience)| (topic, words(audience)))
+        .collect()
 }
 
 /// Who may see what has a topic.

@@ -8,7 +8,7 @@ use dctrl_proto::v1::bus_body::Event;
 
 use crate::core::audience::{Audience, Reader, Whose, audience_of};
 use crate::core::tables;
-use crate::sites::rights;
+use crate::sites::{groups, rights};
 use crate::{StateRead, machines, promises, sites};
 
 const EVERYBODY: &str = "all";
@@ -22,6 +22,8 @@ pub(crate) struct Circle {
     pub(crate) staff_of: Vec<String>,
     /// Who is an active member there.
     pub(crate) people_of: Vec<String>,
+    /// Who is in this group at this site.
+    pub(crate) group: Option<(String, String)>,
 }
 
 impl Circle {
@@ -40,6 +42,10 @@ impl Circle {
                 .people_of
                 .iter()
                 .any(|site| rights::has_while_active(state, id, site, Permission::Tab))
+            || self
+                .group
+                .as_ref()
+                .is_some_and(|(site, group)| groups::of(state, id, site).contains(group))
     }
 }
 
@@ -73,6 +79,10 @@ pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<Strin
     let mut all: Vec<String> = named('m', circle.members)
         .chain(named('s', circle.staff_of))
         .chain(named('p', circle.people_of))
+        .chain(named(
+            'g',
+            circle.group.map(|(site, group)| format!("{site}_{group}")),
+        ))
         .chain(named('v', machine))
         .chain([OFFICERS.to_owned()])
         .collect();
@@ -96,6 +106,10 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
                     .collect()
             };
             all.extend(named('m', [id.clone()]).chain(named('p', with(Permission::Tab))));
+            for site in with(Permission::Tab) {
+                let groups = groups::of(state, id, &site).into_iter();
+                all.extend(named('g', groups.map(|group| format!("{site}_{group}"))));
+            }
             all.extend(named('l', promises::query::ids_of(state, id)));
             if matches!(reader, Reader::Staff(_)) {
                 let read = with(Permission::Read);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Machine, MailKind, Payout, PayoutState, Vend};
+use dctrl_proto::v1::{Machine, MailKind, Payout, PayoutState, Vend, Webhook};
 
 use crate::core::scope::Scope;
 use crate::sites::rights;
@@ -45,6 +45,17 @@ pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, words: &str) {
             MailKind::Alarm,
             &format!("{}: {words}", machine.id),
         );
+    }
+}
+
+/// Those who can let a webhook go on.
+pub(crate) fn webhook_paused(scope: &mut Scope<'_>, hook: &Webhook) {
+    let words = format!(
+        "The webhook {} of {} is paused: {}. Its events wait.",
+        hook.id, hook.site_id, hook.trouble
+    );
+    for id in in_charge(scope, &hook.site_id, Permission::Manage) {
+        mail::post(scope, &id, "", MailKind::Webhook, &words);
     }
 }
 

@@ -1,5 +1,7 @@
 //! Reads of messages.
 
+use std::cell::Cell;
+
 use dctrl_proto::v1::{ListMessagesRequest, MessageList, Refusal, SiteMessage};
 
 use crate::core::audience::{self, Reader};
@@ -32,19 +34,27 @@ pub fn messages(
     }
     let after = (asked.before_ms > 0).then(|| messages::key(site_id, asked.before_ms));
     let time = |one: &SiteMessage| one.time_ms.to_string();
+    let looked_at = Cell::new(0);
     let page = page::filtered(
         state,
         &messages::of(site_id),
         after,
         page::few(asked.limit),
         tables::decode,
-        |_| true,
+        |one| {
+            looked_at.set(one.time_ms);
+            audience::shows(state, reader, || messages::fact(one.clone()))
+        },
         time,
     )
     .within_bytes(time);
     Ok(MessageList {
         height: tables::meta(state).height,
-        next_before_ms: page.next.parse().unwrap_or_default(),
+        next_before_ms: match page.next.as_str() {
+            "" => 0,
+            // It is no time where the page ends amid very many for others.
+            next => next.parse().unwrap_or(looked_at.get()),
+        },
         messages: page.rows,
     })
 }

@@ -25,6 +25,7 @@ fn post(all: &mut Federation, count: usize) -> Vec<String> {
     let post = MessagePost {
         site_id: "hall".into(),
         text: "Hello".into(),
+        ..MessagePost::default()
     };
     let actions: Vec<_> = (0..count).map(|_| all.action(BOB, &post)).collect();
     all.block(&actions)

@@ -32,7 +32,7 @@ const BROWSER_GRACE: u64 = 20;
 const REFRESHES_FREE: u64 = 20;
 /// What is signed without the second factor: a member's own business within the key's limits,
 /// and the daily work at a machine. Any other action asks for it, also one that is added later.
-const EVERYDAY: [&str; 25] = [
+const EVERYDAY: [&str; 26] = [
     "asset.lend",
     "asset.reserve",
     "claim.redeem",
@@ -45,6 +45,7 @@ const EVERYDAY: [&str; 25] = [
     "list.set",
     "message.edit",
     "message.post",
+    "presence.set",
     "promise.edit",
     "promise.make",
     "promise.step",

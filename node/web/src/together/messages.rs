@@ -1,10 +1,12 @@
 //! What the members of a site write to each other.
 
 use axum::response::Response;
-use dctrl_look::form;
+use dctrl_look::{form, message};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
-use dctrl_proto::v1::{ListMessagesRequest, MessageList, SiteMessage};
+use dctrl_proto::v1::{
+    ListMessagesRequest, ListPresentRequest, MessageList, PresentList, SiteMessage,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -38,6 +40,13 @@ pub(super) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
     } else {
         holder.ask(question, |to, it| to.list_messages(it)).await?
     };
+    let mut present = None;
+    if writes {
+        let question = ListPresentRequest {
+            site_id: site_id.to_owned(),
+        };
+        present = Some(holder.ask(question, |to, it| to.list_present(it)).await?);
+    }
     let live = writes.then(|| stream(&[format!("message.{site_id}")], list.height));
     let main = html! {
         h1 data-still data-follow=[live] { "Messages" }
@@ -50,7 +59,8 @@ pub(super) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
         }
         @if writes && is_newest {
             (form::signed("message.post", &json!({"site_id": site_id}), &html! {
-                (form::lines(&format!("To all at {}", facts.name_of(site_id)), "text", "", 3))
+                (form::lines(&format!("Your message at {}", facts.name_of(site_id)), "text", "", 3))
+                (form::choice("For", "group", &[("", "All members"), ("staff", "The staff"), ("operator", "The operators")]))
                 div class="acts" { button class="act" id="post" { "Send" } }
             }))
         }
@@ -58,8 +68,25 @@ pub(super) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
         @if list.next_before_ms > 0 {
             a class="act third" id="older" href={(HERE) "?site=" (site_id) "&before=" (list.next_before_ms)} { "Older ones" }
         }
+        @if let Some(present) = &present { (presence(present)) }
     };
     Ok(holder.page("Messages", &main))
+}
+
+fn presence(present: &PresentList) -> Markup {
+    let (now, change) = if present.hidden {
+        ("Nobody sees when an app of yours is connected.", "Show it")
+    } else {
+        ("Members see when an app of yours is connected.", "Hide it")
+    };
+    html! {
+        details id="presence" {
+            summary { "Who is connected" }
+            p { @if present.member_ids.is_empty() { "Nobody, at this node." } @else { (present.member_ids.join(", ")) } }
+            p class="quiet" { (now) }
+            (form::button("presence.set", &json!({"hidden": !present.hidden}), change))
+        }
+    }
 }
 
 fn row(holder: &Holder, it: &SiteMessage) -> Markup {
@@ -67,7 +94,7 @@ fn row(holder: &Holder, it: &SiteMessage) -> Markup {
     let is_own = it.author_id == holder.member.id;
     html! {
         li id={"message-" (it.number)} {
-            strong { (it.author_id) }
+            span class="what" { strong { (it.author_id) } (message::readers(it)) }
             small { (when::time(it.time_ms)) }
             div class="below" {
                 @if it.removed_by.is_empty() { p class="prose" { (it.text) } } @else { p class="quiet" { "Removed by " (it.removed_by) "." } }

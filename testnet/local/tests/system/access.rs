@@ -1,7 +1,7 @@
 //! Who may do and see what, asked of one running federation.
 
 mod cast;
-mod expected;
+pub(crate) mod expected;
 mod matrix;
 mod proxy;
 mod rsa;
@@ -9,7 +9,6 @@ mod stolen;
 mod streams;
 mod traps;
 mod vault;
-mod ways;
 
 use anyhow::{Context, Result};
 use dctrl_testnet::Options;
@@ -20,8 +19,10 @@ use cast::Cast;
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "starts processes; run by cargo xtask test"]
 async fn everybody_can_do_and_see_what_they_may_and_nothing_else() -> Result<()> {
-    let mut stage = Stage::start(Options::default()).await?;
-    let cast = Cast::gather(&stage).await?;
+    let mut stage = Stage::init(Options::default()).await?;
+    let listeners = stage.with_frames(0)?;
+    stage.start().await?;
+    let cast = Cast::gather(&stage, listeners).await?;
     matrix::actions(&cast).await.context("actions")?;
     matrix::queries(&cast).await.context("queries")?;
     traps::all(&stage, &cast).await.context("traps")?;

@@ -1,7 +1,12 @@
 //! A gRPC client in another language than ours, as anybody would have it: what
 //! protoc makes of the repository's `.proto` files.
 
-use std::{env, fs, path::Path, process::Stdio, time::Duration};
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    process::Stdio,
+    time::Duration,
+};
 
 use anyhow::{Context, Result, ensure};
 use dctrl_testnet::{Programs, Simulated, within};
@@ -23,17 +28,7 @@ const RUN_LIMIT: Duration = Duration::from_secs(60);
 /// Has the client use every call of every service. The first node of the
 /// federation must have been paid too much by the operator, and have paid out.
 pub(crate) async fn uses_every_call(stage: &Stage) -> Result<()> {
-    let made = stage.dir().join("in-python");
-    fs::create_dir(&made)?;
-    let mut protoc = python()?;
-    protoc.args(["-m", "grpc_tools.protoc", "--proto_path", PROTO]);
-    for kind in ["python", "grpc_python"] {
-        protoc.arg(format!("--{kind}_out={}", made.display()));
-    }
-    for file in fs::read_dir(Path::new(PROTO).join("dctrl/v1"))? {
-        protoc.arg(file?.path());
-    }
-    run(protoc).await.context("protoc refuses")?;
+    let made = compile(stage).await?;
 
     // The nodes' own chain is bitcoind's; this one is there to be asked.
     let chain = Simulated::start(&Programs::find()?, stage.dir(), stage.base_port()).await?;
@@ -46,15 +41,32 @@ pub(crate) async fn uses_every_call(stage: &Stage) -> Result<()> {
         .arg(stage.dir().join("keys/operator.key"))
         .env("PYTHONPATH", &made)
         .env("PYTHONDONTWRITEBYTECODE", "1");
-    run(client).await.context("the client in Python")
+    run(client).await.map(drop).context("the client in Python")
 }
 
-fn python() -> Result<Command> {
+/// Has protoc make modules of the `.proto` files, and says where they are.
+pub(crate) async fn compile(stage: &Stage) -> Result<PathBuf> {
+    let made = stage.dir().join("in-python");
+    fs::create_dir(&made)?;
+    let mut protoc = python()?;
+    protoc.args(["-m", "grpc_tools.protoc", "--proto_path", PROTO]);
+    for kind in ["python", "grpc_python"] {
+        protoc.arg(format!("--{kind}_out={}", made.display()));
+    }
+    for file in fs::read_dir(Path::new(PROTO).join("dctrl/v1"))? {
+        protoc.arg(file?.path());
+    }
+    run(protoc).await.context("protoc refuses")?;
+    Ok(made)
+}
+
+pub(crate) fn python() -> Result<Command> {
     let missing = || format!("{PYTHON} names no Python: run `cargo xtask setup grpc`");
     Ok(Command::new(env::var_os(PYTHON).with_context(missing)?))
 }
 
-async fn run(mut command: Command) -> Result<()> {
+/// What it prints.
+pub(crate) async fn run(mut command: Command) -> Result<String> {
     command.stdin(Stdio::null()).kill_on_drop(true);
     let said = within(RUN_LIMIT, "it to end", async {
         Ok(command.output().await?)
@@ -62,5 +74,5 @@ async fn run(mut command: Command) -> Result<()> {
     .await?;
     let words = [said.stdout, said.stderr].concat();
     ensure!(said.status.success(), "{}", String::from_utf8_lossy(&words));
-    Ok(())
+    Ok(String::from_utf8_lossy(&words).into_owned())
 }

@@ -28,7 +28,7 @@ async fn schemathesis_finds_no_fault_and_no_undocumented_answer() -> Result<()> 
             &format!("Authorization: Bearer {}", token.trim()),
         ])
         // A stream does not end, and what the ledger refuses may be right as JSON.
-        .args(["--exclude-path", "/events"])
+        .args(["--exclude-path", "/events", "--exclude-path", "/inbox"])
         .args(["--exclude-checks", "positive_data_acceptance"])
         .args([
             "--max-examples",

@@ -80,7 +80,7 @@ async fn final_height(context: &Context) -> Result<u64, Failure> {
 }
 
 /// One event on one line.
-fn line(verified: &Verified) -> String {
+pub(super) fn line(verified: &Verified) -> String {
     let body = &verified.body;
     printable(&format!(
         "{} {}/{} {} {} · {}",

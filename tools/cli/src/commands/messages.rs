@@ -24,12 +24,18 @@ pub enum MessagesCommand {
         #[arg(long, default_value = "20", value_parser = clap::value_parser!(u32).range(1..=100))]
         limit: u32,
     },
-    /// Write to all members of a site
+    /// Write to all members of a site, or to some
     Post {
         /// The site
         site: String,
         /// Up to 4000 bytes
         text: String,
+        /// Only to who has this role, such as staff, or is in this group of the club
+        #[arg(long)]
+        group: Option<String>,
+        /// Only to these members
+        #[arg(long, value_name = "MEMBER", value_delimiter = ',')]
+        to: Vec<String>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -71,13 +77,21 @@ pub async fn run(context: &mut Context, command: MessagesCommand) -> Result<(), 
             let answer = ask(context, &site, before.unwrap_or_default(), limit).await?;
             return context.out.answer(&answer, human);
         }
-        MessagesCommand::Post { site, text, submit } => {
+        MessagesCommand::Post {
+            site,
+            text,
+            group,
+            to,
+            submit,
+        } => {
             return submit_and_show(
                 context,
                 &submit,
                 &MessagePost {
                     site_id: site,
                     text,
+                    group: group.unwrap_or_default(),
+                    member_ids: to,
                 },
             )
             .await;
@@ -127,8 +141,9 @@ fn human(list: &MessageList) -> String {
             format!(", removed by {}", one.removed_by)
         };
         text += &printable(&format!(
-            "{}, {}, message {}{removed}",
+            "{}{}, {}, message {}{removed}",
             one.author_id,
+            dctrl_look::message::readers(one),
             time(one.time_ms),
             one.time_ms
         ));

@@ -66,6 +66,14 @@ fn human(status: &Status) -> String {
         }
         text += &table.to_string();
     }
+    for actor in status.actors.iter().filter(|one| one.lag_ms >= 1_000) {
+        text += &format!(
+            "{} is busy with block {} for {} ms\n",
+            printable(&actor.name),
+            actor.height,
+            actor.lag_ms
+        );
+    }
     for alert in &status.alerts {
         text += &format!("alert: {}\n", printable(alert));
     }

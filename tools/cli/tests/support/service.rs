@@ -10,6 +10,7 @@ fn unscripted<T>() -> Answer<T> {
 
 #[tonic::async_trait]
 impl dctrl_server::Dctrl for Script {
+    type InboxStream = ReceiverStream<Result<InboxItem, Status>>;
     type FollowStream = ReceiverStream<Result<BusFrame, Status>>;
 
     async fn submit(&self, request: Request<SubmitRequest>) -> Answer<SubmitReply> {
@@ -179,6 +180,15 @@ impl dctrl_server::Dctrl for Script {
         unscripted()
     }
     async fn list_messages(&self, _: Request<ListMessagesRequest>) -> Answer<MessageList> {
+        unscripted()
+    }
+    async fn inbox(&self, _: Request<InboxRequest>) -> Answer<Self::InboxStream> {
+        unscripted()
+    }
+    async fn list_present(&self, _: Request<ListPresentRequest>) -> Answer<PresentList> {
+        unscripted()
+    }
+    async fn list_webhooks(&self, _: Request<ListWebhooksRequest>) -> Answer<WebhookList> {
         unscripted()
     }
     async fn search(&self, _: Request<SearchRequest>) -> Answer<SearchReply> {

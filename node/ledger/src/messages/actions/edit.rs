@@ -29,7 +29,12 @@ impl Action for MessageEdit {
         let (state, own) = (view.state, caller.member_id()?);
         rights::require_permission(state, caller, &self.site_id, Permission::Tab)?;
         let found = tables::read(state, &messages::key(&self.site_id, self.time_ms))
-            .filter(|one: &SiteMessage| one.removed_by.is_empty());
+            .filter(|one: &SiteMessage| one.removed_by.is_empty())
+            // Of one that is for others, not even the author is told.
+            .filter(|one| {
+                messages::readers(one).has(state, own)
+                    || rights::has(state, own, &self.site_id, Permission::People)
+            });
         let mut message = found
             .ok_or_else(|| not_found("message", "There is no such message, or it is removed."))?;
         let moderates = self.remove

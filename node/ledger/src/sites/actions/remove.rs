@@ -11,7 +11,9 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::restocking::shipments;
 use crate::sites::{self, facts, keys, people, rights};
-use crate::{StateRead, assets, books, clubs, contracts, messages, price_lists, promises};
+use crate::{
+    StateRead, assets, books, clubs, contracts, messages, price_lists, promises, webhooks,
+};
 
 /// Things that a refusal names.
 const NAMED_MAX: usize = 10;
@@ -29,6 +31,7 @@ fn records(state: &dyn StateRead, id: &str) -> impl Iterator<Item = String> + us
         (promises::lists::exist_at(state, id), "lists"),
         (!price_lists::of(state, id).is_empty(), "price lists"),
         (messages::newest(state, id).is_some(), "messages"),
+        (!webhooks::at(state, id).is_empty(), "webhooks"),
     ];
     all.into_iter()
         .filter(|(has, _)| *has)

@@ -9,21 +9,18 @@ use dctrl_proto::{
     genesis::cluster_id,
     v1::{Genesis, SignedAction},
 };
-use dctrl_testnet::now_ms;
+use dctrl_testnet::{now_ms, socket::Listeners};
 use serde_json::Value;
 
-use super::{
-    expected::{KNOWN, Those},
-    ways::Ways,
-};
-use crate::stage::Stage;
+use super::expected::{KNOWN, Those};
+use crate::{stage::Stage, ways::Ways};
 use Who::*;
 
 /// The id of a token that everybody has revoked who can.
 pub(super) const REVOKED: &str = "gone";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Who {
+pub(crate) enum Who {
     Operator,
     /// The operator's, with limits and for the desk.
     DeskKey,
@@ -98,7 +95,7 @@ pub(super) struct Cast {
 }
 
 impl Cast {
-    pub(super) async fn gather(stage: &Stage) -> Result<Self> {
+    pub(super) async fn gather(stage: &Stage, listeners: Listeners) -> Result<Self> {
         let cli = stage.cli();
         cli.line("decisions propose-site alpha --operator operator")
             .await?;
@@ -122,7 +119,7 @@ impl Cast {
         cli.line("members suspend suspended").await?;
         let genesis: Genesis =
             serde_json::from_slice(&std::fs::read(stage.dir().join("genesis.json"))?)?;
-        let ways = Ways::open(stage, &genesis.nodes[0], &keys[&Node]).await?;
+        let ways = Ways::open(stage, listeners, &genesis.nodes[0], &keys[&Node]).await?;
         Ok(Self {
             cluster: cluster_id(&genesis),
             genesis,

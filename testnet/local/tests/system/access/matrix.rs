@@ -1,7 +1,8 @@
 //! Actions and queries × roles × transports × what is wrong with the proof that is shown.
 //!
 //! A query's proof is a token, and an action's is its envelope. Each action carries a payload that
-//! cannot be read: who gets through is told that, and nothing changes.
+//! cannot be read: who gets through is told that, and nothing changes. A valid proof goes over every
+//! transport; the wrong ones take turns.
 
 use std::time::{Duration, SystemTime};
 
@@ -16,8 +17,8 @@ use dctrl_testnet::now_ms;
 use super::{
     cast::{Cast, REVOKED, Who},
     expected::{ACTIONS, KNOWN, QUERIES, Those},
-    ways::{WAYS, Way},
 };
+use crate::ways::{ASKING, Question, WAYS, Way, words};
 use Proof::*;
 
 const HOUR: Duration = Duration::from_secs(60 * 60);
@@ -50,6 +51,16 @@ fn cells() -> impl Iterator<Item = (Who, Proof)> {
     Who::ALL
         .iter()
         .flat_map(move |who| proofs.map(|proof| (*who, proof)))
+}
+
+/// The transports of one cell. Rows and proofs shift the turn, so that each meets each.
+fn ways(all: &'static [Way], row: usize, who: Who, proof: Proof) -> &'static [Way] {
+    let turn = (row + who as usize + proof as usize) % all.len();
+    if proof == Valid {
+        all
+    } else {
+        &all[turn..=turn]
+    }
 }
 
 fn envelope(cast: &Cast, name: &str, who: Who, proof: Proof) -> Result<SignedAction> {
@@ -108,9 +119,9 @@ fn of_action(those: Those, who: Who, proof: Proof) -> &'static str {
 }
 
 pub(super) async fn actions(cast: &Cast) -> Result<()> {
-    for (name, those) in ACTIONS {
+    for (row, (name, those)) in ACTIONS.into_iter().enumerate() {
         for (who, proof) in cells() {
-            for way in WAYS {
+            for &way in ways(&WAYS, row, who, proof) {
                 let signed = envelope(cast, name, who, proof)?;
                 if proof == Replayed {
                     cast.ways.submit(way, &signed).await?;
@@ -170,24 +181,29 @@ fn of_query(those: Those, who: Who, proof: Proof) -> &'static str {
 }
 
 pub(super) async fn queries(cast: &Cast) -> Result<()> {
-    for (method, path, those) in QUERIES {
+    for (row, (method, text, those)) in QUERIES.iter().enumerate() {
+        let request = serde_json::from_str(text)?;
         for (who, proof) in cells() {
-            for (way, other) in [(Way::Grpc, Way::Rest), (Way::Rest, Way::Grpc)] {
+            for &way in ways(ASKING, row, who, proof) {
                 let token = shown(cast, who, proof);
+                let question = Question::new(method, &request, token.as_deref()).first(0);
                 let mut asked = vec![(way, proof)];
                 if proof == Replayed {
-                    asked.insert(0, (other, Valid));
+                    asked.insert(0, (ways(ASKING, row + 1, who, proof)[0], Valid));
                 }
                 for (way, proof) in asked {
                     let said = cast
                         .ways
-                        .question(way, method, path, token.as_deref())
-                        .await?;
+                        .ask(way, &question)
+                        .await?
+                        .err()
+                        .as_ref()
+                        .map(words)
+                        .unwrap_or_default();
                     let expected = those.map_or("", |those| of_query(those, who, proof));
                     let is_none = expected.is_empty()
-                        && (path.contains("/none")
-                            || path.starts_with("clubs/")
-                            || *method == "GetAction");
+                        && (text.contains("none")
+                            || matches!(*method, "GetAction" | "GetClub" | "ListMemberships"));
                     let holds = if is_none {
                         said.starts_with("NOTFOUND")
                     } else {

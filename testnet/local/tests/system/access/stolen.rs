@@ -11,9 +11,9 @@ use super::{
     cast::{Cast, Who::Machine},
     streams,
     traps::answered,
-    ways::{Door, socket},
 };
 use crate::stage::Stage;
+use crate::ways::door::{Door, socket};
 
 const REVOKED_WITHIN: Duration = Duration::from_secs(2);
 

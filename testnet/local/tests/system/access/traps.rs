@@ -12,11 +12,9 @@ use dctrl_testnet::web;
 use prost::Message;
 use serde_json::{Value, json};
 
-use super::{
-    cast::{Cast, Who},
-    ways::WAYS,
-};
+use super::cast::{Cast, Who};
 use crate::stage::Stage;
+use crate::ways::WAYS;
 
 pub(super) async fn all(stage: &Stage, cast: &Cast) -> Result<()> {
     no_money_comes_of_nothing(stage, cast).await?;

@@ -27,6 +27,7 @@ from dctrl.v1 import (
     door_pb2,
     envelope_pb2,
     fob_pb2,
+    inbox_pb2,
     inventory_pb2,
     ledger_pb2,
     message_pb2,
@@ -39,6 +40,7 @@ from dctrl.v1 import (
     search_pb2,
     site_pb2,
     tab_pb2,
+    webhook_pb2,
 )
 
 import ed25519
@@ -375,6 +377,15 @@ def play_with_the_chain(chain: Service) -> None:
     assert told[:4] == ["added", "removed_txid", "added", "block"], told
 
 
+def look_into_the_inbox(node):
+    items = list(node.Inbox(inbox_pb2.InboxRequest(until_caught_up=True)))
+    assert items[-1].caught_up and "tab" in {item.told.topic for item in items}
+    present = node.ListPresent(inbox_pb2.ListPresentRequest(site_id="none"))
+    assert not present.member_ids and not present.hidden
+    hooks = node.ListWebhooks(webhook_pb2.ListWebhooksRequest(site_id="none"))
+    assert hooks.height > 0 and not hooks.webhooks
+
+
 def main() -> None:
     """Asks all, and says what was left out."""
     node_address, chain_address, key = sys.argv[1:]
@@ -395,6 +406,7 @@ def main() -> None:
     ask_for_a_refund(node, cluster, vend, Path(key))
     found_a_club(node, cluster, Path(key))
     agree(node, cluster, Path(key))
+    look_into_the_inbox(node)
     play_with_the_chain(chain)
     unused = [
         f"{one.name}.{call}" for one in found.values() for call in sorted(one.unused)

@@ -1,0 +1,106 @@
+//! The secret of a webhook, which only its senders can unwrap: `webhook.proto`.
+
+use base64::{Engine, engine::general_purpose::STANDARD};
+use dctrl_proto::v1::{DataKeeper, Node, Webhook, WrappedKey};
+use ring::{digest, hmac};
+use zeroize::Zeroizing;
+
+use crate::{
+    Identity, random,
+    sealed::{self, Key},
+};
+
+/// What signs a webhook's messages.
+pub struct Secret(Zeroizing<Vec<u8>>);
+
+impl Secret {
+    /// It is bound to the webhook's name: wraps that somebody copies into their own sign nothing
+    /// that the first one's receiver takes.
+    fn of(key: &Key, site_id: &str, id: &str) -> Self {
+        let mut hash = digest::Context::new(&digest::SHA256);
+        hash.update(format!("dctrl/webhook/1\0{site_id}/{id}").as_bytes());
+        hash.update(&**key);
+        Self(Zeroizing::new(hash.finish().as_ref().to_vec()))
+    }
+
+    /// A new one, and the `senders` of its `webhook.set`.
+    #[must_use]
+    pub fn fresh(site_id: &str, id: &str, nodes: &[Node]) -> (Self, Vec<WrappedKey>) {
+        let key = Key::new(random());
+        let wrap = |node: &Node| {
+            sealed::wrap(
+                &key,
+                &DataKeeper {
+                    node: node.name.clone(),
+                    key: node.curve_key.clone(),
+                    ..DataKeeper::default()
+                },
+            )
+        };
+        (
+            Self::of(&key, site_id, id),
+            nodes.iter().filter_map(wrap).collect(),
+        )
+    }
+
+    /// Nothing for a node that is none of its senders.
+    #[must_use]
+    pub fn unwrapped(hook: &Webhook, node: &Identity) -> Option<Self> {
+        let own = hook
+            .senders
+            .iter()
+            .find(|wrap| wrap.key == node.curve_public())?;
+        let key = sealed::unwrap(own, &Key::new(node.curve_secret()))?;
+        Some(Self::of(&key, &hook.site_id, &hook.id))
+    }
+
+    /// As the libraries of Standard Webhooks take it.
+    #[must_use]
+    pub fn text(&self) -> String {
+        format!("whsec_{}", STANDARD.encode(&*self.0))
+    }
+
+    /// The header `webhook-signature`.
+    #[must_use]
+    pub fn sign(&self, id: &str, time_s: u64, body: &str) -> String {
+        let key = hmac::Key::new(hmac::HMAC_SHA256, &self.0);
+        format!(
+            "v1,{}",
+            STANDARD.encode(hmac::sign(&key, format!("{id}.{time_s}.{body}").as_bytes()))
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_sender_has_the_secret_and_only_under_the_webhooks_own_name() {
+        let (sender, other) = (Identity::generate().unwrap(), Identity::generate().unwrap());
+        let node = Node {
+            curve_key: sender.curve_public().to_vec(),
+            ..Node::default()
+        };
+        let (secret, senders) = Secret::fresh("hall", "books", &[node]);
+        let hook = Webhook {
+            site_id: "hall".into(),
+            id: "books".into(),
+            senders,
+            ..Webhook::default()
+        };
+        assert_eq!(
+            Secret::unwrapped(&hook, &sender).unwrap().text(),
+            secret.text()
+        );
+        assert!(Secret::unwrapped(&hook, &other).is_none());
+        let copied = Webhook {
+            site_id: "cellar".into(),
+            ..hook
+        };
+        assert_ne!(
+            Secret::unwrapped(&copied, &sender).unwrap().text(),
+            secret.text()
+        );
+    }
+}

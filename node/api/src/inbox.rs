@@ -1,0 +1,204 @@
+//! An inbox, read from the store. There is no queue beside the log: waiting and live events are one
+//! loop, so nothing can fall between them.
+
+use dctrl_ledger::{
+    audience::{self, Reader},
+    inbox::Owner,
+};
+use dctrl_proto::{
+    position::Cursor,
+    topic::fits_any,
+    v1::{BusBody, BusFrame, InboxItem, InboxRequest, Refusal, RefusalCode},
+};
+use dctrl_store::Snapshot;
+use prost::Message;
+use tokio::sync::{mpsc, watch};
+use tonic::Status;
+
+use crate::{
+    Gateway, ReadError, asker::Asker, follow::worthless, limits, presence::Attendance, read::read,
+    refusal,
+};
+
+/// What one read of the store has found.
+#[derive(Debug, Default)]
+pub struct Portion {
+    /// Ascending, each with its proof.
+    pub events: Vec<(BusBody, BusFrame)>,
+    /// Where the next read goes on.
+    pub reached: Cursor,
+    /// There is more in the store.
+    pub more: bool,
+    /// What lay before `reached` is forgotten at this node; there are no events then.
+    pub is_lost: bool,
+}
+
+/// What concerns `owner` behind a cursor, of these topics.
+///
+/// # Errors
+/// The disk.
+pub fn portion(
+    snapshot: &Snapshot<'_>,
+    owner: &Owner,
+    topics: &[String],
+    after: Cursor,
+) -> Result<Portion, ReadError> {
+    let forgotten = snapshot.first_block()?.saturating_sub(1);
+    if forgotten > 0 && after < Cursor::end_of(forgotten) {
+        return Ok(Portion {
+            reached: Cursor::end_of(forgotten),
+            more: true,
+            is_lost: true,
+            ..Portion::default()
+        });
+    }
+    let read = snapshot.frames(
+        (after.height, after.sub_index),
+        &owner.topics(),
+        limits::FOLLOW_READ_MAX,
+    )?;
+    let mut portion = Portion {
+        reached: after.max(Cursor::end_of(read.covered_height)),
+        more: read.more,
+        ..Portion::default()
+    };
+    for frame in read.frames {
+        let told = BusBody::decode(frame.body.as_slice())?;
+        portion.reached = portion.reached.max(Cursor::of(&told));
+        let concerns = |event| owner.is_concerned(snapshot, &told.topic, event);
+        if fits_any(topics, &told.topic) && told.event.as_ref().is_some_and(concerns) {
+            portion.events.push((told, frame));
+        }
+    }
+    Ok(portion)
+}
+
+/// What a reader has asked for, and is entitled to.
+#[derive(Clone)]
+pub(crate) struct Wish {
+    pub(crate) asker: Asker,
+    pub(crate) asked: InboxRequest,
+    /// What the asker was at the beginning.
+    pub(crate) reader: Reader,
+    pub(crate) principal: String,
+}
+
+impl Wish {
+    pub(crate) fn owner(&self, snapshot: &Snapshot<'_>) -> Result<Owner, Refusal> {
+        dctrl_ledger::inbox::owner(snapshot, &self.reader, &self.principal, &self.asked)
+    }
+
+    /// Rights are looked at anew each time.
+    fn portion(&self, snapshot: &Snapshot<'_>, after: Cursor) -> Result<Portion, ReadError> {
+        let reader = self.asker.reader(snapshot)?;
+        if reader != self.reader {
+            audience::require_known(&reader)?;
+            let message = "Your rights have changed: follow again.";
+            return Err(Refusal::rule(RefusalCode::Unavailable, "reader.changed", message).into());
+        }
+        let mut portion = portion(snapshot, &self.owner(snapshot)?, &self.asked.topics, after)?;
+        portion.events.retain(|(told, _)| {
+            let sees = |event| audience::sees(snapshot, &reader, &told.topic, event);
+            self.asker.reads(&told.topic) && told.event.as_ref().is_some_and(sees)
+        });
+        Ok(portion)
+    }
+}
+
+/// One reader's stream.
+pub(crate) struct Delivery {
+    pub(crate) gateway: Gateway,
+    pub(crate) wish: Wish,
+    pub(crate) after: Cursor,
+    pub(crate) items: mpsc::Sender<Result<InboxItem, Status>>,
+    pub(crate) _attendance: Attendance,
+}
+
+impl Delivery {
+    /// Ends when the client goes away, its token ends, the node stops or the store fails. Only
+    /// behind `until_caught_up` it ends without a reason.
+    pub(crate) async fn run(self, mut stopped: watch::Receiver<bool>) {
+        let ended = tokio::select! {
+            ended = self.send_all() => ended,
+            () = self.items.closed() => Ok(()),
+            () = worthless(self.wish.asker.until()) => Err(refusal::token_ended()),
+            _ = stopped.wait_for(|stopped| *stopped) => Err(refusal::status(&refusal::stopping())),
+        };
+        if let Err(status) = ended {
+            let _ = self.items.send_timeout(Err(status), limits::SILENCE).await;
+        }
+    }
+
+    async fn send_all(&self) -> Result<(), Status> {
+        let mut progress = self.gateway.progress.clone();
+        // How far the store was read, and what the reader knows of that.
+        let (mut reached, mut told, mut is_live) = (self.after, self.after, false);
+        loop {
+            let portion = self.read(reached).await?;
+            reached = portion.reached;
+            for (body, frame) in portion.events {
+                told = Cursor::of(&body);
+                let frame = self.wish.asked.prove.then_some(frame);
+                self.send(
+                    told,
+                    InboxItem {
+                        told: Some(body),
+                        frame,
+                        ..InboxItem::default()
+                    },
+                )
+                .await?;
+            }
+            let caught_up = !portion.more && !is_live;
+            // The place of an event that is hidden is not told.
+            let is_due = reached.sub_index == u32::MAX
+                && reached.height - told.height >= limits::CURSOR_EVERY;
+            if caught_up || portion.is_lost || is_due {
+                told = reached;
+                let lost_until_height = if portion.is_lost { reached.height } else { 0 };
+                self.send(
+                    told,
+                    InboxItem {
+                        caught_up,
+                        lost_until_height,
+                        ..InboxItem::default()
+                    },
+                )
+                .await?;
+            }
+            if portion.more {
+                continue;
+            }
+            if self.wish.asked.until_caught_up {
+                return Ok(());
+            }
+            is_live = true;
+            let is_new = progress.wait_for(|now| {
+                now.final_height > reached.height
+                    || (now.final_height == reached.height && reached.sub_index != u32::MAX)
+            });
+            is_new
+                .await
+                .map(drop)
+                .map_err(|_| refusal::status(&refusal::stopping()))?;
+        }
+    }
+
+    async fn read(&self, after: Cursor) -> Result<Portion, Status> {
+        // Never closed.
+        let _turn = self.gateway.presence.reads.acquire().await;
+        let wish = self.wish.clone();
+        read(&self.gateway, move |snapshot| wish.portion(snapshot, after)).await
+    }
+
+    async fn send(&self, cursor: Cursor, item: InboxItem) -> Result<(), Status> {
+        let item = InboxItem {
+            cursor: cursor.to_string(),
+            ..item
+        };
+        self.items
+            .send(Ok(item))
+            .await
+            .map_err(|_| Status::cancelled("the reader is gone"))
+    }
+}

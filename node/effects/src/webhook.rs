@@ -1,0 +1,209 @@
+//! One try to hand an event to a webhook's receiver, after Standard Webhooks.
+//!
+//! The URL comes from an operator of some site, and the network is that of this node's operator.
+//! So a node goes only to public addresses and only by TLS, unless its own settings say otherwise.
+
+mod public;
+
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+use dctrl_proto::v1::{BusBody, BusFrame, Webhook};
+use serde::Deserialize;
+use serde_json::json;
+use ureq::{Agent, Error, http::Uri, unversioned::transport::DefaultConnector};
+
+use public::OnlyPublic;
+
+/// For the whole of one try.
+pub const PATIENCE: Duration = Duration::from_secs(15);
+
+/// The keys of `[webhooks]`.
+#[derive(Clone, Debug, Deserialize)]
+pub struct Courier {
+    /// Whether this node sends any.
+    pub send: bool,
+    /// `HOST:PORT` of receivers that may be in the own network, and without TLS.
+    #[serde(default)]
+    pub private: Vec<String>,
+}
+
+/// What is posted.
+#[derive(Clone, Debug)]
+pub struct Message {
+    /// The same at each try, by whichever node.
+    pub id: String,
+    /// JSON.
+    pub body: String,
+}
+
+/// What a receiver has answered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Reply {
+    /// Of HTTP.
+    pub code: u16,
+    /// 0 where it names no seconds.
+    pub retry_after_s: u32,
+}
+
+impl Message {
+    /// Of one event.
+    #[must_use]
+    pub fn new(hook: &Webhook, told: &BusBody, frame: &BusFrame) -> Self {
+        let (data, cluster) = (json!(told), hex::encode(&told.cluster));
+        let kind = data["event"]
+            .as_object()
+            .and_then(|event| event.keys().next());
+        let time =
+            humantime::format_rfc3339_millis(UNIX_EPOCH + Duration::from_millis(told.time_ms));
+        Self {
+            id: format!(
+                "msg_{cluster:.16}_{}_{}_{}_{}",
+                hook.site_id, hook.id, told.height, told.sub_index
+            ),
+            body:
+                json!({"type": kind, "timestamp": time.to_string(), "data": data, "frame": frame})
+                    .to_string(),
+        }
+    }
+}
+
+impl Courier {
+    /// Posts it once, and follows no redirect. `sign` is given the time of this try.
+    ///
+    /// # Errors
+    /// Why there is no answer, for the site's operators.
+    pub fn post(
+        &self,
+        url: &str,
+        message: &Message,
+        sign: impl FnOnce(u64) -> String,
+    ) -> Result<Reply, &'static str> {
+        let time_s = SystemTime::now()
+            .duration_since(UNIX_EPOCH)
+            .unwrap_or_default()
+            .as_secs();
+        let answer = self
+            .agent(url)?
+            .post(url)
+            .header("content-type", "application/json")
+            .header("webhook-id", &message.id)
+            .header("webhook-timestamp", time_s)
+            .header("webhook-signature", sign(time_s))
+            .send(&message.body)
+            .map_err(|error| trouble(&error))?;
+        let wait = answer
+            .headers()
+            .get("retry-after")
+            .and_then(|value| value.to_str().ok()?.trim().parse().ok());
+        Ok(Reply {
+            code: answer.status().as_u16(),
+            retry_after_s: wait.unwrap_or_default(),
+        })
+    }
+
+    fn agent(&self, url: &str) -> Result<Agent, &'static str> {
+        let url: Uri = url.parse().map_err(|_| "the URL cannot be read")?;
+        let is_tls = url.scheme_str() == Some("https");
+        let port = url.port_u16().unwrap_or(if is_tls { 443 } else { 80 });
+        let place = format!("{}:{port}", url.host().unwrap_or_default());
+        let config = Agent::config_builder()
+            .timeout_global(Some(PATIENCE))
+            .http_status_as_error(false)
+            .max_redirects(0)
+            .proxy(None)
+            .user_agent("dctrl")
+            .build();
+        if self
+            .private
+            .iter()
+            .any(|one| one.trim().eq_ignore_ascii_case(&place))
+        {
+            Ok(config.new_agent())
+        } else if is_tls {
+            Ok(Agent::with_parts(
+                config,
+                DefaultConnector::new(),
+                OnlyPublic,
+            ))
+        } else {
+            Err("the URL has no TLS, and `webhooks.private` does not name its host and port")
+        }
+    }
+}
+
+/// Never the receiver's own words: they would stand in the ledger.
+fn trouble(error: &Error) -> &'static str {
+    match error {
+        Error::HostNotFound => {
+            "the host has no public address, and `webhooks.private` does not name it"
+        }
+        Error::Timeout(_) => "the receiver has not answered in 15 seconds",
+        Error::Io(error) if error.kind() == std::io::ErrorKind::InvalidData => {
+            "the receiver's certificate or TLS is not good"
+        }
+        Error::Protocol(_) | Error::LargeResponseHeader(..) => "the receiver speaks no HTTP",
+        _ => "the receiver cannot be reached",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{
+        io::{Read, Write},
+        net::TcpListener,
+        thread,
+    };
+
+    use super::*;
+
+    fn post(private: &[String], url: &str) -> Result<Reply, &'static str> {
+        let message = Message {
+            id: "msg_1".into(),
+            body: "{}".into(),
+        };
+        Courier {
+            send: true,
+            private: private.to_vec(),
+        }
+        .post(url, &message, |_| "v1,x".into())
+    }
+
+    #[test]
+    fn the_own_network_is_reached_only_where_it_is_named_and_no_redirect_is_followed() {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let place = listener.local_addr().unwrap();
+        for url in [
+            format!("http://{place}/"),
+            format!("https://{place}/"),
+            format!("https://localhost:{}/", place.port()),
+        ] {
+            assert!(
+                post(&["127.0.0.1".into()], &url)
+                    .unwrap_err()
+                    .contains("webhooks.private"),
+                "{url}"
+            );
+        }
+        let receiver = thread::spawn(move || {
+            let (mut stream, mut heard) = (listener.accept().unwrap().0, Vec::new());
+            while !heard.ends_with(b"{}") {
+                let mut byte = [0];
+                stream.read_exact(&mut byte).unwrap();
+                heard.extend(byte);
+            }
+            write!(stream, "HTTP/1.1 307 x\r\nlocation: http://{place}/on\r\nretry-after: 7\r\ncontent-length: 0\r\n\r\n").unwrap();
+            String::from_utf8(heard).unwrap()
+        });
+        assert_eq!(
+            post(&[place.to_string()], &format!("http://{place}/first")),
+            Ok(Reply {
+                code: 307,
+                retry_after_s: 7
+            })
+        );
+        assert!(
+            receiver.join().unwrap().starts_with("POST /first"),
+            "nobody came before"
+        );
+    }
+}

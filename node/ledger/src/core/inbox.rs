@@ -1,0 +1,148 @@
+//! What concerns a member, a site or a machine. It follows from who may see a record, and from the
+//! present state: who has left a site finds nothing more of it, also of earlier days.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{InboxRequest, Refusal};
+
+use crate::core::audience::{Audience, Reader, audience_of, audiences, require_known};
+use crate::core::refuse::{denied, ensure, invalid, not_found};
+use crate::sites::{self, rights};
+use crate::{StateRead, machines};
+
+/// Whose inbox it is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Owner {
+    /// What is theirs, and what is written to them; nothing that they see by an office.
+    Member(String),
+    /// What its staff sees, with the sites below it.
+    Site(String),
+    /// What is told under its name.
+    Machine(String),
+}
+
+/// The inbox that is asked for. `principal` is the reader's, such as `member/alice`.
+///
+/// # Errors
+/// DENIED for another's, whether there is such a one or not.
+pub fn owner(
+    state: &dyn StateRead,
+    reader: &Reader,
+    principal: &str,
+    asked: &InboxRequest,
+) -> Result<Owner, Refusal> {
+    require_known(reader)?;
+    let reads = |site_id: &str| match reader {
+        Reader::Staff(id) => rights::has(state, id, site_id, Permission::Read),
+        _ => *reader == Reader::Officer,
+    };
+    let refuse = |message: &'static str| move || denied("reader.role", message);
+    match (&*asked.member_id, &*asked.site_id, &*asked.machine_id) {
+        ("", "", "") => match principal.split_once('/') {
+            Some(("member", id)) => Ok(Owner::Member(id.to_owned())),
+            Some(("machine", id)) => Ok(Owner::Machine(id.to_owned())),
+            _ => Err(refuse("A node has no inbox: name a site or a machine.")()),
+        },
+        (id, "", "") => {
+            ensure(
+                principal.strip_prefix("member/") == Some(id),
+                refuse("A member's inbox is theirs alone."),
+            )?;
+            Ok(Owner::Member(id.to_owned()))
+        }
+        ("", id, "") => {
+            ensure(
+                reads(id),
+                refuse("A site's inbox takes the permission `read` there."),
+            )?;
+            sites::find(state, id).ok_or_else(|| not_found("site", "There is no such site."))?;
+            Ok(Owner::Site(id.to_owned()))
+        }
+        ("", "", id) => {
+            let machine = machines::find(state, id);
+            let may = matches!(reader, Reader::Machine(own) if own == id)
+                || reads(machine.as_ref().map_or("", |one| &one.site));
+            ensure(
+                may,
+                refuse("A machine's inbox takes the permission `read` at its site."),
+            )?;
+            Ok(Owner::Machine(machine?.id))
+        }
+        _ => Err(invalid(
+            "inbox.owner",
+            "",
+            "Name one: a member, a site or a machine.",
+        )),
+    }
+}
+
+impl Owner {
+    /// Subscriptions that cover all that can concern them.
+    #[must_use]
+    pub fn topics(&self) -> Vec<String> {
+        let mut all = Vec::new();
+        for (topic, audience) in audiences() {
+            match (self, audience) {
+                (_, Audience::Everybody | Audience::Officers)
+                | (Self::Member(_), Audience::Machine | Audience::Visitors(_))
+                | (Self::Machine(_), Audience::Member(_)) => {}
+                (Self::Machine(id), _) if topic.ends_with('.') => {
+                    all.extend([format!("{topic}{id}"), format!("{topic}{id}.")]);
+                }
+                (Self::Machine(_), _) => {}
+                _ => all.push(topic.to_owned()),
+            }
+        }
+        all
+    }
+
+    /// Whether what is told under a topic belongs into this inbox.
+    #[must_use]
+    pub fn is_concerned(&self, state: &dyn StateRead, topic: &str, event: &Event) -> bool {
+        // Signs of life, and lists that the next one replaces.
+        if matches!(event, Event::Beacon(_) | Event::DoorList(_)) {
+            return false;
+        }
+        let audience = audience_of(topic);
+        let machine_id = topic.split('.').nth(1).filter(|_| {
+            matches!(
+                audience,
+                Audience::Machine | Audience::Sale(_) | Audience::Visitors(_)
+            )
+        });
+        match (self, audience) {
+            (Self::Member(id), Audience::Member(whose) | Audience::Sale(whose)) => {
+                !is_written_by(event, id) && whose(state, event).includes(state, id)
+            }
+            (Self::Member(_), _) => false,
+            (Self::Machine(id), _) => machine_id == Some(id),
+            (Self::Site(id), _) => {
+                let places = match (event, audience, machine_id) {
+                    (Event::Site(it), ..) => it.site.iter().map(|site| site.id.clone()).collect(),
+                    (Event::Club(it), ..) => vec![it.site_id.clone()],
+                    (_, _, Some(id)) => machines::find(state, id)
+                        .into_iter()
+                        .map(|one| one.site)
+                        .collect(),
+                    (_, Audience::Member(whose), _) => {
+                        let circle = whose(state, event).circle(state, true);
+                        [circle.staff_of, circle.people_of].concat()
+                    }
+                    _ => Vec::new(),
+                };
+                places
+                    .iter()
+                    .any(|place| sites::lineage(state, place).any(|site| site.id == *id))
+            }
+        }
+    }
+}
+
+/// Nobody is told what they have said themselves.
+fn is_written_by(event: &Event, member_id: &str) -> bool {
+    match event {
+        Event::Message(it) if it.removed_by.is_empty() => it.author_id == member_id,
+        Event::Message(it) => it.removed_by == member_id,
+        _ => false,
+    }
+}

@@ -1,0 +1,33 @@
+//! Some of a site's members by one name: a role there, or a group of its club.
+
+use dctrl_proto::site::{Permission, ROLES};
+
+use crate::sites::rights;
+use crate::{StateRead, clubs};
+
+pub(crate) fn is_role(group: &str) -> bool {
+    ROLES.iter().any(|(role, _)| *role == group)
+}
+
+/// Those that a member is in. A club's group that is named like a role is none.
+pub(crate) fn of(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<String> {
+    if !rights::has_while_active(state, member_id, site_id, Permission::Tab) {
+        return Vec::new();
+    }
+    let mut all = rights::roles(state, member_id, site_id);
+    if let Ok(own) = clubs::membership(state, member_id)
+        && own.site_id == site_id
+        && own.standing().runs()
+    {
+        all.extend(own.groups().iter().filter(|group| !is_role(group)).cloned());
+    }
+    all
+}
+
+/// Whether anybody is in it.
+pub(crate) fn has_members(state: &dyn StateRead, site_id: &str, group: &str) -> bool {
+    let people = rights::holders(state, site_id, Permission::Tab);
+    people
+        .iter()
+        .any(|id| of(state, id, site_id).iter().any(|one| one == group))
+}

@@ -1,0 +1,220 @@
+//! One look at a webhook, and all that is then to be sent.
+//!
+//! HTTP cannot take an event and tell the ledger in one step. So each is reported before the next
+//! goes out: a sender that dies leaves one in doubt, which its successor sends under the same id.
+
+use std::{
+    sync::Arc,
+    time::{Duration, Instant},
+};
+
+use dctrl_access::webhook::Secret;
+use dctrl_api::inbox;
+use dctrl_effects::webhook::{Message, PATIENCE};
+use dctrl_ledger::{inbox::Owner, query};
+use dctrl_proto::{
+    position::Cursor,
+    v1::{BusBody, BusFrame, Refusal, RefusalCode, Webhook, WebhookReport, WebhookTake},
+    webhook::LEASE_MS,
+};
+use tokio::time::sleep;
+
+use super::Sender;
+use crate::{
+    admission::wall_clock_ms,
+    clerk::{outside, unavailable},
+};
+
+/// After what has not worked.
+const REST: Duration = Duration::from_secs(1);
+/// Of a lease, what is kept for the report.
+const MARGIN: Duration = Duration::from_secs(5);
+/// After so many blocks without an event the ledger's cursor is moved on, before nodes forget them.
+const QUIET_BLOCKS: u64 = 1_000;
+
+pub(super) struct Turn {
+    pub(super) sender: Arc<Sender>,
+    pub(super) hook: Webhook,
+    /// Up to here there is nothing to send.
+    pub(super) after: Cursor,
+}
+
+enum Next {
+    Event(Box<(BusBody, BusFrame)>),
+    /// This node has forgotten the blocks.
+    Lost,
+    Nothing,
+}
+
+impl Turn {
+    /// Leaves a due event to the others for `wait_ms`. Says up to where there is nothing to send.
+    pub(super) async fn run(mut self, wait_ms: u64) -> Cursor {
+        if let Err(refusal) = self.send_all(wait_ms).await {
+            tracing::debug!(%refusal, id = self.hook.id, "a webhook waits");
+            sleep(REST).await;
+        }
+        self.after
+    }
+
+    async fn send_all(&mut self, wait_ms: u64) -> Result<(), Refusal> {
+        let mut next = self.next(self.after, true).await?;
+        let is_due = match &next {
+            Next::Event(event) => event.0.time_ms + wait_ms <= wall_clock_ms(),
+            Next::Lost => true,
+            Next::Nothing => {
+                self.after.height - self.hook.after_height >= QUIET_BLOCKS + wait_ms / 100
+            }
+        };
+        if !is_due {
+            return Ok(());
+        }
+        let (
+            mut held,
+            Webhook {
+                site_id, id, turn, ..
+            },
+        ) = (Instant::now(), self.hook.clone());
+        self.sender
+            .clerk
+            .act(&WebhookTake { site_id, id, turn })
+            .await?;
+        let before = self.hook.clone();
+        loop {
+            self.hook = self.own(turn + 1).await?;
+            // An operator may have changed it, and nobody begins what a successor could overtake.
+            let may_send = !self.hook.paused
+                && (self.hook.topics == before.topics && self.hook.cursor() <= self.after)
+                && held.elapsed() + PATIENCE + MARGIN < Duration::from_millis(LEASE_MS);
+            let mut report = if may_send {
+                self.send(next).await?
+            } else {
+                self.report(self.hook.cursor())
+            };
+            next = Next::Nothing;
+            if report.is_delivered() && !*self.sender.stopped.borrow() {
+                let sent = Cursor {
+                    height: report.height,
+                    sub_index: report.sub_index,
+                };
+                next = self.next(sent, false).await.unwrap_or(Next::Nothing);
+                report.more = matches!(next, Next::Event(_));
+            }
+            held = Instant::now();
+            self.tell(&report).await?;
+            if !report.more {
+                return Ok(());
+            }
+            self.after = Cursor {
+                height: report.height,
+                sub_index: report.sub_index,
+            };
+        }
+    }
+
+    /// The webhook as it is, while it is this node's.
+    async fn own(&self, turn: u64) -> Result<Webhook, Refusal> {
+        let (site_id, id) = (self.hook.site_id.clone(), self.hook.id.clone());
+        let read = self.sender.clerk.read(move |state, node| {
+            query::webhook(state, &site_id, &id)
+                .filter(|now| now.taken && now.turn == turn && now.sender == node)
+        });
+        read.await
+            .ok_or_else(|| unavailable("It is not this node's turn."))
+    }
+
+    /// The first event behind a cursor; `remember` how far there is none.
+    async fn next(&mut self, mut after: Cursor, remember: bool) -> Result<Next, Refusal> {
+        loop {
+            let (store, hook) = (
+                self.sender.clerk.service.gateway().store.clone(),
+                self.hook.clone(),
+            );
+            let read = move || {
+                inbox::portion(
+                    &store.snapshot(),
+                    &Owner::Site(hook.site_id),
+                    &hook.topics,
+                    after,
+                )
+            };
+            let portion = tokio::task::spawn_blocking(read)
+                .await
+                .map_err(unavailable)?
+                .map_err(unavailable)?;
+            if portion.is_lost {
+                return Ok(Next::Lost);
+            }
+            if let Some(event) = portion.events.into_iter().next() {
+                return Ok(Next::Event(Box::new(event)));
+            }
+            after = portion.reached;
+            if remember {
+                self.after = after;
+            }
+            if !portion.more {
+                return Ok(Next::Nothing);
+            }
+        }
+    }
+
+    fn report(&self, at: Cursor) -> WebhookReport {
+        WebhookReport {
+            site_id: self.hook.site_id.clone(),
+            id: self.hook.id.clone(),
+            turn: self.hook.turn,
+            height: at.height,
+            sub_index: at.sub_index,
+            ..WebhookReport::default()
+        }
+    }
+
+    async fn send(&self, next: Next) -> Result<WebhookReport, Refusal> {
+        let failed = |why: &str| WebhookReport {
+            trouble: format!("{:.64}: {why}", self.hook.sender),
+            ..self.report(self.hook.cursor())
+        };
+        let (told, frame) = match next {
+            Next::Event(event) => *event,
+            Next::Lost => return Ok(failed("the blocks behind the cursor are forgotten")),
+            Next::Nothing => return Ok(self.report(self.after)),
+        };
+        let Some(secret) = Secret::unwrapped(&self.hook, &self.sender.clerk.identity) else {
+            return Ok(failed("the secret cannot be unwrapped"));
+        };
+        let (courier, url, message) = (
+            self.sender.courier.clone(),
+            self.hook.url.clone(),
+            Message::new(&self.hook, &told, &frame),
+        );
+        let posted = outside(move || {
+            courier.post(&url, &message, |time_s| {
+                secret.sign(&message.id, time_s, &message.body)
+            })
+        });
+        Ok(match posted.await? {
+            Ok(reply) => WebhookReport {
+                code: reply.code.into(),
+                retry_after_s: reply.retry_after_s,
+                ..self.report(Cursor::of(&told))
+            },
+            Err(why) => failed(why),
+        })
+    }
+
+    /// Until the ledger has an answer to it.
+    async fn tell(&self, report: &WebhookReport) -> Result<(), Refusal> {
+        loop {
+            match self.sender.clerk.act(report).await {
+                Err(refusal)
+                    if matches!(
+                        refusal.code(),
+                        RefusalCode::Unavailable | RefusalCode::Exhausted
+                    ) =>
+                {
+                    sleep(REST).await
+                }
+                told => return told,
+            }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! A place in the ordered log, and how a cursor writes it.
+
+use std::{fmt, str::FromStr};
+
+use crate::v1::BusBody;
+
+/// Behind one event. As text it is `HEIGHT.NUMBER`, or `HEIGHT` behind a whole block.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Cursor {
+    /// Of the block.
+    pub height: u64,
+    /// In the block.
+    pub sub_index: u32,
+}
+
+impl Cursor {
+    /// Behind all events of a block.
+    #[must_use]
+    pub fn end_of(height: u64) -> Self {
+        Self {
+            height,
+            sub_index: u32::MAX,
+        }
+    }
+
+    /// Behind this event.
+    #[must_use]
+    pub fn of(told: &BusBody) -> Self {
+        Self {
+            height: told.height,
+            sub_index: told.sub_index,
+        }
+    }
+}
+
+impl fmt::Display for Cursor {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.sub_index {
+            u32::MAX => write!(f, "{}", self.height),
+            number => write!(f, "{}.{number}", self.height),
+        }
+    }
+}
+
+impl FromStr for Cursor {
+    type Err = std::num::ParseIntError;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        Ok(match text.split_once('.') {
+            None => Self::end_of(text.parse()?),
+            Some((height, number)) => Self {
+                height: height.parse()?,
+                sub_index: number.parse()?,
+            },
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_cursor_reads_as_it_is_written_and_a_block_ends_behind_its_events() {
+        let [first, tenth, end, next] = ["7.1", "7.10", "7", "8.0"].map(|text| {
+            let cursor: Cursor = text.parse().unwrap();
+            assert_eq!(cursor.to_string(), text);
+            cursor
+        });
+        assert!(first < tenth && tenth < end && end < next);
+        assert!(
+            ["", "7.", ".1", "7.1.2", "-1"]
+                .iter()
+                .all(|text| text.parse::<Cursor>().is_err())
+        );
+    }
+}

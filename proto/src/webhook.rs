@@ -1,0 +1,98 @@
+//! Where a webhook may lead, and how far it has come.
+
+use crate::position::Cursor;
+use crate::v1::{Refusal, RefusalCode, Webhook, WebhookReport};
+
+/// For how long a webhook is one node's alone, from its taking or its last report on.
+pub const LEASE_MS: u64 = 30_000;
+const URL_BYTES_MAX: usize = 500;
+
+/// Whether a node really goes there is up to that node.
+///
+/// # Errors
+/// INVALID for what is no plain URL of HTTP.
+pub fn check_url(url: &str) -> Result<(), Refusal> {
+    let rest = ["https://", "http://"]
+        .iter()
+        .find_map(|scheme| url.strip_prefix(scheme));
+    let host = rest
+        .and_then(|rest| rest.split(['/', '?']).next())
+        .unwrap_or_default();
+    let plain = |byte: u8| byte.is_ascii_graphic() && !br#"\"<>`#"#.contains(&byte);
+    let message = if host.is_empty() {
+        "A webhook's URL begins with https:// and a host.".to_owned()
+    } else if host.contains('@') {
+        "The URL stands in the ledger in clear, so it takes no name or password.".to_owned()
+    } else if url.len() > URL_BYTES_MAX || !url.bytes().all(plain) {
+        format!(
+            "A URL has at most {URL_BYTES_MAX} signs of ASCII; write blanks, quotes and # with %."
+        )
+    } else {
+        return Ok(());
+    };
+    Err(Refusal::field(
+        RefusalCode::Invalid,
+        "webhook.url",
+        "url",
+        message,
+    ))
+}
+
+impl Webhook {
+    /// All up to here is dealt with.
+    #[must_use]
+    pub fn cursor(&self) -> Cursor {
+        Cursor {
+            height: self.after_height,
+            sub_index: self.after_sub_index,
+        }
+    }
+
+    /// Moves it on, and never back.
+    pub fn pass(&mut self, to: Cursor) {
+        let to = to.max(self.cursor());
+        (self.after_height, self.after_sub_index) = (to.height, to.sub_index);
+    }
+}
+
+impl WebhookReport {
+    /// Whether the receiver has taken an event.
+    #[must_use]
+    pub fn is_delivered(&self) -> bool {
+        (200..300).contains(&self.code)
+    }
+
+    /// Whether the event has to be tried again.
+    #[must_use]
+    pub fn is_failure(&self) -> bool {
+        !self.is_delivered() && (self.code != 0 || !self.trouble.is_empty())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_url_has_a_host_and_nothing_hidden() {
+        for good in [
+            "https://example.org",
+            "https://example.org/a@b?c=%20",
+            "http://[::1]:80/",
+        ] {
+            assert_eq!(check_url(good), Ok(()));
+        }
+        let long = format!("https://example.org/{}", "a".repeat(500));
+        for bad in [
+            "example.org",
+            "https:///a",
+            "ftp://a",
+            "https://u:p@a/",
+            "https://a/\r\nX: y",
+            "https://ä.org",
+            &long,
+        ] {
+            assert_eq!(check_url(bad).unwrap_err().rule, "webhook.url", "{bad}");
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! Clients that stay connected, and those that are called back.
+
+mod alike;
+mod examples;
+mod inboxes;
+mod manners;
+mod receiver;
+mod webhooks;
+
+use std::time::SystemTime;
+
+use anyhow::{Context, Result};
+use dctrl_access::{Identity, fresh_request_id, token};
+use dctrl_proto::{
+    action,
+    genesis::cluster_id,
+    v1::{Genesis, SignedAction},
+};
+use dctrl_testnet::{Options, now_ms, socket::Listeners};
+use serde_json::Value;
+
+use crate::stage::Stage;
+
+/// A federation with the site `alpha`, whose nodes all take TLS frames.
+struct House {
+    stage: Stage,
+    genesis: Genesis,
+    listeners: Vec<Listeners>,
+    operator: Identity,
+}
+
+impl House {
+    /// Each node has these further settings.
+    async fn start(settings: &str) -> Result<Self> {
+        let mut stage = Stage::init(Options::default()).await?;
+        let listeners = (0..4).map(|node| {
+            stage.add_settings(node, settings)?;
+            stage.with_frames(node)
+        });
+        let listeners = listeners.collect::<Result<_>>()?;
+        stage.start().await?;
+        stage
+            .cli()
+            .line("decisions propose-site alpha --operator operator")
+            .await?;
+        Ok(Self {
+            genesis: serde_json::from_slice(&std::fs::read(stage.dir().join("genesis.json"))?)?,
+            operator: Identity::load(&stage.dir().join("keys/operator.key"))?,
+            stage,
+            listeners,
+        })
+    }
+
+    fn key(&self, file: &str) -> Result<Identity> {
+        Ok(Identity::load(&self.stage.dir().join(file))?)
+    }
+
+    fn token(&self, key: &Identity) -> String {
+        token::issue(key, &cluster_id(&self.genesis), SystemTime::now())
+    }
+
+    fn sign(&self, key: &Identity, name: &str, body: &Value) -> Result<SignedAction> {
+        let action = action::find(name)?;
+        let payload = action.payload_from_json(&body.to_string())?;
+        Ok(key.sign_encoded(
+            &cluster_id(&self.genesis),
+            fresh_request_id(),
+            now_ms() + 120_000,
+            action,
+            payload,
+        ))
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn all_transports_answer_alike_and_an_inbox_waits() -> Result<()> {
+    let mut house = House::start("").await?;
+    manners::all(&house).context("manners")?;
+    inboxes::all(&mut house).await.context("inboxes")?;
+    alike::all(&house).await.context("all transports")?;
+    house.stage.end().await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn webhooks_arrive_once_and_the_examples_in_python_and_javascript_run() -> Result<()> {
+    let receiver = receiver::Receiver::start().await?;
+    let mut house =
+        House::start(&format!("[webhooks]\nprivate = [\"{}\"]", receiver.address)).await?;
+    let examples = examples::Examples::make(&house).await?;
+    examples.all(&mut house).await.context("examples")?;
+    webhooks::all(&mut house, &receiver, &examples)
+        .await
+        .context("webhooks")?;
+    house.stage.end().await
+}

@@ -1,0 +1,215 @@
+//! A hundred members at three nodes, two devices of one of them, and a node that starts again.
+
+use anyhow::{Context, Result, ensure};
+use dctrl_access::Identity;
+use dctrl_testnet::{socket::Kind, until};
+use serde_json::{Value, json};
+
+use super::House;
+use crate::{
+    stage::STEP_LIMIT,
+    ways::{
+        KINDS, Question,
+        sockets::{Line, read},
+        submission, verdict,
+    },
+};
+
+pub(super) async fn all(house: &mut House) -> Result<()> {
+    let members = enrol(house)?;
+    house
+        .stage
+        .is_sound(house.stage.client()?.status().await?.height)
+        .await?;
+    let mut lines = group(house, &members)?;
+    presence(house, &members).await?;
+    house.stage.node(0).context("no node")?.ask_to_stop();
+    let last = lines[0]
+        .socket
+        .hear()?
+        .refusal
+        .context("it ends without a word")?;
+    ensure!(last.rule == "node.stopping", "{last}");
+    drop(lines);
+    house
+        .stage
+        .node(0)
+        .context("no node")?
+        .stopped(STEP_LIMIT)
+        .await
+        .context("it does not stop")?;
+    away(house).await
+}
+
+/// Hands all in at once.
+fn carry_out(house: &House, actions: &[(&Identity, &str, Value)]) -> Result<()> {
+    let mut line = Line::open(&house.listeners[1], Kind::Binary)?;
+    for (key, name, body) in actions {
+        line.send(&Question::new(
+            "Submit",
+            &submission(&house.sign(key, name, body)?),
+            None,
+        ))?;
+    }
+    for _ in actions {
+        let answer = line.socket.hear()?;
+        let said = answer
+            .reply
+            .map(|reply| read("Submit", reply))
+            .transpose()?;
+        let refusal = verdict(&answer.refusal.map_or(Ok(said.into_iter().collect()), Err))?;
+        ensure!(refusal.is_empty(), "{}: {refusal}", actions[0].1);
+    }
+    Ok(())
+}
+
+fn enrol(house: &House) -> Result<Vec<Identity>> {
+    let members: Vec<Identity> = (0..100)
+        .map(|_| Identity::generate())
+        .collect::<Result<_, _>>()?;
+    members[1].save(&house.stage.dir().join("keys/m-1.key"))?;
+    let (mut set, mut granted) = (Vec::new(), Vec::new());
+    for (number, key) in members.iter().enumerate() {
+        let id = format!("m-{number}");
+        let member = json!({"id": id, "key": hex::encode(key.public_key()), "status": "Active"});
+        set.push((&house.operator, "member.set", json!({"member": member})));
+        granted.push((
+            &house.operator,
+            "site.grant",
+            json!({"site_id": "alpha", "member_id": id, "roles": ["restocker"]}),
+        ));
+    }
+    carry_out(house, &set)?;
+    carry_out(house, &granted)?;
+    Ok(members)
+}
+
+fn item(line: &mut Line) -> Result<Value> {
+    let answer = line.socket.hear()?;
+    read(
+        "Inbox",
+        answer
+            .reply
+            .with_context(|| format!("{:?}", answer.refusal))?,
+    )
+}
+
+/// The first writes to all, then the operator does: whoever got one twice, or their own, shows it.
+fn group(house: &House, members: &[Identity]) -> Result<Vec<Line>> {
+    let mut lines = Vec::new();
+    for (number, key) in members.iter().enumerate() {
+        let mut line = Line::open(&house.listeners[number % 3], KINDS[number / 3 % 3])?;
+        let request = json!({"after": "now", "topics": ["message."]});
+        line.send(&Question::new("Inbox", &request, Some(&house.token(key))))?;
+        ensure!(line.socket.hear()?.more && item(&mut line)?["caught_up"] == true);
+        lines.push(line);
+    }
+    for (key, text) in [(&members[0], "first"), (&house.operator, "second")] {
+        carry_out(
+            house,
+            &[(
+                key,
+                "message.post",
+                json!({"site_id": "alpha", "group": "restocker", "text": text}),
+            )],
+        )?;
+    }
+    for (number, line) in lines.iter_mut().enumerate() {
+        for text in &["first", "second"][usize::from(number == 0)..] {
+            let item = item(line)?;
+            ensure!(
+                item["told"]["event"]["message"]["text"] == *text,
+                "m-{number}: {item}"
+            );
+        }
+    }
+    Ok(lines)
+}
+
+async fn presence(house: &House, members: &[Identity]) -> Result<()> {
+    let cli = house.stage.cli();
+    let present = async || {
+        anyhow::Ok(
+            cli.line("present list alpha").await?["member_ids"]
+                .as_array()
+                .context("no list")?
+                .clone(),
+        )
+    };
+    ensure!(present().await?.len() == 100);
+    cli.line("present hide --key keys/m-1.key").await?;
+    until(STEP_LIMIT, "m-1 to be hidden", async || {
+        let all = present().await?;
+        Ok((all.len() == 99 && !all.contains(&json!("m-1"))).then_some(()))
+    })
+    .await?;
+    let mut line = Line::open(&house.listeners[0], Kind::Json)?;
+    for key in [&members[2], &house.operator] {
+        let said = line.ask(&Question::new(
+            "Inbox",
+            &json!({"member_id": "m-1"}),
+            Some(&house.token(key)),
+        ))?;
+        ensure!(verdict(&said)? == "DENIED reader.role", "{said:?}");
+    }
+    Ok(())
+}
+
+/// The texts that a device of m-1 finds, with its own cursor.
+async fn look(house: &House, device: &str) -> Result<Vec<String>> {
+    let at = |file: &str| house.stage.dir().join(file).display().to_string();
+    let words = [
+        "inbox",
+        "--json",
+        "--topic",
+        "message.alpha",
+        "--key",
+        &at("keys/m-1.key"),
+        "--cursor",
+        &at(device),
+    ];
+    let text = house.stage.cli().run(&words).await?.ok()?;
+    let lines: Vec<Value> = text
+        .lines()
+        .map(serde_json::from_str)
+        .collect::<Result<_, _>>()?;
+    let (end, events) = lines.split_last().context("no word")?;
+    ensure!(end["caught_up"] == true, "{text}");
+    events
+        .iter()
+        .map(|one| {
+            Ok(one["body"]["event"]["message"]["text"]
+                .as_str()
+                .with_context(|| text.clone())?
+                .to_owned())
+        })
+        .collect()
+}
+
+/// The first node is stopped. The cursor comes from another one.
+async fn away(house: &mut House) -> Result<()> {
+    ensure!(look(house, "phone").await? == ["first", "second"]);
+    for line in [
+        "third --to m-1",
+        "other --to m-2,m-3",
+        "staff --group operator",
+        "fourth",
+    ] {
+        house
+            .stage
+            .cli()
+            .line(&format!("messages post alpha {line}"))
+            .await?;
+    }
+    let height = house.stage.client_of(1).status().await?.final_height;
+    house.stage.start_node(0)?;
+    house.stage.nodes_ready().await?;
+    until(STEP_LIMIT, "the node to catch up", async || {
+        Ok((house.stage.client_of(0).status().await?.final_height >= height).then_some(()))
+    })
+    .await?;
+    ensure!(look(house, "phone").await? == ["third", "fourth"]);
+    ensure!(look(house, "phone").await?.is_empty());
+    ensure!(look(house, "laptop").await? == ["first", "second", "third", "fourth"]);
+    Ok(())
+}

@@ -1,0 +1,191 @@
+//! `dctrl webhooks`
+
+use clap::{Args, Subcommand};
+use dctrl_access::webhook::Secret;
+use dctrl_look::webhook::{scope, state};
+use dctrl_proto::v1::{
+    ListNodesRequest, ListWebhooksRequest, Node, WebhookList, WebhookSet, WebhookStep,
+    WebhookSwitch,
+};
+use serde_json::json;
+
+use crate::{
+    context::Context,
+    failure::Failure,
+    output::Answered,
+    submit::{SubmitArgs, describe, submit, submit_and_show},
+    table::printable,
+};
+
+/// What happens at a site, sent to a URL.
+#[derive(Debug, Subcommand)]
+pub enum WebhooksCommand {
+    /// Those of a site, and how they fare
+    List {
+        /// The site
+        site: String,
+    },
+    /// Make one and print its secret, or change one
+    Set(SetArgs),
+    /// Send nothing for now; events wait
+    Pause(Which),
+    /// Go on with the first event that waits
+    Resume(Which),
+    /// Go on with what happens next; what waits is never sent
+    Skip(Which),
+    /// Remove one
+    Remove(Which),
+}
+
+/// One webhook.
+#[derive(Args, Debug)]
+pub struct Which {
+    /// The site
+    site: String,
+    /// Its name there, such as books
+    id: String,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// What is left out stays as it is.
+#[derive(Args, Debug)]
+pub struct SetArgs {
+    /// The site
+    site: String,
+    /// Its name there, such as books
+    id: String,
+    /// Where events are posted
+    #[arg(long)]
+    url: Option<String>,
+    /// Only this topic, such as tab, vend. or machine.*.status; may be repeated
+    #[arg(long, value_name = "TOPIC", conflicts_with = "all_topics")]
+    topic: Vec<String>,
+    /// All topics again
+    #[arg(long)]
+    all_topics: bool,
+    /// Only these nodes send it and know its secret, which is then a new one
+    #[arg(long, value_name = "NODE", value_delimiter = ',')]
+    sender: Vec<String>,
+    /// Make a new secret; the old one signs nothing more
+    #[arg(long)]
+    new_secret: bool,
+}
+
+/// Runs `dctrl webhooks …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: WebhooksCommand) -> Result<(), Failure> {
+    let (which, step) = match command {
+        WebhooksCommand::List { site } => {
+            let answer = ask(context, &site).await?;
+            return context.out.answer(&answer, human);
+        }
+        WebhooksCommand::Set(args) => return set(context, args).await,
+        WebhooksCommand::Pause(which) => (which, WebhookStep::Pause),
+        WebhooksCommand::Resume(which) => (which, WebhookStep::Resume),
+        WebhooksCommand::Skip(which) => (which, WebhookStep::Skip),
+        WebhooksCommand::Remove(which) => (which, WebhookStep::Remove),
+    };
+    submit_and_show(
+        context,
+        &which.submit,
+        &WebhookSwitch {
+            site_id: which.site,
+            id: which.id,
+            step: step.into(),
+        },
+    )
+    .await
+}
+
+async fn ask(context: &Context, site_id: &str) -> Result<Answered<WebhookList>, Failure> {
+    let request = ListWebhooksRequest {
+        site_id: site_id.to_owned(),
+    };
+    context
+        .nodes
+        .query(async |mut client| client.list_webhooks(request.clone()).await)
+        .await
+}
+
+async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
+    let all = ask(context, &args.site).await?.reply.webhooks;
+    let before = all.into_iter().find(|one| one.id == args.id);
+    let is_new = before.is_none();
+    let before = before.unwrap_or_default();
+    if is_new && args.url.is_none() {
+        return Err(Failure::usage("webhook.url", "a new webhook needs --url"));
+    }
+    let mut set = WebhookSet {
+        url: args.url.map_or(before.url, |url| url.trim().to_owned()),
+        topics: if args.topic.is_empty() && !args.all_topics {
+            before.topics
+        } else {
+            args.topic
+        },
+        site_id: args.site,
+        id: args.id,
+        senders: Vec::new(),
+    };
+    let mut secret = None;
+    if is_new || args.new_secret || !args.sender.is_empty() {
+        let names = if args.sender.is_empty() {
+            before.senders.into_iter().map(|wrap| wrap.node).collect()
+        } else {
+            args.sender
+        };
+        let (fresh, senders) = Secret::fresh(&set.site_id, &set.id, &nodes(context, &names).await?);
+        (secret, set.senders) = (Some(fresh.text()), senders);
+    }
+    // A secret is another one each time, so no request can be repeated.
+    let outcome = submit(context, &SubmitArgs::usual(), &set).await?;
+    let mut shown = json!(outcome);
+    shown["secret"] = json!(secret);
+    context.out.show(&shown, |_| {
+        let secret = secret.iter().map(|text| {
+            format!("secret {text}\nGive it to the receiver now; it is not shown again.\n")
+        });
+        describe("webhook.set", &outcome.reply) + &secret.collect::<String>()
+    })
+}
+
+/// Those with these names, or all.
+async fn nodes(context: &Context, names: &[String]) -> Result<Vec<Node>, Failure> {
+    let listed = context
+        .nodes
+        .query(async |mut client| client.list_nodes(ListNodesRequest {}).await)
+        .await?;
+    let rows = listed.reply.roster.unwrap_or_default().nodes;
+    let mut nodes: Vec<Node> = rows.into_iter().filter_map(|row| row.node).collect();
+    let is = |node: &Node, name: &String| node.name.eq_ignore_ascii_case(name.trim());
+    if let Some(unknown) = names
+        .iter()
+        .find(|name| !nodes.iter().any(|node| is(node, name)))
+    {
+        return Err(Failure::not_found(
+            "webhook.senders",
+            format!("There is no node {unknown}; `dctrl nodes list` names them."),
+        ));
+    }
+    nodes.retain(|node| names.is_empty() || names.iter().any(|name| is(node, name)));
+    Ok(nodes)
+}
+
+fn human(list: &WebhookList) -> String {
+    let rows = list.webhooks.iter().map(|one| {
+        format!(
+            "{} {}\n  {}\n  {}\n",
+            printable(&one.id),
+            printable(&one.url),
+            printable(&state(one)),
+            printable(&scope(one))
+        )
+    });
+    if list.webhooks.is_empty() {
+        "no webhooks\n".to_owned()
+    } else {
+        rows.collect()
+    }
+}
