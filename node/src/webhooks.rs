@@ -94,7 +94,7 @@ async fn run(sender: Arc<Sender>) {
 }
 
 impl Sending {
-    /// An event that is on its way is reported first, so that no successor sends it again.
+    /// An event that is on its way gets a moment to be reported, so that no successor sends it again.
     pub(crate) async fn stop(mut self) {
         let _ = self.stop.send(true);
         if timeout(stopping::IN_FLIGHT, &mut self.task).await.is_err() {

@@ -1,5 +1,6 @@
 /// <reference lib="deno.ns" />
 // Follows a member's inbox over a WebSocket: each event once and in order, whichever node goes away.
+// Where a node has forgotten blocks, an item says so.
 // `followInbox` runs in a browser as it is. As a program:
 //
 //   DCTRL_TOKEN=$(dctrl key token) deno run --allow-net --allow-env inbox.js PAGES_URL...

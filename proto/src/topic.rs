@@ -40,18 +40,21 @@ pub fn matches_any(subscriptions: &[String], topic: &str) -> bool {
 /// [`matches_any`] for patterns, in which `*` stands for one whole segment.
 #[must_use]
 pub fn fits_any(patterns: &[String], topic: &str) -> bool {
-    let fits = |pattern: &String| {
-        let mut segments = topic.split('.');
-        for wanted in pattern.split('.') {
-            match (wanted, segments.next()) {
-                ("", Some(_)) => return true,
-                (_, Some(segment)) if wanted == "*" || wanted == segment => {}
-                _ => return false,
-            }
+    patterns.is_empty() || patterns.iter().any(|pattern| meets(pattern, topic))
+}
+
+/// Whether a pattern fits a topic, or one of those that begin so where it ends in `.`.
+#[must_use]
+pub fn meets(pattern: &str, topic: &str) -> bool {
+    let mut segments = topic.split('.');
+    for wanted in pattern.split('.') {
+        match (wanted, segments.next()) {
+            ("", Some(_)) | (_, Some("")) => return true,
+            (_, Some(segment)) if wanted == "*" || wanted == segment => {}
+            _ => return false,
         }
-        segments.next().is_none()
-    };
-    patterns.is_empty() || patterns.iter().any(fits)
+    }
+    segments.next().is_none()
 }
 
 /// # Errors

@@ -5,6 +5,8 @@ use crate::v1::{Refusal, RefusalCode, Webhook, WebhookReport};
 
 /// For how long a webhook is one node's alone, from its taking or its last report on.
 pub const LEASE_MS: u64 = 30_000;
+/// How much later than the one before it a successor takes a webhook.
+pub const TURN_MS: u64 = 3_000;
 const URL_BYTES_MAX: usize = 500;
 
 /// Whether a node really goes there is up to that node.

@@ -1,6 +1,8 @@
 //! An inbox, read from the store. There is no queue beside the log: waiting and live events are one
 //! loop, so nothing can fall between them.
 
+use std::sync::Arc;
+
 use dctrl_ledger::{
     audience::{self, Reader},
     inbox::Owner,
@@ -118,6 +120,10 @@ impl Delivery {
     /// Ends when the client goes away, its token ends, the node stops or the store fails. Only
     /// behind `until_caught_up` it ends without a reason.
     pub(crate) async fn run(self, mut stopped: watch::Receiver<bool>) {
+        // The reason has its place, however full the queue is.
+        let Ok(last) = self.items.reserve().await else {
+            return;
+        };
         let ended = tokio::select! {
             ended = self.send_all() => ended,
             () = self.items.closed() => Ok(()),
@@ -125,7 +131,7 @@ impl Delivery {
             _ = stopped.wait_for(|stopped| *stopped) => Err(refusal::status(&refusal::stopping())),
         };
         if let Err(status) = ended {
-            let _ = self.items.send_timeout(Err(status), limits::SILENCE).await;
+            last.send(Err(status));
         }
     }
 
@@ -185,10 +191,16 @@ impl Delivery {
     }
 
     async fn read(&self, after: Cursor) -> Result<Portion, Status> {
-        // Never closed.
-        let _turn = self.gateway.presence.reads.acquire().await;
+        // Never closed. The read goes on where its reader leaves, and so keeps the turn.
+        let turn = Arc::clone(&self.gateway.presence.reads)
+            .acquire_owned()
+            .await;
         let wish = self.wish.clone();
-        read(&self.gateway, move |snapshot| wish.portion(snapshot, after)).await
+        read(&self.gateway, move |snapshot| {
+            let _turn = turn;
+            wish.portion(snapshot, after)
+        })
+        .await
     }
 
     async fn send(&self, cursor: Cursor, item: InboxItem) -> Result<(), Status> {

@@ -17,7 +17,7 @@ use crate::{
 pub struct Presence {
     /// How many each principal has.
     open: Mutex<BTreeMap<String, usize>>,
-    pub(crate) reads: Semaphore,
+    pub(crate) reads: Arc<Semaphore>,
 }
 
 /// One of them, until this is dropped.
@@ -27,7 +27,7 @@ impl Default for Presence {
     fn default() -> Self {
         Self {
             open: Mutex::default(),
-            reads: Semaphore::new(INBOX_READS_MAX),
+            reads: Arc::new(Semaphore::new(INBOX_READS_MAX)),
         }
     }
 }

@@ -32,6 +32,8 @@ struct Shared {
     heavy: Room,
     /// For calls that have no answer yet, but for streams.
     calls: Room,
+    /// For those that wait for an action: the service has only so many of them.
+    waits: Room,
     rates: Rates,
 }
 
@@ -42,6 +44,7 @@ impl Shared {
             connections: Room::new(usize::MAX, 100),
             heavy: Room::new(512, 16),
             calls: Room::new(2_048, 256),
+            waits: Room::new(1_024, 50),
             rates: Rates::default(),
         })
     }

@@ -101,6 +101,12 @@ impl Courier {
         })
     }
 
+    /// False where the URL alone says that this node does not.
+    #[must_use]
+    pub fn may_go(&self, url: &str) -> bool {
+        self.agent(url).is_ok()
+    }
+
     fn agent(&self, url: &str) -> Result<Agent, &'static str> {
         let url: Uri = url.parse().map_err(|_| "the URL cannot be read")?;
         let is_tls = url.scheme_str() == Some("https");

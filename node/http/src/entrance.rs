@@ -53,6 +53,7 @@ impl Entrance {
             TcpSocket::new_v6()
         }?;
         socket.set_reuseaddr(true)?;
+        socket.set_send_buffer_size(limits::SEND_BYTES)?;
         socket.bind(listen)?;
         // A crowd at one listener leaves room at the others.
         let all_max = limits::CONNECTIONS_MAX.min(FILES.0 / 3 * 2);

@@ -179,6 +179,12 @@ async fn accept(
     let _ = timeout(limits::SHUTDOWN_GRACE, closing.closed()).await;
 }
 
+/// Comes with each request. The shutdown waits a while for who keeps it.
+#[derive(Clone)]
+pub struct Awaited {
+    _watcher: Watcher,
+}
+
 /// Changes at the shutdown, which waits for all that hold one.
 type Watcher = watch::Receiver<()>;
 
@@ -197,7 +203,11 @@ impl Door {
 
     async fn talk(self: Arc<Self>, stream: Box<dyn Stream>, peer: SocketAddr, mut open: Watcher) {
         let head = self.patience.head;
-        let answer = service_fn(move |request: hyper::Request<Incoming>| {
+        let awaited = Awaited {
+            _watcher: open.clone(),
+        };
+        let answer = service_fn(move |mut request: hyper::Request<Incoming>| {
+            request.extensions_mut().insert(awaited.clone());
             let door = Arc::clone(&self);
             async move { Ok::<_, Infallible>(door.answer(request.map(Body::new), peer).await) }
         });

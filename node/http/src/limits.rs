@@ -8,6 +8,9 @@ pub(crate) const CONNECTIONS_MAX: usize = 12_000;
 pub(crate) const FILES_WANTED: u64 = 65_536;
 /// Of them those that no connection gets; half, where there are few.
 pub(crate) const FILES_KEPT: usize = 2_000;
+/// What the kernel keeps for a client that does not read. By itself it would keep megabytes, behind
+/// which a slow reader looks like a dead one.
+pub(crate) const SEND_BYTES: u32 = 128 << 10;
 /// Connections that wait to be taken.
 pub(crate) const BACKLOG: u32 = 1_024;
 /// Open connections of one address. A browser opens six, and a household or a café shares

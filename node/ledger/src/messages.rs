@@ -14,7 +14,7 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{MessageEdit, MessagePost, Refusal, SiteMessage};
 
 use crate::StateRead;
-use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::audience::{Among, Audience, Circle, Whose};
 use crate::core::caller::Caller;
 use crate::core::facts::{Fact, Source};
 use crate::core::feature::Feature;
@@ -58,15 +58,18 @@ fn readers(message: &SiteMessage) -> Circle {
     if message.group.is_empty() && message.member_ids.is_empty() {
         return Circle::people(&message.site_id);
     }
-    Circle {
-        members: message
+    let among = Among {
+        site_id: message.site_id.clone(),
+        group: message.group.clone(),
+        member_ids: message
             .member_ids
             .iter()
             .chain([&message.author_id])
             .cloned()
             .collect(),
-        group: (!message.group.is_empty())
-            .then(|| (message.site_id.clone(), message.group.clone())),
+    };
+    Circle {
+        among: Some(among),
         ..Circle::default()
     }
 }

@@ -14,7 +14,7 @@ pub fn state(hook: &Webhook) -> String {
     let trouble = &hook.trouble;
     match (hook.paused, hook.failures) {
         _ if hook.senders.is_empty() => {
-            "None of its senders is a node any more: give it a new secret.".to_owned()
+            "None of its senders is a node any more: name others with `dctrl webhooks set --sender`.".to_owned()
         }
         (true, _) if trouble.is_empty() => "Paused. Its events wait.".to_owned(),
         (true, _) => format!("Paused ({trouble}). Its events wait."),

@@ -15,7 +15,7 @@ use dctrl_ledger::{inbox::Owner, query};
 use dctrl_proto::{
     position::Cursor,
     v1::{BusBody, BusFrame, Refusal, RefusalCode, Webhook, WebhookReport, WebhookTake},
-    webhook::LEASE_MS,
+    webhook::{LEASE_MS, TURN_MS},
 };
 use tokio::time::sleep;
 
@@ -58,12 +58,21 @@ impl Turn {
 
     async fn send_all(&mut self, wait_ms: u64) -> Result<(), Refusal> {
         let mut next = self.next(self.after, true).await?;
+        let hook = &self.hook;
+        // Who knows that it would fail lets all others go first.
+        let is_able = !matches!(next, Next::Lost) && self.sender.courier.may_go(&hook.url);
+        let later_ms = wait_ms
+            + if is_able {
+                0
+            } else {
+                hook.senders.len() as u64 * TURN_MS
+            };
         let is_due = match &next {
-            Next::Event(event) => event.0.time_ms + wait_ms <= wall_clock_ms(),
-            Next::Lost => true,
-            Next::Nothing => {
-                self.after.height - self.hook.after_height >= QUIET_BLOCKS + wait_ms / 100
-            }
+            Next::Event(event) => event.0.time_ms.max(hook.due_ms) + later_ms <= wall_clock_ms(),
+            Next::Lost => hook.due_ms + later_ms <= wall_clock_ms(),
+            // What another has failed at is nothing to send.
+            Next::Nothing if hook.failures > 0 || hook.taken => true,
+            Next::Nothing => self.after.height - hook.after_height >= QUIET_BLOCKS + wait_ms / 100,
         };
         if !is_due {
             return Ok(());
@@ -90,6 +99,10 @@ impl Turn {
             } else {
                 self.report(self.hook.cursor())
             };
+            if report.is_failure() && self.own(turn + 1).await? != self.hook {
+                // It is not held against what an operator has changed meanwhile.
+                report = self.report(self.hook.cursor());
+            }
             next = Next::Nothing;
             if report.is_delivered() && !*self.sender.stopped.borrow() {
                 let sent = Cursor {

@@ -65,7 +65,7 @@ pub(super) async fn inbox(
 ) -> Response {
     let asked = parameters::message("InboxRequest", Vec::new(), query.as_deref()).map(
         |mut asked: InboxRequest| {
-            if let Some(last) = headers.get("last-event-id") {
+            if let Some(last) = headers.get("last-event-id").filter(|last| !last.is_empty()) {
                 asked.after = String::from_utf8_lossy(last.as_bytes()).into_owned();
             }
             asked

@@ -3,7 +3,6 @@
 use dctrl_ledger::query;
 use dctrl_proto::{
     position::Cursor,
-    topic::check_patterns,
     v1::{InboxItem, InboxRequest, ListPresentRequest, PresentList},
 };
 use tokio::sync::mpsc;
@@ -33,7 +32,6 @@ impl Service {
     ) -> Result<ReceiverStream<Result<InboxItem, Status>>, Status> {
         let (asker, asked) = (self.somebody(&request)?, request.into_inner());
         let opened = self.read_for(asker.clone(), move |snapshot, reader| {
-            check_patterns(&asked.topics)?;
             let after = match asked.after.trim() {
                 "" => Cursor::default(),
                 "now" => Cursor::end_of(snapshot.final_height()?),
@@ -45,14 +43,14 @@ impl Service {
                     )
                 })?,
             };
-            asker.require_some(&asked.topics)?;
             let wish = Wish {
                 principal: asker.principal(snapshot),
                 reader: reader.clone(),
                 asker,
                 asked,
             };
-            wish.owner(snapshot)?;
+            wish.owner(snapshot)?.check_topics(&wish.asked.topics)?;
+            wish.asker.require_some(&wish.asked.topics)?;
             Ok((wish, after))
         });
         let (wish, after) = opened.await?.into_inner();

@@ -74,10 +74,8 @@ impl Open {
                 let frames = service
                     .follow(self.request(body.read("FollowRequest"))?)
                     .await?;
-                self.pass(frames.into_inner(), |frame| {
-                    body.reply(frame).with_told(&frame.body)
-                })
-                .await?;
+                self.pass(frames.into_inner(), |frame| body.frame(frame))
+                    .await?;
                 // It has no end of its own.
                 Err(Status::unavailable("The stream has ended: follow again."))
             }

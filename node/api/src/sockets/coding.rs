@@ -1,9 +1,14 @@
 //! Calls and answers, as protobuf or as JSON.
 
-use dctrl_proto::v1::{BusBody, Refusal, SocketAnswer, SocketCall};
+use std::collections::BTreeMap;
+
+use dctrl_proto::v1::{BusBody, BusFrame, Refusal, SocketAnswer, SocketCall};
 use prost::Message;
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
-use serde_json::{Value, json};
+use serde::{
+    Deserialize, Serialize,
+    de::{DeserializeOwned, IgnoredAny},
+};
+use serde_json::value::{RawValue, to_raw_value};
 
 use super::End;
 use crate::{refusal::wrong_field, rest::parameters};
@@ -11,7 +16,8 @@ use crate::{refusal::wrong_field, rest::parameters};
 /// A request or a reply. A reply is written as its request was.
 pub(crate) enum Body {
     Binary(Vec<u8>),
-    Json(Value),
+    /// As text: a tree of it may take a hundred times its length.
+    Json(Option<Box<RawValue>>),
 }
 
 impl Body {
@@ -31,11 +37,10 @@ impl Body {
             Self::Binary(bytes) => {
                 T::decode(bytes.as_slice()).map_err(|error| wrong("", error.to_string()))
             }
-            Self::Json(Value::Null) => Ok(T::default()),
-            Self::Json(value) => {
-                let fields = value
-                    .as_object()
-                    .ok_or_else(|| wrong("", "it is no object".to_owned()))?;
+            Self::Json(None) => Ok(T::default()),
+            Self::Json(Some(text)) => {
+                let fields: BTreeMap<String, IgnoredAny> = serde_json::from_str(text.get())
+                    .map_err(|_| wrong("", "it is no object".to_owned()))?;
                 // A misspelt field would otherwise count as left out.
                 let is_known =
                     |key: &&String| parameters::of(name).iter().any(|field| field.name == **key);
@@ -45,8 +50,10 @@ impl Body {
                         "it has no such field".to_owned(),
                     ));
                 }
-                serde_path_to_error::deserialize(value)
-                    .map_err(|error| wrong(&error.path().to_string(), error.inner().to_string()))
+                serde_path_to_error::deserialize(&mut serde_json::Deserializer::from_str(
+                    text.get(),
+                ))
+                .map_err(|error| wrong(&error.path().to_string(), error.inner().to_string()))
             }
         }
     }
@@ -54,16 +61,23 @@ impl Body {
     pub(crate) fn reply<T: Message + Serialize>(&self, reply: &T) -> Self {
         match self {
             Self::Binary(_) => Self::Binary(reply.encode_to_vec()),
-            Self::Json(_) => Self::Json(serde_json::to_value(reply).unwrap_or_default()),
+            Self::Json(_) => Self::Json(to_raw_value(reply).ok()),
         }
     }
 
     /// Who reads JSON cannot read a frame's bytes, and is given what they tell, too.
-    pub(super) fn with_told(mut self, body: &[u8]) -> Self {
-        if let Self::Json(frame) = &mut self {
-            frame["told"] = json!(BusBody::decode(body).unwrap_or_default());
+    pub(super) fn frame(&self, frame: &BusFrame) -> Self {
+        #[derive(Serialize)]
+        struct Told<'f> {
+            #[serde(flatten)]
+            frame: &'f BusFrame,
+            told: BusBody,
         }
-        self
+        let Self::Json(_) = self else {
+            return self.reply(frame);
+        };
+        let told = BusBody::decode(frame.body.as_slice()).unwrap_or_default();
+        Self::Json(to_raw_value(&Told { frame, told }).ok())
     }
 }
 
@@ -82,7 +96,7 @@ pub(super) struct Call {
 struct JsonCall {
     id: u64,
     method: String,
-    request: Value,
+    request: Option<Box<RawValue>>,
     token: Option<String>,
     timeout_ms: u32,
     cancel: bool,
@@ -159,12 +173,11 @@ impl Answer {
     }
 
     pub(super) fn json(self) -> String {
-        let mut answer = json!({"id": self.id, "more": self.more});
-        match self.said {
-            Ok(Some(Body::Json(reply))) => answer["reply"] = reply,
-            Ok(_) => {}
-            Err(refusal) => answer["refusal"] = json!(refusal),
-        }
-        answer.to_string()
+        let said = match self.said {
+            Ok(Some(Body::Json(Some(reply)))) => format!(r#","reply":{reply}"#),
+            Ok(_) => String::new(),
+            Err(refusal) => format!(r#","refusal":{}"#, serde_json::json!(refusal)),
+        };
+        format!(r#"{{"id":{},"more":{}{said}}}"#, self.id, self.more)
     }
 }

@@ -5,7 +5,7 @@ use std::{io, sync::Arc};
 use dctrl_http::{Http, HttpError, Place, Stream, serve_streams};
 use tokio::io::AsyncWriteExt;
 use tokio_stream::StreamExt;
-use tokio_util::codec::{FramedRead, LengthDelimitedCodec};
+use tokio_util::codec::{FramedRead, LengthDelimitedCodec, LengthDelimitedCodecError};
 
 use super::{
     CALL_BYTES_MAX, End, Shared, Wire,
@@ -45,15 +45,16 @@ struct Frames(FramedRead<Watched<Box<dyn Stream>>, LengthDelimitedCodec>);
 
 impl Wire for Frames {
     async fn receive(&mut self) -> Result<Call, End> {
-        let frame = self
-            .0
-            .next()
-            .await
-            .ok_or(End::Gone)?
-            .map_err(|error| match error.kind() {
-                io::ErrorKind::InvalidData => End::TooLong,
-                _ => End::of(&error),
-            })?;
+        let frame = self.0.next().await.ok_or(End::Gone)?.map_err(|error| {
+            let is_length = error
+                .get_ref()
+                .is_some_and(|inner| inner.is::<LengthDelimitedCodecError>());
+            if is_length {
+                End::TooLong
+            } else {
+                End::of(&error)
+            }
+        })?;
         self.0.get_mut().took_message();
         Call::binary(&frame)
     }

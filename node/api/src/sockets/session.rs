@@ -24,6 +24,8 @@ const STREAMS_MAX: usize = 16;
 const QUEUE_MAX: usize = 4;
 /// For the client to take one answer.
 const WRITE_LIMIT: Duration = Duration::from_secs(30);
+/// Until the next look whether a client may send again.
+const SLOWED: Duration = Duration::from_millis(50);
 /// For last answers at a stop, and again for the goodbye.
 const PARTING: Duration = Duration::from_secs(1);
 
@@ -60,12 +62,20 @@ impl<W: Wire> Session<W> {
     async fn serve(&mut self) -> End {
         let mut stopped = self.shared.service.stopped();
         let mut ping_at = Instant::now() + SILENCE / 3;
+        let mut slowed_until: Option<Instant> = None;
         loop {
             let done = tokio::select! {
-                call = self.wire.receive(), if self.open.len() < OPEN_MAX => match call {
-                    Ok(call) => self.begin(call).await,
-                    Err(end) => Err(end),
-                },
+                call = self.wire.receive(), if self.open.len() < OPEN_MAX && slowed_until.is_none() => {
+                    slowed_until = self.pay();
+                    match call {
+                        Ok(call) => self.begin(call).await,
+                        Err(end) => Err(end),
+                    }
+                }
+                () = sleep_until(slowed_until.unwrap_or(ping_at)), if slowed_until.is_some() => {
+                    slowed_until = self.pay();
+                    Ok(())
+                }
                 Some((answer, _ticket)) = self.answered.recv() => self.send(answer).await,
                 () = sleep_until(ping_at) => {
                     ping_at = Instant::now() + SILENCE / 3;
@@ -79,8 +89,13 @@ impl<W: Wire> Session<W> {
         }
     }
 
+    /// For the last message. Who has sent too many is not read from until they can.
+    fn pay(&self) -> Option<Instant> {
+        (!self.shared.rates.allow(self.client)).then(|| Instant::now() + SLOWED)
+    }
+
     async fn begin(&mut self, call: Call) -> Result<(), End> {
-        if call.cancel {
+        if call.cancel && call.id != 0 {
             // One that is not open any more has had its answer.
             if let Some((_, wanted)) = self.open.get_mut(&call.id) {
                 *wanted = None;
@@ -93,7 +108,7 @@ impl<W: Wire> Session<W> {
             ));
         }
         let is_stream = streams(&call.method);
-        let ticket = match self.room(is_stream) {
+        let ticket = match self.room(&call.method) {
             Ok(ticket) => ticket,
             Err(refusal) => return self.send(Answer::refused(call.id, refusal)).await,
         };
@@ -110,24 +125,20 @@ impl<W: Wire> Session<W> {
     }
 
     /// The service itself counts the streams of all connections.
-    fn room(&self, is_stream: bool) -> Result<Option<Ticket>, Refusal> {
+    fn room(&self, method: &str) -> Result<Option<Ticket>, Refusal> {
         let refuse = |rule, message: String| Refusal::rule(RefusalCode::Exhausted, rule, message);
-        let too_much = || {
-            refuse(
-                "http.rate",
-                "You ask too much in too short a time; wait a little.".to_owned(),
-            )
-        };
-        if !self.shared.rates.allow(self.client) {
-            return Err(too_much());
-        }
-        if !is_stream {
-            return self
-                .shared
-                .calls
+        if !streams(method) {
+            let waits = matches!(method, "Submit" | "GetAction");
+            let room = if waits {
+                &self.shared.waits
+            } else {
+                &self.shared.calls
+            };
+            let message = "Too many calls are open; wait for some answers.";
+            return room
                 .enter(self.client.0)
                 .map(Some)
-                .ok_or_else(too_much);
+                .ok_or_else(|| refuse("http.rate", message.to_owned()));
         }
         if self
             .open

@@ -10,7 +10,7 @@ use axum::{
     response::{IntoResponse, Response},
     routing::get,
 };
-use dctrl_http::{Client, Stream, problem};
+use dctrl_http::{Awaited, Client, Stream, problem};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use futures_util::SinkExt;
 use hyper_util::rt::TokioIo;
@@ -111,6 +111,7 @@ async fn upgrade(
             message,
         ));
     };
+    let awaited = request.extensions_mut().remove::<Awaited>();
     let upgraded = hyper::upgrade::on(&mut request);
     tokio::spawn(async move {
         let Ok(stream) = upgraded.await else { return };
@@ -132,7 +133,7 @@ async fn upgrade(
             },
         )
         .await;
-        drop(ticket);
+        drop((ticket, awaited));
     });
     response
 }

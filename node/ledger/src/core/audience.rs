@@ -7,7 +7,7 @@ use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::bus_body::Event;
 
 use crate::core::caller::Principal;
-pub(crate) use crate::core::circles::Circle;
+pub(crate) use crate::core::circles::{Among, Circle};
 use crate::core::facts::{Fact, sources};
 pub use crate::core::reader::{Reader, reader};
 use crate::core::refuse::{denied, unauth};

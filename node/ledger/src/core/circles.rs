@@ -22,8 +22,30 @@ pub(crate) struct Circle {
     pub(crate) staff_of: Vec<String>,
     /// Who is an active member there.
     pub(crate) people_of: Vec<String>,
-    /// Who is in this group at this site.
-    pub(crate) group: Option<(String, String)>,
+    pub(crate) among: Option<Among>,
+}
+
+/// Some of a site's members, for as long as they are that.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Among {
+    pub(crate) site_id: String,
+    /// May be empty.
+    pub(crate) group: String,
+    pub(crate) member_ids: Vec<String>,
+}
+
+impl Among {
+    fn has(&self, state: &dyn StateRead, id: &str) -> bool {
+        let is_named = self.member_ids.iter().any(|one| one == id);
+        (is_named && rights::has_while_active(state, id, &self.site_id, Permission::Tab))
+            || groups::of(state, id, &self.site_id).contains(&self.group)
+    }
+}
+
+/// The circles of some groups and members at a site.
+fn among(site_id: &str, groups: Vec<String>, member_ids: Vec<String>) -> Vec<String> {
+    let all = named('g', groups).chain(named('n', member_ids));
+    all.map(|circle| format!("{circle}_{site_id}")).collect()
 }
 
 impl Circle {
@@ -43,9 +65,9 @@ impl Circle {
                 .iter()
                 .any(|site| rights::has_while_active(state, id, site, Permission::Tab))
             || self
-                .group
+                .among
                 .as_ref()
-                .is_some_and(|(site, group)| groups::of(state, id, site).contains(group))
+                .is_some_and(|among| among.has(state, id))
     }
 }
 
@@ -79,10 +101,12 @@ pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<Strin
     let mut all: Vec<String> = named('m', circle.members)
         .chain(named('s', circle.staff_of))
         .chain(named('p', circle.people_of))
-        .chain(named(
-            'g',
-            circle.group.map(|(site, group)| format!("{site}_{group}")),
-        ))
+        .chain(
+            circle
+                .among
+                .into_iter()
+                .flat_map(|it| among(&it.site_id, vec![it.group], it.member_ids)),
+        )
         .chain(named('v', machine))
         .chain([OFFICERS.to_owned()])
         .collect();
@@ -107,8 +131,7 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
             };
             all.extend(named('m', [id.clone()]).chain(named('p', with(Permission::Tab))));
             for site in with(Permission::Tab) {
-                let groups = groups::of(state, id, &site).into_iter();
-                all.extend(named('g', groups.map(|group| format!("{site}_{group}"))));
+                all.extend(among(&site, groups::of(state, id, &site), vec![id.clone()]));
             }
             all.extend(named('l', promises::query::ids_of(state, id)));
             if matches!(reader, Reader::Staff(_)) {

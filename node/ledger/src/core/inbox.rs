@@ -2,6 +2,7 @@
 //! present state: who has left a site finds nothing more of it, also of earlier days.
 
 use dctrl_proto::site::Permission;
+use dctrl_proto::topic::{check_patterns, meets};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{InboxRequest, Refusal};
 
@@ -94,6 +95,28 @@ impl Owner {
             }
         }
         all
+    }
+
+    /// What is told grows with the program, so no action asks this.
+    ///
+    /// # Errors
+    /// INVALID for a pattern that nothing in this inbox can fit, such as `vend` without its dot.
+    pub fn check_topics(&self, patterns: &[String]) -> Result<(), Refusal> {
+        check_patterns(patterns)?;
+        let mut topics = self.topics();
+        let Some(at) = patterns
+            .iter()
+            .position(|pattern| !topics.iter().any(|topic| meets(pattern, topic)))
+        else {
+            return Ok(());
+        };
+        topics.sort();
+        let message = format!(
+            "Nothing in this inbox has the topic `{}`. There are: {}",
+            patterns[at],
+            topics.join(" ")
+        );
+        Err(invalid("topic.unknown", format!("topics[{at}]"), message))
     }
 
     /// Whether what is told under a topic belongs into this inbox.

@@ -2,6 +2,7 @@
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{ListWebhooksRequest, Refusal, Webhook, WebhookList};
+use dctrl_proto::webhook::TURN_MS;
 
 use super::{WEBHOOKS, ring};
 use crate::StateRead;
@@ -9,9 +10,6 @@ use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure};
 use crate::core::tables;
 use crate::sites::rights;
-
-/// How much later than the one before it a successor takes a webhook.
-const TURN_MS: u64 = 3_000;
 
 /// Those of a site. A URL may be all that guards its receiver, so staff does not see them.
 ///

@@ -161,3 +161,38 @@ fn who_hides_is_answered_like_who_is_away() {
     all.does(BOB, "presence.set", json!({}));
     assert_eq!(seen(&all, &["bob"]).member_ids, ["bob"]);
 }
+
+#[test]
+fn who_is_suspended_finds_no_message_that_names_them() {
+    let mut all = two_sites();
+    post(&mut all, OPERATOR, json!({"member_ids": ["bob"]}));
+    let told = all.outputs().remove(0);
+    let sees = |all: &Federation| {
+        audience::sees(
+            &all.state,
+            &reader_of(all, BOB),
+            &told.topic,
+            told.event.as_ref().unwrap(),
+        )
+    };
+    assert!(sees(&all));
+    all.does(OPERATOR, "member.suspend", json!({"member_id": "bob"}));
+    assert!(!sees(&all));
+}
+
+#[test]
+fn a_topic_that_never_comes_is_refused() {
+    let fits = |pattern: &str| {
+        Owner::Site("hall".into())
+            .check_topics(&[pattern.into()])
+            .is_ok()
+    };
+    assert_eq!(
+        ["vend.", "vend.m1", "*.m1.status", "tab", "*"].map(fits),
+        [true; 5]
+    );
+    assert_eq!(
+        ["vend", "tab.", "price.", "payout", "Tab"].map(fits),
+        [false; 5]
+    );
+}

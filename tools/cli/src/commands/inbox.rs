@@ -45,20 +45,24 @@ pub struct InboxArgs {
     /// Go on with new events until interrupted
     #[arg(long)]
     follow: bool,
+    /// Go on behind what nodes have forgotten, though one that is away may still have it
+    #[arg(long)]
+    accept_loss: bool,
 }
 
 struct Reading {
     asked: InboxRequest,
     file: Option<PathBuf>,
     verifier: Verifier,
-    /// A node that has forgotten blocks is left for one that may have them, unless all have.
-    takes_loss: bool,
+    /// A node that has forgotten blocks above this one is left for one that may have them.
+    lost_max: u64,
     has_caught_up: bool,
 }
 
 /// Why a node is left for the next one.
 enum Left {
-    Forgotten,
+    /// Up to this height.
+    Forgotten(u64),
     Failed(Failure),
 }
 
@@ -87,23 +91,31 @@ pub async fn run(context: &mut Context, args: InboxArgs) -> Result<(), Failure> 
         asked,
         file: args.cursor,
         verifier,
-        takes_loss: false,
+        lost_max: 0,
         has_caught_up: false,
     };
     loop {
-        let (mut last, mut is_forgotten) = (None, false);
+        let (mut last, mut lost) = (None, Vec::new());
         for (url, client) in nodes.iter() {
             match reading.stream(context, client).await? {
                 None => return Ok(()),
-                Some(Left::Forgotten) => is_forgotten = true,
+                Some(Left::Forgotten(height)) => lost.push(height),
                 Some(Left::Failed(failure)) => {
                     eprintln!("{url}: {failure}");
                     last = Some(failure);
                 }
             }
         }
-        reading.takes_loss = is_forgotten;
-        if !is_forgotten && !args.follow {
+        if let Some(least) = lost.into_iter().min() {
+            if last.is_none() || args.accept_loss {
+                reading.lost_max = least;
+                continue;
+            }
+            eprintln!(
+                "the other nodes have forgotten what came up to block {least}; --accept-loss goes on behind it"
+            );
+        }
+        if !args.follow {
             return Err(last.unwrap_or_else(|| Failure::Unreachable("no node answered".to_owned())));
         }
         tokio::time::sleep(RETRY_PAUSE).await;
@@ -123,8 +135,9 @@ fn kept_cursor(file: &Path) -> Result<Option<String>, Failure> {
 
 /// What another node would say, too, is the end.
 fn sorted(status: tonic::Status) -> Result<Option<Left>, Failure> {
+    let is_full = status.code() == tonic::Code::ResourceExhausted;
     let failure = Failure::from(status);
-    if failure.is_unavailable() {
+    if is_full || failure.is_unavailable() {
         Ok(Some(Left::Failed(failure)))
     } else {
         Err(failure)
@@ -163,8 +176,8 @@ impl Reading {
         mut item: InboxItem,
     ) -> Result<Option<Left>, Failure> {
         if item.lost_until_height > 0 {
-            if !self.takes_loss {
-                return Ok(Some(Left::Forgotten));
+            if item.lost_until_height > self.lost_max {
+                return Ok(Some(Left::Forgotten(item.lost_until_height)));
             }
             context.out.show(&item, |it| {
                 format!(

@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 use dctrl_access::webhook::Secret;
+use dctrl_ledger::inbox::Owner;
 use dctrl_look::webhook::{scope, state};
 use dctrl_proto::v1::{
     ListNodesRequest, ListWebhooksRequest, Node, WebhookList, WebhookSet, WebhookStep,
@@ -129,13 +130,22 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         id: args.id,
         senders: Vec::new(),
     };
+    Owner::Site(set.site_id.clone())
+        .check_topics(&set.topics)
+        .map_err(Failure::Refused)?;
     let mut secret = None;
     if is_new || args.new_secret || !args.sender.is_empty() {
-        let names = if args.sender.is_empty() {
+        let names: Vec<String> = if args.sender.is_empty() {
             before.senders.into_iter().map(|wrap| wrap.node).collect()
         } else {
             args.sender
         };
+        if !is_new && names.is_empty() {
+            return Err(Failure::usage(
+                "webhook.senders",
+                "none of its senders is a node any more: name others with --sender",
+            ));
+        }
         let (fresh, senders) = Secret::fresh(&set.site_id, &set.id, &nodes(context, &names).await?);
         (secret, set.senders) = (Some(fresh.text()), senders);
     }

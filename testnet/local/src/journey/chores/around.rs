@@ -31,7 +31,16 @@ pub(super) async fn go(
         .browser
         .shows("The <i>broom</i> is broken. I have glued it.")
         .await?;
+    bob.browser.touch("#presence summary").await?;
+    bob.browser.touch("#presence button").await?;
+    prints(
+        federation,
+        "present list alpha --key keys/bob.key",
+        "you are hidden",
+    )
+    .await?;
     alice.browser.look("chores-messages").await?;
+    webhook(federation, office, story).await?;
 
     story.step("The site lends Bob a broom, and sends drinks to another site");
     run(
@@ -65,6 +74,28 @@ pub(super) async fn go(
         "Alice finds the broom wherever she may look; in Bob's own list only while he shares it",
     );
     search(federation, alice).await
+}
+
+/// No node goes to such a URL, so it fails without any network.
+async fn webhook(federation: &Federation, office: &Phone<'_>, story: &mut Story) -> Result<()> {
+    story.step("A webhook fails; the desk says why, and pauses it");
+    run(
+        federation,
+        &[
+            "webhooks set alpha chat --url http://chat.invalid/hooks/alpha --topic message. --sender alpha",
+            "messages post alpha Thanks",
+        ],
+    )
+    .await?;
+    prints(federation, "webhooks list alpha", "has failed").await?;
+    office.open("desk/webhooks").await?;
+    office.browser.shows("the URL has no TLS").await?;
+    office.browser.look("chores-webhooks").await?;
+    office
+        .browser
+        .touch("#webhook-alpha-chat > .acts form:last-child button")
+        .await?;
+    office.browser.shows("Its events wait").await
 }
 
 async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {

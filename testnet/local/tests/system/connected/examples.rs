@@ -13,7 +13,7 @@ use tokio::{
 use super::House;
 use crate::{
     in_python::{compile, python, run},
-    stage::STEP_LIMIT,
+    stage::{STEP_LIMIT, Stage},
 };
 
 const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../proto/examples");
@@ -67,7 +67,7 @@ impl Examples {
     async fn bus(&self, house: &House) -> Result<()> {
         let mut command = self.script(
             EXAMPLES,
-            "follow_bus.py genesis.json machine-m1/agent.key --topic vend.m1 --count 2",
+            "follow_bus.py genesis.json machine-m1/agent.key --topic vend.m1",
         )?;
         let mut child = command.stdout(Stdio::piped()).kill_on_drop(true).spawn()?;
         let mut lines = BufReader::new(child.stdout.take().context("no output")?).lines();
@@ -81,8 +81,9 @@ impl Examples {
                 .context(line)
         };
         let before = next().await?;
-        house.stage.quote("A1").await?;
-        ensure!(next().await? > before && child.wait().await?.success());
+        let later = Stage::height_of(&house.stage.quote("A1").await?);
+        ensure!(before < later);
+        while next().await? < later {}
         Ok(())
     }
 

@@ -178,7 +178,7 @@ async fn look(house: &House, device: &str) -> Result<Vec<String>> {
     events
         .iter()
         .map(|one| {
-            Ok(one["body"]["event"]["message"]["text"]
+            Ok(one["event"]["message"]["text"]
                 .as_str()
                 .with_context(|| text.clone())?
                 .to_owned())
