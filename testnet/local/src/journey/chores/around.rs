@@ -33,9 +33,10 @@ pub(super) async fn go(
         .await?;
     bob.browser.touch("#presence summary").await?;
     bob.browser.touch("#presence button").await?;
+    let key = federation.dir().join("keys/bob.key");
     prints(
         federation,
-        "present list alpha --key keys/bob.key",
+        &format!("present list alpha --key {}", key.display()),
         "you are hidden",
     )
     .await?;
