@@ -379,7 +379,7 @@ def play_with_the_chain(chain: Service) -> None:
 
 def look_into_the_inbox(node):
     items = list(node.Inbox(inbox_pb2.InboxRequest(until_caught_up=True)))
-    assert items[-1].caught_up and "tab" in {item.told.topic for item in items}
+    assert items[-1].caught_up and "refund" in {item.told.topic for item in items}
     present = node.ListPresent(inbox_pb2.ListPresentRequest(site_id="none"))
     assert not present.member_ids and not present.hidden
     hooks = node.ListWebhooks(webhook_pb2.ListWebhooksRequest(site_id="none"))
