@@ -240,10 +240,7 @@ impl Node {
     }
 
     fn start(self) -> Result<Rooms, RunError> {
-        let mut config = boot::core_config(&self.membership, &self.identity, self.instance);
-        config.pace.snapshot_gap = self.config.store.snapshot_gap;
-        let signer = Box::new(Ed25519Signer::from_seed(&self.identity.seed()));
-        let engine = Idle::restore(self.store.clone(), config, signer)?;
+        let engine = self.restore()?;
         engine.handle().refuse_where_full(self.disk_space.space());
         let (progress_sender, progress) = watch::channel(self.progress()?);
         let (summary, roster) = (engine.summary(), engine.roster());
@@ -315,6 +312,13 @@ impl Node {
             disk_space: self.disk_space,
             damage: self.damage,
         })
+    }
+
+    fn restore(&self) -> Result<Idle, RunError> {
+        let mut config = boot::core_config(&self.membership, &self.identity, self.instance);
+        config.pace.snapshot_gap = self.config.store.snapshot_gap;
+        let signer = Box::new(Ed25519Signer::from_seed(&self.identity.seed()));
+        Ok(Idle::restore(self.store.clone(), config, signer)?)
     }
 
     fn renewal(&self, pipeline: PipelineHandle) -> Renewal {

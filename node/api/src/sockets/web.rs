@@ -115,15 +115,8 @@ async fn upgrade(
     let upgraded = hyper::upgrade::on(&mut request);
     tokio::spawn(async move {
         let Ok(stream) = upgraded.await else { return };
-        let config = WebSocketConfig::default()
-            .read_buffer_size(BUFFER_BYTES)
-            .write_buffer_size(0)
-            // Pongs that the client does not read.
-            .max_write_buffer_size(4 * PART_BYTES)
-            .max_message_size(Some(CALL_BYTES_MAX))
-            .max_frame_size(Some(CALL_BYTES_MAX));
         let stream = shared.watch(Box::new(TokioIo::new(stream)), client);
-        let socket = WebSocketStream::from_raw_socket(stream, Role::Server, Some(config)).await;
+        let socket = WebSocketStream::from_raw_socket(stream, Role::Server, Some(config())).await;
         session::run(
             shared,
             client,
@@ -136,6 +129,16 @@ async fn upgrade(
         drop((ticket, awaited));
     });
     response
+}
+
+fn config() -> WebSocketConfig {
+    WebSocketConfig::default()
+        .read_buffer_size(BUFFER_BYTES)
+        .write_buffer_size(0)
+        // Pongs that the client does not read.
+        .max_write_buffer_size(4 * PART_BYTES)
+        .max_message_size(Some(CALL_BYTES_MAX))
+        .max_frame_size(Some(CALL_BYTES_MAX))
 }
 
 /// Programs name no origin, and browsers always do.
