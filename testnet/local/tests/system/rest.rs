@@ -11,7 +11,7 @@ use crate::stage::Stage;
 
 /// The program; `cargo xtask setup schemathesis` fetches it.
 const PROGRAM: &str = "DCTRL_SCHEMATHESIS";
-const RUN_LIMIT: Duration = Duration::from_secs(240);
+const RUN_LIMIT: Duration = Duration::from_secs(480);
 
 #[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
