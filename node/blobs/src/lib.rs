@@ -1,0 +1,1 @@
+//! Keep files by their digest, and tell what they are.

@@ -1,0 +1,1 @@
+//! Run members' WebAssembly with fuel and without any power.

@@ -1,0 +1,1 @@
+//! Run a site's add-ons in a cage: containers and micro-VMs.
