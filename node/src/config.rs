@@ -3,6 +3,7 @@
 
 mod chain;
 mod lightning;
+mod premises;
 mod price;
 mod vault;
 mod web;
@@ -20,6 +21,8 @@ use chain::KEYS as CHAIN;
 pub use chain::{BackendSetting, Chain, ChainBackend};
 use lightning::KEYS as LIGHTNING;
 pub use lightning::Lightning;
+use premises::KEYS as PREMISES;
+pub use premises::{Addons, Files, Telemetry};
 use price::SOURCE as PRICE_SOURCE;
 pub use price::{Price, PriceSource, PriceSourceError};
 use vault::KEYS as VAULT;
@@ -61,6 +64,15 @@ pub struct Config {
     pub frames: Frames,
     /// Where webhooks may go.
     pub webhooks: Courier,
+    /// Containers and micro-VMs.
+    pub addons: Addons,
+    /// The bytes of files.
+    pub files: Files,
+    /// Metrics and the node's own log.
+    pub telemetry: Telemetry,
+    /// Where events and the log are written.
+    #[serde(default)]
+    pub database: dctrl_telemetry::Database,
     /// Secrets and passwords.
     #[serde(default)]
     pub vault: Vault,
@@ -233,6 +245,22 @@ pub const SCHEMA: &[Key] = &[
     VAULT[9],
     VAULT[10],
     VAULT[11],
+    PREMISES[0],
+    PREMISES[1],
+    PREMISES[2],
+    PREMISES[3],
+    PREMISES[4],
+    PREMISES[5],
+    PREMISES[6],
+    PREMISES[7],
+    PREMISES[8],
+    PREMISES[9],
+    PREMISES[10],
+    PREMISES[11],
+    PREMISES[12],
+    PREMISES[13],
+    PREMISES[14],
+    PREMISES[15],
     CHAIN[0],
     CHAIN[1],
     CHAIN[2],

@@ -7,6 +7,8 @@ use std::{
 };
 
 use dctrl_api::{Progress, Question, ReadError, acknowledge};
+use dctrl_blobs::Shelf;
+use dctrl_local::PIECE_BYTES;
 use dctrl_ledger::{audience::Reader, facts, query};
 use dctrl_net::{
     bus,
@@ -14,7 +16,7 @@ use dctrl_net::{
 };
 use dctrl_proto::topic;
 use dctrl_proto::v1::{
-    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetReceipt, Hello, HelloReply,
+    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, Piece, GetReceipt, Hello, HelloReply,
     Refusal, RefusalCode, Replay, ReplayReply, RosterChain, Stage, SubmitReply, door_reply::Reply,
     door_request::Request,
 };
@@ -45,6 +47,7 @@ pub(crate) struct Door {
     admission: Admission,
     progress: watch::Receiver<Progress>,
     allowed: AllowList,
+    shelf: Shelf,
     runtime: Handle,
     /// Held by the one answer that waits: the other worker is always free.
     waits: Arc<Mutex<()>>,
@@ -57,12 +60,14 @@ impl Door {
         admission: Admission,
         progress: watch::Receiver<Progress>,
         allowed: AllowList,
+        shelf: Shelf,
     ) -> Self {
         Self {
             store,
             admission,
             progress,
             allowed,
+            shelf,
             runtime: Handle::current(),
             waits: Arc::default(),
         }
@@ -79,6 +84,7 @@ impl Door {
             Some(Request::GetRosterChain(wanted)) => {
                 self.rosters(wanted.after_number).map(Reply::RosterChain)
             }
+            Some(Request::GetPiece(wanted)) => self.piece(caller, &wanted).map(Reply::Piece),
             Some(Request::Hello(Hello {})) => Ok(Reply::Hello(self.hello())),
             None => Err(Refusal::field(
                 RefusalCode::Invalid,
@@ -156,6 +162,17 @@ impl Door {
             steps: read.steps,
             more: read.more,
         })
+    }
+
+    /// Of a file, for another node.
+    fn piece(&self, caller: &[u8; 32], wanted: &GetPiece) -> Result<Piece, Refusal> {
+        let mut nodes = query::roster(&self.store.snapshot()).nodes.into_iter().filter_map(|one| one.node);
+        if !nodes.any(|node| node.curve_key == caller) {
+            return Err(Refusal::rule(RefusalCode::Denied, "door.piece", "Only nodes fetch files here."));
+        }
+        let digest = wanted.digest.as_slice().try_into().ok();
+        let bytes = digest.and_then(|digest| self.shelf.piece(digest, wanted.offset, PIECE_BYTES).ok());
+        bytes.map(|bytes| Piece { bytes }).ok_or_else(|| Refusal::rule(RefusalCode::Notfound, "file", "This node does not have it."))
     }
 
     /// Who this is.

@@ -38,6 +38,7 @@ pub mod opaque;
 mod pages;
 pub mod pipeline;
 mod play_money;
+mod premises;
 mod previous;
 mod renewal;
 mod run;

@@ -14,7 +14,8 @@ use dctrl_node::{
     Fill, RunError, UNSTOPPED, backup, config, crash_report::CrashReport, db, fill_bulk, lightning,
     opaque::OpaqueConfig, run, run_effect, run_filled, shutdown, vault::command::VaultCommand,
 };
-use dctrl_process::{log_to_stderr, write_manual};
+use dctrl_process::{log_through, write_manual};
+use dctrl_telemetry::{Journal, Redacting};
 
 /// One node of a DCTRL federation.
 #[derive(Debug, Parser)]
@@ -304,7 +305,7 @@ impl From<EffectName> for dctrl_node::EffectKind {
 
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
-    log_to_stderr(arguments.log_json);
+    log_through(arguments.log_json, Redacting::stderr(), Journal::global().layer());
     let outcome = match arguments.command {
         Command::Db(db) => return db.run(),
         Command::LightningProcess => lightning::process(),
@@ -314,14 +315,16 @@ fn main() -> ExitCode {
         }
         command => perform(command),
     };
-    match outcome {
+    let code = match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             tracing::error!("{error:#}");
             let known = error.downcast_ref().map(dctrl_node::exit::code);
             ExitCode::from(known.unwrap_or(dctrl_node::exit::OTHER))
         }
-    }
+    };
+    Journal::global().flush();
+    code
 }
 
 /// An actor that does not stop would keep the process for ever: it is left

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use dctrl_access::Identity;
 use dctrl_api::{Gateway, Service};
 use dctrl_http::{Http, HttpError, Place};
+use dctrl_local::Premises;
 use dctrl_look::{
     accent::{Accent, NoColour},
     pictures::{PictureError, Pictures},
@@ -110,6 +111,7 @@ impl Pages {
         gateway: Gateway,
         identity: Arc<Identity>,
         keeper: Option<Keeper>,
+        premises: Arc<Premises>,
     ) -> Result<Open, PagesError> {
         let (stop, stopped) = watch::channel(false);
         // Strangers come here, whoever may read the API.
@@ -125,6 +127,7 @@ impl Pages {
         let site = Site {
             service,
             identity,
+            premises,
             play_money: self.chain_url.map(play_money::payer),
             url: self.url,
             keeper,

@@ -4,14 +4,13 @@ mod started;
 
 use std::{
     future::Future,
-    path::PathBuf,
     sync::{Arc, Mutex, PoisonError},
 };
 
 use dctrl_access::{Identity, KeyFileError};
 use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, ServeError, TlsFiles};
+use dctrl_blobs::Shelf;
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};
-use dctrl_effects::webhook::Courier;
 use dctrl_http::Place;
 use dctrl_ledger::query;
 use dctrl_net::{
@@ -39,7 +38,8 @@ use crate::{
     membership::{Membership, MembershipError},
     office::Office,
     pages::{Pages, PagesError},
-    pipeline::{self, LedgerApplication, PipelineHandle, Publisher, Worth},
+    pipeline::{self, LedgerApplication, Meters, PipelineHandle, Publisher, Worth},
+    premises::{self, PremisesError},
     previous,
     renewal::Renewal,
     scrub,
@@ -81,6 +81,9 @@ pub enum RunError {
     /// The listener for TLS frames.
     #[error(transparent)]
     Frames(#[from] FramesError),
+    /// Files, metrics or the database.
+    #[error(transparent)]
+    Premises(#[from] PremisesError),
     /// The vault or the mail.
     #[error(transparent)]
     Vault(#[from] VaultError),
@@ -164,6 +167,7 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     crate::lightning::kind(config, &membership.genesis.network).map_err(EffectsError::from)?;
     Pages::new(config)?;
     frames::place(config)?;
+    premises::check(config)?;
     vault::check(config)?;
     Ok(())
 }
@@ -202,13 +206,13 @@ struct Node {
 
 /// A node at work, except that it does not answer people yet.
 struct Rooms {
-    data: PathBuf,
+    config: Config,
+    shelf: Shelf,
     gateway: Gateway,
     admission: Admission,
     api: ApiConfig,
     pages: Option<Pages>,
     frames: Option<Place>,
-    courier: Courier,
     office: Option<Office>,
     effects: Effects,
     bus: Arc<Bus>,
@@ -240,7 +244,7 @@ impl Node {
     }
 
     fn start(self) -> Result<Rooms, RunError> {
-        let engine = self.restore()?;
+        let (shelf, engine) = (premises::open(&self.config)?, self.restore()?);
         engine.handle().refuse_where_full(self.disk_space.space());
         let (progress_sender, progress) = watch::channel(self.progress()?);
         let (summary, roster) = (engine.summary(), engine.roster());
@@ -263,6 +267,7 @@ impl Node {
             admission.clone(),
             progress.clone(),
             zap.allowed().clone(),
+            shelf.clone(),
         );
         let bus = Arc::new(self.start_bus(&zap, door)?);
         let effects = effects::start(
@@ -285,8 +290,7 @@ impl Node {
         (ledger.next_deadline)(query::next_deadline_ms(&self.store.snapshot()));
         let handle = engine.handle();
         let renewal = self.renewal(handle.clone());
-        let meters = pipeline::Meters::default();
-        let engine = engine.start(network, ledger, meters, self.keeping()?)?;
+        let engine = engine.start(network, ledger, Meters::default(), self.keeping()?)?;
         let mut gateway = self.gateway(
             admission.clone(),
             progress,
@@ -297,20 +301,20 @@ impl Node {
         );
 
         Ok(Rooms {
-            data: self.config.data.clone(),
+            shelf,
             admission,
             office: vault::start(&self.config, &self.identity, &mut gateway)?,
             gateway,
             api: self.api_config(),
             pages: Pages::new(&self.config)?,
             frames: frames::place(&self.config)?,
-            courier: self.config.webhooks.clone(),
             effects,
             bus,
             engine,
             renewal,
             disk_space: self.disk_space,
             damage: self.damage,
+            config: self.config,
         })
     }
 

@@ -35,6 +35,7 @@ pub mod order;
 mod payload;
 mod person;
 pub mod position;
+pub mod program;
 pub mod promise;
 pub mod proposal;
 pub mod receipt;

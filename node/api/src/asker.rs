@@ -55,7 +55,7 @@ impl Asker {
         Ok(Self::Holder(holder))
     }
 
-    fn holder(&self) -> Option<&Holder> {
+    pub(crate) fn holder(&self) -> Option<&Holder> {
         match self {
             Self::Holder(holder) => Some(holder),
             Self::Trusted | Self::Stranger => None,

@@ -43,5 +43,5 @@ pub use gateway::{
 };
 pub use presence::Presence;
 pub use read::ReadError;
-pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve};
-pub use service::Service;
+pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve, serve_beside};
+pub use service::{Service, Who};

@@ -6,6 +6,7 @@ use dctrl_http::Entrance;
 use dctrl_proto::{DESCRIPTORS, v1::dctrl_server::DctrlServer};
 use thiserror::Error;
 use tokio::{sync::watch, task::JoinHandle};
+use tonic::service::Routes;
 use tonic::transport::{Identity, Server, ServerTlsConfig, server::Router};
 
 use crate::{Gateway, limits, service::Service, watched::Watched};
@@ -100,6 +101,14 @@ pub async fn serve(
     gateway: Gateway,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Api, ServeError> {
+    serve_beside(Routes::default(), config, gateway, shutdown).await
+}
+
+/// As [`serve`], beside other services.
+///
+/// # Errors
+/// As [`serve`].
+pub async fn serve_beside(others: Routes, config: ApiConfig, gateway: Gateway, shutdown: impl Future<Output = ()> + Send + 'static) -> Result<Api, ServeError> {
     if config.tls.is_none() && !config.listen.ip().is_loopback() {
         return Err(ServeError::PlainOutside(config.listen));
     }
@@ -127,6 +136,7 @@ pub async fn serve(
     health_reporter.set_serving::<DctrlServer<Service>>().await;
 
     let router = server
+        .add_routes(others)
         .add_service(health)
         .add_service(reflection)
         .add_service(service);

@@ -5,6 +5,9 @@ mod agreements;
 mod clubs;
 mod inboxes;
 mod reading;
+mod who;
+
+pub use who::Who;
 
 use std::{pin::Pin, sync::Arc};
 

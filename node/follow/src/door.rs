@@ -9,7 +9,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::{
-    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetReceipt, Receipt, Refusal,
+    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, Receipt, Refusal,
     RefusalCode, Replay, ReplayReply, SignedAction, SubmitReply, Submitted, door_reply,
     door_request,
 };
@@ -207,6 +207,17 @@ impl Door {
         let request = door_request::Request::GetFacts(wanted.clone());
         match self.call(request, timeout)? {
             door_reply::Reply::Facts(facts) => Ok(facts),
+            other => Err(refusal_or(other, timeout)),
+        }
+    }
+
+    /// Bytes of a file from this offset on, for a node. Only their digest proves them.
+    ///
+    /// # Errors
+    /// A refusal, or no answer within `timeout`.
+    pub fn piece(&self, wanted: GetPiece, timeout: Duration) -> Result<Vec<u8>, DoorError> {
+        match self.call(door_request::Request::GetPiece(wanted), timeout)? {
+            door_reply::Reply::Piece(piece) => Ok(piece.bytes),
             other => Err(refusal_or(other, timeout)),
         }
     }

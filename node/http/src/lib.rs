@@ -10,6 +10,7 @@
 
 mod client;
 mod entrance;
+mod handshake;
 mod limits;
 pub mod live;
 pub mod problem;
@@ -193,10 +194,9 @@ impl Door {
         let peer = stream.peer;
         match self.tls.clone() {
             None => self.talk(Box::new(stream), peer, open).await,
-            Some(tls) => match timeout(self.patience.head, Box::pin(tls.accept(stream))).await {
-                Ok(Ok(stream)) => self.talk(Box::new(stream), peer, open).await,
-                Ok(Err(error)) => tracing::debug!(%error, "a client does not agree on TLS"),
-                Err(_) => tracing::debug!("a client was too slow for TLS"),
+            Some(tls) => match handshake::accept(&tls, stream, self.patience.head).await {
+                Ok(stream) => self.talk(stream, peer, open).await,
+                Err(error) => tracing::debug!(%error, "a client does not agree on TLS in time"),
             },
         }
     }

@@ -13,7 +13,7 @@ use tokio::{
 };
 use tokio_rustls::TlsAcceptor;
 
-use crate::{Admitted, Client, Http, HttpError, Place, Rates, limits};
+use crate::{Admitted, Client, Http, HttpError, Place, Rates, handshake, limits};
 
 /// A connection, with TLS or without.
 pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
@@ -70,11 +70,8 @@ async fn secured(
         return Some(Box::new(stream));
     };
     let peer = stream.peer;
-    match timeout(limits::PATIENCE.head, Box::pin(tls.accept(stream)))
-        .await
-        .ok()?
-    {
-        Ok(stream) => Some(Box::new(stream)),
+    match handshake::accept(&tls, stream, limits::PATIENCE.head).await {
+        Ok(stream) => Some(stream),
         Err(error) => {
             // Ever more rarely, so that strangers cannot fill the log.
             let so_far = failed.fetch_add(1, Ordering::Relaxed) + 1;

@@ -12,7 +12,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::{StateRead, mail, reports};
 
-const CONDITIONS: &[u8] = b"condition/";
+pub(crate) const CONDITIONS: &[u8] = b"condition/";
 const READINGS_MAX: usize = 128;
 
 pub(crate) static FEATURE: Feature = Feature {

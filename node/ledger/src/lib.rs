@@ -16,6 +16,7 @@
 
 mod core;
 
+mod addons;
 mod assets;
 mod books;
 mod cash;
@@ -26,6 +27,7 @@ mod contracts;
 mod decisions;
 mod doors;
 mod dues;
+mod files;
 mod fobs;
 mod invitations;
 mod lightning;
@@ -40,6 +42,7 @@ mod persons;
 mod presence;
 mod price_lists;
 mod prices;
+mod programs;
 mod promises;
 mod reports;
 mod restocking;
@@ -64,7 +67,7 @@ use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
-static FEATURES: [&core::feature::Feature; 32] = [
+static FEATURES: [&core::feature::Feature; 35] = [
     &books::FEATURE,
     &prices::FEATURE,
     &payments::FEATURE,
@@ -97,6 +100,9 @@ static FEATURES: [&core::feature::Feature; 32] = [
     &messages::FEATURE,
     &presence::FEATURE,
     &webhooks::FEATURE,
+    &programs::FEATURE,
+    &files::FEATURE,
+    &addons::FEATURE,
 ];
 
 /// What all keys begin with.

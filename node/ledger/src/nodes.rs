@@ -50,12 +50,13 @@ pub(crate) use upgrade::AHEAD_MAX;
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{
+use dctrl_proto::v1::{Refusal, 
     Genesis, Node, NodeApprove, NodeLeave, NodePropose, NodeRenew, NodeRoster, NodeUpgrade,
     NodeWithdraw, Refusal, RosterNode, TimeTick,
 };
 
 use crate::StateRead;
+use crate::core::refuse::{ensure, not_found};
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::feature::Feature;
 use crate::core::refuse::not_found;
@@ -164,4 +165,10 @@ pub(crate) fn position(nodes: &[RosterNode], key: &[u8]) -> Result<usize, Refusa
         );
         not_found("node.key", message)
     })
+}
+
+/// Refuses a name that no present node has.
+pub(crate) fn require_named(state: &dyn StateRead, name: &str) -> Result<(), Refusal> {
+    let is_there = present(state).nodes.iter().any(|one| row(one).name == name);
+    ensure(is_there, || not_found("node", "There is no such node: `dctrl nodes list` has their names."))
 }

@@ -19,6 +19,7 @@ use crate::core::keys::text;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::programs::rule::Rule;
 use crate::{StateRead, catalogue, clubs, machines, sites};
 
 const LISTS: &[u8] = b"price-list/";
@@ -112,10 +113,15 @@ pub(crate) fn posted(
     for_everybody(&holding(state, site_id, time_ms), product_id)
 }
 
-fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
+/// Posts in the slots that are meant what the lists say, or a program makes of that.
+pub(crate) fn post_at(scope: &mut Scope<'_>, machine: &Machine, is_meant: impl Fn(&str) -> bool) {
     let lists = holding(scope, &machine.site, scope.time_ms());
-    for mut slot in catalogue::query::slots(scope, &machine.id) {
-        let price = for_everybody(&lists, &slot.product_id);
+    let rule = Rule::for_prices(scope, machine, scope.time_ms());
+    for mut slot in catalogue::query::slots(scope, &machine.id).into_iter().filter(|one| is_meant(&one.slot)) {
+        let mut price = for_everybody(&lists, &slot.product_id);
+        if let Some(rule) = &rule {
+            price = rule.post(scope, &slot, price);
+        }
         if slot.price != price {
             slot.price = price;
             catalogue::stock::save(scope, slot);
@@ -125,12 +131,8 @@ fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
 
 /// Posts today's prices at a site and below it, and looks again when they turn.
 pub(crate) fn post(scope: &mut Scope<'_>, site_id: &str) {
-    let is_there = |one: &Machine| sites::lineage(scope, &one.site).any(|site| site.id == site_id);
-    for machine in tables::rows(scope, machines::keys::MACHINES)
-        .filter(is_there)
-        .collect::<Vec<_>>()
-    {
-        post_at(scope, &machine);
+    for machine in sites::machines_below(scope, site_id) {
+        post_at(scope, &machine, |_| true);
     }
     let (zone, lists) = (clubs::zone(scope, site_id), of(scope, site_id));
     let turns = lists.iter().flat_map(|one| {
@@ -168,7 +170,7 @@ fn follow_machines(scope: &mut Scope<'_>) {
         if let Some(now) =
             tables::read(scope, &key).filter(|now: &Machine| before.as_ref() != Some(&now.site))
         {
-            post_at(scope, &now);
+            post_at(scope, &now, |_| true);
         }
     }
 }

@@ -4,6 +4,9 @@ pub use crate::core::page::{PAGE_ROWS_DEFAULT, PAGE_ROWS_MAX, Page};
 pub use crate::core::query::*;
 pub use crate::core::reader::caller;
 
+pub use crate::addons::query::*;
+pub use crate::files::query::*;
+pub use crate::programs::query::*;
 pub use crate::assets::query::*;
 pub use crate::books::query::*;
 pub use crate::catalogue::query::*;

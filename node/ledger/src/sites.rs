@@ -115,3 +115,9 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
         people::keep(scope, &row);
     }
 }
+
+/// The machines at a site and below it.
+pub(crate) fn machines_below(state: &dyn StateRead, id: &str) -> Vec<Machine> {
+    let is_there = |one: &Machine| lineage(state, &one.site).any(|site| site.id == id);
+    tables::rows(state, machines::keys::MACHINES).filter(is_there).collect()
+}

@@ -58,6 +58,7 @@ pub fn standard(kind: MailKind) -> MailTemplate {
         MailKind::Contract => ("about a contract", "{what}"),
         MailKind::Promise => ("something is due", "{what}"),
         MailKind::Webhook => ("a webhook is paused", "{what}"),
+        MailKind::Addon => ("about an add-on", "{what}"),
         MailKind::Loan => ("a loan has run out", "{what}"),
         MailKind::News | MailKind::Unspecified => ("news", ""),
     };

@@ -8,7 +8,7 @@
 //! - [`decisions`] and [`lightning`]: what operators decide, and what they owe, in words,
 //! - [`dues`], and the [`letter`]s about them; a [`report`], also as [`csv`],
 //! - [`door`], [`cash`] and [`stock`]: passages, coins and counts, in words,
-//! - a [`contract`], a [`promise`] and the [`inventory`], in words,
+//! - a [`contract`], a [`promise`], a [`program`] and the [`inventory`], in words,
 //! - [`money`] and [`accent`]: amounts, and a site's own colour.
 //!
 //! Markup is escaped by `maud`: what people have typed stays text.
@@ -33,6 +33,7 @@ pub mod message;
 pub mod money;
 pub mod page;
 pub mod pictures;
+pub mod program;
 pub mod promise;
 pub mod qr;
 pub mod report;

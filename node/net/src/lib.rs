@@ -21,6 +21,7 @@
 //! set: an authenticated peer may send a message of very many parts.
 
 pub mod bus;
+mod crowd;
 mod error;
 pub mod gossip;
 pub mod limits;

@@ -46,7 +46,16 @@ pub(crate) const RECONNECT_MS_MAX: i32 = 2_000;
 pub(crate) const LINGER_MS: i32 = 0;
 
 /// Connections that may wait to be accepted.
-pub(crate) const BACKLOG: i32 = 128;
+pub(crate) const BACKLOG: i32 = 1_024;
+
+/// Connections of one listener.
+pub(crate) const CONNECTIONS_MAX: usize = 12_000;
+
+/// Of them from one address: all machines of a site may share it.
+pub(crate) const CONNECTIONS_EACH_MAX: usize = 500;
+
+/// Open files that no connection gets; a quarter, where there are few.
+pub(crate) const FILES_KEPT: u64 = 1_500;
 
 /// Messages that libzmq may hold for one subscriber.
 pub(crate) const SUBSCRIBER_QUEUE: i32 = 1_000;

@@ -1,11 +1,13 @@
 //! Count what libzmq refuses before a message reaches us, and notice when a
 //! port is free again.
 
+use std::cell::RefCell;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use zmq::{Context, Socket, SocketEvent};
 
+use crate::crowd::Crowd;
 use crate::limits;
 
 /// Connections that libzmq closed, by reason.
@@ -56,6 +58,7 @@ impl ConnectionCounters {
 /// The events of one listening socket.
 pub(crate) struct Monitor {
     events: Socket,
+    crowd: RefCell<Crowd>,
 }
 
 impl Monitor {
@@ -69,6 +72,7 @@ impl Monitor {
             SocketEvent::HANDSHAKE_FAILED_NO_DETAIL,
             SocketEvent::HANDSHAKE_FAILED_PROTOCOL,
             SocketEvent::DISCONNECTED,
+            SocketEvent::ACCEPTED,
             SocketEvent::CLOSED,
         ];
         let mask = wanted.iter().fold(0, |mask, event| mask | *event as i32);
@@ -77,7 +81,7 @@ impl Monitor {
         events.set_linger(limits::LINGER_MS)?;
         events.set_rcvhwm(limits::MONITOR_QUEUE)?;
         events.connect(&endpoint)?;
-        Ok(Self { events })
+        Ok(Self { events, crowd: RefCell::default() })
     }
 
     /// Ends the watch of `socket`, before the monitor is dropped. libzmq's own thread hands
@@ -128,11 +132,19 @@ impl Monitor {
     /// The next event. libzmq sends a part of two bytes for the event and four
     /// for a value, and a part with the endpoint.
     fn next(&self) -> Option<SocketEvent> {
-        let received = crate::received::receive(&self.events, 1).ok()??;
+        let received = crate::received::receive(&self.events, 2).ok()??;
         let first = received.parts.first()?;
-        let raw = u16::from_le_bytes([*first.first()?, *first.get(1)?]);
+        let (raw, value) = first.split_first_chunk()?;
+        let file = i32::from_ne_bytes(*value.first_chunk()?);
         // Only events that we asked for arrive, and all of them are known.
-        Some(SocketEvent::from_raw(raw))
+        let event = SocketEvent::from_raw(u16::from_ne_bytes(*raw));
+        if event == SocketEvent::DISCONNECTED {
+            self.crowd.borrow_mut().left(file);
+        } else if event == SocketEvent::ACCEPTED {
+            let endpoint = std::str::from_utf8(received.parts.get(1)?).ok()?;
+            self.crowd.borrow_mut().came(file, endpoint.rsplit(':').next()?.parse().ok()?);
+        }
+        Some(event)
     }
 }
 
@@ -142,6 +154,26 @@ mod tests {
     use std::net::TcpStream;
 
     use super::*;
+
+    #[test]
+    fn a_listener_knows_its_connections_from_their_coming_to_their_end() {
+        let context = Context::new();
+        let mut socket = context.socket(zmq::ROUTER).unwrap();
+        let monitor = Monitor::watch(&context, &socket).unwrap();
+        socket.bind("tcp://127.0.0.1:*").unwrap();
+        let endpoint = socket.get_last_endpoint().unwrap().unwrap();
+        let until = |count| {
+            while monitor.crowd.borrow().len() != count {
+                assert!(monitor.events.poll(zmq::POLLIN, 5_000).unwrap() > 0);
+                monitor.count(&ConnectionCounters::default());
+            }
+        };
+        let callers = [(); 3].map(|()| TcpStream::connect(&endpoint["tcp://".len()..]).unwrap());
+        until(3);
+        drop(callers);
+        until(0);
+        Monitor::end(&mut socket);
+    }
 
     #[test]
     fn who_hangs_up_when_nobody_watches_any_more_holds_up_no_other_socket() {

@@ -7,6 +7,6 @@ mod log;
 mod manual;
 mod service;
 
-pub use log::log_to_stderr;
+pub use log::{log_through, log_to_stderr};
 pub use manual::write_manual;
 pub use service::{Watchdog, ready, stopping};

@@ -37,6 +37,7 @@ pub(super) fn draft(state: &dyn StateRead, node: &str, id: u64) -> Option<Draft>
         MailKind::Contract => ("/me/contracts", mail.about.clone()),
         MailKind::Promise => ("/me/lists", mail.about.clone()),
         MailKind::Webhook => ("/desk/webhooks", mail.about.clone()),
+        MailKind::Addon => ("/desk/addons", mail.about.clone()),
         MailKind::Loan => ("/me/things", mail.about.clone()),
         MailKind::Uncertain => ("/desk", uncertain(&query::vend(state, &mail.about).ok()?)),
         MailKind::Report => ("/desk/reports", reports(state, &mail, &mut tables)),

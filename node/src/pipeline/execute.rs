@@ -1,6 +1,7 @@
 //! The ledger as what a node orders for: an ordered block becomes state, and who
 //! waits for that is told.
 
+use bytes::Bytes;
 use dctrl_api::Progress;
 use dctrl_consensus::{Block, Digest, PublicKey};
 use dctrl_ledger::{Signatures, StateRead, query};
@@ -16,7 +17,7 @@ use prost::Message;
 use tokio::sync::watch;
 
 use super::{PipelineError, Publisher};
-use crate::{admission::Admission, machines::Machines, signatures::ActionSignatures};
+use crate::{admission::Admission, machines::Machines, premises::trace, signatures::ActionSignatures};
 
 /// The federation's ledger as an application of the engine.
 pub(crate) struct LedgerApplication {
@@ -37,6 +38,8 @@ pub(crate) struct Notice {
     /// Other nodes count from now on.
     new_nodes: bool,
     pub(crate) receipts: Vec<Receipt>,
+    /// Its first transactions.
+    traced: Vec<Bytes>,
 }
 
 impl Application for LedgerApplication {
@@ -80,6 +83,7 @@ impl Application for LedgerApplication {
         (self.next_deadline)(notice.next_deadline_ms);
         self.machines
             .after_block(notice.new_nodes, &notice.receipts, &self.store.snapshot());
+        trace::ordered(&notice.traced, &notice.receipts);
     }
 
     fn taken_over(&mut self, height: u64, state: &dyn StateRead) {
@@ -117,6 +121,7 @@ pub(crate) fn applied(
             next_deadline_ms: applied.next_deadline_ms,
             new_nodes: applied.next_roster.is_some(),
             receipts: applied.receipts,
+            traced: block.transactions.iter().take(trace::ACTIONS_MAX).cloned().collect(),
         },
     }
 }

@@ -17,6 +17,7 @@ use crate::{
     office::{self, Office},
     pages,
     pipeline::PipelineError,
+    premises,
     scrub,
     stopping::{self, Shutdown},
     webhooks,
@@ -30,6 +31,7 @@ pub(super) struct Started {
     pub(super) office: Option<office::Working>,
     pub(super) listeners: Vec<pages::Open>,
     pub(super) webhooks: Option<webhooks::Sending>,
+    pub(super) premises: premises::Working,
     pub(super) hints: JoinHandle<()>,
     pub(super) renewal: JoinHandle<()>,
     pub(super) disk_space: JoinHandle<()>,
@@ -46,13 +48,15 @@ impl Rooms {
             // A dropped sender asks for the same.
             let _ = stopped.await;
         };
-        let api = dctrl_api::serve(self.api.clone(), self.gateway.clone(), stopped).await?;
+        let (identity, space) = (self.renewal.identity.clone(), self.disk_space.space());
+        let working = premises::start(&self.config, &mut self.gateway, &identity, self.shelf.clone(), space)?;
+        let metrics = working.metrics(&self.config).await?;
+        let api = dctrl_api::serve_beside(working.premises.routes(), self.api.clone(), self.gateway.clone(), stopped).await?;
         let pages = match self.pages.take() {
             Some(pages) => {
-                let identity = self.renewal.identity.clone();
                 Some(
                     pages
-                        .open(self.gateway.clone(), identity, keeper.clone())
+                        .open(self.gateway.clone(), identity.clone(), keeper.clone(), working.premises.clone())
                         .await?,
                 )
             }
@@ -63,19 +67,18 @@ impl Rooms {
             .as_ref()
             .map(|place| frames::open(place, self.gateway.clone()))
             .transpose()?;
-        let clerk = Clerk::new(self.gateway.clone(), self.renewal.identity.clone());
+        let clerk = Clerk::new(self.gateway.clone(), identity);
+        let courier = self.config.webhooks.clone();
         let progress = self.gateway.progress.clone();
         Ok(Started {
             office: self.office.take().map(Office::start),
-            webhooks: self
-                .courier
-                .send
-                .then(|| webhooks::start(clerk, self.courier.clone())),
+            webhooks: courier.send.then(|| webhooks::start(clerk, courier)),
+            premises: working,
             hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
             disk_space: tokio::spawn(self.disk_space.clone().run()),
             control: tokio::spawn(control::run(
-                self.data.clone(),
+                self.config.data.clone(),
                 self.gateway.store.clone(),
                 keeper.clone(),
             )),
@@ -83,7 +86,7 @@ impl Rooms {
             rooms: self,
             stop_api,
             api,
-            listeners: pages.into_iter().chain(frames).collect(),
+            listeners: pages.into_iter().chain(frames).chain(metrics).collect(),
         })
     }
 }
@@ -127,6 +130,7 @@ impl Started {
         if let Some(webhooks) = self.webhooks {
             webhooks.stop().await;
         }
+        self.premises.stop().await;
         let Rooms {
             gateway,
             admission,

@@ -1,6 +1,9 @@
 //! The desk: what needs an operator, copayer or staff now, each with what can be done.
 
+pub(crate) mod addons;
 pub(crate) mod doors;
+pub(crate) mod log;
+pub(crate) mod programs;
 mod lightning;
 pub(crate) mod member;
 pub(crate) mod members;
@@ -51,10 +54,8 @@ fn require_desk(holder: &Holder) -> Result<(), Refusal> {
 /// The pages of the desk, of which one is shown.
 pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     let nodes = holder.caller.is_officer().then_some(("/chain", "Nodes"));
-    let manages = holder
-        .sites(Permission::Manage)
-        .next()
-        .map(|_| (webhooks::HERE, "Webhooks"));
+    let manages = holder.sites(Permission::Manage).next().map(|_| [(programs::HERE, "Programs"), (addons::HERE, "Add-ons"), (webhooks::HERE, "Webhooks")]);
+    let log = holder.is("operator").then_some((log::HERE, "Log"));
     let pages = [
         ("/desk", "To do"),
         (pick_list::HERE, "Stock"),
@@ -65,8 +66,8 @@ pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
         ("/desk/reports", "Reports"),
     ]
     .into_iter()
-    .chain(manages)
-    .chain(nodes);
+    .chain(manages.into_iter().flatten())
+    .chain(nodes).chain(log);
     html! {
         nav aria-label=(TITLE) {
             @for (path, name) in pages {
@@ -87,7 +88,7 @@ fn rows() -> ListRequest {
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
     let facts = holder
-        .facts(&["decision", "rules", "site", "lightning.", "club"])
+        .facts(&["decision", "rules", "site", "lightning.", "club", "program", "addon"])
         .await?;
     let status = holder
         .ask(GetStatusRequest {}, |to, it| to.get_status(it))
@@ -121,6 +122,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         (pick_list::past_their_date(&holder, &facts).await?)
         (members::needs(&holder, &facts).await?)
         (webhooks::needs(&holder).await?)
+        (programs::needs(&holder, &facts)) (addons::needs(&holder, &facts))
     };
     let code = field(query.unwrap_or_default().as_bytes(), "code");
     let main = html! {

@@ -8,12 +8,13 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_access::token;
+use dctrl_local::Premises;
 use dctrl_look::form;
 use dctrl_proto::{
     action::Description,
     site::{Permission, is_office, permits},
     v1::{
-        CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
+        Addon, Program, Release, SiteFile, CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
         LightningInvoice, LightningNode, MachineView, Member, OpenDecision, Refusal, RefusalCode,
         SiteMember, bus_body::Event, dctrl_server::Dctrl,
     },
@@ -64,6 +65,10 @@ pub(crate) struct Facts {
     pub(crate) lightning: Vec<LightningNode>,
     pub(crate) invoices: Vec<LightningInvoice>,
     pub(crate) clubs: Vec<Club>,
+    pub(crate) programs: Vec<Program>,
+    pub(crate) addons: Vec<Addon>,
+    pub(crate) releases: Vec<Release>,
+    pub(crate) files: Vec<SiteFile>,
 }
 
 impl Facts {
@@ -197,6 +202,14 @@ impl Holder {
         said(method(&self.site().service, request(question, &self.shown)).await)
     }
 
+    /// The same for what only this node has.
+    pub(crate) async fn ask_here<'a, Q, A, F>(&'a self, question: Q, method: impl FnOnce(&'a Premises, Request<Q>) -> F) -> Result<A, Refusal>
+    where
+        F: Future<Output = Result<tonic::Response<A>, Status>>,
+    {
+        said(method(&self.site().premises, request(question, &self.shown)).await)
+    }
+
     /// One machine or all, with those of the holder's private sites.
     pub(crate) async fn machines(&self, id: &str) -> Result<Vec<MachineView>, Refusal> {
         self.site().machines_for(id, &self.shown).await
@@ -223,6 +236,10 @@ impl Holder {
                     Some(Event::LightningNode(it)) => facts.lightning.extend(it.node),
                     Some(Event::Invoice(it)) => facts.invoices.extend(it.invoice),
                     Some(Event::Club(it)) => facts.clubs.push(it),
+                    Some(Event::Program(it)) => facts.programs.push(it),
+                    Some(Event::Addon(it)) => facts.addons.push(it),
+                    Some(Event::Release(it)) => facts.releases.push(it),
+                    Some(Event::File(it)) => facts.files.push(it),
                     _ => {}
                 }
             }

@@ -15,6 +15,7 @@
 //! - [`join`]: where an invitation leads,
 //! - [`sign_in`]: passwords, with a [`session`] for whose forms the node's vault will [`sign`],
 //! - [`desk`]: what needs an operator, copayer or staff now; [`chain`]: how the nodes are,
+//! - [`passed`]: the bytes of files, and the pages of add-ons,
 //! - [`leases`]: the vault for programs,
 //! - [`reference`]: the operations of REST for people.
 //!
@@ -38,6 +39,7 @@ mod leases;
 mod live;
 mod me;
 mod opt_out;
+mod passed;
 mod reference;
 mod sent;
 mod session;
@@ -56,11 +58,12 @@ use axum::{
     http::{HeaderName, HeaderValue, Uri, header},
     middleware::{from_fn_with_state, map_response_with_state},
     response::{IntoResponse, Response},
-    routing::{get, post},
+    routing::{any, get, post},
 };
 use dctrl_access::Identity;
 use dctrl_api::{Service, rest};
 use dctrl_http::Room;
+use dctrl_local::Premises;
 use dctrl_look::{
     accent::Accent,
     page::{
@@ -96,6 +99,8 @@ pub struct Site {
     pub service: Arc<Service>,
     /// Signs the quotes for guests.
     pub identity: Arc<Identity>,
+    /// Files, add-ons and the log.
+    pub premises: Arc<Premises>,
     /// Where the chain is simulated.
     pub play_money: Option<PlayMoney>,
     /// Where people find these pages, for links.
@@ -155,6 +160,8 @@ pub fn router(site: Site) -> Router {
         .route(opt_out::ROUTE, get(opt_out::page).post(opt_out::sent))
         .route("/join/{code}", get(join::page).post(join::accept))
         .route("/chain/block/{height}", get(chain::block))
+        .route("/files/{site}/{name}", get(passed::file))
+        .route("/addons/{*rest}", any(passed::addon))
         .merge(for_members)
         .merge(sign_in::routes())
         .merge(leases::routes())
@@ -200,6 +207,11 @@ fn for_members() -> Router<Arc<Shared>> {
             desk::webhooks::HERE,
             get(desk::webhooks::page).post(sign::sent),
         )
+        .route(desk::programs::HERE, get(desk::programs::page).post(sign::sent))
+        .route(desk::addons::HERE, get(desk::addons::page).post(sign::sent))
+        .route("/desk/addons/{site}/{id}", get(desk::addons::log))
+        .route("/desk/releases/{publisher}/{addon}/{number}", get(desk::addons::build_log))
+        .route(desk::log::HERE, get(desk::log::page))
         .route("/chain", get(chain::page))
         .merge(together::routes())
 }
@@ -244,7 +256,8 @@ async fn missing(uri: Uri) -> Response {
 /// code.
 async fn guarded(State(shared): State<Arc<Shared>>, mut response: Response) -> Response {
     let headers = response.headers_mut();
-    headers.insert(header::CONTENT_SECURITY_POLICY, shared.policy.clone());
+    // Files and add-ons come with a sandbox.
+    headers.entry(header::CONTENT_SECURITY_POLICY).or_insert_with(|| shared.policy.clone());
     let fixed = [
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::REFERRER_POLICY, "no-referrer"),

@@ -4,6 +4,7 @@
 mod contract;
 pub(crate) mod contracts;
 mod draft;
+mod files;
 mod list;
 mod lists;
 mod messages;
@@ -18,11 +19,12 @@ use maud::{Markup, html};
 
 use crate::{Shared, sign};
 
-const PAGES: [(&str, &str); 5] = [
+const PAGES: [(&str, &str); 6] = [
     (lists::HERE, "Lists"),
     (messages::HERE, "Messages"),
     (things::HERE, "Things"),
     (contracts::HERE, "Contracts"),
+    (files::HERE, "Files"),
     (search::HERE, "Search"),
 ];
 
@@ -35,6 +37,7 @@ pub(crate) fn routes() -> Router<Arc<Shared>> {
         .route(contracts::HERE, get(contracts::page))
         .route(draft::HERE, get(draft::page).post(sign::sent))
         .route("/me/contracts/{id}", get(contract::page).post(sign::sent))
+        .route(files::HERE, get(files::page).post(sign::sent))
         .route(search::HERE, get(search::page))
 }
 

@@ -9,6 +9,7 @@ use crate::{
     commands::{
         action::ActionArgs,
         actions::ActionsArgs,
+        addons::AddonsCommand, files::FilesCommand, logs::LogsArgs, programs::ProgramsCommand, releases::ReleasesCommand,
         assets::AssetsCommand,
         authproxy::AuthproxyCommand,
         balance::BalanceArgs,
@@ -116,6 +117,20 @@ pub enum Command {
     /// Have what happens at a site sent to a URL
     #[command(subcommand)]
     Webhooks(WebhooksCommand),
+    /// Prices, promotions and alerts of your own, in WebAssembly
+    #[command(subcommand)]
+    Programs(ProgramsCommand),
+    /// Containers and micro-VMs that nodes run for sites
+    #[command(subcommand)]
+    Addons(AddonsCommand),
+    /// Versions of add-ons: publish in stages, take back
+    #[command(subcommand)]
+    Releases(ReleasesCommand),
+    /// The files and pictures of sites
+    #[command(subcommand)]
+    Files(FilesCommand),
+    /// What the nodes have logged, and the way of one action
+    Logs(LogsArgs),
     /// Find words in all that you may see
     Search(SearchArgs),
     /// Sites, and who has which role there

@@ -47,6 +47,13 @@ pub mod submit;
 pub mod tab;
 pub mod vend;
 pub mod vends;
+pub mod wallet;
+pub mod webhooks;
+pub mod addons;
+pub mod files;
+pub mod logs;
+pub mod programs;
+pub mod releases;
 
 /// Pages that a search through a list reads at most: 100,000 rows.
 pub(crate) const SEARCH_PAGES_MAX: usize = 100;
@@ -79,5 +86,3 @@ macro_rules! find_row {
     }};
 }
 pub(crate) use find_row;
-pub mod wallet;
-pub mod webhooks;

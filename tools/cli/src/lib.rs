@@ -18,6 +18,7 @@ pub mod context;
 mod curve;
 pub mod failure;
 pub mod follow;
+pub mod local;
 pub mod nodes;
 pub mod options;
 pub mod output;
@@ -64,6 +65,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         }
         Command::Chain(command) => return chain::run(&global, command).await,
         Command::Contracts(command) => return contracts::run(&global, command).await,
+        Command::Programs(command) => return commands::programs::run(&global, command).await,
         Command::Dag(command) => return dag::run(&global, command).await,
         Command::Db(command) => return db::run(&command, global.json),
         Command::Lightning(command) => return lightning::run(&global, command).await,
@@ -96,6 +98,10 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Inbox(args) => inbox::run(context, args).await,
         Command::Present(command) => present::run(context, command).await,
         Command::Webhooks(command) => webhooks::run(context, command).await,
+        Command::Addons(it) => commands::addons::run(context, it).await,
+        Command::Releases(it) => commands::releases::run(context, it).await,
+        Command::Files(it) => commands::files::run(context, it).await,
+        Command::Logs(it) => commands::logs::run(context, it).await,
         Command::Prices(command) => prices::run(context, command).await,
         Command::Search(args) => search::run(context, args).await,
         Command::Sites(command) => sites::run(context, command).await,
@@ -127,6 +133,7 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         | Command::Testnet(_)
         | Command::Chain(_)
         | Command::Contracts(_)
+        | Command::Programs(_)
         | Command::Dag(_)
         | Command::Db(_)
         | Command::Lightning(_)

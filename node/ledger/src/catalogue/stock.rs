@@ -10,6 +10,7 @@ use crate::catalogue::{self, facts, keys};
 use crate::core::audit::{Change, Findings, Sums};
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::programs::promotion;
 use crate::{StateRead, vends};
 
 /// Whether the slot's numbers add up.
@@ -52,6 +53,7 @@ pub(crate) fn sell(scope: &mut Scope<'_>, vend: &mut Vend) {
         slot.held -= 1;
         slot.sold += 1;
     });
+    promotion::count(scope, vend);
     vend.holds_stock = false;
 }
 
@@ -62,6 +64,7 @@ pub(crate) fn write_off(scope: &mut Scope<'_>, vend: &mut Vend) {
         slot.held -= 1;
         slot.shrinkage += 1;
     });
+    promotion::count(scope, vend);
     vend.holds_stock = false;
 }
 

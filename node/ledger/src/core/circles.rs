@@ -57,6 +57,11 @@ impl Circle {
         }
     }
 
+    /// Those who may read at one site.
+    pub(crate) fn staff(site_id: &str) -> Self {
+        Self { staff_of: vec![site_id.to_owned()], ..Self::default() }
+    }
+
     /// Whether a member belongs to it without any office.
     pub(crate) fn has(&self, state: &dyn StateRead, id: &str) -> bool {
         self.members.iter().any(|one| one == id)

@@ -40,3 +40,9 @@ pub fn next_deadline_ms(state: &dyn StateRead) -> Option<u64> {
 pub fn receipt(state: &dyn StateRead, action_id: &[u8]) -> Option<Receipt> {
     receipts::find(state, action_id)
 }
+
+/// The place of the last event with this topic.
+#[must_use]
+pub fn last_told(state: &dyn StateRead, topic: &str) -> Option<dctrl_proto::v1::TopicCursor> {
+    tables::read(state, &super::keys::cursor(topic))
+}

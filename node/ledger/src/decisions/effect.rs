@@ -18,7 +18,7 @@ use crate::invitations::issue;
 use crate::lightning::takers;
 use crate::members::{self, check_member, is_operator};
 use crate::sites::handover;
-use crate::{catalogue, contracts, payouts};
+use crate::{catalogue, contracts, payouts, programs};
 
 /// Refuses what could not be carried out now.
 pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal> {
@@ -41,6 +41,7 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         Kind::Recovery(recovery) => recovered(view.state, recovery).map(drop),
         Kind::Site(owner) => handover::check(view.state, owner),
         Kind::Lightning(terms) => takers::check(view.state, terms).map(drop),
+        Kind::Program(deploy) => programs::deploy::check(view.state, deploy).map(drop),
         Kind::Invitation(invitation) => issue::check_decided(view, invitation),
         Kind::Product(change) => {
             change.check()?;
@@ -98,6 +99,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
         }
         Some(Kind::Site(owner)) => handover::carry_out(scope, owner),
         Some(Kind::Lightning(terms)) => takers::carry_out(scope, terms),
+        Some(Kind::Program(deploy)) => programs::deploy::carry_out(scope, deploy, proposed_by),
         Some(Kind::Invitation(invitation)) => {
             issue::carry_out(scope, invitation.clone(), proposed_by);
         }

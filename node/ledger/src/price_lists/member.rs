@@ -7,11 +7,37 @@ use dctrl_proto::v1::{PriceList, Product};
 use crate::core::scope::View;
 use crate::price_lists::{exist, holding, listed};
 use crate::prices::costs;
+use crate::programs::promotion::{Promoted, Promotion};
 use crate::sites::rights;
 use crate::{StateRead, clubs};
 
 /// The class of all who are members of a site.
 const MEMBERS: &str = "member";
+
+/// All that makes things cheaper for one member at a site.
+pub(crate) struct Own {
+    lists: Vec<PriceList>,
+    promotion: Option<Promotion>,
+}
+
+impl Own {
+    pub(crate) fn new(view: &View<'_>, site_id: &str, member_id: &str) -> Self {
+        Self { lists: lists(view, site_id, member_id), promotion: Promotion::of(view, site_id, member_id) }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.lists.is_empty() && self.promotion.is_none()
+    }
+
+    /// Their best price, as [`best`] says it; and what a sale has to note of the promotion.
+    pub(crate) fn price(&self, view: &View<'_>, offered: &Product, usual_sats: u64) -> (Option<(Price, u64)>, Promoted) {
+        let listed = best(view, &self.lists, offered, usual_sats);
+        let best_sats = listed.as_ref().map_or(usual_sats, |(_, sats)| *sats);
+        let lowered = self.promotion.as_ref().map(|it| it.lower(view, offered, best_sats));
+        let (lower, promoted) = lowered.unwrap_or_default();
+        (lower.or(listed), promoted)
+    }
+}
 
 fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &str) -> bool {
     match list.class.as_str() {
@@ -26,7 +52,7 @@ fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &str) -> bool {
 }
 
 /// The lists that count for a member at a site. Who is locked for their dues has none.
-pub(crate) fn lists(view: &View<'_>, site_id: &str, member_id: &str) -> Vec<PriceList> {
+fn lists(view: &View<'_>, site_id: &str, member_id: &str) -> Vec<PriceList> {
     if !exist(view.state) || clubs::require_unlocked(view.state, member_id).is_err() {
         return Vec::new();
     }
@@ -48,7 +74,7 @@ fn reduced(mut price: Price, percent: u32) -> Price {
 
 /// The best price that the lists have for what everybody is `offered`, and what it is now, if that
 /// is less than `usual_sats`.
-pub(crate) fn best(
+fn best(
     view: &View<'_>,
     lists: &[PriceList],
     offered: &Product,

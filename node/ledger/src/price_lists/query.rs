@@ -27,7 +27,7 @@ pub fn prices(
     if !member_id.is_empty() {
         audience::require_self(reader, member_id)?;
     }
-    let theirs = member::lists(&view, site_id, member_id);
+    let theirs = member::Own::new(&view, site_id, member_id);
     if !theirs.is_empty()
         && (*reader == Reader::Officer
             || sites::rights::is_shown(state, reader.member_id(), site_id))
@@ -42,7 +42,7 @@ pub fn prices(
                 .price
                 .as_ref()
                 .and_then(|price| costs::in_sats(&view, price).ok());
-            let best = usual.and_then(|sats| member::best(&view, &theirs, &offered, sats));
+            let best = usual.and_then(|sats| theirs.price(&view, &offered, sats).0);
             own.extend(best.map(|(price, _)| (slot.product_id, price)));
         }
     }

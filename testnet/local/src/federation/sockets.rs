@@ -13,13 +13,14 @@ impl Federation {
     /// # Errors
     /// The disk.
     pub fn with_frames(&self, node: u16) -> Result<Listeners> {
-        let made = rcgen::generate_simple_self_signed(["localhost".to_owned()])?;
+        let key = rcgen::KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
+        let cert = rcgen::CertificateParams::new(["localhost".to_owned()])?.self_signed(&key)?;
         let dir = self.node_dir(node.into());
-        fs::write(dir.join("frames.pem"), made.cert.pem())?;
-        fs::write(dir.join("frames.key"), made.signing_key.serialize_pem())?;
+        fs::write(dir.join("frames.pem"), cert.pem())?;
+        fs::write(dir.join("frames.key"), key.serialize_pem())?;
         let at =
             |port| SocketAddr::from(([127, 0, 0, 1], self.ports.base() + NODE_PORTS * node + port));
-        let listeners = Listeners::new(at(PAGES_PORT), at(FRAMES_PORT), made.cert.der())?;
+        let listeners = Listeners::new(at(PAGES_PORT), at(FRAMES_PORT), cert.der())?;
         let listen = listeners.address(Kind::Frames);
         self.add_settings(node, &format!("[frames]\nlisten = \"{listen}\"\ntls_certificate = \"frames.pem\"\ntls_key = \"frames.key\""))?;
         Ok(listeners)

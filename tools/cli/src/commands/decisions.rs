@@ -366,7 +366,7 @@ async fn propose_rules(
     Ok(())
 }
 
-async fn propose(
+pub(super) async fn propose(
     context: &mut Context,
     kind: Kind,
     rules_since_height: u64,

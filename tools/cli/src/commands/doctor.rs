@@ -49,6 +49,7 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
     needs.extend(losses(context).await?);
     if let Some(caller) = &caller {
         needs.extend(contracts(context, caller).await?);
+        needs.extend(of_programs(context, caller).await?);
     }
     needs.extend(of_clubs(context, &caller.unwrap_or_default()).await?);
     // The node's alerts have the alarms of machines, too.
@@ -92,6 +93,15 @@ async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, 
         }
     }
     Ok(needs)
+}
+
+async fn of_programs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {
+    use dctrl_look::program::{health, is_unwell, trouble};
+    let manages = |id: &str| caller.sites.iter().any(|row| row.site_id == id && permits(&row.roles, Permission::Manage));
+    let programs = super::programs::all(context).await?.into_iter().filter(|it| manages(&it.site_id) && !trouble(it).is_empty());
+    let addons = super::addons::all(context).await?.into_iter().filter(|it| manages(&it.site_id) && is_unwell(it));
+    let programs = programs.map(|it| need(format!("program {} of {}: {}", it.id, it.site_id, trouble(&it)), "dctrl programs list"));
+    Ok(programs.chain(addons.map(|it| need(format!("add-on {} of {}: {}", it.id, it.site_id, health(&it)), ""))).collect())
 }
 
 async fn contracts(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {

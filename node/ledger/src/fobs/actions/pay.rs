@@ -11,6 +11,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::signatures::holds;
 use crate::core::{ids, public_key, tables};
 use crate::fobs::keys;
+use crate::programs::promotion::Promoted;
 use crate::sites::rights;
 use crate::{StateRead, catalogue, clubs, fobs, machines, members, price_lists, tabs, vends};
 
@@ -51,7 +52,7 @@ fn require_within(view: &View<'_>, fob: &Fob, sats: u64, has_pin: bool) -> Resul
 }
 
 impl Action for FobPay {
-    type Plan = (Fob, Vend);
+    type Plan = (Fob, Vend, Promoted);
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("vend_id", &self.vend_id)?;
@@ -80,9 +81,9 @@ impl Action for FobPay {
         )?;
         let fob = fobs::find(state, &self.fob_id)?;
         fobs::require_valid(&fob)?;
-        let lists = price_lists::member::lists(view, &machine.site, &fob.member_id);
-        let own = catalogue::offered(state, &vend)
-            .and_then(|it| price_lists::member::best(view, &lists, &it, vend.price_sats));
+        let theirs = price_lists::member::Own::new(view, &machine.site, &fob.member_id);
+        let own = catalogue::offered(state, &vend).map(|it| theirs.price(view, &it, vend.price_sats));
+        let (own, promoted) = own.unwrap_or_default();
         vend.price_sats = own.map_or(vend.price_sats, |(_, sats)| sats);
         // A machine learns neither whose it is nor what is the matter with them.
         ensure(
@@ -92,10 +93,10 @@ impl Action for FobPay {
             || denied("fob.tab", "This fob cannot pay now."),
         )?;
         require_within(view, &fob, vend.price_sats, has_pin)?;
-        Ok((fob, vend))
+        Ok((fob, vend, promoted))
     }
 
-    fn execute(self, (mut fob, mut vend): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, (mut fob, mut vend, promoted): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         if !self.pin_key.is_empty() {
             if !fob.has_pin {
                 (fob.has_pin, fob.new_pin_until_ms) = (true, 0);
@@ -111,6 +112,7 @@ impl Action for FobPay {
         members::limits::cap(fob.day_sats).add(scope, keys::spent(&fob.id), vend.price_sats);
         vend.member_id = fob.member_id;
         vend.claim_key.clear();
+        promoted.note(scope, &vend);
         vends::pay_from_tab(scope, &mut vend);
         vend.id
     }

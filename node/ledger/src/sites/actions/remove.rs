@@ -11,7 +11,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::restocking::shipments;
 use crate::sites::{self, facts, keys, people, rights};
-use crate::{
+use crate::{addons, files, programs, 
     StateRead, assets, books, clubs, contracts, messages, price_lists, promises, webhooks,
 };
 
@@ -32,6 +32,9 @@ fn records(state: &dyn StateRead, id: &str) -> impl Iterator<Item = String> + us
         (!price_lists::of(state, id).is_empty(), "price lists"),
         (messages::newest(state, id).is_some(), "messages"),
         (!webhooks::at(state, id).is_empty(), "webhooks"),
+        (!programs::at(state, id).is_empty(), "programs"),
+        (!addons::at(state, id).is_empty(), "add-ons"),
+        (files::exist_at(state, id), "files"),
     ];
     all.into_iter()
         .filter(|(has, _)| *has)

@@ -19,6 +19,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
 use crate::machines::sellable;
 use crate::prices::{costs, rates};
+use crate::programs::promotion::Promoted;
 use crate::sites::rights;
 use crate::vends::{self, keys, quotes};
 use crate::{clubs, lightning, members, price_lists, tabs};
@@ -27,6 +28,7 @@ use crate::{clubs, lightning, members, price_lists, tabs};
 pub(crate) struct Plan {
     product: Product,
     price_sats: u64,
+    promoted: Promoted,
 }
 
 /// A vend's id, from the id of the action that asked for it.
@@ -134,6 +136,7 @@ impl Action for VendQuote {
         scope.put_bytes(keys::vend_newest(address_index), vend.id.as_bytes());
         vends::step(scope, &mut vend, Quoted, "A price was quoted.");
         stock::hold(scope, &mut vend);
+        plan.promoted.note(scope, &vend);
         if !self.from_tab {
             lightning::sale::offer(scope, &mut vend);
         }
@@ -194,14 +197,13 @@ fn priced(
         .as_ref()
         .ok_or_else(|| precond("product.price", "The product has no price."))?;
     let mut price_sats = costs::in_sats(view, price)?;
+    let mut promoted = Promoted::No;
     if caller.member_id().is_ok_and(|own| own == member_id) {
-        let lists = price_lists::member::lists(view, site_id, member_id);
-        if let Some((price, sats)) = price_lists::member::best(view, &lists, &product, price_sats) {
+        let own = price_lists::member::Own::new(view, site_id, member_id).price(view, &product, price_sats);
+        promoted = own.1;
+        if let Some((price, sats)) = own.0 {
             (product.price, price_sats) = (Some(price), sats);
         }
     }
-    Ok(Plan {
-        product,
-        price_sats,
-    })
+    Ok(Plan { product, price_sats, promoted })
 }

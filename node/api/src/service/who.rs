@@ -1,0 +1,61 @@
+//! Who asks, for the services that stand beside this one.
+
+use dctrl_ledger::{StateRead, audience::{self, Reader}, query};
+use dctrl_proto::{site::{Permission, permits}, v1::{CallerReply, Refusal}};
+use tonic::metadata::MetadataMap;
+
+use super::Service;
+use crate::{asker::Asker, read::read, refusal};
+
+/// Somebody, with the rights that they had when they were looked up.
+#[derive(Clone, Debug)]
+pub struct Who {
+    /// None for a stranger.
+    pub key: Option<[u8; 32]>,
+    /// What they see.
+    pub reader: Reader,
+    /// Their roles; empty for whom the federation does not know.
+    pub caller: CallerReply,
+}
+
+impl Who {
+    /// Whoever is known to hold this key.
+    #[must_use]
+    pub fn of(state: &dyn StateRead, key: Option<[u8; 32]>) -> Self {
+        Self {
+            key,
+            reader: key.map_or(Reader::Anybody, |key| audience::reader(state, &key)),
+            caller: key.and_then(|key| query::caller(state, &key).ok()).unwrap_or_default(),
+        }
+    }
+
+    /// Whether they can use a permission at a site.
+    #[must_use]
+    pub fn has(&self, permission: Permission, site_id: &str) -> bool {
+        self.caller.sites.iter().any(|row| row.site_id == site_id && permits(&row.roles, permission))
+    }
+}
+
+impl Service {
+    /// By a token for `audience` that reads these topics, also where everybody may read.
+    ///
+    /// # Errors
+    /// A token that proves nothing, is revoked, or has other scopes.
+    pub async fn who(&self, shown: &MetadataMap, audience: &str, topics: &str) -> Result<Who, Refusal> {
+        let asker = Asker::of(shown, &self.gateway, audience)?;
+        asker.require(topics)?;
+        self.look(move |state| {
+            asker.reader(state)?;
+            Ok(Who::of(state, asker.holder().map(|holder| holder.key)))
+        })
+        .await
+    }
+
+    /// Reads one state.
+    ///
+    /// # Errors
+    /// Those of `look`.
+    pub async fn look<T: Send + 'static>(&self, look: impl FnOnce(&dyn StateRead) -> Result<T, Refusal> + Send + 'static) -> Result<T, Refusal> {
+        read(&self.gateway, |snapshot| Ok(look(snapshot)?)).await.map_err(|status| refusal::of(&status))
+    }
+}

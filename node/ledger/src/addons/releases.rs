@@ -1,0 +1,91 @@
+//! The history of an add-on's releases.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Addon, Release, ReleaseState};
+
+use super::following;
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::keys::text;
+use crate::core::scope::Scope;
+use crate::core::tables;
+
+const RELEASES: &[u8] = b"release/";
+const LOGS: &[u8] = b"release-log/";
+pub(super) const TABLES: &[&[u8]] = &[RELEASES, LOGS];
+const KEPT: usize = 20;
+
+pub(super) const SOURCE: Source = Source {
+    number: 35,
+    topic: "release",
+    audience: Audience::Member(|state, event| match event {
+        Event::Release(it) => Whose::Circle(circle(state, it)),
+        _ => Whose::Circle(Circle::default()),
+    }),
+    table: RELEASES,
+    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+};
+
+fn circle(state: &dyn StateRead, release: &Release) -> Circle {
+    let addons = following(state, &release.publisher_id, &release.addon_id);
+    Circle { members: vec![release.publisher_id.clone()], staff_of: addons.into_iter().map(|one| one.site_id).collect(), ..Circle::default() }
+}
+
+pub(super) fn fact(release: Release) -> Fact {
+    Fact::new("release", Event::Release(release))
+}
+
+fn key(table: &[u8], publisher_id: &str, addon_id: &str, number: u64) -> Vec<u8> {
+    text(table, &format!("{publisher_id}/{addon_id}/{number:020}"))
+}
+
+fn own_key(table: &[u8], release: &Release) -> Vec<u8> {
+    key(table, &release.publisher_id, &release.addon_id, release.number)
+}
+
+pub(super) fn find(state: &dyn StateRead, publisher_id: &str, addon_id: &str, number: u64) -> Option<Release> {
+    tables::read(state, &key(RELEASES, publisher_id, addon_id, number))
+}
+
+/// The one that an add-on is to run.
+pub(super) fn of(state: &dyn StateRead, addon: &Addon) -> Option<Release> {
+    find(state, &addon.publisher_id, &addon.id, addon.release)
+}
+
+/// Oldest first.
+pub(super) fn all(state: &dyn StateRead, publisher_id: &str, addon_id: &str) -> Vec<Release> {
+    tables::rows(state, &text(RELEASES, &format!("{publisher_id}/{addon_id}/"))).collect()
+}
+
+/// The number of the last one that is done, up to a number; or 0.
+pub(super) fn last_done(state: &dyn StateRead, publisher_id: &str, addon_id: &str, number_max: u64) -> u64 {
+    let is_meant = |one: &&Release| one.state() == ReleaseState::Done && one.number <= number_max;
+    all(state, publisher_id, addon_id).iter().rfind(is_meant).map_or(0, |one| one.number)
+}
+
+pub(super) fn save(scope: &mut Scope<'_>, release: &Release) {
+    scope.put(own_key(RELEASES, release), release);
+    scope.tell(fact(release.clone()));
+}
+
+pub(super) fn keep_log(scope: &mut Scope<'_>, release: &Release, log: &str) {
+    scope.put_bytes(own_key(LOGS, release), log.as_bytes());
+}
+
+pub(super) fn log(state: &dyn StateRead, release: &Release) -> String {
+    String::from_utf8_lossy(&state.get(&own_key(LOGS, release)).unwrap_or_default()).into_owned()
+}
+
+/// Forgets old ones that nobody runs or would go back to; all, where no site takes them any more.
+pub(super) fn prune(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str) {
+    let addons = following(scope, publisher_id, addon_id);
+    let kept = if addons.is_empty() { 0 } else { KEPT };
+    for release in all(scope, publisher_id, addon_id).into_iter().rev().skip(kept) {
+        if !addons.iter().any(|one| [one.release, one.release_before].contains(&release.number)) {
+            scope.delete(own_key(RELEASES, &release));
+            scope.delete(own_key(LOGS, &release));
+            scope.tell(fact(Release { removed: true, ..release }));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! Members' programs: which version runs at a site, and what it is told.
+//!
+//! A fault never refuses a sale: it leaves the list price, and is noted in the program's record.
+
+mod actions {
+    pub(super) mod report;
+    pub(super) mod switch;
+}
+mod alerts;
+pub(crate) mod deploy;
+pub(crate) mod promotion;
+pub(crate) mod query;
+pub(crate) mod rule;
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Program, ProgramReport, ProgramSwitch, Refusal};
+
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::deadlines::Queue;
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::Feature;
+use crate::core::keys::text;
+use crate::core::money::HOUR_MS;
+use crate::core::refuse::not_found;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::{ids, tables};
+use crate::{StateRead, catalogue, clubs, conditions, machines, price_lists, sites};
+
+const PROGRAMS: &[u8] = b"program/";
+const MODULES: &[u8] = b"program-module/";
+const REGULARS: &[u8] = b"program-regular/";
+const TURNS: &[u8] = b"program-turn/";
+const TURN_TIMES: &[u8] = b"program-turn-at/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    tables: &[&[PROGRAMS, MODULES, REGULARS, TURNS, TURN_TIMES]],
+    actions: &[action::<ProgramReport>(), action::<ProgramSwitch>()],
+    facts: &[Source {
+        number: 32,
+        topic: "program",
+        audience: Audience::Member(|_, event| match event {
+            Event::Program(it) => Whose::Circle(Circle::staff(&it.site_id)),
+            _ => Whose::Circle(Circle::default()),
+        }),
+        table: PROGRAMS,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    deadlines: &[&HOURS],
+    conclude: follow_changes,
+    ..Feature::NONE
+};
+
+/// By site: when its programs are told something else by time alone.
+static HOURS: Queue = Queue { table: TURNS, times: Some(TURN_TIMES), fire: run_site };
+
+fn fact(program: Program) -> Fact {
+    Fact::new("program", Event::Program(program))
+}
+
+fn key(site_id: &str, id: &str) -> Vec<u8> {
+    text(PROGRAMS, &format!("{site_id}/{id}"))
+}
+
+fn module_key(program: &Program, version: u32) -> Vec<u8> {
+    text(MODULES, &format!("{}/{}/{version}", program.site_id, program.id))
+}
+
+fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
+    ids::id("site_id", site_id)?;
+    ids::id("id", id)
+}
+
+fn find(state: &dyn StateRead, site_id: &str, id: &str) -> Result<Program, Refusal> {
+    tables::read(state, &key(site_id, id))
+        .ok_or_else(|| not_found("program", format!("Site {site_id} has no program {id}.")))
+}
+
+pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Program> {
+    tables::rows(state, &key(site_id, "")).collect()
+}
+
+fn exist(state: &dyn StateRead) -> bool {
+    !state.scan(PROGRAMS, None, 1).is_empty()
+}
+
+fn save(scope: &mut Scope<'_>, program: &Program) {
+    scope.put(key(&program.site_id, &program.id), program);
+    scope.tell(fact(program.clone()));
+}
+
+/// Another version runs from now on, and knows nothing of the one before.
+fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
+    let Program { site_id, id, versions, turn, .. } = program;
+    // No turn of one that had this name before.
+    let turn = (turn + 1).max(scope.height() << 20);
+    let program = Program { site_id, id, version, versions, turn, due_ms: scope.time_ms(), ..Program::default() };
+    save(scope, &program);
+    run_site(scope, &program.site_id);
+}
+
+/// Runs all rules for the machines at a site and below it.
+fn run_site(scope: &mut Scope<'_>, site_id: &str) {
+    price_lists::post(scope, site_id);
+    for machine in sites::machines_below(scope, site_id) {
+        alerts::run(scope, &machine);
+    }
+    plan(scope, site_id);
+}
+
+/// The next full hour, or the end of memos before it.
+fn plan(scope: &mut Scope<'_>, site_id: &str) {
+    let now_ms = scope.time_ms();
+    let zone = clubs::zone(scope, site_id);
+    // Some zones are a half or a quarter of an hour off.
+    let next_ms = now_ms + HOUR_MS - (now_ms - zone.at_ms(zone.day(now_ms), 0).min(now_ms)) % HOUR_MS;
+    let running = at(scope, site_id).into_iter().filter(|one| one.version > 0);
+    let ends = running.map(|one| Some(one.memos_end_ms()).filter(|end_ms| *end_ms > now_ms).map_or(next_ms, |end_ms| end_ms.min(next_ms)));
+    HOURS.set(scope, site_id, ends.min());
+}
+
+/// Runs the rules for which this block has changed what they are told.
+fn follow_changes(scope: &mut Scope<'_>) {
+    if scope.rules() == 0 {
+        return;
+    }
+    let changed = |table: &'static [u8]| {
+        let keys = scope.changed(table).into_iter();
+        keys.map(|key| String::from_utf8_lossy(&key[table.len()..]).into_owned())
+    };
+    let slots: BTreeSet<String> = changed(catalogue::keys::SLOTS).collect();
+    let mut whole: BTreeSet<String> = changed(conditions::CONDITIONS).collect();
+    let has_moved = |id: &String| {
+        let site = |state| machines::find(state, id).map(|one| one.site);
+        site(scope) != site(scope.overlay().base())
+    };
+    let moved: Vec<String> = changed(machines::keys::MACHINES).filter(has_moved).collect();
+    let is_all = changed(catalogue::keys::PRODUCTS).chain(changed(sites::keys::SITES)).next().is_some();
+    if (slots.is_empty() && whole.is_empty() && moved.is_empty() && !is_all) || !exist(scope) {
+        return;
+    }
+    whole.extend(moved);
+    if is_all {
+        whole.extend(tables::rows(scope, machines::keys::MACHINES).map(|one: dctrl_proto::v1::Machine| one.id));
+    }
+    let of_slots = slots.iter().filter_map(|name| Some(name.split_once('/')?.0.to_owned()));
+    for id in of_slots.chain(whole.clone()).collect::<BTreeSet<_>>() {
+        if let Ok(machine) = machines::find(scope, &id) {
+            price_lists::post_at(scope, &machine, |slot| whole.contains(&id) || slots.contains(&format!("{id}/{slot}")));
+            alerts::run(scope, &machine);
+        }
+    }
+}

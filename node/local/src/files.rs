@@ -1,0 +1,165 @@
+//! The bytes of files: taken, fetched and served.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use axum::{http::{HeaderMap, Method}, response::Response};
+use dctrl_api::Who;
+use dctrl_blobs::{BYTES_MAX, Digest, ServeError, Shelf};
+use dctrl_ledger::query;
+use dctrl_proto::{
+    action::Payload,
+    status::from_status,
+    v1::{FileName, FilePiece, FilePut, Refusal, RefusalCode::{Denied, Exhausted, Invalid, Unavailable}, ShownTo, SiteFile},
+};
+use tokio::time::timeout;
+use tonic::Streaming;
+
+use crate::{Premises, blocking, disk, now_ms, refused};
+
+/// Of one message, to clients and to other nodes.
+pub const PIECE_BYTES: usize = 512 << 10;
+/// Of uploads that no record names yet.
+const UNNAMED_BYTES_MAX: u64 = 512 << 20;
+/// For a whole upload, and for a place among those that go on.
+const UPLOAD_PATIENCE: Duration = Duration::from_secs(15 * 60);
+/// For each of its pieces.
+const PIECE_PATIENCE: Duration = Duration::from_secs(60);
+
+/// Where a node's pages have a file.
+#[must_use]
+pub fn file_path(site_id: &str, name: &str) -> String {
+    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
+    let name = name.bytes().map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") });
+    format!("/files/{site_id}/{}", name.collect::<String>())
+}
+
+async fn next(pieces: &mut Streaming<FilePiece>) -> Result<Option<FilePiece>, Refusal> {
+    let piece = timeout(PIECE_PATIENCE, pieces.message()).await.map_err(|_| too_slow())?;
+    piece.map_err(|status| from_status(&status).unwrap_or_else(|| refused(Invalid, "file.piece", status.message())))
+}
+
+fn too_slow() -> Refusal {
+    refused(Exhausted, "file.time", "The upload takes too long, or others do.")
+}
+
+impl Premises {
+    pub(crate) async fn take(&self, who: &Who, mut pieces: Streaming<FilePiece>) -> Result<FilePut, Refusal> {
+        let FilePiece { file, mut bytes } = next(&mut pieces).await?.unwrap_or_default();
+        let FileName { site_id, name } = file.unwrap_or_default();
+        if !who.has(FilePut::ACTION.permission, &site_id) {
+            return Err(refused(Denied, "site.permission", "Files are brought by operators and staff of their site."));
+        }
+        let whole = async {
+            let place = self.uploads.acquire().await;
+            while let Some(piece) = next(&mut pieces).await? {
+                bytes.extend(piece.bytes);
+                if bytes.len() > BYTES_MAX {
+                    return Err(refused(Invalid, "file.bytes", "A file has 64 MiB at most."));
+                }
+            }
+            Ok(place)
+        };
+        let _place = timeout(UPLOAD_PATIENCE, whole).await.map_err(|_| too_slow())??;
+        let (node, shelf, shown) = (self.name().await?, self.parts.shelf.clone(), name.clone());
+        let it = blocking(move || dctrl_blobs::examine(&shown, bytes).map_err(|unfit| refused(Invalid, unfit.rule(), unfit))).await?;
+        let put = FilePut { site_id, name, digest: it.digest.to_vec(), bytes: it.bytes.len() as u64, media_type: it.media_type.to_owned(), node, shown_to: 0 };
+        self.require_room(put.bytes).await?;
+        self.parts.service.look(move |state| {
+            query::file_fits(state, &put.site_id, &put.name, put.bytes)?;
+            require_few_unnamed(&shelf, &query::files(state).map(|one| one.digest).collect())?;
+            shelf.put(&it.digest, &it.bytes).map_err(disk)?;
+            Ok(put)
+        })
+        .await
+    }
+
+    async fn require_room(&self, bytes: u64) -> Result<(), Refusal> {
+        if self.shelf_bytes().await? + bytes > self.parts.shelf_bytes_max || (self.parts.is_full)() {
+            return Err(refused(Unavailable, "file.room", "This node has no room for more files; ask another one."));
+        }
+        Ok(())
+    }
+
+    /// Of all files that are here.
+    ///
+    /// # Errors
+    /// The disk.
+    pub async fn shelf_bytes(&self) -> Result<u64, Refusal> {
+        let shelf = self.parts.shelf.clone();
+        blocking(move || Ok(shelf.list().map_err(disk)?.iter().map(|one| one.bytes).sum())).await
+    }
+
+    /// Makes sure that the bytes are here.
+    ///
+    /// # Errors
+    /// UNAVAILABLE where no node gives them, or there is no room.
+    pub async fn have(&self, file: &SiteFile) -> Result<Digest, Refusal> {
+        let digest: Digest = file.digest.as_slice().try_into().map_err(disk)?;
+        // A record that lies about the size would get round the quota.
+        let is_here = || self.parts.shelf.size(&digest) == Some(file.bytes);
+        if is_here() {
+            return Ok(digest);
+        }
+        let _alone = self.fetching.lock().await;
+        if !is_here() {
+            self.require_room(file.bytes).await?;
+            let (fetch, shelf, file) = (self.parts.fetch.clone(), self.parts.shelf.clone(), file.clone());
+            blocking(move || {
+                let bytes = fetch(&digest, file.bytes, &file.node);
+                let bytes = bytes.ok_or_else(|| refused(Unavailable, "file.away", format!("No node that answers has the bytes of {}.", file.name)))?;
+                shelf.put(&digest, &bytes).map_err(disk)
+            })
+            .await?;
+        }
+        Ok(digest)
+    }
+
+    pub(crate) async fn open_file(&self, who: Who, file: FileName) -> Result<(SiteFile, Digest), Refusal> {
+        let file = self.parts.service.look(move |state| query::file(state, &who.reader, &file.site_id, &file.name)).await?;
+        let digest = self.have(&file).await?;
+        Ok((file, digest))
+    }
+
+    /// The link to a file for the holder of a key; it ends with a query.
+    #[must_use]
+    pub fn file_link(&self, key: &[u8; 32], file: &SiteFile) -> String {
+        let path = file_path(&file.site_id, &file.name);
+        match file.shown_to() {
+            ShownTo::Everybody => format!("{path}?v={}", hex::encode(&file.digest[..4])),
+            _ => format!("{path}?ticket={}", self.tickets.issue(key, &path, now_ms())),
+        }
+    }
+
+    /// Whose link to a file this is.
+    ///
+    /// # Errors
+    /// The node cannot read its state.
+    pub async fn file_holder(&self, file: &FileName, ticket: &str) -> Result<Who, Refusal> {
+        let key = self.tickets.holder(ticket, &file_path(&file.site_id, &file.name), now_ms());
+        self.parts.service.look(move |state| Ok(Who::of(state, key))).await
+    }
+
+    /// A file, or its thumbnail with this longest side, over HTTP.
+    ///
+    /// # Errors
+    /// It is not for them, cannot be had, or is no picture.
+    pub async fn serve_file(&self, who: Who, file: FileName, side: Option<u32>, method: &Method, headers: &HeaderMap) -> Result<Response, Refusal> {
+        let (file, digest) = self.open_file(who, file).await?;
+        let served = dctrl_blobs::respond(&self.parts.shelf, &digest, &file.name, side, method, headers).await;
+        served.map_err(|error| match error {
+            ServeError::NoPicture(unfit) => refused(Invalid, unfit.rule(), unfit),
+            ServeError::Disk(error) => disk(error),
+            other => refused(Unavailable, "file.busy", other),
+        })
+    }
+}
+
+fn require_few_unnamed(shelf: &Shelf, named: &BTreeSet<Vec<u8>>) -> Result<(), Refusal> {
+    let kept = shelf.list().map_err(disk)?;
+    let unnamed = kept.iter().filter(|one| !named.contains(one.digest.as_slice()));
+    // Each costs a block of the disk and more.
+    if unnamed.map(|one| one.bytes.max(64 << 10)).sum::<u64>() > UNNAMED_BYTES_MAX {
+        return Err(refused(Unavailable, "file.unnamed", "Too many uploads here wait for their signature; try again in an hour."));
+    }
+    Ok(())
+}

@@ -1,0 +1,98 @@
+//! Show what only this node has: bytes of files, add-ons and its log.
+//!
+//! This is the service `Local`, and what the pages need of it. The ledger says who may.
+//!
+//! Deliberately absent: any change of the ledger, and keeping things going, which the node does.
+
+mod addons;
+mod files;
+mod grpc;
+mod log;
+mod ticket;
+
+use std::{sync::Arc, time::{SystemTime, UNIX_EPOCH}};
+
+use dctrl_api::Service;
+use dctrl_blobs::{Digest, Shelf};
+use dctrl_ledger::{StateRead, query};
+use dctrl_proto::v1::{Refusal, RefusalCode, local_server::LocalServer};
+use dctrl_runtimes::Runtimes;
+use tokio::sync::{Mutex, Semaphore};
+
+pub use files::{PIECE_BYTES, file_path};
+use ticket::Tickets;
+
+/// Gets so many bytes with this digest from other nodes, the named one first. Called on a blocking
+/// thread.
+pub type Fetch = Arc<dyn Fn(&Digest, u64, &str) -> Option<Vec<u8>> + Send + Sync>;
+
+/// What the node lends.
+pub struct Parts {
+    /// Tells who asks.
+    pub service: Service,
+    /// The node's public key.
+    pub key: [u8; 32],
+    /// The bytes of files.
+    pub shelf: Shelf,
+    /// How many of them the node keeps.
+    pub shelf_bytes_max: u64,
+    /// Whether the disk is down to its reserve.
+    pub is_full: Arc<dyn Fn() -> bool + Send + Sync>,
+    /// Those that it lacks.
+    pub fetch: Fetch,
+    /// The add-ons.
+    pub runtimes: Runtimes,
+}
+
+/// One node's own things.
+pub struct Premises {
+    /// What they are made of.
+    pub parts: Parts,
+    tickets: Tickets,
+    /// An upload or a fetch holds a whole file in memory.
+    uploads: Semaphore,
+    fetching: Mutex<()>,
+    searches: Semaphore,
+}
+
+impl Premises {
+    /// Tickets of an earlier one count no more.
+    #[must_use]
+    pub fn new(parts: Parts) -> Arc<Self> {
+        Arc::new(Self { parts, tickets: Tickets::new(), uploads: Semaphore::new(2), fetching: Mutex::new(()), searches: Semaphore::new(2) })
+    }
+
+    /// The service, for the node's gRPC server.
+    #[must_use]
+    pub fn routes(self: &Arc<Self>) -> tonic::service::Routes {
+        tonic::service::Routes::new(LocalServer::from_arc(Arc::clone(self)).max_decoding_message_size(2 * PIECE_BYTES))
+    }
+
+    /// What the roster calls this node now.
+    async fn name(&self) -> Result<String, Refusal> {
+        let (key, otherwise) = (self.parts.key, self.parts.service.gateway().facts.name.clone());
+        self.parts.service.look(move |state: &dyn StateRead| {
+            let mut nodes = query::roster(state).nodes.into_iter().filter_map(|one| one.node);
+            Ok(nodes.find(|node| node.key == key).map_or(otherwise, |node| node.name))
+        })
+        .await
+    }
+}
+
+fn refused(code: RefusalCode, rule: &str, message: impl ToString) -> Refusal {
+    Refusal::rule(code, rule, message.to_string())
+}
+
+fn disk(error: impl ToString) -> Refusal {
+    tracing::error!(error = error.to_string(), "files or the log cannot be read or written");
+    refused(RefusalCode::Unavailable, "node.disk", "This node cannot use its disk; ask another one.")
+}
+
+async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Result<T, Refusal> + Send + 'static) -> Result<T, Refusal> {
+    tokio::task::spawn_blocking(work).await.map_err(disk)?
+}
+
+fn now_ms() -> u64 {
+    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+    since.as_millis().try_into().unwrap_or(u64::MAX)
+}

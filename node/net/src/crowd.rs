@@ -1,0 +1,84 @@
+//! Hang up on those for whom a listener has no room. libzmq takes every connection, until the
+//! process cannot open the files of its store.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+use std::os::fd::RawFd;
+
+use nix::sys::resource::{Resource, getrlimit};
+use nix::sys::socket::{Shutdown, SockaddrStorage, getpeername, getsockname, shutdown};
+
+use crate::limits;
+
+/// The connections of one listener.
+#[derive(Default)]
+pub(crate) struct Crowd {
+    /// Where each comes from, unless from this computer, where a tunnel stands for many.
+    open: BTreeMap<RawFd, Option<IpAddr>>,
+    each: BTreeMap<IpAddr, usize>,
+}
+
+fn parts(address: &SockaddrStorage) -> Option<(IpAddr, u16)> {
+    let v4 = address.as_sockaddr_in().map(|it| (it.ip().into(), it.port()));
+    v4.or_else(|| address.as_sockaddr_in6().map(|it| (it.ip().to_canonical(), it.port())))
+}
+
+impl Crowd {
+    /// libzmq has accepted a connection at this port.
+    pub(crate) fn came(&mut self, file: RawFd, port: u16) {
+        // It may have ended since, and its number be that of something else.
+        if getsockname(file).ok().and_then(|own| parts(&own)).map(|own| own.1) != Some(port) {
+            return;
+        }
+        let peer = getpeername(file).ok().and_then(|peer| parts(&peer));
+        let (files, _) = getrlimit(Resource::RLIMIT_NOFILE).unwrap_or((1024, 1024));
+        if !self.enter(file, peer.map(|peer| peer.0).filter(|ip| !ip.is_loopback()), files) {
+            // libzmq sees the end, and closes it.
+            let _ = shutdown(file, Shutdown::Both);
+        }
+    }
+
+    /// A new file gets the lowest free number, so its number tells how many the process has.
+    fn enter(&mut self, file: RawFd, address: Option<IpAddr>, files: u64) -> bool {
+        self.left(file);
+        let has_room = self.len() < limits::CONNECTIONS_MAX
+            && u64::from(file.unsigned_abs()) < files - limits::FILES_KEPT.min(files / 4)
+            && address.and_then(|it| self.each.get(&it)).is_none_or(|count| *count < limits::CONNECTIONS_EACH_MAX);
+        if has_room {
+            self.open.insert(file, address);
+            if let Some(address) = address {
+                *self.each.entry(address).or_default() += 1;
+            }
+        }
+        has_room
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.open.len()
+    }
+
+    pub(crate) fn left(&mut self, file: RawFd) {
+        if let Some(Some(address)) = self.open.remove(&file) {
+            match self.each.remove(&address) {
+                Some(count) if count > 1 => drop(self.each.insert(address, count - 1)),
+                _ => {}
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn neither_one_address_nor_all_take_the_last_files() {
+        let (mut crowd, [greedy, modest]) = (Crowd::default(), [1, 2].map(|last| Some(IpAddr::from([192, 0, 2, last]))));
+        assert_eq!((0..600).filter(|file| crowd.enter(*file, greedy, 65_536)).count(), 500);
+        assert!(crowd.enter(600, modest, 65_536));
+        crowd.left(7);
+        assert!(crowd.enter(601, greedy, 65_536) && !crowd.enter(602, greedy, 65_536));
+        assert!(crowd.enter(767, None, 1024) && !crowd.enter(768, None, 1024));
+        assert_eq!((1_000..20_000).filter(|file| crowd.enter(*file, None, 65_536)).count(), 12_000 - 502);
+    }
+}

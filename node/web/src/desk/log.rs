@@ -1,0 +1,57 @@
+//! This node's log, for operators.
+
+use axum::{extract::RawQuery, response::Response};
+use dctrl_proto::v1::{LogLine, LogPage, LogRequest, RefusalCode, local_server::Local};
+use maud::{Markup, html};
+
+use super::navigation;
+use crate::{buy::field, fault::Fault, holder::Holder};
+
+pub(crate) const HERE: &str = "/desk/log";
+const LINES: u32 = 50;
+
+fn link(filter: &str, before: u64) -> String {
+    let mut query = form_urlencoded::Serializer::new(String::new());
+    format!("{HERE}?{}", query.append_pair("filter", filter).append_pair("before", &before.to_string()).finish())
+}
+
+/// `GET /desk/log`
+pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
+    let query = query.unwrap_or_default();
+    let filter = field(query.as_bytes(), "filter").unwrap_or_default();
+    let asked = LogRequest { filter: filter.clone(), before: field(query.as_bytes(), "before").unwrap_or_default().parse().unwrap_or_default(), limit: LINES };
+    let (found, wrong) = match holder.ask_here(asked, |to, it| to.get_log(it)).await {
+        Err(refusal) if refusal.code() == RefusalCode::Invalid => (LogPage::default(), Some(refusal.message)),
+        found => (found?, None),
+    };
+    let main = html! {
+        h1 { "Log" }
+        (navigation(&holder, HERE))
+        form method="get" action=(HERE) role="search" data-still {
+            label { "Only lines with" input type="search" name="filter" value=(filter); }
+            div class="acts" { button class="act" { "Show" } }
+        }
+        p class="quiet" { "Such as " code { "level:warn since:2h payout" } ". This is one node's log; " code { "dctrl logs" } " asks all." }
+        @if let Some(wrong) = wrong { p class="fault" role="alert" { (wrong) } }
+        @else if found.lines.is_empty() { p { "No such line" @if found.next > 0 { " so far" } "." } }
+        @else { ul class="rows" id="lines" { @for line in &found.lines { (shown(line)) } } }
+        @if found.next > 0 { p { a href=(link(&filter, found.next)) { "Older lines" } } }
+    };
+    Ok(holder.page("Log", &main))
+}
+
+fn shown(line: &LogLine) -> Markup {
+    let time = std::time::UNIX_EPOCH + std::time::Duration::from_millis(line.time_ms);
+    html! { li {
+        span class="what log" {
+            span class=[["warn", "error"].contains(&line.level.as_str()).then_some("fault")] { (line.message) }
+            small {
+                (humantime::format_rfc3339_millis(time)) " " (line.level) " " (line.source)
+                @for one in &line.fields {
+                    " " (one.name) "="
+                    @if one.name == "request_id" { a href=(link(&format!("request_id={}", one.value), 0)) { (one.value) } } @else { (one.value) }
+                }
+            }
+        }
+    } }
+}

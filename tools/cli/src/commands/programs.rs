@@ -1,0 +1,191 @@
+//! `dctrl programs`
+
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand};
+use dctrl_look::program;
+use dctrl_programs::{Entry, Module, Number, Text, World};
+use dctrl_proto::v1::{Program, ProgramDeploy, ProgramSwitch, ProgramTerms, bus_body::Event, decision::Kind};
+use serde_json::json;
+
+use super::{decisions::{ProposeArgs, propose}, facts};
+use crate::{context::Context, failure::Failure, local, options::Global, output::Output, submit::{SubmitArgs, submit_and_show}, table::printable, text};
+
+/// Above what a module may have, so that the refusal says how much it is.
+const FILE_BYTES_MAX: u64 = 16 << 20;
+
+/// Prices, promotions and alerts in WebAssembly.
+#[derive(Debug, Subcommand)]
+pub enum ProgramsCommand {
+    /// Those that you may see, with their versions and faults
+    List,
+    /// Run a module here as the ledger would; no node is asked
+    Try(TryArgs),
+    /// Propose a program, or a new version
+    Deploy(DeployArgs),
+    /// Run another version that was decided on, or none
+    Switch {
+        /// The site
+        site: String,
+        /// The program
+        id: String,
+        /// A version's number, off, or remove
+        to: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+/// A module and its terms.
+#[derive(Args, Debug)]
+pub struct DeployArgs {
+    /// The site; it counts for those below it, too
+    site: String,
+    /// Its name there, such as happy-hour
+    id: String,
+    /// The .wasm file
+    module: PathBuf,
+    /// Its lowest price, in percent of the list price
+    #[arg(long, default_value_t = 50)]
+    percent_min: u32,
+    /// Its highest
+    #[arg(long, default_value_t = 100)]
+    percent_max: u32,
+    /// How often `beside` runs, such as 15m; never without this
+    #[arg(long, value_name = "TIME")]
+    every: Option<humantime::Duration>,
+    /// What `beside` may ask, and all below one that ends in /; may be repeated
+    #[arg(long, requires = "every")]
+    url: Vec<String>,
+    #[command(flatten)]
+    propose: ProposeArgs,
+}
+
+/// What the module is told.
+#[derive(Args, Debug)]
+pub struct TryArgs {
+    /// The .wasm file
+    module: PathBuf,
+    /// The list price, in satoshi or minor units
+    #[arg(long, default_value_t = 1000)]
+    price: i64,
+    /// Of the list price, such as EUR
+    #[arg(long, default_value = "", hide_default_value = true)]
+    currency: String,
+    /// The product's id
+    #[arg(long, default_value = "club-mate")]
+    product: String,
+    /// What is left
+    #[arg(long, default_value_t = 10)]
+    stock: i64,
+    /// Of how many
+    #[arg(long, default_value_t = 20)]
+    capacity: i64,
+    /// 1 is Monday
+    #[arg(long, default_value_t = 1, value_parser = 1..=7)]
+    weekday: i64,
+    /// The hour of the day
+    #[arg(long, default_value_t = 12, value_parser = 0..24)]
+    hour: i64,
+    /// The day, as 20261231
+    #[arg(long, default_value_t = 20_270_104)]
+    date: i64,
+    /// The member's purchases so far
+    #[arg(long, default_value_t = 0)]
+    bought: i64,
+    /// A sensor's value; may be repeated
+    #[arg(long, value_name = "NAME=NUMBER", value_parser = named)]
+    reading: Vec<(String, i64)>,
+    /// A memo; may be repeated
+    #[arg(long, value_name = "NAME=NUMBER", value_parser = named)]
+    memo: Vec<(String, i64)>,
+    /// What each `ask` gets; without this, none has an answer
+    #[arg(long)]
+    answer: Option<String>,
+}
+
+fn named(text: &str) -> Result<(String, i64), String> {
+    let (name, value) = crate::sheets::pair(text)?;
+    Ok((name, value.parse().map_err(|_| format!("{value} is no whole number"))?))
+}
+
+/// Runs `dctrl programs …`.
+///
+/// # Errors
+/// A module that is not fit, a refusal, or no node.
+pub async fn run(global: &Global, command: ProgramsCommand) -> Result<(), Failure> {
+    let context = || Context::new(global);
+    match command {
+        ProgramsCommand::Try(args) => try_out(&mut Output::stdout(global.json), args),
+        ProgramsCommand::List => {
+            let mut context = context()?;
+            let all = all(&context).await?;
+            context.out.show(&json!({"programs": all}), |_| if all.is_empty() { "no programs\n".to_owned() } else { all.iter().map(human).collect() })
+        }
+        ProgramsCommand::Deploy(args) => {
+            let (module, _) = load(&args.module)?;
+            let every_s = args.every.map_or(0, |it| it.as_secs().try_into().unwrap_or(u32::MAX));
+            let terms = ProgramTerms { percent_min: args.percent_min, percent_max: args.percent_max, every_s, urls: args.url };
+            let deploy = ProgramDeploy { site_id: args.site, id: args.id, module, terms: Some(terms) };
+            eprintln!("{}", printable(&program::deploy(&deploy).join("; ")));
+            propose(&mut context()?, Kind::Program(deploy), 0, args.propose).await
+        }
+        ProgramsCommand::Switch { site, id, to, submit } => {
+            let (version, remove) = match to.trim().to_lowercase().as_str() {
+                "off" => (0, false),
+                "remove" => (0, true),
+                number => (number.parse().map_err(|_| Failure::usage("program.version", "name a version's number, off, or remove"))?, false),
+            };
+            submit_and_show(&mut context()?, &submit, &ProgramSwitch { site_id: site, id, version, remove }).await
+        }
+    }
+}
+
+pub(super) async fn all(context: &Context) -> Result<Vec<Program>, Failure> {
+    let events = facts::all(context, &["program"]).await?.into_iter();
+    Ok(events.filter_map(|event| if let Event::Program(it) = event { Some(it) } else { None }).collect())
+}
+
+fn load(path: &std::path::Path) -> Result<(Vec<u8>, Module), Failure> {
+    let bytes = local::read(path, FILE_BYTES_MAX)?;
+    let module = Module::new(&bytes).map_err(|unfit| Failure::usage("program.module", format!("{}: {unfit}", path.display())))?;
+    Ok((bytes, module))
+}
+
+fn try_out(out: &mut Output, args: TryArgs) -> Result<(), Failure> {
+    let (_, module) = load(&args.module)?;
+    let world = World {
+        numbers: [
+            (Number::ListPrice, args.price), (Number::Stock, args.stock), (Number::Capacity, args.capacity), (Number::Weekday, args.weekday),
+            (Number::Hour, args.hour), (Number::Date, args.date), (Number::Bought, args.bought), (Number::EmptySlots, (args.stock == 0).into()),
+        ].into(),
+        texts: [(Text::Product, args.product), (Text::Currency, args.currency.to_uppercase())].into(),
+        readings: args.reading.into_iter().collect(),
+        memos: args.memo.into_iter().collect(),
+    };
+    for entry in module.entries() {
+        let (name, answer) = (entry.name(), args.answer.clone().map(String::into_bytes));
+        let outcome = match entry {
+            Entry::Beside => module.run_beside(world.clone(), Box::new(move |_| answer.clone())),
+            _ => module.run(entry, world.clone()),
+        };
+        match outcome {
+            Ok(it) => out.show(&json!({"entry": name, "answer": it.answer, "words": it.words, "memos": it.memos}), |_| {
+                let memos: String = it.memos.iter().map(|(name, value)| format!(" {name}={value}")).collect();
+                format!("{name}: {}{memos} {}", it.answer, it.words).trim_end().to_owned() + "\n"
+            })?,
+            Err(fault) => out.show(&json!({"entry": name, "fault": fault.to_string()}), |_| format!("{name} fails: {fault}\n"))?,
+        }
+    }
+    Ok(())
+}
+
+fn human(it: &Program) -> String {
+    let versions = it.versions.iter().rev().map(|one| {
+        let terms = program::terms(&one.terms.clone().unwrap_or_default());
+        format!("version {} {} by {}, {}: {terms}", one.number, text::short(&one.digest), one.proposed_by, text::time(one.time_ms))
+    });
+    let lines = [program::trouble(it), program::memos(it)].into_iter().filter(|line| !line.is_empty()).chain(versions);
+    format!("{} {}: {}\n", it.site_id, it.id, program::state(it)) + &lines.map(|line| format!("  {}\n", printable(&line))).collect::<String>()
+}

@@ -1,0 +1,88 @@
+//! Clients of what only one node has: bytes of files, add-ons and its log.
+
+use std::{fs::File, io::Read, path::Path, time::SystemTime};
+
+use clap::ValueEnum;
+use dctrl_access::token::{self, Terms};
+use dctrl_proto::{
+    bearer::Bearer,
+    genesis::cluster_id,
+    v1::{GetStatusRequest, ShownTo, local_client::LocalClient},
+};
+use tonic::{Status, service::interceptor::InterceptedService, transport::Channel};
+
+use crate::{context::Context, failure::Failure, nodes::{QUERY_TIMEOUT, channel}};
+
+/// A page of the log at most.
+const ANSWER_BYTES_MAX: usize = 32 << 20;
+
+/// Of one node.
+pub(crate) type Local = LocalClient<InterceptedService<Channel, Bearer>>;
+
+/// Who of a site may open something.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum For {
+    /// Operators, staff and treasurers
+    Staff,
+    /// All its members
+    Members,
+    /// Whoever has the link
+    Everybody,
+}
+
+impl From<For> for i32 {
+    fn from(it: For) -> Self {
+        [ShownTo::Staff, ShownTo::Members, ShownTo::Everybody][it as usize].into()
+    }
+}
+
+/// Its tokens are for this audience, and then for one request each.
+pub(crate) fn client(context: &Context, url: &str, audience: &str) -> Result<Local, Failure> {
+    let (identity, cluster, audience) = (context.identity()?, cluster_id(context.genesis()?), audience.to_owned());
+    let bearer = Bearer::new(move || {
+        let terms = Terms { audience: audience.clone(), once: !audience.is_empty(), ..Terms::fresh() };
+        token::issue_on(&terms, &identity, &cluster, SystemTime::now())
+    });
+    let channel = channel(url, context.config.tls_authority.as_deref())?;
+    Ok(LocalClient::with_interceptor(channel, bearer).max_decoding_message_size(ANSWER_BYTES_MAX))
+}
+
+/// Asks one node after the other until one answers or refuses.
+pub(crate) async fn any<T>(context: &Context, call: impl AsyncFn(Local) -> Result<T, Status>) -> Result<T, Failure> {
+    let mut last = Failure::Unreachable("there is no node to ask".to_owned());
+    for (url, _) in context.nodes.iter() {
+        match call(client(context, url, "")?).await.map_err(Failure::from) {
+            Err(failure) if failure.is_unavailable() => last = failure,
+            answer => return answer,
+        }
+    }
+    Err(last)
+}
+
+/// The URL of the node with this name.
+pub(crate) async fn url_of(context: &Context, name: &str) -> Result<String, Failure> {
+    for (url, mut node) in context.nodes.iter() {
+        if let Ok(Ok(status)) = tokio::time::timeout(QUERY_TIMEOUT, node.get_status(GetStatusRequest {})).await
+            && status.get_ref().node == name
+        {
+            return Ok(url.to_owned());
+        }
+    }
+    Err(Failure::Unreachable(format!("it runs at node {name}, which is none of those that answer: name it with --node")))
+}
+
+/// A whole file of no more than so many bytes.
+pub(crate) fn read(path: &Path, bytes_max: u64) -> Result<Vec<u8>, Failure> {
+    let wrong = |why: String| Failure::usage("file.read", format!("{}: {why}", path.display()));
+    let mut bytes = Vec::new();
+    File::open(path).and_then(|file| file.take(bytes_max + 1).read_to_end(&mut bytes)).map_err(|error| wrong(error.to_string()))?;
+    if bytes.len() as u64 > bytes_max {
+        return Err(wrong(format!("it has more than {}", dctrl_look::program::size(bytes_max))));
+    }
+    Ok(bytes)
+}
+
+/// Lines that a program has written, without what would steer a terminal.
+pub(crate) fn harmless(text: &str) -> String {
+    text.replace(|sign: char| sign.is_control() && !"\n\t".contains(sign), "")
+}
