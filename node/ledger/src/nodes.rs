@@ -50,13 +50,13 @@ pub(crate) use upgrade::AHEAD_MAX;
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{Refusal, 
+use dctrl_proto::v1::{
     Genesis, Node, NodeApprove, NodeLeave, NodePropose, NodeRenew, NodeRoster, NodeUpgrade,
     NodeWithdraw, Refusal, RosterNode, TimeTick,
 };
 
 use crate::StateRead;
-use crate::core::refuse::{ensure, not_found};
+use crate::core::refuse::ensure;
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::feature::Feature;
 use crate::core::refuse::not_found;

@@ -17,6 +17,7 @@ mod lightning;
 mod mailbox;
 mod member;
 mod phone;
+mod program;
 mod restock;
 mod sight;
 mod sign_in;
@@ -63,6 +64,8 @@ pub enum Name {
     Split,
     /// A chore list on two phones, one offline; the reward is on the tab. Twin: two claim at once
     Chores,
+    /// A price rule in WebAssembly is decided on and sells. Twin: it loops, and the list price holds
+    Program,
     /// Four operators found a federation and sell. Twins: another genesis; a clock an hour off
     Found,
     /// Nodes of the last release are upgraded one by one. Twin: one operator never does
@@ -175,6 +178,9 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
     }
     if name == Name::Dues {
         return dues::go(stage).await;
+    }
+    if name == Name::Program {
+        return program::go(stage).await;
     }
     let mailbox = match name {
         Name::SignIn => Some(sign_in::prepare(stage.federation).await?),

@@ -26,6 +26,7 @@ mod checks;
 mod clock;
 mod copayer_keys;
 pub mod devices;
+pub mod programs;
 mod disk;
 pub mod dues;
 mod engine;

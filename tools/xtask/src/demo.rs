@@ -233,6 +233,9 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     if is("dues") {
         setup::needed_clock()?;
     }
+    if is("program") {
+        setup::compiler()?;
+    }
     if is("split") {
         command.env("DCTRL_ELECTRUM", setup::electrum::install(place)?);
     }

@@ -97,6 +97,14 @@ pub(crate) fn needed_clock() -> Result<()> {
     packages_of(&[CLOCK])
 }
 
+/// Installs what makes WebAssembly of C.
+///
+/// # Errors
+/// As [`packages`].
+pub(crate) fn compiler() -> Result<()> {
+    packages_of(&["clang", "lld"].map(|package| Need { package, why: "builds the template of a price rule, on the journey `program`" }))
+}
+
 /// Installs what makes and tries a package.
 ///
 /// # Errors

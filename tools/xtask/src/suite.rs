@@ -238,6 +238,7 @@ fn journeys(place: &Place, axe: &Path) -> Result<()> {
         "restock",
         "split",
         "chores",
+        "program",
     ]
     .into_iter();
     all.try_for_each(|name| execute(&mut demo::journeying(place, axe, &[name])?))

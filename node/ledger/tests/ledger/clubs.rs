@@ -39,7 +39,7 @@ pub(crate) fn merged(mut all: Value, more: Value) -> Value {
 }
 
 /// The ledger cannot tell it from what is really sealed.
-fn sealed(nodes: &[u8]) -> Value {
+pub(crate) fn sealed(nodes: &[u8]) -> Value {
     let wrap = |node: &u8| json!({"node": format!("node-{node}"), "key": hex::encode([*node; 32]), "wrapped": "00".repeat(80)});
     json!({"sealed": "5ea1ed", "has_mail": true, "wraps": nodes.iter().map(wrap).collect::<Vec<_>>()})
 }

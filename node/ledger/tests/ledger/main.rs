@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "a failure in a test is a panic")]
 
 mod address;
+mod addons;
 mod answers;
 mod cash;
 mod catalogue;
@@ -34,6 +35,7 @@ mod nodes_votes;
 mod payments;
 mod payouts;
 mod price_lists;
+mod programs;
 mod promises;
 mod readers;
 mod released;

@@ -14,7 +14,7 @@ fn list(id: &str, sats: u64, more: Value) -> Value {
 }
 
 /// What somebody is asked for, who then gives up.
-fn asked(all: &mut Federation, seed: u8, member_id: &str, slot: &str) -> Vend {
+pub(crate) fn asked(all: &mut Federation, seed: u8, member_id: &str, slot: &str) -> Vend {
     all.heartbeat(true);
     let id = all.makes(
         seed,
@@ -26,7 +26,7 @@ fn asked(all: &mut Federation, seed: u8, member_id: &str, slot: &str) -> Vend {
 }
 
 /// What a guest pays, which the machine shows, too.
-fn guests(all: &mut Federation) -> u64 {
+pub(crate) fn guests(all: &mut Federation) -> u64 {
     let sats = asked(all, MACHINE, "", "A1").price_sats;
     assert_eq!(
         query::slots(&all.state, "m1")[0]
