@@ -1,1 +1,62 @@
 //! Keep files by their digest, and tell what they are.
+//!
+//! What is uploaded passes [`examine`], which tells its type from its bytes and takes out
+//! of a picture all that says where and by whom it was made. A [`Shelf`] keeps bytes under
+//! their SHA-256, and [`respond`] hands them to a browser, whole, in part or as a
+//! thumbnail. The shelf is also filled by other nodes, so nothing that reads from it
+//! assumes that the bytes were examined.
+//!
+//! Deliberately absent: names, quotas and rights, which the ledger has, and the network
+//! between nodes.
+
+mod disposition;
+mod examine;
+mod kind;
+mod picture;
+mod serve;
+mod shelf;
+mod thumbnail;
+mod unfit;
+
+pub use examine::{Accepted, examine};
+pub use picture::{JPEG_PIXELS_MAX, PIXELS_MAX};
+pub use serve::{ServeError, respond};
+pub use shelf::{CRASH_POINTS, Kept, Shelf};
+pub use thumbnail::{THUMBNAIL_SIDES, THUMBNAILS_WAITING_MAX};
+pub use unfit::Unfit;
+
+use std::io::{self, Read};
+
+use ring::digest::{self, SHA256};
+
+/// The longest file. One is held in memory while it is examined or put.
+pub const BYTES_MAX: usize = 64 << 20;
+
+/// What is read from the disk at once.
+const READ_BYTES: usize = 64 << 10;
+
+/// The SHA-256 of a file, as `sha256sum` tells it.
+pub type Digest = [u8; 32];
+
+/// The digest under which `bytes` are kept.
+#[must_use]
+pub fn digest_of(bytes: &[u8]) -> Digest {
+    sized(&digest::digest(&SHA256, bytes))
+}
+
+fn digest_of_stream(mut stream: impl Read) -> io::Result<Digest> {
+    let mut context = digest::Context::new(&SHA256);
+    let mut buffer = vec![0; READ_BYTES];
+    loop {
+        match stream.read(&mut buffer) {
+            Ok(0) => return Ok(sized(&context.finish())),
+            Ok(count) => context.update(&buffer[..count]),
+            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
+            Err(error) => return Err(error),
+        }
+    }
+}
+
+fn sized(digest: &digest::Digest) -> Digest {
+    digest.as_ref().try_into().expect("SHA-256 has 32 bytes")
+}
