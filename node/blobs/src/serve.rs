@@ -10,6 +10,7 @@ use std::ops::Range;
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::Response;
+use image::ImageFormat;
 use thiserror::Error;
 use tokio::io::{AsyncReadExt, AsyncSeekExt};
 use tokio_util::codec::{BytesCodec, FramedRead};
@@ -92,18 +93,30 @@ pub async fn respond(
             return finish(response, StatusCode::RANGE_NOT_SATISFIABLE, Body::empty());
         }
     };
-    let (content_type, is_inline) = match source.kind {
-        Kind::Text(content_type) => (content_type, true),
-        kind => (kind.media_type(), matches!(kind, Kind::Picture(_))),
-    };
+    let (content_type, disposition) = describe(source.kind, name, thumbnail.is_some());
     let response = response
         .header(header::CONTENT_TYPE, content_type)
         .header(header::CONTENT_LENGTH, range.end - range.start)
-        .header(header::CONTENT_DISPOSITION, disposition(is_inline, name));
+        .header(header::CONTENT_DISPOSITION, disposition);
     if method == Method::HEAD {
         return finish(response, status, Body::empty());
     }
     finish(response, status, source.stream(range).await?)
+}
+
+/// `Content-Type` and `Content-Disposition`.
+fn describe(kind: Kind, name: &str, is_thumbnail: bool) -> (&'static str, HeaderValue) {
+    match kind {
+        Kind::Text(content_type) => (content_type, disposition(true, name)),
+        // A thumbnail need not have the format of its picture.
+        Kind::Picture(format) if is_thumbnail => {
+            let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+            let name = format!("{stem}.{}", ImageFormat::from(format).extensions_str()[0]);
+            (kind.media_type(), disposition(true, &name))
+        }
+        Kind::Picture(_) => (kind.media_type(), disposition(true, name)),
+        _ => (kind.media_type(), disposition(false, name)),
+    }
 }
 
 /// An open file stays readable when it is removed or put again.

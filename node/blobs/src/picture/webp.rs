@@ -7,8 +7,9 @@ use super::{
 };
 use crate::Unfit;
 
+const FLAG_ALPHA: u8 = 0x10;
 /// Flags of the extended header: colour profile, transparency and animation.
-const FLAGS_KEPT: u8 = 0x20 | 0x10 | 0x02;
+const FLAGS_KEPT: u8 = 0x20 | FLAG_ALPHA | 0x02;
 const FLAG_EXIF: u8 = 0x08;
 
 pub(super) fn clean(mut file: Rest) -> Result<Picture, Unfit> {
@@ -16,12 +17,12 @@ pub(super) fn clean(mut file: Rest) -> Result<Picture, Unfit> {
     let mut form = rest.take(4)?.to_vec();
     let (name, mut first) = next_chunk(&mut rest)?;
     let (size, orientation) = if &name == b"VP8X" {
-        let [flags, ..] = first.array::<4>()?;
+        let mut flags = first.array::<4>()?[0] & FLAGS_KEPT;
         let sides = first.array()?;
         let size = within(size_of_canvas(sides), PIXELS_MAX)?;
-        let (body, orientation) = extended(rest, size)?;
+        let (body, orientation) = extended(rest, size, &mut flags)?;
         let exif = exif_of(orientation);
-        let flags = flags & FLAGS_KEPT | exif.as_ref().map_or(0, |_| FLAG_EXIF);
+        flags |= exif.as_ref().map_or(0, |_| FLAG_EXIF);
         write(&mut form, &name, &[&[flags, 0, 0, 0], &sides[..]].concat());
         form.extend_from_slice(&body);
         if let Some(exif) = exif {
@@ -44,10 +45,19 @@ pub(super) fn clean(mut file: Rest) -> Result<Picture, Unfit> {
 }
 
 /// What is kept of the chunks behind an extended header.
-fn extended(mut rest: Rest, canvas: (u32, u32)) -> Result<(Vec<u8>, Orientation), Unfit> {
+fn extended(
+    mut rest: Rest,
+    canvas: (u32, u32),
+    flags: &mut u8,
+) -> Result<(Vec<u8>, Orientation), Unfit> {
     let (mut body, mut orientation) = (Vec::new(), None);
     while !rest.0.is_empty() {
         let (name, mut content) = next_chunk(&mut rest)?;
+        // ExifTool adds a header without the flag. Browsers believe the pixels' own, but
+        // the decoder of thumbnails does not.
+        if &name == b"VP8L" && content.0.get(4).is_some_and(|bits| bits & 0x10 != 0) {
+            *flags |= FLAG_ALPHA;
+        }
         match &name {
             b"EXIF" => orientation = orientation.or_else(|| orientation_in(content.0)),
             b"ICCP" => write(&mut body, &name, content.0),

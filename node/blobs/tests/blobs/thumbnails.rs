@@ -13,7 +13,7 @@ use crate::shelf::{count, holding};
 
 async fn ask(shelf: &Shelf, digest: &Digest, side: u32) -> Result<Response, ServeError> {
     let headers = HeaderMap::new();
-    respond(shelf, digest, "a", Some(side), &Method::GET, &headers).await
+    respond(shelf, digest, "a.png", Some(side), &Method::GET, &headers).await
 }
 
 async fn thumbnail(bytes: &[u8], side: u32) -> Vec<u8> {
@@ -72,8 +72,16 @@ async fn the_side_is_rounded_up_the_aspect_kept_and_nothing_enlarged() {
 async fn transparency_is_kept_and_hidden_colours_stay_hidden() {
     let (red, hidden) = (Rgba([255, 0, 0, 255]), Rgba([0, 255, 0, 0]));
     let logo = RgbaImage::from_fn(128, 8, |x, _| if x < 65 { red } else { hidden });
-    for format in &FORMATS[1..] {
-        let small = pixels(&thumbnail(&encode(logo.clone(), *format), 64).await);
+    let [png, webp, gif] = [ImageFormat::Png, ImageFormat::WebP, ImageFormat::Gif]
+        .map(|format| encode(logo.clone(), format));
+    let unflagged = extended_webp(0, &webp_sides(128, 8), &[&webp[12..]]);
+    for (format, bytes) in [
+        ("PNG", png),
+        ("WebP", webp),
+        ("GIF", gif),
+        ("unflagged", unflagged),
+    ] {
+        let small = pixels(&thumbnail(&bytes, 64).await);
         assert_eq!((small[(0, 0)], small[(63, 0)][3]), (red, 0), "{format:?}");
         assert_eq!(small[(32, 0)], Rgba([255, 0, 0, 128]), "{format:?}");
     }
@@ -97,6 +105,7 @@ async fn a_thumbnail_is_made_once_has_its_own_tag_and_goes_with_its_picture() {
     let (first, second) = (first.unwrap(), second.unwrap());
     assert_eq!(first.headers(), second.headers());
     assert_eq!(line(&first, "content-type"), "image/jpeg");
+    assert!(line(&first, "content-disposition").ends_with("''a.jpg"));
     let tag = format!("\"{}\"", hex::encode(digest_of(&body(second).await)));
     assert_eq!(line(&first, "etag"), tag);
     let inode = || fs::metadata(shelf.path(&digest).with_extension("64")).unwrap();
