@@ -48,8 +48,9 @@ enum Fate {
 impl Pump {
     pub(super) async fn run(mut self, mut stop: watch::Receiver<bool>) {
         let (mut link, mut back_off) = (None, PAUSE);
-        loop {
-            let is_last = *stop.borrow() || stop.has_changed().is_err();
+        // An error says that no handle is left.
+        while stop.has_changed().is_ok() {
+            let is_last = *stop.borrow();
             let before = self.cursors.clone();
             let outcome = self.round(&mut link).await;
             self.tell(outcome.as_ref().err());

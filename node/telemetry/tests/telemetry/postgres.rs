@@ -175,11 +175,9 @@ async fn postgres_gets_rows_only_with_the_right_password_and_certificate() {
         ..at(url)
     };
     say(&node.journal, "one");
-    until_trouble(
-        &node.start("no-tls", trusting(&url)),
-        "does not support TLS",
-    )
-    .await;
+    let sink = node.start("no-tls", trusting(&url));
+    until_trouble(&sink, "does not support TLS").await;
+    sink.stop().await;
 
     let key = KeyPair::generate().unwrap();
     let params = CertificateParams::new(["127.0.0.1".to_owned()]).unwrap();
@@ -243,4 +241,26 @@ async fn postgres_gets_rows_only_with_the_right_password_and_certificate() {
     );
     assert_eq!(all(&node.said, "\"authentication failed\"").len(), 1);
     assert!(all(&node.said, "hush").is_empty());
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL"]
+async fn an_insert_that_postgres_sits_on_is_given_up_and_does_not_land_later() {
+    let (postgres, node) = (Postgres::start().unwrap(), Node::new());
+    let sink = node.start("a", at(&postgres.url()));
+    say(&node.journal, "first");
+    until(&sink, written(1, 0)).await;
+    // The next insert outlasts the server's own time limit, and the client's.
+    let stall = "DROP INDEX dctrl_logs_position; CREATE SEQUENCE tries; \
+        CREATE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN \
+        IF nextval('tries') = 1 THEN PERFORM pg_sleep(99); END IF; RETURN NEW; \
+        EXCEPTION WHEN query_canceled THEN PERFORM pg_sleep(3); RETURN NEW; END $$; \
+        CREATE TRIGGER stall BEFORE INSERT ON dctrl_logs FOR EACH ROW EXECUTE FUNCTION stall()";
+    postgres.ask(stall).unwrap();
+    say(&node.journal, "second");
+    until(&sink, written(2, 0)).await;
+    let links = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'dctrl'";
+    until(&sink, |_| postgres.ask(links).unwrap() == "1").await;
+    assert_eq!(postgres.ask(COUNTS).unwrap(), "2|2\n0|0");
+    assert_eq!(all(&node.said, "\"did not answer\"").len(), 1);
 }

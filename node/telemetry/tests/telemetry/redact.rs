@@ -11,7 +11,7 @@ const CODE: &str = "00112233445566778899aabbccddeeff";
 
 /// What is between `«` and `»` is secret.
 fn marked() -> Vec<String> {
-    let base58 = |letters| "Ab3".chars().cycle().take(letters).collect::<String>();
+    let base58 = |letters| "Xb3".chars().cycle().take(letters).collect::<String>();
     let mut texts = vec![
         format!("wpkh(«tprv{}»/84h/0/*)", base58(107)),
         format!("«xprv{}» «L{}», «5{}»", base58(107), base58(51), base58(50)),
