@@ -71,7 +71,8 @@ pub(super) fn container(owner: &str, addon: &Addon, image: ImageInspect) -> Cont
 
 fn bars(addon: &Addon, volumes: Vec<String>) -> HostConfig {
     let memory = i64::from(addon.spec.memory_mib) << 20;
-    let scratch = format!("rw,noexec,nosuid,nodev,mode=1777,size={SCRATCH_BYTES}");
+    // It is the user's own, because older engines give it the mode of the folder that it covers.
+    let scratch = format!("rw,noexec,nosuid,nodev,uid=65534,gid=65534,size={SCRATCH_BYTES}");
     // For a volume that is not covered, the engine would give it the disk without a limit.
     let folders = volumes.into_iter().chain(["/tmp".to_owned()]);
     let folders = folders.map(|it| (it.trim_end_matches('/').to_owned(), scratch.clone()));
