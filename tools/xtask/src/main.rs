@@ -115,6 +115,10 @@ enum Extra {
     Browser,
     /// Fetch Exim, the mail server of journeys, into the cache folder.
     Mail,
+    /// Fetch Docker Engine, QEMU and a kernel, which tests run add-ons with, into the cache folder.
+    Cages,
+    /// Fetch PostgreSQL into the cache folder, unless it is installed.
+    Postgres,
     /// Fetch QEMU and compile a kernel with simulated GPIO lines, into the cache folder.
     Guest,
 }
@@ -237,6 +241,8 @@ fn fetch(place: &Place, extra: &Extra) -> anyhow::Result<()> {
         Extra::Hwi => setup::python::HWI.install(place).map(drop),
         Extra::Schemathesis => setup::python::SCHEMATHESIS.install(place).map(drop),
         Extra::Guest => setup::guest::install(place).map(drop),
+        Extra::Cages => setup::cage::engine(place).and(setup::cage::machine(place)).map(drop),
+        Extra::Postgres => setup::postgres::install(place).map(drop),
         Extra::Mail => setup::mail::install(place).map(drop),
         Extra::Browser => setup::browser::install(place).map(drop),
     }

@@ -5,9 +5,11 @@
 
 pub(crate) mod bitcoind;
 pub(crate) mod browser;
+pub(crate) mod cage;
 pub(crate) mod electrum;
 pub(crate) mod guest;
 pub(crate) mod mail;
+pub(crate) mod postgres;
 pub(crate) mod python;
 pub(crate) mod released;
 mod rocksdb;

@@ -24,6 +24,7 @@ mod moved;
 mod node_lost;
 mod payments;
 mod payout;
+mod premises;
 mod refused;
 mod replay;
 mod rest;
