@@ -155,6 +155,28 @@ async fn what_is_gone_before_postgres_is_back_is_counted_as_lost_once() {
     assert_eq!((status.lines_lost, status.blocks_lost), (0, 2));
 }
 
+fn authority() -> CertifiedIssuer<'static, KeyPair> {
+    let mut params = CertificateParams::default();
+    params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+    CertifiedIssuer::self_signed(params, KeyPair::generate().unwrap()).unwrap()
+}
+
+fn demand_tls(postgres: &mut Postgres, authority: &CertifiedIssuer<'_, KeyPair>) {
+    let key = KeyPair::generate().unwrap();
+    let params = CertificateParams::new(["127.0.0.1".to_owned()]).unwrap();
+    postgres
+        .put(
+            "server.crt",
+            &params.signed_by(&key, authority).unwrap().pem(),
+        )
+        .unwrap();
+    postgres.put("server.key", &key.serialize_pem()).unwrap();
+    postgres.put("postgresql.auto.conf", "ssl = on").unwrap();
+    let access = "hostssl all dctrl 127.0.0.1/32 trust\nhostssl all all 127.0.0.1/32 scram-sha-256";
+    postgres.put("pg_hba.conf", access).unwrap();
+    postgres.restart().unwrap();
+}
+
 #[tokio::test]
 #[ignore = "needs PostgreSQL"]
 async fn postgres_gets_rows_only_with_the_right_password_and_certificate() {
@@ -163,11 +185,6 @@ async fn postgres_gets_rows_only_with_the_right_password_and_certificate() {
         let path = node.folder.path().join(name);
         fs::write(&path, text).unwrap();
         Some(path)
-    };
-    let authority = || {
-        let mut params = CertificateParams::default();
-        params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        CertifiedIssuer::self_signed(params, KeyPair::generate().unwrap()).unwrap()
     };
     let (ours, url) = (authority(), postgres.url());
     let trusting = |url: &str| Database {
@@ -179,16 +196,8 @@ async fn postgres_gets_rows_only_with_the_right_password_and_certificate() {
     until_trouble(&sink, "does not support TLS").await;
     sink.stop().await;
 
-    let key = KeyPair::generate().unwrap();
-    let params = CertificateParams::new(["127.0.0.1".to_owned()]).unwrap();
-    postgres
-        .put("server.crt", &params.signed_by(&key, &ours).unwrap().pem())
-        .unwrap();
-    postgres.put("server.key", &key.serialize_pem()).unwrap();
-    postgres.put("postgresql.auto.conf", "ssl = on").unwrap();
-    let access = "hostssl all dctrl 127.0.0.1/32 trust\nhostssl all all 127.0.0.1/32 scram-sha-256";
-    postgres.put("pg_hba.conf", access).unwrap();
-    postgres.restart().unwrap();
+    demand_tls(&mut postgres, &ours);
+    let misnamed = url.replace("127.0.0.1", "localhost") + "?hostaddr=127.0.0.1";
     let stranger = Database {
         authority: file("other.pem", &authority().pem()),
         ..at(&url)
@@ -200,11 +209,7 @@ async fn postgres_gets_rows_only_with_the_right_password_and_certificate() {
             at(&format!("{url}?sslmode=verify-full")),
             "certificate",
         ),
-        (
-            "name",
-            trusting(&url.replace("127.0.0.1", "localhost")),
-            "not valid for name",
-        ),
+        ("name", trusting(&misnamed), "not valid for name"),
         (
             "plain",
             at(&format!("{url}?sslmode=disable")),
