@@ -73,7 +73,7 @@ async fn a_container_has_no_privilege_no_disk_and_its_limits() {
         .import("greedy:1", &["VOLUME /data", "USER root"])
         .unwrap();
     let node = site.node("one", &["greedy"]);
-    let hog = "head -c 200m /dev/zero > /tmp/all; x=x; while :; do x=$x$x; done";
+    let hog = "dd if=/dev/zero of=/tmp/all bs=1M count=20; x=x; while :; do x=$x$x; done";
     node.want(vec![
         plain("a/box", &greedy, IDLE),
         plain("a/hog", &greedy, hog),
@@ -133,13 +133,13 @@ async fn pages_are_reached_but_only_an_allowed_container_reaches_out() {
     let outside = TcpListener::bind((site.engine.outside().unwrap(), 0))
         .await
         .unwrap();
-    let fetch = |address| format!("timeout {address}; exit $?");
+    let briefly = |command: &str| format!("timeout 2 {command}; exit $?");
     let out = format!("wget -qO- http://{}/", outside.local_addr().unwrap());
     tokio::spawn(async { axum::serve(outside, Router::new().fallback(async || "out")).await });
     assert_eq!(shell(&node, "a/open", &out).await, (0, "out".to_owned()));
     let neighbour = shell(&node, "a/closed", "hostname -i").await.1;
-    let across = fetch(format!("2 wget -qO- http://{}:8080/", neighbour.trim()));
-    let out = fetch(format!("2 {out}"));
+    let across = briefly(&format!("wget -qO- http://{}:8080/", neighbour.trim()));
+    let out = briefly(&out);
     let (out, across) = tokio::join!(
         shell(&node, "a/closed", &out),
         shell(&node, "a/open", &across)

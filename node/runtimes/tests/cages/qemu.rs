@@ -14,6 +14,10 @@ use crate::{PATIENCE, becomes, eventually, fixtures, until};
 /// Makes the test's program a node that is to be killed; its folder.
 const VICTIM: &str = "DCTRL_TEST_VICTIM";
 
+/// Halves the time of an emulated boot.
+const HURRY: &str = "quiet nokaslr mitigations=off init_on_alloc=0 cryptomgr.notests=1 \
+    initcall_blacklist=tracer_init_tracefs,init_kprobe_trace,ftrace_check_for_weak_functions";
+
 fn folder() -> Option<TempDir> {
     if !fixtures::has_guest() {
         eprintln!("passed over: DCTRL_MICROVM is not set");
@@ -38,7 +42,7 @@ fn node(folder: &Path, revision: u64, arguments: &str, life_s: u32) -> Runtimes 
         cage: Cage::Machine {
             kernel,
             initrd,
-            arguments: format!("quiet {arguments}"),
+            arguments: format!("{HURRY} {arguments}"),
             life_s,
         },
     }]);
@@ -76,9 +80,10 @@ async fn a_guest_has_only_a_console_and_what_powered_off_stays_off() {
     let status = fs::read_to_string(hypervisors(folder.path())[0].join("status")).unwrap();
     assert!(status.contains("Seccomp:\t2") && status.contains("NoNewPrivs:\t1"));
 
-    let look = "echo has $(ls /sys/class/net /sys/block/*/dev 2>&- | tail -n +2) $((6*7))\n";
+    // ACPI lists each virtio device of this board as LNRO0005.
+    let look = "echo has $(ls /sys/class/net) $(ls /sys/bus/acpi/devices | grep -c LNRO)\n";
     console.input.send(look.into()).await.unwrap();
-    read_until(&mut console, "has lo 42").await;
+    read_until(&mut console, "has lo 0").await;
     read_until(&mut first.console("a/vm").unwrap(), "guest is ready").await;
     console.input.send("exit\n".into()).await.unwrap();
     read_until(&mut console, "powered off by itself").await;
@@ -94,7 +99,7 @@ async fn a_guest_has_only_a_console_and_what_powered_off_stays_off() {
             .log("a/vm", 100)
             .await
             .unwrap()
-            .contains("has lo 42\n")
+            .contains("has lo 0\n")
     );
     second.want(Vec::new());
     let left = || fs::read_dir(folder.path().join("machines")).unwrap().next();
