@@ -136,7 +136,7 @@ fn measure(node: &Node, listener: Listener, arguments: &Arguments) -> Result<Val
 fn beside(
     node: &Node,
     listener: Listener,
-    work: impl FnOnce() -> Result<()>,
+    work: impl FnOnce() -> Result<()> + Send,
 ) -> Result<Vec<Duration>> {
     let is_done = AtomicBool::new(false);
     thread::scope(|scope| {
@@ -150,7 +150,14 @@ fn beside(
             }
             Ok(took)
         });
-        let worked = work();
+        let crowd = scope.spawn(|| {
+            // A real crowd has processors of its own. On Linux a priority is one thread's.
+            rustix::process::setpriority_process(None, 19)?;
+            work()
+        });
+        let worked = crowd
+            .join()
+            .unwrap_or_else(|_| Err(anyhow!("the crowd has panicked")));
         is_done.store(true, Ordering::Relaxed);
         worked.and(
             caller

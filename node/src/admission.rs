@@ -61,15 +61,19 @@ impl Admission {
     /// # Errors
     /// The ledger's refusal, or EXHAUSTED and UNAVAILABLE from the node.
     pub fn submit(&self, action: SignedAction) -> Result<Submitted, Refusal> {
-        let outcome = self.combiner.run(action.clone(), |all| self.submit_all(&all));
-        outcome.inspect(|outcome| crate::premises::trace::handed_in(&action, outcome)).unwrap_or_else(|| {
-            let message = "the node could not look at the action; try again";
-            Err(Refusal::rule(
-                RefusalCode::Unavailable,
-                "node.admission",
-                message,
-            ))
-        })
+        let outcome = self
+            .combiner
+            .run(action.clone(), |all| self.submit_all(&all));
+        outcome
+            .inspect(|outcome| crate::premises::trace::handed_in(&action, outcome))
+            .unwrap_or_else(|| {
+                let message = "the node could not look at the action; try again";
+                Err(Refusal::rule(
+                    RefusalCode::Unavailable,
+                    "node.admission",
+                    message,
+                ))
+            })
     }
 
     /// [`Self::submit`] for each of many that came together.

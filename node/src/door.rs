@@ -8,17 +8,17 @@ use std::{
 
 use dctrl_api::{Progress, Question, ReadError, acknowledge};
 use dctrl_blobs::Shelf;
-use dctrl_local::PIECE_BYTES;
 use dctrl_ledger::{audience::Reader, facts, query};
+use dctrl_local::PIECE_BYTES;
 use dctrl_net::{
     bus,
     zap::{AllowList, Domain},
 };
 use dctrl_proto::topic;
 use dctrl_proto::v1::{
-    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, Piece, GetReceipt, Hello, HelloReply,
-    Refusal, RefusalCode, Replay, ReplayReply, RosterChain, Stage, SubmitReply, door_reply::Reply,
-    door_request::Request,
+    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, Hello,
+    HelloReply, Piece, Refusal, RefusalCode, Replay, ReplayReply, RosterChain, Stage, SubmitReply,
+    door_reply::Reply, door_request::Request,
 };
 use dctrl_store::{Store, StoreError};
 use prost::Message;
@@ -166,13 +166,23 @@ impl Door {
 
     /// Of a file, for another node.
     fn piece(&self, caller: &[u8; 32], wanted: &GetPiece) -> Result<Piece, Refusal> {
-        let mut nodes = query::roster(&self.store.snapshot()).nodes.into_iter().filter_map(|one| one.node);
+        let mut nodes = query::roster(&self.store.snapshot())
+            .nodes
+            .into_iter()
+            .filter_map(|one| one.node);
         if !nodes.any(|node| node.curve_key == caller) {
-            return Err(Refusal::rule(RefusalCode::Denied, "door.piece", "Only nodes fetch files here."));
+            return Err(Refusal::rule(
+                RefusalCode::Denied,
+                "door.piece",
+                "Only nodes fetch files here.",
+            ));
         }
         let digest = wanted.digest.as_slice().try_into().ok();
-        let bytes = digest.and_then(|digest| self.shelf.piece(digest, wanted.offset, PIECE_BYTES).ok());
-        bytes.map(|bytes| Piece { bytes }).ok_or_else(|| Refusal::rule(RefusalCode::Notfound, "file", "This node does not have it."))
+        let bytes =
+            digest.and_then(|digest| self.shelf.piece(digest, wanted.offset, PIECE_BYTES).ok());
+        bytes.map(|bytes| Piece { bytes }).ok_or_else(|| {
+            Refusal::rule(RefusalCode::Notfound, "file", "This node does not have it.")
+        })
     }
 
     /// Who this is.

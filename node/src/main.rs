@@ -305,7 +305,11 @@ impl From<EffectName> for dctrl_node::EffectKind {
 
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
-    log_through(arguments.log_json, Redacting::stderr(), Journal::global().layer());
+    log_through(
+        arguments.log_json,
+        Redacting::stderr(),
+        Journal::global().layer(),
+    );
     let outcome = match arguments.command {
         Command::Db(db) => return db.run(),
         Command::LightningProcess => lightning::process(),

@@ -10,7 +10,9 @@ const MEMO_PERIODS: u64 = 3;
 /// SHA-256, as `sha256sum` prints it.
 #[must_use]
 pub fn digest(module: &[u8]) -> Vec<u8> {
-    ring::digest::digest(&ring::digest::SHA256, module).as_ref().to_vec()
+    ring::digest::digest(&ring::digest::SHA256, module)
+        .as_ref()
+        .to_vec()
 }
 
 impl Program {
@@ -23,7 +25,9 @@ impl Program {
     /// Those of the version that runs.
     #[must_use]
     pub fn terms(&self) -> ProgramTerms {
-        self.running().and_then(|it| it.terms.clone()).unwrap_or_default()
+        self.running()
+            .and_then(|it| it.terms.clone())
+            .unwrap_or_default()
     }
 
     /// When its memos count no more.
@@ -35,7 +39,11 @@ impl Program {
     /// The memos that count at this time.
     #[must_use]
     pub fn memos_at(&self, time_ms: u64) -> &[Memo] {
-        if time_ms < self.memos_end_ms() { &self.memos } else { &[] }
+        if time_ms < self.memos_end_ms() {
+            &self.memos
+        } else {
+            &[]
+        }
     }
 }
 
@@ -61,12 +69,27 @@ mod tests {
 
     #[test]
     fn a_program_asks_what_was_decided_and_nothing_beside_it() {
-        let urls = ["https://a.example/now", "https://b.example/open/"].map(String::from).into();
-        let terms = ProgramTerms { urls, ..ProgramTerms::default() };
-        for url in ["https://a.example/now", "https://b.example/open/x?city=K%C3%B6ln"] {
+        let urls = ["https://a.example/now", "https://b.example/open/"]
+            .map(String::from)
+            .into();
+        let terms = ProgramTerms {
+            urls,
+            ..ProgramTerms::default()
+        };
+        for url in [
+            "https://a.example/now",
+            "https://b.example/open/x?city=K%C3%B6ln",
+        ] {
             assert!(terms.allows(url), "{url}");
         }
-        for rest in ["a.example/now2", "a.example/now/x", "b.example/open/../shut", "b.example/open/%2e%2e/shut", "b.example/open/a b", "b.example.evil/open/"] {
+        for rest in [
+            "a.example/now2",
+            "a.example/now/x",
+            "b.example/open/../shut",
+            "b.example/open/%2e%2e/shut",
+            "b.example/open/a b",
+            "b.example.evil/open/",
+        ] {
             assert!(!terms.allows(&format!("https://{rest}")), "{rest}");
         }
     }

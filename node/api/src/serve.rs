@@ -108,7 +108,12 @@ pub async fn serve(
 ///
 /// # Errors
 /// As [`serve`].
-pub async fn serve_beside(others: Routes, config: ApiConfig, gateway: Gateway, shutdown: impl Future<Output = ()> + Send + 'static) -> Result<Api, ServeError> {
+pub async fn serve_beside(
+    others: Routes,
+    config: ApiConfig,
+    gateway: Gateway,
+    shutdown: impl Future<Output = ()> + Send + 'static,
+) -> Result<Api, ServeError> {
     if config.tls.is_none() && !config.listen.ip().is_loopback() {
         return Err(ServeError::PlainOutside(config.listen));
     }

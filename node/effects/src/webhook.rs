@@ -106,11 +106,19 @@ impl Courier {
     /// # Errors
     /// Why there is no answer, for the site's operators.
     pub fn get(&self, url: &str, bytes_max: usize) -> Result<Vec<u8>, &'static str> {
-        let mut answer = self.agent(url)?.get(url).call().map_err(|error| trouble(&error))?;
+        let mut answer = self
+            .agent(url)?
+            .get(url)
+            .call()
+            .map_err(|error| trouble(&error))?;
         if !answer.status().is_success() {
             return Err("the server has answered with an error or a redirect");
         }
-        let body = answer.body_mut().with_config().limit(bytes_max as u64 + 1).read_to_vec();
+        let body = answer
+            .body_mut()
+            .with_config()
+            .limit(bytes_max as u64 + 1)
+            .read_to_vec();
         body.map_err(|_| "the answer is too long or cut off")
     }
 

@@ -9,8 +9,8 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::{
-    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, Receipt, Refusal,
-    RefusalCode, Replay, ReplayReply, SignedAction, SubmitReply, Submitted, door_reply,
+    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, Receipt,
+    Refusal, RefusalCode, Replay, ReplayReply, SignedAction, SubmitReply, Submitted, door_reply,
     door_request,
 };
 use prost::Message;

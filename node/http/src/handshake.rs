@@ -21,12 +21,27 @@ static APART: LazyLock<Option<Handle>> = LazyLock::new(|| {
         let _ = getpriority_process(None).and_then(|own| setpriority_process(None, own + NICENESS));
         runtime.block_on(pending::<()>());
     };
-    thread::Builder::new().name("handshakes".to_owned()).spawn(work).ok()?;
+    thread::Builder::new()
+        .name("handshakes".to_owned())
+        .spawn(work)
+        .ok()?;
     Some(handle)
 });
 
-pub(crate) async fn accept(tls: &TlsAcceptor, stream: Admitted, patience: Duration) -> io::Result<Box<TlsStream<Admitted>>> {
+pub(crate) async fn accept(
+    tls: &TlsAcceptor,
+    stream: Admitted,
+    patience: Duration,
+) -> io::Result<Box<TlsStream<Admitted>>> {
     let tls = tls.clone();
-    let shake = async move { Ok(Box::new(tokio::time::timeout(patience, tls.accept(stream)).await??)) };
-    APART.clone().unwrap_or_else(Handle::current).spawn(shake).await?
+    let shake = async move {
+        Ok(Box::new(
+            tokio::time::timeout(patience, tls.accept(stream)).await??,
+        ))
+    };
+    APART
+        .clone()
+        .unwrap_or_else(Handle::current)
+        .spawn(shake)
+        .await?
 }

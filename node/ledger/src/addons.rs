@@ -14,7 +14,10 @@ mod rollout;
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::manifest::Cage;
-use dctrl_proto::v1::{Addon, AddonHealth, AddonRemove, AddonReport, AddonSet, Refusal, ReleasePublish, ReleaseUndo, ShownTo};
+use dctrl_proto::v1::{
+    Addon, AddonHealth, AddonRemove, AddonReport, AddonSet, Refusal, ReleasePublish, ReleaseUndo,
+    ShownTo,
+};
 
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::facts::{Fact, Source};
@@ -30,7 +33,13 @@ const ADDONS: &[u8] = b"addon/";
 
 pub(crate) static FEATURE: Feature = Feature {
     tables: &[&[ADDONS], releases::TABLES, rollout::TABLES],
-    actions: &[action::<AddonRemove>(), action::<AddonReport>(), action::<AddonSet>(), action::<ReleasePublish>(), action::<ReleaseUndo>()],
+    actions: &[
+        action::<AddonRemove>(),
+        action::<AddonReport>(),
+        action::<AddonSet>(),
+        action::<ReleasePublish>(),
+        action::<ReleaseUndo>(),
+    ],
     facts: &[
         Source {
             number: 34,
@@ -49,8 +58,15 @@ pub(crate) static FEATURE: Feature = Feature {
 };
 
 fn circle(addon: &Addon) -> Circle {
-    let shown_to = if addon.has_pages { addon.shown_to() } else { ShownTo::Staff };
-    Circle { members: vec![addon.publisher_id.clone()], ..files::circle(&addon.site_id, shown_to) }
+    let shown_to = if addon.has_pages {
+        addon.shown_to()
+    } else {
+        ShownTo::Staff
+    };
+    Circle {
+        members: vec![addon.publisher_id.clone()],
+        ..files::circle(&addon.site_id, shown_to)
+    }
 }
 
 fn fact(addon: Addon) -> Fact {
@@ -67,7 +83,10 @@ fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
 }
 
 fn unknown(site_id: &str, id: &str) -> Refusal {
-    not_found("addon", format!("Site {site_id} has no add-on {id} for you."))
+    not_found(
+        "addon",
+        format!("Site {site_id} has no add-on {id} for you."),
+    )
 }
 
 fn find(state: &dyn StateRead, site_id: &str, id: &str) -> Result<Addon, Refusal> {
@@ -80,7 +99,9 @@ pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Addon> {
 
 /// Those that take a publisher's releases under this name.
 fn following(state: &dyn StateRead, publisher_id: &str, id: &str) -> Vec<Addon> {
-    tables::rows(state, ADDONS).filter(|one: &Addon| one.publisher_id == publisher_id && one.id == id).collect()
+    tables::rows(state, ADDONS)
+        .filter(|one: &Addon| one.publisher_id == publisher_id && one.id == id)
+        .collect()
 }
 
 fn save(scope: &mut Scope<'_>, addon: &Addon) {
@@ -90,7 +111,14 @@ fn save(scope: &mut Scope<'_>, addon: &Addon) {
 
 /// It is to run this release from now on.
 fn assign(scope: &mut Scope<'_>, addon: Addon, release: u64, release_before: u64) {
-    let addon = Addon { release, release_before, health: AddonHealth::Starting.into(), words: String::new(), since_ms: scope.time_ms(), ..addon };
+    let addon = Addon {
+        release,
+        release_before,
+        health: AddonHealth::Starting.into(),
+        words: String::new(),
+        since_ms: scope.time_ms(),
+        ..addon
+    };
     let has_pages = matches!(cage(scope, &addon), Some(Cage::Container(it)) if it.port > 0);
     save(scope, &Addon { has_pages, ..addon });
 }

@@ -51,7 +51,13 @@ pub(crate) fn circle(site_id: &str, shown_to: ShownTo) -> Circle {
 }
 
 pub(crate) fn check_shown(shown_to: i32) -> Result<(), Refusal> {
-    ensure(ShownTo::try_from(shown_to).is_ok(), || invalid("shown_to", "shown_to", "It is shown to Staff, Members or Everybody."))
+    ensure(ShownTo::try_from(shown_to).is_ok(), || {
+        invalid(
+            "shown_to",
+            "shown_to",
+            "It is shown to Staff, Members or Everybody.",
+        )
+    })
 }
 
 fn fact(file: SiteFile) -> Fact {
@@ -65,14 +71,26 @@ fn key(site_id: &str, name: &str) -> Vec<u8> {
 fn check_name(site_id: &str, name: &str) -> Result<(), Refusal> {
     ids::id("site_id", site_id)?;
     let is_plain = !name.starts_with('.') && name.trim() == name && !name.contains(['/', '\\']);
-    ensure((1..=NAME_BYTES_MAX).contains(&name.len()) && is_plain, || {
-        invalid("file.name", "name", format!("A name has 1 to {NAME_BYTES_MAX} bytes, no folder, and no dot at its beginning."))
-    })?;
+    ensure(
+        (1..=NAME_BYTES_MAX).contains(&name.len()) && is_plain,
+        || {
+            invalid(
+                "file.name",
+                "name",
+                format!(
+                    "A name has 1 to {NAME_BYTES_MAX} bytes, no folder, and no dot at its beginning."
+                ),
+            )
+        },
+    )?;
     ids::text("name", name)
 }
 
 fn unknown(site_id: &str, name: &str) -> Refusal {
-    not_found("file", format!("Site {site_id} has no file {name} for you."))
+    not_found(
+        "file",
+        format!("Site {site_id} has no file {name} for you."),
+    )
 }
 
 fn find(state: &dyn StateRead, site_id: &str, name: &str) -> Result<SiteFile, Refusal> {
@@ -84,7 +102,12 @@ pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
 }
 
 /// Refuses so many bytes under a name, where they do not fit.
-fn require_room(state: &dyn StateRead, site_id: &str, name: &str, bytes: u64) -> Result<(), Refusal> {
+fn require_room(
+    state: &dyn StateRead,
+    site_id: &str,
+    name: &str,
+    bytes: u64,
+) -> Result<(), Refusal> {
     let top = |id: &str| sites::lineage(state, id).last().map(|site| site.id);
     let (own, mut used, mut count) = (top(site_id), bytes, 1);
     for site in sites::all(state).filter(|site| top(&site.id) == own) {
@@ -95,10 +118,19 @@ fn require_room(state: &dyn StateRead, site_id: &str, name: &str, bytes: u64) ->
         }
     }
     ensure(used <= QUOTA_BYTES && count <= QUOTA_FILES, || {
-        exhausted("file.quota", format!("A site and all below it have room for {} MiB in {QUOTA_FILES} files: remove some.", QUOTA_BYTES >> 20))
+        exhausted(
+            "file.quota",
+            format!(
+                "A site and all below it have room for {} MiB in {QUOTA_FILES} files: remove some.",
+                QUOTA_BYTES >> 20
+            ),
+        )
     })
 }
 
 fn tell_gone(scope: &mut Scope<'_>, file: SiteFile) {
-    scope.tell(fact(SiteFile { removed: true, ..file }));
+    scope.tell(fact(SiteFile {
+        removed: true,
+        ..file
+    }));
 }

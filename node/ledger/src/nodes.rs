@@ -56,9 +56,9 @@ use dctrl_proto::v1::{
 };
 
 use crate::StateRead;
-use crate::core::refuse::ensure;
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::feature::Feature;
+use crate::core::refuse::ensure;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
@@ -170,5 +170,10 @@ pub(crate) fn position(nodes: &[RosterNode], key: &[u8]) -> Result<usize, Refusa
 /// Refuses a name that no present node has.
 pub(crate) fn require_named(state: &dyn StateRead, name: &str) -> Result<(), Refusal> {
     let is_there = present(state).nodes.iter().any(|one| row(one).name == name);
-    ensure(is_there, || not_found("node", "There is no such node: `dctrl nodes list` has their names."))
+    ensure(is_there, || {
+        not_found(
+            "node",
+            "There is no such node: `dctrl nodes list` has their names.",
+        )
+    })
 }

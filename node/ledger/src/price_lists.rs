@@ -117,7 +117,10 @@ pub(crate) fn posted(
 pub(crate) fn post_at(scope: &mut Scope<'_>, machine: &Machine, is_meant: impl Fn(&str) -> bool) {
     let lists = holding(scope, &machine.site, scope.time_ms());
     let rule = Rule::for_prices(scope, machine, scope.time_ms());
-    for mut slot in catalogue::query::slots(scope, &machine.id).into_iter().filter(|one| is_meant(&one.slot)) {
+    for mut slot in catalogue::query::slots(scope, &machine.id)
+        .into_iter()
+        .filter(|one| is_meant(&one.slot))
+    {
         let mut price = for_everybody(&lists, &slot.product_id);
         if let Some(rule) = &rule {
             price = rule.post(scope, &slot, price);

@@ -54,7 +54,11 @@ pub(crate) static FEATURE: Feature = Feature {
 };
 
 /// By site: when its programs are told something else by time alone.
-static HOURS: Queue = Queue { table: TURNS, times: Some(TURN_TIMES), fire: run_site };
+static HOURS: Queue = Queue {
+    table: TURNS,
+    times: Some(TURN_TIMES),
+    fire: run_site,
+};
 
 fn fact(program: Program) -> Fact {
     Fact::new("program", Event::Program(program))
@@ -65,7 +69,10 @@ fn key(site_id: &str, id: &str) -> Vec<u8> {
 }
 
 fn module_key(program: &Program, version: u32) -> Vec<u8> {
-    text(MODULES, &format!("{}/{}/{version}", program.site_id, program.id))
+    text(
+        MODULES,
+        &format!("{}/{}/{version}", program.site_id, program.id),
+    )
 }
 
 fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
@@ -93,10 +100,24 @@ fn save(scope: &mut Scope<'_>, program: &Program) {
 
 /// Another version runs from now on, and knows nothing of the one before.
 fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
-    let Program { site_id, id, versions, turn, .. } = program;
+    let Program {
+        site_id,
+        id,
+        versions,
+        turn,
+        ..
+    } = program;
     // No turn of one that had this name before.
     let turn = (turn + 1).max(scope.height() << 20);
-    let program = Program { site_id, id, version, versions, turn, due_ms: scope.time_ms(), ..Program::default() };
+    let program = Program {
+        site_id,
+        id,
+        version,
+        versions,
+        turn,
+        due_ms: scope.time_ms(),
+        ..Program::default()
+    };
     save(scope, &program);
     run_site(scope, &program.site_id);
 }
@@ -115,9 +136,14 @@ fn plan(scope: &mut Scope<'_>, site_id: &str) {
     let now_ms = scope.time_ms();
     let zone = clubs::zone(scope, site_id);
     // Some zones are a half or a quarter of an hour off.
-    let next_ms = now_ms + HOUR_MS - (now_ms - zone.at_ms(zone.day(now_ms), 0).min(now_ms)) % HOUR_MS;
+    let next_ms =
+        now_ms + HOUR_MS - (now_ms - zone.at_ms(zone.day(now_ms), 0).min(now_ms)) % HOUR_MS;
     let running = at(scope, site_id).into_iter().filter(|one| one.version > 0);
-    let ends = running.map(|one| Some(one.memos_end_ms()).filter(|end_ms| *end_ms > now_ms).map_or(next_ms, |end_ms| end_ms.min(next_ms)));
+    let ends = running.map(|one| {
+        Some(one.memos_end_ms())
+            .filter(|end_ms| *end_ms > now_ms)
+            .map_or(next_ms, |end_ms| end_ms.min(next_ms))
+    });
     HOURS.set(scope, site_id, ends.min());
 }
 
@@ -136,19 +162,31 @@ fn follow_changes(scope: &mut Scope<'_>) {
         let site = |state| machines::find(state, id).map(|one| one.site);
         site(scope) != site(scope.overlay().base())
     };
-    let moved: Vec<String> = changed(machines::keys::MACHINES).filter(has_moved).collect();
-    let is_all = changed(catalogue::keys::PRODUCTS).chain(changed(sites::keys::SITES)).next().is_some();
+    let moved: Vec<String> = changed(machines::keys::MACHINES)
+        .filter(has_moved)
+        .collect();
+    let is_all = changed(catalogue::keys::PRODUCTS)
+        .chain(changed(sites::keys::SITES))
+        .next()
+        .is_some();
     if (slots.is_empty() && whole.is_empty() && moved.is_empty() && !is_all) || !exist(scope) {
         return;
     }
     whole.extend(moved);
     if is_all {
-        whole.extend(tables::rows(scope, machines::keys::MACHINES).map(|one: dctrl_proto::v1::Machine| one.id));
+        whole.extend(
+            tables::rows(scope, machines::keys::MACHINES)
+                .map(|one: dctrl_proto::v1::Machine| one.id),
+        );
     }
-    let of_slots = slots.iter().filter_map(|name| Some(name.split_once('/')?.0.to_owned()));
+    let of_slots = slots
+        .iter()
+        .filter_map(|name| Some(name.split_once('/')?.0.to_owned()));
     for id in of_slots.chain(whole.clone()).collect::<BTreeSet<_>>() {
         if let Ok(machine) = machines::find(scope, &id) {
-            price_lists::post_at(scope, &machine, |slot| whole.contains(&id) || slots.contains(&format!("{id}/{slot}")));
+            price_lists::post_at(scope, &machine, |slot| {
+                whole.contains(&id) || slots.contains(&format!("{id}/{slot}"))
+            });
             alerts::run(scope, &machine);
         }
     }

@@ -119,5 +119,7 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
 /// The machines at a site and below it.
 pub(crate) fn machines_below(state: &dyn StateRead, id: &str) -> Vec<Machine> {
     let is_there = |one: &Machine| lineage(state, &one.site).any(|site| site.id == id);
-    tables::rows(state, machines::keys::MACHINES).filter(is_there).collect()
+    tables::rows(state, machines::keys::MACHINES)
+        .filter(is_there)
+        .collect()
 }

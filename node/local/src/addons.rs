@@ -4,7 +4,10 @@ use std::time::{Duration, Instant};
 
 use axum::{extract::Request, response::Response};
 use dctrl_api::Who;
-use dctrl_ledger::{audience::{self, Reader}, query};
+use dctrl_ledger::{
+    audience::{self, Reader},
+    query,
+};
 use dctrl_proto::{
     site::Permission,
     status::to_status,
@@ -36,7 +39,11 @@ fn require_manager(who: &Who, site_id: &str) -> Result<(), Refusal> {
     if who.has(Permission::Manage, site_id) {
         return Ok(());
     }
-    Err(refused(RefusalCode::Denied, "site.permission", "This is for those who manage the add-on's site."))
+    Err(refused(
+        RefusalCode::Denied,
+        "site.permission",
+        "This is for those who manage the add-on's site.",
+    ))
 }
 
 fn folder(site_id: &str, id: &str) -> String {
@@ -46,9 +53,17 @@ fn folder(site_id: &str, id: &str) -> String {
 impl Premises {
     /// One that is for this reader, and runs here.
     pub(crate) async fn addon(&self, reader: Reader, name: AddonName) -> Result<Addon, Refusal> {
-        let addon = self.parts.service.look(move |state| query::addon(state, &reader, &name.site_id, &name.id)).await?;
+        let addon = self
+            .parts
+            .service
+            .look(move |state| query::addon(state, &reader, &name.site_id, &name.id))
+            .await?;
         if addon.node != self.name().await? {
-            return Err(refused(RefusalCode::Unavailable, "addon.node", format!("It runs at node {}: ask there.", addon.node)));
+            return Err(refused(
+                RefusalCode::Unavailable,
+                "addon.node",
+                format!("It runs at node {}: ask there.", addon.node),
+            ));
         }
         Ok(addon)
     }
@@ -62,7 +77,10 @@ impl Premises {
 
     /// A token that reads changes nothing, so a shell takes one that was made for it.
     pub(crate) async fn at_shell(&self, shown: &MetadataMap) -> Result<Who, Refusal> {
-        self.parts.service.who(shown, &format!("shell/{}", self.name().await?), "").await
+        self.parts
+            .service
+            .who(shown, &format!("shell/{}", self.name().await?), "")
+            .await
     }
 
     /// The link to an add-on's pages for the holder of a key, if it has some at this node.
@@ -72,7 +90,8 @@ impl Premises {
             ShownTo::Everybody => PUBLIC.to_owned(),
             _ => self.tickets.issue(key, &folder, now_ms()),
         };
-        (addon.has_pages && self.name().await.ok()? == addon.node).then(|| format!("{folder}/{ticket}/"))
+        (addon.has_pages && self.name().await.ok()? == addon.node)
+            .then(|| format!("{folder}/{ticket}/"))
     }
 
     /// Passes on a request for `/addons/SITE/ID/TICKET/…`.
@@ -80,50 +99,105 @@ impl Premises {
     /// # Errors
     /// It is not for them; `addon.runtime` where it does not answer.
     pub async fn forward(&self, request: Request) -> Result<Response, Refusal> {
-        let whole = request.uri().path_and_query().map(ToString::to_string).unwrap_or_default();
+        let whole = request
+            .uri()
+            .path_and_query()
+            .map(ToString::to_string)
+            .unwrap_or_default();
         let [_, _, site_id, id, ticket, rest] = whole.splitn(6, '/').collect::<Vec<_>>()[..] else {
-            return Err(refused(RefusalCode::Notfound, "addon", "This is no link to an add-on."));
+            return Err(refused(
+                RefusalCode::Notfound,
+                "addon",
+                "This is no link to an add-on.",
+            ));
         };
         let folder = folder(site_id, id);
         let key = self.tickets.holder(ticket, &folder, now_ms());
         if key.is_none() && ticket != PUBLIC {
-            return Err(refused(RefusalCode::Denied, "addon.ticket", "This link has ended, or is for another add-on: open it again from your page."));
+            return Err(refused(
+                RefusalCode::Denied,
+                "addon.ticket",
+                "This link has ended, or is for another add-on: open it again from your page.",
+            ));
         }
-        let who = self.parts.service.look(move |state| Ok(Who::of(state, key))).await?;
-        self.addon(who.reader, AddonName { site_id: site_id.to_owned(), id: id.to_owned() }).await?;
+        let who = self
+            .parts
+            .service
+            .look(move |state| Ok(Who::of(state, key)))
+            .await?;
+        self.addon(
+            who.reader,
+            AddonName {
+                site_id: site_id.to_owned(),
+                id: id.to_owned(),
+            },
+        )
+        .await?;
         let member = who.caller.member.unwrap_or_default().id;
         let (name, prefix) = (format!("{site_id}/{id}"), format!("{folder}/{ticket}"));
-        self.parts.runtimes.forward(&name, &prefix, &format!("/{rest}"), &member, request).await.map_err(of_runtime)
+        self.parts
+            .runtimes
+            .forward(&name, &prefix, &format!("/{rest}"), &member, request)
+            .await
+            .map_err(of_runtime)
     }
 
     /// What a micro-VM writes, for as long as they manage its site.
-    pub(crate) async fn attach(&self, who: Who, mut typed: Streaming<ConsoleInput>) -> Result<mpsc::Receiver<Result<Piece, Status>>, Refusal> {
+    pub(crate) async fn attach(
+        &self,
+        who: Who,
+        mut typed: Streaming<ConsoleInput>,
+    ) -> Result<mpsc::Receiver<Result<Piece, Status>>, Refusal> {
         audience::require_known(&who.reader)?;
         let first = tokio::time::timeout(LOOK_AGAIN, typed.message()).await;
-        let first = first.ok().and_then(Result::ok).flatten().unwrap_or_default();
+        let first = first
+            .ok()
+            .and_then(Result::ok)
+            .flatten()
+            .unwrap_or_default();
         let addon = first.addon.unwrap_or_default();
         let name = self.managed(&who, addon.clone()).await?;
-        let Console { mut output, input } = self.parts.runtimes.console(&name).map_err(of_runtime)?;
-        tracing::info!(addon = name, by = who.caller.principal, "a console is opened");
+        let Console { mut output, input } =
+            self.parts.runtimes.console(&name).map_err(of_runtime)?;
+        tracing::info!(
+            addon = name,
+            by = who.caller.principal,
+            "a console is opened"
+        );
         let (pieces, shown) = mpsc::channel(8);
         let (store, begun) = (self.parts.service.gateway().store.clone(), Instant::now());
         tokio::spawn(async move {
             let inward = async {
                 let mut next = Some(first.bytes);
-                while let Some(bytes) = next && input.send(bytes.into()).await.is_ok() {
+                while let Some(bytes) = next
+                    && input.send(bytes.into()).await.is_ok()
+                {
                     next = typed.message().await.ok().flatten().map(|it| it.bytes);
                 }
                 // Who has nothing more to type reads on.
                 pieces.closed().await;
             };
             let outward = async {
-                while let Some(bytes) = output.recv().await && pieces.send(Ok(Piece { bytes: bytes.into() })).await.is_ok() {}
+                while let Some(bytes) = output.recv().await
+                    && pieces
+                        .send(Ok(Piece {
+                            bytes: bytes.into(),
+                        }))
+                        .await
+                        .is_ok()
+                {}
             };
             let allowed = async {
-                while begun.elapsed() < CONSOLE_LIFE && Who::of(&store.snapshot(), who.key).has(Permission::Manage, &addon.site_id) {
+                while begun.elapsed() < CONSOLE_LIFE
+                    && Who::of(&store.snapshot(), who.key).has(Permission::Manage, &addon.site_id)
+                {
                     tokio::time::sleep(LOOK_AGAIN).await;
                 }
-                let _ = pieces.try_send(Err(to_status(&refused(RefusalCode::Denied, "addon.console", "The hour is over, or the right has ended."))));
+                let _ = pieces.try_send(Err(to_status(&refused(
+                    RefusalCode::Denied,
+                    "addon.console",
+                    "The hour is over, or the right has ended.",
+                ))));
             };
             tokio::select! { () = inward => {}, () = outward => {}, () = allowed => {} }
         });

@@ -2,14 +2,21 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use axum::{http::{HeaderMap, Method}, response::Response};
+use axum::{
+    http::{HeaderMap, Method},
+    response::Response,
+};
 use dctrl_api::Who;
 use dctrl_blobs::{BYTES_MAX, Digest, ServeError, Shelf};
 use dctrl_ledger::query;
 use dctrl_proto::{
     action::Payload,
     status::from_status,
-    v1::{FileName, FilePiece, FilePut, Refusal, RefusalCode::{Denied, Exhausted, Invalid, Unavailable}, ShownTo, SiteFile},
+    v1::{
+        FileName, FilePiece, FilePut, Refusal,
+        RefusalCode::{Denied, Exhausted, Invalid, Unavailable},
+        ShownTo, SiteFile,
+    },
 };
 use tokio::time::timeout;
 use tonic::Streaming;
@@ -29,25 +36,47 @@ const PIECE_PATIENCE: Duration = Duration::from_secs(60);
 #[must_use]
 pub fn file_path(site_id: &str, name: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
-    let name = name.bytes().map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") });
+    let name = name.bytes().map(|byte| {
+        if plain(byte) {
+            char::from(byte).to_string()
+        } else {
+            format!("%{byte:02X}")
+        }
+    });
     format!("/files/{site_id}/{}", name.collect::<String>())
 }
 
 async fn next(pieces: &mut Streaming<FilePiece>) -> Result<Option<FilePiece>, Refusal> {
-    let piece = timeout(PIECE_PATIENCE, pieces.message()).await.map_err(|_| too_slow())?;
-    piece.map_err(|status| from_status(&status).unwrap_or_else(|| refused(Invalid, "file.piece", status.message())))
+    let piece = timeout(PIECE_PATIENCE, pieces.message())
+        .await
+        .map_err(|_| too_slow())?;
+    piece.map_err(|status| {
+        from_status(&status).unwrap_or_else(|| refused(Invalid, "file.piece", status.message()))
+    })
 }
 
 fn too_slow() -> Refusal {
-    refused(Exhausted, "file.time", "The upload takes too long, or others do.")
+    refused(
+        Exhausted,
+        "file.time",
+        "The upload takes too long, or others do.",
+    )
 }
 
 impl Premises {
-    pub(crate) async fn take(&self, who: &Who, mut pieces: Streaming<FilePiece>) -> Result<FilePut, Refusal> {
+    pub(crate) async fn take(
+        &self,
+        who: &Who,
+        mut pieces: Streaming<FilePiece>,
+    ) -> Result<FilePut, Refusal> {
         let FilePiece { file, mut bytes } = next(&mut pieces).await?.unwrap_or_default();
         let FileName { site_id, name } = file.unwrap_or_default();
         if !who.has(FilePut::ACTION.permission, &site_id) {
-            return Err(refused(Denied, "site.permission", "Files are brought by operators and staff of their site."));
+            return Err(refused(
+                Denied,
+                "site.permission",
+                "Files are brought by operators and staff of their site.",
+            ));
         }
         let whole = async {
             let place = self.uploads.acquire().await;
@@ -59,23 +88,44 @@ impl Premises {
             }
             Ok(place)
         };
-        let _place = timeout(UPLOAD_PATIENCE, whole).await.map_err(|_| too_slow())??;
+        let _place = timeout(UPLOAD_PATIENCE, whole)
+            .await
+            .map_err(|_| too_slow())??;
         let (node, shelf, shown) = (self.name().await?, self.parts.shelf.clone(), name.clone());
-        let it = blocking(move || dctrl_blobs::examine(&shown, bytes).map_err(|unfit| refused(Invalid, unfit.rule(), unfit))).await?;
-        let put = FilePut { site_id, name, digest: it.digest.to_vec(), bytes: it.bytes.len() as u64, media_type: it.media_type.to_owned(), node, shown_to: 0 };
-        self.require_room(put.bytes).await?;
-        self.parts.service.look(move |state| {
-            query::file_fits(state, &put.site_id, &put.name, put.bytes)?;
-            require_few_unnamed(&shelf, &query::files(state).map(|one| one.digest).collect())?;
-            shelf.put(&it.digest, &it.bytes).map_err(disk)?;
-            Ok(put)
+        let it = blocking(move || {
+            dctrl_blobs::examine(&shown, bytes)
+                .map_err(|unfit| refused(Invalid, unfit.rule(), unfit))
         })
-        .await
+        .await?;
+        let put = FilePut {
+            site_id,
+            name,
+            digest: it.digest.to_vec(),
+            bytes: it.bytes.len() as u64,
+            media_type: it.media_type.to_owned(),
+            node,
+            shown_to: 0,
+        };
+        self.require_room(put.bytes).await?;
+        self.parts
+            .service
+            .look(move |state| {
+                query::file_fits(state, &put.site_id, &put.name, put.bytes)?;
+                require_few_unnamed(&shelf, &query::files(state).map(|one| one.digest).collect())?;
+                shelf.put(&it.digest, &it.bytes).map_err(disk)?;
+                Ok(put)
+            })
+            .await
     }
 
     async fn require_room(&self, bytes: u64) -> Result<(), Refusal> {
-        if self.shelf_bytes().await? + bytes > self.parts.shelf_bytes_max || (self.parts.is_full)() {
-            return Err(refused(Unavailable, "file.room", "This node has no room for more files; ask another one."));
+        if self.shelf_bytes().await? + bytes > self.parts.shelf_bytes_max || (self.parts.is_full)()
+        {
+            return Err(refused(
+                Unavailable,
+                "file.room",
+                "This node has no room for more files; ask another one.",
+            ));
         }
         Ok(())
     }
@@ -86,7 +136,15 @@ impl Premises {
     /// The disk.
     pub async fn shelf_bytes(&self) -> Result<u64, Refusal> {
         let shelf = self.parts.shelf.clone();
-        blocking(move || Ok(shelf.list().map_err(disk)?.iter().map(|one| one.bytes).sum())).await
+        blocking(move || {
+            Ok(shelf
+                .list()
+                .map_err(disk)?
+                .iter()
+                .map(|one| one.bytes)
+                .sum())
+        })
+        .await
     }
 
     /// Makes sure that the bytes are here.
@@ -103,10 +161,20 @@ impl Premises {
         let _alone = self.fetching.lock().await;
         if !is_here() {
             self.require_room(file.bytes).await?;
-            let (fetch, shelf, file) = (self.parts.fetch.clone(), self.parts.shelf.clone(), file.clone());
+            let (fetch, shelf, file) = (
+                self.parts.fetch.clone(),
+                self.parts.shelf.clone(),
+                file.clone(),
+            );
             blocking(move || {
                 let bytes = fetch(&digest, file.bytes, &file.node);
-                let bytes = bytes.ok_or_else(|| refused(Unavailable, "file.away", format!("No node that answers has the bytes of {}.", file.name)))?;
+                let bytes = bytes.ok_or_else(|| {
+                    refused(
+                        Unavailable,
+                        "file.away",
+                        format!("No node that answers has the bytes of {}.", file.name),
+                    )
+                })?;
                 shelf.put(&digest, &bytes).map_err(disk)
             })
             .await?;
@@ -114,8 +182,16 @@ impl Premises {
         Ok(digest)
     }
 
-    pub(crate) async fn open_file(&self, who: Who, file: FileName) -> Result<(SiteFile, Digest), Refusal> {
-        let file = self.parts.service.look(move |state| query::file(state, &who.reader, &file.site_id, &file.name)).await?;
+    pub(crate) async fn open_file(
+        &self,
+        who: Who,
+        file: FileName,
+    ) -> Result<(SiteFile, Digest), Refusal> {
+        let file = self
+            .parts
+            .service
+            .look(move |state| query::file(state, &who.reader, &file.site_id, &file.name))
+            .await?;
         let digest = self.have(&file).await?;
         Ok((file, digest))
     }
@@ -135,17 +211,37 @@ impl Premises {
     /// # Errors
     /// The node cannot read its state.
     pub async fn file_holder(&self, file: &FileName, ticket: &str) -> Result<Who, Refusal> {
-        let key = self.tickets.holder(ticket, &file_path(&file.site_id, &file.name), now_ms());
-        self.parts.service.look(move |state| Ok(Who::of(state, key))).await
+        let key = self
+            .tickets
+            .holder(ticket, &file_path(&file.site_id, &file.name), now_ms());
+        self.parts
+            .service
+            .look(move |state| Ok(Who::of(state, key)))
+            .await
     }
 
     /// A file, or its thumbnail with this longest side, over HTTP.
     ///
     /// # Errors
     /// It is not for them, cannot be had, or is no picture.
-    pub async fn serve_file(&self, who: Who, file: FileName, side: Option<u32>, method: &Method, headers: &HeaderMap) -> Result<Response, Refusal> {
+    pub async fn serve_file(
+        &self,
+        who: Who,
+        file: FileName,
+        side: Option<u32>,
+        method: &Method,
+        headers: &HeaderMap,
+    ) -> Result<Response, Refusal> {
         let (file, digest) = self.open_file(who, file).await?;
-        let served = dctrl_blobs::respond(&self.parts.shelf, &digest, &file.name, side, method, headers).await;
+        let served = dctrl_blobs::respond(
+            &self.parts.shelf,
+            &digest,
+            &file.name,
+            side,
+            method,
+            headers,
+        )
+        .await;
         served.map_err(|error| match error {
             ServeError::NoPicture(unfit) => refused(Invalid, unfit.rule(), unfit),
             ServeError::Disk(error) => disk(error),
@@ -156,10 +252,16 @@ impl Premises {
 
 fn require_few_unnamed(shelf: &Shelf, named: &BTreeSet<Vec<u8>>) -> Result<(), Refusal> {
     let kept = shelf.list().map_err(disk)?;
-    let unnamed = kept.iter().filter(|one| !named.contains(one.digest.as_slice()));
+    let unnamed = kept
+        .iter()
+        .filter(|one| !named.contains(one.digest.as_slice()));
     // Each costs a block of the disk and more.
     if unnamed.map(|one| one.bytes.max(64 << 10)).sum::<u64>() > UNNAMED_BYTES_MAX {
-        return Err(refused(Unavailable, "file.unnamed", "Too many uploads here wait for their signature; try again in an hour."));
+        return Err(refused(
+            Unavailable,
+            "file.unnamed",
+            "Too many uploads here wait for their signature; try again in an hour.",
+        ));
     }
     Ok(())
 }

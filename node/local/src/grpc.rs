@@ -4,7 +4,10 @@ use dctrl_api::Who;
 use dctrl_ledger::query;
 use dctrl_proto::{
     status::to_status,
-    v1::{AddonName, ConsoleInput, ExecReply, ExecRequest, FileName, FilePiece, FilePut, LogPage, LogRequest, Piece, Refusal, RefusalCode, ReleaseName, Text, local_server::Local},
+    v1::{
+        AddonName, ConsoleInput, ExecReply, ExecRequest, FileName, FilePiece, FilePut, LogPage,
+        LogRequest, Piece, Refusal, RefusalCode, ReleaseName, Text, local_server::Local,
+    },
 };
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
@@ -20,7 +23,9 @@ type Answer<T> = Result<Response<T>, Status>;
 type Pieces = ReceiverStream<Result<Piece, Status>>;
 
 fn answer<T>(result: Result<T, Refusal>) -> Answer<T> {
-    result.map(Response::new).map_err(|refusal| to_status(&refusal))
+    result
+        .map(Response::new)
+        .map_err(|refusal| to_status(&refusal))
 }
 
 fn text(result: Result<String, Refusal>) -> Answer<Text> {
@@ -54,8 +59,17 @@ impl Local for Premises {
             const BYTES: usize = PIECE_BYTES / 16;
             for offset in (0..file.bytes).step_by(BYTES) {
                 let shelf = shelf.clone();
-                let piece = blocking(move || shelf.piece(&digest, offset, BYTES).map_err(disk)).await;
-                if pieces.send(piece.map(|bytes| Piece { bytes }).map_err(|it| to_status(&it))).await.is_err() {
+                let piece =
+                    blocking(move || shelf.piece(&digest, offset, BYTES).map_err(disk)).await;
+                if pieces
+                    .send(
+                        piece
+                            .map(|bytes| Piece { bytes })
+                            .map_err(|it| to_status(&it)),
+                    )
+                    .await
+                    .is_err()
+                {
                     return;
                 }
             }
@@ -66,7 +80,12 @@ impl Local for Premises {
     async fn get_addon_log(&self, request: Request<AddonName>) -> Answer<Text> {
         let (who, name) = self.asked("addon", request).await?;
         let name = answer(self.managed(&who, name).await)?.into_inner();
-        let log = self.parts.runtimes.log(&name, LOG_LINES).await.map_err(of_runtime);
+        let log = self
+            .parts
+            .runtimes
+            .log(&name, LOG_LINES)
+            .await
+            .map_err(of_runtime);
         text(log.map(|log| dctrl_telemetry::redact(&log).into_owned()))
     }
 
@@ -75,10 +94,23 @@ impl Local for Premises {
         let executed = async {
             let who = self.at_shell(&shown).await?;
             let name = self.managed(&who, addon.unwrap_or_default()).await?;
-            tracing::info!(addon = name, by = who.caller.principal, program = command.first(), "a command is run");
-            self.parts.runtimes.exec(&name, command).await.map_err(of_runtime)
+            tracing::info!(
+                addon = name,
+                by = who.caller.principal,
+                program = command.first(),
+                "a command is run"
+            );
+            self.parts
+                .runtimes
+                .exec(&name, command)
+                .await
+                .map_err(of_runtime)
         };
-        answer(executed.await.map(|it| ExecReply { code: it.code, output: it.output, cut: it.cut }))
+        answer(executed.await.map(|it| ExecReply {
+            code: it.code,
+            output: it.output,
+            cut: it.cut,
+        }))
     }
 
     async fn console(&self, request: Request<Streaming<ConsoleInput>>) -> Answer<Pieces> {
@@ -91,12 +123,23 @@ impl Local for Premises {
         let (who, name) = self.asked("addon", request).await?;
         let addon = answer(self.addon(who.reader, name).await)?.into_inner();
         let link = self.addon_link(&who.key.unwrap_or_default(), &addon).await;
-        text(link.ok_or_else(|| refused(RefusalCode::Precond, "addon.pages", "Its release has no pages.")))
+        text(link.ok_or_else(|| {
+            refused(
+                RefusalCode::Precond,
+                "addon.pages",
+                "Its release has no pages.",
+            )
+        }))
     }
 
     async fn get_build_log(&self, request: Request<ReleaseName>) -> Answer<Text> {
         let (who, name) = self.asked("release", request).await?;
-        text(self.parts.service.look(move |state| query::build_log(state, &who.reader, &name)).await)
+        text(
+            self.parts
+                .service
+                .look(move |state| query::build_log(state, &who.reader, &name))
+                .await,
+        )
     }
 
     async fn get_log(&self, request: Request<LogRequest>) -> Answer<LogPage> {

@@ -10,7 +10,10 @@ mod grpc;
 mod log;
 mod ticket;
 
-use std::{sync::Arc, time::{SystemTime, UNIX_EPOCH}};
+use std::{
+    sync::Arc,
+    time::{SystemTime, UNIX_EPOCH},
+};
 
 use dctrl_api::Service;
 use dctrl_blobs::{Digest, Shelf};
@@ -59,23 +62,41 @@ impl Premises {
     /// Tickets of an earlier one count no more.
     #[must_use]
     pub fn new(parts: Parts) -> Arc<Self> {
-        Arc::new(Self { parts, tickets: Tickets::new(), uploads: Semaphore::new(2), fetching: Mutex::new(()), searches: Semaphore::new(2) })
+        Arc::new(Self {
+            parts,
+            tickets: Tickets::new(),
+            uploads: Semaphore::new(2),
+            fetching: Mutex::new(()),
+            searches: Semaphore::new(2),
+        })
     }
 
     /// The service, for the node's gRPC server.
     #[must_use]
     pub fn routes(self: &Arc<Self>) -> tonic::service::Routes {
-        tonic::service::Routes::new(LocalServer::from_arc(Arc::clone(self)).max_decoding_message_size(2 * PIECE_BYTES))
+        tonic::service::Routes::new(
+            LocalServer::from_arc(Arc::clone(self)).max_decoding_message_size(2 * PIECE_BYTES),
+        )
     }
 
     /// What the roster calls this node now.
     async fn name(&self) -> Result<String, Refusal> {
-        let (key, otherwise) = (self.parts.key, self.parts.service.gateway().facts.name.clone());
-        self.parts.service.look(move |state: &dyn StateRead| {
-            let mut nodes = query::roster(state).nodes.into_iter().filter_map(|one| one.node);
-            Ok(nodes.find(|node| node.key == key).map_or(otherwise, |node| node.name))
-        })
-        .await
+        let (key, otherwise) = (
+            self.parts.key,
+            self.parts.service.gateway().facts.name.clone(),
+        );
+        self.parts
+            .service
+            .look(move |state: &dyn StateRead| {
+                let mut nodes = query::roster(state)
+                    .nodes
+                    .into_iter()
+                    .filter_map(|one| one.node);
+                Ok(nodes
+                    .find(|node| node.key == key)
+                    .map_or(otherwise, |node| node.name))
+            })
+            .await
     }
 }
 
@@ -84,15 +105,26 @@ fn refused(code: RefusalCode, rule: &str, message: impl ToString) -> Refusal {
 }
 
 fn disk(error: impl ToString) -> Refusal {
-    tracing::error!(error = error.to_string(), "files or the log cannot be read or written");
-    refused(RefusalCode::Unavailable, "node.disk", "This node cannot use its disk; ask another one.")
+    tracing::error!(
+        error = error.to_string(),
+        "files or the log cannot be read or written"
+    );
+    refused(
+        RefusalCode::Unavailable,
+        "node.disk",
+        "This node cannot use its disk; ask another one.",
+    )
 }
 
-async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Result<T, Refusal> + Send + 'static) -> Result<T, Refusal> {
+async fn blocking<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Refusal> + Send + 'static,
+) -> Result<T, Refusal> {
     tokio::task::spawn_blocking(work).await.map_err(disk)?
 }
 
 fn now_ms() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+    let since = SystemTime::now()
+        .duration_since(UNIX_EPOCH)
+        .unwrap_or_default();
     since.as_millis().try_into().unwrap_or(u64::MAX)
 }

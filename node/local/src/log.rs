@@ -12,10 +12,16 @@ const LINES_MAX: usize = 1_000;
 
 fn require_operator(who: &Who) -> Result<(), Refusal> {
     audience::require_known(&who.reader)?;
-    if who.caller.roles.iter().any(|role| role == "operator") || who.caller.principal.starts_with("node/") {
+    if who.caller.roles.iter().any(|role| role == "operator")
+        || who.caller.principal.starts_with("node/")
+    {
         return Ok(());
     }
-    Err(refused(RefusalCode::Denied, "reader.role", "The log is for the operators of the federation."))
+    Err(refused(
+        RefusalCode::Denied,
+        "reader.role",
+        "The log is for the operators of the federation.",
+    ))
 }
 
 fn shown(line: Line) -> LogLine {
@@ -24,7 +30,11 @@ fn shown(line: Line) -> LogLine {
         source: line.source,
         level: line.level.as_str().to_owned(),
         message: line.message,
-        fields: line.fields.into_iter().map(|(name, value)| LogField { name, value }).collect(),
+        fields: line
+            .fields
+            .into_iter()
+            .map(|(name, value)| LogField { name, value })
+            .collect(),
     }
 }
 
@@ -32,12 +42,30 @@ impl Premises {
     pub(crate) async fn search(&self, who: &Who, asked: LogRequest) -> Result<LogPage, Refusal> {
         require_operator(who)?;
         let filter = Filter::parse(&asked.filter, now_ms()).map_err(|bad| {
-            Refusal::field(RefusalCode::Invalid, "log.filter", "filter", format!("At column {}: {}", bad.column, bad.message))
+            Refusal::field(
+                RefusalCode::Invalid,
+                "log.filter",
+                "filter",
+                format!("At column {}: {}", bad.column, bad.message),
+            )
         })?;
-        let lines_max = if asked.limit == 0 { LINES_USUAL } else { LINES_MAX.min(asked.limit as usize) };
+        let lines_max = if asked.limit == 0 {
+            LINES_USUAL
+        } else {
+            LINES_MAX.min(asked.limit as usize)
+        };
         let _place = self.searches.acquire().await;
-        let found = blocking(move || Journal::global().query(&filter, asked.before, lines_max).map_err(disk)).await?;
-        Ok(LogPage { lines: found.lines.into_iter().map(shown).collect(), next: found.next, node: self.name().await? })
+        let found = blocking(move || {
+            Journal::global()
+                .query(&filter, asked.before, lines_max)
+                .map_err(disk)
+        })
+        .await?;
+        Ok(LogPage {
+            lines: found.lines.into_iter().map(shown).collect(),
+            next: found.next,
+            node: self.name().await?,
+        })
     }
 }
 
@@ -47,14 +75,35 @@ pub(crate) fn add(who: &Who, lines: Vec<LogLine>) -> Result<(), Refusal> {
         require_operator(who)?;
     }
     if lines.len() > LINES_MAX {
-        return Err(refused(RefusalCode::Invalid, "log.lines", format!("A request has {LINES_MAX} lines at most.")));
+        return Err(refused(
+            RefusalCode::Invalid,
+            "log.lines",
+            format!("A request has {LINES_MAX} lines at most."),
+        ));
     }
-    let level = |line: &LogLine| if line.level.is_empty() { Some(Level::Info) } else { line.level.parse().ok() };
+    let level = |line: &LogLine| {
+        if line.level.is_empty() {
+            Some(Level::Info)
+        } else {
+            line.level.parse().ok()
+        }
+    };
     let levels: Option<Vec<Level>> = lines.iter().map(level).collect();
-    let levels = levels.ok_or_else(|| refused(RefusalCode::Invalid, "log.level", "A level is debug, info, warn or error."))?;
+    let levels = levels.ok_or_else(|| {
+        refused(
+            RefusalCode::Invalid,
+            "log.level",
+            "A level is debug, info, warn or error.",
+        )
+    })?;
     for (line, level) in lines.into_iter().zip(levels) {
         let fields = line.fields.into_iter().map(|one| (one.name, one.value));
-        Journal::global().add(level, &who.caller.principal, &line.message, fields.collect());
+        Journal::global().add(
+            level,
+            &who.caller.principal,
+            &line.message,
+            fields.collect(),
+        );
     }
     Ok(())
 }

@@ -37,10 +37,16 @@ mod tests {
     fn a_ticket_is_for_one_thing_at_one_node_and_ends() {
         let (tickets, now_ms) = (Tickets::new(), 7 * HOUR_MS - 1);
         let ticket = tickets.issue(&[7; 32], "a", now_ms);
-        assert_eq!(tickets.holder(&ticket, "a", now_ms + HOUR_MS), Some([7; 32]));
+        assert_eq!(
+            tickets.holder(&ticket, "a", now_ms + HOUR_MS),
+            Some([7; 32])
+        );
         assert_eq!(tickets.holder(&ticket, "a", now_ms + HOUR_MS + 1), None);
         assert_eq!(tickets.holder(&ticket, "b", now_ms), None);
-        assert_eq!(tickets.holder(&ticket.replacen("07", "08", 1), "a", now_ms), None);
+        assert_eq!(
+            tickets.holder(&ticket.replacen("07", "08", 1), "a", now_ms),
+            None
+        );
         assert_eq!(Tickets::new().holder(&ticket, "a", now_ms), None);
     }
 }

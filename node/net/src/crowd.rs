@@ -19,20 +19,35 @@ pub(crate) struct Crowd {
 }
 
 fn parts(address: &SockaddrStorage) -> Option<(IpAddr, u16)> {
-    let v4 = address.as_sockaddr_in().map(|it| (it.ip().into(), it.port()));
-    v4.or_else(|| address.as_sockaddr_in6().map(|it| (it.ip().to_canonical(), it.port())))
+    let v4 = address
+        .as_sockaddr_in()
+        .map(|it| (it.ip().into(), it.port()));
+    v4.or_else(|| {
+        address
+            .as_sockaddr_in6()
+            .map(|it| (it.ip().to_canonical(), it.port()))
+    })
 }
 
 impl Crowd {
     /// libzmq has accepted a connection at this port.
     pub(crate) fn came(&mut self, file: RawFd, port: u16) {
         // It may have ended since, and its number be that of something else.
-        if getsockname(file).ok().and_then(|own| parts(&own)).map(|own| own.1) != Some(port) {
+        if getsockname(file)
+            .ok()
+            .and_then(|own| parts(&own))
+            .map(|own| own.1)
+            != Some(port)
+        {
             return;
         }
         let peer = getpeername(file).ok().and_then(|peer| parts(&peer));
         let (files, _) = getrlimit(Resource::RLIMIT_NOFILE).unwrap_or((1024, 1024));
-        if !self.enter(file, peer.map(|peer| peer.0).filter(|ip| !ip.is_loopback()), files) {
+        if !self.enter(
+            file,
+            peer.map(|peer| peer.0).filter(|ip| !ip.is_loopback()),
+            files,
+        ) {
             // libzmq sees the end, and closes it.
             let _ = shutdown(file, Shutdown::Both);
         }
@@ -43,7 +58,9 @@ impl Crowd {
         self.left(file);
         let has_room = self.len() < limits::CONNECTIONS_MAX
             && u64::from(file.unsigned_abs()) < files - limits::FILES_KEPT.min(files / 4)
-            && address.and_then(|it| self.each.get(&it)).is_none_or(|count| *count < limits::CONNECTIONS_EACH_MAX);
+            && address
+                .and_then(|it| self.each.get(&it))
+                .is_none_or(|count| *count < limits::CONNECTIONS_EACH_MAX);
         if has_room {
             self.open.insert(file, address);
             if let Some(address) = address {
@@ -73,12 +90,25 @@ mod tests {
 
     #[test]
     fn neither_one_address_nor_all_take_the_last_files() {
-        let (mut crowd, [greedy, modest]) = (Crowd::default(), [1, 2].map(|last| Some(IpAddr::from([192, 0, 2, last]))));
-        assert_eq!((0..600).filter(|file| crowd.enter(*file, greedy, 65_536)).count(), 500);
+        let (mut crowd, [greedy, modest]) = (
+            Crowd::default(),
+            [1, 2].map(|last| Some(IpAddr::from([192, 0, 2, last]))),
+        );
+        assert_eq!(
+            (0..600)
+                .filter(|file| crowd.enter(*file, greedy, 65_536))
+                .count(),
+            500
+        );
         assert!(crowd.enter(600, modest, 65_536));
         crowd.left(7);
         assert!(crowd.enter(601, greedy, 65_536) && !crowd.enter(602, greedy, 65_536));
         assert!(crowd.enter(767, None, 1024) && !crowd.enter(768, None, 1024));
-        assert_eq!((1_000..20_000).filter(|file| crowd.enter(*file, None, 65_536)).count(), 12_000 - 502);
+        assert_eq!(
+            (1_000..20_000)
+                .filter(|file| crowd.enter(*file, None, 65_536))
+                .count(),
+            12_000 - 502
+        );
     }
 }

@@ -81,7 +81,10 @@ impl Monitor {
         events.set_linger(limits::LINGER_MS)?;
         events.set_rcvhwm(limits::MONITOR_QUEUE)?;
         events.connect(&endpoint)?;
-        Ok(Self { events, crowd: RefCell::default() })
+        Ok(Self {
+            events,
+            crowd: RefCell::default(),
+        })
     }
 
     /// Ends the watch of `socket`, before the monitor is dropped. libzmq's own thread hands
@@ -142,7 +145,9 @@ impl Monitor {
             self.crowd.borrow_mut().left(file);
         } else if event == SocketEvent::ACCEPTED {
             let endpoint = std::str::from_utf8(received.parts.get(1)?).ok()?;
-            self.crowd.borrow_mut().came(file, endpoint.rsplit(':').next()?.parse().ok()?);
+            self.crowd
+                .borrow_mut()
+                .came(file, endpoint.rsplit(':').next()?.parse().ok()?);
         }
         Some(event)
     }

@@ -2,7 +2,12 @@
 
 use std::io::IsTerminal;
 
-use tracing_subscriber::{EnvFilter, Layer, Registry, fmt::{self, MakeWriter}, layer::Identity, prelude::*};
+use tracing_subscriber::{
+    EnvFilter, Layer, Registry,
+    fmt::{self, MakeWriter},
+    layer::Identity,
+    prelude::*,
+};
 
 /// Logs from now on, as JSON lines or for people. `RUST_LOG` says how much.
 ///
@@ -16,11 +21,25 @@ pub fn log_to_stderr(json: bool) {
 ///
 /// # Panics
 /// Where the process logs already.
-pub fn log_through(json: bool, stderr: impl for<'w> MakeWriter<'w> + Send + Sync + 'static, also: impl Layer<Registry> + Send + Sync) {
+pub fn log_through(
+    json: bool,
+    stderr: impl for<'w> MakeWriter<'w> + Send + Sync + 'static,
+    also: impl Layer<Registry> + Send + Sync,
+) {
     let filter = EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new("info"));
     // Colours are for eyes: not for files, and not for who says NO_COLOR.
     let plain = std::env::var_os("NO_COLOR").is_some_and(|said| !said.is_empty());
-    let lines = fmt::layer().with_ansi(!plain && std::io::stderr().is_terminal()).with_writer(stderr);
-    let lines = if json { lines.json().boxed() } else { lines.boxed() };
-    Registry::default().with(also).with(filter).with(lines).init();
+    let lines = fmt::layer()
+        .with_ansi(!plain && std::io::stderr().is_terminal())
+        .with_writer(stderr);
+    let lines = if json {
+        lines.json().boxed()
+    } else {
+        lines.boxed()
+    };
+    Registry::default()
+        .with(also)
+        .with(filter)
+        .with(lines)
+        .init();
 }

@@ -7,7 +7,9 @@ use wasmi::TrapCode;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Unfit {
     /// Its size.
-    #[error("The module has {0} bytes, and may have 49152: build it for size, without debug information.")]
+    #[error(
+        "The module has {0} bytes, and may have 49152: build it for size, without debug information."
+    )]
     TooLong(usize),
     /// Its first bytes.
     #[error("This is no module of WebAssembly: take the .wasm file that the compiler has made.")]
@@ -16,7 +18,9 @@ pub enum Unfit {
     #[error("The module uses floating-point numbers: count in whole ones.")]
     Floats,
     /// Its form.
-    #[error("The module is damaged, has a start function, or uses more than WebAssembly 1.0 with sign extension, bulk memory and reference types.")]
+    #[error(
+        "The module is damaged, has a start function, or uses more than WebAssembly 1.0 with sign extension, bulk memory and reference types."
+    )]
     Invalid,
     /// One of its functions.
     #[error("A function has more than 256 locals: build it with optimisation.")]
@@ -25,10 +29,14 @@ pub enum Unfit {
     #[error("The module imports {0:?}, which a program does not get, or not of this type.")]
     Import(String),
     /// Its memory or tables.
-    #[error("The module needs more than 256 KiB of memory or a table of 1024, or its data lie outside: give it a smaller stack.")]
+    #[error(
+        "The module needs more than 256 KiB of memory or a table of 1024, or its data lie outside: give it a smaller stack."
+    )]
     Memory,
     /// Its exports.
-    #[error("The module must export `price`, `promotion`, `alert` or `beside`, each without arguments and with an i64 as its result.")]
+    #[error(
+        "The module must export `price`, `promotion`, `alert` or `beside`, each without arguments and with an i64 as its result."
+    )]
     Entries,
 }
 
@@ -64,7 +72,9 @@ impl Fault {
             Some(TrapCode::StackOverflow) => Self::Stack,
             Some(TrapCode::MemoryOutOfBounds | TrapCode::GrowthOperationLimited) => Self::Memory,
             Some(TrapCode::IntegerDivisionByZero | TrapCode::IntegerOverflow) => Self::Division,
-            Some(TrapCode::OutOfSystemMemory) => panic!("this computer is out of memory, and must not differ from the others"),
+            Some(TrapCode::OutOfSystemMemory) => {
+                panic!("this computer is out of memory, and must not differ from the others")
+            }
             _ => error.downcast_ref().copied().unwrap_or(Self::Trap),
         }
     }

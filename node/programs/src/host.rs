@@ -25,7 +25,13 @@ impl Host {
             .tables(1)
             .trap_on_grow_failure(true)
             .build();
-        Self { world, ask, asks: 0, outcome: Outcome::default(), limits }
+        Self {
+            world,
+            ask,
+            asks: 0,
+            outcome: Outcome::default(),
+            limits,
+        }
     }
 }
 
@@ -49,11 +55,17 @@ fn pay(call: &mut Call<'_>) -> Result<(), Error> {
 }
 
 fn require(holds: bool) -> Result<(), Error> {
-    if holds { Ok(()) } else { Err(Error::host(Fault::Call)) }
+    if holds {
+        Ok(())
+    } else {
+        Err(Error::host(Fault::Call))
+    }
 }
 
 fn memory(call: &Call<'_>) -> Result<wasmi::Memory, Error> {
-    call.get_export("memory").and_then(Extern::into_memory).ok_or_else(|| Error::host(Fault::Call))
+    call.get_export("memory")
+        .and_then(Extern::into_memory)
+        .ok_or_else(|| Error::host(Fault::Call))
 }
 
 /// One line of UTF-8.
@@ -61,28 +73,38 @@ fn read(call: &mut Call<'_>, at: u32, length: u32, bytes_max: usize) -> Result<S
     pay(call)?;
     require(length as usize <= bytes_max)?;
     let mut bytes = vec![0; length as usize];
-    memory(call)?.read(&*call, at as usize, &mut bytes).map_err(|_| TrapCode::MemoryOutOfBounds)?;
-    let line = String::from_utf8(bytes).ok().filter(|it| !it.contains(char::is_control));
+    memory(call)?
+        .read(&*call, at as usize, &mut bytes)
+        .map_err(|_| TrapCode::MemoryOutOfBounds)?;
+    let line = String::from_utf8(bytes)
+        .ok()
+        .filter(|it| !it.contains(char::is_control));
     line.ok_or_else(|| Error::host(Fault::Call))
 }
 
 /// As much as there is room for; the answer is the whole length.
 fn write(call: &mut Call<'_>, at: u32, room: u32, bytes: &[u8]) -> Result<i32, Error> {
     let part = &bytes[..bytes.len().min(room as usize)];
-    memory(call)?.write(call, at as usize, part).map_err(|_| TrapCode::MemoryOutOfBounds)?;
+    memory(call)?
+        .write(call, at as usize, part)
+        .map_err(|_| TrapCode::MemoryOutOfBounds)?;
     Ok(i32::try_from(bytes.len()).unwrap_or(i32::MAX))
 }
 
 fn number(mut call: Call<'_>, which: i32) -> Result<i64, Error> {
     pay(&mut call)?;
     let mut all = call.data().world.numbers.iter();
-    Ok(all.find(|(name, _)| **name as i32 == which).map_or(0, |(_, value)| *value))
+    Ok(all
+        .find(|(name, _)| **name as i32 == which)
+        .map_or(0, |(_, value)| *value))
 }
 
 fn text(mut call: Call<'_>, which: i32, at: u32, room: u32) -> Result<i32, Error> {
     pay(&mut call)?;
     let mut all = call.data().world.texts.iter();
-    let text = all.find(|(name, _)| **name as i32 == which).map(|(_, text)| text.clone());
+    let text = all
+        .find(|(name, _)| **name as i32 == which)
+        .map(|(_, text)| text.clone());
     write(&mut call, at, room, text.unwrap_or_default().as_bytes())
 }
 

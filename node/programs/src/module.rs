@@ -84,12 +84,14 @@ impl Module {
         let module = wasmi::Module::new(&engine(false), bytes).map_err(|_| {
             wasmi::Module::new(&engine(true), bytes).map_or(Unfit::Invalid, |_| Unfit::Floats)
         })?;
-        let it = Self { linker: host::linker(module.engine()), module };
-        it.check_imports()?;
-        it.instance(Host::new(World::default(), None)).map_err(|_| Unfit::Memory)?;
-        let is_entry = |entry: &Entry| {
-            matches!(it.module.get_export(entry.name()), Some(ExternType::Func(it)) if it.params().is_empty() && it.results() == [ValType::I64])
+        let it = Self {
+            linker: host::linker(module.engine()),
+            module,
         };
+        it.check_imports()?;
+        it.instance(Host::new(World::default(), None))
+            .map_err(|_| Unfit::Memory)?;
+        let is_entry = |entry: &Entry| matches!(it.module.get_export(entry.name()), Some(ExternType::Func(it)) if it.params().is_empty() && it.results() == [ValType::I64]);
         if it.entries().is_empty() || !it.entries().iter().all(is_entry) {
             return Err(Unfit::Entries);
         }
@@ -108,7 +110,8 @@ impl Module {
                 ("dctrl", "remember") => Some((&[I32, I32, I64], &[])),
                 _ => None,
             };
-            if !matches!(import.ty(), ExternType::Func(it) if Some((it.params(), it.results())) == types) {
+            if !matches!(import.ty(), ExternType::Func(it) if Some((it.params(), it.results())) == types)
+            {
                 let name = format!("{}.{}", import.module(), import.name());
                 let plain = name.chars().filter(char::is_ascii_graphic);
                 return Err(Unfit::Import(plain.take(60).collect()));
@@ -137,21 +140,32 @@ impl Module {
     /// # Errors
     /// Why it has no answer.
     pub fn run_beside(&self, world: World, ask: Ask) -> Result<Outcome, Fault> {
-        self.call(Entry::Beside, Host::new(world, Some(ask)), limits::FUEL_BESIDE)
+        self.call(
+            Entry::Beside,
+            Host::new(world, Some(ask)),
+            limits::FUEL_BESIDE,
+        )
     }
 
     fn instance(&self, host: Host) -> Result<(Store<Host>, Instance), wasmi::Error> {
         let mut store = Store::new(self.module.engine(), host);
         store.limiter(|host| &mut host.limits);
-        let instance = self.linker.instantiate_and_start(&mut store, &self.module)?;
+        let instance = self
+            .linker
+            .instantiate_and_start(&mut store, &self.module)?;
         Ok((store, instance))
     }
 
     fn call(&self, entry: Entry, host: Host, fuel: u64) -> Result<Outcome, Fault> {
         let called = self.instance(host).and_then(|(mut store, instance)| {
             store.set_fuel(fuel)?;
-            let answer = instance.get_typed_func(&store, entry.name())?.call(&mut store, ())?;
-            Ok(Outcome { answer, ..store.into_data().outcome })
+            let answer = instance
+                .get_typed_func(&store, entry.name())?
+                .call(&mut store, ())?;
+            Ok(Outcome {
+                answer,
+                ..store.into_data().outcome
+            })
         });
         called.map_err(|error| Fault::of(&error))
     }

@@ -41,20 +41,81 @@ const fn count(path: &'static str, max: i64, default: &'static str, doc: &'stati
 }
 
 pub(super) const KEYS: [Key; 16] = [
-    Key::optional("addons.sites", Kind::TextList, "The sites whose add-ons this node runs; without them none."),
-    Key::optional("addons.engine", Kind::Path, "Socket of a Docker Engine, such as /run/docker.sock; without it there are no containers."),
-    Key::optional("addons.images", Kind::TextList, "Repositories whose images may run; one that ends in / allows all below it."),
-    Key::with_default("addons.network", Kind::Bool, "false", "Whether containers that ask for it reach the outside, and with it the own network."),
-    Key::optional("addons.firecracker", Kind::Path, "Firecracker, where it is not in PATH."),
+    Key::optional(
+        "addons.sites",
+        Kind::TextList,
+        "The sites whose add-ons this node runs; without them none.",
+    ),
+    Key::optional(
+        "addons.engine",
+        Kind::Path,
+        "Socket of a Docker Engine, such as /run/docker.sock; without it there are no containers.",
+    ),
+    Key::optional(
+        "addons.images",
+        Kind::TextList,
+        "Repositories whose images may run; one that ends in / allows all below it.",
+    ),
+    Key::with_default(
+        "addons.network",
+        Kind::Bool,
+        "false",
+        "Whether containers that ask for it reach the outside, and with it the own network.",
+    ),
+    Key::optional(
+        "addons.firecracker",
+        Kind::Path,
+        "Firecracker, where it is not in PATH.",
+    ),
     Key::optional("addons.qemu", Kind::Path, "QEMU, where it is not in PATH."),
-    count("addons.memory_mib_max", 1 << 20, "1024", "Memory of all add-ons together."),
-    count("addons.cpu_percent_max", 1 << 20, "100", "Processor time of all add-ons together; 100 is one core."),
-    Key::optional("files.dir", Kind::Path, "Folder of the sites' files; `files` in log.dir where it is not named."),
-    count("files.mib_max", 1 << 30, "4096", "MiB of files that this node keeps at most."),
-    Key::optional("telemetry.listen", Kind::SocketAddress, "Address of /metrics, which takes no login. Beyond loopback it has the API's certificate."),
-    count("telemetry.keep_days", 3_650, "14", "Days for which lines of the log are kept."),
+    count(
+        "addons.memory_mib_max",
+        1 << 20,
+        "1024",
+        "Memory of all add-ons together.",
+    ),
+    count(
+        "addons.cpu_percent_max",
+        1 << 20,
+        "200",
+        "Processor time of all add-ons together; 100 is one core.",
+    ),
+    Key::optional(
+        "files.dir",
+        Kind::Path,
+        "Folder of the sites' files; `files` in log.dir where it is not named.",
+    ),
+    count(
+        "files.mib_max",
+        1 << 30,
+        "4096",
+        "MiB of files that this node keeps at most.",
+    ),
+    Key::optional(
+        "telemetry.listen",
+        Kind::SocketAddress,
+        "Address of /metrics, which takes no login. Beyond loopback it has the API's certificate.",
+    ),
+    count(
+        "telemetry.keep_days",
+        3_650,
+        "14",
+        "Days for which lines of the log are kept.",
+    ),
     count("telemetry.keep_mib", 1 << 20, "256", "MiB of them at most."),
-    Key::optional("database.url", Kind::Text, "Where machine events and the log are written, such as postgresql://dctrl@127.0.0.1/dctrl."),
-    Key::optional("database.password_file", Kind::Path, "File with its password."),
-    Key::optional("database.authority", Kind::Path, "PEM certificate of who has signed its certificate, if that is no public authority."),
+    Key::optional(
+        "database.url",
+        Kind::Text,
+        "Where machine events and the log are written, such as postgresql://dctrl@127.0.0.1/dctrl.",
+    ),
+    Key::optional(
+        "database.password_file",
+        Kind::Path,
+        "File with its password.",
+    ),
+    Key::optional(
+        "database.authority",
+        Kind::Path,
+        "PEM certificate of who has signed its certificate, if that is no public authority.",
+    ),
 ];

@@ -1,9 +1,8 @@
 //! The ledger as what a node orders for: an ordered block becomes state, and who
 //! waits for that is told.
 
-use bytes::Bytes;
 use dctrl_api::Progress;
-use dctrl_consensus::{Block, Digest, PublicKey};
+use dctrl_consensus::{Block, Digest, PublicKey, Transaction};
 use dctrl_ledger::{Signatures, StateRead, query};
 use dctrl_net::gossip::Peer;
 use dctrl_pipeline::{Application, Execution, apply, roster_of};
@@ -17,7 +16,9 @@ use prost::Message;
 use tokio::sync::watch;
 
 use super::{PipelineError, Publisher};
-use crate::{admission::Admission, machines::Machines, premises::trace, signatures::ActionSignatures};
+use crate::{
+    admission::Admission, machines::Machines, premises::trace, signatures::ActionSignatures,
+};
 
 /// The federation's ledger as an application of the engine.
 pub(crate) struct LedgerApplication {
@@ -39,7 +40,7 @@ pub(crate) struct Notice {
     new_nodes: bool,
     pub(crate) receipts: Vec<Receipt>,
     /// Its first transactions.
-    traced: Vec<Bytes>,
+    traced: Vec<Transaction>,
 }
 
 impl Application for LedgerApplication {
@@ -121,7 +122,12 @@ pub(crate) fn applied(
             next_deadline_ms: applied.next_deadline_ms,
             new_nodes: applied.next_roster.is_some(),
             receipts: applied.receipts,
-            traced: block.transactions.iter().take(trace::ACTIONS_MAX).cloned().collect(),
+            traced: block
+                .transactions
+                .iter()
+                .take(trace::ACTIONS_MAX)
+                .cloned()
+                .collect(),
         },
     }
 }

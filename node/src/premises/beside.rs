@@ -1,6 +1,10 @@
 //! Runs programs beside the chain when it is this node's turn, and signs what they wish.
 
-use std::{collections::BTreeSet, sync::{Arc, mpsc}, time::Duration};
+use std::{
+    collections::BTreeSet,
+    sync::{Arc, mpsc},
+    time::Duration,
+};
 
 use dctrl_effects::webhook::Courier;
 use dctrl_ledger::query;
@@ -8,7 +12,10 @@ use dctrl_programs::{ANSWER_BYTES_MAX, Module, World};
 use dctrl_proto::v1::{Memo, Program, ProgramReport};
 use tokio::{task::JoinSet, time::sleep};
 
-use crate::{admission::wall_clock_ms, clerk::{Clerk, outside}};
+use crate::{
+    admission::wall_clock_ms,
+    clerk::{Clerk, outside},
+};
 
 /// Between two looks. A turn is taken that much late, too, so that consensus time has come.
 const PAUSE_MS: u64 = 500;
@@ -31,7 +38,10 @@ pub(super) async fn run(clerk: Arc<Clerk>, courier: Courier) {
         }
         for (turn_ms, program) in all {
             let name = (program.site_id.clone(), program.id.clone());
-            if turn_ms + PAUSE_MS <= wall_clock_ms() && busy.len() < AT_ONCE_MAX && busy.insert(name.clone()) {
+            if turn_ms + PAUSE_MS <= wall_clock_ms()
+                && busy.len() < AT_ONCE_MAX
+                && busy.insert(name.clone())
+            {
                 let (clerk, courier) = (Arc::clone(&clerk), courier.clone());
                 turns.spawn(async move {
                     turn(&clerk, courier, program).await;
@@ -46,7 +56,10 @@ pub(super) async fn run(clerk: Arc<Clerk>, courier: Courier) {
 
 async fn turn(clerk: &Clerk, courier: Courier, program: Program) {
     let asked = program.clone();
-    let Some((module, world)) = clerk.read(move |state, _| query::program_run(state, &asked, wall_clock_ms())).await else {
+    let Some((module, world)) = clerk
+        .read(move |state, _| query::program_run(state, &asked, wall_clock_ms()))
+        .await
+    else {
         return;
     };
     if let Ok(report) = outside(move || report(&program, &module, world, courier)).await
@@ -59,16 +72,33 @@ async fn turn(clerk: &Clerk, courier: Courier, program: Program) {
 fn report(program: &Program, module: &[u8], world: World, courier: Courier) -> ProgramReport {
     let (terms, (troubles, heard)) = (program.terms(), mpsc::channel());
     let ask = Box::new(move |url: &str| {
-        let answer = if terms.allows(url) { courier.get(url, ANSWER_BYTES_MAX) } else { Err("the URL is none of those that were decided on") };
+        let answer = if terms.allows(url) {
+            courier.get(url, ANSWER_BYTES_MAX)
+        } else {
+            Err("the URL is none of those that were decided on")
+        };
         answer.map_err(|why| troubles.send(why)).ok()
     });
-    let mut report = ProgramReport { site_id: program.site_id.clone(), id: program.id.clone(), turn: program.turn, ..ProgramReport::default() };
+    let mut report = ProgramReport {
+        site_id: program.site_id.clone(),
+        id: program.id.clone(),
+        turn: program.turn,
+        ..ProgramReport::default()
+    };
     match Module::new(module).map(|module| module.run_beside(world, ask)) {
         Ok(Ok(outcome)) => {
             report.words = outcome.words;
-            report.memos = outcome.memos.into_iter().map(|(name, value)| Memo { name, value }).collect();
+            report.memos = outcome
+                .memos
+                .into_iter()
+                .map(|(name, value)| Memo { name, value })
+                .collect();
             if outcome.answer != 0 {
-                let why = heard.try_iter().last().map(|why| format!("; {why}")).unwrap_or_default();
+                let why = heard
+                    .try_iter()
+                    .last()
+                    .map(|why| format!("; {why}"))
+                    .unwrap_or_default();
                 report.trouble = format!("`beside` answered {}{why}.", outcome.answer);
             }
         }

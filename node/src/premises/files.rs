@@ -1,6 +1,10 @@
 //! Keeps the files that are this node's to keep, and forgets those that nothing names.
 
-use std::{collections::BTreeSet, sync::Arc, time::{Duration, Instant}};
+use std::{
+    collections::BTreeSet,
+    sync::Arc,
+    time::{Duration, Instant},
+};
 
 use dctrl_access::Identity;
 use dctrl_api::Gateway;
@@ -8,7 +12,10 @@ use dctrl_blobs::{Digest, Shelf};
 use dctrl_follow::{Door, Federation};
 use dctrl_ledger::{StateRead, query};
 use dctrl_local::{Fetch, PIECE_BYTES, Premises};
-use dctrl_proto::{program::digest as sha256, v1::{GetPiece, SiteFile, manifest::Cage}};
+use dctrl_proto::{
+    program::digest as sha256,
+    v1::{GetPiece, SiteFile, manifest::Cage},
+};
 use dctrl_settings::Detours;
 use tokio::time::{sleep, timeout};
 
@@ -35,19 +42,47 @@ fn rank(digest: &[u8], first: &str, node: &str) -> (bool, Vec<u8>) {
 pub(super) fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detours) -> Fetch {
     let (store, facts) = (gateway.store.clone(), Arc::clone(&gateway.facts));
     Arc::new(move |digest, bytes, first| {
-        let federation = Federation::from_genesis(&facts.genesis).ok()?.at_present(&query::roster(&store.snapshot())).ok()?;
-        let (federation, context) = (federation.dialled(|named| detours.lead(named)), zmq::Context::new());
-        let mut others: Vec<_> = federation.nodes.iter().enumerate().filter(|(_, node)| node.curve_public != identity.curve_public()).collect();
+        let federation = Federation::from_genesis(&facts.genesis)
+            .ok()?
+            .at_present(&query::roster(&store.snapshot()))
+            .ok()?;
+        let (federation, context) = (
+            federation.dialled(|named| detours.lead(named)),
+            zmq::Context::new(),
+        );
+        let mut others: Vec<_> = federation
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(_, node)| node.curve_public != identity.curve_public())
+            .collect();
         others.sort_by_cached_key(|(_, node)| rank(digest, first, &node.name));
-        others.into_iter().find_map(|(at, _)| whole(&Door::connect(context.clone(), &federation, &[at], identity.curve_secret()), digest, bytes))
+        others.into_iter().find_map(|(at, _)| {
+            whole(
+                &Door::connect(context.clone(), &federation, &[at], identity.curve_secret()),
+                digest,
+                bytes,
+            )
+        })
     })
 }
 
 fn whole(door: &Door, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
     let (mut all, begun) = (Vec::new(), Instant::now());
     for offset in (0..bytes).step_by(PIECE_BYTES) {
-        all.extend(door.piece(GetPiece { digest: digest.to_vec(), offset }, PIECE_PATIENCE).ok()?);
-        if all.len() as u64 != bytes.min(offset + PIECE_BYTES as u64) || begun.elapsed() > FILE_PATIENCE {
+        all.extend(
+            door.piece(
+                GetPiece {
+                    digest: digest.to_vec(),
+                    offset,
+                },
+                PIECE_PATIENCE,
+            )
+            .ok()?,
+        );
+        if all.len() as u64 != bytes.min(offset + PIECE_BYTES as u64)
+            || begun.elapsed() > FILE_PATIENCE
+        {
             return None;
         }
     }
@@ -64,9 +99,18 @@ pub(super) async fn keep(clerk: Arc<Clerk>, premises: Arc<Premises>) {
             if verifies {
                 verified = Instant::now();
                 let shelf = shelf.clone();
-                drop(tokio::task::spawn_blocking(move || shelf.list().unwrap_or_default().iter().for_each(|one| drop(shelf.verify(&one.digest)))));
+                drop(tokio::task::spawn_blocking(move || {
+                    shelf
+                        .list()
+                        .unwrap_or_default()
+                        .iter()
+                        .for_each(|one| drop(shelf.verify(&one.digest)))
+                }));
             }
-            for file in clerk.read(move |state, node| sweep(state, node, &shelf)).await {
+            for file in clerk
+                .read(move |state, node| sweep(state, node, &shelf))
+                .await
+            {
                 if let Err(refusal) = premises.have(&file).await {
                     tracing::warn!(%refusal, site = file.site_id, "a file that this node is to keep is not here");
                 }
@@ -83,7 +127,10 @@ pub(super) async fn keep(clerk: Arc<Clerk>, premises: Arc<Premises>) {
 /// Deletes what nothing names, and returns what this node is to keep.
 fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf) -> Vec<SiteFile> {
     let mut files: Vec<SiteFile> = query::files(state).collect();
-    let named: BTreeSet<_> = files.iter().map(|one| (one.digest.as_slice(), one.bytes)).collect();
+    let named: BTreeSet<_> = files
+        .iter()
+        .map(|one| (one.digest.as_slice(), one.bytes))
+        .collect();
     let mut booted = BTreeSet::new();
     for (_, release) in query::addons_of(state, node) {
         if let Some(Cage::MicroVm(it)) = release.manifest.and_then(|it| it.cage) {
@@ -94,16 +141,26 @@ fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf) -> Vec<SiteFile> {
         // By the state's own time: a node that catches up does not know the record yet.
         let put_ms = u128::from(wall_clock_ms()).saturating_sub(kept.age.as_millis());
         let is_due = put_ms + u128::from(GRACE_MS) < query::meta(state).time_ms.into();
-        if is_due && !named.contains(&(kept.digest.as_slice(), kept.bytes)) && !booted.contains(kept.digest.as_slice())
+        if is_due
+            && !named.contains(&(kept.digest.as_slice(), kept.bytes))
+            && !booted.contains(kept.digest.as_slice())
             && let Err(error) = shelf.remove(&kept.digest)
         {
             tracing::warn!(%error, "a file that is gone cannot be deleted");
         }
     }
-    let names: Vec<String> = query::roster(state).nodes.into_iter().filter_map(|one| Some(one.node?.name)).collect();
+    let names: Vec<String> = query::roster(state)
+        .nodes
+        .into_iter()
+        .filter_map(|one| Some(one.node?.name))
+        .collect();
     files.retain(|file| {
         let own = rank(&file.digest, &file.node, node);
-        names.iter().filter(|other| rank(&file.digest, &file.node, other) < own).count() <= KEEPERS
+        names
+            .iter()
+            .filter(|other| rank(&file.digest, &file.node, other) < own)
+            .count()
+            <= KEEPERS
     });
     files
 }

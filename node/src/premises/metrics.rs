@@ -12,21 +12,38 @@ use tokio::sync::watch;
 
 use crate::{admission::wall_clock_ms, pages::Open};
 
-pub(super) async fn open(place: Place, premises: Arc<Premises>, sink: Option<Sink>) -> Result<Open, HttpError> {
+/// For a peer that was never heard.
+const DAY_MS: u64 = 86_400_000;
+
+pub(super) async fn open(
+    place: Place,
+    premises: Arc<Premises>,
+    sink: Option<Sink>,
+) -> Result<Open, HttpError> {
     let scrape = get(move || async move {
         let figures = figures(&premises, sink.as_ref()).await;
-        ([("content-type", METRICS_TYPE)], dctrl_telemetry::metrics(&figures))
+        (
+            [("content-type", METRICS_TYPE)],
+            dctrl_telemetry::metrics(&figures),
+        )
     });
     let (stop, mut stopped) = watch::channel(false);
     // A dropped sender asks for the same.
     let shutdown = async move { drop(stopped.wait_for(|stopped| *stopped).await) };
     let http = dctrl_http::serve(place, Router::new().route("/metrics", scrape), shutdown).await?;
-    Ok(Open { name: "metrics", http, stop })
+    Ok(Open {
+        name: "metrics",
+        http,
+        stop,
+    })
 }
 
 async fn figures(premises: &Premises, sink: Option<&Sink>) -> Figures {
     let service = &premises.parts.service;
-    let (live, progress) = ((service.gateway().live)(), *service.gateway().progress.borrow());
+    let (live, progress) = (
+        (service.gateway().live)(),
+        *service.gateway().progress.borrow(),
+    );
     let addons = premises.parts.runtimes.conditions().into_iter();
     Figures {
         applied_height: progress.applied_height,
@@ -35,24 +52,66 @@ async fn figures(premises: &Premises, sink: Option<&Sink>) -> Figures {
         pool: live.pool.into(),
         undecided_events: live.undecided_events.into(),
         alerts: live.alerts.len() as u64,
-        peers: live.peers.into_iter().map(|one| (one.name, one.forked, one.reachable)).collect(),
-        actor_lag_ms: live.actors.into_iter().map(|one| (one.name, one.lag_ms)).collect(),
-        addons: addons.map(|(name, it)| (name, matches!(it.health, Health::Healthy), it.restarts.into())).collect(),
+        peers: live
+            .peers
+            .into_iter()
+            .map(|one| {
+                (
+                    one.name,
+                    one.forked,
+                    one.last_heard_ms_ago.min(DAY_MS) / 1000,
+                )
+            })
+            .collect(),
+        actor_lag_ms: live
+            .actors
+            .into_iter()
+            .map(|one| (one.name, one.lag_ms))
+            .collect(),
+        addons: addons
+            .map(|(name, it)| {
+                (
+                    name,
+                    matches!(it.health, Health::Healthy),
+                    it.restarts.into(),
+                )
+            })
+            .collect(),
         file_bytes: premises.shelf_bytes().await.unwrap_or_default(),
         log: Journal::global().counts(),
         sink: sink.map(Sink::status),
-        ..service.look(|state| Ok(machines(state))).await.unwrap_or_default()
+        ..service
+            .look(|state| Ok(machines(state)))
+            .await
+            .unwrap_or_default()
     }
 }
 
 fn machines(state: &dyn StateRead) -> Figures {
     let (mut figures, mut after) = (Figures::default(), String::new());
     loop {
-        let page = query::machines(state, &Reader::Officer, query::PAGE_ROWS_MAX, &after, "", wall_clock_ms());
+        let page = query::machines(
+            state,
+            &Reader::Officer,
+            query::PAGE_ROWS_MAX,
+            &after,
+            "",
+            wall_clock_ms(),
+        );
         for view in page.rows {
             let id = view.machine.unwrap_or_default().id;
-            figures.stock.extend(view.slots.into_iter().map(|one| (id.clone(), one.slot, one.stock.into())));
-            figures.readings.extend(view.condition.unwrap_or_default().readings.into_iter().map(|one| (id.clone(), one.sensor, one.value)));
+            figures.stock.extend(
+                view.slots
+                    .into_iter()
+                    .map(|one| (id.clone(), one.slot, one.stock.into())),
+            );
+            figures.readings.extend(
+                view.condition
+                    .unwrap_or_default()
+                    .readings
+                    .into_iter()
+                    .map(|one| (id.clone(), one.sensor, one.value)),
+            );
             if view.door.is_none() {
                 figures.machines.push((id, view.not_sellable.is_empty()));
             }

@@ -19,12 +19,21 @@ pub(super) fn start(config: &Config, gateway: &mut Gateway) -> Result<Option<Sin
     }
     let (store, live) = (gateway.store.clone(), Arc::clone(&gateway.live));
     let events = Arc::new(move |after| events(&store, after));
-    let sink = Sink::start(config.database.clone(), gateway.facts.name.clone(), Journal::global().clone(), events, config.log.dir.clone())?;
+    let sink = Sink::start(
+        config.database.clone(),
+        gateway.facts.name.clone(),
+        Journal::global().clone(),
+        events,
+        config.log.dir.clone(),
+    )?;
     let asked = sink.clone();
     gateway.live = Arc::new(move || {
         let mut status = live();
         // Why is in the log: strangers read alerts.
-        status.alerts.extend(asked.status().trouble.map(|_| "The database takes no events and lines; they wait. `dctrl logs database` says why.".to_owned()));
+        status.alerts.extend(asked.status().trouble.map(|_| {
+            "The database takes no events and lines; they wait. `dctrl logs database` says why."
+                .to_owned()
+        }));
         status
     });
     Ok(Some(sink))
@@ -33,7 +42,11 @@ pub(super) fn start(config: &Config, gateway: &mut Gateway) -> Result<Option<Sin
 fn events(store: &Store, after: (u64, u32)) -> io::Result<Events> {
     let read = match store.snapshot().frames(after, &[], BATCH) {
         Err(StoreError::Pruned { first }) => {
-            return Ok(Events { events: Vec::new(), through: (first - 1, u32::MAX), lost_blocks: (first - 1).saturating_sub(after.0).max(1) });
+            return Ok(Events {
+                events: Vec::new(),
+                through: (first - 1, u32::MAX),
+                lost_blocks: (first - 1).saturating_sub(after.0).max(1),
+            });
         }
         read => read.map_err(io::Error::other)?,
     };
@@ -43,7 +56,11 @@ fn events(store: &Store, after: (u64, u32)) -> io::Result<Events> {
         through = through.max((body.height, body.sub_index));
         events.extend(event(body));
     }
-    Ok(Events { events, through, lost_blocks: 0 })
+    Ok(Events {
+        events,
+        through,
+        lost_blocks: 0,
+    })
 }
 
 /// Without who has bought or entered: a database forgets nobody.
@@ -51,22 +68,51 @@ fn event(body: BusBody) -> Option<Event> {
     let (machine, kind, value, said) = match body.event? {
         Told::Report(it) => {
             let it = it.report?;
-            (it.machine_id, it.sensor, Some(it.value), json!({"alarm": it.alarm, "words": it.words, "observed_at_ms": it.observed_at_ms}))
+            (
+                it.machine_id,
+                it.sensor,
+                Some(it.value),
+                json!({"alarm": it.alarm, "words": it.words, "observed_at_ms": it.observed_at_ms}),
+            )
         }
         Told::Vend(it) => {
             let it = it.vend?;
             let said = json!({"state": it.state().as_str_name(), "slot": it.slot, "product": it.product_id});
-            (it.machine_id, "vend".to_owned(), it.price_sats.try_into().ok(), said)
+            (
+                it.machine_id,
+                "vend".to_owned(),
+                it.price_sats.try_into().ok(),
+                said,
+            )
         }
         Told::Slot(it) => {
             let it = it.slot?;
-            (it.machine_id, "stock".to_owned(), Some(it.stock.into()), json!({"slot": it.slot, "product": it.product_id, "capacity": it.capacity}))
+            (
+                it.machine_id,
+                "stock".to_owned(),
+                Some(it.stock.into()),
+                json!({"slot": it.slot, "product": it.product_id, "capacity": it.capacity}),
+            )
         }
         Told::Machine(it) => {
             let it = it.machine?;
-            (it.id, "ready".to_owned(), Some(it.ready.into()), json!({"detail": it.detail}))
+            (
+                it.id,
+                "ready".to_owned(),
+                Some(it.ready.into()),
+                json!({"detail": it.detail}),
+            )
         }
         _ => return None,
     };
-    Some(Event { height: body.height, sub_index: body.sub_index, time_ms: body.time_ms, topic: body.topic, machine, kind, value, body: said.to_string() })
+    Some(Event {
+        height: body.height,
+        sub_index: body.sub_index,
+        time_ms: body.time_ms,
+        topic: body.topic,
+        machine,
+        kind,
+        value,
+        body: said.to_string(),
+    })
 }

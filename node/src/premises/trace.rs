@@ -1,6 +1,6 @@
 //! An action's way, in the journal of each node under its request id.
 
-use bytes::Bytes;
+use dctrl_consensus::Transaction;
 use dctrl_proto::{
     action::{self, Retention, action_id},
     v1::{ActionBody, Receipt, Refusal, SignedAction, Submitted},
@@ -12,7 +12,13 @@ use prost::Message;
 pub(crate) const ACTIONS_MAX: usize = 32;
 
 /// Signs of life would be most of the log.
-fn tell(action: &SignedAction, source: &str, message: &str, refusal: Option<&Refusal>, height: Option<u64>) {
+fn tell(
+    action: &SignedAction,
+    source: &str,
+    message: &str,
+    refusal: Option<&Refusal>,
+    height: Option<u64>,
+) {
     let body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
     if !action::find(&body.name).is_ok_and(|it| it.retention == Retention::ForEver) {
         return;
@@ -25,7 +31,9 @@ fn tell(action: &SignedAction, source: &str, message: &str, refusal: Option<&Ref
         // Its words may name people.
         ("refused", refusal.map(|it| it.rule.clone())),
     ];
-    let fields = fields.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?)));
+    let fields = fields
+        .into_iter()
+        .filter_map(|(name, value)| Some((name.to_owned(), value?)));
     Journal::global().add(Level::Info, source, message, fields.collect());
 }
 
@@ -34,19 +42,38 @@ pub(crate) fn handed_in(action: &SignedAction, outcome: &Result<Submitted, Refus
     match outcome {
         Ok(_) => tell(action, "action.taken", "an action is taken", None, None),
         // A source of its own: strangers can bring any number.
-        Err(refusal) => tell(action, "action.refused", "an action is refused at once", Some(refusal), None),
+        Err(refusal) => tell(
+            action,
+            "action.refused",
+            "an action is refused at once",
+            Some(refusal),
+            None,
+        ),
     }
 }
 
 /// A block that began with these transactions is durable.
-pub(crate) fn ordered(transactions: &[Bytes], receipts: &[Receipt]) {
+pub(crate) fn ordered(transactions: &[Transaction], receipts: &[Receipt]) {
     for receipt in receipts {
         dctrl_telemetry::count_action(&receipt.name, receipt.refusal.is_some());
     }
-    for action in transactions.iter().filter_map(|bytes| SignedAction::decode(bytes.as_ref()).ok()) {
+    for action in transactions
+        .iter()
+        .filter_map(|it| SignedAction::decode(it.bytes.as_ref()).ok())
+    {
         let id = action_id(&action);
-        if let Some(receipt) = receipts.iter().take(ACTIONS_MAX).find(|one| one.action_id == id) {
-            tell(&action, "action.ordered", "an action is ordered", receipt.refusal.as_ref(), Some(receipt.height));
+        if let Some(receipt) = receipts
+            .iter()
+            .take(ACTIONS_MAX)
+            .find(|one| one.action_id == id)
+        {
+            tell(
+                &action,
+                "action.ordered",
+                "an action is ordered",
+                receipt.refusal.as_ref(),
+                Some(receipt.height),
+            );
         }
     }
 }

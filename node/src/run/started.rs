@@ -17,8 +17,7 @@ use crate::{
     office::{self, Office},
     pages,
     pipeline::PipelineError,
-    premises,
-    scrub,
+    premises, scrub,
     stopping::{self, Shutdown},
     webhooks,
 };
@@ -49,17 +48,32 @@ impl Rooms {
             let _ = stopped.await;
         };
         let (identity, space) = (self.renewal.identity.clone(), self.disk_space.space());
-        let working = premises::start(&self.config, &mut self.gateway, &identity, self.shelf.clone(), space)?;
+        let working = premises::start(
+            &self.config,
+            &mut self.gateway,
+            &identity,
+            self.shelf.clone(),
+            space,
+        )?;
         let metrics = working.metrics(&self.config).await?;
-        let api = dctrl_api::serve_beside(working.premises.routes(), self.api.clone(), self.gateway.clone(), stopped).await?;
+        let api = dctrl_api::serve_beside(
+            working.premises.routes(),
+            self.api.clone(),
+            self.gateway.clone(),
+            stopped,
+        )
+        .await?;
         let pages = match self.pages.take() {
-            Some(pages) => {
-                Some(
-                    pages
-                        .open(self.gateway.clone(), identity.clone(), keeper.clone(), working.premises.clone())
-                        .await?,
-                )
-            }
+            Some(pages) => Some(
+                pages
+                    .open(
+                        self.gateway.clone(),
+                        identity.clone(),
+                        keeper.clone(),
+                        working.premises.clone(),
+                    )
+                    .await?,
+            ),
             None => None,
         };
         let frames = self

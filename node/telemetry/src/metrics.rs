@@ -40,7 +40,7 @@ pub struct Figures {
     pub undecided_events: u64,
     /// Those that are open.
     pub alerts: u64,
-    /// Name, whether it has forked, and how many rounds it is behind.
+    /// Name, whether it has forked, and seconds since it was heard.
     pub peers: Vec<(String, bool, u64)>,
     /// How long each actor lets its messages wait.
     pub actor_lag_ms: Vec<(String, u64)>,
@@ -147,8 +147,12 @@ impl Scrape {
         }
         let forked = it.peers.iter().map(|it| (by("peer", &it.0), gauge(it.1)));
         self.each("peer_forked", "1 for a peer that has forked.", forked);
-        let behind = it.peers.iter().map(|it| (by("peer", &it.0), gauge(it.2)));
-        self.each("peer_rounds_behind", "How far a peer lags.", behind);
+        let silent = it.peers.iter().map(|it| (by("peer", &it.0), gauge(it.2)));
+        self.each(
+            "peer_silent_seconds",
+            "Since a peer was heard; a day at most.",
+            silent,
+        );
         let seconds = |ms: u64| -> Sample { Box::new(ConstGauge::new(ms as f64 / 1000.0)) };
         let lags = it
             .actor_lag_ms

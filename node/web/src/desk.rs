@@ -2,14 +2,14 @@
 
 pub(crate) mod addons;
 pub(crate) mod doors;
-pub(crate) mod log;
-pub(crate) mod programs;
 mod lightning;
+pub(crate) mod log;
 pub(crate) mod member;
 pub(crate) mod members;
 pub(crate) mod people;
 pub(crate) mod pick_list;
 pub(crate) mod prices;
+pub(crate) mod programs;
 pub(crate) mod reports;
 pub(crate) mod visit;
 pub(crate) mod webhooks;
@@ -54,7 +54,13 @@ fn require_desk(holder: &Holder) -> Result<(), Refusal> {
 /// The pages of the desk, of which one is shown.
 pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     let nodes = holder.caller.is_officer().then_some(("/chain", "Nodes"));
-    let manages = holder.sites(Permission::Manage).next().map(|_| [(programs::HERE, "Programs"), (addons::HERE, "Add-ons"), (webhooks::HERE, "Webhooks")]);
+    let manages = holder.sites(Permission::Manage).next().map(|_| {
+        [
+            (programs::HERE, "Programs"),
+            (addons::HERE, "Add-ons"),
+            (webhooks::HERE, "Webhooks"),
+        ]
+    });
     let log = holder.is("operator").then_some((log::HERE, "Log"));
     let pages = [
         ("/desk", "To do"),
@@ -67,7 +73,8 @@ pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     ]
     .into_iter()
     .chain(manages.into_iter().flatten())
-    .chain(nodes).chain(log);
+    .chain(nodes)
+    .chain(log);
     html! {
         nav aria-label=(TITLE) {
             @for (path, name) in pages {
@@ -88,7 +95,15 @@ fn rows() -> ListRequest {
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
     let facts = holder
-        .facts(&["decision", "rules", "site", "lightning.", "club", "program", "addon"])
+        .facts(&[
+            "decision",
+            "rules",
+            "site",
+            "lightning.",
+            "club",
+            "program",
+            "addon",
+        ])
         .await?;
     let status = holder
         .ask(GetStatusRequest {}, |to, it| to.get_status(it))

@@ -14,9 +14,9 @@ use dctrl_proto::{
     action::Description,
     site::{Permission, is_office, permits},
     v1::{
-        Addon, Program, Release, SiteFile, CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
-        LightningInvoice, LightningNode, MachineView, Member, OpenDecision, Refusal, RefusalCode,
-        SiteMember, bus_body::Event, dctrl_server::Dctrl,
+        Addon, CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
+        LightningInvoice, LightningNode, MachineView, Member, OpenDecision, Program, Refusal,
+        RefusalCode, Release, SiteFile, SiteMember, bus_body::Event, dctrl_server::Dctrl,
     },
 };
 use maud::{Markup, html};
@@ -203,7 +203,11 @@ impl Holder {
     }
 
     /// The same for what only this node has.
-    pub(crate) async fn ask_here<'a, Q, A, F>(&'a self, question: Q, method: impl FnOnce(&'a Premises, Request<Q>) -> F) -> Result<A, Refusal>
+    pub(crate) async fn ask_here<'a, Q, A, F>(
+        &'a self,
+        question: Q,
+        method: impl FnOnce(&'a Premises, Request<Q>) -> F,
+    ) -> Result<A, Refusal>
     where
         F: Future<Output = Result<tonic::Response<A>, Status>>,
     {

@@ -207,10 +207,16 @@ fn for_members() -> Router<Arc<Shared>> {
             desk::webhooks::HERE,
             get(desk::webhooks::page).post(sign::sent),
         )
-        .route(desk::programs::HERE, get(desk::programs::page).post(sign::sent))
+        .route(
+            desk::programs::HERE,
+            get(desk::programs::page).post(sign::sent),
+        )
         .route(desk::addons::HERE, get(desk::addons::page).post(sign::sent))
         .route("/desk/addons/{site}/{id}", get(desk::addons::log))
-        .route("/desk/releases/{publisher}/{addon}/{number}", get(desk::addons::build_log))
+        .route(
+            "/desk/releases/{publisher}/{addon}/{number}",
+            get(desk::addons::build_log),
+        )
         .route(desk::log::HERE, get(desk::log::page))
         .route("/chain", get(chain::page))
         .merge(together::routes())
@@ -257,7 +263,9 @@ async fn missing(uri: Uri) -> Response {
 async fn guarded(State(shared): State<Arc<Shared>>, mut response: Response) -> Response {
     let headers = response.headers_mut();
     // Files and add-ons come with a sandbox.
-    headers.entry(header::CONTENT_SECURITY_POLICY).or_insert_with(|| shared.policy.clone());
+    headers
+        .entry(header::CONTENT_SECURITY_POLICY)
+        .or_insert_with(|| shared.policy.clone());
     let fixed = [
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::REFERRER_POLICY, "no-referrer"),

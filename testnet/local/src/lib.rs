@@ -40,6 +40,7 @@ pub use chain::{Bitcoind, Chain, ChainKind, Purse, Simulated, Txid};
 pub use cli::{Cli, Said};
 pub use client::{Client, Grpc};
 pub use federation::{Federation, MACHINE, NODE_NAMES, Options, SLOT_EMPTY, SLOT_FIAT, SLOT_SATS};
+pub use journey::fittings::{prints, run};
 pub use ports::{Ports, free_ports};
 pub use process::{Process, STOP_LIMIT};
 pub use programs::{Programs, bitcoind};

@@ -335,7 +335,9 @@ fn run_grid(arguments: &Arguments) -> anyhow::Result<()> {
             WorldName::Core => GridWorld::ALL.to_vec(),
             WorldName::Full => vec![GridWorld::Full],
             WorldName::Payouts => vec![GridWorld::Payouts],
-            WorldName::Dues | WorldName::Devices | WorldName::Programs => anyhow::bail!("this world has no grid"),
+            WorldName::Dues | WorldName::Devices | WorldName::Programs => {
+                anyhow::bail!("this world has no grid")
+            }
         },
         steps: arguments.steps.clone(),
         depths: if arguments.depths.is_empty() {

@@ -2,6 +2,7 @@
 
 pub mod action;
 pub mod actions;
+pub mod addons;
 pub mod assets;
 pub mod authproxy;
 pub mod balance;
@@ -20,12 +21,14 @@ pub mod events;
 pub mod export;
 pub mod facts;
 pub mod federation;
+pub mod files;
 pub mod fobs;
 pub mod inbox;
 pub mod invitations;
 pub mod key;
 pub mod lightning;
 pub mod lists;
+pub mod logs;
 pub mod machines;
 pub mod mail;
 pub mod members;
@@ -36,7 +39,9 @@ pub mod payout;
 pub mod present;
 pub mod prices;
 pub mod products;
+pub mod programs;
 pub mod promises;
+pub mod releases;
 pub mod report;
 pub mod search;
 pub mod sites;
@@ -49,11 +54,6 @@ pub mod vend;
 pub mod vends;
 pub mod wallet;
 pub mod webhooks;
-pub mod addons;
-pub mod files;
-pub mod logs;
-pub mod programs;
-pub mod releases;
 
 /// Pages that a search through a list reads at most: 100,000 rows.
 pub(crate) const SEARCH_PAGES_MAX: usize = 100;

@@ -11,7 +11,11 @@ use dctrl_proto::{
 };
 use tonic::{Status, service::interceptor::InterceptedService, transport::Channel};
 
-use crate::{context::Context, failure::Failure, nodes::{QUERY_TIMEOUT, channel}};
+use crate::{
+    context::Context,
+    failure::Failure,
+    nodes::{QUERY_TIMEOUT, channel},
+};
 
 /// A page of the log at most.
 const ANSWER_BYTES_MAX: usize = 32 << 20;
@@ -38,9 +42,17 @@ impl From<For> for i32 {
 
 /// Its tokens are for this audience, and then for one request each.
 pub(crate) fn client(context: &Context, url: &str, audience: &str) -> Result<Local, Failure> {
-    let (identity, cluster, audience) = (context.identity()?, cluster_id(context.genesis()?), audience.to_owned());
+    let (identity, cluster, audience) = (
+        context.identity()?,
+        cluster_id(context.genesis()?),
+        audience.to_owned(),
+    );
     let bearer = Bearer::new(move || {
-        let terms = Terms { audience: audience.clone(), once: !audience.is_empty(), ..Terms::fresh() };
+        let terms = Terms {
+            audience: audience.clone(),
+            once: !audience.is_empty(),
+            ..Terms::fresh()
+        };
         token::issue_on(&terms, &identity, &cluster, SystemTime::now())
     });
     let channel = channel(url, context.config.tls_authority.as_deref())?;
@@ -48,7 +60,10 @@ pub(crate) fn client(context: &Context, url: &str, audience: &str) -> Result<Loc
 }
 
 /// Asks one node after the other until one answers or refuses.
-pub(crate) async fn any<T>(context: &Context, call: impl AsyncFn(Local) -> Result<T, Status>) -> Result<T, Failure> {
+pub(crate) async fn any<T>(
+    context: &Context,
+    call: impl AsyncFn(Local) -> Result<T, Status>,
+) -> Result<T, Failure> {
     let mut last = Failure::Unreachable("there is no node to ask".to_owned());
     for (url, _) in context.nodes.iter() {
         match call(client(context, url, "")?).await.map_err(Failure::from) {
@@ -62,22 +77,30 @@ pub(crate) async fn any<T>(context: &Context, call: impl AsyncFn(Local) -> Resul
 /// The URL of the node with this name.
 pub(crate) async fn url_of(context: &Context, name: &str) -> Result<String, Failure> {
     for (url, mut node) in context.nodes.iter() {
-        if let Ok(Ok(status)) = tokio::time::timeout(QUERY_TIMEOUT, node.get_status(GetStatusRequest {})).await
+        if let Ok(Ok(status)) =
+            tokio::time::timeout(QUERY_TIMEOUT, node.get_status(GetStatusRequest {})).await
             && status.get_ref().node == name
         {
             return Ok(url.to_owned());
         }
     }
-    Err(Failure::Unreachable(format!("it runs at node {name}, which is none of those that answer: name it with --node")))
+    Err(Failure::Unreachable(format!(
+        "it runs at node {name}, which is none of those that answer: name it with --node"
+    )))
 }
 
 /// A whole file of no more than so many bytes.
 pub(crate) fn read(path: &Path, bytes_max: u64) -> Result<Vec<u8>, Failure> {
     let wrong = |why: String| Failure::usage("file.read", format!("{}: {why}", path.display()));
     let mut bytes = Vec::new();
-    File::open(path).and_then(|file| file.take(bytes_max + 1).read_to_end(&mut bytes)).map_err(|error| wrong(error.to_string()))?;
+    File::open(path)
+        .and_then(|file| file.take(bytes_max + 1).read_to_end(&mut bytes))
+        .map_err(|error| wrong(error.to_string()))?;
     if bytes.len() as u64 > bytes_max {
-        return Err(wrong(format!("it has more than {}", dctrl_look::program::size(bytes_max))));
+        return Err(wrong(format!(
+            "it has more than {}",
+            dctrl_look::program::size(bytes_max)
+        )));
     }
     Ok(bytes)
 }

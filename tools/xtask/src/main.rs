@@ -241,7 +241,9 @@ fn fetch(place: &Place, extra: &Extra) -> anyhow::Result<()> {
         Extra::Hwi => setup::python::HWI.install(place).map(drop),
         Extra::Schemathesis => setup::python::SCHEMATHESIS.install(place).map(drop),
         Extra::Guest => setup::guest::install(place).map(drop),
-        Extra::Cages => setup::cage::engine(place).and(setup::cage::machine(place)).map(drop),
+        Extra::Cages => setup::cage::engine(place)
+            .and(setup::cage::machine(place))
+            .map(drop),
         Extra::Postgres => setup::postgres::install(place).map(drop),
         Extra::Mail => setup::mail::install(place).map(drop),
         Extra::Browser => setup::browser::install(place).map(drop),

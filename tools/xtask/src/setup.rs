@@ -104,7 +104,10 @@ pub(crate) fn needed_clock() -> Result<()> {
 /// # Errors
 /// As [`packages`].
 pub(crate) fn compiler() -> Result<()> {
-    packages_of(&["clang", "lld"].map(|package| Need { package, why: "builds the template of a price rule, on the journey `program`" }))
+    packages_of(&["clang", "lld"].map(|package| Need {
+        package,
+        why: "builds the template of a price rule, on the journey `program`",
+    }))
 }
 
 /// Installs what makes and tries a package.

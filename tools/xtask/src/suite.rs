@@ -129,7 +129,11 @@ fn peers(place: &Place) -> Vec<Peer> {
         ),
         ("docker", "DCTRL_DOCKER", setup::cage::engine(place)),
         ("qemu", "DCTRL_MICROVM", setup::cage::machine(place)),
-        ("postgres", "DCTRL_POSTGRES", setup::postgres::install(place)),
+        (
+            "postgres",
+            "DCTRL_POSTGRES",
+            setup::postgres::install(place),
+        ),
     ];
     let tell = |(word, variable, program): (&'static str, &'static str, Result<PathBuf>)| Peer {
         word,

@@ -1,7 +1,14 @@
 //! Who asks, for the services that stand beside this one.
 
-use dctrl_ledger::{StateRead, audience::{self, Reader}, query};
-use dctrl_proto::{site::{Permission, permits}, v1::{CallerReply, Refusal}};
+use dctrl_ledger::{
+    StateRead,
+    audience::{self, Reader},
+    query,
+};
+use dctrl_proto::{
+    site::{Permission, permits},
+    v1::{CallerReply, Refusal},
+};
 use tonic::metadata::MetadataMap;
 
 use super::Service;
@@ -25,14 +32,19 @@ impl Who {
         Self {
             key,
             reader: key.map_or(Reader::Anybody, |key| audience::reader(state, &key)),
-            caller: key.and_then(|key| query::caller(state, &key).ok()).unwrap_or_default(),
+            caller: key
+                .and_then(|key| query::caller(state, &key).ok())
+                .unwrap_or_default(),
         }
     }
 
     /// Whether they can use a permission at a site.
     #[must_use]
     pub fn has(&self, permission: Permission, site_id: &str) -> bool {
-        self.caller.sites.iter().any(|row| row.site_id == site_id && permits(&row.roles, permission))
+        self.caller
+            .sites
+            .iter()
+            .any(|row| row.site_id == site_id && permits(&row.roles, permission))
     }
 }
 
@@ -41,7 +53,12 @@ impl Service {
     ///
     /// # Errors
     /// A token that proves nothing, is revoked, or has other scopes.
-    pub async fn who(&self, shown: &MetadataMap, audience: &str, topics: &str) -> Result<Who, Refusal> {
+    pub async fn who(
+        &self,
+        shown: &MetadataMap,
+        audience: &str,
+        topics: &str,
+    ) -> Result<Who, Refusal> {
         let asker = Asker::of(shown, &self.gateway, audience)?;
         asker.require(topics)?;
         self.look(move |state| {
@@ -55,7 +72,12 @@ impl Service {
     ///
     /// # Errors
     /// Those of `look`.
-    pub async fn look<T: Send + 'static>(&self, look: impl FnOnce(&dyn StateRead) -> Result<T, Refusal> + Send + 'static) -> Result<T, Refusal> {
-        read(&self.gateway, |snapshot| Ok(look(snapshot)?)).await.map_err(|status| refusal::of(&status))
+    pub async fn look<T: Send + 'static>(
+        &self,
+        look: impl FnOnce(&dyn StateRead) -> Result<T, Refusal> + Send + 'static,
+    ) -> Result<T, Refusal> {
+        read(&self.gateway, |snapshot| Ok(look(snapshot)?))
+            .await
+            .map_err(|status| refusal::of(&status))
     }
 }

@@ -10,13 +10,27 @@ use crate::core::refuse::{ensure, invalid};
 const BYTES_MAX: usize = 4_096;
 
 fn require(holds: bool, field: &str, message: &str) -> Result<(), Refusal> {
-    ensure(holds, || invalid("release.manifest", format!("manifest.{field}"), message))
+    ensure(holds, || {
+        invalid("release.manifest", format!("manifest.{field}"), message)
+    })
 }
 
 pub(super) fn check(manifest: &Manifest) -> Result<(), Refusal> {
-    require(manifest.encoded_len() <= BYTES_MAX, "cage", "A manifest has 4 KiB at most.")?;
-    require((8..=16_384).contains(&manifest.memory_mib), "memory_mib", "It gets 8 to 16384 MiB of memory.")?;
-    require((1..=1_600).contains(&manifest.cpu_percent), "cpu_percent", "It gets 1 to 1600 % of a core.")?;
+    require(
+        manifest.encoded_len() <= BYTES_MAX,
+        "cage",
+        "A manifest has 4 KiB at most.",
+    )?;
+    require(
+        (8..=16_384).contains(&manifest.memory_mib),
+        "memory_mib",
+        "It gets 8 to 16384 MiB of memory.",
+    )?;
+    require(
+        (1..=1_600).contains(&manifest.cpu_percent),
+        "cpu_percent",
+        "It gets 1 to 1600 % of a core.",
+    )?;
     match &manifest.cage {
         Some(Cage::Container(container)) => check_container(container),
         Some(Cage::MicroVm(machine)) => {
@@ -30,15 +44,52 @@ pub(super) fn check(manifest: &Manifest) -> Result<(), Refusal> {
 
 fn check_container(it: &Container) -> Result<(), Refusal> {
     let is_part = |part: &str| {
-        part.starts_with(|c: char| c.is_ascii_alphanumeric()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-:".contains(&byte))
+        part.starts_with(|c: char| c.is_ascii_alphanumeric())
+            && part
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"._-:".contains(&byte))
     };
-    let is_pinned = it.image.split_once("@sha256:").is_some_and(|(name, digest)| {
-        name.split('/').all(is_part) && digest.len() == 64 && digest.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
-    });
-    require(is_pinned, "image", "An image is named with its digest: NAME@sha256:…")?;
-    require(!it.command.iter().chain(&it.environment).any(|one| one.contains('\0')), "command", "It has a zero byte.")?;
-    require(it.environment.iter().all(|one| one.find('=').is_some_and(|at| at > 0)), "environment", "A variable is NAME=VALUE.")?;
-    require(it.port <= u16::MAX.into(), "port", "A port is 65535 at most.")?;
-    let is_path = it.port > 0 && it.health_path.starts_with('/') && it.health_path.bytes().all(|byte| byte.is_ascii_graphic());
-    require(is_path || it.health_path.is_empty(), "health_path", "It begins with /, has no blanks, and needs a port.")
+    let is_pinned = it
+        .image
+        .split_once("@sha256:")
+        .is_some_and(|(name, digest)| {
+            name.split('/').all(is_part)
+                && digest.len() == 64
+                && digest
+                    .bytes()
+                    .all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
+        });
+    require(
+        is_pinned,
+        "image",
+        "An image is named with its digest: NAME@sha256:…",
+    )?;
+    require(
+        !it.command
+            .iter()
+            .chain(&it.environment)
+            .any(|one| one.contains('\0')),
+        "command",
+        "It has a zero byte.",
+    )?;
+    require(
+        it.environment
+            .iter()
+            .all(|one| one.find('=').is_some_and(|at| at > 0)),
+        "environment",
+        "A variable is NAME=VALUE.",
+    )?;
+    require(
+        it.port <= u16::MAX.into(),
+        "port",
+        "A port is 65535 at most.",
+    )?;
+    let is_path = it.port > 0
+        && it.health_path.starts_with('/')
+        && it.health_path.bytes().all(|byte| byte.is_ascii_graphic());
+    require(
+        is_path || it.health_path.is_empty(),
+        "health_path",
+        "It begins with /, has no blanks, and needs a port.",
+    )
 }

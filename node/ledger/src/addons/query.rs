@@ -13,23 +13,39 @@ use crate::files::query::opens;
 #[must_use]
 pub fn addons_of(state: &dyn StateRead, node: &str) -> Vec<(Addon, Release)> {
     let own = tables::rows(state, ADDONS).filter(|one: &Addon| one.node == node);
-    own.filter_map(|one| releases::of(state, &one).map(|release| (one, release))).collect()
+    own.filter_map(|one| releases::of(state, &one).map(|release| (one, release)))
+        .collect()
 }
 
 /// One whose pages the reader may open.
 ///
 /// # Errors
 /// NOTFOUND also for one that is not for this reader.
-pub fn addon(state: &dyn StateRead, reader: &Reader, site_id: &str, id: &str) -> Result<Addon, Refusal> {
+pub fn addon(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &str,
+    id: &str,
+) -> Result<Addon, Refusal> {
     check_ids(site_id, id)?;
     let addon = find(state, site_id, id)?;
-    opens(state, reader, site_id, addon.shown_to()).then_some(addon).ok_or_else(|| unknown(site_id, id))
+    opens(state, reader, site_id, addon.shown_to())
+        .then_some(addon)
+        .ok_or_else(|| unknown(site_id, id))
 }
 
 /// # Errors
 /// NOTFOUND also for a release that the reader does not see.
-pub fn build_log(state: &dyn StateRead, reader: &Reader, name: &ReleaseName) -> Result<String, Refusal> {
+pub fn build_log(
+    state: &dyn StateRead,
+    reader: &Reader,
+    name: &ReleaseName,
+) -> Result<String, Refusal> {
     let release = releases::find(state, &name.publisher_id, &name.addon_id, name.number);
-    let release = release.filter(|it| audience::shows(state, reader, || releases::fact(it.clone())));
-    Ok(releases::log(state, &release.ok_or_else(|| not_found("release", "There is no such release for you."))?))
+    let release =
+        release.filter(|it| audience::shows(state, reader, || releases::fact(it.clone())));
+    Ok(releases::log(
+        state,
+        &release.ok_or_else(|| not_found("release", "There is no such release for you."))?,
+    ))
 }

@@ -29,7 +29,11 @@ pub(super) const SOURCE: Source = Source {
 
 fn circle(state: &dyn StateRead, release: &Release) -> Circle {
     let addons = following(state, &release.publisher_id, &release.addon_id);
-    Circle { members: vec![release.publisher_id.clone()], staff_of: addons.into_iter().map(|one| one.site_id).collect(), ..Circle::default() }
+    Circle {
+        members: vec![release.publisher_id.clone()],
+        staff_of: addons.into_iter().map(|one| one.site_id).collect(),
+        ..Circle::default()
+    }
 }
 
 pub(super) fn fact(release: Release) -> Fact {
@@ -41,10 +45,20 @@ fn key(table: &[u8], publisher_id: &str, addon_id: &str, number: u64) -> Vec<u8>
 }
 
 fn own_key(table: &[u8], release: &Release) -> Vec<u8> {
-    key(table, &release.publisher_id, &release.addon_id, release.number)
+    key(
+        table,
+        &release.publisher_id,
+        &release.addon_id,
+        release.number,
+    )
 }
 
-pub(super) fn find(state: &dyn StateRead, publisher_id: &str, addon_id: &str, number: u64) -> Option<Release> {
+pub(super) fn find(
+    state: &dyn StateRead,
+    publisher_id: &str,
+    addon_id: &str,
+    number: u64,
+) -> Option<Release> {
     tables::read(state, &key(RELEASES, publisher_id, addon_id, number))
 }
 
@@ -55,13 +69,25 @@ pub(super) fn of(state: &dyn StateRead, addon: &Addon) -> Option<Release> {
 
 /// Oldest first.
 pub(super) fn all(state: &dyn StateRead, publisher_id: &str, addon_id: &str) -> Vec<Release> {
-    tables::rows(state, &text(RELEASES, &format!("{publisher_id}/{addon_id}/"))).collect()
+    tables::rows(
+        state,
+        &text(RELEASES, &format!("{publisher_id}/{addon_id}/")),
+    )
+    .collect()
 }
 
 /// The number of the last one that is done, up to a number; or 0.
-pub(super) fn last_done(state: &dyn StateRead, publisher_id: &str, addon_id: &str, number_max: u64) -> u64 {
+pub(super) fn last_done(
+    state: &dyn StateRead,
+    publisher_id: &str,
+    addon_id: &str,
+    number_max: u64,
+) -> u64 {
     let is_meant = |one: &&Release| one.state() == ReleaseState::Done && one.number <= number_max;
-    all(state, publisher_id, addon_id).iter().rfind(is_meant).map_or(0, |one| one.number)
+    all(state, publisher_id, addon_id)
+        .iter()
+        .rfind(is_meant)
+        .map_or(0, |one| one.number)
 }
 
 pub(super) fn save(scope: &mut Scope<'_>, release: &Release) {
@@ -81,11 +107,21 @@ pub(super) fn log(state: &dyn StateRead, release: &Release) -> String {
 pub(super) fn prune(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str) {
     let addons = following(scope, publisher_id, addon_id);
     let kept = if addons.is_empty() { 0 } else { KEPT };
-    for release in all(scope, publisher_id, addon_id).into_iter().rev().skip(kept) {
-        if !addons.iter().any(|one| [one.release, one.release_before].contains(&release.number)) {
+    for release in all(scope, publisher_id, addon_id)
+        .into_iter()
+        .rev()
+        .skip(kept)
+    {
+        if !addons
+            .iter()
+            .any(|one| [one.release, one.release_before].contains(&release.number))
+        {
             scope.delete(own_key(RELEASES, &release));
             scope.delete(own_key(LOGS, &release));
-            scope.tell(fact(Release { removed: true, ..release }));
+            scope.tell(fact(Release {
+                removed: true,
+                ..release
+            }));
         }
     }
 }

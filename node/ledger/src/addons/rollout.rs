@@ -13,14 +13,24 @@ const END_TIMES: &[u8] = b"release-end-at/";
 pub(super) const TABLES: &[&[u8]] = &[ENDS, END_TIMES];
 
 /// By `PUBLISHER/ADDON`: when the present stage has taken too long.
-pub(super) static PATIENCE: Queue = Queue { table: ENDS, times: Some(END_TIMES), fire: give_up };
+pub(super) static PATIENCE: Queue = Queue {
+    table: ENDS,
+    times: Some(END_TIMES),
+    fire: give_up,
+};
 
 fn name(release: &Release) -> String {
     format!("{}/{}", release.publisher_id, release.addon_id)
 }
 
-pub(super) fn rolling(state: &dyn StateRead, publisher_id: &str, addon_id: &str) -> Option<Release> {
-    releases::all(state, publisher_id, addon_id).pop().filter(|last| last.state() == ReleaseState::Rolling)
+pub(super) fn rolling(
+    state: &dyn StateRead,
+    publisher_id: &str,
+    addon_id: &str,
+) -> Option<Release> {
+    releases::all(state, publisher_id, addon_id)
+        .pop()
+        .filter(|last| last.state() == ReleaseState::Rolling)
 }
 
 /// Those that have it.
@@ -38,7 +48,10 @@ fn is_well(addon: &Addon) -> bool {
 pub(super) fn advance(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str) {
     while let Some(mut release) = rolling(scope, publisher_id, addon_id) {
         let reached = reached(scope, &release);
-        if let Some(bad) = reached.iter().find(|one| matches!(one.health(), AddonHealth::Failing | AddonHealth::Refused)) {
+        if let Some(bad) = reached
+            .iter()
+            .find(|one| matches!(one.health(), AddonHealth::Failing | AddonHealth::Refused))
+        {
             return roll_back(scope, release, format!("At {}: {}", bad.site_id, bad.words));
         }
         if release.stage > 0 && reached.is_empty() {
@@ -52,7 +65,11 @@ pub(super) fn advance(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str)
         };
         release.stage += 1;
         releases::save(scope, &release);
-        PATIENCE.set(scope, &name(&release), Some(scope.time_ms() + 1000 * u64::from(release.patience_s)));
+        PATIENCE.set(
+            scope,
+            &name(&release),
+            Some(scope.time_ms() + 1000 * u64::from(release.patience_s)),
+        );
         for addon in following(scope, publisher_id, addon_id) {
             if stage.site_ids.contains(&addon.site_id) {
                 let before = addon.release;
@@ -65,8 +82,14 @@ pub(super) fn advance(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str)
 fn give_up(scope: &mut Scope<'_>, name: &str) {
     let (publisher_id, addon_id) = name.split_once('/').expect("it was set so");
     if let Some(release) = rolling(scope, publisher_id, addon_id) {
-        let late = reached(scope, &release).into_iter().find(|one| !is_well(one)).unwrap_or_default();
-        let reason = format!("At {} it was not healthy within {} s. {}", late.site_id, release.patience_s, late.words);
+        let late = reached(scope, &release)
+            .into_iter()
+            .find(|one| !is_well(one))
+            .unwrap_or_default();
+        let reason = format!(
+            "At {} it was not healthy within {} s. {}",
+            late.site_id, release.patience_s, late.words
+        );
         roll_back(scope, release, reason.trim_end().to_owned());
     }
 }
@@ -86,7 +109,8 @@ pub(super) fn roll_back(scope: &mut Scope<'_>, release: Release, reason: String)
     officers::rolled_back(scope, &release, &reached);
     end(scope, release, ReleaseState::RolledBack);
     for addon in reached {
-        let done = |number_max| releases::last_done(scope, &addon.publisher_id, &addon.id, number_max);
+        let done =
+            |number_max| releases::last_done(scope, &addon.publisher_id, &addon.id, number_max);
         let back = done(addon.release_before);
         let before = done(back.saturating_sub(1));
         assign(scope, addon, back, before);

@@ -59,7 +59,10 @@ impl Circle {
 
     /// Those who may read at one site.
     pub(crate) fn staff(site_id: &str) -> Self {
-        Self { staff_of: vec![site_id.to_owned()], ..Self::default() }
+        Self {
+            staff_of: vec![site_id.to_owned()],
+            ..Self::default()
+        }
     }
 
     /// Whether a member belongs to it without any office.

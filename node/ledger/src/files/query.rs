@@ -10,21 +10,35 @@ use crate::core::tables;
 use crate::sites::rights;
 
 /// Whether a reader may open what a site shows so.
-pub(crate) fn opens(state: &dyn StateRead, reader: &Reader, site_id: &str, shown_to: ShownTo) -> bool {
+pub(crate) fn opens(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &str,
+    shown_to: ShownTo,
+) -> bool {
     match (reader, shown_to) {
         (Reader::Officer, _) | (_, ShownTo::Everybody) => true,
         (Reader::Staff(id), ShownTo::Staff) => rights::has(state, id, site_id, Permission::Read),
-        (Reader::Staff(id) | Reader::Member(id), ShownTo::Members) => rights::has_while_active(state, id, site_id, Permission::Tab),
+        (Reader::Staff(id) | Reader::Member(id), ShownTo::Members) => {
+            rights::has_while_active(state, id, site_id, Permission::Tab)
+        }
         _ => false,
     }
 }
 
 /// # Errors
 /// NOTFOUND also for one that is not for this reader.
-pub fn file(state: &dyn StateRead, reader: &Reader, site_id: &str, name: &str) -> Result<SiteFile, Refusal> {
+pub fn file(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &str,
+    name: &str,
+) -> Result<SiteFile, Refusal> {
     check_name(site_id, name)?;
     let file = find(state, site_id, name)?;
-    opens(state, reader, site_id, file.shown_to()).then_some(file).ok_or_else(|| unknown(site_id, name))
+    opens(state, reader, site_id, file.shown_to())
+        .then_some(file)
+        .ok_or_else(|| unknown(site_id, name))
 }
 
 /// Of all sites.
@@ -36,7 +50,12 @@ pub fn files(state: &dyn StateRead) -> impl Iterator<Item = SiteFile> {
 ///
 /// # Errors
 /// The name, or the quota.
-pub fn file_fits(state: &dyn StateRead, site_id: &str, name: &str, bytes: u64) -> Result<(), Refusal> {
+pub fn file_fits(
+    state: &dyn StateRead,
+    site_id: &str,
+    name: &str,
+    bytes: u64,
+) -> Result<(), Refusal> {
     check_name(site_id, name)?;
     require_room(state, site_id, name, bytes)
 }

@@ -61,7 +61,10 @@ pub(crate) fn webhook_paused(scope: &mut Scope<'_>, hook: &Webhook) {
 
 /// Those who manage its site.
 pub(crate) fn addon_unwell(scope: &mut Scope<'_>, addon: &Addon) {
-    let words = format!("The add-on {} of {} does not run. {}", addon.id, addon.site_id, addon.words);
+    let words = format!(
+        "The add-on {} of {} does not run. {}",
+        addon.id, addon.site_id, addon.words
+    );
     for id in in_charge(scope, &addon.site_id, Permission::Manage) {
         mail::post(scope, &id, "", MailKind::Addon, &words);
     }
@@ -69,9 +72,17 @@ pub(crate) fn addon_unwell(scope: &mut Scope<'_>, addon: &Addon) {
 
 /// Its publisher, and those who manage the sites that had it.
 pub(crate) fn rolled_back(scope: &mut Scope<'_>, release: &Release, reached: &[Addon]) {
-    let words = format!("Release {} of {} is rolled back. {}", release.version, release.addon_id, release.reason);
-    let managers = reached.iter().flat_map(|one| in_charge(scope, &one.site_id, Permission::Manage));
-    for id in managers.chain([release.publisher_id.clone()]).collect::<BTreeSet<_>>() {
+    let words = format!(
+        "Release {} of {} is rolled back. {}",
+        release.version, release.addon_id, release.reason
+    );
+    let managers = reached
+        .iter()
+        .flat_map(|one| in_charge(scope, &one.site_id, Permission::Manage));
+    for id in managers
+        .chain([release.publisher_id.clone()])
+        .collect::<BTreeSet<_>>()
+    {
         mail::post(scope, &id, "", MailKind::Addon, &words);
     }
 }

@@ -22,7 +22,10 @@ pub(crate) struct Own {
 
 impl Own {
     pub(crate) fn new(view: &View<'_>, site_id: &str, member_id: &str) -> Self {
-        Self { lists: lists(view, site_id, member_id), promotion: Promotion::of(view, site_id, member_id) }
+        Self {
+            lists: lists(view, site_id, member_id),
+            promotion: Promotion::of(view, site_id, member_id),
+        }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -30,10 +33,18 @@ impl Own {
     }
 
     /// Their best price, as [`best`] says it; and what a sale has to note of the promotion.
-    pub(crate) fn price(&self, view: &View<'_>, offered: &Product, usual_sats: u64) -> (Option<(Price, u64)>, Promoted) {
+    pub(crate) fn price(
+        &self,
+        view: &View<'_>,
+        offered: &Product,
+        usual_sats: u64,
+    ) -> (Option<(Price, u64)>, Promoted) {
         let listed = best(view, &self.lists, offered, usual_sats);
         let best_sats = listed.as_ref().map_or(usual_sats, |(_, sats)| *sats);
-        let lowered = self.promotion.as_ref().map(|it| it.lower(view, offered, best_sats));
+        let lowered = self
+            .promotion
+            .as_ref()
+            .map(|it| it.lower(view, offered, best_sats));
         let (lower, promoted) = lowered.unwrap_or_default();
         (lower.or(listed), promoted)
     }

@@ -36,7 +36,10 @@ impl Promotion {
     /// None while their last cheaper purchase is open: else the tenth could be had many times.
     pub(crate) fn of(view: &View<'_>, site_id: &str, member_id: &str) -> Option<Self> {
         let state = view.state;
-        if !exist(state) || member_id.is_empty() || clubs::require_unlocked(state, member_id).is_err() {
+        if !exist(state)
+            || member_id.is_empty()
+            || clubs::require_unlocked(state, member_id).is_err()
+        {
             return None;
         }
         let program = having(state, site_id, Entry::Promotion).next()?;
@@ -45,18 +48,30 @@ impl Promotion {
             return None;
         }
         let mut rule = Rule::new(state, program, Entry::Promotion, view.time_ms);
-        rule.world.numbers.insert(Number::Bought, bought.try_into().unwrap_or(i64::MAX));
+        rule.world
+            .numbers
+            .insert(Number::Bought, bought.try_into().unwrap_or(i64::MAX));
         Some(Self(rule))
     }
 
     /// Its price for what everybody is `offered`, and what that is now, if less than `best_sats`.
-    pub(crate) fn lower(&self, view: &View<'_>, offered: &Product, best_sats: u64) -> (Option<(Price, u64)>, Promoted) {
+    pub(crate) fn lower(
+        &self,
+        view: &View<'_>,
+        offered: &Product,
+        best_sats: u64,
+    ) -> (Option<(Price, u64)>, Promoted) {
         let Self(rule) = self;
-        let answer = offered.price.as_ref().map(|list| rule.price(rule.world.clone(), &offered.id, list));
+        let answer = offered
+            .price
+            .as_ref()
+            .map(|list| rule.price(rule.world.clone(), &offered.id, list));
         match answer {
             Some(Err(fault)) => (None, Promoted::Failed(rule.program.clone(), fault)),
             Some(Ok(price)) => match costs::in_sats(view, &price) {
-                Ok(sats) if sats < best_sats => (Some((price, sats)), Promoted::Lowered(rule.program.clone())),
+                Ok(sats) if sats < best_sats => {
+                    (Some((price, sats)), Promoted::Lowered(rule.program.clone()))
+                }
                 _ => (None, Promoted::No),
             },
             None => (None, Promoted::No),
@@ -70,7 +85,10 @@ impl Promoted {
             Self::No => {}
             Self::Failed(program, fault) => rule::note(scope, &program, &fault),
             Self::Lowered(program) => {
-                let row = Regular { vend_id: vend.id.clone(), ..regular(scope, &program, &vend.member_id) };
+                let row = Regular {
+                    vend_id: vend.id.clone(),
+                    ..regular(scope, &program, &vend.member_id)
+                };
                 scope.put(key(&program, &vend.member_id), &row);
             }
         }
@@ -82,7 +100,9 @@ pub(crate) fn count(scope: &mut Scope<'_>, vend: &Vend) {
     if vend.member_id.is_empty() || !exist(scope) {
         return;
     }
-    let site_id = machines::find(scope, &vend.machine_id).unwrap_or_default().site;
+    let site_id = machines::find(scope, &vend.machine_id)
+        .unwrap_or_default()
+        .site;
     let program = having(scope, &site_id, Entry::Promotion).next();
     if let Some(program) = program {
         let mut row = regular(scope, &program, &vend.member_id);

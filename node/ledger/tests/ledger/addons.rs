@@ -26,12 +26,23 @@ fn manifest(cage: Value) -> Value {
 fn publish(all: &mut Federation, by: u8, more: Value) -> String {
     let image = format!("example.org/camera:1@sha256:{}", "ab".repeat(32));
     let usual = json!({"addon_id": "camera", "version": "1", "patience_s": 60, "build_log": "built\n", "stages": [{"site_ids": ["hall"]}, {"site_ids": ["yard"]}]});
-    all.says(by, "release.publish", &merged(merged(usual, manifest(json!({"container": {"image": image}}))), more))
+    all.says(
+        by,
+        "release.publish",
+        &merged(
+            merged(usual, manifest(json!({"container": {"image": image}}))),
+            more,
+        ),
+    )
 }
 
 /// The release that each site is to run.
 fn running(all: &Federation) -> [u64; 2] {
-    SITES.map(|site| query::addon(&all.state, &Reader::Officer, site, "camera").unwrap().release)
+    SITES.map(|site| {
+        query::addon(&all.state, &Reader::Officer, site, "camera")
+            .unwrap()
+            .release
+    })
 }
 
 fn report(all: &mut Federation, at: usize, health: &str) {
@@ -41,7 +52,13 @@ fn report(all: &mut Federation, at: usize, health: &str) {
 }
 
 fn reason(all: &Federation) -> String {
-    let mut releases = all.told.iter().rev().filter_map(|body| if let Some(Event::Release(it)) = &body.event { Some(it) } else { None });
+    let mut releases = all.told.iter().rev().filter_map(|body| {
+        if let Some(Event::Release(it)) = &body.event {
+            Some(it)
+        } else {
+            None
+        }
+    });
     releases.next().unwrap().reason.clone()
 }
 
@@ -53,7 +70,10 @@ fn roll_out(all: &mut Federation) {
 #[test]
 fn a_release_goes_stage_by_stage_and_all_go_back_where_one_fails_or_is_silent() {
     let mut all = with_cameras();
-    assert_eq!((publish(&mut all, ALICE, json!({})).as_str(), running(&all)), ("", [1, 0]));
+    assert_eq!(
+        (publish(&mut all, ALICE, json!({})).as_str(), running(&all)),
+        ("", [1, 0])
+    );
     assert_eq!(publish(&mut all, ALICE, json!({})), "release.rolling");
     report(&mut all, 0, "Unavailable");
     assert_eq!(running(&all), [1, 0]);
@@ -65,17 +85,34 @@ fn a_release_goes_stage_by_stage_and_all_go_back_where_one_fails_or_is_silent() 
     report(&mut all, 0, "Healthy");
     assert_eq!(running(&all), [2, 2]);
     report(&mut all, 1, "Failing");
-    assert_eq!((running(&all), reason(&all).as_str()), ([1, 1], "At yard: It died."));
+    assert_eq!(
+        (running(&all), reason(&all).as_str()),
+        ([1, 1], "At yard: It died.")
+    );
 
     publish(&mut all, ALICE, json!({}));
     all.wait(59_000);
     assert_eq!(running(&all), [3, 1]);
     all.wait(1_000);
-    assert_eq!((running(&all), reason(&all).as_str()), ([1, 1], "At hall it was not healthy within 60 s."));
+    assert_eq!(
+        (running(&all), reason(&all).as_str()),
+        ([1, 1], "At hall it was not healthy within 60 s.")
+    );
 
     roll_out(&mut all);
-    assert_eq!(all.says(BOB, "release.undo", &json!({"addon_id": "camera", "number": 4})), "release");
-    all.does(ALICE, "release.undo", json!({"addon_id": "camera", "number": 4}));
+    assert_eq!(
+        all.says(
+            BOB,
+            "release.undo",
+            &json!({"addon_id": "camera", "number": 4})
+        ),
+        "release"
+    );
+    all.does(
+        ALICE,
+        "release.undo",
+        json!({"addon_id": "camera", "number": 4}),
+    );
     assert_eq!(running(&all), [1, 1]);
 }
 
@@ -83,13 +120,41 @@ fn a_release_goes_stage_by_stage_and_all_go_back_where_one_fails_or_is_silent() 
 fn only_the_named_publisher_reaches_a_site_and_only_with_what_is_pinned() {
     let mut all = with_cameras();
     assert_eq!(publish(&mut all, OPERATOR, json!({})), "release.publisher");
-    assert_eq!(publish(&mut all, ALICE, manifest(json!({"container": {"image": "camera:latest"}}))), "release.manifest");
-    assert_eq!(all.says(OTTO, "addon.remove", &json!({"site_id": "hall", "id": "camera"})), "site.permission");
+    assert_eq!(
+        publish(
+            &mut all,
+            ALICE,
+            manifest(json!({"container": {"image": "camera:latest"}}))
+        ),
+        "release.manifest"
+    );
+    assert_eq!(
+        all.says(
+            OTTO,
+            "addon.remove",
+            &json!({"site_id": "hall", "id": "camera"})
+        ),
+        "site.permission"
+    );
     roll_out(&mut all);
-    let name = ReleaseName { publisher_id: "alice".into(), addon_id: "camera".into(), number: 1 };
-    assert_eq!([ALICE, BOB].map(|by| query::build_log(&all.state, &reader_of(&all, by), &name).ok()), [Some("built\n".to_owned()), None]);
-    all.does(OTTO, "addon.set", json!({"site_id": "yard", "id": "camera", "node": "node-1", "publisher_id": "bob"}));
-    assert_eq!((publish(&mut all, ALICE, json!({})).as_str(), running(&all)), ("release.target", [1, 0]));
+    let name = ReleaseName {
+        publisher_id: "alice".into(),
+        addon_id: "camera".into(),
+        number: 1,
+    };
+    assert_eq!(
+        [ALICE, BOB].map(|by| query::build_log(&all.state, &reader_of(&all, by), &name).ok()),
+        [Some("built\n".to_owned()), None]
+    );
+    all.does(
+        OTTO,
+        "addon.set",
+        json!({"site_id": "yard", "id": "camera", "node": "node-1", "publisher_id": "bob"}),
+    );
+    assert_eq!(
+        (publish(&mut all, ALICE, json!({})).as_str(), running(&all)),
+        ("release.target", [1, 0])
+    );
 }
 
 #[test]
@@ -100,10 +165,15 @@ fn the_history_is_bounded_and_keeps_what_runs() {
         publish(&mut all, ALICE, json!({"stages": [{"site_ids": ["hall"]}]}));
         report(&mut all, 0, "Healthy");
     }
-    let kept = |all: &Federation| dctrl_ledger::StateRead::scan(&all.state, b"release/", None, 99).len();
+    let kept =
+        |all: &Federation| dctrl_ledger::StateRead::scan(&all.state, b"release/", None, 99).len();
     assert_eq!((running(&all), kept(&all)), ([23, 1], 21));
     for (at, by) in [OPERATOR, OTTO].into_iter().enumerate() {
-        all.does(by, "addon.remove", json!({"site_id": SITES[at], "id": "camera"}));
+        all.does(
+            by,
+            "addon.remove",
+            json!({"site_id": SITES[at], "id": "camera"}),
+        );
     }
     assert_eq!(kept(&all), 0);
 }
@@ -119,19 +189,81 @@ fn a_file_is_for_whom_it_is_shown_to_and_a_site_below_brings_no_room() {
     for name in ["../../etc/passwd", "a\\b", ".hidden", ""] {
         assert_eq!(put(&mut all, OPERATOR, name, json!({})), "file.name");
     }
-    assert_eq!([put(&mut all, OTTO, "a", json!({})), put(&mut all, OPERATOR, "a", json!({"bytes": 0}))], ["site.permission", "file.bytes"]);
-    for (shown_to, opened) in [("Everybody", [true; 3]), ("Members", [true, false, false]), ("Staff", [false; 3])] {
-        assert_eq!(put(&mut all, OPERATOR, "Grüße 1.txt", json!({"shown_to": shown_to})), "");
-        assert_eq!([BOB, ALICE, 99].map(|by| query::file(&all.state, &reader_of(&all, by), "hall", "Grüße 1.txt").is_ok()), opened);
+    assert_eq!(
+        [
+            put(&mut all, OTTO, "a", json!({})),
+            put(&mut all, OPERATOR, "a", json!({"bytes": 0}))
+        ],
+        ["site.permission", "file.bytes"]
+    );
+    for (shown_to, opened) in [
+        ("Everybody", [true; 3]),
+        ("Members", [true, false, false]),
+        ("Staff", [false; 3]),
+    ] {
+        assert_eq!(
+            put(
+                &mut all,
+                OPERATOR,
+                "Grüße 1.txt",
+                json!({"shown_to": shown_to})
+            ),
+            ""
+        );
+        assert_eq!(
+            [BOB, ALICE, 99].map(|by| query::file(
+                &all.state,
+                &reader_of(&all, by),
+                "hall",
+                "Grüße 1.txt"
+            )
+            .is_ok()),
+            opened
+        );
     }
-    let boots = manifest(json!({"micro_vm": {"kernel": "07".repeat(32), "initrd": "07".repeat(32)}}));
+    let boots =
+        manifest(json!({"micro_vm": {"kernel": "07".repeat(32), "initrd": "07".repeat(32)}}));
     assert_eq!(publish(&mut all, ALICE, boots.clone()), "file");
-    put(&mut all, OPERATOR, "Grüße 1.txt", json!({"shown_to": "Everybody"}));
+    put(
+        &mut all,
+        OPERATOR,
+        "Grüße 1.txt",
+        json!({"shown_to": "Everybody"}),
+    );
     assert_eq!(publish(&mut all, ALICE, boots), "");
-    assert_eq!(all.says(OPERATOR, "file.remove", &json!({"site_id": "hall", "name": "Grüße 1.txt"})), "file.used");
+    assert_eq!(
+        all.says(
+            OPERATOR,
+            "file.remove",
+            &json!({"site_id": "hall", "name": "Grüße 1.txt"})
+        ),
+        "file.used"
+    );
 
-    all.does(OPERATOR, "site.set", json!({"site": {"id": "loft", "name": "Loft", "parent": "hall"}}));
-    let said: Vec<_> = (0..16).map(|number| put(&mut all, OPERATOR, &format!("{number}"), json!({"site_id": "loft"}))).collect();
-    assert_eq!((said.concat().as_str(), said[15].as_str()), ("file.quota", "file.quota"));
-    assert_eq!([put(&mut all, OPERATOR, "0", json!({"site_id": "loft"})), put(&mut all, OTTO, "a", json!({"site_id": "yard"}))], ["", ""]);
+    all.does(
+        OPERATOR,
+        "site.set",
+        json!({"site": {"id": "loft", "name": "Loft", "parent": "hall"}}),
+    );
+    let said: Vec<_> = (0..16)
+        .map(|number| {
+            put(
+                &mut all,
+                OPERATOR,
+                &format!("{number}"),
+                json!({"site_id": "loft"}),
+            )
+        })
+        .collect();
+    assert_eq!(
+        (said.concat().as_str(), said[15].as_str()),
+        ("file.quota", "file.quota")
+    );
+    assert_eq!(
+        [
+            put(&mut all, OPERATOR, "0", json!({"site_id": "loft"})),
+            put(&mut all, OTTO, "a", json!({"site_id": "yard"}))
+        ],
+        ["", ""]
+    );
 }

@@ -3,8 +3,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a failure in a test is a panic")]
 
-mod address;
 mod addons;
+mod address;
 mod answers;
 mod cash;
 mod catalogue;

@@ -8,7 +8,11 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::{navigation, require_desk};
-use crate::{fault::Fault, holder::{Facts, Holder}, when};
+use crate::{
+    fault::Fault,
+    holder::{Facts, Holder},
+    when,
+};
 
 pub(crate) const HERE: &str = "/desk/addons";
 
@@ -18,7 +22,12 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     let facts = holder.facts(&["site", "addon", "release"]).await?;
     let mut all = Vec::new();
     for addon in &facts.addons {
-        all.push(shown(addon, holder.site().premises.addon_link(&holder.key, addon).await, &holder, &facts));
+        all.push(shown(
+            addon,
+            holder.site().premises.addon_link(&holder.key, addon).await,
+            &holder,
+            &facts,
+        ));
     }
     let main = html! {
         h1 { "Add-ons" }
@@ -40,7 +49,11 @@ pub(super) fn needs(holder: &Holder, facts: &Facts) -> Markup {
 }
 
 fn shown(it: &Addon, link: Option<String>, holder: &Holder, facts: &Facts) -> Markup {
-    let releases = facts.releases.iter().rev().filter(|one| one.publisher_id == it.publisher_id && one.addon_id == it.id);
+    let releases = facts
+        .releases
+        .iter()
+        .rev()
+        .filter(|one| one.publisher_id == it.publisher_id && one.addon_id == it.id);
     html! {
         section id={"addon-" (it.id)} {
             h2 { (it.id) " at " (facts.name_of(&it.site_id)) }
@@ -74,16 +87,33 @@ fn release(it: &Release, holder: &Holder) -> Markup {
 }
 
 /// `GET /desk/addons/SITE/ID`
-pub(crate) async fn log(holder: Holder, Path((site_id, id)): Path<(String, String)>) -> Result<Response, Fault> {
+pub(crate) async fn log(
+    holder: Holder,
+    Path((site_id, id)): Path<(String, String)>,
+) -> Result<Response, Fault> {
     let title = format!("Log of {id}");
-    let log = holder.ask_here(AddonName { site_id, id }, |to, it| to.get_addon_log(it)).await?;
+    let log = holder
+        .ask_here(AddonName { site_id, id }, |to, it| to.get_addon_log(it))
+        .await?;
     Ok(text(&holder, &title, &log.text))
 }
 
 /// `GET /desk/releases/PUBLISHER/ADDON/NUMBER`
-pub(crate) async fn build_log(holder: Holder, Path((publisher_id, addon_id, number)): Path<(String, String, u64)>) -> Result<Response, Fault> {
+pub(crate) async fn build_log(
+    holder: Holder,
+    Path((publisher_id, addon_id, number)): Path<(String, String, u64)>,
+) -> Result<Response, Fault> {
     let title = format!("Build log of release {number} of {addon_id}");
-    let log = holder.ask_here(ReleaseName { publisher_id, addon_id, number }, |to, it| to.get_build_log(it)).await?;
+    let log = holder
+        .ask_here(
+            ReleaseName {
+                publisher_id,
+                addon_id,
+                number,
+            },
+            |to, it| to.get_build_log(it),
+        )
+        .await?;
     Ok(text(&holder, &title, &log.text))
 }
 

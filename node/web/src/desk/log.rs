@@ -12,16 +12,31 @@ const LINES: u32 = 50;
 
 fn link(filter: &str, before: u64) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
-    format!("{HERE}?{}", query.append_pair("filter", filter).append_pair("before", &before.to_string()).finish())
+    format!(
+        "{HERE}?{}",
+        query
+            .append_pair("filter", filter)
+            .append_pair("before", &before.to_string())
+            .finish()
+    )
 }
 
 /// `GET /desk/log`
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     let query = query.unwrap_or_default();
     let filter = field(query.as_bytes(), "filter").unwrap_or_default();
-    let asked = LogRequest { filter: filter.clone(), before: field(query.as_bytes(), "before").unwrap_or_default().parse().unwrap_or_default(), limit: LINES };
+    let asked = LogRequest {
+        filter: filter.clone(),
+        before: field(query.as_bytes(), "before")
+            .unwrap_or_default()
+            .parse()
+            .unwrap_or_default(),
+        limit: LINES,
+    };
     let (found, wrong) = match holder.ask_here(asked, |to, it| to.get_log(it)).await {
-        Err(refusal) if refusal.code() == RefusalCode::Invalid => (LogPage::default(), Some(refusal.message)),
+        Err(refusal) if refusal.code() == RefusalCode::Invalid => {
+            (LogPage::default(), Some(refusal.message))
+        }
         found => (found?, None),
     };
     let main = html! {

@@ -7,7 +7,11 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::{navigation, require_desk};
-use crate::{fault::Fault, holder::{Facts, Holder}, when};
+use crate::{
+    fault::Fault,
+    holder::{Facts, Holder},
+    when,
+};
 
 pub(crate) const HERE: &str = "/desk/programs";
 
@@ -35,7 +39,13 @@ pub(super) fn needs(holder: &Holder, facts: &Facts) -> Markup {
 }
 
 fn shown(it: &Program, site: &str, manages: bool) -> Markup {
-    let switch = |version: u32, word: &str| form::button("program.switch", &json!({"site_id": it.site_id, "id": it.id, "version": version}), word);
+    let switch = |version: u32, word: &str| {
+        form::button(
+            "program.switch",
+            &json!({"site_id": it.site_id, "id": it.id, "version": version}),
+            word,
+        )
+    };
     html! {
         section id={"program-" (it.id)} {
             h2 { (it.id) " at " (site) }

@@ -2,12 +2,20 @@
 
 use axum::{extract::RawQuery, response::Response};
 use dctrl_look::{form, program};
-use dctrl_proto::{action::Payload, v1::{FileRemove, SiteFile}};
+use dctrl_proto::{
+    action::Payload,
+    v1::{FileRemove, SiteFile},
+};
 use maud::{Markup, html};
 use serde_json::json;
 
 use super::navigation;
-use crate::{buy::field, fault::Fault, holder::{Facts, Holder}, when};
+use crate::{
+    buy::field,
+    fault::Fault,
+    holder::{Facts, Holder},
+    when,
+};
 
 pub(crate) const HERE: &str = "/me/files";
 /// On one page: each picture is a request.
@@ -16,12 +24,20 @@ const FILES_MAX: usize = 60;
 /// `GET /me/files`
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     let mut facts = holder.facts(&["site", "file", "addon"]).await?;
-    facts.files.sort_by_key(|one| std::cmp::Reverse(one.time_ms));
-    let from: usize = field(query.unwrap_or_default().as_bytes(), "from").unwrap_or_default().parse().unwrap_or_default();
+    facts
+        .files
+        .sort_by_key(|one| std::cmp::Reverse(one.time_ms));
+    let from: usize = field(query.unwrap_or_default().as_bytes(), "from")
+        .unwrap_or_default()
+        .parse()
+        .unwrap_or_default();
     let rest = facts.files.get(from..).unwrap_or_default();
     let mut pages = Vec::new();
     for addon in facts.addons.iter().filter(|one| one.has_pages) {
-        pages.push((addon, holder.site().premises.addon_link(&holder.key, addon).await));
+        pages.push((
+            addon,
+            holder.site().premises.addon_link(&holder.key, addon).await,
+        ));
     }
     let main = html! {
         h1 { "Files" }

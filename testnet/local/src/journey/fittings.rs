@@ -36,7 +36,10 @@ impl Wire {
 }
 
 /// Each command of the operator.
-pub(crate) async fn run(federation: &Federation, lines: &[&str]) -> Result<()> {
+///
+/// # Errors
+/// The first that fails.
+pub async fn run(federation: &Federation, lines: &[&str]) -> Result<()> {
     for line in lines {
         federation.cli().line(line).await?;
     }
@@ -69,7 +72,10 @@ pub(super) async fn refit(federation: &mut Federation, keys: &str, tables: &str)
 }
 
 /// Waits until a command prints some words for people.
-pub(crate) async fn prints(federation: &Federation, line: &str, words: &str) -> Result<()> {
+///
+/// # Errors
+/// It does not in time.
+pub async fn prints(federation: &Federation, line: &str, words: &str) -> Result<()> {
     until(
         LIMIT,
         format!("`dctrl {line}` to say {words:?}"),

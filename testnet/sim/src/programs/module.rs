@@ -2,7 +2,9 @@
 
 use crate::prng::Prng;
 
-const OPERATORS: [&str; 12] = ["add", "sub", "mul", "and", "or", "xor", "shl", "shr_s", "rotl", "div_s", "rem_u", "add"];
+const OPERATORS: [&str; 12] = [
+    "add", "sub", "mul", "and", "or", "xor", "shl", "shr_s", "rotl", "div_s", "rem_u", "add",
+];
 const EDGES: [i64; 8] = [0, 1, -1, 3, 65_535, 1 << 31, i64::MIN, i64::MAX];
 
 fn one<T: Copy>(prng: &mut Prng, all: &[T]) -> T {
@@ -34,7 +36,9 @@ fn value(prng: &mut Prng, depth: u32) -> String {
         12 => format!("(i64.extend_i32_s (call $text (i32.const 0) {narrow} (i32.const 9)))"),
         13 => format!("(call_indirect (param i64) (result i64) {b} {narrow})"),
         14 => format!("(if (result i64) {narrow} (then {b}) (else unreachable))"),
-        15 if prng.chance(300) => "(i64.reinterpret_f64 (f64.div (f64.const 0) (f64.const 0)))".to_owned(),
+        15 if prng.chance(300) => {
+            "(i64.reinterpret_f64 (f64.div (f64.const 0) (f64.const 0)))".to_owned()
+        }
         _ => format!("(i64.{} {a} {b})", one(prng, &OPERATORS)),
     }
 }
@@ -44,7 +48,9 @@ pub(super) fn draw(prng: &mut Prng) -> anyhow::Result<Vec<u8>> {
         let depth = u32::try_from(prng.between(1, 4)).unwrap_or(1);
         let mut body = value(prng, depth);
         if prng.chance(900) {
-            body = format!("(i64.sub (call $number (i32.const 0)) (i64.rem_u {body} (i64.const 500)))");
+            body = format!(
+                "(i64.sub (call $number (i32.const 0)) (i64.rem_u {body} (i64.const 500)))"
+            );
         }
         format!(r#"(func (export "{name}") (result i64) (local $i i32) {body})"#)
     });

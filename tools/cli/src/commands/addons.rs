@@ -4,13 +4,21 @@ use std::io::{Read, Write};
 
 use clap::{Args, Subcommand};
 use dctrl_look::program::health;
-use dctrl_proto::v1::{Addon, AddonName, AddonRemove, AddonSet, ConsoleInput, ExecRequest, bus_body::Event};
+use dctrl_proto::v1::{
+    Addon, AddonName, AddonRemove, AddonSet, ConsoleInput, ExecRequest, bus_body::Event,
+};
 use serde_json::json;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 
 use super::facts;
-use crate::{context::Context, failure::Failure, local::{self, For, Local, harmless}, submit::{SubmitArgs, submit_and_show}, table::printable};
+use crate::{
+    context::Context,
+    failure::Failure,
+    local::{self, For, Local, harmless},
+    submit::{SubmitArgs, submit_and_show},
+    table::printable,
+};
 
 /// Containers and micro-VMs of sites.
 #[derive(Debug, Subcommand)]
@@ -78,10 +86,24 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
     match command {
         AddonsCommand::List => {
             let all = all(context).await?;
-            let lines = all.iter().map(|it| printable(&format!("{} {}: {}", it.site_id, it.id, health(it))) + "\n");
-            context.out.show(&json!({"addons": all}), |_| if all.is_empty() { "no add-ons\n".to_owned() } else { lines.collect() })
+            let lines = all
+                .iter()
+                .map(|it| printable(&format!("{} {}: {}", it.site_id, it.id, health(it))) + "\n");
+            context.out.show(&json!({"addons": all}), |_| {
+                if all.is_empty() {
+                    "no add-ons\n".to_owned()
+                } else {
+                    lines.collect()
+                }
+            })
         }
-        AddonsCommand::Set { which, at, publisher, shown_to, submit } => {
+        AddonsCommand::Set {
+            which,
+            at,
+            publisher,
+            shown_to,
+            submit,
+        } => {
             let before = which.find(context).await?.unwrap_or_default();
             let set = AddonSet {
                 site_id: which.site,
@@ -91,53 +113,116 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
                 shown_to: shown_to.map_or(before.shown_to, Into::into),
             };
             if set.node.is_empty() || set.publisher_id.is_empty() {
-                return Err(Failure::usage("addon.node", "a new add-on needs --at and --publisher"));
+                return Err(Failure::usage(
+                    "addon.node",
+                    "a new add-on needs --at and --publisher",
+                ));
             }
             submit_and_show(context, &submit, &set).await
         }
-        AddonsCommand::Remove { which, submit } => submit_and_show(context, &submit, &AddonRemove { site_id: which.site, id: which.id }).await,
+        AddonsCommand::Remove { which, submit } => {
+            submit_and_show(
+                context,
+                &submit,
+                &AddonRemove {
+                    site_id: which.site,
+                    id: which.id,
+                },
+            )
+            .await
+        }
         AddonsCommand::Log(which) => {
-            let log = which.node(context, false).await?.get_addon_log(which.name()).await?;
+            let log = which
+                .node(context, false)
+                .await?
+                .get_addon_log(which.name())
+                .await?;
             context.out.show(log.get_ref(), |it| harmless(&it.text))
         }
         AddonsCommand::Open(which) => {
-            let path = which.node(context, false).await?.open_addon(which.name()).await?;
-            context.out.show(path.get_ref(), |it| printable(&it.text) + "\n")
+            let path = which
+                .node(context, false)
+                .await?
+                .open_addon(which.name())
+                .await?;
+            context
+                .out
+                .show(path.get_ref(), |it| printable(&it.text) + "\n")
         }
         AddonsCommand::Exec { which, command } => {
-            let done = which.node(context, true).await?.exec(ExecRequest { addon: Some(which.name()), command }).await?.into_inner();
+            let done = which
+                .node(context, true)
+                .await?
+                .exec(ExecRequest {
+                    addon: Some(which.name()),
+                    command,
+                })
+                .await?
+                .into_inner();
             let output = String::from_utf8_lossy(&done.output);
-            context.out.show(&json!({"code": done.code, "output": output, "cut": done.cut}), |_| harmless(&output) + if done.cut { "\n… and more\n" } else { "" })?;
+            context.out.show(
+                &json!({"code": done.code, "output": output, "cut": done.cut}),
+                |_| harmless(&output) + if done.cut { "\n… and more\n" } else { "" },
+            )?;
             if done.code == 0 {
                 return Ok(());
             }
             eprintln!("the command has ended with {}", done.code);
             Err(Failure::Told)
         }
-        AddonsCommand::Console(which) => console(which.node(context, true).await?, which.name()).await,
+        AddonsCommand::Console(which) => {
+            console(which.node(context, true).await?, which.name()).await
+        }
     }
 }
 
 pub(super) async fn all(context: &Context) -> Result<Vec<Addon>, Failure> {
     let events = facts::all(context, &["addon"]).await?.into_iter();
-    Ok(events.filter_map(|event| if let Event::Addon(it) = event { Some(it) } else { None }).collect())
+    Ok(events
+        .filter_map(|event| {
+            if let Event::Addon(it) = event {
+                Some(it)
+            } else {
+                None
+            }
+        })
+        .collect())
 }
 
 impl Which {
     fn name(&self) -> AddonName {
-        AddonName { site_id: self.site.clone(), id: self.id.clone() }
+        AddonName {
+            site_id: self.site.clone(),
+            id: self.id.clone(),
+        }
     }
 
     async fn find(&self, context: &Context) -> Result<Option<Addon>, Failure> {
-        Ok(all(context).await?.into_iter().find(|one| one.site_id == self.site && one.id == self.id))
+        Ok(all(context)
+            .await?
+            .into_iter()
+            .find(|one| one.site_id == self.site && one.id == self.id))
     }
 
     /// The one that runs it.
     async fn node(&self, context: &Context, is_shell: bool) -> Result<Local, Failure> {
         let addon = self.find(context).await?;
-        let addon = addon.ok_or_else(|| Failure::not_found("addon", format!("Site {} has no add-on {} for you.", self.site, self.id)))?;
-        let audience = if is_shell { format!("shell/{}", addon.node) } else { String::new() };
-        local::client(context, &local::url_of(context, &addon.node).await?, &audience)
+        let addon = addon.ok_or_else(|| {
+            Failure::not_found(
+                "addon",
+                format!("Site {} has no add-on {} for you.", self.site, self.id),
+            )
+        })?;
+        let audience = if is_shell {
+            format!("shell/{}", addon.node)
+        } else {
+            String::new()
+        };
+        local::client(
+            context,
+            &local::url_of(context, &addon.node).await?,
+            &audience,
+        )
     }
 }
 
@@ -145,9 +230,20 @@ async fn console(mut node: Local, addon: AddonName) -> Result<(), Failure> {
     let (typed, input) = mpsc::channel(8);
     // Not one of the runtime's, which would wait for a line at the end.
     std::thread::spawn(move || {
-        let (mut next, mut bytes) = (ConsoleInput { addon: Some(addon), bytes: Vec::new() }, [0; 1024]);
-        while typed.blocking_send(next).is_ok() && let Ok(count @ 1..) = std::io::stdin().read(&mut bytes) {
-            next = ConsoleInput { addon: None, bytes: bytes[..count].to_vec() };
+        let (mut next, mut bytes) = (
+            ConsoleInput {
+                addon: Some(addon),
+                bytes: Vec::new(),
+            },
+            [0; 1024],
+        );
+        while typed.blocking_send(next).is_ok()
+            && let Ok(count @ 1..) = std::io::stdin().read(&mut bytes)
+        {
+            next = ConsoleInput {
+                addon: None,
+                bytes: bytes[..count].to_vec(),
+            };
         }
     });
     let mut output = node.console(ReceiverStream::new(input)).await?.into_inner();

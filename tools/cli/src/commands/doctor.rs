@@ -97,11 +97,34 @@ async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, 
 
 async fn of_programs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {
     use dctrl_look::program::{health, is_unwell, trouble};
-    let manages = |id: &str| caller.sites.iter().any(|row| row.site_id == id && permits(&row.roles, Permission::Manage));
-    let programs = super::programs::all(context).await?.into_iter().filter(|it| manages(&it.site_id) && !trouble(it).is_empty());
-    let addons = super::addons::all(context).await?.into_iter().filter(|it| manages(&it.site_id) && is_unwell(it));
-    let programs = programs.map(|it| need(format!("program {} of {}: {}", it.id, it.site_id, trouble(&it)), "dctrl programs list"));
-    Ok(programs.chain(addons.map(|it| need(format!("add-on {} of {}: {}", it.id, it.site_id, health(&it)), ""))).collect())
+    let manages = |id: &str| {
+        caller
+            .sites
+            .iter()
+            .any(|row| row.site_id == id && permits(&row.roles, Permission::Manage))
+    };
+    let programs = super::programs::all(context)
+        .await?
+        .into_iter()
+        .filter(|it| manages(&it.site_id) && !trouble(it).is_empty());
+    let addons = super::addons::all(context)
+        .await?
+        .into_iter()
+        .filter(|it| manages(&it.site_id) && is_unwell(it));
+    let programs = programs.map(|it| {
+        need(
+            format!("program {} of {}: {}", it.id, it.site_id, trouble(&it)),
+            "dctrl programs list",
+        )
+    });
+    Ok(programs
+        .chain(addons.map(|it| {
+            need(
+                format!("add-on {} of {}: {}", it.id, it.site_id, health(&it)),
+                "",
+            )
+        }))
+        .collect())
 }
 
 async fn contracts(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {

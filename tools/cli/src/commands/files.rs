@@ -4,11 +4,21 @@ use std::{fs::File, io::Write, path::PathBuf};
 
 use clap::Subcommand;
 use dctrl_look::program::{shown_to, size};
-use dctrl_proto::{program::digest, v1::{FileName, FilePiece, FileRemove, SiteFile, bus_body::Event}};
+use dctrl_proto::{
+    program::digest,
+    v1::{FileName, FilePiece, FileRemove, SiteFile, bus_body::Event},
+};
 use serde_json::json;
 
 use super::facts;
-use crate::{context::Context, failure::Failure, local::{self, For}, submit::{SubmitArgs, submit_and_show}, table::Table, text};
+use crate::{
+    context::Context,
+    failure::Failure,
+    local::{self, For},
+    submit::{SubmitArgs, submit_and_show},
+    table::Table,
+    text,
+};
 
 const FILE_BYTES_MAX: u64 = 64 << 20;
 const PIECE_BYTES: usize = 256 << 10;
@@ -70,46 +80,111 @@ pub async fn run(context: &mut Context, command: FilesCommand) -> Result<(), Fai
             all.retain(|one| site.as_ref().is_none_or(|site| *site == one.site_id));
             context.out.show(&json!({"files": all}), |_| human(&all))
         }
-        FilesCommand::Put { site, file, name, shown_to, submit } => {
-            let name = name.unwrap_or_else(|| file.file_name().unwrap_or_default().to_string_lossy().into_owned());
-            let (bytes, before) = (local::read(&file, FILE_BYTES_MAX)?, find(context, &site, &name).await.unwrap_or_default());
-            let first = FilePiece { file: Some(FileName { site_id: site, name }), bytes: Vec::new() };
-            let rest = bytes.chunks(PIECE_BYTES).map(|piece| FilePiece { file: None, bytes: piece.to_vec() });
+        FilesCommand::Put {
+            site,
+            file,
+            name,
+            shown_to,
+            submit,
+        } => {
+            let name = name.unwrap_or_else(|| {
+                file.file_name()
+                    .unwrap_or_default()
+                    .to_string_lossy()
+                    .into_owned()
+            });
+            let (bytes, before) = (
+                local::read(&file, FILE_BYTES_MAX)?,
+                find(context, &site, &name).await.unwrap_or_default(),
+            );
+            let first = FilePiece {
+                file: Some(FileName {
+                    site_id: site,
+                    name,
+                }),
+                bytes: Vec::new(),
+            };
+            let rest = bytes.chunks(PIECE_BYTES).map(|piece| FilePiece {
+                file: None,
+                bytes: piece.to_vec(),
+            });
             let pieces: Vec<_> = [first].into_iter().chain(rest).collect();
-            let mut put = local::any(context, async |mut node| node.upload(tokio_stream::iter(pieces.clone())).await).await?.into_inner();
+            let mut put = local::any(context, async |mut node| {
+                node.upload(tokio_stream::iter(pieces.clone())).await
+            })
+            .await?
+            .into_inner();
             // A node says what the bytes have become, and not where they go.
             let FileName { site_id, name } = pieces[0].file.clone().unwrap_or_default();
-            (put.site_id, put.name, put.shown_to) = (site_id, name, shown_to.map_or(before.shown_to, Into::into));
+            (put.site_id, put.name, put.shown_to) =
+                (site_id, name, shown_to.map_or(before.shown_to, Into::into));
             if !put.media_type.starts_with("image/") && put.digest != digest(&bytes) {
                 return Err(differs());
             }
             submit_and_show(context, &submit, &put).await
         }
         FilesCommand::Get { site, name, to } => get(context, &site, &name, to).await,
-        FilesCommand::Remove { site, name, submit } => submit_and_show(context, &submit, &FileRemove { site_id: site, name }).await,
+        FilesCommand::Remove { site, name, submit } => {
+            submit_and_show(
+                context,
+                &submit,
+                &FileRemove {
+                    site_id: site,
+                    name,
+                },
+            )
+            .await
+        }
     }
 }
 
 fn differs() -> Failure {
-    Failure::Unverified { rule: "file.digest", message: "the node has other bytes than the digest says".to_owned() }
+    Failure::Unverified {
+        rule: "file.digest",
+        message: "the node has other bytes than the digest says".to_owned(),
+    }
 }
 
 async fn all(context: &Context) -> Result<Vec<SiteFile>, Failure> {
     let events = facts::all(context, &["file"]).await?.into_iter();
-    Ok(events.filter_map(|event| if let Event::File(it) = event { Some(it) } else { None }).collect())
+    Ok(events
+        .filter_map(|event| {
+            if let Event::File(it) = event {
+                Some(it)
+            } else {
+                None
+            }
+        })
+        .collect())
 }
 
 pub(super) async fn find(context: &Context, site: &str, name: &str) -> Result<SiteFile, Failure> {
-    let found = all(context).await?.into_iter().find(|one| one.site_id == site && one.name == name);
-    found.ok_or_else(|| Failure::not_found("file", format!("Site {site} has no file {name} for you.")))
+    let found = all(context)
+        .await?
+        .into_iter()
+        .find(|one| one.site_id == site && one.name == name);
+    found.ok_or_else(|| {
+        Failure::not_found("file", format!("Site {site} has no file {name} for you."))
+    })
 }
 
-async fn get(context: &mut Context, site: &str, name: &str, to: Option<PathBuf>) -> Result<(), Failure> {
+async fn get(
+    context: &mut Context,
+    site: &str,
+    name: &str,
+    to: Option<PathBuf>,
+) -> Result<(), Failure> {
     let file = find(context, site, name).await?;
-    let asked = FileName { site_id: file.site_id.clone(), name: file.name.clone() };
+    let asked = FileName {
+        site_id: file.site_id.clone(),
+        name: file.name.clone(),
+    };
     let download = async |mut node: local::Local| {
-        let (mut pieces, mut bytes) = (node.download(asked.clone()).await?.into_inner(), Vec::new());
-        while bytes.len() as u64 <= FILE_BYTES_MAX && let Some(piece) = pieces.message().await? {
+        let (mut pieces, mut bytes) =
+            (node.download(asked.clone()).await?.into_inner(), Vec::new());
+        while bytes.len() as u64 <= FILE_BYTES_MAX
+            && let Some(piece) = pieces.message().await?
+        {
             bytes.extend(piece.bytes);
         }
         Ok(bytes)
@@ -119,14 +194,30 @@ async fn get(context: &mut Context, site: &str, name: &str, to: Option<PathBuf>)
         return Err(differs());
     }
     let to = to.unwrap_or_else(|| name.into());
-    File::create_new(&to).and_then(|mut file| file.write_all(&bytes)).map_err(|error| Failure::usage("file.write", format!("{}: {error}", to.display())))?;
-    context.out.show(&file, |_| format!("wrote {}, {}\n", to.display(), size(file.bytes)))
+    File::create_new(&to)
+        .and_then(|mut file| file.write_all(&bytes))
+        .map_err(|error| Failure::usage("file.write", format!("{}: {error}", to.display())))?;
+    context.out.show(&file, |_| {
+        format!("wrote {}, {}\n", to.display(), size(file.bytes))
+    })
 }
 
 fn human(all: &[SiteFile]) -> String {
     let mut table = Table::new(&["site", "name", "size", "type", "for", "by", "time"]);
     for it in all {
-        table.row([it.site_id.clone(), it.name.clone(), size(it.bytes), it.media_type.clone(), shown_to(it.shown_to()).to_owned(), it.put_by.clone(), text::time(it.time_ms)]);
+        table.row([
+            it.site_id.clone(),
+            it.name.clone(),
+            size(it.bytes),
+            it.media_type.clone(),
+            shown_to(it.shown_to()).to_owned(),
+            it.put_by.clone(),
+            text::time(it.time_ms),
+        ]);
     }
-    if all.is_empty() { "no files\n".to_owned() } else { table.to_string() }
+    if all.is_empty() {
+        "no files\n".to_owned()
+    } else {
+        table.to_string()
+    }
 }

@@ -33,21 +33,51 @@ pub struct LogsArgs {
 /// A wrong filter, a refusal, or no node at all.
 pub async fn run(context: &mut Context, args: LogsArgs) -> Result<(), Failure> {
     if let Some(message) = args.add {
-        let page = LogPage { lines: vec![LogLine { message, ..LogLine::default() }], ..LogPage::default() };
+        let page = LogPage {
+            lines: vec![LogLine {
+                message,
+                ..LogLine::default()
+            }],
+            ..LogPage::default()
+        };
         let source = local::any(context, async |mut node| node.add_log(page.clone()).await).await?;
-        return context.out.show(source.get_ref(), |it| format!("added as {}\n", printable(&it.text)));
+        return context.out.show(source.get_ref(), |it| {
+            format!("added as {}\n", printable(&it.text))
+        });
     }
-    let trace = args.trace.map(|id| format!("request_id={}", id.trim().to_lowercase()));
-    let filter = args.filter.into_iter().chain(trace).collect::<Vec<_>>().join(" ");
+    let trace = args
+        .trace
+        .map(|id| format!("request_id={}", id.trim().to_lowercase()));
+    let filter = args
+        .filter
+        .into_iter()
+        .chain(trace)
+        .collect::<Vec<_>>()
+        .join(" ");
     let (mut lines, mut silent) = (Vec::new(), Vec::new());
     for (url, _) in context.nodes.iter() {
-        let found = tokio::time::timeout(PATIENCE, of_node(local::client(context, url, "")?, &filter, args.limit, &mut lines)).await;
-        match found.unwrap_or_else(|_| Err(Failure::Unreachable("it takes too long: narrow it with since:".to_owned()))) {
+        let found = tokio::time::timeout(
+            PATIENCE,
+            of_node(
+                local::client(context, url, "")?,
+                &filter,
+                args.limit,
+                &mut lines,
+            ),
+        )
+        .await;
+        match found.unwrap_or_else(|_| {
+            Err(Failure::Unreachable(
+                "it takes too long: narrow it with since:".to_owned(),
+            ))
+        }) {
             Err(failure) if failure.is_unavailable() => silent.push((url, failure)),
             found => found?,
         }
     }
-    if silent.len() == context.nodes.iter().count() && let Some((_, failure)) = silent.pop() {
+    if silent.len() == context.nodes.iter().count()
+        && let Some((_, failure)) = silent.pop()
+    {
         return Err(failure);
     }
     for (url, failure) in silent {
@@ -63,11 +93,26 @@ pub async fn run(context: &mut Context, args: LogsArgs) -> Result<(), Failure> {
     Ok(())
 }
 
-async fn of_node(mut node: local::Local, filter: &str, mut limit: u32, lines: &mut Vec<(String, LogLine)>) -> Result<(), Failure> {
+async fn of_node(
+    mut node: local::Local,
+    filter: &str,
+    mut limit: u32,
+    lines: &mut Vec<(String, LogLine)>,
+) -> Result<(), Failure> {
     let mut before = 0;
     loop {
-        let page = node.get_log(LogRequest { filter: filter.to_owned(), before, limit }).await?.into_inner();
-        (before, limit) = (page.next, limit.saturating_sub(page.lines.len().try_into().unwrap_or(u32::MAX)));
+        let page = node
+            .get_log(LogRequest {
+                filter: filter.to_owned(),
+                before,
+                limit,
+            })
+            .await?
+            .into_inner();
+        (before, limit) = (
+            page.next,
+            limit.saturating_sub(page.lines.len().try_into().unwrap_or(u32::MAX)),
+        );
         lines.extend(page.lines.into_iter().map(|line| (page.node.clone(), line)));
         if before == 0 || limit == 0 {
             return Ok(());
@@ -77,7 +122,16 @@ async fn of_node(mut node: local::Local, filter: &str, mut limit: u32, lines: &m
 
 fn human(node: &str, line: &LogLine) -> String {
     // The last millisecond of a year with four digits.
-    let time = humantime::format_rfc3339_millis(UNIX_EPOCH + Duration::from_millis(line.time_ms.min(253_402_300_799_999)));
-    let fields: String = line.fields.iter().map(|one| format!(" {}={}", one.name, one.value)).collect();
-    printable(&format!("{time} {node} {} {}: {}{fields}", line.level, line.source, line.message)) + "\n"
+    let time = humantime::format_rfc3339_millis(
+        UNIX_EPOCH + Duration::from_millis(line.time_ms.min(253_402_300_799_999)),
+    );
+    let fields: String = line
+        .fields
+        .iter()
+        .map(|one| format!(" {}={}", one.name, one.value))
+        .collect();
+    printable(&format!(
+        "{time} {node} {} {}: {}{fields}",
+        line.level, line.source, line.message
+    )) + "\n"
 }

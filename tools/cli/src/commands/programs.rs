@@ -5,11 +5,25 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use dctrl_look::program;
 use dctrl_programs::{Entry, Module, Number, Text, World};
-use dctrl_proto::v1::{Program, ProgramDeploy, ProgramSwitch, ProgramTerms, bus_body::Event, decision::Kind};
+use dctrl_proto::v1::{
+    Program, ProgramDeploy, ProgramSwitch, ProgramTerms, bus_body::Event, decision::Kind,
+};
 use serde_json::json;
 
-use super::{decisions::{ProposeArgs, propose}, facts};
-use crate::{context::Context, failure::Failure, local, options::Global, output::Output, submit::{SubmitArgs, submit_and_show}, table::printable, text};
+use super::{
+    decisions::{ProposeArgs, propose},
+    facts,
+};
+use crate::{
+    context::Context,
+    failure::Failure,
+    local,
+    options::Global,
+    output::Output,
+    submit::{SubmitArgs, submit_and_show},
+    table::printable,
+    text,
+};
 
 /// Above what a module may have, so that the refusal says how much it is.
 const FILE_BYTES_MAX: u64 = 16 << 20;
@@ -107,7 +121,12 @@ pub struct TryArgs {
 
 fn named(text: &str) -> Result<(String, i64), String> {
     let (name, value) = crate::sheets::pair(text)?;
-    Ok((name, value.parse().map_err(|_| format!("{value} is no whole number"))?))
+    Ok((
+        name,
+        value
+            .parse()
+            .map_err(|_| format!("{value} is no whole number"))?,
+    ))
 }
 
 /// Runs `dctrl programs …`.
@@ -121,35 +140,83 @@ pub async fn run(global: &Global, command: ProgramsCommand) -> Result<(), Failur
         ProgramsCommand::List => {
             let mut context = context()?;
             let all = all(&context).await?;
-            context.out.show(&json!({"programs": all}), |_| if all.is_empty() { "no programs\n".to_owned() } else { all.iter().map(human).collect() })
+            context.out.show(&json!({"programs": all}), |_| {
+                if all.is_empty() {
+                    "no programs\n".to_owned()
+                } else {
+                    all.iter().map(human).collect()
+                }
+            })
         }
         ProgramsCommand::Deploy(args) => {
             let (module, _) = load(&args.module)?;
-            let every_s = args.every.map_or(0, |it| it.as_secs().try_into().unwrap_or(u32::MAX));
-            let terms = ProgramTerms { percent_min: args.percent_min, percent_max: args.percent_max, every_s, urls: args.url };
-            let deploy = ProgramDeploy { site_id: args.site, id: args.id, module, terms: Some(terms) };
+            let every_s = args
+                .every
+                .map_or(0, |it| it.as_secs().try_into().unwrap_or(u32::MAX));
+            let terms = ProgramTerms {
+                percent_min: args.percent_min,
+                percent_max: args.percent_max,
+                every_s,
+                urls: args.url,
+            };
+            let deploy = ProgramDeploy {
+                site_id: args.site,
+                id: args.id,
+                module,
+                terms: Some(terms),
+            };
             eprintln!("{}", printable(&program::deploy(&deploy).join("; ")));
             propose(&mut context()?, Kind::Program(deploy), 0, args.propose).await
         }
-        ProgramsCommand::Switch { site, id, to, submit } => {
+        ProgramsCommand::Switch {
+            site,
+            id,
+            to,
+            submit,
+        } => {
             let (version, remove) = match to.trim().to_lowercase().as_str() {
                 "off" => (0, false),
                 "remove" => (0, true),
-                number => (number.parse().map_err(|_| Failure::usage("program.version", "name a version's number, off, or remove"))?, false),
+                number => (
+                    number.parse().map_err(|_| {
+                        Failure::usage("program.version", "name a version's number, off, or remove")
+                    })?,
+                    false,
+                ),
             };
-            submit_and_show(&mut context()?, &submit, &ProgramSwitch { site_id: site, id, version, remove }).await
+            submit_and_show(
+                &mut context()?,
+                &submit,
+                &ProgramSwitch {
+                    site_id: site,
+                    id,
+                    version,
+                    remove,
+                },
+            )
+            .await
         }
     }
 }
 
 pub(super) async fn all(context: &Context) -> Result<Vec<Program>, Failure> {
     let events = facts::all(context, &["program"]).await?.into_iter();
-    Ok(events.filter_map(|event| if let Event::Program(it) = event { Some(it) } else { None }).collect())
+    Ok(events
+        .filter_map(|event| {
+            if let Event::Program(it) = event {
+                Some(it)
+            } else {
+                None
+            }
+        })
+        .collect())
 }
 
 fn load(path: &std::path::Path) -> Result<(Vec<u8>, Module), Failure> {
     let bytes = local::read(path, FILE_BYTES_MAX)?;
-    let module = Module::new(&bytes).map_err(|unfit| Failure::usage("program.module", format!("{}: {unfit}", path.display())))?;
+    let module = Module::new(&bytes).map_err(|unfit| {
+        Failure::usage("program.module", format!("{}: {unfit}", path.display()))
+    })?;
     Ok((bytes, module))
 }
 
@@ -157,10 +224,21 @@ fn try_out(out: &mut Output, args: TryArgs) -> Result<(), Failure> {
     let (_, module) = load(&args.module)?;
     let world = World {
         numbers: [
-            (Number::ListPrice, args.price), (Number::Stock, args.stock), (Number::Capacity, args.capacity), (Number::Weekday, args.weekday),
-            (Number::Hour, args.hour), (Number::Date, args.date), (Number::Bought, args.bought), (Number::EmptySlots, (args.stock == 0).into()),
-        ].into(),
-        texts: [(Text::Product, args.product), (Text::Currency, args.currency.to_uppercase())].into(),
+            (Number::ListPrice, args.price),
+            (Number::Stock, args.stock),
+            (Number::Capacity, args.capacity),
+            (Number::Weekday, args.weekday),
+            (Number::Hour, args.hour),
+            (Number::Date, args.date),
+            (Number::Bought, args.bought),
+            (Number::EmptySlots, (args.stock == 0).into()),
+        ]
+        .into(),
+        texts: [
+            (Text::Product, args.product),
+            (Text::Currency, args.currency.to_uppercase()),
+        ]
+        .into(),
         readings: args.reading.into_iter().collect(),
         memos: args.memo.into_iter().collect(),
     };
@@ -171,11 +249,23 @@ fn try_out(out: &mut Output, args: TryArgs) -> Result<(), Failure> {
             _ => module.run(entry, world.clone()),
         };
         match outcome {
-            Ok(it) => out.show(&json!({"entry": name, "answer": it.answer, "words": it.words, "memos": it.memos}), |_| {
-                let memos: String = it.memos.iter().map(|(name, value)| format!(" {name}={value}")).collect();
-                format!("{name}: {}{memos} {}", it.answer, it.words).trim_end().to_owned() + "\n"
+            Ok(it) => out.show(
+                &json!({"entry": name, "answer": it.answer, "words": it.words, "memos": it.memos}),
+                |_| {
+                    let memos: String = it
+                        .memos
+                        .iter()
+                        .map(|(name, value)| format!(" {name}={value}"))
+                        .collect();
+                    format!("{name}: {}{memos} {}", it.answer, it.words)
+                        .trim_end()
+                        .to_owned()
+                        + "\n"
+                },
+            )?,
+            Err(fault) => out.show(&json!({"entry": name, "fault": fault.to_string()}), |_| {
+                format!("{name} fails: {fault}\n")
             })?,
-            Err(fault) => out.show(&json!({"entry": name, "fault": fault.to_string()}), |_| format!("{name} fails: {fault}\n"))?,
         }
     }
     Ok(())
@@ -184,8 +274,20 @@ fn try_out(out: &mut Output, args: TryArgs) -> Result<(), Failure> {
 fn human(it: &Program) -> String {
     let versions = it.versions.iter().rev().map(|one| {
         let terms = program::terms(&one.terms.clone().unwrap_or_default());
-        format!("version {} {} by {}, {}: {terms}", one.number, text::short(&one.digest), one.proposed_by, text::time(one.time_ms))
+        format!(
+            "version {} {} by {}, {}: {terms}",
+            one.number,
+            text::short(&one.digest),
+            one.proposed_by,
+            text::time(one.time_ms)
+        )
     });
-    let lines = [program::trouble(it), program::memos(it)].into_iter().filter(|line| !line.is_empty()).chain(versions);
-    format!("{} {}: {}\n", it.site_id, it.id, program::state(it)) + &lines.map(|line| format!("  {}\n", printable(&line))).collect::<String>()
+    let lines = [program::trouble(it), program::memos(it)]
+        .into_iter()
+        .filter(|line| !line.is_empty())
+        .chain(versions);
+    format!("{} {}: {}\n", it.site_id, it.id, program::state(it))
+        + &lines
+            .map(|line| format!("  {}\n", printable(&line)))
+            .collect::<String>()
 }

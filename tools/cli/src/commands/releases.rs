@@ -4,13 +4,23 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use dctrl_look::program::progress;
-use dctrl_proto::v1::{Container, Manifest, MicroVm, Release, ReleaseName, ReleasePublish, ReleaseStage, ReleaseUndo, bus_body::Event, manifest::Cage};
+use dctrl_proto::v1::{
+    Container, Manifest, MicroVm, Release, ReleaseName, ReleasePublish, ReleaseStage, ReleaseUndo,
+    bus_body::Event, manifest::Cage,
+};
 use dctrl_settings::spelling;
 use serde::Deserialize;
 use serde_json::json;
 
 use super::{facts, files};
-use crate::{context::Context, failure::Failure, local::{self, harmless}, submit::{SubmitArgs, submit_and_show}, table::Table, text};
+use crate::{
+    context::Context,
+    failure::Failure,
+    local::{self, harmless},
+    submit::{SubmitArgs, submit_and_show},
+    table::Table,
+    text,
+};
 
 const LOG_BYTES_MAX: usize = 32 << 10;
 
@@ -106,12 +116,26 @@ pub async fn run(context: &mut Context, command: ReleasesCommand) -> Result<(), 
     match command {
         ReleasesCommand::List => {
             let events = facts::all(context, &["release"]).await?.into_iter();
-            let all: Vec<_> = events.filter_map(|event| if let Event::Release(it) = event { Some(it) } else { None }).collect();
+            let all: Vec<_> = events
+                .filter_map(|event| {
+                    if let Event::Release(it) = event {
+                        Some(it)
+                    } else {
+                        None
+                    }
+                })
+                .collect();
             context.out.show(&json!({"releases": all}), |_| human(&all))
         }
         ReleasesCommand::Publish(args) => {
             let seconds = |time: humantime::Duration| time.as_secs().try_into().unwrap_or(u32::MAX);
-            let stage = |sites: &String| ReleaseStage { site_ids: sites.split([',', ';', ' ']).filter(|id| !id.is_empty()).map(str::to_owned).collect() };
+            let stage = |sites: &String| ReleaseStage {
+                site_ids: sites
+                    .split([',', ';', ' '])
+                    .filter(|id| !id.is_empty())
+                    .map(str::to_owned)
+                    .collect(),
+            };
             let publish = ReleasePublish {
                 addon_id: args.addon,
                 version: args.version,
@@ -119,42 +143,117 @@ pub async fn run(context: &mut Context, command: ReleasesCommand) -> Result<(), 
                 stages: args.stage.iter().map(stage).collect(),
                 healthy_s: seconds(args.healthy),
                 patience_s: seconds(args.patience),
-                build_log: args.build_log.as_deref().map(build_log).transpose()?.unwrap_or_default(),
+                build_log: args
+                    .build_log
+                    .as_deref()
+                    .map(build_log)
+                    .transpose()?
+                    .unwrap_or_default(),
             };
             submit_and_show(context, &args.submit, &publish).await
         }
-        ReleasesCommand::Undo { addon, number, submit } => submit_and_show(context, &submit, &ReleaseUndo { addon_id: addon, number }).await,
-        ReleasesCommand::Log { publisher, addon, number } => {
-            let name = ReleaseName { publisher_id: publisher, addon_id: addon, number };
-            let log = local::any(context, async |mut node| node.get_build_log(name.clone()).await).await?;
+        ReleasesCommand::Undo {
+            addon,
+            number,
+            submit,
+        } => {
+            submit_and_show(
+                context,
+                &submit,
+                &ReleaseUndo {
+                    addon_id: addon,
+                    number,
+                },
+            )
+            .await
+        }
+        ReleasesCommand::Log {
+            publisher,
+            addon,
+            number,
+        } => {
+            let name = ReleaseName {
+                publisher_id: publisher,
+                addon_id: addon,
+                number,
+            };
+            let log = local::any(context, async |mut node| {
+                node.get_build_log(name.clone()).await
+            })
+            .await?;
             context.out.show(log.get_ref(), |it| harmless(&it.text))
         }
     }
 }
 
 async fn manifest(context: &Context, path: &Path) -> Result<Manifest, Failure> {
-    let wrong = |why: String| Failure::usage("release.manifest", format!("{}: {}", path.display(), why.trim_end()));
-    let text = spelling::text(&local::read(path, 1 << 20)?).map_err(|error| wrong(error.to_string()))?;
-    let Written { memory_mib, cpu_percent, container, micro_vm } = toml::from_str(&text).map_err(|error| wrong(error.to_string()))?;
+    let wrong = |why: String| {
+        Failure::usage(
+            "release.manifest",
+            format!("{}: {}", path.display(), why.trim_end()),
+        )
+    };
+    let text =
+        spelling::text(&local::read(path, 1 << 20)?).map_err(|error| wrong(error.to_string()))?;
+    let Written {
+        memory_mib,
+        cpu_percent,
+        container,
+        micro_vm,
+    } = toml::from_str(&text).map_err(|error| wrong(error.to_string()))?;
     let digest = async |file: &str| {
-        let (site, name) = file.split_once('/').ok_or_else(|| wrong("kernel and initrd are files of a site, as SITE/NAME".to_owned()))?;
+        let (site, name) = file.split_once('/').ok_or_else(|| {
+            wrong("kernel and initrd are files of a site, as SITE/NAME".to_owned())
+        })?;
         Ok::<_, Failure>(files::find(context, site, name).await?.digest)
     };
     let cage = match (container, micro_vm) {
-        (Some(WrittenContainer { image, command, environment, port, health_path, network }), None) => Cage::Container(Container { image, command, environment, port, health_path, network }),
-        (None, Some(it)) => Cage::MicroVm(MicroVm { kernel: digest(&it.kernel).await?, initrd: digest(&it.initrd).await?, arguments: it.arguments, life_s: it.life_s }),
+        (
+            Some(WrittenContainer {
+                image,
+                command,
+                environment,
+                port,
+                health_path,
+                network,
+            }),
+            None,
+        ) => Cage::Container(Container {
+            image,
+            command,
+            environment,
+            port,
+            health_path,
+            network,
+        }),
+        (None, Some(it)) => Cage::MicroVm(MicroVm {
+            kernel: digest(&it.kernel).await?,
+            initrd: digest(&it.initrd).await?,
+            arguments: it.arguments,
+            life_s: it.life_s,
+        }),
         _ => return Err(wrong("it has either [container] or [micro_vm]".to_owned())),
     };
-    Ok(Manifest { cage: Some(cage), memory_mib, cpu_percent })
+    Ok(Manifest {
+        cage: Some(cage),
+        memory_mib,
+        cpu_percent,
+    })
 }
 
 /// Its end, without colours.
 fn build_log(path: &Path) -> Result<String, Failure> {
     let bytes = local::read(path, 256 << 20)?;
-    let text = spelling::text(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
+    let text =
+        spelling::text(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
     let mut parts = text.split("\x1b[");
     let first = parts.next().into_iter();
-    let plain: String = first.chain(parts.map(|part| part.split_once(|sign: char| sign.is_ascii_alphabetic()).map_or("", |(_, rest)| rest))).collect();
+    let plain: String = first
+        .chain(parts.map(|part| {
+            part.split_once(|sign: char| sign.is_ascii_alphabetic())
+                .map_or("", |(_, rest)| rest)
+        }))
+        .collect();
     let plain = harmless(&plain).replace(['\u{202d}', '\u{202e}'], "");
     Ok(plain[plain.ceil_char_boundary(plain.len().saturating_sub(LOG_BYTES_MAX))..].to_owned())
 }
@@ -162,7 +261,18 @@ fn build_log(path: &Path) -> Result<String, Failure> {
 fn human(all: &[Release]) -> String {
     let mut table = Table::new(&["publisher", "add-on", "number", "version", "time", "state"]);
     for it in all {
-        table.row([it.publisher_id.clone(), it.addon_id.clone(), it.number.to_string(), it.version.clone(), text::time(it.time_ms), progress(it)]);
+        table.row([
+            it.publisher_id.clone(),
+            it.addon_id.clone(),
+            it.number.to_string(),
+            it.version.clone(),
+            text::time(it.time_ms),
+            progress(it),
+        ]);
     }
-    if all.is_empty() { "no releases\n".to_owned() } else { table.to_string() }
+    if all.is_empty() {
+        "no releases\n".to_owned()
+    } else {
+        table.to_string()
+    }
 }

@@ -26,13 +26,26 @@ impl Action for ReleasePublish {
         ids::name("version", &self.version)?;
         ids::prose("build_log", &self.build_log, LOG_BYTES_MAX)?;
         manifest::check(&self.manifest.clone().unwrap_or_default())?;
-        ensure(self.healthy_s < self.patience_s && self.patience_s <= PATIENCE_S_MAX, || {
-            invalid("release.patience", "patience_s", "A stage has more time than it must be healthy for, and a day at most.")
-        })?;
+        ensure(
+            self.healthy_s < self.patience_s && self.patience_s <= PATIENCE_S_MAX,
+            || {
+                invalid(
+                    "release.patience",
+                    "patience_s",
+                    "A stage has more time than it must be healthy for, and a day at most.",
+                )
+            },
+        )?;
         let mut seen = BTreeSet::new();
-        let are_good = self.stages.iter().all(|stage| !stage.site_ids.is_empty() && stage.site_ids.iter().all(|id| seen.insert(id)));
+        let are_good = self.stages.iter().all(|stage| {
+            !stage.site_ids.is_empty() && stage.site_ids.iter().all(|id| seen.insert(id))
+        });
         ensure(are_good && self.stages.len() <= STAGES_MAX, || {
-            invalid("release.stages", "stages", "There are ten stages at most. Each has a site, and no site is named twice.")
+            invalid(
+                "release.stages",
+                "stages",
+                "There are ten stages at most. Each has a site, and no site is named twice.",
+            )
         })?;
         seen.iter().try_for_each(|id| ids::id("stages", id))
     }
@@ -41,17 +54,43 @@ impl Action for ReleasePublish {
         let (state, id) = (view.state, &self.addon_id);
         caller.require_full()?;
         let publisher_id = caller.member_id()?;
-        let site_ids: Vec<String> = addons::following(state, publisher_id, id).into_iter().map(|one| one.site_id).collect();
-        ensure(!site_ids.is_empty(), || denied("release.publisher", format!("No site has named you the publisher of {id}.")))?;
-        if let Some(other) = self.stages.iter().flat_map(|stage| &stage.site_ids).find(|one| !site_ids.contains(one)) {
-            return Err(denied("release.target", format!("Site {other} has not named you the publisher of {id}.")));
+        let site_ids: Vec<String> = addons::following(state, publisher_id, id)
+            .into_iter()
+            .map(|one| one.site_id)
+            .collect();
+        ensure(!site_ids.is_empty(), || {
+            denied(
+                "release.publisher",
+                format!("No site has named you the publisher of {id}."),
+            )
+        })?;
+        if let Some(other) = self
+            .stages
+            .iter()
+            .flat_map(|stage| &stage.site_ids)
+            .find(|one| !site_ids.contains(one))
+        {
+            return Err(denied(
+                "release.target",
+                format!("Site {other} has not named you the publisher of {id}."),
+            ));
         }
-        ensure(rollout::rolling(state, publisher_id, id).is_none(), || precond("release.rolling", "Another release is on its way: wait for it, or undo it."))?;
-        if let Some(Cage::MicroVm(machine)) = self.manifest.as_ref().and_then(|it| it.cage.as_ref()) {
+        ensure(rollout::rolling(state, publisher_id, id).is_none(), || {
+            precond(
+                "release.rolling",
+                "Another release is on its way: wait for it, or undo it.",
+            )
+        })?;
+        if let Some(Cage::MicroVm(machine)) = self.manifest.as_ref().and_then(|it| it.cage.as_ref())
+        {
             require_file(state, caller, &machine.kernel)?;
             require_file(state, caller, &machine.initrd)?;
         }
-        Ok(if self.stages.is_empty() { vec![ReleaseStage { site_ids }] } else { self.stages.clone() })
+        Ok(if self.stages.is_empty() {
+            vec![ReleaseStage { site_ids }]
+        } else {
+            self.stages.clone()
+        })
     }
 
     fn execute(self, stages: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
@@ -82,7 +121,14 @@ impl Action for ReleasePublish {
 fn require_file(state: &dyn StateRead, caller: &Caller, digest: &[u8]) -> Result<(), Refusal> {
     let key = caller.member.as_ref().map(|member| member.key.as_slice());
     let reader = audience::reader(state, key.unwrap_or_default());
-    ensure(files(state).any(|one| one.digest == digest && opens(state, &reader, &one.site_id, one.shown_to())), || {
-        not_found("file", "Kernel and initrd must be files that you may open: `dctrl files put` brings them.")
-    })
+    ensure(
+        files(state)
+            .any(|one| one.digest == digest && opens(state, &reader, &one.site_id, one.shown_to())),
+        || {
+            not_found(
+                "file",
+                "Kernel and initrd must be files that you may open: `dctrl files put` brings them.",
+            )
+        },
+    )
 }

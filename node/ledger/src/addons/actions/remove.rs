@@ -23,7 +23,10 @@ impl Action for AddonRemove {
 
     fn execute(self, addon: Addon, scope: &mut Scope<'_>, _: &Caller) -> String {
         scope.delete(addons::key(&self.site_id, &self.id));
-        scope.tell(addons::fact(Addon { removed: true, ..addon.clone() }));
+        scope.tell(addons::fact(Addon {
+            removed: true,
+            ..addon.clone()
+        }));
         rollout::advance(scope, &addon.publisher_id, &self.id);
         releases::prune(scope, &addon.publisher_id, &self.id);
         self.id

@@ -31,17 +31,39 @@ impl Action for AddonSet {
         nodes::require_named(state, &self.node)?;
         members::require(state, &self.publisher_id)?;
         addons::find(state, &self.site_id, &self.id).or_else(|_| {
-            let has_room = addons::at(state, &self.site_id).len() < AT_A_SITE_MAX && tables::walk(state, addons::ADDONS).count() < ALL_MAX;
-            ensure(has_room, || exhausted("addon.count", format!("A site has {AT_A_SITE_MAX} add-ons at most, and a federation {ALL_MAX}.")))?;
+            let has_room = addons::at(state, &self.site_id).len() < AT_A_SITE_MAX
+                && tables::walk(state, addons::ADDONS).count() < ALL_MAX;
+            ensure(has_room, || {
+                exhausted(
+                    "addon.count",
+                    format!(
+                        "A site has {AT_A_SITE_MAX} add-ons at most, and a federation {ALL_MAX}."
+                    ),
+                )
+            })?;
             Ok(Addon::default())
         })
     }
 
     fn execute(self, before: Addon, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let Self { site_id, id, node, publisher_id, shown_to } = self;
-        let addon = Addon { site_id, id: id.clone(), node, publisher_id, shown_to, ..before.clone() };
+        let Self {
+            site_id,
+            id,
+            node,
+            publisher_id,
+            shown_to,
+        } = self;
+        let addon = Addon {
+            site_id,
+            id: id.clone(),
+            node,
+            publisher_id,
+            shown_to,
+            ..before.clone()
+        };
         if addon.publisher_id != before.publisher_id {
-            let done = |number_max| releases::last_done(scope, &addon.publisher_id, &id, number_max);
+            let done =
+                |number_max| releases::last_done(scope, &addon.publisher_id, &id, number_max);
             let release = done(u64::MAX);
             let earlier = done(release.saturating_sub(1));
             addons::assign(scope, addon, release, earlier);

@@ -19,13 +19,24 @@ impl Action for ReleaseUndo {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Release, Refusal> {
         caller.require_full()?;
         let release = releases::find(view.state, caller.member_id()?, &self.addon_id, self.number);
-        let release = release.ok_or_else(|| not_found("release", format!("You have no release {} of {}.", self.number, self.addon_id)))?;
-        ensure(release.state() != ReleaseState::RolledBack, || precond("release.state", "It is rolled back already."))?;
+        let release = release.ok_or_else(|| {
+            not_found(
+                "release",
+                format!("You have no release {} of {}.", self.number, self.addon_id),
+            )
+        })?;
+        ensure(release.state() != ReleaseState::RolledBack, || {
+            precond("release.state", "It is rolled back already.")
+        })?;
         Ok(release)
     }
 
     fn execute(self, release: Release, scope: &mut Scope<'_>, _: &Caller) -> String {
-        rollout::roll_back(scope, release, "Its publisher has taken it back.".to_owned());
+        rollout::roll_back(
+            scope,
+            release,
+            "Its publisher has taken it back.".to_owned(),
+        );
         self.number.to_string()
     }
 }

@@ -19,7 +19,9 @@ impl Action for FilePut {
         files::check_shown(self.shown_to)?;
         ids::bytes32("digest", &self.digest)?;
         ids::text("media_type", &self.media_type)?;
-        ensure((1..=files::FILE_BYTES_MAX).contains(&self.bytes), || invalid("file.bytes", "bytes", "A file has 1 byte to 64 MiB."))
+        ensure((1..=files::FILE_BYTES_MAX).contains(&self.bytes), || {
+            invalid("file.bytes", "bytes", "A file has 1 byte to 64 MiB.")
+        })
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
@@ -35,9 +37,28 @@ impl Action for FilePut {
         {
             files::tell_gone(scope, before);
         }
-        let Self { site_id, name, digest, bytes, media_type, node, shown_to } = self;
+        let Self {
+            site_id,
+            name,
+            digest,
+            bytes,
+            media_type,
+            node,
+            shown_to,
+        } = self;
         let put_by = caller.member_id().unwrap_or_default().to_owned();
-        let file = SiteFile { site_id, name: name.clone(), digest, bytes, media_type, node, shown_to, put_by, time_ms: scope.time_ms(), removed: false };
+        let file = SiteFile {
+            site_id,
+            name: name.clone(),
+            digest,
+            bytes,
+            media_type,
+            node,
+            shown_to,
+            put_by,
+            time_ms: scope.time_ms(),
+            removed: false,
+        };
         scope.put(files::key(&file.site_id, &name), &file);
         scope.tell(files::fact(file));
         name

@@ -20,7 +20,10 @@ impl Action for FileRemove {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SiteFile, Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
         let file = files::find(view.state, &self.site_id, &self.name)?;
-        ensure(!addons::boots_from(view.state, &self.site_id, &file.digest), || precond("file.used", "An add-on of this site boots from it."))?;
+        ensure(
+            !addons::boots_from(view.state, &self.site_id, &file.digest),
+            || precond("file.used", "An add-on of this site boots from it."),
+        )?;
         Ok(file)
     }
 

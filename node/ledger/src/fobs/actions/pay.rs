@@ -82,7 +82,8 @@ impl Action for FobPay {
         let fob = fobs::find(state, &self.fob_id)?;
         fobs::require_valid(&fob)?;
         let theirs = price_lists::member::Own::new(view, &machine.site, &fob.member_id);
-        let own = catalogue::offered(state, &vend).map(|it| theirs.price(view, &it, vend.price_sats));
+        let own =
+            catalogue::offered(state, &vend).map(|it| theirs.price(view, &it, vend.price_sats));
         let (own, promoted) = own.unwrap_or_default();
         vend.price_sats = own.map_or(vend.price_sats, |(_, sats)| sats);
         // A machine learns neither whose it is nor what is the matter with them.
@@ -96,7 +97,12 @@ impl Action for FobPay {
         Ok((fob, vend, promoted))
     }
 
-    fn execute(self, (mut fob, mut vend, promoted): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(
+        self,
+        (mut fob, mut vend, promoted): Self::Plan,
+        scope: &mut Scope<'_>,
+        _: &Caller,
+    ) -> String {
         if !self.pin_key.is_empty() {
             if !fob.has_pin {
                 (fob.has_pin, fob.new_pin_until_ms) = (true, 0);

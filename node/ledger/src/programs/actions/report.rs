@@ -19,19 +19,41 @@ impl Action for ProgramReport {
         programs::check_ids(&self.site_id, &self.id)?;
         ids::text("words", &self.words)?;
         ids::text("trouble", &self.trouble)?;
-        self.memos.iter().try_for_each(|one| ids::text("memos.name", &one.name))?;
-        let fits = self.memos.len() <= MEMOS_MAX && self.memos.iter().all(|one| one.name.len() <= NAME_BYTES_MAX);
-        ensure(fits, || invalid("program.memos", "memos", format!("There are {MEMOS_MAX} memos at most, with names of {NAME_BYTES_MAX} bytes.")))
+        self.memos
+            .iter()
+            .try_for_each(|one| ids::text("memos.name", &one.name))?;
+        let fits = self.memos.len() <= MEMOS_MAX
+            && self
+                .memos
+                .iter()
+                .all(|one| one.name.len() <= NAME_BYTES_MAX);
+        ensure(fits, || {
+            invalid(
+                "program.memos",
+                "memos",
+                format!(
+                    "There are {MEMOS_MAX} memos at most, with names of {NAME_BYTES_MAX} bytes."
+                ),
+            )
+        })
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let program = programs::find(view.state, &self.site_id, &self.id)?;
         let turn_ms = query::turn_ms(view.state, &program, &nodes::name(view.state, caller));
         let turn_ms = turn_ms.filter(|_| program.turn == self.turn);
-        Ok((program, turn_ms.ok_or_else(|| aborted("program.turn", "This turn is over."))?))
+        Ok((
+            program,
+            turn_ms.ok_or_else(|| aborted("program.turn", "This turn is over."))?,
+        ))
     }
 
-    fn execute(self, (mut program, turn_ms): Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(
+        self,
+        (mut program, turn_ms): Self::Plan,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
         let now_ms = scope.time_ms();
         if now_ms < turn_ms {
             return String::new();

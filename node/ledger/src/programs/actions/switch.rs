@@ -20,8 +20,16 @@ impl Action for ProgramSwitch {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Program, Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
         let program = programs::find(view.state, &self.site_id, &self.id)?;
-        let is_kept = program.versions.iter().any(|one| one.number == self.version);
-        ensure(is_kept || self.version == 0, || not_found("program.version", format!("Version {} is none of those that are kept.", self.version)))?;
+        let is_kept = program
+            .versions
+            .iter()
+            .any(|one| one.number == self.version);
+        ensure(is_kept || self.version == 0, || {
+            not_found(
+                "program.version",
+                format!("Version {} is none of those that are kept.", self.version),
+            )
+        })?;
         Ok(program)
     }
 
@@ -34,7 +42,10 @@ impl Action for ProgramSwitch {
             scope.delete(programs::module_key(&program, version.number));
         }
         scope.delete(programs::key(&self.site_id, &self.id));
-        scope.tell(programs::fact(Program { removed: true, ..program }));
+        scope.tell(programs::fact(Program {
+            removed: true,
+            ..program
+        }));
         if programs::at(scope, &self.site_id).is_empty() {
             promotion::forget(scope, &self.site_id);
         }

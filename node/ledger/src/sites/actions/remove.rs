@@ -11,8 +11,9 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::restocking::shipments;
 use crate::sites::{self, facts, keys, people, rights};
-use crate::{addons, files, programs, 
-    StateRead, assets, books, clubs, contracts, messages, price_lists, promises, webhooks,
+use crate::{
+    StateRead, addons, assets, books, clubs, contracts, files, messages, price_lists, programs,
+    promises, webhooks,
 };
 
 /// Things that a refusal names.

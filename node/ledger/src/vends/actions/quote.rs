@@ -199,11 +199,16 @@ fn priced(
     let mut price_sats = costs::in_sats(view, price)?;
     let mut promoted = Promoted::No;
     if caller.member_id().is_ok_and(|own| own == member_id) {
-        let own = price_lists::member::Own::new(view, site_id, member_id).price(view, &product, price_sats);
+        let own = price_lists::member::Own::new(view, site_id, member_id)
+            .price(view, &product, price_sats);
         promoted = own.1;
         if let Some((price, sats)) = own.0 {
             (product.price, price_sats) = (Some(price), sats);
         }
     }
-    Ok(Plan { product, price_sats, promoted })
+    Ok(Plan {
+        product,
+        price_sats,
+        promoted,
+    })
 }
