@@ -150,7 +150,7 @@ fn the_fuel_reaches_for_exactly_so_many_rounds() {
         ))
     };
     let all: Vec<u32> = (0..50_000).collect();
-    assert_eq!(all.partition_point(|count| rounds(*count).is_ok()), 0);
+    assert_eq!(all.partition_point(|count| rounds(*count).is_ok()), 6_250);
 }
 
 #[test]
