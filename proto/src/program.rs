@@ -1,6 +1,6 @@
 //! What ledger, nodes and people compute alike of a program.
 
-use crate::v1::{Memo, Program, ProgramTerms, ProgramVersion};
+use crate::v1::{AddonName, Memo, Program, ProgramTerms, ProgramVersion};
 
 /// How much later than the one before it a successor runs a program beside the chain.
 pub const TURN_MS: u64 = 10_000;
@@ -60,6 +60,16 @@ impl ProgramTerms {
                 let is_folder = one.ends_with('/') && one.matches('/').count() > 2;
                 one == url || (is_folder && url.strip_prefix(one.as_str()).is_some_and(stays))
             })
+    }
+}
+
+impl AddonName {
+    /// Of a token that does this and nothing else at the node, whoever gets hold of it.
+    #[must_use]
+    pub fn audience(&self, node: &str, words: &[String]) -> String {
+        let all = [&self.site_id, &self.id].into_iter().chain(words);
+        let bytes: Vec<u8> = all.flat_map(|word| word.bytes().chain([0])).collect();
+        format!("{node}/{}", hex::encode(digest(&bytes)))
     }
 }
 

@@ -92,7 +92,7 @@ impl Counter {
             .and_then(|slot| slot.price.as_ref());
         self.products
             .get(&vend.product_id)
-            .map(|product| product.at(posted))
+            .map(|product| product.at(vend.posted.as_ref().or(posted)))
             .unwrap_or_default()
     }
 }

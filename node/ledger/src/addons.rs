@@ -27,7 +27,7 @@ use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
-use crate::{StateRead, files};
+use crate::{StateRead, files, nodes};
 
 const ADDONS: &[u8] = b"addon/";
 
@@ -54,6 +54,7 @@ pub(crate) static FEATURE: Feature = Feature {
         releases::SOURCE,
     ],
     deadlines: &[&rollout::PATIENCE],
+    realign: lose_nodes,
     ..Feature::NONE
 };
 
@@ -130,4 +131,49 @@ fn cage(state: &dyn StateRead, addon: &Addon) -> Option<Cage> {
 /// Whether a micro-VM of the site needs these bytes.
 pub(crate) fn boots_from(state: &dyn StateRead, site_id: &str, digest: &[u8]) -> bool {
     at(state, site_id).iter().any(|one| matches!(cage(state, one), Some(Cage::MicroVm(it)) if it.kernel == digest || it.initrd == digest))
+}
+
+fn remove(scope: &mut Scope<'_>, addon: &Addon) {
+    scope.delete(key(&addon.site_id, &addon.id));
+    scope.tell(fact(Addon {
+        removed: true,
+        ..addon.clone()
+    }));
+    rollout::advance(scope, &addon.publisher_id, &addon.id);
+    releases::prune(scope, &addon.publisher_id, &addon.id);
+}
+
+/// A member has lost an office at a site by a decision, and runs nothing there any more.
+pub(crate) fn oust(scope: &mut Scope<'_>, site_id: &str, member_id: &str) {
+    let is_theirs = |one: &Addon| {
+        one.publisher_id == member_id
+            && crate::sites::lineage(scope, &one.site_id).any(|site| site.id == site_id)
+    };
+    for addon in tables::rows(scope, ADDONS)
+        .filter(is_theirs)
+        .collect::<Vec<_>>()
+    {
+        remove(scope, &addon);
+    }
+}
+
+/// A node that is gone reports nothing.
+fn lose_nodes(scope: &mut Scope<'_>) {
+    let is_lost = |one: &Addon| {
+        one.health() != AddonHealth::Unavailable && nodes::require_named(scope, &one.node).is_err()
+    };
+    for addon in tables::rows(scope, ADDONS)
+        .filter(is_lost)
+        .collect::<Vec<_>>()
+    {
+        let words = "That node has left the federation: name another one.".to_owned();
+        save(
+            scope,
+            &Addon {
+                health: AddonHealth::Unavailable.into(),
+                words,
+                ..addon
+            },
+        );
+    }
 }

@@ -46,10 +46,11 @@ pub(crate) fn product(state: &dyn StateRead, id: &str) -> Option<Product> {
     tables::read(state, &keys::product(id))
 }
 
-/// What a vend is for, at the price that everybody pays from its slot now.
+/// What a vend is for, at the price that everybody pays from its slot now; or that a program
+/// had posted when it was quoted.
 pub(crate) fn offered(state: &dyn StateRead, vend: &Vend) -> Option<Product> {
     let slot = slot(state, &vend.machine_id, &vend.slot).ok()?;
-    Some(slot.offers(&product(state, &vend.product_id)?))
+    Some(product(state, &vend.product_id)?.at(vend.posted.as_ref().or(slot.price.as_ref())))
 }
 
 /// The slot of a machine.

@@ -19,7 +19,10 @@ use crate::core::keys::text;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::programs::rule::Rule;
+use crate::programs::{
+    due,
+    rule::{self, Rule},
+};
 use crate::{StateRead, catalogue, clubs, machines, sites};
 
 const LISTS: &[u8] = b"price-list/";
@@ -113,16 +116,25 @@ pub(crate) fn posted(
     for_everybody(&holding(state, site_id, time_ms), product_id)
 }
 
-/// Posts in the slots that are meant what the lists say, or a program makes of that.
-pub(crate) fn post_at(scope: &mut Scope<'_>, machine: &Machine, is_meant: impl Fn(&str) -> bool) {
-    let lists = holding(scope, &machine.site, scope.time_ms());
-    let rule = Rule::for_prices(scope, machine, scope.time_ms());
-    for mut slot in catalogue::query::slots(scope, &machine.id)
-        .into_iter()
-        .filter(|one| is_meant(&one.slot))
-    {
+/// Where a program has a say, that waits for the end of the block.
+fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
+    if rule::sets_prices(scope, machine) {
+        due::mark(scope, &machine.id);
+    } else {
+        post_by(scope, machine, None);
+    }
+}
+
+/// Posts what the lists say, or a rule makes of that; in how many slots.
+pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Rule>) -> usize {
+    let (lists, slots) = (
+        holding(scope, &machine.site, scope.time_ms()),
+        catalogue::query::slots(scope, &machine.id),
+    );
+    let count = slots.len();
+    for mut slot in slots {
         let mut price = for_everybody(&lists, &slot.product_id);
-        if let Some(rule) = &rule {
+        if let Some(rule) = rule {
             price = rule.post(scope, &slot, price);
         }
         if slot.price != price {
@@ -130,12 +142,13 @@ pub(crate) fn post_at(scope: &mut Scope<'_>, machine: &Machine, is_meant: impl F
             catalogue::stock::save(scope, slot);
         }
     }
+    count
 }
 
 /// Posts today's prices at a site and below it, and looks again when they turn.
 pub(crate) fn post(scope: &mut Scope<'_>, site_id: &str) {
     for machine in sites::machines_below(scope, site_id) {
-        post_at(scope, &machine, |_| true);
+        post_at(scope, &machine);
     }
     let (zone, lists) = (clubs::zone(scope, site_id), of(scope, site_id));
     let turns = lists.iter().flat_map(|one| {
@@ -173,7 +186,7 @@ fn follow_machines(scope: &mut Scope<'_>) {
         if let Some(now) =
             tables::read(scope, &key).filter(|now: &Machine| before.as_ref() != Some(&now.site))
         {
-            post_at(scope, &now, |_| true);
+            post_at(scope, &now);
         }
     }
 }

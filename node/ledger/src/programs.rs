@@ -8,6 +8,7 @@ mod actions {
 }
 mod alerts;
 pub(crate) mod deploy;
+pub(crate) mod due;
 pub(crate) mod promotion;
 pub(crate) mod query;
 pub(crate) mod rule;
@@ -27,7 +28,7 @@ use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
-use crate::{StateRead, catalogue, clubs, conditions, machines, price_lists, sites};
+use crate::{StateRead, clubs, sites};
 
 const PROGRAMS: &[u8] = b"program/";
 const MODULES: &[u8] = b"program-module/";
@@ -36,7 +37,10 @@ const TURNS: &[u8] = b"program-turn/";
 const TURN_TIMES: &[u8] = b"program-turn-at/";
 
 pub(crate) static FEATURE: Feature = Feature {
-    tables: &[&[PROGRAMS, MODULES, REGULARS, TURNS, TURN_TIMES]],
+    tables: &[
+        &[PROGRAMS, MODULES, REGULARS, TURNS, TURN_TIMES],
+        due::TABLES,
+    ],
     actions: &[action::<ProgramReport>(), action::<ProgramSwitch>()],
     facts: &[Source {
         number: 32,
@@ -48,8 +52,8 @@ pub(crate) static FEATURE: Feature = Feature {
         table: PROGRAMS,
         fact: |_, key, value| Some(fact(tables::decode(key, value))),
     }],
-    deadlines: &[&HOURS],
-    conclude: follow_changes,
+    deadlines: &[&HOURS, &due::NEXT_BLOCK],
+    conclude: due::work,
     ..Feature::NONE
 };
 
@@ -89,7 +93,7 @@ pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Program> {
     tables::rows(state, &key(site_id, "")).collect()
 }
 
-fn exist(state: &dyn StateRead) -> bool {
+pub(crate) fn exist(state: &dyn StateRead) -> bool {
     !state.scan(PROGRAMS, None, 1).is_empty()
 }
 
@@ -122,12 +126,9 @@ fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
     run_site(scope, &program.site_id);
 }
 
-/// Runs all rules for the machines at a site and below it.
+/// All rules are to run for the machines at a site and below it.
 fn run_site(scope: &mut Scope<'_>, site_id: &str) {
-    price_lists::post(scope, site_id);
-    for machine in sites::machines_below(scope, site_id) {
-        alerts::run(scope, &machine);
-    }
+    due::mark_below(scope, site_id);
     plan(scope, site_id);
 }
 
@@ -147,47 +148,11 @@ fn plan(scope: &mut Scope<'_>, site_id: &str) {
     HOURS.set(scope, site_id, ends.min());
 }
 
-/// Runs the rules for which this block has changed what they are told.
-fn follow_changes(scope: &mut Scope<'_>) {
-    if scope.rules() == 0 {
-        return;
-    }
-    let changed = |table: &'static [u8]| {
-        let keys = scope.changed(table).into_iter();
-        keys.map(|key| String::from_utf8_lossy(&key[table.len()..]).into_owned())
-    };
-    let slots: BTreeSet<String> = changed(catalogue::keys::SLOTS).collect();
-    let mut whole: BTreeSet<String> = changed(conditions::CONDITIONS).collect();
-    let has_moved = |id: &String| {
-        let site = |state| machines::find(state, id).map(|one| one.site);
-        site(scope) != site(scope.overlay().base())
-    };
-    let moved: Vec<String> = changed(machines::keys::MACHINES)
-        .filter(has_moved)
-        .collect();
-    let is_all = changed(catalogue::keys::PRODUCTS)
-        .chain(changed(sites::keys::SITES))
-        .next()
-        .is_some();
-    if (slots.is_empty() && whole.is_empty() && moved.is_empty() && !is_all) || !exist(scope) {
-        return;
-    }
-    whole.extend(moved);
-    if is_all {
-        whole.extend(
-            tables::rows(scope, machines::keys::MACHINES)
-                .map(|one: dctrl_proto::v1::Machine| one.id),
-        );
-    }
-    let of_slots = slots
-        .iter()
-        .filter_map(|name| Some(name.split_once('/')?.0.to_owned()));
-    for id in of_slots.chain(whole.clone()).collect::<BTreeSet<_>>() {
-        if let Ok(machine) = machines::find(scope, &id) {
-            price_lists::post_at(scope, &machine, |slot| {
-                whole.contains(&id) || slots.contains(&format!("{id}/{slot}"))
-            });
-            alerts::run(scope, &machine);
-        }
+/// The hours of a club's site, and of those below, are others now.
+pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &str) {
+    let all = tables::rows(scope, PROGRAMS).map(|one: Program| one.site_id);
+    let below = all.filter(|id| sites::lineage(scope, id).any(|site| site.id == site_id));
+    for id in below.collect::<BTreeSet<_>>() {
+        run_site(scope, &id);
     }
 }

@@ -17,7 +17,7 @@ use dctrl_runtimes::{Console, RuntimeError};
 use tokio::sync::mpsc;
 use tonic::{Status, Streaming, metadata::MetadataMap};
 
-use crate::{Premises, now_ms, refused};
+use crate::{Premises, Shown, now_ms, refused, ticket};
 
 /// In the place of a ticket, where everybody may.
 const PUBLIC: &str = "public";
@@ -75,16 +75,40 @@ impl Premises {
         Ok(format!("{}/{}", addon.site_id, addon.id))
     }
 
-    /// A token that reads changes nothing, so a shell takes one that was made for it.
-    pub(crate) async fn at_shell(&self, shown: &MetadataMap) -> Result<Who, Refusal> {
+    /// A token that reads changes nothing, so this takes one that was made for these very words.
+    pub(crate) async fn vouching(
+        &self,
+        shown: &MetadataMap,
+        addon: &AddonName,
+        words: &[String],
+    ) -> Result<Who, Refusal> {
         self.parts
             .service
-            .who(shown, &format!("shell/{}", self.name().await?), "")
+            .who(shown, &addon.audience(&self.name().await?, words), "")
             .await
     }
 
+    /// Who may have its shell, and its name among the runtimes.
+    pub(crate) async fn at_shell(
+        &self,
+        shown: &MetadataMap,
+        addon: AddonName,
+        words: &[String],
+    ) -> Result<(Who, String), Refusal> {
+        let who = self.vouching(shown, &addon, words).await?;
+        if who.is_limited() {
+            return Err(refused(
+                RefusalCode::Denied,
+                "key.limits",
+                "This takes a key without limits.",
+            ));
+        }
+        let name = self.managed(&who, addon).await?;
+        Ok((who, name))
+    }
+
     /// The link to an add-on's pages for the holder of a key, if it has some at this node.
-    pub async fn addon_link(&self, key: &[u8; 32], addon: &Addon) -> Option<String> {
+    pub async fn addon_link(&self, key: &Shown, addon: &Addon) -> Option<String> {
         let folder = folder(&addon.site_id, &addon.id);
         let ticket = match addon.shown_to() {
             ShownTo::Everybody => PUBLIC.to_owned(),
@@ -123,7 +147,7 @@ impl Premises {
         let who = self
             .parts
             .service
-            .look(move |state| Ok(Who::of(state, key)))
+            .look(move |state| Ok(ticket::who(state, key)))
             .await?;
         self.addon(
             who.reader,
@@ -145,10 +169,9 @@ impl Premises {
     /// What a micro-VM writes, for as long as they manage its site.
     pub(crate) async fn attach(
         &self,
-        who: Who,
+        shown: &MetadataMap,
         mut typed: Streaming<ConsoleInput>,
     ) -> Result<mpsc::Receiver<Result<Piece, Status>>, Refusal> {
-        audience::require_known(&who.reader)?;
         let first = tokio::time::timeout(LOOK_AGAIN, typed.message()).await;
         let first = first
             .ok()
@@ -156,7 +179,7 @@ impl Premises {
             .flatten()
             .unwrap_or_default();
         let addon = first.addon.unwrap_or_default();
-        let name = self.managed(&who, addon.clone()).await?;
+        let (who, name) = self.at_shell(shown, addon.clone(), &[]).await?;
         let Console { mut output, input } =
             self.parts.runtimes.console(&name).map_err(of_runtime)?;
         tracing::info!(

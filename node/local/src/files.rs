@@ -1,6 +1,6 @@
 //! The bytes of files: taken, fetched and served.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{collections::BTreeSet, sync::PoisonError, time::Duration};
 
 use axum::{
     http::{HeaderMap, Method},
@@ -21,7 +21,7 @@ use dctrl_proto::{
 use tokio::time::timeout;
 use tonic::Streaming;
 
-use crate::{Premises, blocking, disk, now_ms, refused};
+use crate::{Premises, Shown, blocking, disk, now_ms, refused, ticket};
 
 /// Of one message, to clients and to other nodes.
 pub const PIECE_BYTES: usize = 512 << 10;
@@ -79,7 +79,17 @@ impl Premises {
             ));
         }
         let whole = async {
-            let place = self.uploads.acquire().await;
+            let site = self
+                .uploading
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .entry(site_id.clone())
+                .or_default()
+                .clone();
+            let place = (
+                site.lock_owned().await,
+                self.uploads.clone().acquire_owned().await,
+            );
             while let Some(piece) = next(&mut pieces).await? {
                 bytes.extend(piece.bytes);
                 if bytes.len() > BYTES_MAX {
@@ -88,15 +98,19 @@ impl Premises {
             }
             Ok(place)
         };
-        let _place = timeout(UPLOAD_PATIENCE, whole)
+        let place = timeout(UPLOAD_PATIENCE, whole)
             .await
             .map_err(|_| too_slow())??;
         let (node, shelf, shown) = (self.name().await?, self.parts.shelf.clone(), name.clone());
-        let it = blocking(move || {
-            dctrl_blobs::examine(&shown, bytes)
-                .map_err(|unfit| refused(Invalid, unfit.rule(), unfit))
-        })
-        .await?;
+        // The place goes with the work, which goes on if the client hangs up.
+        let examined = move || {
+            Ok((
+                dctrl_blobs::examine(&shown, bytes)
+                    .map_err(|unfit| refused(Invalid, unfit.rule(), unfit))?,
+                place,
+            ))
+        };
+        let (it, place) = blocking(examined).await?;
         let put = FilePut {
             site_id,
             name,
@@ -113,12 +127,13 @@ impl Premises {
                 query::file_fits(state, &put.site_id, &put.name, put.bytes)?;
                 require_few_unnamed(&shelf, &query::files(state).map(|one| one.digest).collect())?;
                 shelf.put(&it.digest, &it.bytes).map_err(disk)?;
+                drop(place);
                 Ok(put)
             })
             .await
     }
 
-    async fn require_room(&self, bytes: u64) -> Result<(), Refusal> {
+    pub(crate) async fn require_room(&self, bytes: u64) -> Result<(), Refusal> {
         if self.shelf_bytes().await? + bytes > self.parts.shelf_bytes_max || (self.parts.is_full)()
         {
             return Err(refused(
@@ -147,41 +162,6 @@ impl Premises {
         .await
     }
 
-    /// Makes sure that the bytes are here.
-    ///
-    /// # Errors
-    /// UNAVAILABLE where no node gives them, or there is no room.
-    pub async fn have(&self, file: &SiteFile) -> Result<Digest, Refusal> {
-        let digest: Digest = file.digest.as_slice().try_into().map_err(disk)?;
-        // A record that lies about the size would get round the quota.
-        let is_here = || self.parts.shelf.size(&digest) == Some(file.bytes);
-        if is_here() {
-            return Ok(digest);
-        }
-        let _alone = self.fetching.lock().await;
-        if !is_here() {
-            self.require_room(file.bytes).await?;
-            let (fetch, shelf, file) = (
-                self.parts.fetch.clone(),
-                self.parts.shelf.clone(),
-                file.clone(),
-            );
-            blocking(move || {
-                let bytes = fetch(&digest, file.bytes, &file.node);
-                let bytes = bytes.ok_or_else(|| {
-                    refused(
-                        Unavailable,
-                        "file.away",
-                        format!("No node that answers has the bytes of {}.", file.name),
-                    )
-                })?;
-                shelf.put(&digest, &bytes).map_err(disk)
-            })
-            .await?;
-        }
-        Ok(digest)
-    }
-
     pub(crate) async fn open_file(
         &self,
         who: Who,
@@ -198,7 +178,7 @@ impl Premises {
 
     /// The link to a file for the holder of a key; it ends with a query.
     #[must_use]
-    pub fn file_link(&self, key: &[u8; 32], file: &SiteFile) -> String {
+    pub fn file_link(&self, key: &Shown, file: &SiteFile) -> String {
         let path = file_path(&file.site_id, &file.name);
         match file.shown_to() {
             ShownTo::Everybody => format!("{path}?v={}", hex::encode(&file.digest[..4])),
@@ -216,7 +196,7 @@ impl Premises {
             .holder(ticket, &file_path(&file.site_id, &file.name), now_ms());
         self.parts
             .service
-            .look(move |state| Ok(Who::of(state, key)))
+            .look(move |state| Ok(ticket::who(state, key)))
             .await
     }
 

@@ -92,8 +92,9 @@ impl Local for Premises {
     async fn exec(&self, request: Request<ExecRequest>) -> Answer<ExecReply> {
         let (shown, _, ExecRequest { addon, command }) = request.into_parts();
         let executed = async {
-            let who = self.at_shell(&shown).await?;
-            let name = self.managed(&who, addon.unwrap_or_default()).await?;
+            let (who, name) = self
+                .at_shell(&shown, addon.unwrap_or_default(), &command)
+                .await?;
             tracing::info!(
                 addon = name,
                 by = who.caller.principal,
@@ -115,14 +116,16 @@ impl Local for Premises {
 
     async fn console(&self, request: Request<Streaming<ConsoleInput>>) -> Answer<Pieces> {
         let (shown, _, typed) = request.into_parts();
-        let who = answer(self.at_shell(&shown).await)?.into_inner();
-        answer(self.attach(who, typed).await.map(ReceiverStream::new))
+        answer(self.attach(&shown, typed).await.map(ReceiverStream::new))
     }
 
     async fn open_addon(&self, request: Request<AddonName>) -> Answer<Text> {
-        let (who, name) = self.asked("addon", request).await?;
+        let (shown, _, name) = request.into_parts();
+        let who = answer(self.vouching(&shown, &name, &["/".to_owned()]).await)?.into_inner();
         let addon = answer(self.addon(who.reader, name).await)?.into_inner();
-        let link = self.addon_link(&who.key.unwrap_or_default(), &addon).await;
+        let link = self
+            .addon_link(&(who.key.unwrap_or_default(), who.session), &addon)
+            .await;
         text(link.ok_or_else(|| {
             refused(
                 RefusalCode::Precond,
@@ -149,6 +152,7 @@ impl Local for Premises {
 
     async fn add_log(&self, request: Request<LogPage>) -> Answer<Text> {
         let (who, page) = self.asked(EVERYTHING, request).await?;
+        answer(self.handed_in.take(&who, &page))?;
         text(blocking(move || log::add(&who, page.lines).map(|()| who.caller.principal)).await)
     }
 }

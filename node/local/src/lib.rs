@@ -5,12 +5,14 @@
 //! Deliberately absent: any change of the ledger, and keeping things going, which the node does.
 
 mod addons;
+mod fetch;
 mod files;
 mod grpc;
 mod log;
 mod ticket;
 
 use std::{
+    collections::BTreeMap,
     sync::Arc,
     time::{SystemTime, UNIX_EPOCH},
 };
@@ -23,10 +25,11 @@ use dctrl_runtimes::Runtimes;
 use tokio::sync::{Mutex, Semaphore};
 
 pub use files::{PIECE_BYTES, file_path};
+pub use ticket::Shown;
 use ticket::Tickets;
 
-/// Gets so many bytes with this digest from other nodes, the named one first. Called on a blocking
-/// thread.
+/// Gets so many bytes with this digest from other nodes, the named one first. Called on a thread of
+/// its own.
 pub type Fetch = Arc<dyn Fn(&Digest, u64, &str) -> Option<Vec<u8>> + Send + Sync>;
 
 /// What the node lends.
@@ -52,9 +55,12 @@ pub struct Premises {
     /// What they are made of.
     pub parts: Parts,
     tickets: Tickets,
-    /// An upload or a fetch holds a whole file in memory.
-    uploads: Semaphore,
-    fetching: Mutex<()>,
+    /// An upload holds a whole file in memory.
+    uploads: Arc<Semaphore>,
+    /// By site, so that one cannot take all places.
+    uploading: std::sync::Mutex<BTreeMap<String, Arc<Mutex<()>>>>,
+    fetching: Arc<Mutex<fetch::Failures>>,
+    handed_in: log::Allowances,
     searches: Semaphore,
 }
 
@@ -65,8 +71,10 @@ impl Premises {
         Arc::new(Self {
             parts,
             tickets: Tickets::new(),
-            uploads: Semaphore::new(2),
-            fetching: Mutex::new(()),
+            uploads: Arc::new(Semaphore::new(4)),
+            uploading: std::sync::Mutex::default(),
+            fetching: Arc::default(),
+            handed_in: log::Allowances::default(),
             searches: Semaphore::new(2),
         })
     }

@@ -1,20 +1,58 @@
 //! The node's log, for the operators of the federation.
 
+use std::{
+    collections::BTreeMap,
+    sync::{Mutex, PoisonError},
+};
+
 use dctrl_api::Who;
 use dctrl_ledger::audience::{self, Reader};
 use dctrl_proto::v1::{LogField, LogLine, LogPage, LogRequest, Refusal, RefusalCode};
 use dctrl_telemetry::{Filter, Journal, Level, Line};
+use prost::Message;
 
 use crate::{Premises, blocking, disk, now_ms, refused};
 
 const LINES_USUAL: usize = 100;
 const LINES_MAX: usize = 1_000;
 
+/// Of one machine or operator, so that nobody pushes the node's own lines out.
+const DAY_BYTES_MAX: usize = 2 << 20;
+/// What a line costs beside its words.
+const LINE_BYTES: usize = 100;
+
+/// By who hands lines in: the day, and its bytes.
+#[derive(Default)]
+pub(crate) struct Allowances(Mutex<BTreeMap<String, (u64, usize)>>);
+
+impl Allowances {
+    pub(crate) fn take(&self, who: &Who, page: &LogPage) -> Result<(), Refusal> {
+        if !matches!(who.reader, Reader::Machine(_)) {
+            require_operator(who)?;
+        }
+        let (mut all, today) = (
+            self.0.lock().unwrap_or_else(PoisonError::into_inner),
+            now_ms() / 86_400_000,
+        );
+        all.retain(|_, (day, _)| *day == today);
+        let (_, bytes) = all
+            .entry(who.caller.principal.clone())
+            .or_insert((today, 0));
+        *bytes += page.encoded_len() + LINE_BYTES * page.lines.len();
+        if *bytes > DAY_BYTES_MAX {
+            return Err(refused(
+                RefusalCode::Exhausted,
+                "log.bytes",
+                "Each may hand in 2 MiB of lines a day.",
+            ));
+        }
+        Ok(())
+    }
+}
+
 fn require_operator(who: &Who) -> Result<(), Refusal> {
     audience::require_known(&who.reader)?;
-    if who.caller.roles.iter().any(|role| role == "operator")
-        || who.caller.principal.starts_with("node/")
-    {
+    if who.caller.roles.iter().any(|role| role == "operator") {
         return Ok(());
     }
     Err(refused(
@@ -71,9 +109,6 @@ impl Premises {
 
 /// Their source is who has handed them in, so that nobody speaks for the node.
 pub(crate) fn add(who: &Who, lines: Vec<LogLine>) -> Result<(), Refusal> {
-    if !matches!(who.reader, Reader::Machine(_)) {
-        require_operator(who)?;
-    }
     if lines.len() > LINES_MAX {
         return Err(refused(
             RefusalCode::Invalid,

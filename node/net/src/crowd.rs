@@ -29,6 +29,14 @@ fn parts(address: &SockaddrStorage) -> Option<(IpAddr, u16)> {
     })
 }
 
+/// Whoever has one address of IPv6 has all of its /64.
+fn household(address: IpAddr) -> IpAddr {
+    match address {
+        IpAddr::V6(it) => IpAddr::V6((u128::from(it) >> 64 << 64).into()),
+        IpAddr::V4(_) => address,
+    }
+}
+
 impl Crowd {
     /// libzmq has accepted a connection at this port.
     pub(crate) fn came(&mut self, file: RawFd, port: u16) {
@@ -45,7 +53,9 @@ impl Crowd {
         let (files, _) = getrlimit(Resource::RLIMIT_NOFILE).unwrap_or((1024, 1024));
         if !self.enter(
             file,
-            peer.map(|peer| peer.0).filter(|ip| !ip.is_loopback()),
+            peer.map(|peer| peer.0)
+                .filter(|ip| !ip.is_loopback())
+                .map(household),
             files,
         ) {
             // libzmq sees the end, and closes it.

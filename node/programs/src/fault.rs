@@ -25,6 +25,9 @@ pub enum Unfit {
     /// One of its functions.
     #[error("A function has more than 256 locals: build it with optimisation.")]
     Locals,
+    /// `memory.grow` or `table.grow`.
+    #[error("The module grows its memory or a table: do without an allocator that asks for more.")]
+    Grows,
     /// One of its imports.
     #[error("The module imports {0:?}, which a program does not get, or not of this type.")]
     Import(String),
@@ -49,7 +52,7 @@ pub enum Fault {
     /// It recurses.
     #[error("its calls went too deep")]
     Stack,
-    /// It grows, or reads and writes beside its memory.
+    /// It reads or writes beside its memory.
     #[error("it went beyond its memory")]
     Memory,
     /// By zero, or with an overflow.
@@ -70,7 +73,7 @@ impl Fault {
         match error.as_trap_code() {
             Some(TrapCode::OutOfFuel) => Self::Fuel,
             Some(TrapCode::StackOverflow) => Self::Stack,
-            Some(TrapCode::MemoryOutOfBounds | TrapCode::GrowthOperationLimited) => Self::Memory,
+            Some(TrapCode::MemoryOutOfBounds) => Self::Memory,
             Some(TrapCode::IntegerDivisionByZero | TrapCode::IntegerOverflow) => Self::Division,
             Some(TrapCode::OutOfSystemMemory) => {
                 panic!("this computer is out of memory, and must not differ from the others")

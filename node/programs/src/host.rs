@@ -23,7 +23,6 @@ impl Host {
             .table_elements(limits::ELEMENTS_MAX)
             .memories(1)
             .tables(1)
-            .trap_on_grow_failure(true)
             .build();
         Self {
             world,

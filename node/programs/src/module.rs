@@ -1,7 +1,7 @@
 //! A module that was found fit, and its runs.
 
 use wasmi::{CompilationMode, Config, Engine, ExternType, Instance, Linker, Store, ValType};
-use wasmparser::{Parser, Payload};
+use wasmparser::{Operator, Parser, Payload};
 
 use crate::host::{self, Host};
 use crate::{Ask, Fault, Outcome, Unfit, World, limits};
@@ -54,18 +54,27 @@ fn engine(floats: bool) -> Engine {
     Engine::new(&config)
 }
 
-/// A few bytes can declare thousands of locals, which cost time and no fuel.
-fn has_few_locals(bytes: &[u8]) -> wasmparser::Result<bool> {
+/// A few bytes can declare thousands of locals, which cost time and no fuel. And how far something
+/// can grow depends on the width of the processor.
+fn check_code(bytes: &[u8]) -> wasmparser::Result<Result<(), Unfit>> {
     for payload in Parser::new(0).parse_all(bytes) {
         if let Payload::CodeSectionEntry(body) = payload? {
             let groups = body.get_locals_reader()?.into_iter();
             let count: wasmparser::Result<u64> = groups.map(|group| Ok(u64::from(group?.0))).sum();
             if count? > limits::LOCALS_MAX {
-                return Ok(false);
+                return Ok(Err(Unfit::Locals));
+            }
+            for operator in body.get_operators_reader()? {
+                if matches!(
+                    operator?,
+                    Operator::MemoryGrow { .. } | Operator::TableGrow { .. }
+                ) {
+                    return Ok(Err(Unfit::Grows));
+                }
             }
         }
     }
-    Ok(true)
+    Ok(Ok(()))
 }
 
 impl Module {
@@ -78,9 +87,7 @@ impl Module {
         if bytes.len() > limits::MODULE_BYTES_MAX {
             return Err(Unfit::TooLong(bytes.len()));
         }
-        if !has_few_locals(bytes).map_err(|_| Unfit::Invalid)? {
-            return Err(Unfit::Locals);
-        }
+        check_code(bytes).map_err(|_| Unfit::Invalid)??;
         let module = wasmi::Module::new(&engine(false), bytes).map_err(|_| {
             wasmi::Module::new(&engine(true), bytes).map_or(Unfit::Invalid, |_| Unfit::Floats)
         })?;

@@ -43,6 +43,10 @@ fn what_is_no_program_is_refused_with_its_reason() {
         ("(memory 1 1 shared)", Unfit::Invalid),
         ("(memory i64 1)", Unfit::Invalid),
         ("(memory 65536)", Unfit::Memory),
+        (
+            "(memory 1) (func (drop (memory.grow (i32.const 65535))))",
+            Unfit::Grows,
+        ),
         ("(memory 5)", Unfit::Memory),
         ("(table 2000 funcref)", Unfit::Memory),
         (r#"(memory 1) (data (i32.const 65536) "x")"#, Unfit::Memory),
@@ -91,8 +95,6 @@ fn each_way_to_run_wild_is_cut_off_and_named() {
             Fault::Fuel,
         ),
         ("(drop (call $it))", Fault::Stack),
-        ("(drop (memory.grow (i32.const 4)))", Fault::Memory),
-        ("(drop (memory.grow (i32.const 65535)))", Fault::Memory),
         ("(drop (i32.load (i32.const 65535)))", Fault::Memory),
         ("(call $say (i32.const -1) (i32.const 2))", Fault::Memory),
         (

@@ -4,15 +4,15 @@ use std::{path::PathBuf, sync::Arc, time::Duration};
 
 use dctrl_ledger::query;
 use dctrl_local::Premises;
-use dctrl_proto::v1::{Addon, AddonHealth, AddonReport, Release, manifest};
+use dctrl_proto::v1::{Addon, AddonHealth, AddonReport, Release, TimeTick, manifest};
 use dctrl_runtimes::{Cage, Condition, Health, Spec};
 use tokio::time::sleep;
 
 use crate::clerk::Clerk;
 
 const PAUSE: Duration = Duration::from_millis(500);
-/// After a file that could not be had.
-const PAUSE_LONG: Duration = Duration::from_secs(10);
+/// After a tick that was not ordered.
+const PAUSE_LONG: Duration = Duration::from_secs(2);
 const LAST_LINES: u32 = 20;
 const WORDS_BYTES_MAX: usize = 200;
 
@@ -23,17 +23,18 @@ pub(super) async fn tend(clerk: Arc<Clerk>, premises: Arc<Premises>, sites: Vec<
         &premises.parts.runtimes,
         clerk.service.gateway().progress.clone(),
     );
-    let mut wanted = None;
+    // A node that catches up would start what was removed long ago. Its own tick shows that it has.
+    while !sites.is_empty() && clerk.act(&TimeTick {}).await.is_err() {
+        sleep(PAUSE_LONG).await;
+    }
+    let mut wanted: Option<Vec<Spec>> = None;
     loop {
         progress.mark_unchanged();
-        // Without a seat it is not known what is wanted, and what runs stays.
-        let own = clerk
-            .read(|state, node| Some(query::addons_of(state, node)))
-            .await;
-        let (mut specs, mut words, mut pause) = (Vec::new(), Vec::new(), PAUSE);
+        let own = clerk.read(query::addons_of).await;
+        let (mut specs, mut words) = (Vec::new(), Vec::new());
         let conditions = runtimes.conditions();
-        for (addon, release) in own.iter().flatten() {
-            let word = match spec(&clerk, &premises, &sites, addon, release).await {
+        for (addon, release) in &own {
+            let word = match spec(&premises, &sites, addon, release) {
                 Ok(spec) => {
                     let condition = conditions
                         .get(&spec.name)
@@ -42,11 +43,14 @@ pub(super) async fn tend(clerk: Arc<Clerk>, premises: Arc<Premises>, sites: Vec<
                     condition.and_then(|it| judge(it, addon, release))
                 }
                 Err(word) => {
-                    pause = if word.0 == AddonHealth::Unavailable {
-                        PAUSE_LONG
-                    } else {
-                        pause
-                    };
+                    // What it had runs on until the files are here.
+                    let name = format!("{}/{}", addon.site_id, addon.id);
+                    let before = wanted.iter().flatten().find(|one| one.name == name);
+                    specs.extend(
+                        before
+                            .filter(|_| word.0 == AddonHealth::Unavailable)
+                            .cloned(),
+                    );
                     Some(word)
                 }
             };
@@ -55,7 +59,7 @@ pub(super) async fn tend(clerk: Arc<Clerk>, premises: Arc<Premises>, sites: Vec<
                     .map(|word| report(addon, word)),
             );
         }
-        if own.is_some() && wanted.as_ref() != Some(&specs) {
+        if wanted.as_ref() != Some(&specs) {
             runtimes.want(specs.clone());
             wanted = Some(specs);
         }
@@ -77,10 +81,10 @@ pub(super) async fn tend(clerk: Arc<Clerk>, premises: Arc<Premises>, sites: Vec<
                 tracing::debug!(%refusal, "that was not taken");
             }
         }
-        if own.is_none_or(|own| own.is_empty()) && progress.changed().await.is_err() {
+        if own.is_empty() && progress.changed().await.is_err() {
             return;
         }
-        sleep(pause).await;
+        sleep(PAUSE).await;
     }
 }
 
@@ -113,8 +117,7 @@ fn judge(condition: &Condition, addon: &Addon, release: &Release) -> Option<Word
     Some((health, condition.words.clone()))
 }
 
-async fn spec(
-    clerk: &Clerk,
+fn spec(
     premises: &Premises,
     sites: &[String],
     addon: &Addon,
@@ -143,8 +146,8 @@ async fn spec(
             network: it.network,
         },
         Some(manifest::Cage::MicroVm(it)) => Cage::Machine {
-            kernel: path(clerk, premises, it.kernel).await?,
-            initrd: path(clerk, premises, it.initrd).await?,
+            kernel: path(premises, &it.kernel)?,
+            initrd: path(premises, &it.initrd)?,
             arguments: it.arguments,
             life_s: it.life_s,
         },
@@ -165,23 +168,17 @@ async fn spec(
     })
 }
 
-async fn path(clerk: &Clerk, premises: &Premises, digest: Vec<u8>) -> Result<PathBuf, Word> {
+/// Who keeps the files fetches it.
+fn path(premises: &Premises, digest: &[u8]) -> Result<PathBuf, Word> {
     let shelf = &premises.parts.shelf;
-    if let Ok(digest) = digest.as_slice().try_into()
-        && shelf.size(digest).is_some()
-    {
-        return Ok(shelf.path(digest));
-    }
-    let file = clerk
-        .read(move |state, _| query::files(state).find(|one| one.digest == digest))
-        .await;
-    let file = file.ok_or((
-        AddonHealth::Unavailable,
-        "Its kernel or initrd was removed.".to_owned(),
-    ))?;
-    let digest = premises
-        .have(&file)
-        .await
-        .map_err(|refusal| (AddonHealth::Unavailable, refusal.message))?;
-    Ok(shelf.path(&digest))
+    let here = digest
+        .try_into()
+        .ok()
+        .filter(|digest: &&[u8; 32]| shelf.size(digest).is_some());
+    here.map(|digest| shelf.path(digest)).ok_or_else(|| {
+        (
+            AddonHealth::Unavailable,
+            "Its kernel or initrd is not at the node so far.".to_owned(),
+        )
+    })
 }

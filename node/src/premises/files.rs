@@ -14,7 +14,7 @@ use dctrl_ledger::{StateRead, query};
 use dctrl_local::{Fetch, PIECE_BYTES, Premises};
 use dctrl_proto::{
     program::digest as sha256,
-    v1::{GetPiece, SiteFile, manifest::Cage},
+    v1::{GetPiece, SiteFile},
 };
 use dctrl_settings::Detours;
 use tokio::time::{sleep, timeout};
@@ -68,6 +68,14 @@ pub(super) fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detou
 }
 
 fn whole(door: &Door, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
+    // One byte tells whether the record has the right size.
+    let last = GetPiece {
+        digest: digest.to_vec(),
+        offset: bytes.checked_sub(1)?,
+    };
+    door.piece(last, PIECE_PATIENCE)
+        .ok()
+        .filter(|end| end.len() == 1)?;
     let (mut all, begun) = (Vec::new(), Instant::now());
     for offset in (0..bytes).step_by(PIECE_BYTES) {
         all.extend(
@@ -91,9 +99,11 @@ fn whole(door: &Door, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
 
 pub(super) async fn keep(clerk: Arc<Clerk>, premises: Arc<Premises>) {
     let mut progress = clerk.service.gateway().progress.clone();
-    let (mut told, mut round, mut verified) = (None, Instant::now(), Instant::now());
+    let (mut told, mut round, mut verified) = (Default::default(), Instant::now(), Instant::now());
     loop {
-        let now = clerk.read(|state, _| query::last_told(state, "file")).await;
+        let now = clerk
+            .read(|state, _| ["file", "addon"].map(|topic| query::last_told(state, topic)))
+            .await;
         if now != told || round.elapsed() >= ROUND {
             let (shelf, verifies) = (premises.parts.shelf.clone(), verified.elapsed() >= VERIFY);
             if verifies {
@@ -107,13 +117,24 @@ pub(super) async fn keep(clerk: Arc<Clerk>, premises: Arc<Premises>) {
                         .for_each(|one| drop(shelf.verify(&one.digest)))
                 }));
             }
+            let is_pressed = premises
+                .shelf_bytes()
+                .await
+                .is_ok_and(|bytes| bytes > premises.parts.shelf_bytes_max / 4 * 3);
+            let (begun, mut missing) = (Instant::now(), 0);
             for file in clerk
-                .read(move |state, node| sweep(state, node, &shelf))
+                .read(move |state, node| sweep(state, node, &shelf, is_pressed))
                 .await
             {
-                if let Err(refusal) = premises.have(&file).await {
-                    tracing::warn!(%refusal, site = file.site_id, "a file that this node is to keep is not here");
-                }
+                // What has failed is passed over for a while, so the next round comes further.
+                missing +=
+                    usize::from(begun.elapsed() < ROUND && premises.have(&file).await.is_err());
+            }
+            if missing > 0 {
+                tracing::warn!(
+                    missing,
+                    "files that this node is to keep are not here: no node gives them, or there is no room"
+                );
             }
             (told, round) = (now, Instant::now());
         }
@@ -124,24 +145,32 @@ pub(super) async fn keep(clerk: Arc<Clerk>, premises: Arc<Premises>) {
     }
 }
 
-/// Deletes what nothing names, and returns what this node is to keep.
-fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf) -> Vec<SiteFile> {
-    let mut files: Vec<SiteFile> = query::files(state).collect();
-    let named: BTreeSet<_> = files
-        .iter()
+/// Deletes what nothing names, and where room is short what is here only because somebody asked for
+/// it. Returns what this node is to keep: first what it boots, then the newest.
+fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf, is_pressed: bool) -> Vec<SiteFile> {
+    let (booted, nodes) = (query::booted_at(state, node), query::roster(state).nodes);
+    let names: Vec<String> = nodes
+        .into_iter()
+        .filter_map(|one| Some(one.node?.name))
+        .collect();
+    let (mut own, others): (Vec<_>, Vec<_>) = query::files(state).partition(|file| {
+        let own = rank(&file.digest, &file.node, node);
+        booted.contains(&file.digest)
+            || names
+                .iter()
+                .filter(|other| rank(&file.digest, &file.node, other) < own)
+                .count()
+                <= KEEPERS
+    });
+    let spared = own.iter().chain(others.iter().filter(|_| !is_pressed));
+    let named: BTreeSet<_> = spared
         .map(|one| (one.digest.as_slice(), one.bytes))
         .collect();
-    let mut booted = BTreeSet::new();
-    for (_, release) in query::addons_of(state, node) {
-        if let Some(Cage::MicroVm(it)) = release.manifest.and_then(|it| it.cage) {
-            booted.extend([it.kernel, it.initrd]);
-        }
-    }
+    // By the state's own time: a node that catches up does not know the record yet.
+    let state_ms = u128::from(query::meta(state).time_ms);
     for kept in shelf.list().unwrap_or_default() {
-        // By the state's own time: a node that catches up does not know the record yet.
         let put_ms = u128::from(wall_clock_ms()).saturating_sub(kept.age.as_millis());
-        let is_due = put_ms + u128::from(GRACE_MS) < query::meta(state).time_ms.into();
-        if is_due
+        if put_ms + u128::from(GRACE_MS) < state_ms
             && !named.contains(&(kept.digest.as_slice(), kept.bytes))
             && !booted.contains(kept.digest.as_slice())
             && let Err(error) = shelf.remove(&kept.digest)
@@ -149,18 +178,6 @@ fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf) -> Vec<SiteFile> {
             tracing::warn!(%error, "a file that is gone cannot be deleted");
         }
     }
-    let names: Vec<String> = query::roster(state)
-        .nodes
-        .into_iter()
-        .filter_map(|one| Some(one.node?.name))
-        .collect();
-    files.retain(|file| {
-        let own = rank(&file.digest, &file.node, node);
-        names
-            .iter()
-            .filter(|other| rank(&file.digest, &file.node, other) < own)
-            .count()
-            <= KEEPERS
-    });
-    files
+    own.sort_by_key(|one| std::cmp::Reverse((booted.contains(&one.digest), one.time_ms)));
+    own
 }

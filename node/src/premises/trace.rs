@@ -3,7 +3,7 @@
 use dctrl_consensus::Transaction;
 use dctrl_proto::{
     action::{self, Retention, action_id},
-    v1::{ActionBody, Receipt, Refusal, SignedAction, Submitted},
+    v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, Submitted},
 };
 use dctrl_telemetry::{Journal, Level};
 use prost::Message;
@@ -41,7 +41,8 @@ fn tell(
 pub(crate) fn handed_in(action: &SignedAction, outcome: &Result<Submitted, Refusal>) {
     match outcome {
         Ok(_) => tell(action, "action.taken", "an action is taken", None, None),
-        // A source of its own: strangers can bring any number.
+        // Strangers can bring any number.
+        Err(refusal) if matches!(refusal.code(), RefusalCode::Unauth | RefusalCode::Invalid) => {}
         Err(refusal) => tell(
             action,
             "action.refused",

@@ -156,6 +156,11 @@ impl Holder {
         self.caller.roles.iter().any(|one| one == role)
     }
 
+    /// What links to files and add-ons are made for.
+    pub(crate) fn for_links(&self) -> dctrl_local::Shown {
+        (self.key, self.session.clone().unwrap_or_default())
+    }
+
     /// Whether the desk is for them.
     pub(crate) fn has_desk(&self) -> bool {
         let mut roles = self.caller.sites.iter().flat_map(|row| &row.roles);

@@ -221,12 +221,18 @@ async fn own_prices(holder: &Holder, machines: &mut [MachineView]) -> Result<(),
             site_id: site_id.to_owned(),
             member_id: holder.member.id.clone(),
         };
-        let own = holder.ask(question, |to, it| to.get_prices(it)).await?.own;
+        let own = holder
+            .ask(question, |to, it| to.get_prices(it))
+            .await?
+            .slots;
         let there = machines
             .iter_mut()
             .filter(|view| view.machine.iter().any(|one| one.site == site_id));
         for slot in there.flat_map(|view| &mut view.slots) {
-            if let Some(one) = own.iter().find(|one| one.product_id == slot.product_id) {
+            if let Some(one) = own
+                .iter()
+                .find(|one| one.machine_id == slot.machine_id && one.slot == slot.slot)
+            {
                 slot.price.clone_from(&one.price);
             }
         }

@@ -1,6 +1,6 @@
 //! Clients of what only one node has: bytes of files, add-ons and its log.
 
-use std::{fs::File, io::Read, path::Path, time::SystemTime};
+use std::{collections::BTreeSet, fs::File, io::Read, path::Path, time::SystemTime};
 
 use clap::ValueEnum;
 use dctrl_access::token::{self, Terms};
@@ -74,19 +74,29 @@ pub(crate) async fn any<T>(
     Err(last)
 }
 
-/// The URL of the node with this name.
+/// The URL of the node with this name. A node names itself, so all are asked.
 pub(crate) async fn url_of(context: &Context, name: &str) -> Result<String, Failure> {
+    let mut found = BTreeSet::new();
     for (url, mut node) in context.nodes.iter() {
-        if let Ok(Ok(status)) =
-            tokio::time::timeout(QUERY_TIMEOUT, node.get_status(GetStatusRequest {})).await
-            && status.get_ref().node == name
-        {
-            return Ok(url.to_owned());
+        let status =
+            tokio::time::timeout(QUERY_TIMEOUT, node.get_status(GetStatusRequest {})).await;
+        if matches!(status, Ok(Ok(status)) if status.get_ref().node == name) {
+            found.insert(url);
         }
     }
-    Err(Failure::Unreachable(format!(
-        "it runs at node {name}, which is none of those that answer: name it with --node"
-    )))
+    match Vec::from_iter(found)[..] {
+        [url] => Ok(url.to_owned()),
+        [] => Err(Failure::Unreachable(format!(
+            "it runs at node {name}, which is none of those that answer: name it with --node"
+        ))),
+        ref all => Err(Failure::Unverified {
+            rule: "node.name",
+            message: format!(
+                "{} all say that they are {name}: name the right one with --node",
+                all.join(", ")
+            ),
+        }),
+    }
 }
 
 /// A whole file of no more than so many bytes.

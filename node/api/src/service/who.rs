@@ -19,6 +19,8 @@ use crate::{asker::Asker, read::read, refusal};
 pub struct Who {
     /// None for a stranger.
     pub key: Option<[u8; 32]>,
+    /// That of their token; may be empty.
+    pub session: String,
     /// What they see.
     pub reader: Reader,
     /// Their roles; empty for whom the federation does not know.
@@ -31,11 +33,19 @@ impl Who {
     pub fn of(state: &dyn StateRead, key: Option<[u8; 32]>) -> Self {
         Self {
             key,
+            session: String::new(),
             reader: key.map_or(Reader::Anybody, |key| audience::reader(state, &key)),
             caller: key
                 .and_then(|key| query::caller(state, &key).ok())
                 .unwrap_or_default(),
         }
+    }
+
+    /// Whether their key does less than its member may.
+    #[must_use]
+    pub fn is_limited(&self) -> bool {
+        let mut keys = self.caller.member.iter().flat_map(|member| &member.keys);
+        keys.any(|one| self.key.is_some_and(|key| one.key == key) && one.limits.is_some())
     }
 
     /// Whether they can use a permission at a site.
@@ -63,7 +73,14 @@ impl Service {
         asker.require(topics)?;
         self.look(move |state| {
             asker.reader(state)?;
-            Ok(Who::of(state, asker.holder().map(|holder| holder.key)))
+            let session = asker
+                .holder()
+                .map(|holder| holder.terms.session.clone())
+                .unwrap_or_default();
+            Ok(Who {
+                session,
+                ..Who::of(state, asker.holder().map(|holder| holder.key))
+            })
         })
         .await
     }

@@ -1,5 +1,8 @@
 //! Reads of add-ons, for the nodes that run them.
 
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::manifest::Cage;
 use dctrl_proto::v1::{Addon, Refusal, Release, ReleaseName};
 
 use super::{ADDONS, check_ids, find, releases, unknown};
@@ -48,4 +51,24 @@ pub fn build_log(
         state,
         &release.ok_or_else(|| not_found("release", "There is no such release for you."))?,
     ))
+}
+
+/// The digests that a node's micro-VMs boot from, or would after a rollback.
+#[must_use]
+pub fn booted_at(state: &dyn StateRead, node: &str) -> BTreeSet<Vec<u8>> {
+    let mut all = BTreeSet::new();
+    for addon in tables::rows(state, ADDONS).filter(|one: &Addon| one.node == node) {
+        for release in [addon.release, addon.release_before] {
+            if let Some(Cage::MicroVm(it)) = super::cage(
+                state,
+                &Addon {
+                    release,
+                    ..addon.clone()
+                },
+            ) {
+                all.extend([it.kernel, it.initrd]);
+            }
+        }
+    }
+    all
 }

@@ -19,21 +19,26 @@ const KEPT: usize = 20;
 pub(super) const SOURCE: Source = Source {
     number: 35,
     topic: "release",
-    audience: Audience::Member(|state, event| match event {
-        Event::Release(it) => Whose::Circle(circle(state, it)),
+    audience: Audience::Member(|_, event| match event {
+        Event::Release(it) => Whose::Circle(circle(it)),
         _ => Whose::Circle(Circle::default()),
     }),
     table: RELEASES,
     fact: |_, key, value| Some(fact(tables::decode(key, value))),
 };
 
-fn circle(state: &dyn StateRead, release: &Release) -> Circle {
-    let addons = following(state, &release.publisher_id, &release.addon_id);
+/// Any site can name any publisher, and learns nothing by that.
+fn circle(release: &Release) -> Circle {
     Circle {
         members: vec![release.publisher_id.clone()],
-        staff_of: addons.into_iter().map(|one| one.site_id).collect(),
+        staff_of: sites(release).cloned().collect(),
         ..Circle::default()
     }
+}
+
+/// Those that it is for.
+pub(super) fn sites(release: &Release) -> impl Iterator<Item = &String> {
+    release.stages.iter().flat_map(|stage| &stage.site_ids)
 }
 
 pub(super) fn fact(release: Release) -> Fact {
@@ -76,18 +81,18 @@ pub(super) fn all(state: &dyn StateRead, publisher_id: &str, addon_id: &str) -> 
     .collect()
 }
 
-/// The number of the last one that is done, up to a number; or 0.
-pub(super) fn last_done(
-    state: &dyn StateRead,
-    publisher_id: &str,
-    addon_id: &str,
-    number_max: u64,
-) -> u64 {
-    let is_meant = |one: &&Release| one.state() == ReleaseState::Done && one.number <= number_max;
-    all(state, publisher_id, addon_id)
-        .iter()
-        .rfind(is_meant)
-        .map_or(0, |one| one.number)
+/// The numbers of the last two that are done at its site, up to a number; 0 for none.
+pub(super) fn last_done(state: &dyn StateRead, addon: &Addon, number_max: u64) -> [u64; 2] {
+    let is_meant = |one: &Release| {
+        one.state() == ReleaseState::Done
+            && one.number <= number_max
+            && sites(one).any(|id| *id == addon.site_id)
+    };
+    let mut done = all(state, &addon.publisher_id, &addon.id)
+        .into_iter()
+        .rev()
+        .filter(is_meant);
+    [(); 2].map(|()| done.next().map_or(0, |one| one.number))
 }
 
 pub(super) fn save(scope: &mut Scope<'_>, release: &Release) {

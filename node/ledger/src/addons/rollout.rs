@@ -109,10 +109,7 @@ pub(super) fn roll_back(scope: &mut Scope<'_>, release: Release, reason: String)
     officers::rolled_back(scope, &release, &reached);
     end(scope, release, ReleaseState::RolledBack);
     for addon in reached {
-        let done =
-            |number_max| releases::last_done(scope, &addon.publisher_id, &addon.id, number_max);
-        let back = done(addon.release_before);
-        let before = done(back.saturating_sub(1));
+        let [back, before] = releases::last_done(scope, &addon, addon.release_before);
         assign(scope, addon, back, before);
     }
 }

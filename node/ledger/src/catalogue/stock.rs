@@ -64,7 +64,6 @@ pub(crate) fn write_off(scope: &mut Scope<'_>, vend: &mut Vend) {
         slot.held -= 1;
         slot.shrinkage += 1;
     });
-    promotion::count(scope, vend);
     vend.holds_stock = false;
 }
 

@@ -1,5 +1,6 @@
 //! Whether a decision can be carried out, and what it does.
 
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
     Decision, FederationRules, Genesis, KeyRecovery, Member, MemberChange, MemberStatus,
@@ -10,14 +11,14 @@ use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::founded::overruled;
 use crate::core::genesis::check_policy;
-use crate::core::refuse::{aborted, ensure, exists, invalid, precond};
+use crate::core::refuse::{aborted, denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, decided, ids, public_key};
 use crate::invitations::issue;
 use crate::lightning::takers;
 use crate::members::{self, check_member, is_operator};
-use crate::sites::handover;
+use crate::sites::{handover, rights};
 use crate::{catalogue, contracts, payouts, programs};
 
 /// Refuses what could not be carried out now.
@@ -54,6 +55,26 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
             })
         }
     }
+}
+
+/// No majority puts a program on a site against the will of who manages it.
+pub(super) fn require_proposer(
+    state: &dyn StateRead,
+    decision: &Decision,
+    proposed_by: &str,
+) -> Result<(), Refusal> {
+    let Some(Kind::Program(deploy)) = &decision.kind else {
+        return Ok(());
+    };
+    ensure(
+        rights::has_while_active(state, proposed_by, &deploy.site_id, Permission::Manage),
+        || {
+            denied(
+                "site.permission",
+                "A program is proposed by somebody who manages its site.",
+            )
+        },
+    )
 }
 
 /// Carries out what [`check`] let pass on this very state.

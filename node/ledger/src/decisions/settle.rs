@@ -42,7 +42,9 @@ fn look(scope: &mut Scope<'_>, open: OpenDecision) {
         let detail = "Too few operators approve it any more.";
         return open::close(scope, open, ProposalState::Withdrawn, detail);
     }
-    match effect::check(&scope.view(), of(&open)) {
+    match effect::check(&scope.view(), of(&open))
+        .and_then(|()| effect::require_proposer(scope, of(&open), &open.proposed_by))
+    {
         Ok(()) => {
             effect::carry_out(scope, of(&open), &open.proposed_by);
             open::close(scope, open, ProposalState::Effective, "");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{GetPricesRequest, ListedPrice, PriceList, Prices, Refusal};
+use dctrl_proto::v1::{GetPricesRequest, ListedPrice, PriceList, Prices, Refusal, SlotPrice};
 
 use crate::core::audience::{self, Reader};
 use crate::core::scope::Scope;
@@ -24,6 +24,7 @@ pub fn prices(
     let GetPricesRequest { site_id, member_id } = asked;
     let scope = Scope::open(state, 0, now_ms);
     let (view, mut own) = (scope.view(), BTreeMap::new());
+    let mut slots = Vec::new();
     if !member_id.is_empty() {
         audience::require_self(reader, member_id)?;
     }
@@ -43,7 +44,14 @@ pub fn prices(
                 .as_ref()
                 .and_then(|price| costs::in_sats(&view, price).ok());
             let best = usual.and_then(|sats| theirs.price(&view, &offered, sats).0);
-            own.extend(best.map(|(price, _)| (slot.product_id, price)));
+            if let Some((price, _)) = best {
+                slots.push(SlotPrice {
+                    machine_id: slot.machine_id,
+                    slot: slot.slot,
+                    price: Some(price.clone().into()),
+                });
+                own.insert(slot.product_id, price);
+            }
         }
     }
     let shows =
@@ -61,6 +69,7 @@ pub fn prices(
                 price: Some(price.into()),
             })
             .collect(),
+        slots,
         today: clubs::zone(state, site_id).day(view.time_ms).to_string(),
     })
 }

@@ -1,4 +1,4 @@
-//! Alert rules. Each is one more sensor of a machine, which is there while it has an alarm.
+//! Alert rules. Each is one more sensor of a machine.
 
 use dctrl_programs::{Entry, Number};
 use dctrl_proto::v1::{Machine, MachineReport};
@@ -10,9 +10,23 @@ use crate::{catalogue, conditions};
 /// Followed by the program's id.
 pub(super) const SENSOR: &str = "program.";
 
-pub(super) fn run(scope: &mut Scope<'_>, machine: &Machine) {
-    let mut alarms: Vec<(String, String)> = Vec::new();
-    for program in having(scope, &machine.site, Entry::Alert).collect::<Vec<_>>() {
+/// How many there are.
+pub(super) fn run(scope: &mut Scope<'_>, machine: &Machine) -> usize {
+    let programs: Vec<_> = having(scope, &machine.site, Entry::Alert).collect();
+    let sensors: Vec<String> = programs
+        .iter()
+        .map(|one| format!("{SENSOR}{}", one.id))
+        .collect();
+    let mut before = conditions::of(scope, &machine.id);
+    before
+        .readings
+        .retain(|one| !one.sensor.starts_with(SENSOR) || sensors.contains(&one.sensor));
+    conditions::save(scope, before.clone());
+    for (at, program) in programs.into_iter().enumerate() {
+        // Of two with one name, the nearer counts.
+        if sensors[..at].contains(&sensors[at]) {
+            continue;
+        }
         let rule = Rule::new(scope, program, Entry::Alert, scope.time_ms()).at(scope, machine);
         let (slots, mut world) = (
             catalogue::query::slots(scope, &machine.id),
@@ -29,49 +43,34 @@ pub(super) fn run(scope: &mut Scope<'_>, machine: &Machine) {
                 slots.iter().map(|one| i64::from(on_hand(one) == 0)).sum(),
             ),
         ]);
-        match rule.run(world) {
-            Ok(outcome) if outcome.answer == 0 => {}
-            Ok(outcome) => {
-                let id = &rule.program.id;
-                let words = if outcome.words.is_empty() {
-                    format!("The program {id} raises an alarm.")
-                } else {
-                    outcome.words
-                };
-                alarms.push((format!("{SENSOR}{id}"), words));
-            }
-            Err(fault) => rule::note(scope, &rule.program, &fault),
-        }
-    }
-    let readings = conditions::of(scope, &machine.id).readings;
-    let observed_at_ms = scope.time_ms();
-    let mut tell = |sensor: &str, words: &str, alarm: bool| {
-        let report = MachineReport {
-            sensor: sensor.to_owned(),
-            words: words.to_owned(),
-            value: alarm.into(),
-            alarm,
-            observed_at_ms,
-            ..MachineReport::default()
-        };
-        conditions::read(scope, machine, &report);
-    };
-    let raised: Vec<_> = readings
-        .iter()
-        .filter(|one| one.alarm && one.sensor.starts_with(SENSOR))
-        .collect();
-    for over in raised
-        .iter()
-        .filter(|one| alarms.iter().all(|(sensor, _)| *sensor != one.sensor))
-    {
-        tell(&over.sensor, "Its alarm is over.", false);
-    }
-    for (sensor, words) in &alarms {
-        if !raised
+        let raised = before
+            .readings
             .iter()
-            .any(|one| one.sensor == *sensor && one.words == *words)
-        {
-            tell(sensor, words, true);
+            .find(|one| one.alarm && one.sensor == sensors[at]);
+        let (alarm, words) = match rule.run(world) {
+            Ok(outcome) if outcome.answer == 0 => (false, "Its alarm is over.".to_owned()),
+            Ok(outcome) if outcome.words.is_empty() => (
+                true,
+                format!("The program {} raises an alarm.", rule.program.id),
+            ),
+            Ok(outcome) => (true, outcome.words),
+            // That ends no alarm.
+            Err(fault) => {
+                rule::note(scope, &rule.program, &fault);
+                continue;
+            }
+        };
+        if raised.map_or(alarm, |one| !alarm || one.words != words) {
+            let report = MachineReport {
+                sensor: sensors[at].clone(),
+                words,
+                value: alarm.into(),
+                alarm,
+                observed_at_ms: scope.time_ms(),
+                ..MachineReport::default()
+            };
+            conditions::read(scope, machine, &report);
         }
     }
+    sensors.len()
 }

@@ -13,23 +13,31 @@ use crate::prices::costs;
 use crate::{StateRead, clubs, machines, vends};
 
 /// The promotion that counts for a member at a site.
-pub(crate) struct Promotion(Rule);
+pub(crate) struct Promotion {
+    rule: Rule,
+    /// Of their row.
+    key: Vec<u8>,
+}
 
 /// What a sale has to write down of it.
 #[derive(Default)]
 pub(crate) enum Promoted {
     #[default]
     No,
-    Lowered(Program),
-    Failed(Program, String),
+    Lowered(Vec<u8>),
+    Failed(Box<Program>, String),
 }
 
-fn key(program: &Program, member_id: &str) -> Vec<u8> {
-    text(REGULARS, &format!("{}/{member_id}", program.site_id))
+/// By the machine's own site: what is bought for nothing at one does not count at another.
+fn key(program: &Program, site_id: &str, member_id: &str) -> Vec<u8> {
+    text(
+        REGULARS,
+        &format!("{}/{site_id}/{member_id}", program.site_id),
+    )
 }
 
-fn regular(state: &dyn StateRead, program: &Program, member_id: &str) -> Regular {
-    tables::read(state, &key(program, member_id)).unwrap_or_default()
+fn regular(state: &dyn StateRead, key: &[u8]) -> Regular {
+    tables::read(state, key).unwrap_or_default()
 }
 
 impl Promotion {
@@ -43,7 +51,8 @@ impl Promotion {
             return None;
         }
         let program = having(state, site_id, Entry::Promotion).next()?;
-        let Regular { bought, vend_id } = regular(state, &program, member_id);
+        let key = key(&program, site_id, member_id);
+        let Regular { bought, vend_id } = regular(state, &key);
         if vends::find(state, &vend_id).is_ok_and(|vend| vend.holds_stock) {
             return None;
         }
@@ -51,7 +60,7 @@ impl Promotion {
         rule.world
             .numbers
             .insert(Number::Bought, bought.try_into().unwrap_or(i64::MAX));
-        Some(Self(rule))
+        Some(Self { rule, key })
     }
 
     /// Its price for what everybody is `offered`, and what that is now, if less than `best_sats`.
@@ -61,16 +70,16 @@ impl Promotion {
         offered: &Product,
         best_sats: u64,
     ) -> (Option<(Price, u64)>, Promoted) {
-        let Self(rule) = self;
+        let Self { rule, key } = self;
         let answer = offered
             .price
             .as_ref()
             .map(|list| rule.price(rule.world.clone(), &offered.id, list));
         match answer {
-            Some(Err(fault)) => (None, Promoted::Failed(rule.program.clone(), fault)),
+            Some(Err(fault)) => (None, Promoted::Failed(rule.program.clone().into(), fault)),
             Some(Ok(price)) => match costs::in_sats(view, &price) {
                 Ok(sats) if sats < best_sats => {
-                    (Some((price, sats)), Promoted::Lowered(rule.program.clone()))
+                    (Some((price, sats)), Promoted::Lowered(key.clone()))
                 }
                 _ => (None, Promoted::No),
             },
@@ -84,18 +93,18 @@ impl Promoted {
         match self {
             Self::No => {}
             Self::Failed(program, fault) => rule::note(scope, &program, &fault),
-            Self::Lowered(program) => {
+            Self::Lowered(key) => {
                 let row = Regular {
                     vend_id: vend.id.clone(),
-                    ..regular(scope, &program, &vend.member_id)
+                    ..regular(scope, &key)
                 };
-                scope.put(key(&program, &vend.member_id), &row);
+                scope.put(key, &row);
             }
         }
     }
 }
 
-/// A unit has come out, or nobody knows that it has not.
+/// A unit has come out.
 pub(crate) fn count(scope: &mut Scope<'_>, vend: &Vend) {
     if vend.member_id.is_empty() || !exist(scope) {
         return;
@@ -105,9 +114,10 @@ pub(crate) fn count(scope: &mut Scope<'_>, vend: &Vend) {
         .site;
     let program = having(scope, &site_id, Entry::Promotion).next();
     if let Some(program) = program {
-        let mut row = regular(scope, &program, &vend.member_id);
+        let key = key(&program, &site_id, &vend.member_id);
+        let mut row = regular(scope, &key);
         row.bought += 1;
-        scope.put(key(&program, &vend.member_id), &row);
+        scope.put(key, &row);
     }
 }
 

@@ -31,6 +31,10 @@ pub(super) fn having<'s>(
     })
 }
 
+pub(crate) fn sets_prices(state: &dyn StateRead, machine: &Machine) -> bool {
+    super::exist(state) && having(state, &machine.site, Entry::Price).next().is_some()
+}
+
 /// What each entry is told.
 pub(super) fn world(state: &dyn StateRead, program: &Program, time_ms: u64) -> World {
     let (day, hour) = clubs::zone(state, &program.site_id).clock(time_ms);
@@ -54,7 +58,7 @@ pub(super) fn world(state: &dyn StateRead, program: &Program, time_ms: u64) -> W
     }
 }
 
-/// What is in a slot, sold or not: a price does not move while somebody pays it.
+/// What is in a slot, sold or not: a quote moves no price.
 pub(super) fn on_hand(slot: &Slot) -> i64 {
     i64::from(slot.stock) + i64::from(slot.held)
 }

@@ -67,6 +67,7 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
     for mut row in rows {
         if row.member_id != owner.operator_id && row.roles.iter().any(|role| is_office(role)) {
             row.roles = vec!["member".to_owned()];
+            crate::addons::oust(scope, &row.site_id, &row.member_id);
             people::save(scope, row);
         }
     }

@@ -267,3 +267,34 @@ fn a_file_is_for_whom_it_is_shown_to_and_a_site_below_brings_no_room() {
         ["", ""]
     );
 }
+
+#[test]
+fn a_site_that_comes_uninvited_gets_nothing_and_holds_up_nobody() {
+    let mut all = with_cameras();
+    publish(&mut all, ALICE, json!({"stages": [{"site_ids": ["hall"]}]}));
+    report(&mut all, 0, "Healthy");
+    all.does(
+        OTTO,
+        "addon.remove",
+        json!({"site_id": "yard", "id": "camera"}),
+    );
+    all.does(
+        OTTO,
+        "addon.set",
+        json!({"site_id": "yard", "id": "camera", "node": "node-1", "publisher_id": "alice"}),
+    );
+    assert_eq!(grant(&mut all, OTTO, "yard", "bob", &["staff"]), "");
+    let name = ReleaseName {
+        publisher_id: "alice".into(),
+        addon_id: "camera".into(),
+        number: 1,
+    };
+    assert!(query::build_log(&all.state, &reader_of(&all, BOB), &name).is_err());
+    assert_eq!(
+        (
+            publish(&mut all, ALICE, json!({"stages": []})).as_str(),
+            running(&all)
+        ),
+        ("", [2, 0])
+    );
+}

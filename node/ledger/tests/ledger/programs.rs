@@ -344,3 +344,81 @@ fn a_wish_counts_from_the_node_whose_turn_it_is_and_for_three_periods() {
     all.wait(1_000);
     assert_eq!(guests(&mut all), PRICE);
 }
+
+#[test]
+fn a_block_runs_only_so_many_rules_and_the_next_ones_do_the_rest() {
+    let mut all = two_sites();
+    for number in 0..20 {
+        let id = format!("n{number}");
+        all.does(OPERATOR, "machine.set", machine(&id, 70 + number, "hall"));
+        all.does(
+            OPERATOR,
+            "slot.set",
+            json!({"machine_id": id, "slot": "A1", "product_id": "mate", "capacity": 5}),
+        );
+    }
+    decide(&mut all, deploy("rule", &[("price", &less(2))]));
+    let posted = |all: &Federation| {
+        (0..20)
+            .filter(|number| {
+                query::slots(&all.state, &format!("n{number}"))[0]
+                    .price
+                    .is_some()
+            })
+            .count()
+    };
+    assert!((1..20).contains(&posted(&all)));
+    assert_eq!(query::next_deadline_ms(&all.state), Some(all.now_ms + 1));
+    all.wait(0);
+    assert_eq!(posted(&all), 20);
+}
+
+#[test]
+fn a_member_is_shown_the_price_of_each_slot_and_a_quote_keeps_what_was_posted() {
+    let mut all = club();
+    all.does(
+        OPERATOR,
+        "slot.restock",
+        json!({"machine_id": "m1", "slot": "A3", "added": 2}),
+    );
+    all.does(
+        OPERATOR,
+        "prices.set",
+        json!({"list": {"site_id": "hall", "id": "own", "class": "member", "percent_off": 10}}),
+    );
+    decide(&mut all, deploy("rule", &[("price", &less(1))]));
+    let question = GetPricesRequest {
+        site_id: "hall".into(),
+        member_id: "bob".into(),
+    };
+    let shown = query::prices(&all.state, &reader_of(&all, BOB), &question, all.now_ms)
+        .unwrap()
+        .slots;
+    for (at, slot, sats) in [(0, "A1", 1_341), (2, "A3", 1_349)] {
+        assert_eq!(
+            [
+                shown[at].price.clone().unwrap().sats,
+                asked(&mut all, BOB, "bob", slot).price_sats
+            ],
+            [sats; 2]
+        );
+    }
+    assert_eq!(
+        asked(&mut all, MACHINE, "", "A2")
+            .posted
+            .unwrap()
+            .fiat
+            .unwrap()
+            .minor_units,
+        245
+    );
+}
+
+#[test]
+fn a_proposal_ends_with_its_proposers_right() {
+    let mut all = two_sites();
+    let id = propose(&mut all, OPERATOR, deploy("rule", &[("price", &less(1))])).unwrap();
+    decide(&mut all, Kind::Site(crate::sites::owner("hall", "otto")));
+    all.does(OTTO, "decision.approve", json!({"decision_id": id}));
+    assert_eq!(guests(&mut all), PRICE);
+}

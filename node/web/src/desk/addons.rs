@@ -24,7 +24,11 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     for addon in &facts.addons {
         all.push(shown(
             addon,
-            holder.site().premises.addon_link(&holder.key, addon).await,
+            holder
+                .site()
+                .premises
+                .addon_link(&holder.for_links(), addon)
+                .await,
             &holder,
             &facts,
         ));
@@ -62,7 +66,7 @@ fn shown(it: &Addon, link: Option<String>, holder: &Holder, facts: &Facts) -> Ma
             ul class="rows" { @for one in releases { (release(one, holder)) } }
             div class="acts" {
                 @if let Some(link) = link { a class="act" href=(link) { "Open" } }
-                @if holder.has(Permission::Manage, &it.site_id) { a class="act second" href={(HERE) "/" (it.site_id) "/" (it.id)} { "Log" } }
+                @if it.release > 0 && holder.has(Permission::Manage, &it.site_id) { a class="act second" href={(HERE) "/" (it.site_id) "/" (it.id)} { "Log" } }
             }
             @if holder.has(Permission::Manage, &it.site_id) {
                 details {

@@ -50,7 +50,7 @@ fn shown(it: &Program, site: &str, manages: bool) -> Markup {
         section id={"program-" (it.id)} {
             h2 { (it.id) " at " (site) }
             p { (program::state(it)) }
-            @if !it.fault.is_empty() { p class="fault" { (it.fault) " That was on " (when::time(it.fault_ms)) ". Where it fails, the list price holds." } }
+            @if !it.fault.is_empty() { p class="fault" { (it.fault) " Since " (when::time(it.fault_ms)) ". Where it fails, the list price holds." } }
             @if !it.trouble.is_empty() { p class="fault" { (it.trouble) } }
             @if !program::memos(it).is_empty() { p class="quiet" { (program::memos(it)) } }
             ul class="rows" { @for version in it.versions.iter().rev() { li {

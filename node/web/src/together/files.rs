@@ -36,7 +36,11 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
     for addon in facts.addons.iter().filter(|one| one.has_pages) {
         pages.push((
             addon,
-            holder.site().premises.addon_link(&holder.key, addon).await,
+            holder
+                .site()
+                .premises
+                .addon_link(&holder.for_links(), addon)
+                .await,
         ));
     }
     let main = html! {
@@ -61,7 +65,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
 }
 
 fn shown(file: &SiteFile, holder: &Holder, facts: &Facts) -> Markup {
-    let link = holder.site().premises.file_link(&holder.key, file);
+    let link = holder.site().premises.file_link(&holder.for_links(), file);
     html! { li {
         @if file.media_type.starts_with("image/") { img class="thumbnail" src={(link) "&side=128"} alt="" loading="lazy"; }
         span class="what" {

@@ -140,13 +140,11 @@ async fn sold(postgres: &Postgres, count: usize) -> Result<()> {
 }
 
 async fn refusal(stage: &Stage, line: &str) -> Result<String> {
-    Ok(stage
-        .cli()
-        .line(line)
-        .await
-        .err()
-        .with_context(|| format!("`{line}` is not refused"))?
-        .to_string())
+    let error = stage.cli().line(line).await.err();
+    Ok(format!(
+        "{:#}",
+        error.with_context(|| format!("`{line}` is not refused"))?
+    ))
 }
 
 /// Alice's link to the camera's page.

@@ -29,7 +29,7 @@ fn value(prng: &mut Prng, depth: u32) -> String {
             prng.between(1, 9_000)
         ),
         4..6 => format!("(call $deep (i64.const {}))", prng.below(130)),
-        6 => format!("(i64.extend_i32_s (memory.grow {narrow}))"),
+        6 if prng.chance(200) => format!("(i64.extend_i32_s (memory.grow {narrow}))"),
         7..9 => format!("(i64.store {narrow} {b}) (i64.load (i32.const 8))"),
         9 => format!("(memory.fill (i32.const 16) (i32.const 65) {narrow}) {b}"),
         10..12 => format!("(call $say (i32.const 0) {narrow}) {b}"),

@@ -65,7 +65,7 @@ pub enum AddonsCommand {
     },
     /// Read and type at a micro-VM's console, until Ctrl-C
     Console(Which),
-    /// The path of its pages at its node, good for an hour
+    /// The path of its pages at its node, good for an hour or two
     Open(Which),
 }
 
@@ -133,7 +133,7 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
         }
         AddonsCommand::Log(which) => {
             let log = which
-                .node(context, false)
+                .node(context, None)
                 .await?
                 .get_addon_log(which.name())
                 .await?;
@@ -141,7 +141,7 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
         }
         AddonsCommand::Open(which) => {
             let path = which
-                .node(context, false)
+                .node(context, Some(&["/".to_owned()]))
                 .await?
                 .open_addon(which.name())
                 .await?;
@@ -151,7 +151,7 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
         }
         AddonsCommand::Exec { which, command } => {
             let done = which
-                .node(context, true)
+                .node(context, Some(&command))
                 .await?
                 .exec(ExecRequest {
                     addon: Some(which.name()),
@@ -171,7 +171,7 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
             Err(Failure::Told)
         }
         AddonsCommand::Console(which) => {
-            console(which.node(context, true).await?, which.name()).await
+            console(which.node(context, Some(&[])).await?, which.name()).await
         }
     }
 }
@@ -204,8 +204,8 @@ impl Which {
             .find(|one| one.site_id == self.site && one.id == self.id))
     }
 
-    /// The one that runs it.
-    async fn node(&self, context: &Context, is_shell: bool) -> Result<Local, Failure> {
+    /// The one that runs it. With words, the token is for them alone.
+    async fn node(&self, context: &Context, words: Option<&[String]>) -> Result<Local, Failure> {
         let addon = self.find(context).await?;
         let addon = addon.ok_or_else(|| {
             Failure::not_found(
@@ -213,11 +213,9 @@ impl Which {
                 format!("Site {} has no add-on {} for you.", self.site, self.id),
             )
         })?;
-        let audience = if is_shell {
-            format!("shell/{}", addon.node)
-        } else {
-            String::new()
-        };
+        let audience = words
+            .map(|words| self.name().audience(&addon.node, words))
+            .unwrap_or_default();
         local::client(
             context,
             &local::url_of(context, &addon.node).await?,

@@ -21,6 +21,8 @@ use crate::{
 };
 
 const FILE_BYTES_MAX: u64 = 64 << 20;
+/// How what a node may clean begins. All else must keep its digest.
+const PICTURES: [&[u8]; 4] = [b"\xff\xd8\xff", b"\x89PNG", b"GIF8", b"RIFF"];
 const PIECE_BYTES: usize = 256 << 10;
 
 /// A site's files.
@@ -118,7 +120,9 @@ pub async fn run(context: &mut Context, command: FilesCommand) -> Result<(), Fai
             let FileName { site_id, name } = pieces[0].file.clone().unwrap_or_default();
             (put.site_id, put.name, put.shown_to) =
                 (site_id, name, shown_to.map_or(before.shown_to, Into::into));
-            if !put.media_type.starts_with("image/") && put.digest != digest(&bytes) {
+            if !PICTURES.iter().any(|begin| bytes.starts_with(begin))
+                && put.digest != digest(&bytes)
+            {
                 return Err(differs());
             }
             submit_and_show(context, &submit, &put).await

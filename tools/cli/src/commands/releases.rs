@@ -62,7 +62,7 @@ pub struct PublishArgs {
     version: String,
     /// The manifest, in TOML
     manifest: PathBuf,
-    /// The sites of the next stage; may be repeated. Without it all sites get it at once
+    /// The sites of the next stage; may be repeated. Without it, one stage: the sites of earlier releases
     #[arg(long, value_name = "SITE,…")]
     stage: Vec<String>,
     /// For how long it must be well to count as healthy

@@ -54,7 +54,7 @@ impl Action for ReleasePublish {
         let (state, id) = (view.state, &self.addon_id);
         caller.require_full()?;
         let publisher_id = caller.member_id()?;
-        let site_ids: Vec<String> = addons::following(state, publisher_id, id)
+        let mut site_ids: Vec<String> = addons::following(state, publisher_id, id)
             .into_iter()
             .map(|one| one.site_id)
             .collect();
@@ -86,11 +86,25 @@ impl Action for ReleasePublish {
             require_file(state, caller, &machine.kernel)?;
             require_file(state, caller, &machine.initrd)?;
         }
-        Ok(if self.stages.is_empty() {
-            vec![ReleaseStage { site_ids }]
-        } else {
-            self.stages.clone()
-        })
+        if !self.stages.is_empty() {
+            return Ok(self.stages.clone());
+        }
+        // A site that has come uninvited must not get it, nor roll it back.
+        let earlier = releases::all(state, publisher_id, id);
+        site_ids.retain(|one| {
+            earlier.is_empty()
+                || earlier
+                    .iter()
+                    .flat_map(releases::sites)
+                    .any(|named| named == one)
+        });
+        ensure(!site_ids.is_empty(), || {
+            precond(
+                "release.stages",
+                "No site of the earlier releases is left: name the stages.",
+            )
+        })?;
+        Ok(vec![ReleaseStage { site_ids }])
     }
 
     fn execute(self, stages: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {

@@ -3,7 +3,7 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Addon, AddonRemove, Refusal};
 
-use crate::addons::{self, releases, rollout};
+use crate::addons;
 use crate::core::caller::Caller;
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -22,13 +22,7 @@ impl Action for AddonRemove {
     }
 
     fn execute(self, addon: Addon, scope: &mut Scope<'_>, _: &Caller) -> String {
-        scope.delete(addons::key(&self.site_id, &self.id));
-        scope.tell(addons::fact(Addon {
-            removed: true,
-            ..addon.clone()
-        }));
-        rollout::advance(scope, &addon.publisher_id, &self.id);
-        releases::prune(scope, &addon.publisher_id, &self.id);
+        addons::remove(scope, &addon);
         self.id
     }
 }

@@ -10,9 +10,9 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::sites::rights;
-use crate::{files, members, nodes};
+use crate::{files, members, nodes, sites};
 
-const AT_A_SITE_MAX: usize = 10;
+const AT_A_SITE_MAX: usize = 20;
 /// Each node looks at all of them again and again.
 const ALL_MAX: usize = 200;
 
@@ -31,13 +31,14 @@ impl Action for AddonSet {
         nodes::require_named(state, &self.node)?;
         members::require(state, &self.publisher_id)?;
         addons::find(state, &self.site_id, &self.id).or_else(|_| {
-            let has_room = addons::at(state, &self.site_id).len() < AT_A_SITE_MAX
-                && tables::walk(state, addons::ADDONS).count() < ALL_MAX;
+            let top = |id: &str| sites::lineage(state, id).last().map(|site| site.id);
+            let (all, own): (Vec<Addon>, _) = (tables::rows(state, addons::ADDONS).collect(), top(&self.site_id));
+            let has_room = all.iter().filter(|one| top(&one.site_id) == own).count() < AT_A_SITE_MAX && all.len() < ALL_MAX;
             ensure(has_room, || {
                 exhausted(
                     "addon.count",
                     format!(
-                        "A site has {AT_A_SITE_MAX} add-ons at most, and a federation {ALL_MAX}."
+                        "A site and all below it have {AT_A_SITE_MAX} add-ons at most, and a federation {ALL_MAX}."
                     ),
                 )
             })?;
@@ -62,10 +63,7 @@ impl Action for AddonSet {
             ..before.clone()
         };
         if addon.publisher_id != before.publisher_id {
-            let done =
-                |number_max| releases::last_done(scope, &addon.publisher_id, &id, number_max);
-            let release = done(u64::MAX);
-            let earlier = done(release.saturating_sub(1));
+            let [release, earlier] = releases::last_done(scope, &addon, u64::MAX);
             addons::assign(scope, addon, release, earlier);
             rollout::advance(scope, &before.publisher_id, &id);
             releases::prune(scope, &before.publisher_id, &id);

@@ -195,6 +195,7 @@ impl Action for ClubSet {
         }
         if before.zone_rule != club.zone_rule {
             price_lists::zone_changed(scope, &club.site_id);
+            crate::programs::zone_changed(scope, &club.site_id);
         }
         reports::club_changed(scope, &before, &club);
         club.site_id

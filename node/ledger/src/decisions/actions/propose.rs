@@ -1,8 +1,6 @@
 //! `decision.propose`: propose new rules, or who somebody is.
 
 use dctrl_proto::proposal::decision_id;
-use dctrl_proto::site::Permission;
-use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{DecisionPropose, OpenDecision, Refusal};
 
 use crate::core::caller::Caller;
@@ -12,7 +10,6 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::decisions::effect;
 use crate::decisions::open::{self, recovers};
-use crate::sites::rights;
 
 impl Action for DecisionPropose {
     type Plan = OpenDecision;
@@ -33,10 +30,8 @@ impl Action for DecisionPropose {
             precond("decision.expiry", message)
         })?;
         effect::check(view, &decision)?;
-        if let Some(Kind::Program(deploy)) = &decision.kind {
-            rights::require_permission(view.state, caller, &deploy.site_id, Permission::Manage)?;
-        }
         let by = caller.member_id()?;
+        effect::require_proposer(view.state, &decision, by)?;
         let all = open::all(view.state);
         let own = all.iter().filter(|one| one.proposed_by == by).count();
         ensure(

@@ -131,6 +131,11 @@ impl Action for VendQuote {
             expires_at_ms: scope.time_ms() + u64::from(scope.policy().quote_ms),
             quoted_by: caller.principal.encode(),
             claim_key: self.claim_key,
+            posted: plan
+                .product
+                .price
+                .filter(|_| crate::programs::exist(scope))
+                .map(Into::into),
             ..Vend::default()
         };
         scope.put_bytes(keys::vend_newest(address_index), vend.id.as_bytes());
