@@ -183,7 +183,7 @@ fn put(all: &mut Federation, by: u8, name: &str, more: Value) -> String {
 }
 
 #[test]
-fn a_file_is_for_whom_it_is_shown_to_and_a_site_below_brings_no_room() {
+fn a_file_is_for_whom_it_is_shown_to() {
     let mut all = with_cameras();
     assert_eq!(grant(&mut all, OPERATOR, "hall", "bob", &["member"]), "");
     for name in ["../../etc/passwd", "a\\b", ".hidden", ""] {
@@ -239,7 +239,12 @@ fn a_file_is_for_whom_it_is_shown_to_and_a_site_below_brings_no_room() {
         ),
         "file.used"
     );
+}
 
+#[test]
+fn a_site_below_brings_no_room() {
+    let mut all = two_sites();
+    put(&mut all, OPERATOR, "a", json!({}));
     all.does(
         OPERATOR,
         "site.set",

@@ -3,12 +3,12 @@
 
 mod around;
 
-use std::{fs, process::Command};
+use std::{fs, io, net::SocketAddr, process::Command};
 
 use anyhow::{Context, Result, ensure};
 use axum::{Router, routing::get};
 use serde_json::{Value, json};
-use tokio::net::TcpListener;
+use tokio::{net::TcpListener, task::JoinHandle};
 
 use super::Stage;
 use super::browser::{Browser, KIOSK, PHONE};
@@ -30,29 +30,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         studio,
         story,
     } = stage;
-    let listener = TcpListener::bind("127.0.0.1:0").await?;
-    let weather = listener.local_addr()?;
-    let server = tokio::spawn(async {
-        axum::serve(
-            listener,
-            Router::new().route("/celsius", get(async || "31\n")),
-        )
-        .await
-    });
-    for node in 0..4 {
-        federation.add_settings(node, &format!("[webhooks]\nprivate = [\"{weather}\"]"))?;
-    }
-    federation.start().await?;
-    run(
-        federation,
-        &[
-            "decisions propose-site alpha --operator operator",
-            "sites grant alpha alice --role member",
-            "tab cash alice --sats 10000 --reason cash",
-            "decisions propose-member copayer-1 --role operator --role copayer",
-        ],
-    )
-    .await?;
+    let (weather, server) = start(federation).await?;
     let home = federation.pages_url(0);
     let (office, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
     for (browser, id) in [(&office, "operator"), (&phone, "alice")] {
@@ -107,26 +85,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     ensure!(RULE_PRICES.contains(&rule_sats), "she has paid {rule_sats}");
 
     story.step("The next version loops: it is cut off, the list price holds, and the desk says so");
-    build(federation, LOOP)?;
-    let id = propose(federation, "").await?;
-    run(
-        federation,
-        &[&format!("decisions approve {id} --key keys/copayer-1.key")],
-    )
-    .await?;
-    let loop_sats = buy(federation, &phone, "program-list-price").await?;
-    ensure!(loop_sats == LIST_PRICE, "she has paid {loop_sats}");
-    prints(federation, "doctor", "it ran out of fuel").await?;
-    office.open(&format!("{home}desk/programs")).await?;
-    office.shows("it ran out of fuel").await?;
-    office.look("program-fault").await?;
-    office.touch("#program-heat .rows button").await?;
-    until(LIMIT, "version 1 to set the price again", async || {
-        Ok(RULE_PRICES
-            .contains(&posted(federation).await?)
-            .then_some(()))
-    })
-    .await?;
+    let loop_sats = looping(federation, &office, &phone).await?;
 
     around::go(federation, &office, &phone, story).await?;
     let digests = federation.digests().await?.1;
@@ -214,4 +173,64 @@ async fn buy(federation: &Federation, phone: &Browser<'_>, picture: &str) -> Res
         "{sats} were charged, and the page said {shown}"
     );
     Ok(sats)
+}
+
+/// With two operators, and a server that says how hot it is.
+async fn start(federation: &mut Federation) -> Result<(SocketAddr, JoinHandle<io::Result<()>>)> {
+    let listener = TcpListener::bind("127.0.0.1:0").await?;
+    let weather = listener.local_addr()?;
+    let server = tokio::spawn(async {
+        axum::serve(
+            listener,
+            Router::new().route("/celsius", get(async || "31\n")),
+        )
+        .await
+    });
+    for node in 0..4 {
+        federation.add_settings(node, &format!("[webhooks]\nprivate = [\"{weather}\"]"))?;
+    }
+    federation.start().await?;
+    run(
+        federation,
+        &[
+            "decisions propose-site alpha --operator operator",
+            "sites grant alpha alice --role member",
+            "tab cash alice --sats 10000 --reason cash",
+            "decisions propose-member copayer-1 --role operator --role copayer",
+        ],
+    )
+    .await?;
+    Ok((weather, server))
+}
+
+/// What is paid under it; then the site goes back.
+async fn looping(
+    federation: &Federation,
+    office: &Browser<'_>,
+    phone: &Browser<'_>,
+) -> Result<u64> {
+    build(federation, LOOP)?;
+    let id = propose(federation, "").await?;
+    run(
+        federation,
+        &[&format!("decisions approve {id} --key keys/copayer-1.key")],
+    )
+    .await?;
+    let loop_sats = buy(federation, phone, "program-list-price").await?;
+    ensure!(loop_sats == LIST_PRICE, "she has paid {loop_sats}");
+    prints(federation, "doctor", "it ran out of fuel").await?;
+    office
+        .open(&format!("{}desk/programs", federation.pages_url(0)))
+        .await?;
+    office.shows("it ran out of fuel").await?;
+    office.look("program-fault").await?;
+    office.touch("#program-heat .rows button").await?;
+    until(LIMIT, "version 1 to set the price again", async || {
+        Ok(RULE_PRICES
+            .contains(&posted(federation).await?)
+            .then_some(()))
+    })
+    .await?;
+
+    Ok(loop_sats)
 }

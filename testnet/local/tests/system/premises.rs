@@ -6,9 +6,17 @@ mod cages;
 #[path = "../../../../node/telemetry/tests/fixtures/mod.rs"]
 mod database;
 
-use std::{fs, process::Stdio, time::Duration};
+use std::{
+    fs,
+    process::Stdio,
+    time::{Duration, SystemTime},
+};
 
 use anyhow::{Context, Result, ensure};
+use dctrl_proto::{
+    bearer::Bearer,
+    v1::{AddonName, ExecRequest, local_client::LocalClient},
+};
 use dctrl_testnet::{Options, SLOT_SATS, prints, run, until, web};
 use serde_json::json;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
@@ -70,48 +78,7 @@ async fn a_machine_sells_while_docker_qemu_and_postgres_come_and_go() -> Result<
     .await?;
     stage.start_node(3)?;
 
-    stage.vend(SLOT_SATS).await?;
-    sold(&postgres, 1).await?;
-    postgres.kill()?;
-    engine.kill();
-    prints(
-        &stage,
-        "doctor",
-        "add-on camera of alpha: Release 1 cannot run",
-    )
-    .await?;
-    stage.vend(SLOT_SATS).await?;
-    prints(&stage, "status", "The database takes no events").await?;
-    let down = web::ask("GET", &page, &[], "")?;
-    ensure!(
-        down.status == 502 && down.body.to_string().contains("in the log, under"),
-        "{down:?}"
-    );
-    stage
-        .cli()
-        .json(&[
-            "logs",
-            "--add",
-            "'); drop table dctrl_logs; password=hunter2",
-        ])
-        .await?;
-
-    postgres.restart()?;
-    engine.revive()?;
-    sold(&postgres, 2).await?;
-    until(LIMIT, "the line in the database", async || {
-        Ok(postgres
-            .ask("select message from dctrl_logs")?
-            .contains("'); drop table")
-            .then_some(()))
-    })
-    .await?;
-    ensure!(
-        !postgres
-            .ask("select message from dctrl_logs")?
-            .contains("hunter2")
-    );
-    prints(&stage, "addons list", "alpha camera: Release 1 is healthy").await?;
+    outage(&stage, &mut engine, &mut postgres, &page).await?;
     let scraped = web::ask("GET", &format!("http://{metrics}/metrics"), &[], "")?.body;
     for line in ["dctrl_final_height ", "machine=\"m1\"", "alpha/camera"] {
         ensure!(
@@ -178,38 +145,7 @@ async fn containers(stage: &Stage, image: &str) -> Result<String> {
     run(stage, &[&publish]).await?;
     prints(stage, "releases list", "Done.").await?;
 
-    let path = stage
-        .cli()
-        .line(&format!("addons open alpha camera {ALICE}"))
-        .await?;
-    let page = format!(
-        "{}{}",
-        stage.pages_url(0).trim_end_matches('/'),
-        path["text"].as_str().context("no path")?
-    );
-    let asked = [
-        page.clone(),
-        page.replace("/alpha/", "/roof/"),
-        format!("{}addons/alpha/camera/public/", stage.pages_url(0)),
-    ];
-    let statuses = asked.map(|url| web::ask("GET", &url, &[], "").map(|it| it.status).ok());
-    ensure!(statuses == [200, 403, 404].map(Some), "{statuses:?}");
-    prints(stage, "addons log alpha camera", "it begins").await?;
-    prints(stage, "addons exec alpha camera -- id -u", "65534").await?;
-    let said = stage
-        .cli()
-        .run(&[
-            "--key",
-            &stage.dir().join("keys/alice.key").display().to_string(),
-            "addons",
-            "exec",
-            "alpha",
-            "camera",
-            "--",
-            "id",
-        ])
-        .await?;
-    ensure!(said.err.contains("site.permission"), "{said:?}");
+    let page = ways_in(stage).await?;
 
     manifest("exit 3", "")?;
     run(stage, &[&publish]).await?;
@@ -280,4 +216,116 @@ async fn micro_vm(stage: &Stage) -> Result<()> {
         Ok(())
     };
     dctrl_testnet::within(LIMIT, "an answer at the console", answered).await
+}
+
+/// Both die and come back.
+async fn outage(
+    stage: &Stage,
+    engine: &mut Engine,
+    postgres: &mut Postgres,
+    page: &str,
+) -> Result<()> {
+    stage.vend(SLOT_SATS).await?;
+    sold(postgres, 1).await?;
+    postgres.kill()?;
+    engine.kill();
+    prints(
+        stage,
+        "doctor",
+        "add-on camera of alpha: Release 1 cannot run",
+    )
+    .await?;
+    stage.vend(SLOT_SATS).await?;
+    prints(stage, "status", "The database takes no events").await?;
+    let down = web::ask("GET", page, &[], "")?;
+    ensure!(
+        down.status == 502 && down.body.to_string().contains("in the log, under"),
+        "{down:?}"
+    );
+    stage
+        .cli()
+        .json(&[
+            "logs",
+            "--add",
+            "'); drop table dctrl_logs; password=hunter2",
+        ])
+        .await?;
+
+    postgres.restart()?;
+    engine.revive()?;
+    sold(postgres, 2).await?;
+    until(LIMIT, "the line in the database", async || {
+        Ok(postgres
+            .ask("select message from dctrl_logs")?
+            .contains("'); drop table")
+            .then_some(()))
+    })
+    .await?;
+    ensure!(
+        !postgres
+            .ask("select message from dctrl_logs")?
+            .contains("hunter2")
+    );
+    prints(stage, "addons list", "alpha camera: Release 1 is healthy").await?;
+    Ok(())
+}
+
+/// Page, log and shell of the camera; Alice's link.
+async fn ways_in(stage: &Stage) -> Result<String> {
+    let path = stage
+        .cli()
+        .line(&format!("addons open alpha camera {ALICE}"))
+        .await?;
+    let page = format!(
+        "{}{}",
+        stage.pages_url(0).trim_end_matches('/'),
+        path["text"].as_str().context("no path")?
+    );
+    let asked = [
+        page.clone(),
+        page.replace("/alpha/", "/roof/"),
+        format!("{}addons/alpha/camera/public/", stage.pages_url(0)),
+    ];
+    let statuses = asked.map(|url| web::ask("GET", &url, &[], "").map(|it| it.status).ok());
+    ensure!(statuses == [200, 403, 404].map(Some), "{statuses:?}");
+    prints(stage, "addons log alpha camera", "it begins").await?;
+    // The settings are named once more behind it, where only the shell sees them.
+    let exec = format!(
+        "addons exec alpha camera --config {} -- sh -c id",
+        stage.cli_config().display()
+    );
+    prints(stage, &exec, "uid=65534").await?;
+    ensure!(
+        refusal(stage, &format!("{ALICE} {exec}"))
+            .await?
+            .contains("site.permission")
+    );
+
+    let key = dctrl_access::Identity::load(&stage.dir().join("keys/operator.key"))?;
+    let cluster = stage
+        .client()?
+        .status()
+        .await?
+        .cluster
+        .as_slice()
+        .try_into()?;
+    let reads = Bearer::new(move || dctrl_access::token::issue(&key, &cluster, SystemTime::now()));
+    let channel = tonic::transport::Endpoint::from_shared(stage.api_url(0))?
+        .connect()
+        .await?;
+    let addon = Some(AddonName {
+        site_id: "alpha".into(),
+        id: "camera".into(),
+    });
+    let said = LocalClient::with_interceptor(channel, reads)
+        .exec(ExecRequest {
+            addon,
+            command: vec!["id".into()],
+        })
+        .await;
+    ensure!(
+        said.is_err_and(|it| it.message().contains("token.audience")),
+        "a token that reads opens a shell"
+    );
+    Ok(page)
 }

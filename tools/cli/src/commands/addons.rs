@@ -84,19 +84,7 @@ pub struct Which {
 /// A refusal, or no node.
 pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Failure> {
     match command {
-        AddonsCommand::List => {
-            let all = all(context).await?;
-            let lines = all
-                .iter()
-                .map(|it| printable(&format!("{} {}: {}", it.site_id, it.id, health(it))) + "\n");
-            context.out.show(&json!({"addons": all}), |_| {
-                if all.is_empty() {
-                    "no add-ons\n".to_owned()
-                } else {
-                    lines.collect()
-                }
-            })
-        }
+        AddonsCommand::List => list(context).await,
         AddonsCommand::Set {
             which,
             at,
@@ -149,27 +137,7 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
                 .out
                 .show(path.get_ref(), |it| printable(&it.text) + "\n")
         }
-        AddonsCommand::Exec { which, command } => {
-            let done = which
-                .node(context, Some(&command))
-                .await?
-                .exec(ExecRequest {
-                    addon: Some(which.name()),
-                    command,
-                })
-                .await?
-                .into_inner();
-            let output = String::from_utf8_lossy(&done.output);
-            context.out.show(
-                &json!({"code": done.code, "output": output, "cut": done.cut}),
-                |_| harmless(&output) + if done.cut { "\n… and more\n" } else { "" },
-            )?;
-            if done.code == 0 {
-                return Ok(());
-            }
-            eprintln!("the command has ended with {}", done.code);
-            Err(Failure::Told)
-        }
+        AddonsCommand::Exec { which, command } => exec(context, &which, command).await,
         AddonsCommand::Console(which) => {
             console(which.node(context, Some(&[])).await?, which.name()).await
         }
@@ -250,4 +218,40 @@ async fn console(mut node: Local, addon: AddonName) -> Result<(), Failure> {
         std::io::stdout().flush()?;
     }
     Ok(())
+}
+
+async fn exec(context: &mut Context, which: &Which, command: Vec<String>) -> Result<(), Failure> {
+    let done = which
+        .node(context, Some(&command))
+        .await?
+        .exec(ExecRequest {
+            addon: Some(which.name()),
+            command,
+        })
+        .await?
+        .into_inner();
+    let output = String::from_utf8_lossy(&done.output);
+    context.out.show(
+        &json!({"code": done.code, "output": output, "cut": done.cut}),
+        |_| harmless(&output) + if done.cut { "\n… and more\n" } else { "" },
+    )?;
+    if done.code == 0 {
+        return Ok(());
+    }
+    eprintln!("the command has ended with {}", done.code);
+    Err(Failure::Told)
+}
+
+async fn list(context: &mut Context) -> Result<(), Failure> {
+    let all = all(context).await?;
+    let lines = all
+        .iter()
+        .map(|it| printable(&format!("{} {}: {}", it.site_id, it.id, health(it))) + "\n");
+    context.out.show(&json!({"addons": all}), |_| {
+        if all.is_empty() {
+            "no add-ons\n".to_owned()
+        } else {
+            lines.collect()
+        }
+    })
 }

@@ -127,31 +127,7 @@ pub async fn run(context: &mut Context, command: ReleasesCommand) -> Result<(), 
                 .collect();
             context.out.show(&json!({"releases": all}), |_| human(&all))
         }
-        ReleasesCommand::Publish(args) => {
-            let seconds = |time: humantime::Duration| time.as_secs().try_into().unwrap_or(u32::MAX);
-            let stage = |sites: &String| ReleaseStage {
-                site_ids: sites
-                    .split([',', ';', ' '])
-                    .filter(|id| !id.is_empty())
-                    .map(str::to_owned)
-                    .collect(),
-            };
-            let publish = ReleasePublish {
-                addon_id: args.addon,
-                version: args.version,
-                manifest: Some(manifest(context, &args.manifest).await?),
-                stages: args.stage.iter().map(stage).collect(),
-                healthy_s: seconds(args.healthy),
-                patience_s: seconds(args.patience),
-                build_log: args
-                    .build_log
-                    .as_deref()
-                    .map(build_log)
-                    .transpose()?
-                    .unwrap_or_default(),
-            };
-            submit_and_show(context, &args.submit, &publish).await
-        }
+        ReleasesCommand::Publish(args) => publish(context, args).await,
         ReleasesCommand::Undo {
             addon,
             number,
@@ -184,6 +160,32 @@ pub async fn run(context: &mut Context, command: ReleasesCommand) -> Result<(), 
             context.out.show(log.get_ref(), |it| harmless(&it.text))
         }
     }
+}
+
+async fn publish(context: &mut Context, args: PublishArgs) -> Result<(), Failure> {
+    let seconds = |time: humantime::Duration| time.as_secs().try_into().unwrap_or(u32::MAX);
+    let stage = |sites: &String| ReleaseStage {
+        site_ids: sites
+            .split([',', ';', ' '])
+            .filter(|id| !id.is_empty())
+            .map(str::to_owned)
+            .collect(),
+    };
+    let publish = ReleasePublish {
+        addon_id: args.addon,
+        version: args.version,
+        manifest: Some(manifest(context, &args.manifest).await?),
+        stages: args.stage.iter().map(stage).collect(),
+        healthy_s: seconds(args.healthy),
+        patience_s: seconds(args.patience),
+        build_log: args
+            .build_log
+            .as_deref()
+            .map(build_log)
+            .transpose()?
+            .unwrap_or_default(),
+    };
+    submit_and_show(context, &args.submit, &publish).await
 }
 
 async fn manifest(context: &Context, path: &Path) -> Result<Manifest, Failure> {
