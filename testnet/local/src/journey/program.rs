@@ -88,9 +88,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let loop_sats = looping(federation, &office, &phone).await?;
 
     around::go(federation, &office, &phone, story).await?;
-    let digests = federation.digests().await?.1;
-    let are_equal = digests.len() == 4 && digests.values().all(|one| *one == digests[&0]);
-    ensure!(are_equal, "the nodes differ: {digests:?}");
+    let are_equal = agree(federation).await?;
     server.abort();
     for browser in [office, phone] {
         browser.close().await?;
@@ -233,4 +231,11 @@ async fn looping(
     .await?;
 
     Ok(loop_sats)
+}
+
+async fn agree(federation: &Federation) -> Result<bool> {
+    let digests = federation.digests().await?.1;
+    let are_equal = digests.len() == 4 && digests.values().all(|one| *one == digests[&0]);
+    ensure!(are_equal, "the nodes differ: {digests:?}");
+    Ok(are_equal)
 }
