@@ -20,6 +20,7 @@ from typing import Any
 import dctrl.v1
 import grpc
 from dctrl.v1 import (
+    addon_pb2,
     bus_pb2,
     chain_pb2,
     club_pb2,
@@ -30,6 +31,7 @@ from dctrl.v1 import (
     inbox_pb2,
     inventory_pb2,
     ledger_pb2,
+    local_pb2,
     message_pb2,
     node_pb2,
     payout_pb2,
@@ -104,7 +106,7 @@ def signed(
     return envelope_pb2.SignedAction(body=body, key=key, signature=signature)
 
 
-def token(cluster: bytes, key_file: Path) -> str:
+def token(cluster: bytes, key_file: Path, audience: str = "") -> str:
     """Shows who asks: a PASETO v4.public that the key signs itself."""
     seed = bytes.fromhex(json.loads(key_file.read_text())["seed"])
     key, _ = ed25519.sign(seed, b"")
@@ -112,7 +114,8 @@ def token(cluster: bytes, key_file: Path) -> str:
         name: time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + after_s))
         for name, after_s in [("iat", 0), ("nbf", 0), ("exp", 600)]
     }
-    claims = json.dumps({"sub": key.hex(), "aud": cluster.hex(), **times}).encode()
+    to = {"aud": audience, "fed": cluster.hex()} if audience else {"aud": cluster.hex()}
+    claims = json.dumps({"sub": key.hex(), **to, **times}).encode()
     header = b"v4.public."
     parts = [header, claims, b"", b""]
     # PASETO's way to join them: their number, then each behind its length.
@@ -377,7 +380,7 @@ def play_with_the_chain(chain: Service) -> None:
     assert told[:4] == ["added", "removed_txid", "added", "block"], told
 
 
-def look_into_the_inbox(node):
+def look_into_the_inbox(node: Service) -> None:
     items = list(node.Inbox(inbox_pb2.InboxRequest(until_caught_up=True)))
     assert items[-1].caught_up and "refund" in {item.told.topic for item in items}
     present = node.ListPresent(inbox_pb2.ListPresentRequest(site_id="none"))
@@ -386,11 +389,58 @@ def look_into_the_inbox(node):
     assert hooks.height > 0 and not hooks.webhooks
 
 
+def use_the_premises(node: Service, local: Service, cluster: bytes, key: Path) -> None:
+    """A file, a line of the log, and an add-on that the node does not run."""
+
+    def does(name: str, payload: Any) -> None:
+        action = signed(name, payload, cluster, key)
+        request = bus_pb2.SubmitRequest(action=action, wait_for=bus_pb2.STAGE_FINAL)
+        assert not node.Submit(request).receipt.HasField("refusal"), name
+
+    local.metadata = node.metadata
+    file = local_pb2.FileName(site_id="lab", name="rules.txt")
+    put = local.Upload(iter([local_pb2.FilePiece(file=file, bytes=b"Be excellent.")]))
+    does("file.put", put)
+    assert b"".join(one.bytes for one in local.Download(file)) == b"Be excellent."
+    local.AddLog(local_pb2.LogPage(lines=[local_pb2.LogLine(message="from Python")]))
+    assert len(local.GetLog(local_pb2.LogRequest(filter='"from python"')).lines) == 1
+
+    own = node.GetCaller(site_pb2.GetCallerRequest()).member.id
+    at = {"site_id": "lab", "id": "tool"}
+    does("addon.set", addon_pb2.AddonSet(**at, node=put.node, publisher_id=own))
+    cage = addon_pb2.MicroVm(kernel=put.digest, initrd=put.digest)
+    manifest = addon_pb2.Manifest(micro_vm=cage, memory_mib=64, cpu_percent=1)
+    said = {"version": "1", "patience_s": 9, "build_log": "built"}
+    release = addon_pb2.ReleasePublish(addon_id="tool", manifest=manifest, **said)
+    does("release.publish", release)
+    name = local_pb2.ReleaseName(publisher_id=own, addon_id="tool", number=1)
+    assert local.GetBuildLog(name).text == "built"
+
+    addon = local_pb2.AddonName(**at)
+    calls: list[tuple[str, Any, bytes | None]] = [
+        ("GetAddonLog", addon, None),
+        ("OpenAddon", addon, b"/\0"),
+        ("Exec", local_pb2.ExecRequest(addon=addon, command=["id"]), b"id\0"),
+        ("Console", iter([local_pb2.ConsoleInput(addon=addon)]), b""),
+    ]
+    for call, request, words in calls:
+        if words is not None:
+            audience = f"{put.node}/{digest('lab', b'tool' + bytes(1), words).hex()}"
+            shown = token(cluster, key, audience)
+            local.metadata = [("authorization", f"Bearer {shown}")]
+        try:
+            sys.exit(f"{call} has answered {list(getattr(local, call)(request))}")
+        except grpc.RpcError as error:
+            assert "addon.runtime" in str(error) or "addon.pages" in str(error), error
+            local.unused.discard(call)
+
+
 def main() -> None:
     """Asks all, and says what was left out."""
     node_address, chain_address, key = sys.argv[1:]
     channels = {
         "Dctrl": grpc.insecure_channel(node_address),
+        "Local": grpc.insecure_channel(node_address),
         "SimulatedChain": grpc.insecure_channel(chain_address),
     }
     found = {service.name: service for service in services(channels)}
@@ -407,6 +457,7 @@ def main() -> None:
     found_a_club(node, cluster, Path(key))
     agree(node, cluster, Path(key))
     look_into_the_inbox(node)
+    use_the_premises(node, found["dctrl.v1.Local"], cluster, Path(key))
     play_with_the_chain(chain)
     unused = [
         f"{one.name}.{call}" for one in found.values() for call in sorted(one.unused)
