@@ -359,6 +359,10 @@ pub struct Summary {
     pub forked: Vec<NodeIndex>,
     /// When each node was last heard of; `None` for never.
     pub last_heard: Vec<Option<Timestamp>>,
+    /// The last block that each node has said it has signed.
+    pub signed: Vec<u64>,
+    /// What proves the forks, as far as this node has it.
+    pub proofs: Vec<ForkProof>,
     /// The last block put out for execution.
     pub ordered: u64,
     /// The last block executed.

@@ -32,6 +32,7 @@ use crate::link;
 use crate::machine::{Effect, Facts, Input, Machine, OrderInHand, Report, SlotLine};
 use crate::screen::{self, Screen};
 use crate::stopping::Phase;
+use crate::telemetry::Telemetry;
 use crate::{door, reader};
 use cashier::Cashier;
 use entrance::Entrance;
@@ -83,6 +84,7 @@ pub struct Agent {
     threads: Threads,
     screen: Option<Screen>,
     alarms: Alarms,
+    telemetry: Option<Telemetry>,
     entrance: Option<Entrance>,
     cashier: Option<Cashier>,
     fob_key: Option<Identity>,
@@ -157,6 +159,7 @@ impl Agent {
             evidence: config.journal.clone(),
             actions,
             events,
+            telemetry: Telemetry::start(&place, &stop),
             stop,
             threads: Threads {
                 follow: Some(follow),
@@ -264,7 +267,7 @@ impl Agent {
             let input = self.take(event)?;
             self.at_door(door::Input::Tick)?;
             let due = self.alarms.tick(clock::now().boot_ms);
-            self.report(due)?;
+            self.measured(due)?;
             // An interlock holds before the next order is looked at.
             self.self_test()?;
             self.perform(input)?;

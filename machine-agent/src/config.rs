@@ -60,6 +60,8 @@ pub struct Config {
     pub reader: Vec<ReaderConfig>,
     /// The federation's key for fobs.
     pub fob_key: Option<PathBuf>,
+    /// The further chain that takes its readings.
+    pub chain: Option<String>,
     /// Programs that speak with vendors' boards.
     pub driver: Vec<DriverConfig>,
     /// The lock, if the machine is a door.

@@ -40,4 +40,5 @@ pub mod reader;
 pub mod screen;
 pub mod sensor;
 pub mod stopping;
+mod telemetry;
 mod waiting;

@@ -39,26 +39,30 @@ pub(crate) fn connect(
     place: &screen::Place<'_>,
     after: Place,
 ) -> Result<(Follower, Door), FollowError> {
-    let curve_secret = place.identity.curve_secret();
     let follower = Follower::start(FollowerConfig {
         context: place.context.clone(),
         federation: place.federation.clone(),
         rosters: place.rosters.clone(),
         nodes: place.nodes.clone(),
-        curve_secret,
+        curve_secret: place.identity.curve_secret(),
         topics: vec![format!("machine.{}.", place.config.machine)],
         after: Position {
             height: after.height,
             sub_index: after.sub_index,
         },
     })?;
-    let door = Door::connect(
+    Ok((follower, door(place)))
+}
+
+pub(crate) fn door(place: &screen::Place<'_>) -> Door {
+    let curve_secret = place.identity.curve_secret();
+    Door::connect(
         place.context.clone(),
         &place.federation,
         &place.nodes,
         curve_secret,
-    );
-    Ok((follower, door.among(place.rosters.clone())))
+    )
+    .among(place.rosters.clone())
 }
 
 /// Follows the bus until `stop` is set or nobody listens.

@@ -39,6 +39,7 @@ use crate::clock::Now;
 pub use durable::{
     Begin, Durable, Life, OrderInHand, Place, Record, Report, SettledOrder, Skip, Stage,
 };
+pub(crate) use outgoing::{as_id, shortened};
 pub use served::can_be_ordered;
 pub use time::{TimeBase, drifted};
 

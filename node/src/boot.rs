@@ -33,6 +33,9 @@ pub enum BootError {
         /// Cluster id of the genesis file.
         expected: String,
     },
+    /// It has blocks, but no consensus log.
+    #[error("the data folder is a read-only node's; name an empty one")]
+    ReadOnly,
     /// The header of the last block is missing or damaged.
     #[error("block {height} is damaged: {reason}")]
     Header {

@@ -30,7 +30,7 @@ pub use vault::Vault;
 use web::KEYS as WEB;
 pub use web::Web;
 
-pub use crate::frames::Frames;
+pub use crate::{chains::ChainsConfig, frames::Frames, partners::Partners};
 
 /// Prefix of environment variables that override the file.
 pub const ENV_PREFIX: &str = "DCTRL_NODE";
@@ -62,6 +62,11 @@ pub struct Config {
     /// Programs that speak TLS frames.
     #[serde(default)]
     pub frames: Frames,
+    /// Nodes of other federations.
+    #[serde(default)]
+    pub partners: Partners,
+    /// Further chains.
+    pub chains: ChainsConfig,
     /// Where webhooks may go.
     pub webhooks: Courier,
     /// Containers and micro-VMs.
@@ -233,6 +238,18 @@ pub const SCHEMA: &[Key] = &[
     WEB[10],
     WEB[11],
     WEB[12],
+    Key::optional(
+        "partners.listen",
+        Kind::SocketAddress,
+        "Address for the nodes of partner federations, which show their node keys over TLS; without it \
+         this node carries no letters.",
+    ),
+    Key::with_default(
+        "chains.run",
+        Kind::Bool,
+        "true",
+        "Whether this node runs the further chains that name it.",
+    ),
     VAULT[0],
     VAULT[1],
     VAULT[2],

@@ -24,7 +24,10 @@ use dctrl_store::{Store, StoreError};
 use prost::Message;
 use tokio::{runtime::Handle, sync::watch};
 
-use crate::admission::{Admission, wall_clock_ms};
+use crate::{
+    admission::{Admission, wall_clock_ms},
+    chains::Chains,
+};
 
 /// Frames in one reply where the caller names no number, and at most.
 const FRAMES_PER_REPLY_MAX: u32 = 256;
@@ -48,6 +51,7 @@ pub(crate) struct Door {
     progress: watch::Receiver<Progress>,
     allowed: AllowList,
     shelf: Shelf,
+    chains: Chains,
     runtime: Handle,
     /// Held by the one answer that waits: the other worker is always free.
     waits: Arc<Mutex<()>>,
@@ -61,6 +65,7 @@ impl Door {
         progress: watch::Receiver<Progress>,
         allowed: AllowList,
         shelf: Shelf,
+        chains: Chains,
     ) -> Self {
         Self {
             store,
@@ -68,6 +73,7 @@ impl Door {
             progress,
             allowed,
             shelf,
+            chains,
             runtime: Handle::current(),
             waits: Arc::default(),
         }
@@ -85,6 +91,7 @@ impl Door {
                 self.rosters(wanted.after_number).map(Reply::RosterChain)
             }
             Some(Request::GetPiece(wanted)) => self.piece(caller, &wanted).map(Reply::Piece),
+            Some(Request::Record(readings)) => self.chains.record(readings).map(Reply::Recorded),
             Some(Request::Hello(Hello {})) => Ok(Reply::Hello(self.hello())),
             None => Err(Refusal::field(
                 RefusalCode::Invalid,

@@ -219,6 +219,11 @@ impl Engine {
         let _ = (&mut self.ended).await;
     }
 
+    /// Whether it has.
+    pub(crate) fn has_ended(&self) -> bool {
+        self.thread.is_finished()
+    }
+
     /// Finishes what is queued, and leaves the network last.
     ///
     /// # Errors

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, PoisonError};
 
 use dctrl_api::LiveStatus;
-use dctrl_consensus::{PublicKey, Roster, Summary, Timestamp};
+use dctrl_consensus::{ForkProof, PublicKey, Roster, Summary, Timestamp};
 use dctrl_proto::v1::{ActorLag, PeerStatus};
 
 use crate::{admission::wall_clock_ms, crash_report::CrashReport, scrub::Findings, space::Space};
@@ -30,6 +30,7 @@ pub(crate) struct LiveViews {
     pub(crate) space: Space,
     pub(crate) damage: Findings,
     pub(crate) crash: CrashReport,
+    pub(crate) chains: crate::chains::Chains,
 }
 
 impl LiveViews {
@@ -41,50 +42,69 @@ impl LiveViews {
             .unwrap_or_else(PoisonError::into_inner)
             .clone();
         let actors = (self.actors)();
+        let seen = seen(
+            &summary,
+            &self.roster.lock().unwrap_or_else(PoisonError::into_inner),
+            self.me,
+        );
         LiveStatus {
-            round: summary.round,
-            pool: u32::try_from(summary.pool_transactions).unwrap_or(u32::MAX),
-            undecided_events: u32::try_from(summary.undecided_events).unwrap_or(u32::MAX),
-            peers: self.peers(&summary),
             alerts: self
                 .space
                 .trouble()
                 .into_iter()
                 .chain(self.damage.sentences())
                 .chain(self.crash.trouble())
+                .chain(self.chains.troubles())
                 .chain((self.alerts)())
                 .chain(actors.iter().filter_map(stuck))
                 .collect(),
             actors,
             chain_backends: (self.chain)(),
+            ..seen
         }
     }
+}
 
-    fn peers(&self, summary: &Summary) -> Vec<PeerStatus> {
-        let now_ms = wall_clock_ms();
-        let roster = self.roster.lock().unwrap_or_else(PoisonError::into_inner);
-        // For a moment the one may be of another epoch than the other.
-        let known = summary.last_heard.len().min(summary.known.len());
-        let rows = roster.members.iter().enumerate().take(known);
-        rows.filter(|(_, node)| node.key != self.me)
-            .map(|(index, node)| {
-                let heard_ms_ago = summary.last_heard[index].map_or(u64::MAX, |at: Timestamp| {
-                    now_ms.saturating_sub(at.as_millis())
-                });
-                PeerStatus {
-                    name: node.name.clone(),
-                    index: u32::try_from(index).unwrap_or(u32::MAX),
-                    reachable: heard_ms_ago <= PEER_SILENT_MS_MAX,
-                    last_heard_ms_ago: heard_ms_ago,
-                    last_event_sequence: summary.known[index]
-                        .map_or(-1, |sequence| i64::try_from(sequence).unwrap_or(i64::MAX)),
-                    forked: summary
-                        .forked
-                        .iter()
-                        .any(|node| usize::from(node.0) == index),
-                }
-            })
-            .collect()
+/// What a core says of itself and of the others.
+pub(crate) fn seen(summary: &Summary, roster: &Roster, me: PublicKey) -> LiveStatus {
+    let now_ms = wall_clock_ms();
+    // For a moment the one may be of another epoch than the other.
+    let known = summary.last_heard.len().min(summary.known.len());
+    let rows = roster
+        .members
+        .iter()
+        .enumerate()
+        .take(known)
+        .filter(|(_, node)| node.key != me);
+    let peers = rows.map(|(index, node)| {
+        let heard_ms_ago = summary.last_heard[index].map_or(u64::MAX, |at: Timestamp| {
+            now_ms.saturating_sub(at.as_millis())
+        });
+        let proof = summary
+            .proofs
+            .iter()
+            .find(|one| usize::from(one.creator().0) == index);
+        PeerStatus {
+            name: node.name.clone(),
+            index: u32::try_from(index).unwrap_or(u32::MAX),
+            reachable: heard_ms_ago <= PEER_SILENT_MS_MAX,
+            last_heard_ms_ago: heard_ms_ago,
+            last_event_sequence: summary.known[index]
+                .map_or(-1, |sequence| i64::try_from(sequence).unwrap_or(i64::MAX)),
+            forked: summary
+                .forked
+                .iter()
+                .any(|node| usize::from(node.0) == index),
+            height: summary.signed[index],
+            fork_proof: proof.map(ForkProof::encode).unwrap_or_default(),
+        }
+    });
+    LiveStatus {
+        round: summary.round,
+        pool: u32::try_from(summary.pool_transactions).unwrap_or(u32::MAX),
+        undecided_events: u32::try_from(summary.undecided_events).unwrap_or(u32::MAX),
+        peers: peers.collect(),
+        ..LiveStatus::default()
     }
 }
 

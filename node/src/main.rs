@@ -70,6 +70,9 @@ enum Command {
         #[arg(long, env = "DCTRL_NODE_CONFIG")]
         config: PathBuf,
     },
+    /// Show a stopped node's folder, or keep a checked copy of the federation's state as an auditor.
+    #[command(visible_alias = "inspect")]
+    ReadOnly(dctrl_node::read_only::ReadOnly),
     /// Copy all that this node needs to begin again elsewhere. It may run meanwhile.
     Backup {
         /// The new folder. It will hold the node's key.
@@ -266,6 +269,21 @@ struct Opaque {
 }
 
 impl Opaque {
+    fn config(self) -> OpaqueConfig {
+        OpaqueConfig {
+            ordering: self.ordering(),
+            index: self.index,
+            nodes: self.nodes,
+            base_port: self.base_port,
+            data: self.data,
+            genesis: self.genesis,
+            label_at: self.label_at,
+            seed: self.seed,
+            sync: !self.no_sync,
+            encrypted: !self.no_encrypt,
+        }
+    }
+
     fn ordering(&self) -> Ordering {
         Ordering {
             profile: if self.classic {
@@ -417,6 +435,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             backup::restore(&folder, &config)?;
             println!("{RESTORED}");
         }
+        Command::ReadOnly(settings) => settings.run(shutdown()).await?,
         Command::Vault { config, command } => command.run(&config)?,
         // They run without this runtime.
         Command::Db(_) | Command::Lightning { .. } | Command::LightningProcess => {}
@@ -431,21 +450,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             ended(run_effect(effect.into(), config::load(&config)?, shutdown()).await)?;
         }
         Command::VerifyLog { dir } => verify_log(&dir)?,
-        Command::Opaque(opaque) => {
-            let config = OpaqueConfig {
-                ordering: opaque.ordering(),
-                index: opaque.index,
-                nodes: opaque.nodes,
-                base_port: opaque.base_port,
-                data: opaque.data,
-                genesis: opaque.genesis,
-                label_at: opaque.label_at,
-                seed: opaque.seed,
-                sync: !opaque.no_sync,
-                encrypted: !opaque.no_encrypt,
-            };
-            dctrl_node::opaque::run(config, shutdown()).await?;
-        }
+        Command::Opaque(opaque) => dctrl_node::opaque::run(opaque.config(), shutdown()).await?,
         Command::SimChain {
             listen,
             block_every_ms,

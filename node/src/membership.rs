@@ -83,6 +83,16 @@ impl Membership {
         })
     }
 
+    /// Of a program that has no seat.
+    pub(crate) fn of_stranger(genesis: Genesis) -> Result<Self, MembershipError> {
+        Ok(Self {
+            cluster: cluster_id(&genesis),
+            roster: roster_of(&genesis)?,
+            genesis,
+            me: None,
+        })
+    }
+
     /// The federation's identity as the consensus core takes it.
     #[must_use]
     pub fn cluster_id(&self) -> ClusterId {

@@ -44,7 +44,7 @@ pub(crate) use around::{Around, Views};
 pub(crate) use command::Command;
 pub use command::{COMMANDS_MAX, PipelineHandle};
 pub(crate) use driver::Driver;
-pub(crate) use execute::{LedgerApplication, applied, peers_of};
+pub(crate) use execute::{LedgerApplication, applied, peers_of, reached};
 pub(crate) use keeper::Keeper;
 pub(crate) use meter::{Meter, Meters};
 pub(crate) use past::Past;

@@ -25,6 +25,7 @@ use tokio::sync::watch;
 use crate::{
     admission::Admission,
     boot::{self, BootError},
+    chains::{Chains, Founder},
     config::{Config, Readers},
     crash_report::CrashReport,
     disk::{Disk, DiskError},
@@ -78,6 +79,9 @@ pub enum RunError {
     /// The pages.
     #[error(transparent)]
     Pages(#[from] PagesError),
+    /// The listener for other federations.
+    #[error("partners: {0}")]
+    Partners(#[source] dctrl_http::HttpError),
     /// The listener for TLS frames.
     #[error(transparent)]
     Frames(#[from] FramesError),
@@ -202,6 +206,7 @@ struct Node {
     disk_space: DiskSpaceGuard,
     store: Store,
     damage: scrub::Findings,
+    chains: Chains,
 }
 
 /// A node at work, except that it does not answer people yet.
@@ -220,12 +225,18 @@ struct Rooms {
     renewal: Renewal,
     disk_space: DiskSpaceGuard,
     damage: scrub::Findings,
+    chains: Chains,
+    /// Where this node runs further chains.
+    founder: Option<Founder>,
 }
 
 impl Node {
     fn open(config: Config) -> Result<Self, RunError> {
         let identity = Arc::new(Identity::load(&config.key)?);
         let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
+        if config.data.join(crate::read_only::MARK).exists() {
+            return Err(BootError::ReadOnly.into());
+        }
         let instance = Disk::new(&config.data, &config.key).recognise()?;
         let reserve = config.store.reserve_mib << 20;
         // Before the store, so that it finds the room of the ballast.
@@ -234,6 +245,7 @@ impl Node {
         boot::prepare_store(&store, &membership)?;
         Ok(Self {
             instance,
+            chains: Chains::new(&config.data),
             config,
             identity,
             membership,
@@ -268,6 +280,7 @@ impl Node {
             progress.clone(),
             zap.allowed().clone(),
             shelf.clone(),
+            self.chains.clone(),
         );
         let bus = Arc::new(self.start_bus(&zap, door)?);
         let effects = effects::start(
@@ -291,15 +304,7 @@ impl Node {
         let handle = engine.handle();
         let renewal = self.renewal(handle.clone());
         let engine = engine.start(network, ledger, Meters::default(), self.keeping()?)?;
-        let mut gateway = self.gateway(
-            admission.clone(),
-            progress,
-            summary,
-            roster,
-            &effects,
-            handle,
-        );
-
+        let mut gateway = self.gateway(&admission, progress, summary, roster, &effects, handle);
         Ok(Rooms {
             shelf,
             admission,
@@ -312,17 +317,36 @@ impl Node {
             bus,
             engine,
             renewal,
+            founder: self.founder(),
+            chains: self.chains,
             disk_space: self.disk_space,
             damage: self.damage,
             config: self.config,
         })
     }
 
-    fn restore(&self) -> Result<Idle, RunError> {
+    fn core_config(&self) -> dctrl_consensus::Config {
         let mut config = boot::core_config(&self.membership, &self.identity, self.instance);
         config.pace.snapshot_gap = self.config.store.snapshot_gap;
+        config
+    }
+
+    fn founder(&self) -> Option<Founder> {
+        self.config.chains.run.then(|| Founder {
+            config: self.config.clone(),
+            core: self.core_config(),
+            identity: self.identity.clone(),
+            space: self.disk_space.space(),
+        })
+    }
+
+    fn restore(&self) -> Result<Idle, RunError> {
         let signer = Box::new(Ed25519Signer::from_seed(&self.identity.seed()));
-        Ok(Idle::restore(self.store.clone(), config, signer)?)
+        Ok(Idle::restore(
+            self.store.clone(),
+            self.core_config(),
+            signer,
+        )?)
     }
 
     fn renewal(&self, pipeline: PipelineHandle) -> Renewal {
@@ -408,13 +432,14 @@ impl Node {
 
     fn gateway(
         &self,
-        admission: Admission,
+        admission: &Admission,
         progress: watch::Receiver<Progress>,
         summary: Arc<Mutex<Summary>>,
         roster: Arc<Mutex<Roster>>,
         effects: &Effects,
         pipeline: PipelineHandle,
     ) -> Gateway {
+        let admission = admission.clone();
         let views = LiveViews {
             summary,
             roster,
@@ -425,6 +450,7 @@ impl Node {
             space: self.disk_space.space(),
             crash: CrashReport::in_folder(&self.config.log.dir),
             damage: self.damage.clone(),
+            chains: self.chains.clone(),
         };
         Gateway {
             store: self.store.clone(),

@@ -101,8 +101,10 @@ class Certificate:
         self.cluster = header.take(32)
         header.take(8)  # epoch
         self.height = header.number(8)
-        header.take(2 * 8)  # round, time
-        header.take(3 * 32)  # digests of the header before, the actions, the state
+        header.take(8)  # round
+        self.time_ms = header.number(8) // 1_000_000
+        header.take(2 * 32)  # digests of the header before, and of the actions
+        self.state_digest = header.take(32)
         self.outputs_root = header.take(32)
         self.roster = header.take(32)
         self.next_roster = header.take(32)

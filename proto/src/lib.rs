@@ -9,7 +9,8 @@
 //! are read ([`decimal`]), what the roles at a [`site`] permit, when a club's days begin
 //! ([`calendar`]), what a [`mail`] may say, how a [`fob`] proves itself, whom a [`door`] lists, what
 //! the parties of a [`contract`] sign, how a device keeps a list of each [`promise`], how a
-//! [`position`] in the log is written, where a [`webhook`] may lead, and how messages look in JSON.
+//! [`position`] in the log is written, where a [`webhook`] may lead, how a row's [`proof`] is checked,
+//! what a [`partner`] and a [`side`] chain are known by, and how messages look in JSON.
 //!
 //! Deliberately absent: any decision. Nothing here verifies a signature or
 //! knows a state.
@@ -32,17 +33,20 @@ pub mod lightning;
 pub mod mail;
 pub mod member_key;
 pub mod order;
+pub mod partner;
 mod payload;
 mod person;
 pub mod position;
 pub mod program;
 pub mod promise;
+pub mod proof;
 pub mod proposal;
 pub mod receipt;
 #[cfg(feature = "rpc")]
 pub mod reference;
 mod restock;
 pub mod rules;
+pub mod side;
 pub mod site;
 #[cfg(feature = "rpc")]
 pub mod status;

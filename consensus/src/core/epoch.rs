@@ -57,6 +57,8 @@ pub(super) struct Epoch {
     /// How many own events are synced, so that peers may know of them.
     pub(super) own_synced: u64,
     pub(super) last_heard: Vec<Option<Timestamp>>,
+    /// The last block that each says it has signed; for people only.
+    pub(super) signed: Vec<u64>,
     /// When each member may entrust a transaction to this node again.
     pub(super) entrusts_at: Vec<Timestamp>,
     /// When to look again for parents that must be asked for by id.
@@ -102,6 +104,7 @@ impl Epoch {
             confirmed: start.me.map(NodeSet::of).unwrap_or_default(),
             own_synced: 0,
             last_heard: vec![None; members],
+            signed: vec![0; members],
             entrusts_at: vec![Timestamp(0); members],
             ids_at: None,
             early: Early::new(members),
@@ -253,6 +256,7 @@ impl Core {
         }
         if same {
             self.epoch.last_heard = old.last_heard;
+            self.epoch.signed = old.signed;
             self.epoch.emit = old.emit.renewed();
         }
         self.unsent

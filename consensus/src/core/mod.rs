@@ -231,6 +231,8 @@ impl Core {
                 .filter(|node| epoch.forkers.contains(*node))
                 .collect(),
             last_heard: epoch.last_heard.clone(),
+            signed: epoch.signed.clone(),
+            proofs: epoch.proofs.values().cloned().collect(),
             ordered: self.finality.ordered_index(),
             executed: self.finality.executed(),
             final_index: self.finality.final_index(),

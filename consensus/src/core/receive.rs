@@ -31,7 +31,12 @@ impl Core {
                 .for_each(|event| self.accept(event, from)),
             Message::Known(known) => self.known(peer, from, &known),
             Message::Request(request) => self.answer(from, &request),
-            Message::Signatures(signatures) => self.votes(&signatures),
+            Message::Signatures(signatures) => {
+                let own = signatures.iter().filter(|one| one.signer == from);
+                let signed = &mut self.epoch.signed[from.position()];
+                *signed = own.fold(*signed, |last, one| last.max(one.index));
+                self.votes(&signatures);
+            }
             Message::Evidence(proof) => self.note_fork(proof),
             Message::Blocks(blocks) => self.fetched(&peer, &blocks),
             Message::Entrusted(transaction) => self.entrusted(from, transaction),
@@ -55,6 +60,7 @@ impl Core {
     /// A peer says how far it has come. What it lacks it asks for itself; only
     /// block signatures are sent unasked, since nobody else has ours.
     fn known(&mut self, peer: PublicKey, from: NodeIndex, known: &Known) {
+        self.epoch.signed[from.position()] = known.signed;
         let here = self.epoch.start.epoch;
         // Whoever holds an event of the next epoch by the peer must not let it
         // believe that it has made none.

@@ -101,6 +101,27 @@ impl Agent {
         Ok(())
     }
 
+    /// [`Self::report`] for what sensors say, of which a further chain may take the most.
+    pub(super) fn measured(
+        &mut self,
+        reports: impl IntoIterator<Item = Report>,
+    ) -> Result<(), AgentError> {
+        let Some(telemetry) = &mut self.telemetry else {
+            return self.report(reports);
+        };
+        let now = clock::now();
+        let time_ms = self.machine.time_ms(now).unwrap_or(now.wall_ms);
+        let mut main = Vec::new();
+        for mut report in reports {
+            if report.observed_at_ms == 0 {
+                report.observed_at_ms = time_ms;
+            }
+            main.extend(telemetry.take(now.boot_ms, report));
+        }
+        main.extend(telemetry.due(now.boot_ms));
+        self.report(main)
+    }
+
     pub(super) fn on_sensor(
         &mut self,
         name: &str,
@@ -115,7 +136,7 @@ impl Agent {
             }
             _ => {
                 let report = self.alarms.feed(clock::now().boot_ms, name, value);
-                self.report(report.map(|report| Report {
+                self.measured(report.map(|report| Report {
                     observed_at_ms,
                     ..report
                 }))
@@ -129,6 +150,9 @@ impl Agent {
         part: &str,
         health: Result<(), String>,
     ) -> Result<(), AgentError> {
+        if let Some(telemetry) = self.telemetry.as_mut().filter(|_| health.is_err()) {
+            telemetry.forget(part);
+        }
         let report = match health {
             Ok(()) => self.alarms.says(part, false, format!("{part} works")),
             Err(why) => self

@@ -223,6 +223,11 @@ pub const SCHEMA: &[Key] = &[
         "The federation's key file for fobs; without it no fob counts.",
     ),
     Key::optional(
+        "chain",
+        Kind::Text,
+        "The further chain that takes the sensors' readings; without it the main one does.",
+    ),
+    Key::optional(
         "driver",
         Kind::Tables(DRIVER),
         "Programs that speak with vendors' boards.",

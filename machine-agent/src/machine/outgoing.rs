@@ -320,13 +320,13 @@ impl Machine {
 
 /// A text that the ledger takes: an operating system's message may be longer
 /// or hold control characters.
-pub(super) fn shortened(text: &str) -> String {
+pub(crate) fn shortened(text: &str) -> String {
     let text = &text[..text.floor_char_boundary(TEXT_BYTES_MAX)];
     text.replace(char::is_control, " ")
 }
 
 /// A name that the ledger takes: one report that it refuses would hold up all behind it.
-fn as_id(name: &str) -> String {
+pub(crate) fn as_id(name: &str) -> String {
     let id = name
         .to_lowercase()
         .replace(|sign: char| !sign.is_ascii_alphanumeric(), "-");

@@ -17,6 +17,7 @@ mod dag;
 mod details;
 mod follow;
 mod gateway;
+mod history;
 pub mod inbox;
 mod inputs;
 mod limits;
@@ -41,6 +42,7 @@ pub use gateway::{
     Details, Expire, Gateway, Live, LiveStatus, NodeFacts, Progress, ShowWindow, Submit,
     Transactions, Waiting,
 };
+pub use history::{SideStores, with_history};
 pub use presence::Presence;
 pub use read::ReadError;
 pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve, serve_beside};

@@ -4,6 +4,7 @@ mod actions;
 mod agreements;
 mod clubs;
 mod inboxes;
+mod proofs;
 mod reading;
 mod who;
 
@@ -21,16 +22,16 @@ use dctrl_proto::v1::{
     FactsReply, FobList, FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest,
     GetBlockRequest, GetCallerRequest, GetClubRequest, GetContractRequest, GetDagRequest, GetFacts,
     GetGenesisRequest, GetInventoryRequest, GetMembershipRequest, GetPayoutRequest,
-    GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetReportRequest,
-    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem, InboxRequest,
-    Inventory, Invitation, JournalList, ListContractsRequest, ListFobsRequest,
+    GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest,
+    GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem,
+    InboxRequest, Inventory, Invitation, JournalList, ListContractsRequest, ListFobsRequest,
     ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
     ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, MachineList,
     MemberList, MembershipList, MembershipReply, MessageList, NodeList, PassageList, PaymentList,
     PayoutInputs, PayoutList, PayoutReply, PickList, PresentList, Prices, ProductList,
     ProductReply, PromiseChanges, PromiseLists, RefundList, Report, RosterChain, RosterList,
-    SearchReply, SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest, TabList,
-    TabReply, VendList, VendReply, WebhookList, dctrl_server::Dctrl,
+    RowProof, SearchReply, SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest,
+    TabList, TabReply, VendList, VendReply, WebhookList, dctrl_server::Dctrl,
 };
 use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore, watch};
 use tokio_stream::Stream;
@@ -391,6 +392,10 @@ impl Dctrl for Service {
             Ok(block)
         })
         .await
+    }
+
+    async fn get_proof(&self, request: Request<GetProofRequest>) -> Answer<RowProof> {
+        self.proven(request).await
     }
 
     async fn roster_chain(&self, request: Request<GetRosterChain>) -> Answer<RosterChain> {

@@ -222,6 +222,21 @@ impl Door {
         }
     }
 
+    /// Hands in readings for a further chain; whether that node says that they are kept.
+    ///
+    /// # Errors
+    /// A refusal, or no answer within `timeout`.
+    pub fn record(
+        &self,
+        readings: dctrl_proto::v1::RecordReadings,
+        timeout: Duration,
+    ) -> Result<bool, DoorError> {
+        match self.call(door_request::Request::Record(readings), timeout)? {
+            door_reply::Reply::Recorded(it) => Ok(it.kept),
+            other => Err(refusal_or(other, timeout)),
+        }
+    }
+
     /// How many nodes it asks.
     #[must_use]
     pub fn nodes(&self) -> usize {

@@ -4,7 +4,7 @@
 //! each part of a request ([`limits`]), as much for one address as for another
 //! ([`rate`], [`room`]), and TLS wherever somebody could listen ([`tls`]). What is
 //! refused is a problem after RFC 9457 ([`problem`]); pages hear of changes by [`live`].
-//! Other protocols get the same by [`serve_streams`], or an [`Entrance`] alone.
+//! Other protocols get the same by [`serve_streams`], by [`mutual`] TLS, or an [`Entrance`] alone.
 //!
 //! Deliberately absent: routes.
 
@@ -13,6 +13,7 @@ mod entrance;
 mod handshake;
 mod limits;
 pub mod live;
+pub mod mutual;
 pub mod problem;
 mod rate;
 mod room;

@@ -12,6 +12,8 @@ use dctrl_proto::v1::{Account, JournalEntry, Posting, Vend};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
+use crate::core::tree::Provable;
+
 use crate::core::scope::Scope;
 use crate::core::tables;
 
@@ -19,6 +21,10 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[keys::TABLES],
     look: audit::look,
     audit: audit::full,
+    provable: &[Provable {
+        table: keys::ACCOUNTS,
+        shown: query::require_account,
+    }],
     ..Feature::NONE
 };
 

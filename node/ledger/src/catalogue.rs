@@ -18,6 +18,8 @@ use dctrl_proto::v1::{Genesis, Product, ProductSet, Refusal, Slot, SlotRestock, 
 
 use crate::StateRead;
 use crate::core::feature::Feature;
+use crate::core::tree::Provable;
+
 use crate::core::genesis::{Problems, Unique};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
@@ -38,6 +40,10 @@ pub(crate) static FEATURE: Feature = Feature {
     found,
     look: stock::look,
     audit: stock::audit,
+    provable: &[Provable {
+        table: keys::PRODUCTS,
+        shown: |_, _, _| Ok(()),
+    }],
     ..Feature::NONE
 };
 

@@ -36,6 +36,7 @@ pub(crate) mod signatures;
 pub(crate) mod spent;
 pub(crate) mod state;
 pub(crate) mod tables;
+pub(crate) mod tree;
 pub(crate) mod votes;
 
 #[cfg(test)]

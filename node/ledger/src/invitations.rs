@@ -74,3 +74,18 @@ fn save(scope: &mut Scope<'_>, issued: IssuedInvitation) {
     scope.put(text(INVITATIONS, &issued.id), &issued);
     scope.tell(fact(issued));
 }
+
+/// The one with this key lets nobody in any more; an empty key is none.
+pub(crate) fn cancel(scope: &mut Scope<'_>, key: &[u8]) {
+    if !key.is_empty()
+        && let Ok(issued) = find(scope, &dctrl_proto::member_key::invitation_id(key))
+    {
+        save(
+            scope,
+            IssuedInvitation {
+                cancelled: true,
+                ..issued
+            },
+        );
+    }
+}

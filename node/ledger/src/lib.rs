@@ -21,12 +21,14 @@ mod assets;
 mod books;
 mod cash;
 mod catalogue;
+mod chains;
 mod clubs;
 mod conditions;
 mod contracts;
 mod decisions;
 mod doors;
 mod dues;
+mod executors;
 mod files;
 mod fobs;
 mod invitations;
@@ -36,6 +38,7 @@ mod mail;
 mod members;
 mod messages;
 mod nodes;
+mod partners;
 mod payments;
 mod payouts;
 mod persons;
@@ -53,7 +56,9 @@ mod vends;
 mod webhooks;
 
 pub mod query;
+pub mod replay;
 
+pub use chains::side;
 pub use contracts::verify::verify_contract;
 pub use core::digest::StateDigest;
 pub use core::envelope::EXPIRY_AHEAD_MS_MAX;
@@ -67,7 +72,7 @@ use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
-static FEATURES: [&core::feature::Feature; 35] = [
+static FEATURES: [&core::feature::Feature; 38] = [
     &books::FEATURE,
     &prices::FEATURE,
     &payments::FEATURE,
@@ -93,6 +98,7 @@ static FEATURES: [&core::feature::Feature; 35] = [
     &conditions::FEATURE,
     &cash::FEATURE,
     &fobs::FEATURE,
+    &partners::FEATURE,
     &doors::FEATURE,
     &restocking::FEATURE,
     &promises::FEATURE,
@@ -103,6 +109,8 @@ static FEATURES: [&core::feature::Feature; 35] = [
     &programs::FEATURE,
     &files::FEATURE,
     &addons::FEATURE,
+    &executors::FEATURE,
+    &chains::FEATURE,
 ];
 
 /// What all keys begin with.

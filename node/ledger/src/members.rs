@@ -25,6 +25,8 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::caller::{Principal, has_role, hold_key};
 use crate::core::feature::Feature;
+use crate::core::tree::Provable;
+
 use crate::core::genesis::{Problems, Unique};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
@@ -45,6 +47,10 @@ pub(crate) static FEATURE: Feature = Feature {
     check,
     found,
     audit: holding::audit,
+    provable: &[Provable {
+        table: keys::MEMBERS,
+        shown: |_, reader, id| crate::core::audience::require_self(reader, id),
+    }],
     ..Feature::NONE
 };
 

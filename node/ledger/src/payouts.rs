@@ -51,6 +51,7 @@ mod sign;
 mod source;
 mod standing;
 
+pub(crate) use actions::propose::Proposed;
 pub(crate) use awaits::approvals_missing;
 pub(crate) use belief::{check_observation, observe, tip_moved};
 pub(crate) use build::{again, cancellation, consolidation, first};
@@ -62,8 +63,8 @@ pub(crate) use fees::observe as observe_fee;
 pub(crate) use keep::{close, find, new_version, save};
 pub(crate) use money::reserve;
 pub(crate) use rules::{
-    check_rules, most, require_approver, require_consolidation, require_own, require_proposal,
-    require_room, rules, take_day,
+    check_rules, left, most, require_approver, require_consolidation, require_own,
+    require_proposal, require_room, rules, take_day,
 };
 pub(crate) use sign::{complete, signers};
 pub(crate) use source::{Source, of as source};
@@ -81,6 +82,8 @@ use dctrl_wallet::SIGNED_BYTES_MAX;
 use crate::core::address;
 use crate::core::caller::Caller;
 use crate::core::feature::Feature;
+use crate::core::tree::Provable;
+
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
@@ -110,6 +113,7 @@ pub(crate) static FEATURE: Feature = Feature {
     realign: tip_moved,
     look: audit::look,
     audit: audit::full,
+    provable: &[Provable::for_officers(keys::PAYOUTS)],
     ..Feature::NONE
 };
 

@@ -79,6 +79,11 @@ fn module_key(program: &Program, version: u32) -> Vec<u8> {
     )
 }
 
+/// What executors call its runs beside the chain.
+fn errand(program: &Program) -> String {
+    format!("program {}/{}", program.site_id, program.id)
+}
+
 fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
     ids::id("site_id", site_id)?;
     ids::id("id", id)
@@ -122,6 +127,7 @@ fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
         due_ms: scope.time_ms(),
         ..Program::default()
     };
+    crate::executors::results::forget(scope, &errand(&program));
     save(scope, &program);
     run_site(scope, &program.site_id);
 }

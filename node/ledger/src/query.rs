@@ -3,11 +3,13 @@
 pub use crate::core::page::{PAGE_ROWS_DEFAULT, PAGE_ROWS_MAX, Page};
 pub use crate::core::query::*;
 pub use crate::core::reader::caller;
+pub use crate::core::tree::prove;
 
 pub use crate::addons::query::*;
 pub use crate::assets::query::*;
 pub use crate::books::query::*;
 pub use crate::catalogue::query::*;
+pub use crate::chains::query::*;
 pub use crate::clubs::query::*;
 pub use crate::contracts::query::*;
 pub use crate::decisions::query::*;
@@ -22,6 +24,7 @@ pub use crate::mail::query::*;
 pub use crate::members::query::*;
 pub use crate::messages::query::*;
 pub use crate::nodes::query::*;
+pub use crate::partners::query::*;
 pub use crate::payments::query::*;
 pub use crate::payouts::query::*;
 pub use crate::persons::query::*;

@@ -26,6 +26,8 @@ use dctrl_wallet::Chain;
 
 use crate::StateRead;
 use crate::core::feature::Feature;
+use crate::core::tree::Provable;
+
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::action;
@@ -47,6 +49,10 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     facts: &[facts::TABS, facts::TOP_UPS, facts::REFUNDS],
     audit: refunds::audit,
+    provable: &[Provable {
+        table: keys::TABS,
+        shown: query::require_tab,
+    }],
     ..Feature::NONE
 };
 

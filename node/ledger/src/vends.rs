@@ -43,6 +43,8 @@ use dctrl_proto::v1::{
 };
 
 use crate::core::feature::Feature;
+use crate::core::tree::Provable;
+
 use crate::core::refuse::{not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
@@ -60,6 +62,10 @@ pub(crate) static FEATURE: Feature = Feature {
     deadlines: &[&deadline::QUEUE],
     look: audit::look,
     audit: audit::full,
+    provable: &[Provable {
+        table: keys::VENDS,
+        shown: query::require_proof,
+    }],
     ..Feature::NONE
 };
 

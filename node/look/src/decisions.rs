@@ -56,6 +56,7 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
         }
         Some(Kind::Lightning(it)) => vec![crate::lightning::terms(it)],
         Some(Kind::Program(it)) => crate::program::deploy(it),
+        Some(Kind::Partner(it)) => crate::partner::agree(it),
         Some(Kind::Resume(it)) => vec![format!("{} go on", part(it.part()))],
     }
 }

@@ -32,6 +32,7 @@ pub mod lightning;
 pub mod message;
 pub mod money;
 pub mod page;
+pub mod partner;
 pub mod pictures;
 pub mod program;
 pub mod promise;

@@ -26,6 +26,11 @@ pub fn terms(it: &ProgramTerms) -> String {
     );
     if it.every_s > 0 {
         words += &format!("; it runs beside the chain every {} s", it.every_s);
+        words += if it.agreed {
+            ", where nodes must agree"
+        } else {
+            ", by the word of one node"
+        };
     }
     if !it.urls.is_empty() {
         words += &format!(", and may ask {}", it.urls.join(" "));

@@ -147,7 +147,7 @@ pub(crate) fn peers_of(state: &dyn StateRead, number: u64, detours: &Detours) ->
     reached(found.unwrap_or(present), detours)
 }
 
-fn reached(roster: NodeRoster, detours: &Detours) -> Vec<Peer> {
+pub(crate) fn reached(roster: NodeRoster, detours: &Detours) -> Vec<Peer> {
     let nodes = roster.nodes.into_iter();
     let peer = |node: dctrl_proto::v1::RosterNode| {
         let node = node.node?;

@@ -10,12 +10,13 @@ use tokio::{sync::oneshot, task::JoinHandle};
 
 use super::{Rooms, RunError};
 use crate::{
+    chains::Tending,
     clerk::Clerk,
     control,
     engine::EngineError,
     frames, hint,
     office::{self, Office},
-    pages,
+    pages, partners,
     pipeline::PipelineError,
     premises, scrub,
     stopping::{self, Shutdown},
@@ -31,6 +32,7 @@ pub(super) struct Started {
     pub(super) listeners: Vec<pages::Open>,
     pub(super) webhooks: Option<webhooks::Sending>,
     pub(super) premises: premises::Working,
+    pub(super) chains: Option<Tending>,
     pub(super) hints: JoinHandle<()>,
     pub(super) renewal: JoinHandle<()>,
     pub(super) disk_space: JoinHandle<()>,
@@ -39,6 +41,24 @@ pub(super) struct Started {
 }
 
 impl Rooms {
+    /// For TLS frames and for partners, where the settings have them.
+    fn listeners(&self, clerk: Clerk) -> Result<Vec<pages::Open>, RunError> {
+        let frames = self
+            .frames
+            .as_ref()
+            .map(|place| frames::open(place, self.gateway.clone()));
+        let partners = self
+            .config
+            .partners
+            .listen
+            .map(|listen| partners::open(listen, clerk).map_err(RunError::Partners));
+        Ok(frames
+            .transpose()?
+            .into_iter()
+            .chain(partners.transpose()?)
+            .collect())
+    }
+
     /// Opens the API, the last room.
     pub(super) async fn serve(mut self) -> Result<Started, RunError> {
         let keeper = self.office.as_ref().map(|office| office.vault.clone());
@@ -56,13 +76,14 @@ impl Rooms {
             space,
         )?;
         let metrics = working.metrics(&self.config).await?;
-        let api = dctrl_api::serve_beside(
+        let routes = dctrl_api::with_history(
             working.premises.routes(),
-            self.api.clone(),
             self.gateway.clone(),
-            stopped,
-        )
-        .await?;
+            true,
+            self.chains.stores(),
+        );
+        let api = dctrl_api::serve_beside(routes, self.api.clone(), self.gateway.clone(), stopped)
+            .await?;
         let pages = match self.pages.take() {
             Some(pages) => Some(
                 pages
@@ -76,17 +97,17 @@ impl Rooms {
             ),
             None => None,
         };
-        let frames = self
-            .frames
-            .as_ref()
-            .map(|place| frames::open(place, self.gateway.clone()))
-            .transpose()?;
-        let clerk = Clerk::new(self.gateway.clone(), identity);
+        let clerk = || Clerk::new(self.gateway.clone(), identity.clone());
+        let others = self.listeners(clerk())?;
         let courier = self.config.webhooks.clone();
         let progress = self.gateway.progress.clone();
         Ok(Started {
             office: self.office.take().map(Office::start),
-            webhooks: courier.send.then(|| webhooks::start(clerk, courier)),
+            webhooks: courier.send.then(|| webhooks::start(clerk(), courier)),
+            chains: self
+                .founder
+                .take()
+                .map(|founder| Tending::start(self.chains.clone(), founder, clerk())),
             premises: working,
             hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
@@ -100,7 +121,7 @@ impl Rooms {
             rooms: self,
             stop_api,
             api,
-            listeners: pages.into_iter().chain(frames).chain(metrics).collect(),
+            listeners: pages.into_iter().chain(others).chain(metrics).collect(),
         })
     }
 }
@@ -145,6 +166,9 @@ impl Started {
             webhooks.stop().await;
         }
         self.premises.stop().await;
+        if let Some(chains) = self.chains {
+            chains.stop().await;
+        }
         let Rooms {
             gateway,
             admission,

@@ -1,45 +1,148 @@
-//! How the nodes are, and what they have ordered: peers, queues, blocks and the graph of events.
+//! How the nodes are, and what they have ordered. Each path is a page, and JSON for a program that
+//! asks for it.
 
+mod blocks;
 mod graph;
+mod peers;
+mod viewer;
 
 use std::sync::Arc;
 
 use axum::{
-    extract::{Path, RawQuery, State},
-    response::Response,
+    Json, Router,
+    extract::{FromRequestParts, Path, RawQuery, Request},
+    http::{StatusCode, header},
+    middleware::{Next, from_fn},
+    response::{IntoResponse, Redirect, Response},
+    routing::get,
 };
+use dctrl_look::page::{self, ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH};
 use dctrl_proto::v1::{
-    GetBlockRequest, GetDagRequest, GetStatusRequest, PeerStatus, Refusal, RefusalCode,
-    dctrl_server::Dctrl,
+    DagReply, GetDagRequest, ListRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
 };
 use maud::{Markup, html};
-use tonic::Request;
+use serde_json::json;
 
-use crate::{Shared, ask::said, buy::field, desk::navigation, fault::Fault, holder::Holder, when};
+use crate::{Service, buy::field, file, when};
+use viewer::{Officer, Viewer};
 
 /// Events that are shown unless `count` says otherwise, and at most.
-const EVENTS: u32 = 24;
-const EVENTS_MAX: u32 = 200;
+const EVENTS: u64 = 24;
+const EVENTS_MAX: u64 = 200;
+/// Among so many one is looked for.
+const EVENTS_SEARCHED: u32 = 2_000;
+
+type Shown = Result<Response, Refusal>;
+
+pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S>
+where
+    Viewer: FromRequestParts<S>,
+    Officer: FromRequestParts<S>,
+{
+    Router::new()
+        .route(
+            "/chain",
+            get(async |Officer(it), RawQuery(query)| it.end(overview(&it, query).await)),
+        )
+        .route(
+            "/chain/health",
+            get(async |it: Viewer| it.end(health(&it).await)),
+        )
+        .route("/chain/find", get(find))
+        .route(
+            "/chain/blocks",
+            get(async |it: Viewer, RawQuery(query)| it.end(blocks::list(&it, query).await)),
+        )
+        .route(
+            "/chain/block/{height}",
+            get(async |it: Viewer, Path::<String>(height)| it.end(blocks::one(&it, &height).await)),
+        )
+        .route(
+            "/chain/action/{id}",
+            get(async |it: Viewer, Path::<String>(id)| it.end(blocks::action(&it, &id).await)),
+        )
+        .route(
+            "/chain/rosters",
+            get(async |it: Viewer, RawQuery(query)| it.end(rosters(&it, query).await)),
+        )
+        .route(
+            "/chain/peers",
+            get(async |it: Viewer| it.end(peers::page(&it).await)),
+        )
+        .route(
+            "/chain/forks",
+            get(async |it: Viewer| it.end(peers::forks(&it).await)),
+        )
+        .route(
+            "/chain/graph",
+            get(async |Officer(it), RawQuery(query)| it.end(picture(&it, query).await)),
+        )
+        .route(
+            "/chain/event/{id}",
+            get(async |Officer(it), Path::<String>(id)| it.end(event(&it, &id).await)),
+        )
+}
+
+/// These pages alone, for a node that shows everything to whoever is at this computer.
+pub fn read_only(service: Arc<Service>) -> Router {
+    let home = get(async || Redirect::to("/chain"));
+    routes()
+        .route("/", home.clone())
+        .route("/me", home)
+        .route(STYLE_PATH, get(|| file("text/css", STYLE)))
+        .route(SCRIPT_PATH, get(|| file("text/javascript", SCRIPT)))
+        .route(ICON_PATH, get(|| file("image/svg+xml", ICON)))
+        .fallback(crate::missing)
+        .with_state(service)
+        .layer(from_fn(from_here))
+}
+
+/// Another site can point its own name at this computer, and would then read as if it were here.
+async fn from_here(request: Request, next: Next) -> Response {
+    let host = request
+        .headers()
+        .get(header::HOST)
+        .and_then(|it| it.to_str().ok())
+        .unwrap_or_default();
+    if host.parse::<std::net::SocketAddr>().is_err() && host.split(':').next() != Some("localhost")
+    {
+        return (
+            StatusCode::MISDIRECTED_REQUEST,
+            "Open these pages by their address, or as localhost.",
+        )
+            .into_response();
+    }
+    (
+        [(header::CONTENT_SECURITY_POLICY, page::policy(&[]))],
+        next.run(request).await,
+    )
+        .into_response()
+}
 
 fn number(name: &str, text: &str) -> Result<u64, Refusal> {
-    let message = format!("A {name} is a whole number, such as 12.");
-    text.parse()
+    let message = format!("`{name}` is a whole number, such as 12.");
+    text.trim()
+        .parse()
         .map_err(|_| Refusal::field(RefusalCode::Invalid, "http.parameter", name, message))
 }
 
-/// `GET /chain`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    let count = field(query.unwrap_or_default().as_bytes(), "count");
-    let count = count.map_or(Ok(EVENTS.into()), |text| number("count", &text))?;
-    let events_max = u32::try_from(count)
-        .unwrap_or(EVENTS_MAX)
+fn parameter(query: Option<&String>, name: &str) -> Result<Option<u64>, Refusal> {
+    let text = query.and_then(|query| field(query.as_bytes(), name));
+    text.map(|text| number(name, &text)).transpose()
+}
+
+async fn dag(viewer: &Viewer, query: Option<String>) -> Result<DagReply, Refusal> {
+    let count = parameter(query.as_ref(), "count")?
+        .unwrap_or(EVENTS)
         .clamp(1, EVENTS_MAX);
-    let dag = holder
+    let events_max = count.try_into().unwrap_or_default();
+    viewer
         .ask(GetDagRequest { events_max }, |to, it| to.get_dag(it))
-        .await?;
-    let status = holder
-        .ask(GetStatusRequest {}, |to, it| to.get_status(it))
-        .await?;
+        .await
+}
+
+async fn drawn(viewer: &Viewer, dag: &DagReply) -> Result<Markup, Refusal> {
+    let status = viewer.status().await?;
     let name = |index| {
         status
             .peers
@@ -47,68 +150,129 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             .find(|peer| peer.index == index)
             .map_or(&*status.node, |peer| &peer.name)
     };
-    let names: Vec<&str> = (0..dag.nodes).map(name).collect();
+    Ok(html! {
+        (graph::both(dag, &(0..dag.nodes).map(name).collect::<Vec<_>>()))
+        div class="acts" { a class="act second" href={"/chain/graph?count=" (EVENTS_MAX)} { "More events" } }
+    })
+}
+
+async fn overview(viewer: &Viewer, query: Option<String>) -> Shown {
+    let status = viewer.status().await?;
+    let graph = match dag(viewer, query).await {
+        Ok(dag) => drawn(viewer, &dag).await?,
+        Err(refusal) if refusal.code() == RefusalCode::Unavailable => {
+            html! { p class="quiet" { (refusal.message) } }
+        }
+        Err(refusal) => return Err(refusal),
+    };
     let main = html! {
-        h1 data-still { "The nodes" }
-        (navigation(&holder, "/chain"))
         section {
             h2 { "This one: " (status.node) }
+            @if viewer.is_read_only() { @for alert in &status.alerts { p class="fault" { (alert) } } }
             dl {
-                dt { "Final" } dd { a href={"/chain/block/" (status.final_height)} id="tip" { "block " (status.final_height) } }
+                dt { "Final" } dd { a href={"/chain/block/" (status.final_height)} id="tip" { "block " (status.final_height) } ", " (when::time(status.time_ms)) }
                 dt { "Round" } dd { (status.round) }
                 dt { "Waiting" } dd { (status.pool) " actions, " (status.undecided_events) " events" }
                 dt { "Version" } dd { (status.version) ", by rules " (status.rules) " of " (status.rules_newest) }
                 @for backend in &status.chain_backends { dt { "Bitcoin" } dd { (backend) } }
             }
-        }
-        section {
-            h2 { "The others" }
-            dl { @for one in &status.peers { dt { (one.name) } dd { (peer(one)) } } }
-        }
-        (graph::both(&dag, &names))
-        div class="acts" { a class="act second" href={"/chain?count=" (EVENTS_MAX)} { "More events" } }
-    };
-    Ok(holder.page("The nodes", &main))
-}
-
-fn peer(peer: &PeerStatus) -> Markup {
-    html! {
-        @if peer.forked { span class="fault" { "Has signed two histories. " } }
-        @if !peer.reachable { span class="fault" { "Silent. " } }
-        @match peer.last_heard_ms_ago {
-            u64::MAX => "Never heard",
-            ms => { "Heard " (ms / 1000) " s ago" }
-        }
-        @if peer.last_event_sequence >= 0 { ", at its event " (peer.last_event_sequence) }
-    }
-}
-
-/// `GET /chain/block/{height}`, for everybody.
-pub(crate) async fn block(
-    State(shared): State<Arc<Shared>>,
-    Path(height): Path<String>,
-) -> Result<Response, Fault> {
-    let (site, height) = (&shared.site, number("height", &height)?);
-    let block = said(
-        site.service
-            .get_block(Request::new(GetBlockRequest { height }))
-            .await,
-    )?;
-    let (title, last) = (format!("Block {height}"), site.status().await?.height);
-    let main = html! {
-        h1 { (title) }
-        dl {
-            dt { "Time" } dd { (when::time(block.time_ms)) }
-            dt { "Round" } dd { (block.round) }
-            dt { "Signed" } dd { @if block.signers.is_empty() { "not yet" } @else { "by " (block.signers.len()) " nodes" } }
-            @for (name, digest) in [("State", &block.state_digest), ("Actions", &block.payload_root), ("Before", &block.previous)] {
-                dt { (name) } dd { code { (hex::encode(digest)) } }
+            form action="/chain/find" {
+                label { "A block's height, or the id of an action or event" input name="q" autocomplete="off" required; }
+                div class="acts" { button class="act second" id="find" { "Find" } }
             }
         }
-        div class="acts" {
-            @if height > 1 { a class="act second" href={"/chain/block/" (height - 1)} { "Earlier" } }
-            @if height < last { a class="act second" href={"/chain/block/" (height + 1)} { "Later" } }
+        @if !status.peers.is_empty() { section { h2 { "The others" } (peers::list(viewer, &status)) } }
+        (graph)
+    };
+    Ok(viewer.show("The nodes", &status, &main))
+}
+
+/// 200 while this node hears enough others to order, else 503. A read-only one is well while it has
+/// nothing to complain of.
+async fn health(viewer: &Viewer) -> Shown {
+    let status = viewer.status().await?;
+    let (heard, all) = (
+        1 + status.peers.iter().filter(|peer| peer.reachable).count(),
+        1 + status.peers.len(),
+    );
+    let ok = if viewer.is_read_only() {
+        status.alerts.is_empty()
+    } else {
+        3 * heard > 2 * all
+    };
+    let said = json!({"ok": ok, "node": status.node, "height": status.height, "final_height": status.final_height, "time_ms": status.time_ms});
+    Ok((
+        if ok {
+            StatusCode::OK
+        } else {
+            StatusCode::SERVICE_UNAVAILABLE
+        },
+        Json(said),
+    )
+        .into_response())
+}
+
+async fn find(RawQuery(query): RawQuery) -> Redirect {
+    let mut text = field(query.unwrap_or_default().as_bytes(), "q").unwrap_or_default();
+    text.retain(|sign| sign.is_ascii_alphanumeric() || sign == '\'');
+    Redirect::to(&match text.len() {
+        0 => "/chain".to_owned(),
+        64 => format!("/chain/action/{text}"),
+        _ if text.bytes().all(|byte| byte.is_ascii_digit()) => format!("/chain/block/{text}"),
+        _ => format!("/chain/event/{text}"),
+    })
+}
+
+async fn picture(viewer: &Viewer, query: Option<String>) -> Shown {
+    let dag = dag(viewer, query).await?;
+    Ok(viewer.show("The graph", &dag, &drawn(viewer, &dag).await?))
+}
+
+async fn event(viewer: &Viewer, id: &str) -> Shown {
+    let dag = viewer
+        .ask(
+            GetDagRequest {
+                events_max: EVENTS_SEARCHED,
+            },
+            |to, it| to.get_dag(it),
+        )
+        .await?;
+    let event = dag
+        .events
+        .iter()
+        .find(|one| one.id.eq_ignore_ascii_case(id))
+        .ok_or_else(|| {
+            Refusal::rule(
+                RefusalCode::Notfound,
+                "event",
+                format!("This is none of the last {EVENTS_SEARCHED} events of the epoch."),
+            )
+        })?;
+    let main = html! {
+        dl {
+            dt { "Made" } dd { (when::time(event.timestamp_ms)) ", by its node's clock" }
+            dt { @if dag.layered { "Layer" } @else { "Round" } } dd { (event.level) }
+            dt { "Names" } dd { @for id in graph::parents(event) { a href={"/chain/event/" (id)} { (id) } " " } }
+            dt { "State" } dd { (graph::standing(event).1) @if event.famous == Some(true) { ", famous" } }
         }
     };
-    Ok(site.page(&title, &main))
+    Ok(viewer.show(&format!("Event {}", event.id), event, &main))
+}
+
+async fn rosters(viewer: &Viewer, query: Option<String>) -> Shown {
+    let question = ListRequest {
+        after: parameter(query.as_ref(), "after")?
+            .map(|it| it.to_string())
+            .unwrap_or_default(),
+        ..ListRequest::default()
+    };
+    let list = viewer.ask(question, |to, it| to.list_rosters(it)).await?;
+    let main = html! {
+        dl { @for roster in &list.rosters {
+            dt { "From " a href={"/chain/block/" (roster.since_height)} { "block " (roster.since_height) } }
+            dd { (roster.nodes.iter().filter_map(|one| Some(one.node.as_ref()?.name.as_str())).collect::<Vec<_>>().join(", ")) }
+        } }
+        @if !list.next.is_empty() { div class="acts" { a class="act second" href={"/chain/rosters?after=" (list.next)} { "Later" } } }
+    };
+    Ok(viewer.show("Who the nodes were", &list, &main))
 }

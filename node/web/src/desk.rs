@@ -6,6 +6,7 @@ mod lightning;
 pub(crate) mod log;
 pub(crate) mod member;
 pub(crate) mod members;
+pub(crate) mod partners;
 pub(crate) mod people;
 pub(crate) mod pick_list;
 pub(crate) mod prices;
@@ -53,7 +54,10 @@ fn require_desk(holder: &Holder) -> Result<(), Refusal> {
 
 /// The pages of the desk, of which one is shown.
 pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
-    let nodes = holder.caller.is_officer().then_some(("/chain", "Nodes"));
+    let nodes = holder
+        .caller
+        .is_officer()
+        .then_some([(partners::HERE, "Partners"), ("/chain", "Nodes")]);
     let manages = holder.sites(Permission::Manage).next().map(|_| {
         [
             (programs::HERE, "Programs"),
@@ -73,7 +77,7 @@ pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     ]
     .into_iter()
     .chain(manages.into_iter().flatten())
-    .chain(nodes)
+    .chain(nodes.into_iter().flatten())
     .chain(log);
     html! {
         nav aria-label=(TITLE) {
@@ -102,6 +106,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             "lightning.",
             "club",
             "program",
+            "partner",
             "addon",
         ])
         .await?;
@@ -137,7 +142,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         (pick_list::past_their_date(&holder, &facts).await?)
         (members::needs(&holder, &facts).await?)
         (webhooks::needs(&holder).await?)
-        (programs::needs(&holder, &facts)) (addons::needs(&holder, &facts))
+        (partners::needs(&facts)) (programs::needs(&holder, &facts)) (addons::needs(&holder, &facts))
     };
     let code = field(query.unwrap_or_default().as_bytes(), "code");
     let main = html! {

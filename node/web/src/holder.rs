@@ -14,9 +14,10 @@ use dctrl_proto::{
     action::Description,
     site::{Permission, is_office, permits},
     v1::{
-        Addon, CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
-        LightningInvoice, LightningNode, MachineView, Member, OpenDecision, Program, Refusal,
-        RefusalCode, Release, SiteFile, SiteMember, bus_body::Event, dctrl_server::Dctrl,
+        Addon, CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, Guest,
+        IssuedInvitation, LightningInvoice, LightningNode, MachineView, Member, OpenDecision,
+        Partner, PartnerVisit, Program, Reciprocal, Refusal, RefusalCode, Release, SiteFile,
+        SiteMember, bus_body::Event, dctrl_server::Dctrl,
     },
 };
 use maud::{Markup, html};
@@ -69,6 +70,10 @@ pub(crate) struct Facts {
     pub(crate) addons: Vec<Addon>,
     pub(crate) releases: Vec<Release>,
     pub(crate) files: Vec<SiteFile>,
+    pub(crate) partners: Vec<Partner>,
+    pub(crate) reciprocal: Vec<Reciprocal>,
+    pub(crate) visits: Vec<PartnerVisit>,
+    pub(crate) guests: Vec<Guest>,
 }
 
 impl Facts {
@@ -249,6 +254,10 @@ impl Holder {
                     Some(Event::Addon(it)) => facts.addons.push(it),
                     Some(Event::Release(it)) => facts.releases.push(it),
                     Some(Event::File(it)) => facts.files.push(it),
+                    Some(Event::Partner(it)) => facts.partners.push(it),
+                    Some(Event::Reciprocal(it)) => facts.reciprocal.push(it),
+                    Some(Event::Visit(it)) => facts.visits.push(it),
+                    Some(Event::Guest(it)) => facts.guests.push(it),
                     _ => {}
                 }
             }

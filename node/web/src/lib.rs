@@ -76,6 +76,7 @@ use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_vault::Keeper;
 use tokio::sync::watch;
 
+pub use chain::read_only;
 use fault::Fault;
 use knock::Knocks;
 pub use opt_out::opt_out_path;
@@ -159,7 +160,6 @@ pub fn router(site: Site) -> Router {
         .route("/me/seal", post(details::seal_for_script))
         .route(opt_out::ROUTE, get(opt_out::page).post(opt_out::sent))
         .route("/join/{code}", get(join::page).post(join::accept))
-        .route("/chain/block/{height}", get(chain::block))
         .route("/files/{site}/{name}", get(passed::file))
         .route("/addons/{*rest}", any(passed::addon))
         .merge(for_members)
@@ -218,7 +218,12 @@ fn for_members() -> Router<Arc<Shared>> {
             get(desk::addons::build_log),
         )
         .route(desk::log::HERE, get(desk::log::page))
-        .route("/chain", get(chain::page))
+        .route(
+            desk::partners::HERE,
+            get(desk::partners::page).post(sign::sent),
+        )
+        .route(me::visits::HERE, get(me::visits::page).post(sign::sent))
+        .merge(chain::routes())
         .merge(together::routes())
 }
 

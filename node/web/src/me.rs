@@ -4,6 +4,7 @@ pub(crate) mod fobs;
 mod keys;
 mod lightning;
 pub(crate) mod membership;
+pub(crate) mod visits;
 
 use axum::{
     extract::{Path, RawQuery},
@@ -53,6 +54,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         (together::contracts::to_sign(&holder).await?)
         (membership::summary(&holder).await?)
         (tab(&holder).await?)
+        (visits::summary(&holder).await?)
         (fobs::summary(&holder).await?)
         (bought(&holder, member).await?)
         (keys::devices(&holder))

@@ -4,12 +4,14 @@
 //! [`browser`] is a Chromium that looks at each page with axe, too. A journey prints one
 //! JSON object: `ok`, `journey` and what was seen.
 
+mod audit;
 mod browser;
 mod chores;
 mod door;
 mod dues;
 pub(crate) mod fittings;
 mod found;
+mod guest_member;
 mod kiosk;
 mod lan;
 mod liar;
@@ -66,6 +68,10 @@ pub enum Name {
     Chores,
     /// A price rule in WebAssembly is decided on and sells. Twin: it loops, and the list price holds
     Program,
+    /// A member of one federation taps and buys at another. Twins: hers falls silent; it ends the contract
+    GuestMember,
+    /// A stranger checks log, a tab and the coins from a read-only node. Twin: one byte was changed
+    Audit,
     /// Four operators found a federation and sell. Twins: another genesis; a clock an hour off
     Found,
     /// Nodes of the last release are upgraded one by one. Twin: one operator never does
@@ -111,7 +117,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         for name in Name::value_variants() {
             let value = name.to_possible_value().context("each has a name")?;
             let help = value.get_help().map(ToString::to_string);
-            println!("{:9} {}", value.get_name(), help.unwrap_or_default());
+            println!("{:12} {}", value.get_name(), help.unwrap_or_default());
         }
         return Ok(ExitCode::SUCCESS);
     };
@@ -194,6 +200,8 @@ async fn with_pages(name: Name, stage: Stage<'_>) -> Result<Value> {
         (Name::Restock, _) => restock::go(stage).await,
         (Name::Split, _) => split::go(stage).await,
         (Name::Chores, _) => chores::go(stage).await,
+        (Name::GuestMember, _) => guest_member::go(stage).await,
+        (Name::Audit, _) => audit::go(stage).await,
         (Name::Member, _) => member::go(stage).await,
         _ => phone::go(stage).await,
     }

@@ -36,6 +36,7 @@ pub mod latency;
 mod marks;
 mod network;
 mod node;
+pub mod partners;
 pub mod payouts;
 mod people;
 mod prng;

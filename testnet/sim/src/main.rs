@@ -26,7 +26,7 @@ const CELLS_PROGRESS_EVERY: u64 = 256;
 #[command(version)]
 struct Arguments {
     /// What is simulated: the core alone under a toy application and liars, or
-    /// the whole system, or payouts, dues, the devices of one list or programs alone.
+    /// the whole system, or payouts, dues, the devices of one list, programs or partners.
     #[arg(long, value_enum, default_value_t = WorldName::Core)]
     world: WorldName,
     /// In the whole system, how much is sold in each run.
@@ -114,6 +114,7 @@ enum WorldName {
     Dues,
     Devices,
     Programs,
+    Partners,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -198,6 +199,8 @@ fn main() -> anyhow::Result<()> {
         Ok(())
     } else if arguments.world == WorldName::Programs {
         dctrl_sim::programs::report(arguments.first..arguments.first + arguments.seeds)
+    } else if arguments.world == WorldName::Partners {
+        dctrl_sim::partners::report(arguments.first..arguments.first + arguments.seeds)
     } else if arguments.planted {
         run_planted()
     } else if arguments.world == WorldName::Full {
@@ -335,9 +338,7 @@ fn run_grid(arguments: &Arguments) -> anyhow::Result<()> {
             WorldName::Core => GridWorld::ALL.to_vec(),
             WorldName::Full => vec![GridWorld::Full],
             WorldName::Payouts => vec![GridWorld::Payouts],
-            WorldName::Dues | WorldName::Devices | WorldName::Programs => {
-                anyhow::bail!("this world has no grid")
-            }
+            _ => anyhow::bail!("this world has no grid"),
         },
         steps: arguments.steps.clone(),
         depths: if arguments.depths.is_empty() {

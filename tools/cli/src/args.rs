@@ -11,10 +11,12 @@ use crate::{
         actions::ActionsArgs,
         addons::AddonsCommand,
         assets::AssetsCommand,
+        audit::AuditArgs,
         authproxy::AuthproxyCommand,
         balance::BalanceArgs,
         block::BlockArgs,
         chain::ChainCommand,
+        chains::ChainsCommand,
         claim::ClaimCommand,
         club::ClubCommand,
         contracts::ContractsCommand,
@@ -40,6 +42,7 @@ use crate::{
         members::MembersCommand,
         messages::MessagesCommand,
         nodes::NodesCommand,
+        partners::PartnersCommand,
         payments::PaymentsCommand,
         payout::PayoutCommand,
         present::PresentCommand,
@@ -47,6 +50,7 @@ use crate::{
         products::ProductsCommand,
         programs::ProgramsCommand,
         promises::PromisesCommand,
+        prove::ProveArgs,
         releases::ReleasesCommand,
         report::ReportArgs,
         search::SearchArgs,
@@ -57,6 +61,7 @@ use crate::{
         tab::TabCommand,
         vend::VendCommand,
         vends::VendsCommand,
+        visits::VisitsCommand,
         wallet::WalletCommand,
         webhooks::WebhooksCommand,
     },
@@ -143,9 +148,18 @@ pub enum Command {
     /// Links by which people join
     #[command(subcommand)]
     Invitations(InvitationsCommand),
-    /// Found a federation with other operators, none of whom sees another's keys
+    /// Found a federation with other operators; see which nodes have failed their errands
     #[command(subcommand)]
     Federation(FederationCommand),
+    /// Contracts with other federations, and what is owed between them
+    #[command(subcommand)]
+    Partners(PartnersCommand),
+    /// Be a guest of another federation
+    #[command(subcommand)]
+    Visits(VisitsCommand),
+    /// Further chains, for the readings of a site's machines
+    #[command(subcommand)]
+    Chains(ChainsCommand),
     /// Who the nodes are, and how that changes
     #[command(subcommand)]
     Nodes(NodesCommand),
@@ -201,6 +215,10 @@ pub enum Command {
     Events(EventsArgs),
     /// Every record there is, by topic, by the word of one node
     Facts(FactsArgs),
+    /// One record, or that there is none, as a quorum has signed it
+    Prove(ProveArgs),
+    /// Check the log, the books, a tab and the coins, believing no node
+    Audit(AuditArgs),
     /// The books: accounts and their sum, which is 0
     Balance(BalanceArgs),
     /// One block and who signed it

@@ -87,6 +87,11 @@ impl Context {
         })
     }
 
+    /// Shows who asks, for clients of other services.
+    pub(crate) fn bearer(&self) -> Bearer {
+        bearer(&self.config, self.genesis.as_ref(), false)
+    }
+
     /// A verifier for this federation.
     ///
     /// # Errors

@@ -18,6 +18,7 @@ pub mod context;
 mod curve;
 pub mod failure;
 pub mod follow;
+mod history;
 pub mod local;
 pub mod nodes;
 pub mod options;
@@ -101,6 +102,11 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Addons(it) => commands::addons::run(context, it).await,
         Command::Releases(it) => commands::releases::run(context, it).await,
         Command::Files(it) => commands::files::run(context, it).await,
+        Command::Partners(it) => commands::partners::run(context, it).await,
+        Command::Visits(it) => commands::visits::run(context, it).await,
+        Command::Chains(it) => commands::chains::run(context, it).await,
+        Command::Prove(it) => commands::prove::run(context, it).await,
+        Command::Audit(it) => commands::audit::run(context, it).await,
         Command::Logs(it) => commands::logs::run(context, it).await,
         Command::Prices(command) => prices::run(context, command).await,
         Command::Search(args) => search::run(context, args).await,

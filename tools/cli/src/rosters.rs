@@ -78,11 +78,15 @@ impl Rosters {
         self.lock().verify(certificate).map(Roster::len)
     }
 
+    pub(crate) fn knows(&self, roster: &Digest) -> bool {
+        self.lock().knows(roster)
+    }
+
     /// Asks the nodes for the steps to a roster, one after the other until one
     /// of them has led to it. Where none does, the roster stays unknown.
     pub(crate) async fn learn(&self, nodes: &Nodes, roster: Digest) {
         for (url, client) in nodes.iter() {
-            if self.lock().knows(&roster) {
+            if self.knows(&roster) {
                 return;
             }
             if let Err(reason) = self.ask(client).await {

@@ -92,6 +92,12 @@ impl Verifier {
         }
     }
 
+    /// Whether a roster follows from the genesis.
+    pub(crate) async fn knows(&self, nodes: &Nodes, roster: &Roster) -> bool {
+        self.rosters.learn(nodes, roster.hash()).await;
+        self.rosters.knows(&roster.hash())
+    }
+
     /// Decodes and verifies a certificate.
     ///
     /// # Errors

@@ -246,6 +246,8 @@ fn journeys(place: &Place, axe: &Path) -> Result<()> {
         "split",
         "chores",
         "program",
+        "guest-member",
+        "audit",
     ]
     .into_iter();
     all.try_for_each(|name| execute(&mut demo::journeying(place, axe, &[name])?))

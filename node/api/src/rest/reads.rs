@@ -7,11 +7,11 @@ use dctrl_proto::v1::{
     GetActionRequest, GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetClubRequest,
     GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest, GetInventoryRequest,
     GetMembershipRequest, GetPayoutRequest, GetPickListRequest, GetPricesRequest,
-    GetProductRequest, GetPromisesRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
-    GetTabRequest, GetVendRequest, ListContractsRequest, ListFobsRequest, ListMembershipsRequest,
-    ListMessagesRequest, ListNodesRequest, ListPassagesRequest, ListPresentRequest,
-    ListPromiseListsRequest, ListRequest, ListWebhooksRequest, Refusal, SearchRequest,
-    dctrl_server::Dctrl,
+    GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain,
+    GetStatusRequest, GetTabRequest, GetVendRequest, ListContractsRequest, ListFobsRequest,
+    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
+    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, Refusal,
+    SearchRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -102,6 +102,7 @@ pub(crate) const READS: &[Read] = reads! {
     "/balances" GetBalances GetBalancesRequest get_balances;
     "/blocks/{height}" GetBlock GetBlockRequest get_block;
     "/actions/{action_id}" GetAction GetActionRequest get_action;
+    "/proof" GetProof GetProofRequest get_proof;
     "/facts" GetFacts GetFacts get_facts;
     "/graph" GetDag GetDagRequest get_dag;
 };

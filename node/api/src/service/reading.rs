@@ -30,7 +30,7 @@ impl Service {
     }
 
     /// Who asks for records with these topics.
-    pub(super) fn asker_for<R>(&self, topics: &str, request: &Request<R>) -> Result<Asker, Status> {
+    pub(crate) fn asker_for<R>(&self, topics: &str, request: &Request<R>) -> Result<Asker, Status> {
         let asker = self.asker(request)?;
         asker
             .require(topics)

@@ -1,9 +1,10 @@
 //! Reads of the books.
 
-use dctrl_proto::v1::{Account, JournalEntry};
+use dctrl_proto::v1::{Account, JournalEntry, Refusal};
 
 use crate::StateRead;
 use crate::books::keys;
+use crate::core::audience::{self, Reader};
 use crate::core::page::page_rows;
 use crate::core::tables;
 
@@ -22,4 +23,24 @@ pub fn journal(state: &dyn StateRead, limit: usize, after: u64) -> Vec<JournalEn
         .iter()
         .map(|(key, value)| tables::decode(key, value))
         .collect()
+}
+
+/// The accounts of a tab are shown like the tab, and all others to officers.
+pub(super) fn require_account(
+    state: &dyn StateRead,
+    reader: &Reader,
+    name: &str,
+) -> Result<(), Refusal> {
+    let debtor = name
+        .strip_prefix(super::DEBTS)
+        .and_then(|rest| rest.strip_prefix("tab:"));
+    match name.strip_prefix(super::TABS).or(debtor) {
+        Some(member_id) => crate::tabs::query::require_tab(state, reader, member_id),
+        None => audience::require_officer(reader),
+    }
+}
+
+/// The whole journal, the oldest entry first.
+pub fn entries(state: &dyn StateRead) -> impl Iterator<Item = JournalEntry> {
+    tables::rows(state, keys::JOURNAL)
 }

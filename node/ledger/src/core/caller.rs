@@ -9,6 +9,7 @@ use crate::core::envelope::Envelope;
 use crate::core::refuse::{denied, ensure, unauth};
 use crate::core::scope::{Scope, View};
 use crate::core::{keys, tables};
+use crate::partners::guests;
 use crate::sites::rights;
 use crate::{StateRead, members};
 
@@ -172,6 +173,16 @@ impl Caller {
             );
             denied("key.action", message)
         })
+    }
+
+    /// Refuses the member of another federation what is done at home only.
+    pub(crate) fn require_at_home(
+        &self,
+        state: &dyn StateRead,
+        action: &Description,
+    ) -> Result<(), Refusal> {
+        let require = |member: &Member| guests::require_allowed(state, &member.id, action.name);
+        self.member.as_ref().map_or(Ok(()), require)
     }
 
     /// Refuses whoever holds none of `roles`, and members who are not active.

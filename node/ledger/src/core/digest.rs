@@ -7,10 +7,13 @@
 //! "A new paradigm for collision-free hashing" (1997); Lewi, Kim, Maykov and
 //! Weis, "Securing update propagation with homomorphic hashing" (2019).
 //!
-//! The accumulator itself is kept under [`keys::DIGEST`], which it does not cover.
+//! The accumulator itself is kept under [`keys::DIGEST`], which it does not cover. Where the
+//! state has a [tree](super::tree), the digest is that of the accumulator's and the tree's root.
+
+use dctrl_proto::proof::state_digest;
 
 use crate::core::{keys, tables};
-use crate::{ChangeSet, Overlay, StateRead};
+use crate::{ChangeSet, Changed, Overlay, StateRead};
 
 /// Lanes of the accumulator; 1024 of 16 bits give 200 bits of security.
 const LANES: usize = 1024;
@@ -57,6 +60,13 @@ impl Accumulator {
     fn digest(&self) -> [u8; 32] {
         blake3::derive_key("dctrl 2026 state digest", &self.to_bytes())
     }
+
+    fn with(&self, root: Option<Vec<u8>>) -> [u8; 32] {
+        match root.and_then(|root| root.try_into().ok()) {
+            Some(root) => state_digest(&self.digest(), &root),
+            None => self.digest(),
+        }
+    }
 }
 
 /// An entry's lanes. The key's length comes first, so that no two entries
@@ -102,12 +112,25 @@ fn advance(base: &dyn StateRead, changes: &mut ChangeSet) -> [u8; 32] {
         }
     }
     changes.insert(keys::DIGEST.to_vec(), Some(accumulator.to_bytes()));
-    accumulator.digest()
+    accumulator.with(Changed::new(base, changes).get(keys::ROOT))
 }
 
 /// Digest of the whole state as its accumulator has it.
 pub(crate) fn kept(state: &dyn StateRead) -> [u8; 32] {
+    Accumulator::load(state).with(state.get(keys::ROOT))
+}
+
+/// What a proof needs beside the tree's root.
+pub(crate) fn rest(state: &dyn StateRead) -> [u8; 32] {
     Accumulator::load(state).digest()
+}
+
+/// What only those can know who have the whole state before the block.
+pub(crate) fn secret(state: &dyn StateRead) -> [u8; 32] {
+    blake3::derive_key(
+        "dctrl 2026 state salt",
+        &state.get(keys::DIGEST).unwrap_or_default(),
+    )
 }
 
 /// Digest of the whole state, from every entry.
@@ -118,7 +141,7 @@ pub(crate) fn from_scratch(state: &dyn StateRead) -> [u8; 32] {
             accumulator.add(&key, &value);
         }
     }
-    accumulator.digest()
+    accumulator.with(state.get(keys::ROOT))
 }
 
 /// Digest of a state that comes entry by entry, as a node takes it over from
@@ -128,6 +151,7 @@ pub struct StateDigest {
     sum: Accumulator,
     /// The accumulator that the state says it has.
     kept: Option<Vec<u8>>,
+    root: Option<Vec<u8>>,
 }
 
 impl Default for StateDigest {
@@ -135,6 +159,7 @@ impl Default for StateDigest {
         Self {
             sum: Accumulator::EMPTY,
             kept: None,
+            root: None,
         }
     }
 }
@@ -142,6 +167,9 @@ impl Default for StateDigest {
 impl StateDigest {
     /// Takes in one entry of the state.
     pub fn entry(&mut self, key: &[u8], value: &[u8]) {
+        if key == keys::ROOT {
+            self.root = Some(value.to_vec());
+        }
         if key == keys::DIGEST {
             self.kept = Some(value.to_vec());
         } else {
@@ -160,7 +188,7 @@ impl StateDigest {
     #[must_use]
     pub fn finish(self) -> Option<[u8; 32]> {
         let kept = self.kept.unwrap_or_else(|| Accumulator::EMPTY.to_bytes());
-        (kept == self.sum.to_bytes()).then(|| self.sum.digest())
+        (kept == self.sum.to_bytes()).then(|| self.sum.with(self.root))
     }
 }
 

@@ -10,7 +10,7 @@ use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::{self, Envelope, Unverified};
 use crate::core::refuse::ensure;
 use crate::core::scope::Scope;
-use crate::core::{audit, deadlines, digest, keys, receipts, registry, rules};
+use crate::core::{audit, deadlines, digest, keys, receipts, registry, rules, tree};
 use crate::{Admitted, Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
 
 /// How one transaction of a block ended.
@@ -144,6 +144,7 @@ pub fn apply_with(
     scope.emit("block", Event::Block(applied));
     audit::block(&scope);
     let next_deadline_ms = deadlines::next_ms(&scope);
+    tree::follow(&mut scope);
     let (overlay, outputs) = scope.close();
     let (changes, state_digest) = digest::close(overlay);
     Applied {

@@ -9,6 +9,7 @@ use crate::core::facts::Source;
 use crate::core::genesis::Problems;
 use crate::core::registry::ActionKind;
 use crate::core::scope::Scope;
+use crate::core::tree::Provable;
 
 /// One feature.
 pub(crate) struct Feature {
@@ -19,6 +20,8 @@ pub(crate) struct Feature {
     pub(crate) actions: &'static [ActionKind],
     /// What is told of its rows.
     pub(crate) facts: &'static [Source],
+    /// Of which rows the state's digest proves that they are there, or not.
+    pub(crate) provable: &'static [Provable],
     /// What consensus time alone brings about.
     pub(crate) deadlines: &'static [&'static Queue],
     /// Says what is wrong with its part of a genesis.
@@ -44,6 +47,7 @@ impl Feature {
         tables: &[],
         actions: &[],
         facts: &[],
+        provable: &[],
         deadlines: &[],
         check: |_, _| {},
         found: |_, _| {},

@@ -10,7 +10,7 @@ use dctrl_proto::v1::{Genesis, LedgerMeta, Refusal};
 use crate::FEATURES;
 use crate::core::founded::Founded;
 use crate::core::scope::Scope;
-use crate::core::{audit, digest, keys};
+use crate::core::{audit, digest, keys, tree};
 use crate::{Applied, MemoryState};
 
 /// Checks `genesis` and makes the state at height 0. It has no outputs: no
@@ -43,6 +43,7 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
         (feature.found)(&mut scope, genesis);
     }
     audit::block(&scope);
+    tree::follow(&mut scope);
     let (overlay, _) = scope.close();
     let (changes, state_digest) = digest::close(overlay);
     Ok(Applied {

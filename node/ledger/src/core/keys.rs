@@ -10,6 +10,13 @@ use dctrl_proto::v1::Outpoint;
 /// The accumulator of the state digest: the one key that it does not cover.
 pub(crate) const DIGEST: &[u8] = b"#digest";
 
+/// The cells of the tree that proves rows, by the steps that lead to each.
+pub(crate) const CELLS: &[u8] = b"#tree/";
+/// The hash of its root, once it has all rows.
+pub(crate) const ROOT: &[u8] = b"#root";
+/// Until then, the last key of an older state that it has.
+pub(crate) const GROWING: &[u8] = b"#growing";
+
 /// `LedgerMeta`.
 pub(crate) const META: &[u8] = b"meta";
 
@@ -27,7 +34,8 @@ const RULES: &[u8] = b"rules/";
 
 /// Where all of its rows are.
 pub(crate) const TABLES: &[&[u8]] = &[
-    DIGEST, META, GENESIS, DECIDED, PRINCIPALS, FORGOTTEN, RECEIPTS, REQUESTS, CURSORS, RULES,
+    DIGEST, CELLS, ROOT, GROWING, META, GENESIS, DECIDED, PRINCIPALS, FORGOTTEN, RECEIPTS,
+    REQUESTS, CURSORS, RULES,
 ];
 
 pub(crate) fn text(table: &[u8], row: &str) -> Vec<u8> {

@@ -92,6 +92,7 @@ impl ActionKind {
     }
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
+        caller.require_at_home(view.state, self.description)?;
         if self.also_suspended {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);

@@ -22,13 +22,21 @@ impl Cap {
         (now_ms / self.period_ms).saturating_sub(self.before)
     }
 
-    /// Whether `sats` more stay within the cap.
-    pub(crate) fn allows(&self, state: &dyn StateRead, key: &[u8], now_ms: u64, sats: u64) -> bool {
+    fn spent(&self, state: &dyn StateRead, key: &[u8], now_ms: u64) -> u64 {
         let spent: Spent = tables::read(state, key).unwrap_or_default();
         let oldest = self.oldest(now_ms);
         let counted = spent.parts.iter().filter(|part| part.period >= oldest);
-        let before = counted.fold(0_u64, |sum, part| sum.saturating_add(part.sats));
-        before.saturating_add(sats) <= self.sats_max
+        counted.fold(0_u64, |sum, part| sum.saturating_add(part.sats))
+    }
+
+    /// Whether `sats` more stay within the cap.
+    pub(crate) fn allows(&self, state: &dyn StateRead, key: &[u8], now_ms: u64, sats: u64) -> bool {
+        self.spent(state, key, now_ms).saturating_add(sats) <= self.sats_max
+    }
+
+    /// How many more do.
+    pub(crate) fn left(&self, state: &dyn StateRead, key: &[u8], now_ms: u64) -> u64 {
+        self.sats_max.saturating_sub(self.spent(state, key, now_ms))
     }
 
     /// Counts `sats`, and forgets what no longer counts.

@@ -19,7 +19,7 @@ use crate::invitations::issue;
 use crate::lightning::takers;
 use crate::members::{self, check_member, is_operator};
 use crate::sites::{handover, rights};
-use crate::{catalogue, contracts, payouts, programs};
+use crate::{catalogue, contracts, partners, payouts, programs};
 
 /// Refuses what could not be carried out now.
 pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal> {
@@ -43,6 +43,7 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         Kind::Site(owner) => handover::check(view.state, owner),
         Kind::Lightning(terms) => takers::check(view.state, terms).map(drop),
         Kind::Program(deploy) => programs::deploy::check(view.state, deploy).map(drop),
+        Kind::Partner(agree) => partners::agree::check(view, agree),
         Kind::Invitation(invitation) => issue::check_decided(view, invitation),
         Kind::Product(change) => {
             change.check()?;
@@ -118,6 +119,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             rules.paused.retain(|one| one.part != resume.part);
             decided::keep(scope, rules);
         }
+        Some(Kind::Partner(agree)) => partners::agree::carry_out(scope, agree),
         Some(Kind::Site(owner)) => handover::carry_out(scope, owner),
         Some(Kind::Lightning(terms)) => takers::carry_out(scope, terms),
         Some(Kind::Program(deploy)) => programs::deploy::carry_out(scope, deploy, proposed_by),

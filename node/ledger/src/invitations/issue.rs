@@ -9,6 +9,7 @@ use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
+use crate::partners::guests;
 use crate::sites::{people, rights};
 use crate::{StateRead, invitations, members};
 
@@ -45,7 +46,7 @@ pub(super) fn check(invitation: &Invitation) -> Result<(), Refusal> {
 }
 
 /// Refuses what cannot be made now, by whomever.
-pub(super) fn require_new(view: &View<'_>, invitation: &Invitation) -> Result<(), Refusal> {
+pub(crate) fn require_new(view: &View<'_>, invitation: &Invitation) -> Result<(), Refusal> {
     let ahead_ms = invitation.expires_at_ms.saturating_sub(view.time_ms);
     ensure((1..=AHEAD_MS_MAX).contains(&ahead_ms), || {
         precond(
@@ -78,6 +79,11 @@ pub(super) fn permission(invitation: &Invitation) -> Permission {
         true => Permission::People,
         false => Permission::Invite,
     }
+}
+
+/// Whether it is the one by which a partner's member lets a device in here.
+pub(super) fn is_of_guest(state: &dyn StateRead, made_by: &str, invitation: &Invitation) -> bool {
+    invitation.member_id == made_by && guests::of_member(state, made_by).is_some()
 }
 
 /// Makes it, and says its id.
@@ -124,7 +130,7 @@ pub fn open_invitation(
     // Who has lost a right cannot come back by an invitation that they made before.
     let stands =
         members::find(state, &issued.made_by).is_some_and(|by| match invitation.site_id.as_str() {
-            "" => members::is_operator(&by),
+            "" => members::is_operator(&by) || is_of_guest(state, &issued.made_by, &invitation),
             site => {
                 by.status() == MemberStatus::Active
                     && rights::has(state, &by.id, site, permission(&invitation))

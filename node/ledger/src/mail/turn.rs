@@ -7,6 +7,7 @@
 use dctrl_proto::mail::Lane;
 use dctrl_proto::v1::{DataKeeper, MemberMail};
 
+use crate::executors::{self, First};
 use crate::persons::keepers;
 use crate::{StateRead, clubs, persons};
 
@@ -27,18 +28,16 @@ pub(super) fn from_ms(
             || mail.site_id.is_empty()
             || one.mail_sites.contains(&mail.site_id)
     };
-    let ring: Vec<_> = all
+    let able = all
         .iter()
-        .filter(|one| one.sends_mail && serves(one) && keepers::holds(one, &person))
-        .collect();
-    let place = |name: &str| {
-        ring.iter()
-            .position(|one| one.node == name)
-            .map(|at| at as u64)
+        .filter(|one| one.sends_mail && serves(one) && keepers::holds(one, &person));
+    let ring: Vec<&str> = able.map(|one| one.node.as_str()).collect();
+    let first = First::Last {
+        node: &mail.sender,
+        has_failed: true,
+        or: mail.id,
     };
-    let (own, count) = (place(node)?, ring.len() as u64);
-    let first = place(&mail.sender).map_or(mail.id, |last| last + 1) % count;
-    Some(mail.due_ms + (own + count - first) % count * TURN_MS)
+    Some(mail.due_ms + executors::rank(state, &ring, first, node)? * TURN_MS)
 }
 
 /// `at_ms`, or the end of the club's quiet hours in which that lies.

@@ -265,7 +265,7 @@ pub(crate) fn require_room(view: &View<'_>, caller: &Caller) -> Result<(), Refus
 }
 
 /// What may still be proposed now, in one payout.
-pub(super) fn left(view: &View<'_>) -> u64 {
+pub(crate) fn left(view: &View<'_>) -> u64 {
     let rules = rules(view.genesis);
     let today: u64 = day(view).iter().map(|one| one.sats).sum();
     rules.day_sats_max.saturating_sub(today).min(most(&rules))

@@ -148,19 +148,12 @@ fn signatures(psbt: &Psbt, signers: &[PayoutSigner]) -> Vec<PartialSignature> {
 /// The present nodes in the order in which they broadcast: drawn for each
 /// transaction, so that nobody is always first, and nobody can choose.
 fn executors(scope: &Scope<'_>, id: &str, version: u32) -> Vec<u32> {
-    let mut ranked: Vec<([u8; 32], u32)> = scope
-        .federation()
-        .seats()
-        .iter()
-        .map(|seat| {
-            let mut hasher = blake3::Hasher::new_derive_key("dctrl 2026 payout executor");
-            hasher.update(id.as_bytes());
-            hasher.update(&version.to_be_bytes());
-            hasher.update(&scope.height().to_be_bytes());
-            hasher.update(&seat.to_be_bytes());
-            (*hasher.finalize().as_bytes(), *seat)
-        })
-        .collect();
-    ranked.sort_unstable();
-    ranked.into_iter().map(|(_, seat)| seat).collect()
+    crate::executors::by_lot(scope, scope.federation().seats(), |seat| {
+        let mut hasher = blake3::Hasher::new_derive_key("dctrl 2026 payout executor");
+        hasher.update(id.as_bytes());
+        hasher.update(&version.to_be_bytes());
+        hasher.update(&scope.height().to_be_bytes());
+        hasher.update(&seat.to_be_bytes());
+        *hasher.finalize().as_bytes()
+    })
 }

@@ -6,20 +6,27 @@ use dctrl_proto::v1::Program;
 
 use super::{PROGRAMS, module_key, rule};
 use crate::core::tables;
-use crate::{StateRead, nodes};
+use crate::core::votes::Federation;
+use crate::executors::results::Turn;
+use crate::{StateRead, executors};
 
 /// When it is this node's turn, if the program runs beside the chain.
 pub(super) fn turn_ms(state: &dyn StateRead, program: &Program, node: &str) -> Option<u64> {
     if program.terms().every_s == 0 {
         return None;
     }
-    let roster = nodes::present(state);
-    let own = roster
-        .nodes
-        .iter()
-        .position(|one| nodes::row(one).name == node)? as u64;
-    let count = roster.nodes.len() as u64;
-    Some(program.due_ms + (own + count - program.turn % count) % count * TURN_MS)
+    let rank = executors::rank_of_all(state, program.turn, node)?;
+    if !program.terms().agreed {
+        return Some(program.due_ms + rank * TURN_MS);
+    }
+    // So many run it at once as must agree. Who has run it ends the turn when all have had their time.
+    let federation = Federation::of(tables::meta(state).seats);
+    let turns = if Turn::of(state, &super::errand(program), program.turn).has(node) {
+        federation.seats().len() as u64 + 1
+    } else {
+        (rank + 1).saturating_sub(federation.one_honest() as u64)
+    };
+    Some(program.due_ms + turns * TURN_MS)
 }
 
 /// The programs that run beside the chain, each with the time from which it is this node's turn.

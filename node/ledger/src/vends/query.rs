@@ -90,3 +90,12 @@ pub fn uncertain(
     let cursor = |vend: &Vend| vend.id.clone();
     filtered(state, keys::UNCERTAIN, after, limit, row, keep, cursor)
 }
+
+/// That there is no vend with an id may be shown to anybody: ids cannot be guessed.
+pub(super) fn require_proof(
+    state: &dyn StateRead,
+    reader: &Reader,
+    id: &str,
+) -> Result<(), Refusal> {
+    super::find(state, id).map_or(Ok(()), |_| found_vend(state, reader, id).map(drop))
+}

@@ -9,6 +9,7 @@ use crate::StateRead;
 use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure};
 use crate::core::tables;
+use crate::executors::{self, First};
 use crate::sites::rights;
 
 /// Those of a site. A URL may be all that guards its receiver, so staff does not see them.
@@ -46,12 +47,13 @@ pub fn webhooks(
 #[must_use]
 pub fn webhooks_of(state: &dyn StateRead, node: &str) -> Vec<(Webhook, u64)> {
     let with_wait = |hook: Webhook| {
-        let ring = ring(state, &hook);
-        let place = |name: &str| ring.iter().position(|one| *one == name).map(|at| at as u64);
-        let (own, count) = (place(node)?, ring.len() as u64);
-        let has_failed = u64::from(hook.taken || hook.failures > 0);
-        let first = place(&hook.sender).map_or(hook.after_height, |last| last + has_failed) % count;
-        Some((hook, (own + count - first) % count * TURN_MS))
+        let first = First::Last {
+            node: &hook.sender,
+            has_failed: hook.taken || hook.failures > 0,
+            or: hook.after_height,
+        };
+        let rank = executors::rank(state, &ring(state, &hook), first, node)?;
+        Some((hook, rank * TURN_MS))
     };
     tables::rows(state, WEBHOOKS)
         .filter(|hook: &Webhook| !hook.paused)

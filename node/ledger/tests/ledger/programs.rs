@@ -14,7 +14,7 @@ use crate::decisions::propose;
 use crate::price_lists::{asked, guests};
 use crate::sites::{BOB, OTTO, decide, machine, reader_of, two_sites};
 
-fn deploy(id: &str, entries: &[(&str, &str)]) -> Kind {
+pub(crate) fn deploy(id: &str, entries: &[(&str, &str)]) -> Kind {
     let every_s = if entries.iter().any(|one| one.0 == "beside") {
         60
     } else {
@@ -35,6 +35,7 @@ fn deploy(id: &str, entries: &[(&str, &str)]) -> Kind {
         percent_max: 120,
         every_s,
         urls: Vec::new(),
+        agreed: false,
     });
     Kind::Program(ProgramDeploy {
         site_id: "hall".into(),
@@ -49,7 +50,7 @@ fn less(which: u8) -> String {
     format!("(i64.sub (call $number (i32.const 0)) (call $number (i32.const {which})))")
 }
 
-fn told(all: &Federation) -> Program {
+pub(crate) fn told(all: &Federation) -> Program {
     let programs = all.told.iter().rev().find_map(|body| match &body.event {
         Some(dctrl_proto::v1::bus_body::Event::Program(it)) => Some(it.clone()),
         _ => None,

@@ -12,13 +12,13 @@ const ROW: u32 = 52;
 /// Rows by event, counted from the oldest: each stands above all of its parents.
 type Rows<'d> = BTreeMap<&'d str, (u32, &'d DagEvent)>;
 
-fn parents(event: &DagEvent) -> impl Iterator<Item = &str> {
+pub(super) fn parents(event: &DagEvent) -> impl Iterator<Item = &str> {
     let all = [&event.self_parent].into_iter().chain(&event.other_parents);
     all.map(String::as_str).filter(|id| !id.is_empty())
 }
 
 /// A class and a word.
-fn standing(event: &DagEvent) -> (&'static str, &'static str) {
+pub(super) fn standing(event: &DagEvent) -> (&'static str, &'static str) {
     match (event.twin, event.ordered) {
         (true, _) => ("twin", "a fork"),
         (_, true) => ("ordered", "ordered"),

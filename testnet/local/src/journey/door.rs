@@ -1,7 +1,7 @@
 //! A fob is given out, opens a door and pays; it opens with the network down, and after a power
 //! cut. The twins: a blocked fob, a list that is too old, a dead battery clock, a forced door.
 
-mod front;
+pub(super) mod front;
 mod listed;
 mod paying;
 

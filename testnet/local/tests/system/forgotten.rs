@@ -68,6 +68,11 @@ async fn a_wiped_node_votes_on_old_addresses_and_a_machine_that_was_off_sells_th
     stage.vend(SLOT_SATS).await?;
     ensure!(stage.trace().pulses()?.len() == 3);
     says_what_is_missing(&stage, 3)?;
+    let report = stage.cli().line("audit").await?;
+    ensure!(
+        report["log"]["replayed"] == false && report["coins"]["found"] == 3,
+        "{report}"
+    );
     stage.end().await
 }
 

@@ -61,6 +61,14 @@ async fn a_payout_that_waits_is_lifted_by_a_child_that_bitcoind_counts_with_it()
 #[ignore = "starts processes; run by cargo xtask test"]
 async fn a_payout_is_lifted_and_every_call_of_grpc_is_answered_in_python() -> Result<()> {
     let stage = lifted().await?;
+    let bitcoind = stage.chain()?.bitcoind()?;
+    let audit = format!(
+        "audit --bitcoind {} --cookie {}",
+        bitcoind.url(),
+        bitcoind.cookie().display()
+    );
+    let report = stage.cli().line(&audit).await?;
+    ensure!(report["coins"]["found"].as_u64() > Some(0), "{report}");
     in_python::uses_every_call(&stage).await?;
     stage.end().await
 }

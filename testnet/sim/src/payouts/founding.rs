@@ -74,6 +74,13 @@ fn member_id(member: usize) -> String {
 }
 
 pub(crate) fn key(party: Party) -> Vec<u8> {
+    Ed25519Signer::from_seed(&seed(party))
+        .public_key()
+        .0
+        .to_vec()
+}
+
+pub(crate) fn seed(party: Party) -> [u8; 32] {
     let (kind, number) = match party {
         Party::Node(seat) => (1, seat),
         Party::Copayer(number) => (2, number),
@@ -83,7 +90,7 @@ pub(crate) fn key(party: Party) -> Vec<u8> {
     let mut seed = [0x70_u8; 32];
     seed[0] = kind;
     seed[1..9].copy_from_slice(&(number as u64).to_be_bytes());
-    Ed25519Signer::from_seed(&seed).public_key().0.to_vec()
+    seed
 }
 
 impl Founding {

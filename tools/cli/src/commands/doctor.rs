@@ -44,6 +44,7 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
         .filter(|it| it.member.is_some());
     if caller.as_ref().is_none_or(CallerReply::is_officer) {
         needs.extend(payouts(context).await?);
+        needs.extend(of_federation(context).await?);
     }
     needs.extend(machines(context, caller.as_ref()).await?);
     needs.extend(losses(context).await?);
@@ -92,6 +93,34 @@ async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, 
             needs.extend(club::needs(&reply).map(|what| need(what, "")));
         }
     }
+    Ok(needs)
+}
+
+async fn of_federation(context: &Context) -> Result<Vec<Need>, Failure> {
+    let (mut needs, now_ms) = (Vec::new(), crate::submit::now_ms());
+    for it in super::partners::all(context).await? {
+        let words = dctrl_look::partner::needs(&it, now_ms).into_iter();
+        let command = |words: &str| {
+            if words.ends_with("due to them") {
+                format!("dctrl partners pay {}", it.id)
+            } else {
+                "dctrl partners list".to_owned()
+            }
+        };
+        needs.extend(
+            words.map(|words| need(format!("partner {}: {words}", it.id), command(&words))),
+        );
+    }
+    let faults = super::federation::executors::all(context)
+        .await?
+        .into_iter();
+    let odd = faults.filter(|it| it.quarantined_until_ms > now_ms);
+    needs.extend(odd.map(|it| {
+        need(
+            format!("node {} had another result than the others", it.node),
+            "dctrl federation faults",
+        )
+    }));
     Ok(needs)
 }
 

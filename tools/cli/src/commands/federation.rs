@@ -12,6 +12,7 @@
 mod card;
 mod check;
 mod digest;
+pub(super) mod executors;
 mod faults;
 mod files;
 mod found;
@@ -35,6 +36,8 @@ pub enum FederationCommand {
     Gather(gather::GatherArgs),
     /// See whether all nodes are reached, hold the right keys and are of the same federation
     Check(check::CheckArgs),
+    /// Which nodes have given another result than the others, a late one, or none
+    Faults,
 }
 
 /// Runs `dctrl federation …`.
@@ -46,6 +49,9 @@ pub async fn run(global: &Global, command: FederationCommand) -> Result<(), Fail
     match command {
         FederationCommand::Card(args) => make::card(&mut out, &args),
         FederationCommand::Gather(args) => gather::gather(&mut out, &args),
+        FederationCommand::Faults => {
+            executors::run(&mut crate::context::Context::new(global)?).await
+        }
         FederationCommand::Check(args) => check::check(global, &mut out, &args).await,
     }
 }

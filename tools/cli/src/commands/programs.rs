@@ -72,6 +72,9 @@ pub struct DeployArgs {
     /// What `beside` may ask, and all below one that ends in /; may be repeated
     #[arg(long, requires = "every")]
     url: Vec<String>,
+    /// Believe one node's result, for a server that never says the same twice
+    #[arg(long, requires = "every")]
+    one_word: bool,
     #[command(flatten)]
     propose: ProposeArgs,
 }
@@ -158,6 +161,7 @@ pub async fn run(global: &Global, command: ProgramsCommand) -> Result<(), Failur
                 percent_max: args.percent_max,
                 every_s,
                 urls: args.url,
+                agreed: every_s > 0 && !args.one_word,
             };
             let deploy = ProgramDeploy {
                 site_id: args.site,

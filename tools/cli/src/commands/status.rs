@@ -122,7 +122,7 @@ mod tests {
                     reachable: true,
                     last_heard_ms_ago: 15,
                     last_event_sequence: 99,
-                    forked: false,
+                    ..PeerStatus::default()
                 },
                 PeerStatus {
                     name: "charlie".into(),

@@ -110,13 +110,14 @@ fn node_settings(plan: &Plan, node: &NodePlan) -> anyhow::Result<String> {
         "genesis = \"../genesis.json\"\nkey = \"node.key\"\ndata = \"data\"\n\n\
          [gossip]\nlisten = {}\n\n[bus]\nlisten = {}\ndoor = {}\n\n[api]\nlisten = {}\nreaders = \"known\"\n\n\
          [web]\nlisten = {}\nothers = {}\n\n[vault]\nfile = \"vault\"\nkey_file = \"vault.key\"\n\n\
-         [chain]\n{}\n[price]\nfixed = [\"EUR:60000\"]\n\n[log]\ndir = \"log\"\n",
+         [partners]\nlisten = {}\n\n[chain]\n{}\n[price]\nfixed = [\"EUR:60000\"]\n\n[log]\ndir = \"log\"\n",
         quoted(&node.gossip()),
         quoted(&node.bus()),
         quoted(&node.door()),
         quoted(&node.api()),
         quoted(&node.pages()),
         serde_json::to_string(&others)?,
+        quoted(&node.partners()),
         chain_settings(plan)?,
     ))
 }

@@ -123,6 +123,12 @@ impl NodePlan {
         format!("127.0.0.1:{}", self.port + 4)
     }
 
+    /// For other federations.
+    #[must_use]
+    pub fn partners(&self) -> String {
+        format!("127.0.0.1:{}", self.port + 8)
+    }
+
     /// URL of the pages.
     #[must_use]
     pub fn pages_url(&self) -> String {

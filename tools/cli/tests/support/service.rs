@@ -218,6 +218,12 @@ impl dctrl_server::Dctrl for Script {
     async fn get_block(&self, _: Request<GetBlockRequest>) -> Answer<BlockReply> {
         unscripted()
     }
+    async fn get_proof(
+        &self,
+        _: Request<dctrl_proto::v1::GetProofRequest>,
+    ) -> Answer<dctrl_proto::v1::RowProof> {
+        unscripted()
+    }
     async fn get_facts(&self, _: Request<GetFacts>) -> Answer<FactsReply> {
         Ok(Response::new(FactsReply {
             events: self.facts.clone(),

@@ -11,6 +11,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::signatures::holds;
 use crate::core::{ids, public_key, tables};
 use crate::fobs::keys;
+use crate::partners::guests;
 use crate::programs::promotion::Promoted;
 use crate::sites::rights;
 use crate::{StateRead, catalogue, clubs, fobs, machines, members, price_lists, tabs, vends};
@@ -20,6 +21,7 @@ fn may_buy(view: &View<'_>, member_id: &str, site_id: &str, sats: u64) -> bool {
     members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
         && (!rights::is_private(state, site_id)
             || rights::has(state, member_id, site_id, Permission::Tab))
+        && guests::require_welcome(state, member_id, site_id).is_ok()
         && clubs::require_unlocked(state, member_id).is_ok()
         && members::limits::require_undisputed(view, member_id).is_ok()
         && tabs::can_spend(state, member_id, sats).is_ok()

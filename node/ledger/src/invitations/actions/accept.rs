@@ -15,6 +15,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids, public_key, signatures, tables};
 use crate::invitations::{self, ACCEPTED, issue};
 use crate::members::{self, all_keys};
+use crate::partners::guests;
 use crate::sites::{people, rights};
 
 /// Who somebody is afterwards.
@@ -49,9 +50,18 @@ fn newcomer(
     caller: &Caller,
     accept: &InvitationAccept,
 ) -> Result<Member, Refusal> {
+    let issued = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
+    let is_guest = issue::is_of_guest(
+        view.state,
+        &issued.made_by,
+        &issued.invitation.unwrap_or_default(),
+    );
+    let listed = members::find(view.state, &accept.member_id);
     ensure(
-        members::find(view.state, &accept.member_id)
-            .is_none_or(|one| is_first_key(view, caller, &one)),
+        is_guest
+            || listed
+                .as_ref()
+                .is_none_or(|one| is_first_key(view, caller, one)),
         || {
             exists(
                 "member.id",
@@ -65,6 +75,9 @@ fn newcomer(
             "This key is a member's already: accept with that id.",
         )
     })?;
+    if let Some(guest) = listed.filter(|_| is_guest) {
+        return Ok(guests::with_key(guest, &accept.key, view.time_ms));
+    }
     Ok(Member {
         id: accept.member_id.clone(),
         name: accept.name.clone(),

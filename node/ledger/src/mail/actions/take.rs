@@ -8,7 +8,7 @@ use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::mail::turn;
-use crate::{mail, nodes, persons};
+use crate::{executors, mail, nodes, persons};
 
 impl Action for MailTake {
     type Plan = String;
@@ -42,6 +42,9 @@ impl Action for MailTake {
             if !person.gets(one.kind()) {
                 mail::withdraw(scope, id);
                 continue;
+            }
+            if one.taken {
+                executors::lapsed(scope, &one.sender, &format!("mail {id}"));
             }
             one.due_ms = turn::after_quiet(scope, &one, now_ms);
             one.taken = one.due_ms == now_ms;

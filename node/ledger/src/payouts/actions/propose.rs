@@ -10,50 +10,70 @@ use crate::core::{decided, ids};
 use crate::payouts::{self, Source, keys};
 
 /// What the guard has found out: whom it pays, the tier, and the transaction.
-pub(crate) struct Plan {
+pub(crate) struct Proposed {
     source: Source,
     tier: PayoutTier,
     version: PayoutVersion,
 }
 
 impl Action for PayoutPropose {
-    type Plan = Plan;
+    type Plan = Proposed;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::text("purpose", &self.purpose)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Proposed, Refusal> {
         decided::require_running(view, FederationPart::Payouts)?;
-        let source = payouts::source(view, self)?;
-        let tier = if self.consolidate {
+        Proposed::new(view, caller, payouts::source(view, self)?, self.consolidate)
+    }
+
+    fn execute(self, plan: Proposed, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        plan.carry_out(scope, caller, self.purpose)
+    }
+}
+
+impl Proposed {
+    pub(crate) fn new(
+        view: &View<'_>,
+        caller: &Caller,
+        source: Source,
+        consolidate: bool,
+    ) -> Result<Self, Refusal> {
+        let tier = if consolidate {
             payouts::require_consolidation(view, caller)?
         } else {
             payouts::require_proposal(view, caller, &source)?
         };
         payouts::require_free_id(view, caller)?;
         let draw = [caller.action_id[30], caller.action_id[31]];
-        let version = if self.consolidate {
+        let version = if consolidate {
             payouts::consolidation(view, draw)?
         } else {
             payouts::first(view, &source.recipients, draw)?
         };
         payouts::require_cover(view, &source, version.fee_sats)?;
-        Ok(Plan {
+        Ok(Self {
             source,
             tier,
             version,
         })
     }
 
-    fn execute(self, plan: Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let Plan {
+    /// Returns the payout's id.
+    pub(crate) fn carry_out(
+        self,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+        purpose: String,
+    ) -> String {
+        let Self {
             source,
             tier,
             version,
-        } = plan;
+        } = self;
         let mut payout = Payout {
-            purpose: self.purpose,
+            purpose,
             amount_sats: source.recipients.iter().map(|one| one.amount_sats).sum(),
             recipients: source.recipients,
             accounts: source.accounts,

@@ -41,6 +41,7 @@ impl Action for ProgramSwitch {
         for version in &program.versions {
             scope.delete(programs::module_key(&program, version.number));
         }
+        crate::executors::results::forget(scope, &programs::errand(&program));
         scope.delete(programs::key(&self.site_id, &self.id));
         scope.tell(programs::fact(Program {
             removed: true,

@@ -12,8 +12,8 @@ use crate::core::scope::{Scope, View};
 use crate::restocking::shipments;
 use crate::sites::{self, facts, keys, people, rights};
 use crate::{
-    StateRead, addons, assets, books, clubs, contracts, files, messages, price_lists, programs,
-    promises, webhooks,
+    StateRead, addons, assets, books, chains, clubs, contracts, files, messages, partners,
+    price_lists, programs, promises, webhooks,
 };
 
 /// Things that a refusal names.
@@ -36,6 +36,16 @@ fn records(state: &dyn StateRead, id: &str) -> impl Iterator<Item = String> + us
         (!programs::at(state, id).is_empty(), "programs"),
         (!addons::at(state, id).is_empty(), "add-ons"),
         (files::exist_at(state, id), "files"),
+        (
+            chains::running(state).any(|one| one.site_id == id),
+            "a chain",
+        ),
+        (
+            partners::all(state)
+                .iter()
+                .any(|one| one.site_ids.iter().any(|site| site == id)),
+            "partners to which it is open",
+        ),
     ];
     all.into_iter()
         .filter(|(has, _)| *has)

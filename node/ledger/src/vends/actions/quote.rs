@@ -18,6 +18,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
 use crate::machines::sellable;
+use crate::partners::guests;
 use crate::prices::{costs, rates};
 use crate::programs::promotion::Promoted;
 use crate::sites::rights;
@@ -91,6 +92,7 @@ impl Action for VendQuote {
         let price_sats = plan.price_sats;
         if self.from_tab {
             own_tab(caller, &self.member_id)?;
+            guests::require_welcome(view.state, &self.member_id, &machine.site)?;
             clubs::require_unlocked(view.state, &self.member_id)?;
             members::limits::require(view, caller, price_sats)?;
             tabs::can_spend(view.state, &self.member_id, price_sats)?;

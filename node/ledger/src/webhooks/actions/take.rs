@@ -7,7 +7,7 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{aborted, denied, ensure};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::{nodes, webhooks};
+use crate::{executors, nodes, webhooks};
 
 impl Action for WebhookTake {
     type Plan = Webhook;
@@ -26,13 +26,21 @@ impl Action for WebhookTake {
         ensure(hook.turn == self.turn && !hook.paused, || {
             aborted("webhook.turn", "It was taken, changed or paused since.")
         })?;
-        Ok(Webhook { sender, ..hook })
+        Ok(hook)
     }
 
-    fn execute(self, mut hook: Webhook, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, mut hook: Webhook, scope: &mut Scope<'_>, caller: &Caller) -> String {
         if hook.due_ms > scope.time_ms() {
             return String::new();
         }
+        if hook.taken {
+            executors::lapsed(
+                scope,
+                &hook.sender,
+                &format!("webhook {}/{}", hook.site_id, hook.id),
+            );
+        }
+        hook.sender = nodes::name(scope, caller);
         hook.turn += 1;
         hook.taken = true;
         hook.due_ms = scope.time_ms() + LEASE_MS;

@@ -21,24 +21,24 @@ use crate::trace::Trace;
 use crate::trace::now_ms;
 use crate::wait::until;
 
-pub(super) const READER: &str =
+pub(in crate::journey) const READER: &str =
     "[[reader]]\nkind = 'serial'\ndevice = 'reader'\nformat = 'decimal'\n";
 const LINK: (usize, usize) = (0, 0);
 
-pub(super) struct Front {
+pub(in crate::journey) struct Front {
     dir: PathBuf,
     program: PathBuf,
     agent: Option<Process>,
     relays: Relays,
     reader: Wire,
-    pub(super) sensors: Wire,
-    pub(super) screen_url: String,
+    pub(in crate::journey) sensors: Wire,
+    pub(in crate::journey) screen_url: String,
     /// How often the lock should have given way.
-    pub(super) openings: usize,
+    pub(in crate::journey) openings: usize,
 }
 
 impl Front {
-    pub(super) async fn fit(federation: &Federation) -> Result<Self> {
+    pub(in crate::journey) async fn fit(federation: &Federation) -> Result<Self> {
         fittings::register(federation, "front").await?;
         let dir = federation.machine_dir("front");
         fs::create_dir(&dir)?;
@@ -89,7 +89,7 @@ impl Front {
         Ok(())
     }
 
-    pub(super) fn network(&self, works: bool) {
+    pub(in crate::journey) fn network(&self, works: bool) {
         self.relays.set(
             LINK,
             Weather::closed(if works {
@@ -102,7 +102,7 @@ impl Front {
 
     /// This computer does not boot anew, so the door's last mark is made one of another boot. The
     /// battery clock has gone on by some hours, or is dead.
-    pub(super) async fn power_cut(
+    pub(in crate::journey) async fn power_cut(
         &mut self,
         screen: &Browser<'_>,
         hours: Option<u64>,
@@ -136,7 +136,7 @@ impl Front {
     }
 
     /// Waits until the lock has given way once more, and holds again.
-    pub(super) async fn gives_way(&mut self) -> Result<()> {
+    pub(in crate::journey) async fn gives_way(&mut self) -> Result<()> {
         self.openings += 1;
         until(LIMIT, "the lock to give way once", async || {
             self.holds().map(Some)
@@ -144,7 +144,7 @@ impl Front {
         .await
     }
 
-    pub(super) fn holds(&self) -> Result<()> {
+    pub(in crate::journey) fn holds(&self) -> Result<()> {
         let pulses = Trace::new(self.dir.join("actuator.trace")).pulses()?;
         ensure!(
             pulses.len() == self.openings && pulses.iter().all(|one| one.low_at_ms.is_some()),
@@ -154,13 +154,13 @@ impl Front {
         Ok(())
     }
 
-    pub(super) async fn opens_for(&mut self, number: &str) -> Result<()> {
+    pub(in crate::journey) async fn opens_for(&mut self, number: &str) -> Result<()> {
         self.reader.tap(number).await?;
         self.gives_way().await
     }
 
     /// Returns what the screen says.
-    pub(super) async fn refuses(
+    pub(in crate::journey) async fn refuses(
         &self,
         screen: &Browser<'_>,
         number: &str,

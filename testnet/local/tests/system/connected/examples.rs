@@ -58,6 +58,17 @@ impl Examples {
         quote.env("DCTRL_TOKEN", house.token(&house.key("keys/alice.key")?));
         let said = run(quote).await?;
         ensure!(said.starts_with("pay ") && said.contains("bcrt1"), "{said}");
+        for (key, is_there) in [("product/club-mate", true), ("product/none", false)] {
+            let said = run(self.script(
+                EXAMPLES,
+                &format!("prove_row.py genesis.json 127.0.0.1:{api} {key}"),
+            )?)
+            .await?;
+            ensure!(
+                serde_json::from_str::<Value>(&said)?["value"].is_string() == is_there,
+                "{said}"
+            );
+        }
         self.bus(house).await.context("the bus")?;
         run(self.script(HERE, "forged.py genesis.json machine-m1/agent.key")?).await?;
         self.socket(house).await.context("the WebSocket")

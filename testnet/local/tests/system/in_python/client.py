@@ -46,6 +46,7 @@ from dctrl.v1 import (
 )
 
 import ed25519
+from history import look_back
 
 ANSWER_LIMIT_S = 20
 ACTION_VALID_MS = 60_000
@@ -389,14 +390,16 @@ def look_into_the_inbox(node: Service) -> None:
     assert hooks.height > 0 and not hooks.webhooks
 
 
-def use_the_premises(node: Service, local: Service, cluster: bytes, key: Path) -> None:
+def use_the_premises(found: dict[str, Service], cluster: bytes, key: Path) -> None:
     """A file, a line of the log, and an add-on that the node does not run."""
+    node, local = found["dctrl.v1.Dctrl"], found["dctrl.v1.Local"]
 
     def does(name: str, payload: Any) -> None:
         action = signed(name, payload, cluster, key)
         request = bus_pb2.SubmitRequest(action=action, wait_for=bus_pb2.STAGE_FINAL)
         assert not node.Submit(request).receipt.HasField("refusal"), name
 
+    look_back(node, found["dctrl.v1.History"], does)
     local.metadata = node.metadata
     file = local_pb2.FileName(site_id="lab", name="rules.txt")
     put = local.Upload(iter([local_pb2.FilePiece(file=file, bytes=b"Be excellent.")]))
@@ -440,6 +443,7 @@ def main() -> None:
     node_address, chain_address, key = sys.argv[1:]
     channels = {
         "Dctrl": grpc.insecure_channel(node_address),
+        "History": grpc.insecure_channel(node_address),
         "Local": grpc.insecure_channel(node_address),
         "SimulatedChain": grpc.insecure_channel(chain_address),
     }
@@ -457,7 +461,7 @@ def main() -> None:
     found_a_club(node, cluster, Path(key))
     agree(node, cluster, Path(key))
     look_into_the_inbox(node)
-    use_the_premises(node, found["dctrl.v1.Local"], cluster, Path(key))
+    use_the_premises(found, cluster, Path(key))
     play_with_the_chain(chain)
     unused = [
         f"{one.name}.{call}" for one in found.values() for call in sorted(one.unused)

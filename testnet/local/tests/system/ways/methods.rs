@@ -38,6 +38,7 @@ const METHODS: &[(&str, Method)] = methods! {
     GetPrices GetPricesRequest Prices;
     GetProduct GetProductRequest ProductReply;
     GetPromises GetPromisesRequest PromiseChanges;
+    GetProof GetProofRequest RowProof;
     GetReport GetReportRequest Report;
     GetStatus GetStatusRequest Status;
     GetTab GetTabRequest TabReply;

@@ -1,0 +1,96 @@
+//! Other federations, whose members are guests here while ours are guests there.
+//!
+//! Two ledgers cannot change at once. So each writes numbered [`letters`] into one row of its own
+//! state, and the other takes that row when its proof holds ([`origin`]): each letter is carried out
+//! once and in its order, whoever carries it and however late. On that rest [`calls`] with their
+//! deadlines, [`visits`] of our members, [`guests`], and [`money`].
+
+mod actions {
+    pub(super) mod contract;
+    pub(super) mod deliver;
+    pub(super) mod settle;
+    pub(super) mod visit;
+}
+pub(crate) mod agree;
+mod calls;
+mod facts;
+pub(crate) mod guests;
+mod keys;
+mod letters;
+mod money;
+mod origin;
+pub(crate) mod query;
+mod visits;
+mod watch;
+
+use dctrl_proto::v1::{
+    Partner, PartnerAsk, PartnerDeliver, PartnerEnd, PartnerOpen, PartnerPay, PartnerSettle,
+    Refusal, VisitBegin, VisitEnd,
+};
+
+use crate::StateRead;
+use crate::core::feature::Feature;
+use crate::core::refuse::not_found;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::core::tree::Provable;
+
+pub(crate) static FEATURE: Feature = Feature {
+    tables: &[keys::TABLES],
+    actions: &[
+        action::<PartnerAsk>(),
+        action::<PartnerDeliver>(),
+        action::<PartnerEnd>(),
+        action::<PartnerOpen>(),
+        action::<PartnerPay>(),
+        action::<PartnerSettle>(),
+        action::<VisitBegin>(),
+        action::<VisitEnd>(),
+    ],
+    facts: &facts::SOURCES,
+    deadlines: &[
+        &calls::DEADLINES,
+        &guests::RESTS,
+        &money::MONTHS,
+        &watch::LOOKS,
+    ],
+    provable: &[Provable::for_officers(keys::DISPATCHES)],
+    conclude: watch::conclude,
+    audit: money::audit,
+    ..Feature::NONE
+};
+
+fn find(state: &dyn StateRead, id: &str) -> Result<Partner, Refusal> {
+    tables::read(state, &keys::partner(id))
+        .ok_or_else(|| not_found("partner", format!("There is no partner {id}.")))
+}
+
+pub(crate) fn all(state: &dyn StateRead) -> Vec<Partner> {
+    tables::rows(state, keys::PARTNERS).collect()
+}
+
+/// Keeps it, and tells what has changed.
+fn save(scope: &mut Scope<'_>, partner: &Partner) {
+    let before = find(scope, &partner.id).ok();
+    if before.as_ref() == Some(partner) {
+        return;
+    }
+    scope.put(keys::partner(&partner.id), partner);
+    scope.tell(facts::partner(partner.clone()));
+    if before.as_ref().map(facts::reciprocal) != Some(facts::reciprocal(partner)) {
+        scope.tell(facts::reciprocal(partner));
+    }
+}
+
+/// Works on one that is known to be there. Whoever is given it saves nothing.
+fn change<T>(
+    scope: &mut Scope<'_>,
+    id: &str,
+    work: impl FnOnce(&mut Scope<'_>, &mut Partner) -> T,
+) -> T {
+    let mut partner = tables::must(find(scope, id));
+    let done = work(scope, &mut partner);
+    save(scope, &partner);
+    done
+}

@@ -1,0 +1,73 @@
+//! What is said to a partner, kept until it is acknowledged.
+
+use dctrl_proto::partner::dispatch_key;
+use dctrl_proto::v1::partner_letter::Kind;
+use dctrl_proto::v1::{Dispatch, Partner, PartnerLetter, Refusal};
+
+use super::keys;
+use crate::StateRead;
+
+use crate::core::refuse::{ensure, unavailable};
+use crate::core::scope::Scope;
+use crate::core::tables;
+
+/// With their proof they fit into one action.
+pub(super) const AT_ONCE_MAX: usize = 48;
+/// While more wait, nobody here can begin anything that needs a letter.
+const WAITING_MAX: u64 = 1_000;
+/// While more wait, none of the partner's are read: each may need an answer.
+pub(super) const UNREAD_FROM: u64 = 8 * WAITING_MAX;
+
+pub(super) fn waiting(partner: &Partner) -> u64 {
+    partner.written - partner.acknowledged
+}
+
+pub(super) fn require_room(partner: &Partner) -> Result<(), Refusal> {
+    ensure(waiting(partner) < WAITING_MAX, || {
+        unavailable(
+            "partner.silent",
+            format!(
+                "{} has not been reached for long. Try again when it has.",
+                partner.id
+            ),
+        )
+    })
+}
+
+/// Returns its number.
+pub(super) fn write(scope: &mut Scope<'_>, partner: &mut Partner, kind: Kind) -> u64 {
+    if waiting(partner) == 0 {
+        partner.waiting_since_ms = scope.time_ms();
+    }
+    partner.written += 1;
+    let letter = PartnerLetter {
+        number: partner.written,
+        kind: Some(kind),
+    };
+    scope.put(keys::letter(&partner.id, letter.number), &letter);
+    letter.number
+}
+
+/// The partner has carried out all up to this one, which was written.
+pub(super) fn acknowledge(scope: &mut Scope<'_>, partner: &mut Partner, through: u64) {
+    while partner.acknowledged < through {
+        partner.acknowledged += 1;
+        partner.waiting_since_ms = scope.time_ms();
+        scope.delete(keys::letter(&partner.id, partner.acknowledged));
+    }
+}
+
+/// Brings the row that the partner is shown up to date.
+pub(super) fn dispatch(scope: &mut Scope<'_>, partner: &Partner) {
+    let rows = scope.scan(&keys::letters(&partner.id), None, AT_ONCE_MAX);
+    let dispatch = Dispatch {
+        origin: scope.cluster().to_vec(),
+        destination: partner.cluster().to_vec(),
+        letters: rows
+            .iter()
+            .map(|(key, value)| tables::decode(key, value))
+            .collect(),
+        read: partner.read,
+    };
+    scope.put(dispatch_key(partner.cluster()).into_bytes(), &dispatch);
+}

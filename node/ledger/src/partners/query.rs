@@ -1,0 +1,32 @@
+//! What nodes need to carry letters.
+
+use dctrl_consensus::Roster;
+use dctrl_proto::v1::{Partner, Refusal};
+
+use super::{all, letters, origin};
+use crate::{StateRead, executors};
+
+/// How much later than the one before it a successor carries letters.
+const TURN_MS: u64 = 2_000;
+
+/// All partners, each with the time from which this node is to carry letters to it, if any wait.
+#[must_use]
+pub fn partners_of(state: &dyn StateRead, node: &str) -> Vec<(Partner, Option<u64>)> {
+    let with_turn = |partner: Partner| {
+        let rank = executors::rank_of_all(state, partner.acknowledged, node)
+            .filter(|_| letters::waiting(&partner) > 0);
+        let turn_ms = rank.map(|rank| partner.waiting_since_ms + rank * TURN_MS);
+        (partner, turn_ms)
+    };
+    all(state).into_iter().map(with_turn).collect()
+}
+
+/// The partner with this identity, and its newest nodes that are known.
+///
+/// # Errors
+/// NOTFOUND.
+pub fn origin(state: &dyn StateRead, cluster: &[u8]) -> Result<(Partner, Roster), Refusal> {
+    let partner = origin::find(state, cluster)?;
+    let roster = origin::roster(&partner);
+    Ok((partner, roster))
+}

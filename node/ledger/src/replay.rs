@@ -1,0 +1,90 @@
+//! Carry out another node's final blocks, believing nothing but the genesis.
+
+use dctrl_consensus::{Certificate, ClusterId, Digest, PublicKey, Roster, RosterMember, merkle};
+use dctrl_proto::v1::{FinalBlock, RosterNode};
+
+use crate::{Applied, BlockInput, StateRead, apply, nodes, query};
+
+/// Why a block is not the next one.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("block {height}: {problem}")]
+pub struct Wrong {
+    /// The one that was expected.
+    pub height: u64,
+    /// For people.
+    pub problem: String,
+}
+
+/// Nodes as consensus counts them; nothing where they are no roster.
+#[must_use]
+pub fn roster(number: u64, nodes: &[RosterNode]) -> Option<Roster> {
+    let member = |row: &RosterNode| {
+        let node = row.node.as_ref()?;
+        Some(RosterMember {
+            name: node.name.clone(),
+            key: PublicKey(node.key.as_slice().try_into().ok()?),
+            instance: row.instance,
+        })
+    };
+    Roster::new(number, nodes.iter().map(member).collect::<Option<_>>()?).ok()
+}
+
+/// The identity in these bytes; one that nobody has where they are none.
+#[must_use]
+pub fn cluster(bytes: &[u8]) -> ClusterId {
+    ClusterId(bytes.try_into().map_or(Digest::ZERO, Digest))
+}
+
+/// Carries out the block behind `state`; `previous` is the hash of the header before it.
+///
+/// # Errors
+/// Where the state's nodes have not signed it, or it leads elsewhere than they say.
+pub fn next(
+    state: &dyn StateRead,
+    previous: Digest,
+    block: &FinalBlock,
+) -> Result<(Certificate, Applied), Wrong> {
+    let (meta, present) = (query::meta(state), nodes::present(state));
+    let height = meta.height + 1;
+    let wrong = |problem: String| Wrong { height, problem };
+    let require = |holds: bool, problem: &str| {
+        if holds {
+            Ok(())
+        } else {
+            Err(wrong(problem.to_owned()))
+        }
+    };
+    require(
+        meta.rules <= dctrl_proto::rules::NEWEST,
+        "its rules are newer than this program",
+    )?;
+    let certificate =
+        Certificate::decode(&block.certificate).map_err(|why| wrong(why.to_string()))?;
+    let signers = roster(present.number, &present.nodes)
+        .ok_or_else(|| wrong("its nodes are no roster".to_owned()))?;
+    certificate
+        .verify(&signers, &cluster(&meta.cluster))
+        .map_err(|why| wrong(why.to_string()))?;
+    let header = &certificate.header;
+    require(
+        header.index == height && header.previous == previous,
+        "it does not follow the one before",
+    )?;
+    require(
+        header.payload_root == merkle::root(&block.transactions),
+        "its actions are not those that were signed",
+    )?;
+    let transactions: Vec<&[u8]> = block.transactions.iter().map(Vec::as_slice).collect();
+    let input = BlockInput {
+        height,
+        time_ms: header.time.as_millis(),
+        transactions: &transactions,
+    };
+    let applied = apply(state, &input);
+    require(
+        header.state_digest.0 == applied.state_digest
+            && header.outputs_root == merkle::root(&applied.outputs),
+        "its actions lead to another state than the nodes have signed",
+    )?;
+    Ok((certificate, applied))
+}

@@ -1,0 +1,216 @@
+//! A node that only shows: the folder of a stopped node, or a copy of its own that it makes from
+//! other nodes' blocks. It signs nothing and takes no action.
+
+mod mirror;
+
+use std::{
+    future::Future,
+    net::SocketAddr,
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use anyhow::{Context as _, ensure};
+use clap::Args;
+use dctrl_access::Identity;
+use dctrl_api::{ApiConfig, Gateway, LiveStatus, NodeFacts, Progress, Service};
+use dctrl_consensus::{Core, Ed25519Signer, PublicKey};
+use dctrl_http::Place;
+use dctrl_ledger::query;
+use dctrl_proto::v1::{Genesis, Refusal, RefusalCode};
+use dctrl_store::{Options, Store};
+use tokio::sync::watch;
+
+use crate::{boot, chains::Chains, live, membership::Membership};
+
+/// In the folder of a copy, which no voting node may use.
+pub(crate) const MARK: &str = "read-only";
+
+/// What it shows, and where.
+#[derive(Debug, Args)]
+pub struct ReadOnly {
+    /// The data folder: a stopped node's, or with --from an empty one or that of the last run.
+    data: PathBuf,
+    /// Follow this node's API, such as https://node.example.org:17003; may be repeated.
+    #[arg(long, value_name = "URL", requires_all = ["genesis", "key"])]
+    from: Vec<String>,
+    /// The federation's genesis file, which is all that is believed.
+    #[arg(long, requires = "from")]
+    genesis: Option<PathBuf>,
+    /// The key file of an auditor.
+    #[arg(long, requires = "from")]
+    key: Option<PathBuf>,
+    /// PEM certificate of who has signed the nodes' certificates.
+    #[arg(long, requires = "from")]
+    tls_authority: Option<PathBuf>,
+    /// Address of gRPC. It shows everything to everybody, so only loopback.
+    #[arg(long, default_value = "127.0.0.1:17903")]
+    listen: SocketAddr,
+    /// Address of the pages below /chain; likewise.
+    #[arg(long, default_value = "127.0.0.1:17904")]
+    pages: SocketAddr,
+}
+
+fn refused(message: &str) -> Refusal {
+    Refusal::rule(RefusalCode::Unavailable, "node.read_only", message)
+}
+
+fn progress(store: &Store) -> anyhow::Result<Progress> {
+    let state = store.snapshot();
+    Ok(Progress {
+        applied_height: state.height()?,
+        final_height: state.final_height()?,
+    })
+}
+
+fn open_copy(data: &Path, genesis: Genesis) -> anyhow::Result<Store> {
+    let is_empty = std::fs::read_dir(data).map_or(true, |mut entries| entries.next().is_none());
+    ensure!(
+        is_empty || data.join(MARK).exists(),
+        "{} is not empty, and no read-only node's: name another folder",
+        data.display()
+    );
+    std::fs::create_dir_all(data)
+        .and_then(|()| std::fs::write(data.join(MARK), ""))
+        .with_context(|| data.display().to_string())?;
+    let options = Options {
+        history_bytes: u64::MAX,
+        ..Options::default()
+    };
+    let store = Store::open(data, &options)?;
+    boot::prepare_store(&store, &Membership::of_stranger(genesis)?)?;
+    Ok(store)
+}
+
+/// The graph that a stopped node had, as a key sees it that has no seat.
+fn graph(store: &Store, membership: &Membership) -> anyhow::Result<Core> {
+    let stranger = Identity::generate()?;
+    let signer = Box::new(Ed25519Signer::from_seed(&stranger.seed()));
+    Ok(boot::restore_core(store, boot::core_config(membership, &stranger, 0), signer)?.core)
+}
+
+fn gateway(
+    store: Store,
+    has_graph: bool,
+    progress: watch::Receiver<Progress>,
+    trouble: watch::Receiver<String>,
+) -> anyhow::Result<Gateway> {
+    let membership = Membership::of_stranger(query::genesis(&store.snapshot()))?;
+    let core = has_graph.then(|| graph(&store, &membership)).transpose()?;
+    let seen = core
+        .as_ref()
+        .map(|core| live::seen(&core.summary(), &core.epoch().roster, PublicKey([0; 32])));
+    let core = core.map(Mutex::new);
+    Ok(Gateway {
+        store,
+        facts: Arc::new(NodeFacts {
+            name: MARK.to_owned(),
+            index: u16::MAX,
+            cluster: membership.cluster,
+            genesis: membership.genesis,
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+        }),
+        submit: Arc::new(|_| Err(refused("This node only shows; ask another one."))),
+        waiting: Arc::new(|_| false),
+        expire: Arc::new(|_| {}),
+        progress,
+        live: Arc::new(move || LiveStatus {
+            alerts: Vec::from_iter(Some(trouble.borrow().clone()).filter(|text| !text.is_empty())),
+            ..seen.clone().unwrap_or_default()
+        }),
+        window: Arc::new(move |events_max| {
+            let core = core
+                .as_ref()
+                .ok_or_else(|| refused("This node has blocks only, and no graph."))?;
+            Ok(core
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .window(events_max))
+        }),
+        transactions: Arc::new(|_| Err(refused("This node has no bitcoin backend."))),
+        seen: Arc::default(),
+        presence: Arc::default(),
+        details: None,
+    })
+}
+
+impl ReadOnly {
+    fn open(&self) -> anyhow::Result<Store> {
+        if let Some(file) = &self.genesis {
+            return open_copy(&self.data, dctrl_settings::read_genesis(file)?);
+        }
+        ensure!(
+            self.data.join("CURRENT").exists(),
+            "{} is no node's data folder",
+            self.data.display()
+        );
+        let store = Store::open(&self.data, &Options::default())?;
+        ensure!(
+            query::has_genesis(&store.snapshot()),
+            "{} has no state yet",
+            self.data.display()
+        );
+        Ok(store)
+    }
+
+    /// Serves until `stop` ends.
+    ///
+    /// # Errors
+    /// A folder, file or address that cannot be used.
+    pub async fn run(self, stop: impl Future<Output = ()>) -> anyhow::Result<()> {
+        let is_local = self.listen.ip().is_loopback() && self.pages.ip().is_loopback();
+        ensure!(
+            is_local,
+            "a read-only node shows everything to everybody, so it listens on loopback only"
+        );
+        let store = self.open()?;
+        let ((heights, progress), (troubles, trouble)) = (
+            watch::channel(progress(&store)?),
+            watch::channel(String::new()),
+        );
+        let gateway = gateway(store, !self.data.join(MARK).exists(), progress, trouble)?;
+        let mirror = mirror::Mirror::new(&self, &gateway)?;
+        let (end, ended) = watch::channel(false);
+        let over = || {
+            let mut ended = ended.clone();
+            async move { drop(ended.changed().await) }
+        };
+        let routes = dctrl_api::with_history(
+            Default::default(),
+            gateway.clone(),
+            false,
+            Chains::new(&self.data).stores(),
+        );
+        let (listen, tls) = (self.listen, None);
+        let api = dctrl_api::serve_beside(
+            routes,
+            ApiConfig {
+                listen,
+                tls,
+                closed: false,
+            },
+            gateway.clone(),
+            over(),
+        )
+        .await?;
+        let routes = dctrl_web::read_only(Arc::new(Service::new(gateway, false, ended.clone())));
+        let pages = dctrl_http::serve(
+            Place {
+                listen: self.pages,
+                tls: None,
+            },
+            routes,
+            over(),
+        )
+        .await?;
+        tracing::info!("ready: http://{}/chain", pages.address());
+        let followed = tokio::select! {
+            followed = mirror.follow(&heights, &troubles) => followed,
+            () = stop => Ok(()),
+        };
+        end.send_replace(true);
+        pages.join().await?;
+        api.join().await?;
+        followed
+    }
+}

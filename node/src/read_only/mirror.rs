@@ -1,0 +1,160 @@
+//! Fetches final blocks and carries each out, so that the copy has nothing but what follows from the
+//! genesis.
+
+use std::{
+    sync::Arc,
+    time::{Duration, SystemTime},
+};
+
+use anyhow::{Context as _, ensure};
+use dctrl_access::{Identity, token};
+use dctrl_api::{Gateway, Progress};
+use dctrl_consensus::{BlockHeader, Digest, RosterStep};
+use dctrl_ledger::{ChangeSet, Changed, replay};
+use dctrl_pipeline::roster_of;
+use dctrl_proto::{
+    bearer::Bearer,
+    v1::{BlockPayload, FinalBlock, GetBlocksRequest, history_client::HistoryClient},
+};
+use dctrl_store::Store;
+use prost::Message;
+use tokio::{sync::watch, task::spawn_blocking, time::sleep};
+use tonic::{
+    service::interceptor::InterceptedService,
+    transport::{Certificate, Channel, ClientTlsConfig, Endpoint},
+};
+
+use super::{ReadOnly, progress};
+
+const PAUSE: Duration = Duration::from_secs(1);
+const PATIENCE: Duration = Duration::from_secs(60);
+/// The longest block that nodes take of each other, and a little.
+const ANSWER_BYTES_MAX: usize = 130 << 20;
+
+type Client = HistoryClient<InterceptedService<Channel, Bearer>>;
+
+pub(super) struct Mirror {
+    store: Store,
+    nodes: Vec<(String, Client)>,
+}
+
+/// Keeps the blocks up to the first that is wrong, and says what is wrong with that.
+fn take(store: &Store, blocks: Vec<FinalBlock>) -> anyhow::Result<Option<replay::Wrong>> {
+    let (state, mut changes, mut batch) = (store.snapshot(), ChangeSet::new(), store.begin());
+    let last = state
+        .header(state.height()?)?
+        .map(|bytes| BlockHeader::decode(&bytes))
+        .transpose()?;
+    let (mut previous, mut wrong) = (last.map_or(Digest::ZERO, |header| header.hash()), None);
+    for block in blocks {
+        let (certificate, applied) =
+            match replay::next(&Changed::new(&state, &changes), previous, &block) {
+                Ok(both) => both,
+                Err(why) => {
+                    wrong = Some(why);
+                    break;
+                }
+            };
+        let (height, transactions) = (certificate.header.index, block.transactions);
+        previous = certificate.header.hash();
+        batch.block(
+            height,
+            BlockPayload { transactions }.encode_to_vec(),
+            &certificate.header.encode(),
+        );
+        batch
+            .state(&applied.changes)
+            .outputs(height, &applied.outputs)
+            .executed(height)
+            .certificate(height, &block.certificate);
+        if let Some(next) = applied.next_roster.as_ref().and_then(roster_of) {
+            batch.roster_step(next.number, &RosterStep { certificate, next }.encode());
+        }
+        changes.extend(applied.changes);
+    }
+    if !changes.is_empty() {
+        store.commit(batch)?;
+    }
+    Ok(wrong)
+}
+
+impl Mirror {
+    pub(super) fn new(settings: &ReadOnly, gateway: &Gateway) -> anyhow::Result<Self> {
+        let (mut nodes, cluster) = (Vec::new(), gateway.facts.cluster);
+        let identity = settings
+            .key
+            .as_deref()
+            .map(Identity::load)
+            .transpose()?
+            .map(Arc::new);
+        for (url, identity) in settings.from.iter().zip(identity.iter().cycle().cloned()) {
+            let endpoint = Endpoint::from_shared(url.trim().to_owned())
+                .with_context(|| format!("--from {url}"))?;
+            let mut endpoint = endpoint.timeout(PATIENCE).connect_timeout(PATIENCE / 10);
+            ensure!(
+                matches!(endpoint.uri().scheme_str(), Some("http" | "https")),
+                "--from {url}: it begins with https://"
+            );
+            if endpoint.uri().scheme_str() == Some("https") {
+                let file = settings
+                    .tls_authority
+                    .as_ref()
+                    .context("https takes --tls-authority")?;
+                let pem = std::fs::read(file).with_context(|| file.display().to_string())?;
+                endpoint = endpoint.tls_config(
+                    ClientTlsConfig::new().ca_certificate(Certificate::from_pem(pem)),
+                )?;
+            }
+            let bearer = Bearer::new(move || token::issue(&identity, &cluster, SystemTime::now()));
+            let client = HistoryClient::with_interceptor(endpoint.connect_lazy(), bearer);
+            nodes.push((
+                url.clone(),
+                client.max_decoding_message_size(ANSWER_BYTES_MAX),
+            ));
+        }
+        let store = gateway.store.clone();
+        Ok(Self { store, nodes })
+    }
+
+    /// Asks the nodes in turn, so that none can keep blocks back. Ends where the disk fails.
+    pub(super) async fn follow(
+        self,
+        heights: &watch::Sender<Progress>,
+        troubles: &watch::Sender<String>,
+    ) -> anyhow::Result<()> {
+        let mut said = vec![String::new(); self.nodes.len()];
+        for (at, (url, mut client)) in self.nodes.into_iter().enumerate().cycle() {
+            let after_height = heights.borrow().final_height;
+            let trouble = match client
+                .get_blocks(GetBlocksRequest { after_height })
+                .await
+                .map(tonic::Response::into_inner)
+            {
+                Err(status) => Some(status.message().to_owned()),
+                Ok(page) if page.first_height > after_height + 1 => Some(format!(
+                    "it keeps blocks from {} on only",
+                    page.first_height
+                )),
+                Ok(page) => {
+                    let store = self.store.clone();
+                    spawn_blocking(move || take(&store, page.blocks))
+                        .await??
+                        .map(|wrong| wrong.to_string())
+                }
+            };
+            let trouble = trouble
+                .map(|why| format!("{url} is not followed: {why}. "))
+                .unwrap_or_default();
+            if trouble != said[at] && !trouble.is_empty() {
+                tracing::warn!("{trouble}");
+            }
+            said[at] = trouble;
+            troubles.send_replace(said.concat().trim_end().to_owned());
+            heights.send_replace(progress(&self.store)?);
+            if heights.borrow().final_height == after_height {
+                sleep(PAUSE).await;
+            }
+        }
+        std::future::pending().await
+    }
+}

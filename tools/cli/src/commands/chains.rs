@@ -1,0 +1,269 @@
+//! `dctrl chains`
+
+use clap::{Args, Subcommand};
+use dctrl_consensus::{BlockHeader, Digest, merkle};
+use dctrl_proto::{
+    genesis::cluster_id,
+    side::{self, anchor_key},
+    v1::{
+        Anchor, ChainsClose, ChainsCreate, GetReadingsRequest, ReadingProof, Readings, SideChain,
+        bus_body::Event,
+    },
+};
+use prost::Message;
+use serde_json::json;
+
+use super::{facts, prove};
+use crate::{
+    context::Context,
+    failure::Failure,
+    history,
+    submit::{SubmitArgs, submit_and_show},
+    table::{Table, printable},
+    text::time,
+};
+
+/// Further chains, which keep the readings of a site's machines.
+#[derive(Debug, Subcommand)]
+pub enum ChainsCommand {
+    /// Those that you may see, with their last anchors
+    List,
+    /// Found one; its nodes start it by themselves
+    Create(CreateArgs),
+    /// What a machine has told one, the newest first
+    Readings(ReadingsArgs),
+    /// End one; its nodes keep its folder
+    Close {
+        /// The chain
+        name: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+/// A new chain.
+#[derive(Args, Debug)]
+pub struct CreateArgs {
+    /// Its name, which machines' settings have as `chain`
+    name: String,
+    /// For the machines at this site and below it
+    #[arg(long)]
+    site: String,
+    /// Only these nodes
+    #[arg(long, value_name = "NODE", value_delimiter = ',')]
+    nodes: Vec<String>,
+    /// Each node listens so many ports above its port for gossip
+    #[arg(long, default_value_t = 6)]
+    port_offset: u32,
+    /// How often new blocks are anchored in the main chain
+    #[arg(long, value_name = "TIME", default_value = "60s")]
+    anchor_every: humantime::Duration,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// Which readings.
+#[derive(Args, Debug)]
+pub struct ReadingsArgs {
+    /// The chain
+    name: String,
+    /// The machine
+    machine: String,
+    /// Only those before this time, such as 2027-01-31T18:00:00Z
+    #[arg(long, value_name = "TIME")]
+    before: Option<humantime::Timestamp>,
+    /// How many
+    #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
+    limit: u32,
+    /// Prove the newest of them that is anchored; the others are one node's word
+    #[arg(long)]
+    prove: bool,
+}
+
+fn folded(id: &str) -> String {
+    id.trim().to_lowercase()
+}
+
+/// Runs `dctrl chains …`.
+///
+/// # Errors
+/// A refusal, a proof that does not hold, or no node.
+pub async fn run(context: &mut Context, command: ChainsCommand) -> Result<(), Failure> {
+    match command {
+        ChainsCommand::List => {
+            let own = |event| {
+                if let Event::SideChain(it) = event {
+                    Some(it)
+                } else {
+                    None
+                }
+            };
+            let all: Vec<_> = facts::all(context, &["chains"])
+                .await?
+                .into_iter()
+                .filter_map(own)
+                .collect();
+            context.out.show(&json!({"chains": all}), |_| list(&all))
+        }
+        ChainsCommand::Create(args) => {
+            let create = ChainsCreate {
+                name: folded(&args.name),
+                site_id: folded(&args.site),
+                nodes: args
+                    .nodes
+                    .iter()
+                    .map(|name| name.trim().to_owned())
+                    .collect(),
+                port_offset: args.port_offset,
+                anchor_s: args
+                    .anchor_every
+                    .as_secs()
+                    .max(1)
+                    .try_into()
+                    .unwrap_or(u32::MAX),
+            };
+            submit_and_show(context, &args.submit, &create).await
+        }
+        ChainsCommand::Close { name, submit } => {
+            submit_and_show(
+                context,
+                &submit,
+                &ChainsClose {
+                    name: folded(&name),
+                },
+            )
+            .await
+        }
+        ChainsCommand::Readings(args) => readings(context, args).await,
+    }
+}
+
+fn list(all: &[SideChain]) -> String {
+    let mut table = Table::new(&["chain", "site", "nodes", ">port", "anchored"]);
+    for it in all {
+        let anchored = it.anchor.as_ref().map_or("nothing yet".to_owned(), |last| {
+            format!("block {} at {}", last.height, time(last.time_ms))
+        });
+        let port = if it.closed {
+            "closed".to_owned()
+        } else {
+            format!("+{}", it.port_offset)
+        };
+        table.row([
+            it.name.clone(),
+            it.site_id.clone(),
+            it.names().join(","),
+            port,
+            anchored,
+        ]);
+    }
+    if all.is_empty() {
+        "no further chains\n".to_owned()
+    } else {
+        table.to_string()
+    }
+}
+
+/// The readings that the proof shows to lead to an anchor, and that anchor.
+async fn proven(
+    context: &Context,
+    asked: &GetReadingsRequest,
+    proof: ReadingProof,
+) -> Result<(Readings, Anchor), Failure> {
+    let wrong = || Failure::Unverified {
+        rule: "chain.proof",
+        message: "the readings do not lead to an anchor of the main chain".to_owned(),
+    };
+    let headers: Result<Vec<_>, _> = proof
+        .headers
+        .iter()
+        .map(|bytes| BlockHeader::decode(bytes))
+        .collect();
+    let (headers, row, path) = (
+        headers.map_err(|_| wrong())?,
+        proof.anchor.unwrap_or_default(),
+        proof.path.unwrap_or_default(),
+    );
+    let (first, last) = headers.first().zip(headers.last()).ok_or_else(wrong)?;
+    prove::check(context, &anchor_key(&asked.chain, last.index), &row).await?;
+    let anchor = Anchor::decode(row.value.as_slice()).map_err(|_| wrong())?;
+    let said = Readings::decode(proof.output.as_slice()).map_err(|_| wrong())?;
+    let digests: Result<Vec<_>, _> = path
+        .path
+        .iter()
+        .map(|one| one.as_slice().try_into().map(Digest))
+        .collect();
+    let holds = anchor.header == last.hash().0
+        && first.cluster.0.0 == side::id(&cluster_id(context.genesis()?), &asked.chain)
+        && headers
+            .windows(2)
+            .all(|pair| pair[1].previous == pair[0].hash())
+        && merkle::verify(
+            &first.outputs_root,
+            &proof.output,
+            proof.sub_index as usize,
+            path.leaf_count as usize,
+            &digests.map_err(|_| wrong())?,
+        )
+        && said.machine_id == asked.machine_id;
+    if holds {
+        Ok((said, anchor))
+    } else {
+        Err(wrong())
+    }
+}
+
+async fn readings(context: &mut Context, args: ReadingsArgs) -> Result<(), Failure> {
+    let since_1970 = args
+        .before
+        .and_then(|it| it.duration_since(std::time::UNIX_EPOCH).ok());
+    let asked = GetReadingsRequest {
+        chain: folded(&args.name),
+        machine_id: folded(&args.machine),
+        before_ms: since_1970.map_or(0, |it| it.as_millis().try_into().unwrap_or(u64::MAX)),
+        limit: args.limit,
+        prove: args.prove,
+    };
+    let (list, _) =
+        history::any(context, async |node| node.get_readings(asked.clone()).await).await?;
+    let list = list.into_inner();
+    let proven = match list.proof {
+        Some(proof) => Some(proven(context, &asked, proof).await?),
+        None if args.prove => {
+            return Err(Failure::not_found(
+                "chain.anchor",
+                "None of these readings is anchored yet.",
+            ));
+        }
+        None => None,
+    };
+    let shown = proven
+        .as_ref()
+        .map(|(said, anchor)| json!({"readings": said.readings, "anchor": anchor}));
+    context
+        .out
+        .show(&json!({"readings": list.readings, "proven": shown}), |_| {
+            let mut table = Table::new(&["time", "sensor", ">value", "words"]);
+            for one in list.readings.iter().filter_map(|one| one.reading.clone()) {
+                table.row([
+                    time(one.time_ms),
+                    one.sensor,
+                    one.value.to_string(),
+                    one.words,
+                ]);
+            }
+            let lines = proven.iter().flat_map(|(said, anchor)| {
+                said.readings.iter().map(|one| {
+                    format!(
+                        "proven: {} was {} at {}, anchored at {}\n",
+                        printable(&one.sensor),
+                        one.value,
+                        time(one.time_ms),
+                        time(anchor.time_ms)
+                    )
+                })
+            });
+            table.to_string() + &lines.collect::<String>()
+        })
+}

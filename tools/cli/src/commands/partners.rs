@@ -1,0 +1,324 @@
+//! `dctrl partners`
+
+use std::{ops::ControlFlow, path::PathBuf};
+
+use clap::{Args, Subcommand};
+use dctrl_ledger::replay;
+use dctrl_look::partner;
+use dctrl_proto::{
+    genesis::cluster_id,
+    v1::{
+        ListNodesRequest, Partner, PartnerAgree, PartnerAsk, PartnerCard, PartnerEnd, PartnerOpen,
+        PartnerPay, PartnerSettle, PartnerTerms, bus_body::Event, decision::Kind,
+    },
+};
+use serde_json::json;
+
+use super::{
+    decisions::{ProposeArgs, propose},
+    facts,
+};
+use crate::{
+    context::Context,
+    failure::Failure,
+    follow::{Wanted, follow},
+    submit::{SubmitArgs, now_ms, submit, submit_and_show},
+    table::printable,
+    text::sats,
+    typed,
+};
+
+/// Other federations, whose members are guests here while ours are guests there.
+#[derive(Debug, Subcommand)]
+pub enum PartnersCommand {
+    /// Each contract: its terms, its guests, and what is due
+    List,
+    /// Write what another federation needs to know of this one
+    Card(CardArgs),
+    /// Propose this side's half of a contract, or other terms
+    Propose(AgreeArgs),
+    /// Open your site to its members
+    Open(AtSite),
+    /// Close your site to them
+    Close(AtSite),
+    /// Ask what its books say, and wait for the answer or the deadline
+    Ask(Which),
+    /// Have a statement made now, not when the month ends
+    Settle(Which),
+    /// Propose a payout of what is due to it
+    Pay(Which),
+    /// End the contract; what is owed stays owed
+    End {
+        /// Which.
+        #[command(flatten)]
+        which: Which,
+        /// Why, for the other operators
+        #[arg(long, default_value = "", hide_default_value = true)]
+        reason: String,
+    },
+}
+
+/// One partner.
+#[derive(Args, Debug)]
+pub struct Which {
+    /// Its id here
+    #[arg(value_parser = id)]
+    partner: String,
+    #[command(flatten)]
+    submit: SubmitArgs,
+}
+
+/// One partner at one site.
+#[derive(Args, Debug)]
+pub struct AtSite {
+    #[command(flatten)]
+    which: Which,
+    /// The site; it counts for those below it, too
+    #[arg(value_parser = id)]
+    site: String,
+}
+
+/// The own card.
+#[derive(Args, Debug)]
+pub struct CardArgs {
+    /// The file to write
+    file: PathBuf,
+    /// Where others reach a node's `partners.listen`; name all nodes that have one
+    #[arg(long, value_name = "HOST:PORT", value_delimiter = ',', required = true)]
+    endpoint: Vec<String>,
+    /// Where guests find the pages; the first `pages` of the settings without it
+    #[arg(long, value_name = "URL")]
+    pages: Option<String>,
+}
+
+/// This side's half.
+#[derive(Args, Debug)]
+pub struct AgreeArgs {
+    /// What it is called here, such as north
+    #[arg(value_parser = id)]
+    partner: String,
+    /// The file with its card
+    card: PathBuf,
+    /// What it may owe, in satoshi
+    #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+    credit: u64,
+    /// How long its answers are waited for
+    #[arg(long, value_name = "TIME", default_value = "120s")]
+    deadline: humantime::Duration,
+    /// After how long without a word from it its members are shut out
+    #[arg(long, value_name = "TIME", default_value = "60s")]
+    silence: humantime::Duration,
+    #[command(flatten)]
+    propose: ProposeArgs,
+}
+
+pub(super) fn id(text: &str) -> Result<String, std::convert::Infallible> {
+    Ok(text.trim().to_lowercase())
+}
+
+/// Runs `dctrl partners …`.
+///
+/// # Errors
+/// A refusal, a deadline, or no node.
+pub async fn run(context: &mut Context, command: PartnersCommand) -> Result<(), Failure> {
+    let open = |it: &AtSite, close| PartnerOpen {
+        partner_id: it.which.partner.clone(),
+        site_id: it.site.clone(),
+        close,
+    };
+    match command {
+        PartnersCommand::List => {
+            let all = all(context).await?;
+            context.out.show(&json!({"partners": all}), |_| {
+                if all.is_empty() {
+                    "no partners\n".to_owned()
+                } else {
+                    all.iter().map(human).collect()
+                }
+            })
+        }
+        PartnersCommand::Card(args) => card(context, args).await,
+        PartnersCommand::Propose(args) => agree(context, args).await,
+        PartnersCommand::Open(it) => {
+            submit_and_show(context, &it.which.submit, &open(&it, false)).await
+        }
+        PartnersCommand::Close(it) => {
+            submit_and_show(context, &it.which.submit, &open(&it, true)).await
+        }
+        PartnersCommand::Ask(it) => ask(context, it).await,
+        PartnersCommand::Settle(it) => {
+            submit_and_show(
+                context,
+                &it.submit,
+                &PartnerSettle {
+                    partner_id: it.partner,
+                },
+            )
+            .await
+        }
+        PartnersCommand::Pay(it) => {
+            submit_and_show(
+                context,
+                &it.submit,
+                &PartnerPay {
+                    partner_id: it.partner,
+                },
+            )
+            .await
+        }
+        PartnersCommand::End { which, reason } => {
+            submit_and_show(
+                context,
+                &which.submit,
+                &PartnerEnd {
+                    partner_id: which.partner,
+                    reason,
+                },
+            )
+            .await
+        }
+    }
+}
+
+pub(super) async fn all(context: &Context) -> Result<Vec<Partner>, Failure> {
+    let own = |event| {
+        if let Event::Partner(it) = event {
+            Some(it)
+        } else {
+            None
+        }
+    };
+    Ok(facts::all(context, &["partner"])
+        .await?
+        .into_iter()
+        .filter_map(own)
+        .collect())
+}
+
+fn human(it: &Partner) -> String {
+    let needs = partner::needs(it, now_ms())
+        .into_iter()
+        .map(|words| ("Needs you", words));
+    let rows = partner::rows(it)
+        .into_iter()
+        .chain(needs)
+        .map(|(name, words)| format!("  {:9}  {}\n", name.to_lowercase(), printable(&words)));
+    format!(
+        "{} {}\n{}",
+        printable(&it.id),
+        printable(it.name()),
+        rows.collect::<String>()
+    )
+}
+
+async fn card(context: &mut Context, args: CardArgs) -> Result<(), Failure> {
+    let listed = context
+        .nodes
+        .query(async |mut client| client.list_nodes(ListNodesRequest {}).await);
+    let (listed, genesis) = (listed.await?.reply, context.genesis()?);
+    let nodes = listed.roster.unwrap_or_default();
+    let verifier = context.verifier()?;
+    let roster = match replay::roster(nodes.number, &nodes.nodes) {
+        Some(roster) if verifier.knows(&context.nodes, &roster).await => roster,
+        _ => {
+            return Err(Failure::Unverified {
+                rule: "partner.roster",
+                message: "the nodes that are listed do not follow from the genesis".to_owned(),
+            });
+        }
+    };
+    let pages = args
+        .pages
+        .or_else(|| context.config.pages.first().cloned())
+        .unwrap_or_default();
+    let card = PartnerCard {
+        name: genesis.name.clone(),
+        cluster: cluster_id(genesis).to_vec(),
+        network: genesis.network.clone(),
+        roster: roster.encode(),
+        endpoints: args
+            .endpoint
+            .iter()
+            .map(|one| one.trim().trim_start_matches("tcp://").to_owned())
+            .collect(),
+        pages_url: pages.trim().trim_end_matches('/').to_owned(),
+    };
+    let written = std::fs::write(&args.file, format!("{:#}\n", json!(card)));
+    written.map_err(|error| {
+        Failure::usage("partner.card", format!("{}: {error}", args.file.display()))
+    })?;
+    context
+        .out
+        .show(&json!({"fingerprint": card.fingerprint()}), |_| {
+            format!(
+                "Send {} to the other federation, and read this to them by another way:\n{}\n",
+                args.file.display(),
+                card.fingerprint()
+            )
+        })
+}
+
+async fn agree(context: &mut Context, args: AgreeArgs) -> Result<(), Failure> {
+    let unfit = |why: String| {
+        Failure::usage(
+            "partner.card",
+            format!(
+                "{} is no card, as `dctrl partners card` writes it: {why}",
+                args.card.display()
+            ),
+        )
+    };
+    let text = dctrl_sheets::text(&crate::local::read(&args.card, 1 << 20)?)
+        .map_err(|why| unfit(why.to_string()))?
+        .to_string();
+    let card: PartnerCard = serde_json::from_str(&text).map_err(|why| unfit(why.to_string()))?;
+    if card.roster.is_empty() {
+        return Err(unfit("it names no nodes".to_owned()));
+    }
+    let seconds = |time: humantime::Duration| time.as_secs().max(1).try_into().unwrap_or(u32::MAX);
+    let terms = PartnerTerms {
+        credit_sats_max: args.credit,
+        deadline_s: seconds(args.deadline),
+        silence_s: seconds(args.silence),
+    };
+    let agree = PartnerAgree {
+        id: args.partner,
+        card: Some(card),
+        terms: Some(terms),
+    };
+    eprintln!("{}", printable(&partner::agree(&agree).join("; ")));
+    propose(context, Kind::Partner(agree), 0, args.propose).await
+}
+
+async fn ask(context: &mut Context, which: Which) -> Result<(), Failure> {
+    let partner_id = which.partner;
+    let asked = submit(
+        context,
+        &which.submit,
+        &PartnerAsk {
+            partner_id: partner_id.clone(),
+        },
+    )
+    .await?;
+    let receipt = asked.reply.reply.receipt.unwrap_or_default();
+    let wanted = Wanted {
+        after_height: receipt.height,
+        topics: vec!["call".to_owned()],
+        patient: true,
+        ..Wanted::default()
+    };
+    follow(context, &wanted, |out, frame| {
+        let call = match &frame.body.event {
+            Some(Event::Call(it)) if it.partner_id == partner_id && it.number.to_string() == receipt.subject => it,
+            _ => return Ok(ControlFlow::Continue(())),
+        };
+        let waited_ms = frame.body.time_ms - call.asked_ms;
+        let answer = call.answer.ok_or_else(|| Failure::Deadline(format!("{partner_id} has not answered in {} s", waited_ms / 1000)))?;
+        out.show(call, |_| {
+            let contract = if answer.in_force { "in force" } else { "not in force" };
+            format!("{partner_id} answers after {waited_ms} ms: the contract is {contract}; it has sent {} and received {}\n", sats(answer.sent_sats), sats(answer.received_sats))
+        })?;
+        Ok(ControlFlow::Break(()))
+    })
+    .await
+}

@@ -1,0 +1,128 @@
+//! `dctrl visits`
+
+use clap::Subcommand;
+use dctrl_proto::v1::{VisitBegin, VisitEnd, bus_body::Event};
+use serde_json::json;
+
+use super::{facts, partners::id};
+use crate::{
+    context::Context,
+    failure::Failure,
+    submit::{SubmitArgs, submit_and_show},
+    table::printable,
+    text::{sats, time},
+    typed,
+};
+
+/// Members who are guests of other federations.
+#[derive(Debug, Subcommand)]
+pub enum VisitsCommand {
+    /// Where you can be a guest, and the visits and guests that you may see
+    List,
+    /// Be a guest there with this key, or change the sums
+    Begin {
+        /// The other federation's id here
+        #[arg(value_parser = id)]
+        partner: String,
+        /// What you take along; it is filled up from your tab after each purchase
+        #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+        purse: Option<u64>,
+        /// What leaves your tab for it in a day at most; three purses without this
+        #[arg(long, value_name = "SATS", value_parser = typed::sats, requires = "purse")]
+        day: Option<u64>,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Be a guest no longer; what you took along comes back
+    End {
+        /// The other federation's id here
+        #[arg(value_parser = id)]
+        partner: String,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+/// Runs `dctrl visits …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: VisitsCommand) -> Result<(), Failure> {
+    match command {
+        VisitsCommand::List => {
+            let all = facts::all(context, &["reciprocal", "visit", "guest"]).await?;
+            context.out.show(&json!({"records": all}), |_| {
+                if all.is_empty() {
+                    "no partners\n".to_owned()
+                } else {
+                    all.iter().map(|one| printable(&line(one)) + "\n").collect()
+                }
+            })
+        }
+        VisitsCommand::Begin {
+            partner,
+            purse,
+            day,
+            submit,
+        } => {
+            let purse_sats = purse.unwrap_or_default();
+            let begin = VisitBegin {
+                partner_id: partner,
+                purse_sats,
+                day_sats: day.unwrap_or(purse_sats.saturating_mul(3)),
+                invitation_key: Vec::new(),
+            };
+            submit_and_show(context, &submit, &begin).await
+        }
+        VisitsCommand::End { partner, submit } => {
+            submit_and_show(
+                context,
+                &submit,
+                &VisitEnd {
+                    partner_id: partner,
+                },
+            )
+            .await
+        }
+    }
+}
+
+fn line(event: &Event) -> String {
+    let standing = |told: &Option<dctrl_proto::v1::Projection>| match told {
+        Some(it) if it.ended => "ended",
+        Some(it) if it.in_good_standing => "goes on",
+        _ => "suspended at home",
+    };
+    match event {
+        Event::Reciprocal(it) => format!(
+            "{} is {} {}: {}",
+            it.partner_id,
+            it.name,
+            it.pages_url,
+            if it.in_force {
+                "takes guests"
+            } else {
+                "no contract in force"
+            }
+        ),
+        Event::Visit(it) => format!(
+            "{} at {}: {}; {} taken along, {} came back",
+            it.member_id,
+            it.partner_id,
+            standing(&it.told),
+            sats(it.taken_sats),
+            sats(it.returned_sats)
+        ),
+        Event::Guest(it) => format!(
+            "{} from {}: {}, by their block {} of {}",
+            it.member_id,
+            it.partner_id,
+            standing(&it.projection),
+            it.source_height,
+            time(it.source_time_ms)
+        ),
+        _ => String::new(),
+    }
+}

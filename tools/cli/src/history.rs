@@ -1,0 +1,49 @@
+//! Clients of what nodes have kept: blocks, states and the readings of further chains.
+
+use dctrl_proto::{bearer::Bearer, v1::history_client::HistoryClient};
+use tonic::{Status, service::interceptor::InterceptedService, transport::Channel};
+
+use crate::{context::Context, failure::Failure, nodes::channel};
+
+/// The longest block that nodes take of each other, and a little.
+pub(crate) const ANSWER_BYTES_MAX: usize = 130 << 20;
+/// For one answer, or one part of it.
+const PATIENCE: std::time::Duration = std::time::Duration::from_secs(60);
+
+/// Of one node.
+pub(crate) type History = HistoryClient<InterceptedService<Channel, Bearer>>;
+
+/// Those of all nodes, each with its URL.
+fn clients(context: &Context) -> Result<Vec<(String, History)>, Failure> {
+    let client = |url: &String| {
+        let channel = channel(url, context.config.tls_authority.as_deref())?;
+        let client = HistoryClient::with_interceptor(channel, context.bearer());
+        Ok((
+            url.clone(),
+            client.max_decoding_message_size(ANSWER_BYTES_MAX),
+        ))
+    };
+    context.config.nodes.iter().map(client).collect()
+}
+
+pub(crate) async fn in_time<T>(
+    call: impl Future<Output = Result<T, Status>>,
+) -> Result<T, Failure> {
+    let answer = tokio::time::timeout(PATIENCE, call).await;
+    Ok(answer.map_err(|_| Failure::Unreachable("no answer in time".to_owned()))??)
+}
+
+/// Asks one node after the other until one answers or refuses.
+pub(crate) async fn any<T>(
+    context: &Context,
+    call: impl AsyncFn(&mut History) -> Result<T, Status>,
+) -> Result<(T, History), Failure> {
+    let mut last = Failure::Unreachable("there is no node to ask".to_owned());
+    for (_, mut client) in clients(context)? {
+        match in_time(call(&mut client)).await {
+            Err(failure) if failure.is_unavailable() => last = failure,
+            answer => return answer.map(|answer| (answer, client)),
+        }
+    }
+    Err(last)
+}
