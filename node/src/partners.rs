@@ -107,7 +107,7 @@ async fn once(carrier: Arc<Carrier>, partner: Partner, mut line: Line) -> (Strin
     .await;
     let cluster = partner.cluster().to_vec();
     let acknowledged = carrier.clerk.read(move |state, _| {
-        query::origin(state, &cluster).map_or(0, |(now, _)| now.acknowledged)
+        query::origin(state, &cluster, &[]).map_or(0, |(now, _)| now.acknowledged)
     });
     if acknowledged.await > partner.acknowledged {
         line.failures = 0;

@@ -2,6 +2,7 @@
 //! other nodes' blocks. It signs nothing and takes no action.
 
 mod mirror;
+mod shadow;
 
 use std::{
     future::Future,
@@ -135,16 +136,11 @@ fn gateway(
 }
 
 impl ReadOnly {
-    fn open(&self) -> anyhow::Result<Store> {
+    fn open(&self, data: &Path) -> anyhow::Result<Store> {
         if let Some(file) = &self.genesis {
             return open_copy(&self.data, dctrl_settings::read_genesis(file)?);
         }
-        ensure!(
-            self.data.join("CURRENT").exists(),
-            "{} is no node's data folder",
-            self.data.display()
-        );
-        let store = Store::open(&self.data, &Options::default())?;
+        let store = Store::open(data, &Options::default())?;
         ensure!(
             query::has_genesis(&store.snapshot()),
             "{} has no state yet",
@@ -163,7 +159,13 @@ impl ReadOnly {
             is_local,
             "a read-only node shows everything to everybody, so it listens on loopback only"
         );
-        let store = self.open()?;
+        let shadow = self
+            .genesis
+            .is_none()
+            .then(|| shadow::Shadow::of(&self.data))
+            .transpose()?;
+        let data = shadow.as_ref().map_or(&*self.data, |it| it.folder.path());
+        let store = self.open(data)?;
         let ((heights, progress), (troubles, trouble)) = (
             watch::channel(progress(&store)?),
             watch::channel(String::new()),
@@ -179,7 +181,7 @@ impl ReadOnly {
             Default::default(),
             gateway.clone(),
             false,
-            Chains::new(&self.data).stores(),
+            Chains::new(data).stores(),
         );
         let (listen, tls) = (self.listen, None);
         let api = dctrl_api::serve_beside(

@@ -113,9 +113,11 @@ impl Agent {
         let time_ms = self.machine.time_ms(now).unwrap_or(now.wall_ms);
         let mut main = Vec::new();
         for mut report in reports {
-            if report.observed_at_ms == 0 {
-                report.observed_at_ms = time_ms;
-            }
+            // A sensor has this computer's clock, which may be far off.
+            report.observed_at_ms = match report.observed_at_ms {
+                0 => time_ms,
+                wall_ms => time_ms.saturating_sub(now.wall_ms.saturating_sub(wall_ms)),
+            };
             main.extend(telemetry.take(now.boot_ms, report));
         }
         main.extend(telemetry.due(now.boot_ms));

@@ -17,6 +17,7 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
+use crate::core::caller::drop_key;
 use crate::core::facts::{Fact, Source};
 use crate::core::feature::Feature;
 use crate::core::keys::text;
@@ -75,17 +76,17 @@ fn save(scope: &mut Scope<'_>, issued: IssuedInvitation) {
     scope.tell(fact(issued));
 }
 
-/// The one with this key lets nobody in any more; an empty key is none.
-pub(crate) fn cancel(scope: &mut Scope<'_>, key: &[u8]) {
+/// Ends a guest's, and keeps nothing of it, since a partner can send any number. An empty key is none.
+pub(crate) fn forget(scope: &mut Scope<'_>, key: &[u8]) {
     if !key.is_empty()
         && let Ok(issued) = find(scope, &dctrl_proto::member_key::invitation_id(key))
     {
-        save(
-            scope,
-            IssuedInvitation {
-                cancelled: true,
-                ..issued
-            },
-        );
+        scope.delete(text(INVITATIONS, &issued.id));
+        scope.delete(text(ACCEPTED, &format!("{}/{}", issued.id, issued.made_by)));
+        drop_key(scope, key);
+        scope.tell(fact(IssuedInvitation {
+            cancelled: true,
+            ..issued
+        }));
     }
 }

@@ -17,10 +17,10 @@ mod facts;
 pub(crate) mod guests;
 mod keys;
 mod letters;
-mod money;
+pub(crate) mod money;
 mod origin;
 pub(crate) mod query;
-mod visits;
+pub(crate) mod visits;
 mod watch;
 
 use dctrl_proto::v1::{

@@ -190,3 +190,12 @@ pub(crate) fn is_over(payout: &Payout) -> bool {
             PayoutState::Rejected | PayoutState::Expired | PayoutState::Cancelled
         )
 }
+
+/// What payouts that are not settled have taken from an account.
+pub(crate) fn reserved_of(state: &dyn crate::StateRead, account: &str) -> u64 {
+    let open = crate::books::query::balances(state, crate::books::RESERVED).into_iter();
+    open.filter_map(|one| query::payout(state, &one.name[crate::books::RESERVED.len()..]).ok())
+        .filter(|payout| payout.accounts == [account])
+        .map(|payout| payout.reserved_sats)
+        .sum()
+}

@@ -1,6 +1,5 @@
 //! Who lets others see that they are connected. Who is connected never enters the ledger.
 
-use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{PresenceSet, PresentList, Refusal};
 
 use crate::StateRead;
@@ -55,7 +54,7 @@ pub fn present(
     mut connected: Vec<String>,
 ) -> Result<PresentList, Refusal> {
     audience::require_known(reader)?;
-    let belongs = |id: &str| rights::has_while_active(state, id, site_id, Permission::Tab);
+    let belongs = |id: &str| rights::belongs(state, id, site_id);
     let hides = |id: &str| state.get(&text(HIDDEN, id)).is_some();
     let own = principal.strip_prefix("member/");
     ensure(

@@ -113,7 +113,7 @@ pub fn needs(it: &Partner, now_ms: u64) -> Vec<String> {
         (
             it.held_sats > 0,
             format!(
-                "{} are held: they are beyond its credit, or for nobody",
+                "{} are held: they are beyond its credit",
                 sats(it.held_sats)
             ),
         ),

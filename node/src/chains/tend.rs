@@ -30,6 +30,8 @@ const AGAIN_MS: u64 = 10_000;
 #[derive(Default)]
 struct Tended {
     engine: Option<Engine>,
+    /// Where its nodes were reached when it started.
+    endpoints: Vec<String>,
     started_ms: u64,
     said_ms: u64,
     /// Since when a block has waited for its anchor.
@@ -126,6 +128,16 @@ impl Tender {
             let why = self.stop(name, one).await.unwrap_or_default();
             tracing::error!(chain = name, why, "a further chain has ended");
             self.chains.all().insert(name.clone(), Err(why));
+        }
+        let (names, nodes) = (
+            duty.chain.names(),
+            present.nodes.iter().filter_map(|it| it.node.as_ref()),
+        );
+        let own = nodes.filter(|node| names.contains(&node.name.as_str()));
+        let endpoints: Vec<_> = own.map(|node| node.gossip_endpoint.clone()).collect();
+        if endpoints != one.endpoints {
+            self.stop(name, one).await;
+            (one.endpoints, one.started_ms) = (endpoints, 0);
         }
         if one.engine.is_none() && one.started_ms + AGAIN_MS <= now_ms {
             one.started_ms = now_ms;

@@ -69,12 +69,17 @@ impl Carrier {
         Self { clerk, own, tls }
     }
 
-    /// The partner's nodes, if this key is one of them.
-    async fn meet(&self, origin: &[u8], key: [u8; 32]) -> Result<Roster, Refusal> {
-        let origin = origin.to_vec();
+    /// The partner's nodes behind these steps, if this key is one of them.
+    async fn meet(
+        &self,
+        origin: &[u8],
+        steps: &[Vec<u8>],
+        key: [u8; 32],
+    ) -> Result<Roster, Refusal> {
+        let (origin, steps) = (origin.to_vec(), steps.to_vec());
         let (_, roster) = self
             .own
-            .look(move |state| query::origin(state, &origin))
+            .look(move |state| query::origin(state, &origin, &steps))
             .await?;
         let stranger = || {
             Refusal::rule(
@@ -141,7 +146,7 @@ impl Carrier {
             .await
             .map_err(unavailable)?;
         let (mut stream, key) = met.map_err(unavailable)?;
-        let theirs = self.meet(partner.cluster(), key).await?;
+        let theirs = self.meet(partner.cluster(), &[], key).await?;
         send(
             &mut stream,
             &self.said(partner.cluster(), &theirs, *known).await?,
@@ -182,7 +187,7 @@ impl Carrier {
     ) -> Result<PartnerExchange, Refusal> {
         let heard = heard?;
         let deliver = heard.deliver.unwrap_or_default();
-        self.meet(&deliver.origin, key).await?;
+        self.meet(&deliver.origin, &deliver.steps, key).await?;
         if heard.destination != self.clerk.cluster() {
             return Err(Refusal::rule(
                 RefusalCode::Unauth,
@@ -191,7 +196,7 @@ impl Carrier {
             ));
         }
         let refusal = self.deliver(&deliver).await.err();
-        let theirs = self.meet(&deliver.origin, key).await?;
+        let theirs = self.meet(&deliver.origin, &[], key).await?;
         let said = self
             .said(&deliver.origin, &theirs, heard.roster_known)
             .await?;

@@ -18,7 +18,11 @@ use dctrl_proto::{
 };
 use dctrl_store::Store;
 use prost::Message;
-use tokio::{sync::watch, task::spawn_blocking, time::sleep};
+use tokio::{
+    sync::watch,
+    task::spawn_blocking,
+    time::{Instant, sleep},
+};
 use tonic::{
     service::interceptor::InterceptedService,
     transport::{Certificate, Channel, ClientTlsConfig, Endpoint},
@@ -27,6 +31,8 @@ use tonic::{
 use super::{ReadOnly, progress};
 
 const PAUSE: Duration = Duration::from_secs(1);
+/// A node that brings nothing rests so many times as long as it took.
+const REST_TIMES: u32 = 5;
 const PATIENCE: Duration = Duration::from_secs(60);
 /// The longest block that nodes take of each other, and a little.
 const ANSWER_BYTES_MAX: usize = 130 << 20;
@@ -123,8 +129,16 @@ impl Mirror {
         troubles: &watch::Sender<String>,
     ) -> anyhow::Result<()> {
         let mut said = vec![String::new(); self.nodes.len()];
+        let mut rests = vec![Instant::now(); self.nodes.len()];
         for (at, (url, mut client)) in self.nodes.into_iter().enumerate().cycle() {
-            let after_height = heights.borrow().final_height;
+            let (after_height, asked) = (heights.borrow().final_height, Instant::now());
+            if asked < rests[at] {
+                // Others go on meanwhile.
+                if rests.iter().all(|until| asked < *until) {
+                    sleep(PAUSE).await;
+                }
+                continue;
+            }
             let trouble = match client
                 .get_blocks(GetBlocksRequest { after_height })
                 .await
@@ -152,6 +166,7 @@ impl Mirror {
             troubles.send_replace(said.concat().trim_end().to_owned());
             heights.send_replace(progress(&self.store)?);
             if heights.borrow().final_height == after_height {
+                rests[at] = Instant::now() + asked.elapsed() * REST_TIMES;
                 sleep(PAUSE).await;
             }
         }

@@ -1,6 +1,9 @@
 //! Clients of what nodes have kept: blocks, states and the readings of further chains.
 
-use dctrl_proto::{bearer::Bearer, v1::history_client::HistoryClient};
+use dctrl_proto::{
+    bearer::Bearer,
+    v1::{FinalBlocks, GetBlocksRequest, history_client::HistoryClient},
+};
 use tonic::{Status, service::interceptor::InterceptedService, transport::Channel};
 
 use crate::{context::Context, failure::Failure, nodes::channel};
@@ -46,4 +49,27 @@ pub(crate) async fn any<T>(
         }
     }
     Err(last)
+}
+
+/// Of all nodes one that has the first block, and of those the one that says it has the most.
+pub(crate) async fn fullest(context: &Context) -> Result<(FinalBlocks, History), Failure> {
+    let (mut all, mut last) = (
+        Vec::new(),
+        Failure::Unreachable("there is no node to ask".to_owned()),
+    );
+    for (_, mut client) in clients(context)? {
+        match in_time(client.get_blocks(GetBlocksRequest::default())).await {
+            Ok(page) => all.push((page.into_inner(), client)),
+            Err(failure) if last.is_unavailable() => last = failure,
+            Err(_) => {}
+        }
+    }
+    let best = all.into_iter().max_by_key(|(page, _)| {
+        (
+            page.final_height > 0,
+            page.first_height <= 1,
+            page.final_height,
+        )
+    });
+    best.ok_or(last)
 }

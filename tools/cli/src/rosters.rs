@@ -95,6 +95,14 @@ impl Rosters {
         }
     }
 
+    /// Takes the steps of all nodes that answer.
+    pub(crate) async fn refresh(&self, nodes: &Nodes) {
+        for (_, client) in nodes.iter() {
+            // One that does not answer is named by whoever asks it next.
+            let _ = self.ask(client).await;
+        }
+    }
+
     /// Takes all steps that a node shows.
     async fn ask(&self, mut client: Client) -> Result<(), String> {
         loop {

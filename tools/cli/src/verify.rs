@@ -92,6 +92,13 @@ impl Verifier {
         }
     }
 
+    /// Learns of all changes of membership that any node knows, so that keys which have retired
+    /// cannot sign a later block.
+    pub(crate) async fn refreshed(self, nodes: &Nodes) -> Self {
+        self.rosters.refresh(nodes).await;
+        self
+    }
+
     /// Whether a roster follows from the genesis.
     pub(crate) async fn knows(&self, nodes: &Nodes, roster: &Roster) -> bool {
         self.rosters.learn(nodes, roster.hash()).await;

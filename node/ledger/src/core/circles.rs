@@ -37,7 +37,7 @@ pub(crate) struct Among {
 impl Among {
     fn has(&self, state: &dyn StateRead, id: &str) -> bool {
         let is_named = self.member_ids.iter().any(|one| one == id);
-        (is_named && rights::has_while_active(state, id, &self.site_id, Permission::Tab))
+        (is_named && rights::belongs(state, id, &self.site_id))
             || groups::of(state, id, &self.site_id).contains(&self.group)
     }
 }
@@ -71,7 +71,7 @@ impl Circle {
             || self
                 .people_of
                 .iter()
-                .any(|site| rights::has_while_active(state, id, site, Permission::Tab))
+                .any(|site| rights::belongs(state, id, site))
             || self
                 .among
                 .as_ref()
@@ -137,8 +137,10 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
                 all.filter(|site| rights::has_while_active(state, id, site, permission))
                     .collect()
             };
-            all.extend(named('m', [id.clone()]).chain(named('p', with(Permission::Tab))));
-            for site in with(Permission::Tab) {
+            let mut own = with(Permission::Tab);
+            own.retain(|site| rights::belongs(state, id, site));
+            all.extend(named('m', [id.clone()]).chain(named('p', own.clone())));
+            for site in own {
                 all.extend(among(&site, groups::of(state, id, &site), vec![id.clone()]));
             }
             all.extend(named('l', promises::query::ids_of(state, id)));

@@ -20,7 +20,7 @@ pub(crate) fn opens(
         (Reader::Officer, _) | (_, ShownTo::Everybody) => true,
         (Reader::Staff(id), ShownTo::Staff) => rights::has(state, id, site_id, Permission::Read),
         (Reader::Staff(id) | Reader::Member(id), ShownTo::Members) => {
-            rights::has_while_active(state, id, site_id, Permission::Tab)
+            rights::belongs(state, id, site_id)
         }
         _ => false,
     }

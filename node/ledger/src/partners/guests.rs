@@ -68,6 +68,23 @@ pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<Guest> {
     tables::rows(state, &keys::guest(partner_id, "")).collect()
 }
 
+/// Whether a member is a guest, or stands for a partner.
+pub(crate) fn is_foreign(state: &dyn StateRead, member_id: &str) -> bool {
+    state.get(&keys::foreign(member_id)).is_some()
+}
+
+/// Refuses to give such a one what only our members have.
+pub(crate) fn require_ours(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+    ensure(!is_foreign(state, member_id), || {
+        denied(
+            "guest.foreign",
+            format!(
+                "{member_id} is of another federation, and gets money and roles by its contract only."
+            ),
+        )
+    })
+}
+
 /// Refuses what a guest does not sign, and all to the member that stands for a partner.
 pub(crate) fn require_allowed(
     state: &dyn StateRead,
@@ -91,8 +108,8 @@ pub(crate) fn require_welcome(
     member_id: &str,
     site_id: &str,
 ) -> Result<(), Refusal> {
-    let may = state.get(&keys::foreign(member_id)).is_none()
-        || rights::has(state, member_id, site_id, Permission::Tab);
+    let may =
+        !is_foreign(state, member_id) || rights::has(state, member_id, site_id, Permission::Tab);
     ensure(may, || {
         denied(
             "guest.welcome",
@@ -200,7 +217,7 @@ fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, told: &Projection) {
         ..Invitation::default()
     };
     if !invitation.key.is_empty() && issue::require_new(&scope.view(), &invitation).is_ok() {
-        invitations::cancel(
+        invitations::forget(
             scope,
             &std::mem::replace(&mut guest.invitation_key, invitation.key.clone()),
         );
@@ -225,7 +242,7 @@ pub(crate) fn with_key(mut member: Member, key: &[u8], time_ms: u64) -> Member {
 
 /// Who has lost a key at home must not stay in here.
 fn take_keys(scope: &mut Scope<'_>, guest: &mut Guest) {
-    invitations::cancel(scope, &std::mem::take(&mut guest.invitation_key));
+    invitations::forget(scope, &std::mem::take(&mut guest.invitation_key));
     let mut member = tables::must(members::require(scope, &guest.member_id));
     if !member.key.is_empty() {
         drop_key(scope, &std::mem::take(&mut member.key));
@@ -284,6 +301,9 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
         .purse_sats
         .saturating_sub(own + money::held_sats(scope, partner, &guest.member_id));
     let now_ms = scope.time_ms();
+    if told.ended {
+        money::send_back(scope, partner, &guest.member_id, &told.member_id);
+    }
     if told.ended && own > 0 {
         money::send(scope, partner, &guest.member_id, &told.member_id, own);
     } else if !told.ended

@@ -9,7 +9,6 @@ use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{Partner, PartnerStatement, PartnerTransfer};
 
 use super::{all, change, guests, keys, letters, visits};
-use crate::StateRead;
 use crate::books::{self, balance_sats, signed};
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
@@ -17,7 +16,9 @@ use crate::core::money::SATS_MAX;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::tabs::purse::{self, Purse};
+use crate::{StateRead, payouts};
 
+pub(crate) const LIABILITIES: &str = "liability:partner";
 /// Sent, and received, since the last statement.
 const SENT: &str = "liability:partner:";
 const RECEIVED: &str = "asset:partner:";
@@ -67,10 +68,20 @@ fn net_sats(state: &dyn StateRead, partner: &Partner) -> i64 {
         .sum()
 }
 
+/// What is owed to partners, in the place of the accounts that begin with [`LIABILITIES`]: these are
+/// not set off, and a partner can fill some of them by its word alone.
+pub(crate) fn owed_sats(state: &dyn StateRead) -> i64 {
+    let owed = |partner: Partner| (signed(partner.held_sats) - net_sats(state, &partner)).max(0);
+    all(state).into_iter().map(owed).sum()
+}
+
 /// How much more the partner lets us owe.
 pub(super) fn credit_left(state: &dyn StateRead, partner: &Partner) -> u64 {
     let credit = partner.theirs.as_ref().map_or(0, |it| it.credit_sats_max);
-    let left = u64::try_from(signed(credit) + net_sats(state, partner)).unwrap_or_default();
+    // A payout has paid nothing before it is in the chain.
+    let unpaid = payouts::reserved_of(state, &account(DUE_TO, partner));
+    let left = u64::try_from(signed(credit) + net_sats(state, partner) - signed(unpaid))
+        .unwrap_or_default();
     left.min(SATS_MAX.saturating_sub(partner.sent_sats))
 }
 
@@ -100,6 +111,33 @@ pub(super) fn send(
         &account(SENT, partner),
         sats,
     );
+    tell(scope, partner, home_id, sats, homeward);
+}
+
+/// What is held for who is a guest no more goes home; that takes no credit.
+pub(super) fn send_back(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    member_id: &str,
+    home_id: &str,
+) {
+    let sats = held_sats(scope, partner, member_id);
+    if sats > 0 {
+        let (from, to) = (held(partner, member_id), account(SENT, partner));
+        books::transfer(
+            scope,
+            &partner.id,
+            &format!("back home to {}", partner.id),
+            &from,
+            &to,
+            sats,
+        );
+        partner.held_sats -= sats;
+        tell(scope, partner, home_id, sats, true);
+    }
+}
+
+fn tell(scope: &mut Scope<'_>, partner: &mut Partner, home_id: &str, sats: u64, homeward: bool) {
     partner.sent_sats += sats;
     let transfer = PartnerTransfer {
         member_id: home_id.to_owned(),
@@ -109,7 +147,7 @@ pub(super) fn send(
     letters::write(scope, partner, Kind::Transfer(transfer));
 }
 
-/// The partner's transfer; whether it made sense. What is for nobody stays held.
+/// The partner's transfer; whether it made sense.
 pub(super) fn receive(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
@@ -119,20 +157,20 @@ pub(super) fn receive(
     if sats > SATS_MAX - partner.received_sats {
         return false;
     }
-    partner.received_sats += sats;
-    let member_id = if transfer.homeward {
-        visits::find(scope, &partner.id, id).map(|mut visit| {
-            visit.returned_sats += sats;
-            visits::save(scope, visit);
-            id.clone()
-        })
+    let (member_id, has_left) = if transfer.homeward {
+        let Some(mut visit) = visits::find(scope, &partner.id, id) else {
+            return false;
+        };
+        visit.returned_sats += sats;
+        visits::save(scope, visit);
+        (id.clone(), false)
     } else {
-        guests::find(scope, &partner.id, id).map(|guest| guest.member_id)
+        let Some(guest) = guests::find(scope, &partner.id, id) else {
+            return false;
+        };
+        (guest.member_id, guest.projection.is_none_or(|it| it.ended))
     };
-    let (from, to) = (
-        account(RECEIVED, partner),
-        held(partner, member_id.as_deref().unwrap_or_default()),
-    );
+    let (from, to) = (account(RECEIVED, partner), held(partner, &member_id));
     books::transfer(
         scope,
         &partner.id,
@@ -141,9 +179,13 @@ pub(super) fn receive(
         &to,
         sats,
     );
+    partner.received_sats += sats;
     partner.held_sats += sats;
+    if has_left {
+        send_back(scope, partner, &member_id, id);
+    }
     release(scope, partner);
-    member_id.is_some()
+    true
 }
 
 /// Puts what is held on the tabs, as far as the partner's credit goes.
@@ -159,7 +201,7 @@ fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
             &account.name[prefix.len()..],
             room.min(-account.balance_sats).unsigned_abs(),
         );
-        if !member_id.is_empty() && sats > 0 {
+        if sats > 0 {
             purse::give(
                 scope,
                 member_id,
@@ -174,17 +216,25 @@ fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
     }
 }
 
-/// Takes what the partner has paid for what is due, and notes the sums in its record.
+/// Sets off what the partner has paid, what is due to it and what from it, so that one sum is left.
+/// Else it could be paid for what it has sent and taken back, and never pay itself.
 pub(super) fn square(scope: &mut Scope<'_>, partner: &mut Partner) {
-    let (tab, due) = (Purse::tab(&partner.id), account(DUE_FROM, partner));
-    let due_sats = balance_sats(scope, &due).unsigned_abs();
-    let paid = purse::own_sats(scope, &tab).min(due_sats);
+    let (tab, to, from) = (
+        Purse::tab(&partner.id),
+        account(DUE_TO, partner),
+        account(DUE_FROM, partner),
+    );
+    let paid = purse::own_sats(scope, &tab);
     if paid > 0 {
-        purse::spend(scope, &partner.id, "paid for statements", &tab, &due, paid);
+        purse::spend(scope, &partner.id, "paid for statements", &tab, &to, paid);
+    }
+    let [to_sats, from_sats] = [&to, &from].map(|name| balance_sats(scope, name).unsigned_abs());
+    let both = to_sats.min(from_sats);
+    if both > 0 {
+        books::transfer(scope, &partner.id, "set off", &to, &from, both);
     }
     release(scope, partner);
-    (partner.due_from_them_sats, partner.due_to_them_sats) =
-        (due_sats - paid, due_to(scope, partner).1);
+    (partner.due_to_them_sats, partner.due_from_them_sats) = (to_sats - both, from_sats - both);
 }
 
 pub(super) fn is_first(state: &dyn StateRead, partner: &Partner) -> bool {

@@ -31,7 +31,7 @@ pub(super) fn roster(partner: &Partner) -> Roster {
 }
 
 /// Takes the steps that lead on from the roster that is known; whether there were any.
-fn advance(
+pub(super) fn advance(
     chain: &mut RosterChain,
     partner: &mut Partner,
     steps: &[Vec<u8>],
@@ -39,7 +39,7 @@ fn advance(
     let known = chain.newest().number;
     for step in steps {
         let step = RosterStep::decode(step).map_err(forged)?;
-        if step.next.number == chain.newest().number + 1 {
+        if Some(step.next.number) == chain.newest().number.checked_add(1) {
             ensure(step.certificate.header.index > partner.roster_after, || {
                 forged("the step is too early")
             })?;

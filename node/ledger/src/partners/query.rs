@@ -1,10 +1,10 @@
 //! What nodes need to carry letters.
 
-use dctrl_consensus::Roster;
+use dctrl_consensus::{Roster, RosterChain};
 use dctrl_proto::v1::{Partner, Refusal};
 
 use super::{all, letters, origin};
-use crate::{StateRead, executors};
+use crate::{StateRead, executors, replay};
 
 /// How much later than the one before it a successor carries letters.
 const TURN_MS: u64 = 2_000;
@@ -21,12 +21,18 @@ pub fn partners_of(state: &dyn StateRead, node: &str) -> Vec<(Partner, Option<u6
     all(state).into_iter().map(with_turn).collect()
 }
 
-/// The partner with this identity, and its newest nodes that are known.
+/// The partner with this identity, and its newest nodes by what is known and by these steps.
 ///
 /// # Errors
-/// NOTFOUND.
-pub fn origin(state: &dyn StateRead, cluster: &[u8]) -> Result<(Partner, Roster), Refusal> {
-    let partner = origin::find(state, cluster)?;
-    let roster = origin::roster(&partner);
+/// NOTFOUND, or UNAUTH for a step that its nodes have not signed.
+pub fn origin(
+    state: &dyn StateRead,
+    cluster: &[u8],
+    steps: &[Vec<u8>],
+) -> Result<(Partner, Roster), Refusal> {
+    let mut partner = origin::find(state, cluster)?;
+    let mut chain = RosterChain::new(replay::cluster(cluster), origin::roster(&partner));
+    origin::advance(&mut chain, &mut partner, steps)?;
+    let roster = chain.newest().clone();
     Ok((partner, roster))
 }

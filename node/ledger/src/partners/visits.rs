@@ -1,9 +1,10 @@
 //! Our members at a partner: what it is told of them, and what leaves their tabs for it.
 
 use dctrl_proto::v1::partner_letter::Kind;
-use dctrl_proto::v1::{MemberStatus, Partner, PartnerVisit, Projection};
+use dctrl_proto::v1::{MemberStatus, Partner, PartnerVisit, Projection, Refusal};
 
 use super::{facts, keys, letters, money};
+use crate::core::refuse::{ensure, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::members::limits;
@@ -101,4 +102,17 @@ pub(super) fn grant(
     }
     save(scope, visit);
     sats
+}
+
+/// Refuses while a purse of the member is abroad, which could not come back to who has left.
+pub(crate) fn require_home(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+    super::all(state).iter().try_for_each(|partner| {
+        let told = find(state, &partner.id, member_id).and_then(|visit| visit.told);
+        ensure(told.is_none_or(|told| told.ended), || {
+            precond(
+                "member.visit",
+                format!("End your visit at {} first.", partner.id),
+            )
+        })
+    })
 }

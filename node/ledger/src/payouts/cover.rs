@@ -15,17 +15,17 @@ use super::source::Source;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::View;
 use crate::core::tables;
-use crate::{StateRead, books};
+use crate::{StateRead, books, partners};
 
 /// Credits in all liability accounts: owed to people, and reserved for payouts.
 fn owed(state: &dyn StateRead) -> (i64, i64) {
     let accounts = books::keys::account(books::LIABILITIES);
-    let mut sums = (0, 0);
+    let mut sums = (partners::money::owed_sats(state), 0);
     for account in tables::rows::<Account>(state, &accounts) {
         let credit = (-account.balance_sats).max(0);
         if account.name.starts_with(books::RESERVED) {
             sums.1 += credit;
-        } else {
+        } else if !account.name.starts_with(partners::money::LIABILITIES) {
             sums.0 += credit;
         }
     }

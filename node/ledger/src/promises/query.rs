@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Budget, GetPromisesRequest, ListPromiseListsRequest, Promise, PromiseChanges, PromiseLists,
     PromiseState, Refusal,
@@ -22,7 +21,7 @@ const SCORES_MAX: usize = 1_000;
 
 fn sites_of(state: &dyn StateRead, id: &str) -> Vec<String> {
     let all = sites::all(state).map(|site| site.id);
-    all.filter(|site_id| rights::has_while_active(state, id, site_id, Permission::Tab))
+    all.filter(|site_id| rights::belongs(state, id, site_id))
         .collect()
 }
 

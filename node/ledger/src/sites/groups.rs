@@ -11,7 +11,7 @@ pub(crate) fn is_role(group: &str) -> bool {
 
 /// Those that a member is in. A club's group that is named like a role is none.
 pub(crate) fn of(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<String> {
-    if !rights::has_while_active(state, member_id, site_id, Permission::Tab) {
+    if !rights::belongs(state, member_id, site_id) {
         return Vec::new();
     }
     let mut all = rights::roles(state, member_id, site_id);

@@ -8,6 +8,7 @@ use dctrl_proto::v1::{Machine, MemberStatus, Refusal, Site};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, not_found};
+use crate::partners::guests;
 use crate::sites::{self, lineage, people};
 use crate::{StateRead, machines, members};
 
@@ -37,6 +38,12 @@ pub(crate) fn has_while_active(
 ) -> bool {
     has(state, member_id, site_id, permission)
         && members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
+}
+
+/// Whether somebody is shown what is for a site's members. A partner's guest only buys and enters.
+pub(crate) fn belongs(state: &dyn StateRead, member_id: &str, site_id: &str) -> bool {
+    has_while_active(state, member_id, site_id, Permission::Tab)
+        && !guests::is_foreign(state, member_id)
 }
 
 /// The members who have a permission at a site.

@@ -88,7 +88,13 @@ fn an_anchor_is_a_later_block_that_the_chains_quorum_has_signed() {
         "chain.certificate"
     );
     assert_eq!(anchor(&mut all, &cluster, 5, &NODES), "chain.certificate");
-    for (index, rule) in [(5, ""), (5, "chain.anchor"), (12, "")] {
+    for (wait_ms, index, rule) in [
+        (0, 5, ""),
+        (0, 12, "chain.anchor"),
+        (60_000, 5, "chain.anchor"),
+        (0, 12, ""),
+    ] {
+        all.wait(wait_ms);
         assert_eq!(anchor(&mut all, &chain.id, index, &NODES[1..]), rule);
     }
     assert_eq!(

@@ -1,5 +1,7 @@
 //! Alice of the north is a guest in the south. The simulation `partners` has chance and liars.
 
+mod limits;
+
 use dctrl_consensus::RosterStep;
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;
@@ -322,6 +324,12 @@ fn only_what_the_origins_present_quorum_has_signed_for_this_federation_is_taken_
     north.makes(OPERATOR, "partner.ask", json!({"partner_id": "south"}));
     let new = post_by(&north, &south, &[ECHO, NODES[1], NODES[2]]);
     assert_eq!(deliver(&mut south, &new), "origin.proof");
+    let (_, met) = query::origin(&south.state, &north.cluster, &[step.encode()]).unwrap();
+    assert_eq!(
+        met,
+        north.signers(),
+        "a new node is known by the step that it brings"
+    );
     assert_eq!(
         deliver(
             &mut south,

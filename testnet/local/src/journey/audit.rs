@@ -3,7 +3,7 @@
 
 mod readings;
 
-use std::{fs, process::Command};
+use std::{collections::BTreeMap, fs, path::PathBuf, process::Command, time::SystemTime};
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -99,9 +99,14 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     federation.kill_node(3);
     federation.earn(PAID_SATS).await?;
     reader.stop().await?;
+    let before = files(federation)?;
     let stopped = Reader::start(federation, "inspect @/node-4/data").await?;
     graph(&stopped, &browser).await?;
     stopped.stop().await?;
+    ensure!(
+        files(federation)? == before,
+        "the stopped node's folder was changed"
+    );
     peers(federation).await?;
 
     story.step("Her node goes on where it was; then the chain loses a coin");
@@ -121,6 +126,17 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     Ok(
         json!({"log": report["log"], "tab_sats": report["tab"]["balance_sats"], "coins": report["coins"], "proven_reading": reading, "changed_byte": changed}),
     )
+}
+
+/// Of the stopped node, each with its last change.
+fn files(federation: &Federation) -> Result<BTreeMap<PathBuf, SystemTime>> {
+    let data = federation.dir().join("node-4/data");
+    let all = fs::read_dir(data.join("journal"))?.chain(fs::read_dir(data)?);
+    all.map(|one| {
+        one.and_then(|one| Ok((one.path(), one.metadata()?.modified()?)))
+            .map_err(Into::into)
+    })
+    .collect()
 }
 
 /// Returns the command of her node.

@@ -70,7 +70,7 @@ async fn with_north(stage: Stage<'_>, north: &mut Federation) -> Result<Value> {
 
     story.step("The north ends the contract: the door stays shut, and her purse comes home");
     let ended_ms = end(north, south, &office).await?;
-    let refused = front.refuses(&screen, FOB, "other roles").await?;
+    let refused = front.refuses(&screen, FOB, "does not open").await?;
     prints(south, "doors log front --limit 1", "other roles").await?;
     front.holds()?;
     prints(north, "prove tab alice", "198,500 sats").await?;
@@ -148,7 +148,7 @@ async fn silence(
     );
     prints(south, "partners list", "shut out until it vouches").await?;
     let silent_ms = since.elapsed().as_millis();
-    front.refuses(screen, FOB, "other roles").await?;
+    front.refuses(screen, FOB, "does not open").await?;
     prints(south, "doors log front --limit 1", "other roles").await?;
 
     story.step("It is back, and so is she; the answer that came late is counted");

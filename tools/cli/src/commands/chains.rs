@@ -186,7 +186,14 @@ async fn proven(
         proof.path.unwrap_or_default(),
     );
     let (first, last) = headers.first().zip(headers.last()).ok_or_else(wrong)?;
-    prove::check(context, &anchor_key(&asked.chain, last.index), &row).await?;
+    let verifier = context.verifier()?.refreshed(&context.nodes).await;
+    prove::check(
+        context,
+        &verifier,
+        &anchor_key(&asked.chain, last.index),
+        &row,
+    )
+    .await?;
     let anchor = Anchor::decode(row.value.as_slice()).map_err(|_| wrong())?;
     let said = Readings::decode(proof.output.as_slice()).map_err(|_| wrong())?;
     let digests: Result<Vec<_>, _> = path

@@ -11,9 +11,9 @@ use crate::{
     context::Context,
     failure::Failure,
     nodes::QUERY_TIMEOUT,
-    table::prose,
+    table::printable,
     text::{signed_sats, time},
-    verify::Signatures,
+    verify::{Signatures, Verifier},
 };
 
 /// Which record.
@@ -50,10 +50,10 @@ struct Proven {
 /// The block behind which the row with this key was as the proof says, and who signed it.
 pub(crate) async fn check(
     context: &Context,
+    verifier: &Verifier,
     key: &str,
     proof: &RowProof,
 ) -> Result<(BlockHeader, Signatures), Failure> {
-    let verifier = context.verifier()?;
     verifier.prepare(&context.nodes, &proof.certificate).await;
     let (header, signatures) = verifier.certificate(&proof.certificate)?;
     if proof.key != key || proof.state_digest() != Some(header.state_digest.0) {
@@ -90,7 +90,7 @@ pub async fn run(context: &mut Context, args: ProveArgs) -> Result<(), Failure> 
         "account/",
     ][args.kind as usize];
     let key = format!("{table}{}", args.id.trim().to_lowercase());
-    context.genesis()?;
+    let verifier = context.verifier()?.refreshed(&context.nodes).await;
     let (mut all, mut failures) = (Vec::new(), Vec::new());
     for (url, mut client) in context.nodes.iter() {
         let proven = async {
@@ -102,7 +102,7 @@ pub async fn run(context: &mut Context, args: ProveArgs) -> Result<(), Failure> 
             let proof = asked
                 .map_err(|_| Failure::Unreachable("no answer in time".to_owned()))??
                 .into_inner();
-            Ok((check(context, &key, &proof).await?, proof))
+            Ok((check(context, &verifier, &key, &proof).await?, proof))
         };
         match proven.await {
             Ok(proven) => all.push(proven),
@@ -138,8 +138,12 @@ pub async fn run(context: &mut Context, args: ProveArgs) -> Result<(), Failure> 
                 "the tab has {}",
                 signed_sats(it.record["balance_sats"].as_i64().unwrap_or_default())
             ),
-            _ if it.present => prose(&format!("{:#}", it.record)),
-            _ => format!("there is no {}", prose(&it.key)),
+            _ if it.present => format!("{:#}", it.record)
+                .lines()
+                .map(printable)
+                .collect::<Vec<_>>()
+                .join("\n"),
+            _ => format!("there is no {}", printable(&it.key)),
         };
         format!(
             "{what}\nbehind block {} of {}, {}\n",

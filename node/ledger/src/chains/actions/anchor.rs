@@ -31,14 +31,15 @@ impl Action for ChainsAnchor {
                 )
             })?
             .header;
-        let is_new = chain
-            .anchor
-            .as_ref()
-            .is_none_or(|last| last.height < header.index);
+        // Half of the pause leaves room for clocks, and bounds what a chain adds to this state.
+        let is_new = chain.anchor.as_ref().is_none_or(|last| {
+            last.height < header.index
+                && last.time_ms + 500 * u64::from(chain.anchor_s) <= view.time_ms
+        });
         ensure(is_new && !chain.closed, || {
             aborted(
                 "chain.anchor",
-                "A later block is anchored, or the chain is closed.",
+                "A later block is anchored, or one just now, or the chain is closed.",
             )
         })?;
         let anchor = Anchor {

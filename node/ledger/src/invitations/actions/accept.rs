@@ -136,6 +136,9 @@ impl Action for InvitationAccept {
             },
         )?;
 
+        if invitation.operator || !invitation.site_id.is_empty() {
+            guests::require_ours(state, id)?;
+        }
         let mut member = known.map_or_else(|| newcomer(view, caller, self), Ok)?;
         if invitation.operator && !member.roles.iter().any(|role| role == "operator") {
             member.roles.push("operator".to_owned());

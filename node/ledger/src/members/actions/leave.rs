@@ -46,6 +46,7 @@ impl Action for MemberLeave {
                 format!("Contract {} has to end first, with all paid.", contract.id),
             ));
         }
+        crate::partners::visits::require_home(view.state, id)?;
         let tab = tabs::view(view.state, id);
         ensure(tab.balance_sats == 0 && tab.debt_sats == 0, || {
             let message = "Your tab is not at zero: pay what you owe, and have the rest paid \

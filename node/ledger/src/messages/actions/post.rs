@@ -47,10 +47,9 @@ impl Action for MessagePost {
             })?;
         }
         for id in &self.member_ids {
-            ensure(
-                rights::has_while_active(state, id, site_id, Permission::Tab),
-                || not_found("message.member", format!("{site_id} has no member {id}.")),
-            )?;
+            ensure(rights::belongs(state, id, site_id), || {
+                not_found("message.member", format!("{site_id} has no member {id}."))
+            })?;
         }
         Ok(caller.member_id()?.to_owned())
     }

@@ -8,6 +8,7 @@ use crate::core::refuse::{denied, ensure, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::members;
+use crate::partners::guests;
 use crate::tabs;
 use crate::tabs::purse::{self, Purse};
 
@@ -34,6 +35,7 @@ impl Action for TabTransfer {
         ensure(to.status() == MemberStatus::Active, || {
             denied("member.status", "The other membership is not active.")
         })?;
+        guests::require_ours(view.state, &self.to_member_id)?;
         members::limits::require(view, caller, self.sats)?;
         tabs::owns(view.state, &Purse::tab(&from), self.sats)?;
         tabs::has_room(view.state, &self.to_member_id, self.sats)?;

@@ -19,6 +19,7 @@ use crate::{
     context::Context,
     failure::Failure,
     history::{self, ANSWER_BYTES_MAX, History, in_time},
+    verify::Verifier,
 };
 
 /// What was looked at.
@@ -106,10 +107,18 @@ pub(super) fn of_file(context: &Context, path: &Path) -> Result<(MemoryState, Ch
 }
 
 async fn page(node: &mut History, after_height: u64) -> Result<Vec<FinalBlock>, Failure> {
-    let blocks = in_time(node.get_blocks(GetBlocksRequest { after_height }))
+    let FinalBlocks {
+        blocks,
+        first_height,
+        ..
+    } = in_time(node.get_blocks(GetBlocksRequest { after_height }))
         .await?
-        .into_inner()
-        .blocks;
+        .into_inner();
+    if first_height > after_height + 1 {
+        return Err(Failure::Unreachable(
+            "the node has dropped old blocks meanwhile: begin again".to_owned(),
+        ));
+    }
     if blocks.is_empty() {
         return Err(wrong(format!(
             "block {}: the node does not give it",
@@ -124,15 +133,16 @@ pub(super) async fn of_nodes(
     keep: Option<&Path>,
 ) -> Result<(MemoryState, Checked), Failure> {
     let mut replay = Replay::new(context)?;
-    let (first, mut node) = history::any(context, async |node| {
-        node.get_blocks(GetBlocksRequest::default()).await
-    })
-    .await?;
+    let verifier = context.verifier()?.refreshed(&context.nodes).await;
+    let (first, mut node) = history::fullest(context).await?;
     let FinalBlocks {
         first_height,
         final_height,
         ..
-    } = first.into_inner();
+    } = first;
+    if final_height == 0 {
+        return Err(wrong("no node has a block"));
+    }
     if first_height > 1 {
         if keep.is_some() {
             return Err(Failure::usage(
@@ -142,7 +152,7 @@ pub(super) async fn of_nodes(
                 ),
             ));
         }
-        return of_state(context, &mut node, first_height).await;
+        return of_state(context, &verifier, &mut node, first_height).await;
     }
     let create = |path: &Path| {
         File::create_new(path)
@@ -153,6 +163,10 @@ pub(super) async fn of_nodes(
     while replay.checked.height < final_height {
         for block in page(&mut node, replay.checked.height).await? {
             replay.take(&block)?;
+            if replay.checked.height == final_height {
+                // Retired keys could have signed another end of the log.
+                signed(context, &verifier, &block.certificate).await?;
+            }
             if let Some(file) = &mut file {
                 let bytes = block.encode_to_vec();
                 file.write_all(&u32::try_from(bytes.len()).unwrap_or(u32::MAX).to_be_bytes())?;
@@ -166,7 +180,7 @@ pub(super) async fn of_nodes(
 
 async fn signed(
     context: &Context,
-    verifier: &crate::verify::Verifier,
+    verifier: &Verifier,
     certificate: &[u8],
 ) -> Result<BlockHeader, Failure> {
     verifier.prepare(&context.nodes, certificate).await;
@@ -176,12 +190,13 @@ async fn signed(
 /// Where the first blocks are forgotten: the node's state, and the blocks that lead up to it.
 async fn of_state(
     context: &Context,
+    verifier: &Verifier,
     node: &mut History,
     first_height: u64,
 ) -> Result<(MemoryState, Checked), Failure> {
     let (mut state, mut digest, mut certificate) =
         (MemoryState::default(), StateDigest::default(), Vec::new());
-    let (verifier, mut last) = (context.verifier()?, None::<Vec<u8>>);
+    let mut last = None::<Vec<u8>>;
     let mut parts = in_time(node.get_state(GetStateRequest {}))
         .await?
         .into_inner();
@@ -195,7 +210,7 @@ async fn of_state(
         }
         certificate = part.certificate;
     }
-    let top = signed(context, &verifier, &certificate).await?;
+    let top = signed(context, verifier, &certificate).await?;
     if digest.finish() != Some(top.state_digest.0) {
         return Err(wrong(format!(
             "block {}: the state is not the one that was signed",
@@ -203,9 +218,14 @@ async fn of_state(
         )));
     }
     let (mut height, mut previous) = (first_height - 1, None);
+    if height > top.index {
+        return Err(wrong(
+            "the state is older than the blocks that the node says it keeps",
+        ));
+    }
     while height < top.index {
         for block in page(node, height).await? {
-            let header = signed(context, &verifier, &block.certificate).await?;
+            let header = signed(context, verifier, &block.certificate).await?;
             height += 1;
             let follows = header.index == height
                 && previous

@@ -1,0 +1,121 @@
+//! What guests, members and the partner cannot get by the contract.
+
+use dctrl_ledger::{StateRead, circles};
+
+use super::*;
+
+fn settle(pair: &mut Pair) -> [(u64, u64); 2] {
+    pair.south
+        .makes(OPERATOR, "partner.settle", json!({"partner_id": "north"}));
+    pair.talk();
+    [&pair.north, &pair.south]
+        .map(partner)
+        .map(|it| (it.due_to_them_sats, it.due_from_them_sats))
+}
+
+fn end(pair: &mut Pair) {
+    pair.north
+        .makes(GUEST, "visit.end", json!({"partner_id": "south"}));
+    pair.talk();
+}
+
+#[test]
+fn what_was_taken_along_and_back_is_due_to_nobody() {
+    let mut pair = Pair::visiting();
+    assert_eq!(settle(&mut pair), [(3_000, 0), (0, 3_000)]);
+    end(&mut pair);
+    assert_eq!(settle(&mut pair), [(0, 0), (0, 0)]);
+}
+
+#[test]
+fn what_is_held_beyond_the_credit_goes_home_too() {
+    let mut pair = Pair::new(50_000);
+    pair.north.makes(
+        GUEST,
+        "visit.begin",
+        json!({"partner_id": "south", "purse_sats": 6_000, "day_sats": 6_000}),
+    );
+    let Pair { north, south } = &mut pair;
+    assert_eq!(deliver(south, &post(north, south)), "");
+    assert_eq!(deliver(north, &post(south, north)), "");
+    propose(south, OPERATOR, agreement("north", north, 1_000)).unwrap();
+    pair.talk();
+    assert_eq!(
+        (pair.tabs(), partner(&pair.south).held_sats),
+        ((14_000, 1_000), 5_000)
+    );
+    end(&mut pair);
+    assert_eq!(
+        (pair.tabs(), partner(&pair.south).held_sats),
+        ((20_000, 0), 0)
+    );
+}
+
+#[test]
+fn money_reaches_guest_and_partner_by_the_contract_only_and_no_purse_is_left_behind() {
+    let mut pair = Pair::visiting();
+    for id in ["north", "north-alice"] {
+        let (given, cash) = (
+            json!({"to_member_id": id, "sats": 1}),
+            json!({"member_id": id, "sats": 1, "reason": "in"}),
+        );
+        assert_eq!(
+            pair.south.says(ALICE, "tab.transfer", &given),
+            "guest.foreign"
+        );
+        assert_eq!(
+            pair.south.says(OPERATOR, "tab.cash", &cash),
+            "guest.foreign"
+        );
+    }
+    assert_eq!(
+        pair.north.says(GUEST, "member.leave", &json!({})),
+        "member.visit"
+    );
+}
+
+#[test]
+fn a_guest_is_shown_nothing_that_is_for_the_sites_members() {
+    let pair = Pair::visiting();
+    let circles = circles::of_reader(&pair.south.state, &Reader::Member("north-alice".into()));
+    assert_eq!(circles, ["all", "m-north-alice"]);
+}
+
+#[test]
+fn a_guests_invitations_do_not_pile_up() {
+    let mut pair = Pair::new(0);
+    for seed in 90..94 {
+        pair.begin(
+            json!({"partner_id": "south", "invitation_key": hex::encode(Key::new(seed).public())}),
+        );
+    }
+    assert_eq!(pair.south.state.scan(b"invitation/", None, 9).len(), 1);
+    assert_eq!(
+        pair.south
+            .admits(92, "door.open", &json!({"machine_id": "m1"}))
+            .unwrap_err()
+            .rule,
+        "action.key"
+    );
+}
+
+#[test]
+fn a_roster_with_the_last_number_has_no_successor() {
+    let (north, mut south) = (federation("north", GUEST), federation("south", ALICE));
+    let (mut kind, mut last) = (agreement("north", &north, 0), north.signers());
+    last.number = u64::MAX;
+    if let Kind::Partner(it) = &mut kind {
+        it.card.as_mut().unwrap().roster = last.encode();
+    }
+    propose(&mut south, OPERATOR, kind).unwrap();
+    let step = RosterStep {
+        certificate: signed(north.header(&last), &last, &NODES),
+        next: north.signers(),
+    };
+    let post = PartnerDeliver {
+        origin: north.cluster.to_vec(),
+        steps: vec![step.encode()],
+        proof: None,
+    };
+    assert_eq!(deliver(&mut south, &post), "origin.proof");
+}
