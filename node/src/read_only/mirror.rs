@@ -163,7 +163,12 @@ impl Mirror {
                 tracing::warn!("{trouble}");
             }
             said[at] = trouble;
-            troubles.send_replace(said.concat().trim_end().to_owned());
+            let is_alone = said.iter().all(|one| !one.is_empty());
+            troubles.send_replace(if is_alone {
+                said.concat().trim_end().to_owned()
+            } else {
+                String::new()
+            });
             heights.send_replace(progress(&self.store)?);
             if heights.borrow().final_height == after_height {
                 rests[at] = Instant::now() + asked.elapsed() * REST_TIMES;

@@ -41,20 +41,21 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         let then = field(query.as_bytes(), "here").map_or("/me", |_| "/sign-in/set-up");
         return Ok(holder.page("One more key", &keys::admit(&holder, &knock, then)));
     }
+    let guest = visits::of_guest(&holder).await?;
     let main = html! {
         h1 { @if member.name.is_empty() { (member.id) } @else { (member.name) } }
         p class="quiet" id="who" {
             (member.id)
             @for row in &holder.caller.sites { " · " (row.roles.join(", ")) " at " (row.site_id) }
         }
-        (together::navigation(""))
+                @if let Some(words) = &guest { (words) } @else { (together::navigation("")) }
         (standing(member))
         @if holder.has_desk() { div class="acts" { a class="act second" href="/desk" { "The desk" } } }
         @for open in recoveries(&holder, &member.id).await? { (objection(&open)) }
         (together::contracts::to_sign(&holder).await?)
         (membership::summary(&holder).await?)
-        (tab(&holder).await?)
-        (visits::summary(&holder).await?)
+                (tab(&holder, guest.is_some()).await?)
+        @if guest.is_none() { (visits::summary(&holder).await?) }
         (fobs::summary(&holder).await?)
         (bought(&holder, member).await?)
         (keys::devices(&holder))
@@ -117,7 +118,7 @@ async fn tab_of(holder: &Holder) -> Result<TabReply, Refusal> {
     holder.site().with_invoice(ask, is_awaited).await
 }
 
-async fn tab(holder: &Holder) -> Result<Markup, Fault> {
+async fn tab(holder: &Holder, is_guest: bool) -> Result<Markup, Fault> {
     let reply = tab_of(holder).await?;
     let view = reply.tab.clone().unwrap_or_default();
     let address = view.tab.clone().unwrap_or_default();
@@ -133,11 +134,11 @@ async fn tab(holder: &Holder) -> Result<Markup, Fault> {
             }
             div class="acts" {
                 a class="act" href="/me/buy" id="buy" { "Buy on the tab" }
-                @if address.address.is_empty() || address.address_used {
+                @if !is_guest && (address.address.is_empty() || address.address_used) {
                     (form::button("tab.top_up", &json!({}), "Top up"))
                 }
             }
-            (lightning::top_up(&reply, holder.session.is_some()))
+                        @if !is_guest { (lightning::top_up(&reply, holder.session.is_some())) }
             @if !address.address.is_empty() && !address.address_used {
                 details {
                     summary { "Top up on the chain" }
@@ -148,8 +149,10 @@ async fn tab(holder: &Holder) -> Result<Markup, Fault> {
                     p class="quiet" { "What is paid there is yours when it is deep enough in the chain." }
                 }
             }
-            (to_somebody("Give some to a member", "tab.transfer", "to_member_id", "Give"))
-            (to_somebody("Ask staff for cash", "tab.request_cash", "from_member_id", "Ask"))
+                        @if !is_guest {
+                (to_somebody("Give some to a member", "tab.transfer", "to_member_id", "Give"))
+                (to_somebody("Ask staff for cash", "tab.request_cash", "from_member_id", "Ask"))
+            }
         }
     })
 }

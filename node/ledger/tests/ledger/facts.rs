@@ -141,6 +141,14 @@ fn told(mut event: Event) -> Option<Event> {
         Event::Proposal(it) if it.state() != dctrl_proto::v1::ProposalState::Open => return None,
         Event::Decision(it) if it.state() != dctrl_proto::v1::ProposalState::Open => return None,
         Event::Call(it) if it.state() != dctrl_proto::v1::CallState::Waiting => return None,
+        // A guest's.
+        Event::Invitation(it)
+            if it.invitation.as_ref().is_some_and(|it| {
+                it.cancelled && it.invitation.iter().all(|one| one.member_id == it.made_by)
+            }) =>
+        {
+            return None;
+        }
         Event::Invoice(it) if it.removed => return None,
         Event::List(it) if it.removed => return None,
         Event::Prices(it) if it.removed => return None,

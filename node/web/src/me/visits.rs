@@ -19,23 +19,25 @@ pub(crate) const HERE: &str = "/me/visits";
 const PURSE_SATS: u64 = 5_000;
 const DAY_SATS: u64 = 15_000;
 
-/// On the member's page.
-pub(super) async fn summary(holder: &Holder) -> Result<Markup, Refusal> {
+/// What a guest is told on their page; nothing for a member of ours.
+pub(super) async fn of_guest(holder: &Holder) -> Result<Option<Markup>, Refusal> {
     let facts = holder.facts(&["reciprocal", "guest"]).await?;
-    if let Some(guest) = facts
+    let own = facts
         .guests
         .iter()
-        .find(|one| one.member_id == holder.member.id)
-    {
-        let home = facts
-            .reciprocal
-            .iter()
-            .find(|one| one.partner_id == guest.partner_id);
-        return Ok(html! { p id="guest" {
+        .find(|one| one.member_id == holder.member.id);
+    Ok(own.map(|guest| {
+        let home = facts.reciprocal.iter().find(|one| one.partner_id == guest.partner_id);
+        html! { p id="guest" {
             "You are a guest from " (home.map_or("", |it| &it.name)) ". Your tab here is filled from the one at home."
             @if holder.caller.sites.is_empty() { " No site is open to you at the moment." }
-        } });
-    }
+        } }
+    }))
+}
+
+/// On the member's page.
+pub(super) async fn summary(holder: &Holder) -> Result<Markup, Refusal> {
+    let facts = holder.facts(&["reciprocal"]).await?;
     Ok(
         html! { @if facts.reciprocal.iter().any(|one| one.in_force) {
             section {

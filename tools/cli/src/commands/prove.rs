@@ -132,24 +132,26 @@ pub async fn run(context: &mut Context, args: ProveArgs) -> Result<(), Failure> 
         time_ms: header.time.as_millis(),
         signatures,
     };
-    context.out.show(&proven, |it| {
-        let what = match args.kind {
-            Kind::Tab => format!(
-                "the tab has {}",
-                signed_sats(it.record["balance_sats"].as_i64().unwrap_or_default())
-            ),
-            _ if it.present => format!("{:#}", it.record)
-                .lines()
-                .map(printable)
-                .collect::<Vec<_>>()
-                .join("\n"),
-            _ => format!("there is no {}", printable(&it.key)),
-        };
-        format!(
-            "{what}\nbehind block {} of {}, {}\n",
-            it.height,
-            time(it.time_ms),
-            it.signatures
-        )
-    })
+    context.out.show(&proven, |it| human(args.kind, it))
+}
+
+fn human(kind: Kind, it: &Proven) -> String {
+    let what = match kind {
+        Kind::Tab => format!(
+            "the tab has {}",
+            signed_sats(it.record["balance_sats"].as_i64().unwrap_or_default())
+        ),
+        _ if it.present => format!("{:#}", it.record)
+            .lines()
+            .map(printable)
+            .collect::<Vec<_>>()
+            .join("\n"),
+        _ => format!("there is no {}", printable(&it.key)),
+    };
+    format!(
+        "{what}\nbehind block {} of {}, {}\n",
+        it.height,
+        time(it.time_ms),
+        it.signatures
+    )
 }

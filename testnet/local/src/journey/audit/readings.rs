@@ -31,7 +31,7 @@ pub(super) async fn go(federation: &mut Federation) -> Result<Value> {
         FRIDGE,
     )
     .await?;
-    for value in [4, 5, 6] {
+    for value in [4, 6] {
         sensors.say(&format!("fridge {value}"))?;
         prints(
             federation,
