@@ -90,7 +90,7 @@ fn an_anchor_is_a_later_block_that_the_chains_quorum_has_signed() {
     assert_eq!(anchor(&mut all, &cluster, 5, &NODES), "chain.certificate");
     for (wait_ms, index, rule) in [
         (0, 5, ""),
-        (0, 12, "chain.anchor"),
+        (0, 8, ""),
         (60_000, 5, "chain.anchor"),
         (0, 12, ""),
     ] {

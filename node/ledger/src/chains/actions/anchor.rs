@@ -31,15 +31,14 @@ impl Action for ChainsAnchor {
                 )
             })?
             .header;
-        // Half of the pause leaves room for clocks, and bounds what a chain adds to this state.
-        let is_new = chain.anchor.as_ref().is_none_or(|last| {
-            last.height < header.index
-                && last.time_ms + 500 * u64::from(chain.anchor_s) <= view.time_ms
-        });
+        let is_new = chain
+            .anchor
+            .as_ref()
+            .is_none_or(|last| last.height < header.index);
         ensure(is_new && !chain.closed, || {
             aborted(
                 "chain.anchor",
-                "A later block is anchored, or one just now, or the chain is closed.",
+                "A later block is anchored, or the chain is closed.",
             )
         })?;
         let anchor = Anchor {
@@ -51,6 +50,16 @@ impl Action for ChainsAnchor {
     }
 
     fn execute(self, (mut chain, anchor): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        // This bounds what a chain adds to the state; half of the pause leaves room for clocks. The guard
+        // cannot tell: before an action is ordered it knows only the last block's time.
+        let pause_ms = 500 * u64::from(chain.anchor_s);
+        if chain
+            .anchor
+            .iter()
+            .any(|last| anchor.time_ms < last.time_ms + pause_ms)
+        {
+            return String::new();
+        }
         scope.put(anchor_key(&chain.name, anchor.height).into_bytes(), &anchor);
         chain.anchor = Some(anchor);
         chains::save(scope, chain)
