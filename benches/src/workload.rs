@@ -53,8 +53,16 @@ impl Workload {
     /// # Errors
     /// Where the ledger refuses what it should take.
     pub fn quotes(count: u16) -> Result<Self> {
+        Self::quotes_by(NEWEST, count)
+    }
+
+    /// The same by some rules; before rules 1 there is no tree that proves rows.
+    ///
+    /// # Errors
+    /// Where the ledger refuses what it should take.
+    pub fn quotes_by(rules: u32, count: u16) -> Result<Self> {
         let buyer = |number| format!("buyer-{}", number % BUYERS);
-        Self::of(count, buyer, |_| VendQuote {
+        Self::of(rules, count, buyer, |_| VendQuote {
             machine_id: MACHINE.to_owned(),
             slot: SLOT.to_owned(),
             member_id: String::new(),
@@ -69,7 +77,7 @@ impl Workload {
     /// Where the ledger refuses what it should take.
     pub fn reports(count: u16) -> Result<Self> {
         let machine = |_| "machine".to_owned();
-        Self::of(count, machine, |number| MachineReport {
+        Self::of(NEWEST, count, machine, |number| MachineReport {
             machine_id: MACHINE.to_owned(),
             incarnation: 1,
             number: u64::from(number) + 1,
@@ -81,11 +89,15 @@ impl Workload {
     }
 
     fn of<P: Payload>(
+        rules: u32,
         count: u16,
         signer: impl Fn(u16) -> String,
         payload: impl Fn(u16) -> P,
     ) -> Result<Self> {
-        let genesis = genesis()?;
+        let genesis = Genesis {
+            rules,
+            ..genesis()?
+        };
         let cluster = cluster_id(&genesis);
         let applied = dctrl_ledger::genesis(&genesis).map_err(|faults| anyhow!("{faults:?}"))?;
         let mut state = MemoryState::default();

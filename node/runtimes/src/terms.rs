@@ -21,6 +21,8 @@ pub struct Settings {
     pub firecracker: Option<PathBuf>,
     /// The program `qemu-system-x86_64`; looked for in `PATH` where unset.
     pub qemu: Option<PathBuf>,
+    /// Whether `/dev/kvm` is used where it can be opened; true unless set.
+    pub kvm: bool,
     /// Of all add-ons together; 1024 unless set.
     pub memory_mib_max: u32,
     /// Of all add-ons together, 100 being one core; 200 unless set.
@@ -35,6 +37,7 @@ impl Default for Settings {
             network: false,
             firecracker: None,
             qemu: None,
+            kvm: true,
             memory_mib_max: 1024,
             cpu_percent_max: 200,
         }

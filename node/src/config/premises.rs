@@ -40,7 +40,7 @@ const fn count(path: &'static str, max: i64, default: &'static str, doc: &'stati
     Key::with_default(path, Kind::Integer { min: 1, max }, default, doc)
 }
 
-pub(super) const KEYS: [Key; 16] = [
+pub(super) const KEYS: [Key; 17] = [
     Key::optional(
         "addons.sites",
         Kind::TextList,
@@ -68,6 +68,12 @@ pub(super) const KEYS: [Key; 16] = [
         "Firecracker, where it is not in PATH.",
     ),
     Key::optional("addons.qemu", Kind::Path, "QEMU, where it is not in PATH."),
+    Key::with_default(
+        "addons.kvm",
+        Kind::Bool,
+        "true",
+        "Whether micro-VMs use /dev/kvm; without it QEMU emulates.",
+    ),
     count(
         "addons.memory_mib_max",
         1 << 20,

@@ -232,25 +232,34 @@ fn system_tests(place: &Place, bitcoind: &setup::bitcoind::Bitcoind, peers: &[Pe
     )
 }
 
-/// What people do with the product, in a real browser.
+/// What people do with the product, in a real browser. Two go at once, since they mostly wait. Those
+/// that install a program are in one lane, since apt takes one caller at a time.
 fn journeys(place: &Place, axe: &Path) -> Result<()> {
-    let mut all = [
-        "kiosk",
-        "phone",
-        "lightning",
-        "member",
-        "sign-in",
-        "dues",
-        "door",
-        "restock",
-        "split",
-        "chores",
-        "program",
-        "guest-member",
-        "audit",
-    ]
-    .into_iter();
-    all.try_for_each(|name| execute(&mut demo::journeying(place, axe, &[name])?))
+    let lane = |names: &[&str]| {
+        names
+            .iter()
+            .try_for_each(|name| execute(&mut demo::journeying(place, axe, &[name])?))
+    };
+    thread::scope(|scope| {
+        let other = scope.spawn(|| {
+            lane(&[
+                "kiosk",
+                "phone",
+                "lightning",
+                "member",
+                "door",
+                "guest-member",
+            ])
+        });
+        let own = lane(&[
+            "sign-in", "dues", "restock", "split", "chores", "program", "audit",
+        ]);
+        own.and(
+            other
+                .join()
+                .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
+        )
+    })
 }
 
 fn summary(outcomes: &[Outcome]) -> Result<()> {

@@ -79,7 +79,7 @@ impl Hall {
 }
 
 async fn find(settings: &Settings, kvm: &Path) -> Result<Hypervisor, &'static str> {
-    let has_kvm = fs::File::options().read(true).write(true).open(kvm).is_ok();
+    let has_kvm = settings.kvm && fs::File::options().read(true).write(true).open(kvm).is_ok();
     let firecracker = ask(
         settings.firecracker.as_deref(),
         "firecracker",

@@ -30,6 +30,8 @@ fn node(folder: &Path, revision: u64, arguments: &str, life_s: u32) -> Runtimes 
     let (qemu, kernel, initrd) = fixtures::guest(folder).unwrap();
     let settings = Settings {
         qemu: Some(qemu),
+        // A computer that is a virtual machine itself may have one that boots no usual kernel.
+        kvm: false,
         firecracker: Some(folder.join("none")),
         ..Settings::default()
     };

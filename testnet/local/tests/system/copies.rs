@@ -104,6 +104,8 @@ fn second_home(stage: &Stage) -> Result<(PathBuf, String)> {
             .replace('/', "")
     };
     let text = text.replace(&pages(u16::try_from(COPIED)?), &pages(PLACE_OF_COPY));
+    let partners = |[gossip, ..]: [u16; 4]| format!("127.0.0.1:{}", gossip + 8);
+    let text = text.replace(&partners(own), &partners(free));
     fs::write(to.join("node.toml"), text)?;
     let [.., api] = free;
     Ok((to, format!("http://127.0.0.1:{api}")))

@@ -38,7 +38,7 @@ async fn a_machine_sells_while_docker_qemu_and_postgres_come_and_go() -> Result<
     let mut stage = Stage::init(Options::default()).await?;
     let metrics = std::net::TcpListener::bind("127.0.0.1:0")?.local_addr()?;
     stage.add_settings(0, &format!(
-        "[addons]\nsites = [\"alpha\", \"roof\"]\nengine = {}\nimages = [\"busybox\"]\nqemu = {}\ncpu_percent_max = 300\n[database]\nurl = {}\n[telemetry]\nlisten = \"{metrics}\"",
+        "[addons]\nsites = [\"alpha\", \"roof\"]\nengine = {}\nimages = [\"busybox\"]\nqemu = {}\nkvm = false\ncpu_percent_max = 300\n[database]\nurl = {}\n[telemetry]\nlisten = \"{metrics}\"",
         json!(engine.socket()), json!(qemu), json!(postgres.url())
     ))?;
     stage.add_settings(1, "[addons]\nsites = [\"alpha\"]\nimages = [\"busybox\"]")?;

@@ -68,6 +68,9 @@ others = [\"http://127.0.0.1:17004\",\"http://127.0.0.1:17024\",\"http://127.0.0
 file = \"vault\"
 key_file = \"vault.key\"
 
+[partners]
+listen = \"127.0.0.1:17018\"
+
 [chain]
 backend = \"simulated\"
 url = \"http://127.0.0.1:17900\"

@@ -197,11 +197,6 @@ pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ),
     ("GetBalances", "{}", Some(OFFICERS)),
     ("GetBlock", r#"{"height": 1}"#, Some(ALL)),
-    (
-        "GetProof",
-        r#"{"key": "account/income:sales"}"#,
-        Some(OFFICERS),
-    ),
     ("GetCaller", "{}", Some(KNOWN)),
     ("GetClub", r#"{"site_id": "alpha"}"#, Some(KNOWN)),
     ("GetContract", r#"{"id": "none"}"#, Some(KNOWN)),
@@ -224,6 +219,11 @@ pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ("GetPrices", r#"{"site_id": "alpha"}"#, Some(KNOWN)),
     ("GetProduct", r#"{"id": "none"}"#, None),
     ("GetPromises", r#"{"list_id": "none"}"#, Some(KNOWN)),
+    (
+        "GetProof",
+        r#"{"key": "account/income:sales"}"#,
+        Some(OFFICERS),
+    ),
     (
         "GetReport",
         r#"{"kind": "Income", "site_id": "alpha"}"#,
