@@ -72,6 +72,9 @@ impl World {
         for own in 0..2 {
             let card = sides[1 - own].card()?;
             sides[own].agree(START_MS, card, &mut prng)?;
+            // Else the proposal could expire in a first long pause.
+            sides[own].block(START_MS + 1, &mut prng)?;
+            sides[own].partner()?;
         }
         Ok(Self {
             sides,
