@@ -6,22 +6,25 @@
 //! moment at which it was due, until the last node has executed its block and
 //! synced it. All clocks are the one of this machine.
 
+mod beside;
 mod histogram;
 mod load;
 mod memory;
 mod nodes;
 mod outcome;
+mod said;
 mod signed;
 mod table;
 mod tally;
 mod usage;
 mod work;
 
-use std::{process::ExitCode, time::Duration};
+use std::{fmt::Display, process::ExitCode, time::Duration};
 
 use anyhow::{Result, ensure};
 use clap::{ArgAction, Args, ValueEnum};
 use dctrl_testnet::{Programs, Story};
+use serde::Serialize;
 
 use self::{nodes::Nodes, outcome::Outcome, signed::Signed};
 
@@ -68,6 +71,13 @@ pub struct Arguments {
     /// Measure loads from none to twice the maximum, as a table
     #[arg(long)]
     pub table: bool,
+    /// Take turns with this shell command, which measures another program and prints its rate, and
+    /// print the ratios
+    #[arg(long, value_name = "COMMAND", conflicts_with = "table")]
+    pub beside: Option<String>,
+    /// How many turns each has
+    #[arg(long, default_value_t = 3, requires = "beside", value_parser = clap::value_parser!(u16).range(1..=100))]
+    pub turns: u16,
     /// Keep the nodes' folders and logs
     #[arg(long)]
     pub keep: bool,
@@ -131,20 +141,36 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         tokio::task::spawn_blocking(work).await??;
         return Ok(ExitCode::SUCCESS);
     }
+    if let Some(command) = arguments.beside.clone() {
+        let work = move || beside::compare(&command, &arguments, &programs, &mut story);
+        let comparison = tokio::task::spawn_blocking(work).await??;
+        return Ok(conclude(
+            &comparison,
+            json.then_some(&comparison),
+            comparison.ok,
+        ));
+    }
     let outcome =
         tokio::task::spawn_blocking(move || measure(&arguments, &programs, &mut story)).await??;
-    let mut story = Story::new(json);
+    Ok(conclude(
+        &outcome,
+        json.then(|| outcome.json()),
+        outcome.is_sound(),
+    ))
+}
+
+fn conclude(words: impl Display, json: Option<impl Serialize>, ok: bool) -> ExitCode {
+    let mut story = Story::new(json.is_some());
     story.step("Result");
-    story.tell(&outcome);
-    if json {
-        story.result(&outcome.json());
+    story.tell(words);
+    if let Some(json) = json {
+        story.result(&json);
     }
-    let code = if outcome.is_sound() {
+    if ok {
         ExitCode::SUCCESS
     } else {
         ExitCode::FAILURE
-    };
-    Ok(code)
+    }
 }
 
 fn measure(arguments: &Arguments, programs: &Programs, story: &mut Story) -> Result<Outcome> {

@@ -4,7 +4,7 @@
 //! signed is these bytes. The reader never reads past the end, never trusts a
 //! count for an allocation, and refuses trailing bytes.
 
-use bytes::Bytes;
+use bytes::{Buf, Bytes};
 
 use crate::id::{Digest, NodeIndex, Signature, Timestamp};
 
@@ -122,8 +122,8 @@ impl Reader {
     }
 
     fn array<const N: usize>(&mut self) -> Result<[u8; N], DecodeError> {
-        let mut array = [0; N];
-        array.copy_from_slice(&self.take(N)?);
+        let array = *self.rest.first_chunk().ok_or(DecodeError::Short)?;
+        self.rest.advance(N);
         Ok(array)
     }
 

@@ -5,6 +5,8 @@
 //! so a fork can be proven without shipping the payload. The id does not cover
 //! the signature. A first event has seq 0 and no self-parent.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 
 use crate::codec::{DecodeError, Reader, Writer};
@@ -163,7 +165,7 @@ impl EventHeader {
 pub struct Event {
     id: Digest,
     header: EventHeader,
-    transactions: Vec<Bytes>,
+    transactions: Arc<[Bytes]>,
     encoded: Bytes,
     header_bytes: usize,
 }
@@ -174,19 +176,23 @@ impl Event {
     #[must_use]
     pub fn create(mut header: EventHeader, transactions: &[Bytes], signer: &dyn Signer) -> Self {
         header.transaction_count = transactions.len();
-        header.payload_digest = payload_digest(transactions);
-        let head = header.encode();
-        let signature = signer.sign(&[SIGNATURE_DOMAIN, &head].concat());
-        let header_bytes = head.len();
+        // The payload is hashed where it will stand, behind room for what depends on its digest.
+        let header_bytes = header.encode().len();
         let payload: usize = transactions.iter().map(|each| 4 + each.len()).sum();
         let mut out = Writer::with_capacity(header_bytes + 64 + payload);
-        out.raw(&head);
-        out.signature(&signature);
+        out.raw(&vec![0; header_bytes + 64]);
         for transaction in transactions {
             out.blob(transaction);
         }
+        let mut encoded = out.finish();
+        let (front, payload) = encoded.split_at_mut(header_bytes + 64);
+        header.payload_digest = sha256(PAYLOAD_DOMAIN, &[payload]);
+        let head = header.encode();
+        let signature = signer.sign(&[SIGNATURE_DOMAIN, &head].concat());
+        front[..header_bytes].copy_from_slice(&head);
+        front[header_bytes..].copy_from_slice(&signature.0);
         let id = sha256(ID_DOMAIN, &[&head]);
-        let encoded = Bytes::from(out.finish());
+        let encoded = Bytes::from(encoded);
         // The transactions share the memory of the encoding from here on.
         let mut at = header_bytes + 64;
         let share = |transaction: &Bytes| {
@@ -237,7 +243,7 @@ impl Event {
         Ok(Self {
             id,
             header,
-            transactions,
+            transactions: transactions.into(),
             encoded: encoded.clone(),
             header_bytes,
         })
@@ -333,19 +339,4 @@ fn signature_of(signed: &[u8]) -> Signature {
     let mut signature = [0; 64];
     signature.copy_from_slice(&signed[signed.len() - 64..]);
     Signature(signature)
-}
-
-fn payload_digest(transactions: &[Bytes]) -> Digest {
-    // As they are encoded, without a copy of them.
-    let length = |transaction: &Bytes| {
-        let mut out = Writer::with_capacity(4);
-        out.count(transaction.len());
-        out.finish()
-    };
-    let lengths: Vec<Vec<u8>> = transactions.iter().map(length).collect();
-    let both = lengths.iter().zip(transactions);
-    let parts: Vec<&[u8]> = both
-        .flat_map(|(length, transaction)| [&length[..], &transaction[..]])
-        .collect();
-    sha256(PAYLOAD_DOMAIN, &parts)
 }

@@ -60,6 +60,8 @@ pub enum Input {
     /// A transaction of this node's users. Refused where the pool is full;
     /// see [`Core::admits`](crate::Core::admits).
     Submit(Bytes),
+    /// As many [`Input::Submit`] in one step, so that no event is made between them.
+    SubmitAll(Vec<Bytes>),
     /// A transaction of this node that makes no events itself, because the
     /// roster names another disk of its: a member is asked to submit it. It
     /// may get lost, so say it again until its effect is seen.

@@ -155,7 +155,7 @@ pub struct Pace {
 impl Default for Pace {
     fn default() -> Self {
         Self {
-            min_event_interval: MILLISECOND,
+            min_event_interval: MILLISECOND / 2,
             hold_min: MILLISECOND / 5,
             hold_max: 50 * MILLISECOND,
             signature_hold: 2 * MILLISECOND,

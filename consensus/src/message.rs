@@ -15,7 +15,7 @@ use crate::snapshot::{StateAnswer, StateQuestion};
 
 mod encoding;
 
-pub use self::encoding::decode;
+pub use self::encoding::{decode, decode_shared};
 pub use crate::catch_up::blocks_answer;
 
 /// The format version of messages made here.

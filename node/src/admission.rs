@@ -13,13 +13,17 @@ use std::{
 };
 
 use bytes::Bytes;
-use dctrl_ledger::{Admitted, admit_all};
+use dctrl_ledger::{Admitted, admit, admit_all, query};
+use dctrl_proto::action::action_id;
 use dctrl_proto::v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, Submitted};
 use dctrl_store::Store;
 use prost::Message;
 
 use crate::{pipeline::PipelineHandle, signatures::ActionSignatures, waiting::Waiting};
 use combine::Combiner;
+
+/// With so much room in the pool, actions that came together are looked at, however long they are.
+const ROOM_BYTES_MAX: usize = 256 << 10;
 
 /// What became of an action that was handed in.
 pub(crate) type Outcome = Result<Submitted, Refusal>;
@@ -79,6 +83,18 @@ impl Admission {
     /// [`Self::submit`] for each of many that came together.
     pub(crate) fn submit_all(&self, actions: &[SignedAction]) -> Vec<Outcome> {
         let state = self.store.snapshot();
+        // In a flood, checking what cannot be taken would starve what was. Who has an answer gets it.
+        let bytes: usize = actions.iter().map(Message::encoded_len).sum();
+        if let Err(refusal) = self.pipeline.has_room(bytes.min(ROOM_BYTES_MAX)) {
+            let alone = |action| match query::receipt(&state, &action_id(action)) {
+                Some(_) => {
+                    let admitted = admit(&state, wall_clock_ms(), action)?;
+                    self.hand_on(action, admitted)
+                }
+                None => Err(refusal.clone()),
+            };
+            return actions.iter().map(alone).collect();
+        }
         let admitted = admit_all(&state, wall_clock_ms(), actions, &self.signatures);
         drop(state);
         let both = actions.iter().zip(admitted);

@@ -20,6 +20,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use bytes::Bytes;
 use dctrl_consensus::{
     EpochStart, Limits, PublicKey, Verifier,
     event::EventProblem,
@@ -196,9 +197,11 @@ impl Desk {
         let from = letters.from;
         let mut messages = Vec::with_capacity(letters.messages.len());
         for bytes in letters.messages {
+            let bytes = Bytes::from(bytes);
+            let decode = |part| message::decode_shared(bytes.slice_ref(part), limits);
             let decoded = frame::split(&bytes).and_then(|parts| {
                 let decoded = parts.into_iter();
-                let decoded = decoded.map(|part| Ok((message::decode(part, limits)?, part.len())));
+                let decoded = decoded.map(|part| Ok((decode(part)?, part.len())));
                 decoded.collect::<Result<Vec<_>, _>>()
             });
             match decoded {

@@ -100,8 +100,13 @@ impl Stream {
         out.extend_from_slice(&(self.payload as u32).to_le_bytes());
         let end = out.len() + self.payload;
         out.extend_from_slice(&due_ns.to_le_bytes());
-        while out.len() < end {
-            out.extend_from_slice(&random.draw().to_le_bytes());
+        // The load shares the processors with what it measures, so one draw serves all its words.
+        let (begin, mut word) = (out.len(), random.draw());
+        out.resize(end + 8, 0);
+        for bytes in out[begin..].as_chunks_mut::<8>().0 {
+            word = word.wrapping_add(0x9E37_79B9_7F4A_7C15);
+            let square = u128::from(word) * u128::from(word.rotate_left(32));
+            *bytes = (square as u64 ^ (square >> 64) as u64).to_le_bytes();
         }
         out.truncate(end);
     }

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde_json::{Value, json};
 
-use super::{memory::Memory, tally::Tally, work::Snapshot};
+use super::{memory::Memory, said::Figures, tally::Tally, work::Snapshot};
 
 /// Of what was offered, this much must be committed for a rate to be kept up.
 const KEPT_UP: f64 = 0.99;
@@ -75,6 +75,14 @@ pub(super) struct Outcome {
 impl Outcome {
     pub(super) fn committed_tx_per_s(&self) -> f64 {
         self.tally.committed_in_window as f64 / self.seconds
+    }
+
+    pub(super) fn figures(&self) -> Figures {
+        Figures {
+            committed_tx_per_s: self.committed_tx_per_s(),
+            p50_ms: Some(self.tally.committed.percentile_ms(50)),
+            p99_ms: Some(self.tally.committed.percentile_ms(99)),
+        }
     }
 
     /// Whether what was offered was committed.
@@ -156,6 +164,7 @@ impl Outcome {
             "layer_us": rounded(parts.layer),
             "sign_us": rounded(parts.sign),
             "sync_us": rounded(parts.sync),
+            "syncs_per_layer": rounded(tally.meter_count(SYNC) / tally.meter_count(LAYER).max(1.0)),
             "verify_us": rounded(parts.verify),
             "wire_us": rounded(parts.wire),
             "wait_us": rounded(parts.wait),

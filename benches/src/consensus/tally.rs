@@ -150,9 +150,16 @@ impl Tally {
     /// How long what this meter counts takes on average over all nodes and the
     /// whole run, microseconds.
     pub(super) fn meter_us(&self, meter: usize) -> f64 {
-        let read = |numbers: &Vec<u64>, at: usize| numbers.get(at).copied().unwrap_or(0);
-        let sum = |at: usize| self.meters.iter().map(|it| read(it, at)).sum::<u64>() as f64;
-        sum(2 * meter + 1) / sum(2 * meter).max(1.0) / 1e3
+        self.meter_sum(2 * meter + 1) / self.meter_count(meter).max(1.0) / 1e3
+    }
+
+    /// How often it has happened, at all nodes together.
+    pub(super) fn meter_count(&self, meter: usize) -> f64 {
+        self.meter_sum(2 * meter)
+    }
+
+    fn meter_sum(&self, at: usize) -> f64 {
+        self.meters.iter().filter_map(|it| it.get(at)).sum::<u64>() as f64
     }
 
     fn measured(&self, due_ns: u64) -> bool {

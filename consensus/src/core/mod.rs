@@ -165,6 +165,7 @@ impl Core {
         self.now = self.now.max(now);
         match input {
             Input::Submit(transaction) => self.submit(transaction),
+            Input::SubmitAll(all) => all.into_iter().for_each(|one| self.submit(one)),
             Input::Entrust(transaction) => self.entrust(transaction),
             Input::Receive { from, message } => self.receive(from, message),
             Input::Wake => self.wake_at = None,

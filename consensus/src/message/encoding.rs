@@ -21,6 +21,14 @@ const ANSWERS: u8 = 2;
 /// # Errors
 /// Where the bytes are not exactly one canonical message within the limits.
 pub fn decode(bytes: &[u8], limits: &Limits) -> Result<Message, DecodeError> {
+    decode_shared(Bytes::copy_from_slice(bytes), limits)
+}
+
+/// [`decode`] without a copy: the message keeps the memory of `bytes`.
+///
+/// # Errors
+/// As there.
+pub fn decode_shared(bytes: Bytes, limits: &Limits) -> Result<Message, DecodeError> {
     if bytes.len() > limits.message_bytes_max {
         return Err(DecodeError::TooLarge {
             what: "message_bytes_max",
@@ -28,7 +36,7 @@ pub fn decode(bytes: &[u8], limits: &Limits) -> Result<Message, DecodeError> {
             bound: limits.message_bytes_max as u64,
         });
     }
-    let mut input = Reader::new(Bytes::copy_from_slice(bytes));
+    let mut input = Reader::new(bytes);
     let version = input.u8()?;
     if version != MESSAGE_VERSION {
         return Err(DecodeError::Version(u16::from(version)));

@@ -19,8 +19,8 @@ pub enum NetError {
     Bind {
         /// As it was configured.
         endpoint: String,
-        /// What libzmq said.
-        source: zmq::Error,
+        /// What the system said.
+        source: io::Error,
     },
     /// A peer's endpoint cannot be connected to.
     #[error("cannot connect to {endpoint}: {source}")]

@@ -6,24 +6,30 @@
 //! peer's key. Peers are named by the keys that sign for them, because
 //! positions change with the roster, and come and go while the others talk on.
 //!
-//! The owner of [`Gossip`] has the sockets and polls them: there is no thread
-//! here, so that a message passes from libzmq's thread to the one that uses it
-//! and back, and through no other. Other threads have an [`Outlet`], and a
-//! [`Waker`] that ends the owner's sleep.
+//! A listener answers each connection now and then, so that the dialler notices
+//! one that leads nowhere (`hearing`). The answer offers a *lane* (`offer`): a
+//! TLS connection to the same port (`porter`), which carries the messages from
+//! then on. Its cipher is one that the processor helps with, and no thread of
+//! libzmq stands between it and its user. Without a lane, as with a peer whose
+//! program knows none, CURVE carries them.
 //!
-//! A listener answers each connection now and then with an empty message, so
-//! that the dialler notices one that leads nowhere (`hearing`).
+//! The owner of [`Gossip`] has the sockets and lanes and polls them. Other
+//! threads have an [`Outlet`], and a [`Waker`] that ends the owner's sleep.
 //!
 //! Delivery is not promised. What waits for a slow or absent peer waits in a
 //! bounded queue that drops the oldest first: consensus asks for what it
 //! lacks, and what is newest helps it most.
 
+mod callers;
+mod dialled;
 mod hearing;
+mod lane;
+mod offer;
 mod outbox;
 mod peers;
+mod porter;
 mod pump;
 mod stats;
-mod timer;
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -32,6 +38,7 @@ use bytes::Bytes;
 use dctrl_consensus::PublicKey;
 
 use self::peers::Peers;
+use self::porter::Porter;
 use self::pump::Pump;
 use self::stats::{Counters, count};
 pub use self::stats::{GossipStats, PeerStats};
@@ -41,6 +48,9 @@ pub use crate::monitor::ConnectionStats;
 use crate::socket::{self, Bounds};
 use crate::wake::{WakeEnd, Waker};
 use crate::zap::{Domain, Zap};
+
+/// Where libzmq listens, for those whom the porter leads on.
+const BEHIND_PORTER: &str = "tcp://127.0.0.1:*";
 
 /// What a node needs to gossip.
 pub struct GossipConfig {
@@ -91,7 +101,6 @@ pub enum To {
 pub struct Gossip {
     outlet: Outlet,
     pump: Pump,
-    endpoint: String,
 }
 
 /// A way to the peers for other threads than the owner of [`Gossip`].
@@ -129,10 +138,15 @@ impl Gossip {
         let peers = Peers::new(zap, config.me, secret, bounds, config.linger);
         peers.set(config.peers, Instant::now())?;
         let context = config.zap.context();
-        let (secret, listen) = (&config.curve_secret, &config.listen);
+        let secret = &config.curve_secret;
+        let listen = if config.encrypted {
+            BEHIND_PORTER
+        } else {
+            &config.listen
+        };
         let listener =
             socket::listen(context, zmq::ROUTER, Domain::Gossip, secret, bounds, listen)?;
-        let endpoint = listener.endpoint.clone();
+
         let shared = Arc::new(Shared {
             peers,
             encrypted: config.encrypted,
@@ -141,17 +155,18 @@ impl Gossip {
             counters: Counters::default(),
             waker,
         });
+        let porter = || Porter::start(&config.listen, &listener.endpoint, Arc::clone(&shared));
+        let porter = config.encrypted.then(porter).transpose()?;
         Ok(Self {
-            pump: Pump::new(listener, wake_end, Arc::clone(&shared))?,
+            pump: Pump::new(listener, porter, wake_end, Arc::clone(&shared)),
             outlet: Outlet(shared),
-            endpoint,
         })
     }
 
     /// Where it listens, with the real port.
     #[must_use]
     pub fn endpoint(&self) -> &str {
-        &self.endpoint
+        self.pump.endpoint()
     }
 
     /// A way to the peers for other threads.
@@ -170,6 +185,11 @@ impl Gossip {
     /// Hands each peer as much of what waits as its connection takes now.
     pub fn flush(&mut self) {
         self.pump.flush();
+    }
+
+    /// What goes by lanes from now on is sealed with new keys, from which the old ones do not follow.
+    pub fn renew_keys(&mut self) {
+        self.pump.renew_keys();
     }
 
     /// Sleeps until there is work, somebody wakes it, or so much time has

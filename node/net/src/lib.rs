@@ -1,16 +1,17 @@
-//! Carry bytes: gossip and the pub/sub bus over ZeroMQ with CURVE.
+//! Carry bytes: gossip and the pub/sub bus over ZeroMQ with CURVE, and lanes of TLS
+//! beside it.
 //!
 //! Three services, each started from a plain config, and each frees its ports
 //! when it stops:
 //!
 //! - [`zap`] decides which CURVE keys may connect at all, on a thread of its own;
 //! - [`gossip`] carries consensus messages between the nodes, on the thread of
-//!   whoever polls it;
+//!   whoever polls it, with one of its own for handshakes;
 //! - [`bus`] fans certified frames out and answers requests at the door, on
 //!   threads of its own.
 //!
 //! Invariants. The sender of a message is the owner of the CURVE key that the
-//! handshake proved, never a field of the message. Every socket, queue and
+//! handshake proved, or of a ticket that went to that key only, never a field of the message. Every socket, queue and
 //! cache has a limit from [`limits`]. Bytes from a peer never end a thread:
 //! what cannot be used is counted by reason and dropped. Units are bytes and
 //! milliseconds.

@@ -120,6 +120,9 @@ pub const ALLOWED_KEYS_MAX: usize = 16_384;
 /// Messages taken from a socket before the other work of its thread has a turn.
 pub(crate) const RECEIVE_BATCH: usize = 256;
 
+/// Bytes taken from a lane before the other work of its thread has a turn.
+pub(crate) const LANE_READ_BYTES: usize = 256 * 1024;
+
 /// Messages handed to one socket before the other work of its thread has a turn.
 pub(crate) const SEND_BATCH: usize = 256;
 

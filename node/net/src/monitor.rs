@@ -96,6 +96,10 @@ impl Monitor {
         unsafe { zmq_sys::zmq_socket_monitor(socket.as_mut_ptr(), std::ptr::null(), 0) };
     }
 
+    pub(crate) fn socket(&self) -> &Socket {
+        &self.events
+    }
+
     pub(crate) fn as_poll_item(&self) -> zmq::PollItem<'_> {
         self.events.as_poll_item(zmq::POLLIN)
     }

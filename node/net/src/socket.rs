@@ -74,7 +74,7 @@ pub(crate) fn listen(
     let monitor = Monitor::watch(context, &socket)?;
     socket.bind(endpoint).map_err(|source| NetError::Bind {
         endpoint: endpoint.to_owned(),
-        source,
+        source: source.into(),
     })?;
     let endpoint = socket
         .get_last_endpoint()?
@@ -176,7 +176,7 @@ fn bound(socket: &Socket, bounds: Bounds) -> Result<(), NetError> {
 
 /// Refuses what libzmq's binding would not survive: it panics on a zero byte
 /// and on operating system errors of transports that we do not use.
-fn check(endpoint: &str) -> Result<(), NetError> {
+pub(crate) fn check(endpoint: &str) -> Result<(), NetError> {
     let port = endpoint
         .strip_prefix("tcp://")
         .and_then(|rest| rest.rsplit_once(':'))

@@ -1,10 +1,10 @@
-//! Wake a thread that sleeps in `zmq::poll`.
+//! Wake a thread that sleeps in a poll.
 //!
 //! A ZeroMQ socket belongs to one thread, so other threads do not send on an
 //! inproc socket but write a byte to a socket pair that the thread polls too.
 
 use std::io::{self, Read, Write};
-use std::os::fd::AsRawFd;
+use std::os::fd::{AsFd, AsRawFd, BorrowedFd};
 use std::os::unix::net::UnixStream;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -61,6 +61,10 @@ impl WakeEnd {
         let mut buffer = [0; 16];
         while matches!((&self.stream).read(&mut buffer), Ok(count) if count > 0) {}
         self.signalled.store(false, Ordering::SeqCst);
+    }
+
+    pub(crate) fn file(&self) -> BorrowedFd<'_> {
+        self.stream.as_fd()
     }
 
     pub(crate) fn as_poll_item(&self) -> zmq::PollItem<'_> {

@@ -43,7 +43,11 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         self.batch
             .executed(block.index, &done.changes, &done.outputs);
         self.filling.any = true;
-        self.filling.changes.extend(done.changes);
+        if self.filling.changes.is_empty() {
+            self.filling.changes = done.changes;
+        } else {
+            self.filling.changes.extend(done.changes);
+        }
         self.filling.executed.push((block.index, done.notice));
         around.executed(&header);
         // The header and this node's signature enter the same batch.

@@ -10,12 +10,41 @@ use dctrl_ledger::ChangeSet;
 
 use crate::{Clock, pipeline::IDLE_WAIT};
 
-/// How long blocks, signatures and certificates wait for an own event.
+/// How long blocks, signatures and certificates wait for an own event, beyond the time of a sync:
+/// for so long they would hold that event up, were it to come just behind them.
 const EVENT_WAIT: Duration = Duration::from_millis(1);
 
 /// How long a batch may wait in which nothing is awaited, and how many bytes.
 const LAZY_WAIT: Duration = Duration::from_millis(50);
 const LAZY_BYTES_MAX: usize = 1 << 20;
+
+/// How long the disk takes for a batch.
+#[derive(Debug, Default)]
+pub(crate) struct SyncTime {
+    begun: Duration,
+    /// A moving average.
+    usual: Duration,
+}
+
+impl SyncTime {
+    pub(crate) fn begin(&mut self, clock: &impl Clock) {
+        self.begun = clock.steady();
+    }
+
+    pub(crate) fn end(&mut self, clock: &impl Clock) {
+        let took = clock.steady().saturating_sub(self.begun).min(LAZY_WAIT);
+        self.usual = (self.usual * 7 + took) / 8;
+    }
+
+    /// How long a block waits for an own event; not at all where none is to be expected soon.
+    pub(crate) fn event_wait(&self, event_comes: bool) -> Duration {
+        if event_comes {
+            EVENT_WAIT + self.usual
+        } else {
+            Duration::ZERO
+        }
+    }
+}
 
 /// What waits for a batch to be durable.
 pub(crate) struct Pending<N> {
@@ -54,13 +83,13 @@ impl<N> Default for Pending<N> {
 
 impl<N> Pending<N> {
     /// Whether it should be made durable now. `event_waits`: an own event is in
-    /// it; `event_comes`: one is to be expected soon. Events of others alone
+    /// it; `event_wait`: how long a block waits for one. Events of others alone
     /// wait for the next own one: their creators have them on disk.
     pub(crate) fn is_due(
         &mut self,
         clock: &impl Clock,
         event_waits: bool,
-        event_comes: bool,
+        event_wait: Duration,
     ) -> bool {
         if !self.any {
             return false;
@@ -68,28 +97,26 @@ impl<N> Pending<N> {
         let since = *self.since.get_or_insert_with(|| clock.steady());
         event_waits
             || self.bytes > LAZY_BYTES_MAX
-            || clock.steady().saturating_sub(since) >= self.wait(event_comes)
+            || clock.steady().saturating_sub(since) >= self.wait(event_wait)
     }
 
     /// How long it may be left alone.
-    pub(crate) fn patience(&self, clock: &impl Clock, event_comes: bool) -> Duration {
+    pub(crate) fn patience(&self, clock: &impl Clock, event_wait: Duration) -> Duration {
         if !self.any {
             return IDLE_WAIT;
         }
         let waited = self
             .since
             .map_or(Duration::ZERO, |since| clock.steady().saturating_sub(since));
-        self.wait(event_comes).saturating_sub(waited)
+        self.wait(event_wait).saturating_sub(waited)
     }
 
-    fn wait(&self, event_comes: bool) -> Duration {
+    fn wait(&self, event_wait: Duration) -> Duration {
         // With a block there is a signature over it.
         if self.executed.is_empty() && self.certified.is_none() {
             LAZY_WAIT
-        } else if event_comes {
-            EVENT_WAIT
         } else {
-            Duration::ZERO
+            event_wait
         }
     }
 }
@@ -117,17 +144,41 @@ mod tests {
     fn an_own_event_is_synced_at_once_and_a_block_waits_for_it_a_little() {
         let begun = At(Duration::from_secs(7));
         let mut pending = Pending::<()>::default();
-        assert!(!pending.is_due(&begun, true, true), "nothing is in it");
-        assert_eq!(pending.patience(&begun, true), IDLE_WAIT);
+        assert!(
+            !pending.is_due(&begun, true, EVENT_WAIT),
+            "nothing is in it"
+        );
+        assert_eq!(pending.patience(&begun, EVENT_WAIT), IDLE_WAIT);
         pending.any = true;
-        assert!(pending.is_due(&begun, true, true));
-        assert!(!pending.is_due(&begun, false, false), "events of others");
-        assert_eq!(pending.patience(&begun, false), LAZY_WAIT);
+        assert!(pending.is_due(&begun, true, EVENT_WAIT));
+        assert!(
+            !pending.is_due(&begun, false, Duration::ZERO),
+            "events of others"
+        );
+        assert_eq!(pending.patience(&begun, Duration::ZERO), LAZY_WAIT);
         pending.executed.push((1, ()));
-        assert!(pending.is_due(&begun, false, false), "no event will come");
-        assert_eq!(pending.patience(&begun, true), EVENT_WAIT);
+        assert!(
+            pending.is_due(&begun, false, Duration::ZERO),
+            "no event will come"
+        );
+        assert_eq!(pending.patience(&begun, EVENT_WAIT), EVENT_WAIT);
         let later = At(begun.0 + EVENT_WAIT);
-        assert!(pending.is_due(&later, false, true), "it has waited");
-        assert_eq!(pending.patience(&later, true), Duration::ZERO);
+        assert!(pending.is_due(&later, false, EVENT_WAIT), "it has waited");
+        assert_eq!(pending.patience(&later, EVENT_WAIT), Duration::ZERO);
+    }
+
+    #[test]
+    fn on_a_slow_disk_a_block_waits_longer_and_one_stall_changes_little() {
+        let (mut time, mut now) = (SyncTime::default(), Duration::ZERO);
+        let mut sync = |time: &mut SyncTime, ms| {
+            time.begin(&At(now));
+            now += Duration::from_millis(ms);
+            time.end(&At(now));
+        };
+        (0..100).for_each(|_| sync(&mut time, 4));
+        assert_eq!(time.event_wait(true).as_micros().div_ceil(100), 50);
+        assert_eq!(time.event_wait(false), Duration::ZERO);
+        sync(&mut time, 60_000);
+        assert!(time.event_wait(true) < Duration::from_millis(11));
     }
 }

@@ -7,7 +7,10 @@ use dctrl_consensus::{
     Certificate, ClusterId, Core, Digest, Input, Output, Recipient, Roster, Timestamp,
 };
 
-use crate::{Application, Restored, Surroundings, pending::Pending};
+use crate::{
+    Application, Restored, Surroundings,
+    pending::{Pending, SyncTime},
+};
 
 /// Longest sleep where nothing waits.
 pub(crate) const IDLE_WAIT: Duration = Duration::from_secs(60);
@@ -42,6 +45,7 @@ pub struct Pipeline<A: Application, W: Surroundings<A>> {
     pub(crate) filling: Pending<A::Notice>,
     /// What the disk makes durable now.
     pub(crate) in_flight: Option<Pending<A::Notice>>,
+    pub(crate) sync_time: SyncTime,
     /// What was not done before the last stop.
     restored: Vec<Output>,
 }
@@ -63,6 +67,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
             batch: around.begin(),
             filling: Pending::default(),
             in_flight: None,
+            sync_time: SyncTime::default(),
             restored: restored.outputs,
         }
     }
@@ -127,7 +132,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     pub fn patience(&mut self, around: &W) -> Duration {
         let longest = match self.in_flight {
             Some(_) => IDLE_WAIT,
-            None => self.filling.patience(around, self.core.expects_event()),
+            None => self.filling.patience(around, self.event_wait()),
         };
         let now = self.now(around);
         self.wake_at.map_or(longest, |at| {

@@ -1,7 +1,7 @@
 //! What follows from a step: outputs performed, batches made durable, and what
 //! waited for that.
 
-use std::collections::VecDeque;
+use std::{collections::VecDeque, time::Duration};
 
 use dctrl_consensus::{Input, Output};
 
@@ -52,8 +52,12 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// Whether somebody waits for something in the batch, or it is old.
     fn is_due(&mut self, around: &W) -> bool {
         let event_waits = self.core.event_awaits_sync();
-        let event_comes = self.core.expects_event();
-        self.filling.is_due(around, event_waits, event_comes)
+        self.filling.is_due(around, event_waits, self.event_wait())
+    }
+
+    /// How long a block waits to be synced with an own event.
+    pub(crate) fn event_wait(&self) -> Duration {
+        self.sync_time.event_wait(self.core.expects_event())
     }
 
     /// Hands the batch to the disk where the disk is free and the batch is due;
@@ -63,6 +67,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         if goes {
             let batch = std::mem::replace(&mut self.batch, around.begin());
             let filled = std::mem::take(&mut self.filling);
+            self.sync_time.begin(around);
             if filled.bytes > BYTES_SHORT_MAX || filled.checkpoint {
                 around.keep_aside(batch, filled.checkpoint)?;
             } else {
@@ -99,6 +104,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         let Some(done) = self.in_flight.take() else {
             return Ok(());
         };
+        self.sync_time.end(around);
         if self.filling.bytes > BYTES_SHORT_MAX {
             // The disk is idle now, and what follows takes a while.
             self.keep(around, false)?;

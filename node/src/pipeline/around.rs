@@ -206,6 +206,7 @@ impl Watch for Around {
         let shown = self.views.roster.lock();
         *shown.unwrap_or_else(PoisonError::into_inner) = start.roster.clone();
         self.checks.begin(start);
+        self.gossip.renew_keys();
     }
 
     fn executed(&mut self, header: &BlockHeader) {

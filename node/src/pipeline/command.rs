@@ -134,18 +134,24 @@ impl PipelineHandle {
                     "the node only follows and proposes nothing; ask another one",
                 ));
             }
-            Err(_) => {
-                return Err(Refusal::rule(
-                    RefusalCode::Exhausted,
-                    "node.pool",
-                    "too many actions wait to be ordered; try again",
-                ));
-            }
+            Err(_) => return Err(pool_full()),
         }
         if self.gate.put(action) {
             self.wake();
         }
         Ok(())
+    }
+
+    /// Whether the pool has room for so many bytes.
+    ///
+    /// # Errors
+    /// EXHAUSTED where it has none.
+    pub(crate) fn has_room(&self, bytes: usize) -> Result<(), Refusal> {
+        if self.gate.is_full(bytes) {
+            Err(pool_full())
+        } else {
+            Ok(())
+        }
     }
 
     /// Asks another node to submit an action, for a node that makes no events.
@@ -203,6 +209,14 @@ impl PipelineHandle {
         let _ = self.sender.send(Command::Stop);
         self.wake();
     }
+}
+
+fn pool_full() -> Refusal {
+    Refusal::rule(
+        RefusalCode::Exhausted,
+        "node.pool",
+        "too many actions wait to be ordered; try again",
+    )
 }
 
 #[cfg(test)]

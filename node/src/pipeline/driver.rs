@@ -6,6 +6,7 @@ use std::{
     time::Duration,
 };
 
+use bytes::Bytes;
 use dctrl_consensus::{Input, Output, RefusalReason};
 use dctrl_net::gossip::Gossip;
 use dctrl_pipeline::{Pipeline, Restored, Rules};
@@ -64,10 +65,13 @@ impl<A: Ordered> Driver<A> {
             self.watchdog.turn();
             self.listen()?;
             let mut outputs = Vec::new();
-            // Before everything else: an event made in this turn carries them.
+            let letters = self.take_letters();
+            // Before any other step: an event made in this turn carries them.
             self.take_actions(&mut outputs);
             self.take_from_states(&mut outputs);
-            self.take_letters(&mut outputs);
+            for (from, message) in letters {
+                outputs.extend(self.receive(from, message));
+            }
             let stop = self.take_commands(&commands, &mut outputs);
             self.pipeline.take_time(&self.around, &mut outputs);
             self.pipeline.settle(&mut self.around, outputs)?;
@@ -92,10 +96,11 @@ impl<A: Ordered> Driver<A> {
 
     /// Puts the actions that wait at the gate into the pool.
     fn take_actions(&mut self, outputs: &mut Vec<Output>) {
-        for action in self.around.views.gate.take() {
-            self.around.submitted.0 += 1;
-            self.around.submitted.1 += action.len();
-            outputs.extend(self.pipeline.step(&self.around, Input::Submit(action)));
+        let actions = self.around.views.gate.take();
+        if !actions.is_empty() {
+            self.around.submitted.0 += actions.len();
+            self.around.submitted.1 += actions.iter().map(Bytes::len).sum::<usize>();
+            outputs.extend(self.pipeline.step(&self.around, Input::SubmitAll(actions)));
         }
     }
 

@@ -85,6 +85,12 @@ impl Gate {
         }
     }
 
+    /// Whether an action of so many bytes would find no place now.
+    pub(super) fn is_full(&self, bytes: usize) -> bool {
+        let entered = self.enter(bytes).map(|()| self.leave(1, bytes));
+        entered == Err(RefusalReason::PoolFull)
+    }
+
     /// Leaves an action for the pipeline's next turn; true where the pipeline
     /// must be woken for it.
     pub(super) fn put(&self, action: Bytes) -> bool {

@@ -22,9 +22,8 @@ impl<A: Ordered> Driver<A> {
         Ok(self.around.gossip.turn(patience, &mut deliver)?)
     }
 
-    /// Steps the core for what peers sent and is short; the rest comes as
-    /// commands when it is checked.
-    pub(super) fn take_letters(&mut self, outputs: &mut Vec<Output>) {
+    /// What peers sent and is short, checked; the rest comes as commands.
+    pub(super) fn take_letters(&mut self) -> Vec<(PublicKey, VerifiedMessage)> {
         let mut checked = Vec::new();
         let mut sink = |from, message, _bytes| checked.push((from, message));
         // Nothing is made before the last of them is there.
@@ -33,9 +32,7 @@ impl<A: Ordered> Driver<A> {
             Left::More => self.more = true,
             Left::NothingFor(patience) => self.peers_wait = patience,
         }
-        for (from, message) in checked {
-            outputs.extend(self.receive(from, message));
-        }
+        checked
     }
 
     pub(super) fn receive(&mut self, from: PublicKey, message: VerifiedMessage) -> Vec<Output> {

@@ -10,6 +10,12 @@
 //! The accumulator itself is kept under [`keys::DIGEST`], which it does not cover. Where the
 //! state has a [tree](super::tree), the digest is that of the accumulator's and the tree's root.
 
+#[cfg(target_arch = "x86_64")]
+mod wide;
+
+use std::sync::LazyLock;
+
+use blake3::hazmat::{ContextKey, HasherExt, hash_derive_key_context};
 use dctrl_proto::proof::state_digest;
 
 use crate::core::{keys, tables};
@@ -72,17 +78,28 @@ impl Accumulator {
 /// An entry's lanes. The key's length comes first, so that no two entries
 /// share their bytes.
 fn expand(key: &[u8], value: &[u8]) -> [u16; LANES] {
-    let mut hasher = blake3::Hasher::new_derive_key("dctrl 2026 state entry");
-    hasher.update(&(key.len() as u64).to_le_bytes());
-    hasher.update(key);
-    hasher.update(value);
     let mut bytes = [0; 2 * LANES];
-    hasher.finalize_xof().fill(&mut bytes);
+    derive(&[&(key.len() as u64).to_le_bytes(), key, value], &mut bytes);
     let mut lanes = [0; LANES];
     for (lane, pair) in lanes.iter_mut().zip(bytes.chunks_exact(2)) {
         *lane = u16::from_le_bytes([pair[0], pair[1]]);
     }
     lanes
+}
+
+fn derive(parts: &[&[u8]], bytes: &mut [u8; 2 * LANES]) {
+    static KEY: LazyLock<ContextKey> =
+        LazyLock::new(|| hash_derive_key_context("dctrl 2026 state entry"));
+    // With AVX-512 the crate is faster.
+    #[cfg(target_arch = "x86_64")]
+    if !std::arch::is_x86_feature_detected!("avx512vl") && wide::derive(&KEY, parts, bytes) {
+        return;
+    }
+    let mut hasher = blake3::Hasher::new_from_context_key(&KEY);
+    for part in parts {
+        hasher.update(part);
+    }
+    hasher.finalize_xof().fill(bytes);
 }
 
 /// The changes of a block, with the new accumulator among them, and the digest

@@ -13,14 +13,14 @@
 //! no receipt when its expiry has passed can never be ordered any more: that is
 //! what EXPIRED means.
 
-use dctrl_proto::action::{self, Retention};
+use dctrl_proto::action::Retention;
 use dctrl_proto::receipt::{receipt_digest, receipts_digest};
 use dctrl_proto::v1::Receipt;
 use prost::Message;
 
 use crate::StateRead;
 use crate::core::scope::Scope;
-use crate::core::{keys, rules, tables};
+use crate::core::{keys, registry, rules, tables};
 
 /// How long behind its expiry the answer of a passing action is kept, so that
 /// whoever asks in time learns of it: 1 h.
@@ -86,6 +86,8 @@ pub(crate) fn keep(
     scope.put(keys::receipt(&receipt.action_id), receipt);
     if !is_for_ever(&receipt.name, scope.rules()) {
         let place = keys::forgotten(forgotten_at_ms(expires_at_ms), &receipt.action_id);
+        // It comes and goes with the receipt, and there was none.
+        scope.overlay().know_absent(place.clone());
         scope.put_bytes(place, request.as_deref().unwrap_or_default());
     }
     if let Some(request) = request {
@@ -123,5 +125,6 @@ fn forgotten_at_ms(expires_at_ms: u64) -> u64 {
 }
 
 fn is_for_ever(name: &str, rules: u32) -> bool {
-    action::known(name, rules).is_some_and(|action| action.retention == Retention::ForEver)
+    registry::known(name, rules)
+        .is_some_and(|kind| kind.description.retention == Retention::ForEver)
 }

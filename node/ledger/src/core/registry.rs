@@ -1,6 +1,9 @@
 //! How an action of a feature is carried out. What it is, who may sign it and how
 //! long its answer is kept stands in the `.proto` file of its payload.
 
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
 use dctrl_proto::action::{self, Description, Payload};
 use dctrl_proto::v1::Refusal;
 use prost::DecodeError;
@@ -62,10 +65,16 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
 /// # Errors
 /// NOTFOUND.
 pub(crate) fn find(name: &str, rules: u32) -> Result<&'static ActionKind, Refusal> {
-    let all = FEATURES.iter().flat_map(|feature| feature.actions);
-    let mut all = all.filter(|kind| kind.description.since_rules <= rules);
-    let known = all.find(|kind| kind.description.name == name);
-    known.ok_or_else(|| action::unknown(name, rules))
+    known(name, rules).ok_or_else(|| action::unknown(name, rules))
+}
+
+pub(crate) fn known(name: &str, rules: u32) -> Option<&'static ActionKind> {
+    static BY_NAME: LazyLock<BTreeMap<&str, &ActionKind>> = LazyLock::new(|| {
+        let all = FEATURES.iter().flat_map(|feature| feature.actions);
+        all.map(|kind| (kind.description.name, kind)).collect()
+    });
+    let kind = *BY_NAME.get(name)?;
+    (kind.description.since_rules <= rules).then_some(kind)
 }
 
 impl ActionKind {

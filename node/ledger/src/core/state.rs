@@ -117,8 +117,14 @@ impl StateRead for Changed<'_> {
 /// block, which bounds it.
 pub(crate) struct Remembered<'s> {
     base: &'s dyn StateRead,
-    rows: RefCell<BTreeMap<Vec<u8>, Option<Vec<u8>>>>,
+    rows: RefCell<Rows>,
 }
+
+#[allow(
+    clippy::disallowed_types,
+    reason = "it is asked by key, and never gone through"
+)]
+type Rows = std::collections::HashMap<Vec<u8>, Option<Vec<u8>>>;
 
 impl StateRead for Remembered<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
@@ -163,6 +169,12 @@ impl<'s> Overlay<'s> {
     /// Sets the value at `key`.
     pub fn put(&mut self, key: Vec<u8>, value: Vec<u8>) {
         self.changes.insert(key, Some(value));
+    }
+
+    /// Spares the look at a row that the state below cannot have.
+    pub(crate) fn know_absent(&self, key: Vec<u8>) {
+        debug_assert_eq!(self.base.get(&key), None);
+        self.base.rows.borrow_mut().insert(key, None);
     }
 
     /// Removes `key`.

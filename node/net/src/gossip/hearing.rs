@@ -1,7 +1,7 @@
 //! Notice a connection that takes everything and leads nowhere.
 //!
 //! TCP probes find a peer that is gone, but not one behind a middlebox that
-//! answers in its place. So whoever listens answers with an empty message, and
+//! answers in its place. So whoever listens answers now and then, and
 //! whoever has dialled counts the time since an answer was owed. It is owed for
 //! what is sent a whole pause after the last answer: less than that may have
 //! fallen into the same pause. It is owed, too, where nothing can be sent: after

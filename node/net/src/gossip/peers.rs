@@ -15,6 +15,8 @@ use dctrl_consensus::PublicKey;
 use zmq::Socket;
 
 use super::Peer;
+use super::lane::Lane;
+use super::offer::{self, Ticket};
 use super::outbox::Outbox;
 use crate::error::NetError;
 use crate::limits::{self, PEERS_MAX};
@@ -25,9 +27,15 @@ use crate::zap::{Domain, Zap};
 pub(super) struct Link {
     pub(super) peer: Peer,
     pub(super) outbox: Outbox,
-    /// The socket on its way to the gossip thread.
-    dealer: Mutex<Option<Socket>>,
+    /// What it shows to open a lane to here.
+    pub(super) ticket: Ticket,
+    pub(super) dealer: Handover<Socket>,
+    pub(super) outgoing: Handover<Lane>,
+    pub(super) incoming: Handover<Lane>,
 }
+
+/// A connection on its way to the gossip thread. A newer one takes its place.
+pub(super) struct Handover<T>(Mutex<Option<T>>);
 
 /// A peer of the present table.
 #[derive(Clone)]
@@ -50,11 +58,13 @@ pub(super) struct Peers {
     table: Mutex<Table>,
 }
 
-impl Link {
-    /// The socket, for the first who asks.
-    pub(super) fn take_dealer(&self) -> Option<Socket> {
-        let mut dealer = self.dealer.lock().unwrap_or_else(PoisonError::into_inner);
-        dealer.take()
+impl<T> Handover<T> {
+    pub(super) fn put(&self, connection: T) {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(connection);
+    }
+
+    pub(super) fn take(&self) -> Option<T> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).take()
     }
 }
 
@@ -140,7 +150,10 @@ impl Peers {
         Ok(Arc::new(Link {
             peer,
             outbox: Outbox::default(),
-            dealer: Mutex::new(Some(dealer)),
+            ticket: offer::ticket()?,
+            dealer: Handover(Mutex::new(Some(dealer))),
+            outgoing: Handover(Mutex::default()),
+            incoming: Handover(Mutex::default()),
         }))
     }
 

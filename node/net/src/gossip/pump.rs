@@ -1,74 +1,74 @@
 //! The gossip sockets, in the hands of whoever polls them.
+//!
+//! One call of the kernel waits for all of them. Of a ZeroMQ socket it watches the file that tells of
+//! news. That file is silent once anything was done with the socket, so a socket that was used is
+//! asked until it has nothing more to say.
 
-use std::collections::BTreeMap;
+use std::io;
+use std::os::fd::BorrowedFd;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use dctrl_consensus::PublicKey;
+use nix::errno::Errno;
+use nix::poll::{PollFd, PollFlags, ppoll};
+use nix::sys::time::TimeSpec;
 use zmq::Socket;
 
 use super::Shared;
-use super::hearing::{Answered, Hearing};
+use super::callers::{Callers, Deliver};
+use super::dialled::Dialled;
+use super::lane::Lane;
 use super::peers::{Link, Table};
-use super::stats::count;
-use super::timer::Timer;
+use super::porter::Porter;
 use crate::error::NetError;
 use crate::limits;
-use crate::received::{Received, receive};
 use crate::socket::Listener;
 use crate::wake::WakeEnd;
 
-/// Routing id and payload.
-const PARTS: usize = 2;
-
-/// How often answers are looked for at least: they are not worth a wake-up.
-const LOOK_EVERY: Duration = Duration::from_millis(200);
-
-/// A connection that we have opened.
-struct Dialled {
-    link: Arc<Link>,
-    socket: Socket,
-    hearing: Hearing,
-}
-
 pub(super) struct Pump {
-    listener: Listener,
-    /// The table that `dialled` and `senders` were made from.
+    callers: Callers,
+    /// None where nothing is encrypted.
+    porter: Option<Porter>,
+    /// The table that `dialled` and `callers` were made from.
     table: Table,
     dialled: Vec<Dialled>,
-    answered: Answered,
-    /// When answers were last looked for.
-    looked: Instant,
-    /// By CURVE key.
-    senders: BTreeMap<[u8; 32], Arc<Link>>,
+    /// The listener may hold messages of which its file does not tell.
+    unread: bool,
+    /// What lanes are read into.
+    buffer: Vec<u8>,
     wake_end: WakeEnd,
-    timer: Timer,
     shared: Arc<Shared>,
 }
 
 impl Pump {
     pub(super) fn new(
         listener: Listener,
+        porter: Option<Porter>,
         wake_end: WakeEnd,
         shared: Arc<Shared>,
-    ) -> std::io::Result<Self> {
-        Ok(Self {
-            timer: Timer::new()?,
-            listener,
+    ) -> Self {
+        Self {
+            callers: Callers::new(listener, Arc::clone(&shared)),
+            porter,
             table: Table::default(),
             dialled: Vec::new(),
-            answered: Answered::default(),
-            looked: Instant::now(),
-            senders: BTreeMap::new(),
+            unread: true,
+            buffer: vec![0; limits::LANE_READ_BYTES],
             wake_end,
             shared,
-        })
+        }
+    }
+
+    /// Where it listens, with the real port.
+    pub(super) fn endpoint(&self) -> &str {
+        let porter = self.porter.as_ref();
+        porter.map_or(&self.callers.listener.endpoint, |it| &it.endpoint)
     }
 
     /// Takes over the sockets of new peers, and closes those of peers that
     /// are gone.
-    fn follow_table(&mut self) {
-        self.shared.peers.expire(Instant::now());
+    fn follow_table(&mut self, now: Instant) {
+        self.shared.peers.expire(now);
         let table = self.shared.peers.table();
         if Arc::ptr_eq(&table, &self.table) {
             return;
@@ -76,18 +76,12 @@ impl Pump {
         let is_there = |link: &Arc<Link>| table.iter().any(|entry| Arc::ptr_eq(&entry.link, link));
         self.dialled.retain(|dialled| is_there(&dialled.link));
         for entry in table.iter() {
-            if let Some(socket) = entry.link.take_dealer() {
-                self.dialled.push(Dialled {
-                    link: Arc::clone(&entry.link),
-                    socket,
-                    hearing: Hearing::new(Instant::now(), self.shared.unanswered_max),
-                });
+            if let Some(socket) = entry.link.dealer.take() {
+                let (link, shared) = (Arc::clone(&entry.link), Arc::clone(&self.shared));
+                self.dialled.push(Dialled::new(link, socket, shared));
             }
         }
-        let by_curve = |link: &Arc<Link>| (link.peer.curve_public, Arc::clone(link));
-        self.senders = table.iter().map(|entry| by_curve(&entry.link)).collect();
-        let senders = &self.senders;
-        self.answered.keep(|key| senders.contains_key(key));
+        self.callers.follow(&table);
         self.table = table;
     }
 
@@ -96,59 +90,65 @@ impl Pump {
     pub(super) fn turn(
         &mut self,
         patience: Duration,
-        deliver: &mut dyn FnMut(PublicKey, Vec<u8>),
+        deliver: Deliver<'_>,
     ) -> Result<(), NetError> {
         self.flush();
-        let poll_ms = self.timer.arm(self.patience(patience))?;
-        let mut items = vec![
-            self.timer.as_poll_item(),
-            self.wake_end.as_poll_item(),
-            self.listener.monitor.as_poll_item(),
-            self.listener.socket.as_poll_item(zmq::POLLIN),
-        ];
-        // A peer without an authenticated connection is not writable, so
-        // what waits for it does not keep this thread awake.
-        let waiting = self.dialled.iter();
-        let waiting = waiting.filter(|dialled| !dialled.link.outbox.is_empty());
-        items.extend(waiting.map(|dialled| dialled.socket.as_poll_item(zmq::POLLOUT)));
-        match zmq::poll(&mut items, poll_ms) {
-            Ok(_) | Err(zmq::Error::EINTR) => {}
-            Err(error) => return Err(error.into()),
+        self.callers.welcome();
+        let mut busy = self.unread;
+        for dialled in self.dialled.iter_mut().filter(|dialled| dialled.unasked) {
+            busy |= dialled.ask(self.porter.as_ref())?;
         }
-        let [rung, woken, counted, readable, writable @ ..] = items.as_slice() else {
-            return Ok(());
-        };
-        let (rung, woken) = (rung.is_readable(), woken.is_readable());
-        let (counted, readable) = (counted.is_readable(), readable.is_readable());
-        let flushes = woken || writable.iter().any(zmq::PollItem::is_writable);
-        drop(items);
-        if rung {
-            self.timer.clear()?;
-        }
+        let patience = if busy { Duration::ZERO } else { patience };
+        let mut ready = self.sleep(self.patience(patience))?.into_iter();
+        let mut is_ready = || ready.next() == Some(true);
+        let (woken, counted, readable) = (is_ready(), is_ready(), is_ready());
         if woken {
             self.wake_end.clear();
         }
-        if counted {
+        if counted || self.unread {
             let connections = &self.shared.counters.connections;
-            self.listener.monitor.count(connections);
+            self.callers.listener.monitor.count(connections);
         }
-        if readable {
-            self.receive(deliver)?;
+        for dialled in &mut self.dialled {
+            dialled.unasked |= is_ready();
+            if dialled.lane.is_some() && is_ready() {
+                dialled.hear(&mut self.buffer);
+            }
         }
-        if flushes {
+        self.callers.read_lanes(is_ready, &mut self.buffer, deliver);
+        if readable || self.unread {
+            self.unread = self.callers.read_socket(self.porter.as_ref(), deliver)?;
+        }
+        if woken {
             self.flush();
         }
         Ok(())
     }
 
-    fn receive(&mut self, deliver: &mut dyn FnMut(PublicKey, Vec<u8>)) -> zmq::Result<()> {
-        for _ in 0..limits::RECEIVE_BATCH {
-            match receive(&self.listener.socket, PARTS)? {
-                Some(received) => self.take(received, deliver),
-                None => break,
+    /// Which are ready: waker, monitor, listener, each peer's socket and lane, the callers' lanes.
+    fn sleep(&self, patience: Duration) -> Result<Vec<bool>, NetError> {
+        let listener = &self.callers.listener;
+        let readable = |file| PollFd::new(file, PollFlags::POLLIN);
+        let mut files = Vec::with_capacity(3 + 3 * self.dialled.len());
+        files.push(readable(self.wake_end.file()));
+        files.push(readable(file(listener.monitor.socket())?));
+        files.push(readable(file(&listener.socket)?));
+        for dialled in &self.dialled {
+            files.push(readable(file(&dialled.socket)?));
+            if let Some(lane) = &dialled.lane {
+                let mut wanted = PollFlags::POLLIN;
+                let waits = lane.is_full() || !dialled.link.outbox.is_empty();
+                wanted.set(PollFlags::POLLOUT, waits);
+                files.push(PollFd::new(lane.file(), wanted));
             }
         }
-        Ok(())
+        let lanes = self.callers.lanes.iter();
+        files.extend(lanes.map(|(_, lane)| readable(lane.file())));
+        match ppoll(&mut files, Some(TimeSpec::from_duration(patience)), None) {
+            Ok(_) | Err(Errno::EINTR) => {}
+            Err(error) => return Err(io::Error::from(error).into()),
+        }
+        Ok(files.iter().map(|it| it.any() != Some(false)).collect())
     }
 
     /// No longer than until a peer is to be refused.
@@ -158,100 +158,35 @@ impl Pump {
         leaves.map_or(patience, |leaves| patience.min(leaves))
     }
 
+    pub(super) fn renew_keys(&mut self) {
+        let lanes = self.dialled.iter_mut().filter_map(|it| it.lane.as_mut());
+        lanes.for_each(Lane::renew_keys);
+    }
+
     /// Closes all connections and frees the port.
     pub(super) fn close(&mut self) {
+        self.porter = None;
         self.dialled.clear();
-        self.listener.close();
-    }
-
-    fn take(&mut self, mut received: Received, deliver: &mut dyn FnMut(PublicKey, Vec<u8>)) {
-        let counters = &self.shared.counters;
-        let sender = if self.shared.encrypted {
-            received.sender_key()
-        } else {
-            received.claimed_key()
-        };
-        let sender = sender.filter(|key| self.shared.peers.allows(key));
-        let Some(link) = sender.and_then(|key| self.senders.get(&key)) else {
-            return count(&counters.unknown_sender);
-        };
-        let [connection, payload] = received.parts.as_slice() else {
-            return count(&counters.malformed);
-        };
-        if received.excess {
-            return count(&counters.malformed);
-        }
-        if payload.is_empty() {
-            return count(&counters.empty);
-        }
-        if payload.len() > self.shared.frame_bytes_max {
-            return count(&counters.oversize);
-        }
-        count(&link.outbox.counters.received);
-        let (now, silence_max) = (Instant::now(), self.shared.unanswered_max);
-        let peer = link.peer.curve_public;
-        if self.answered.is_due(peer, connection, now, silence_max) {
-            // Who has gone, or reads nothing, goes without.
-            let socket = &self.listener.socket;
-            let begun = socket.send(&**connection, zmq::SNDMORE | zmq::DONTWAIT);
-            let _ = begun.and_then(|()| socket.send(&b""[..], zmq::DONTWAIT));
-        }
-        deliver(link.peer.key, payload.to_vec());
-    }
-
-    /// Reads the answers of peers, and dials those anew who owe one.
-    fn look(&mut self) {
-        let now = Instant::now();
-        if now.saturating_duration_since(self.looked) < LOOK_EVERY {
-            return;
-        }
-        self.looked = now;
-        for dialled in &mut self.dialled {
-            for _ in 0..limits::RECEIVE_BATCH {
-                if dialled.socket.recv_msg(zmq::DONTWAIT).is_err() {
-                    break;
-                }
-                dialled.hearing.heard(now);
-            }
-            if dialled.hearing.is_lost(now) {
-                count(&dialled.link.outbox.counters.lost);
-                tracing::debug!(peer = ?dialled.link.peer.key, "no answer; dialling again");
-                match self.shared.peers.socket(&dialled.link.peer) {
-                    Ok(socket) => dialled.socket = socket,
-                    Err(error) => tracing::error!(%error, "a peer cannot be dialled again yet"),
-                }
-                dialled.hearing = Hearing::new(now, self.shared.unanswered_max);
-            }
-        }
+        self.callers.lanes.clear();
+        self.callers.listener.close();
     }
 
     /// Hands each peer as much as its connection takes now.
     pub(super) fn flush(&mut self) {
-        self.follow_table();
-        self.look();
+        let now = Instant::now();
+        self.follow_table(now);
         for dialled in &mut self.dialled {
-            let outbox = &dialled.link.outbox;
-            let mut sent = false;
-            for _ in 0..limits::SEND_BATCH {
-                let Some(frame) = outbox.pop() else {
-                    break;
-                };
-                match dialled.socket.send(&*frame, zmq::DONTWAIT) {
-                    Ok(()) => {
-                        sent = true;
-                        count(&outbox.counters.sent);
-                    }
-                    // Not connected, or the connection is full: wait.
-                    Err(_) => {
-                        dialled.hearing.stuck(Instant::now());
-                        outbox.put_back(frame);
-                        break;
-                    }
-                }
-            }
-            if sent {
-                dialled.hearing.sent(Instant::now());
-            }
+            dialled.flush(now);
         }
     }
+}
+
+#[allow(
+    unsafe_code,
+    reason = "the crate zmq gives a socket's file as a number"
+)]
+fn file(socket: &Socket) -> zmq::Result<BorrowedFd<'_>> {
+    let number = socket.get_fd()?;
+    // SAFETY: libzmq keeps it open as long as the socket, which is borrowed.
+    Ok(unsafe { BorrowedFd::borrow_raw(number) })
 }

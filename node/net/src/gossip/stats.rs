@@ -1,6 +1,6 @@
 //! Counters of gossip.
 
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use dctrl_consensus::PublicKey;
 
@@ -18,11 +18,11 @@ pub struct GossipStats {
     pub malformed: u64,
     /// Messages without a byte.
     pub empty: u64,
-    /// Messages over the size limit that libzmq let through.
+    /// Messages over the size limit of peers.
     pub oversize: u64,
     /// Own messages over the size limit, not sent.
     pub own_oversize: u64,
-    /// Connections to the listener that libzmq closed.
+    /// Connections to the listener that were closed.
     pub connections: ConnectionStats,
 }
 
@@ -33,6 +33,8 @@ pub struct PeerStats {
     pub key: PublicKey,
     /// It was removed, and is still served for a while.
     pub leaving: bool,
+    /// Messages go to it by a lane, and not by CURVE.
+    pub lane: bool,
     /// Messages that wait for it.
     pub queued: usize,
     /// Messages handed to an authenticated connection.
@@ -57,6 +59,7 @@ pub(super) struct Counters {
 
 #[derive(Default)]
 pub(super) struct PeerCounters {
+    pub(super) lane: AtomicBool,
     pub(super) sent: AtomicU64,
     pub(super) dropped: AtomicU64,
     pub(super) received: AtomicU64,
@@ -88,6 +91,7 @@ impl PeerCounters {
         PeerStats {
             key,
             leaving,
+            lane: self.lane.load(Ordering::Relaxed),
             queued,
             sent: of(&self.sent),
             dropped: of(&self.dropped),

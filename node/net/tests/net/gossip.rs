@@ -30,7 +30,7 @@ const LINGER: Duration = Duration::from_secs(600);
 pub(crate) struct Node {
     pub(crate) gossip: Outlet,
     endpoint: String,
-    zap: Zap,
+    pub(crate) zap: Zap,
     pub(crate) inbox: Receiver<(PublicKey, Vec<u8>)>,
     waker: Arc<Waker>,
     stop: Arc<AtomicBool>,

@@ -7,6 +7,7 @@ mod door;
 #[cfg(test)]
 mod gossip;
 #[cfg(test)]
+mod lanes;
 mod lost_peers;
 #[cfg(test)]
 mod peers;

@@ -3,10 +3,14 @@
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::{TcpListener, TcpStream};
-use std::sync::Arc;
+use std::os::fd::AsFd;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
+
+use nix::libc::POLLRDHUP;
+use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
 
 use crate::support::{eventually, free_endpoint};
 
@@ -24,6 +28,10 @@ struct Orders {
     /// How often all connections have been looked at.
     rounds: AtomicU64,
     stop: AtomicBool,
+    /// The next bytes for the target are changed.
+    change: AtomicBool,
+    /// All that went to the target.
+    seen: Mutex<Vec<u8>>,
 }
 
 /// A running relay. Dropping it tears its connections, without a farewell: the
@@ -50,7 +58,7 @@ impl Relay {
                     passages.push(Passage::open(number, client, &target));
                 }
                 let deaf = own.deaf_up_to.load(Ordering::SeqCst);
-                passages.retain_mut(|passage| passage.pass(passage.number <= deaf));
+                passages.retain_mut(|passage| passage.pass(passage.number <= deaf, &own));
                 own.rounds.fetch_add(1, Ordering::SeqCst);
                 thread::sleep(REST);
             }
@@ -65,6 +73,14 @@ impl Relay {
     /// Connections there have been.
     pub(crate) fn connections(&self) -> u64 {
         self.orders.connections.load(Ordering::SeqCst)
+    }
+
+    pub(crate) fn seen(&self) -> Vec<u8> {
+        self.orders.seen.lock().unwrap().clone()
+    }
+
+    pub(crate) fn change_a_byte(&self) {
+        self.orders.change.store(true, Ordering::SeqCst);
     }
 
     /// Those that are open now take bytes and pass none on.
@@ -114,12 +130,16 @@ impl Passage {
     }
 
     /// Passes on what there is; false where one side has ended.
-    fn pass(&mut self, deaf: bool) -> bool {
+    fn pass(&mut self, deaf: bool, orders: &Orders) -> bool {
         let mut piece = vec![0; PIECE_BYTES];
         if self.waiting.is_empty() {
             match self.client.read(&mut piece) {
                 Ok(0) => return false,
-                Ok(count) if !deaf => self.waiting.extend(&piece[..count]),
+                Ok(count) if !deaf => {
+                    piece[count - 1] ^= u8::from(orders.change.swap(false, Ordering::SeqCst));
+                    orders.seen.lock().unwrap().extend(&piece[..count]);
+                    self.waiting.extend(&piece[..count]);
+                }
                 Ok(_) => {}
                 Err(error) if error.kind() == ErrorKind::WouldBlock => {}
                 Err(_) => return false,
@@ -129,6 +149,14 @@ impl Passage {
             Ok(count) => drop(self.waiting.drain(..count)),
             Err(error) if error.kind() == ErrorKind::WouldBlock => {}
             Err(_) => return false,
+        }
+        // Behind unread bytes an end is not seen by peeking.
+        let mut ended = [PollFd::new(
+            self.server.as_fd(),
+            PollFlags::from_bits_retain(POLLRDHUP),
+        )];
+        if poll(&mut ended, PollTimeout::ZERO) == Ok(1) {
+            return false;
         }
         if let Ok(count) = self.server.peek(&mut piece)
             && count > self.passed_back

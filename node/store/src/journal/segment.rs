@@ -10,6 +10,8 @@ use std::io::{self, IoSlice, Seek, SeekFrom, Write};
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
+use crate::limits::UNFLUSHED_SEGMENTS_MAX;
+
 /// Zeros written ahead at once: room for some ten short batches, and no more
 /// than one sync writes without taking notably longer.
 const ZEROS_AHEAD: usize = 128 << 10;
@@ -18,8 +20,8 @@ const ZEROS_AHEAD: usize = 128 << 10;
 /// they save.
 const SHORT_BYTES_MAX: usize = ZEROS_AHEAD / 2;
 
-/// A file that is free to become the next segment.
-const SPARE: &str = "spare";
+/// Files that are free to become the next segments, at most: a flush frees so many at once.
+const SPARES_MAX: usize = UNFLUSHED_SEGMENTS_MAX + 2;
 
 /// The segment that is written.
 #[derive(Debug)]
@@ -44,9 +46,8 @@ impl Segment {
         segment_bytes: usize,
     ) -> io::Result<Self> {
         let path = path(folder, number);
-        let spare = folder.join(SPARE);
         let mut used = 0;
-        if spare.exists() {
+        if let Some(spare) = spares(folder).find(|it| it.exists()) {
             fs::rename(&spare, &path)?;
             dctrl_crash::point("store.segment.spare_taken");
             used = segment_bytes;
@@ -156,16 +157,39 @@ pub(super) fn path(folder: &Path, number: u64) -> PathBuf {
     folder.join(format!("{number:020}.seg"))
 }
 
-/// Gives up a segment: its file waits to be the next one, or goes.
+fn spares(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    (0..SPARES_MAX).map(|number| match number {
+        0 => folder.join("spare"),
+        _ => folder.join(format!("spare-{number}")),
+    })
+}
+
+/// Gives up a segment: its file waits to be one of the next, or goes.
 pub(super) fn retire(folder: &Path, number: u64, segment_bytes: usize) -> io::Result<()> {
     let path = path(folder, number);
-    let spare = folder.join(SPARE);
     dctrl_crash::fallible("store.retire.before")?;
-    if spare.exists() || fs::metadata(&path)?.len() != segment_bytes as u64 {
-        fs::remove_file(path)?;
-    } else {
-        fs::rename(path, spare)?;
+    let is_usual = fs::metadata(&path)?.len() == segment_bytes as u64;
+    match spares(folder).find(|it| is_usual && !it.exists()) {
+        Some(spare) => fs::rename(path, spare)?,
+        None => fs::remove_file(path)?,
     }
     dctrl_crash::point("store.retire.after");
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn all_that_one_flush_frees_is_used_again_and_no_more_is_kept() {
+        let folder = tempfile::tempdir().unwrap();
+        let (folder, most) = (folder.path(), SPARES_MAX as u64);
+        let is_used = |number| Segment::create(folder, number, 0, 0, 4096).unwrap().used > 0;
+        assert!(!(0..2 * most).any(is_used));
+        (0..2 * most).for_each(|number| retire(folder, number, 4096).unwrap());
+        assert_eq!(fs::read_dir(folder).unwrap().count(), SPARES_MAX);
+        assert!((100..100 + most).all(is_used));
+        assert!(!is_used(200));
+    }
 }

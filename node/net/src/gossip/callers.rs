@@ -1,0 +1,175 @@
+//! What peers send: over CURVE, and on the lanes that they have opened.
+
+use std::collections::BTreeMap;
+use std::io::{self, ErrorKind};
+use std::sync::Arc;
+use std::time::Instant;
+
+use dctrl_consensus::PublicKey;
+
+use super::Shared;
+use super::hearing::Answered;
+use super::lane::Lane;
+use super::peers::{Link, Table};
+use super::porter::Porter;
+use super::stats::count;
+use crate::limits;
+use crate::received::{Received, receive};
+use crate::socket::Listener;
+
+/// Routing id and payload.
+const PARTS: usize = 2;
+
+/// Takes a message with its proven sender.
+pub(super) type Deliver<'d> = &'d mut dyn FnMut(PublicKey, Vec<u8>);
+
+pub(super) struct Callers {
+    pub(super) listener: Listener,
+    /// By CURVE key.
+    links: BTreeMap<[u8; 32], Arc<Link>>,
+    /// One of each peer at most.
+    pub(super) lanes: Vec<(Arc<Link>, Lane)>,
+    answered: Answered,
+    answered_on_lanes: Answered,
+    shared: Arc<Shared>,
+}
+
+impl Callers {
+    pub(super) fn new(listener: Listener, shared: Arc<Shared>) -> Self {
+        Self {
+            listener,
+            links: BTreeMap::new(),
+            lanes: Vec::new(),
+            answered: Answered::default(),
+            answered_on_lanes: Answered::default(),
+            shared,
+        }
+    }
+
+    /// Hears these from now on, and no others.
+    pub(super) fn follow(&mut self, table: &Table) {
+        let by_curve = |link: &Arc<Link>| (link.peer.curve_public, Arc::clone(link));
+        self.links = table.iter().map(|entry| by_curve(&entry.link)).collect();
+        let stays = |link: &Arc<Link>| self.links.values().any(|it| Arc::ptr_eq(it, link));
+        self.lanes.retain(|(link, _)| stays(link));
+        self.answered.keep(|key| self.links.contains_key(key));
+        self.answered_on_lanes
+            .keep(|key| self.links.contains_key(key));
+    }
+
+    /// Takes over the lanes that the porter has left.
+    pub(super) fn welcome(&mut self) {
+        for (curve, link) in &self.links {
+            if let Some(lane) = link.incoming.take() {
+                self.lanes.retain(|(other, _)| !Arc::ptr_eq(other, link));
+                self.lanes.push((Arc::clone(link), lane));
+                self.answered_on_lanes.keep(|key| key != curve);
+            }
+        }
+    }
+
+    /// Reads once from each lane for which `is_ready` says so, in their order.
+    pub(super) fn read_lanes(
+        &mut self,
+        mut is_ready: impl FnMut() -> bool,
+        buffer: &mut [u8],
+        deliver: Deliver<'_>,
+    ) {
+        let (shared, answered) = (&self.shared, &mut self.answered_on_lanes);
+        self.lanes.retain_mut(|(link, lane)| {
+            if !is_ready() {
+                return true;
+            }
+            let Err(error) = read_lane(shared, answered, link, lane, buffer, deliver) else {
+                return true;
+            };
+            if error.kind() == ErrorKind::FileTooLarge {
+                count(&shared.counters.oversize);
+            }
+            count(&shared.counters.connections.disconnected);
+            // It goes on over CURVE, and shall have a new offer at once.
+            self.answered.keep(|key| *key != link.peer.curve_public);
+            false
+        });
+    }
+
+    /// Takes a bounded number of messages that came over CURVE; true where more may wait.
+    pub(super) fn read_socket(
+        &mut self,
+        porter: Option<&Porter>,
+        deliver: Deliver<'_>,
+    ) -> zmq::Result<bool> {
+        for _ in 0..limits::RECEIVE_BATCH {
+            match receive(&self.listener.socket, PARTS)? {
+                Some(received) => self.take(received, porter, deliver),
+                None => return Ok(false),
+            }
+        }
+        Ok(true)
+    }
+
+    fn take(&mut self, mut received: Received, porter: Option<&Porter>, deliver: Deliver<'_>) {
+        let counters = &self.shared.counters;
+        let sender = if self.shared.encrypted {
+            received.sender_key()
+        } else {
+            received.claimed_key()
+        };
+        let sender = sender.filter(|key| self.shared.peers.allows(key));
+        let Some(link) = sender.and_then(|key| self.links.get(&key)) else {
+            return count(&counters.unknown_sender);
+        };
+        let [connection, payload] = received.parts.as_slice() else {
+            return count(&counters.malformed);
+        };
+        if received.excess {
+            return count(&counters.malformed);
+        }
+        if payload.is_empty() {
+            return count(&counters.empty);
+        }
+        if payload.len() > self.shared.frame_bytes_max {
+            return count(&counters.oversize);
+        }
+        count(&link.outbox.counters.received);
+        let (now, silence_max) = (Instant::now(), self.shared.unanswered_max);
+        let peer = link.peer.curve_public;
+        if self.answered.is_due(peer, connection, now, silence_max) {
+            let answer = porter.map(|porter| porter.offer(link).encode());
+            // Who has gone, or reads nothing, goes without.
+            let socket = &self.listener.socket;
+            let begun = socket.send(&**connection, zmq::SNDMORE | zmq::DONTWAIT);
+            let _ = begun.and_then(|()| socket.send(answer.unwrap_or_default(), zmq::DONTWAIT));
+        }
+        deliver(link.peer.key, payload.to_vec());
+    }
+}
+
+fn read_lane(
+    shared: &Shared,
+    answered: &mut Answered,
+    link: &Link,
+    lane: &mut Lane,
+    buffer: &mut [u8],
+    deliver: Deliver<'_>,
+) -> io::Result<()> {
+    let peer = link.peer.curve_public;
+    lane.receive(buffer, shared.frame_bytes_max, &mut |frame| {
+        if !shared.peers.allows(&peer) {
+            count(&shared.counters.unknown_sender);
+        } else if frame.is_empty() {
+            count(&shared.counters.empty);
+        } else {
+            count(&link.outbox.counters.received);
+            deliver(link.peer.key, frame);
+        }
+    })?;
+    // Also amid a frame, which may take long on a slow link.
+    if answered.is_due(peer, &[], Instant::now(), shared.unanswered_max) {
+        lane.flush()?;
+        if !lane.is_full() {
+            lane.send(&[])?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,153 @@
+//! The way to one peer: by its lane where there is one, and else by CURVE.
+
+use std::io;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Instant;
+
+use tokio::task::JoinHandle;
+use zmq::Socket;
+
+use super::Shared;
+use super::hearing::Hearing;
+use super::lane::Lane;
+use super::offer::Offer;
+use super::peers::Link;
+use super::porter::Porter;
+use super::stats::count;
+use crate::limits;
+
+pub(super) struct Dialled {
+    pub(super) link: Arc<Link>,
+    pub(super) socket: Socket,
+    pub(super) lane: Option<Lane>,
+    /// Who opens a lane, or has tried to.
+    opening: Option<JoinHandle<()>>,
+    /// Of whichever carries the messages.
+    hearing: Hearing,
+    /// The socket was used since it was asked for news, which its file then does not tell.
+    pub(super) unasked: bool,
+    shared: Arc<Shared>,
+}
+
+impl Dialled {
+    pub(super) fn new(link: Arc<Link>, socket: Socket, shared: Arc<Shared>) -> Self {
+        Self {
+            link,
+            socket,
+            lane: None,
+            opening: None,
+            hearing: Hearing::new(Instant::now(), shared.unanswered_max),
+            unasked: true,
+            shared,
+        }
+    }
+
+    /// Hands the peer as much as its connection takes now.
+    pub(super) fn flush(&mut self, now: Instant) {
+        if let Some(lane) = self.link.outgoing.take() {
+            self.go_by(Some(lane));
+        }
+        if self.hearing.is_lost(now) {
+            self.dial_anew();
+        }
+        if let Err(error) = self.flush_lane(now) {
+            self.lose_lane(&error);
+        }
+        if self.lane.is_none() {
+            self.flush_socket(now);
+        }
+    }
+
+    fn flush_lane(&mut self, now: Instant) -> io::Result<()> {
+        let (Some(lane), outbox) = (&mut self.lane, &self.link.outbox) else {
+            return Ok(());
+        };
+        lane.flush()?;
+        for _ in 0..limits::SEND_BATCH {
+            if lane.is_full() {
+                self.hearing.sent(now);
+                break;
+            }
+            let Some(frame) = outbox.pop() else { break };
+            self.hearing.sent(now);
+            if let Err(error) = lane.send(&frame) {
+                outbox.put_back(frame);
+                return Err(error);
+            }
+            count(&outbox.counters.sent);
+        }
+        Ok(())
+    }
+
+    fn flush_socket(&mut self, now: Instant) {
+        let outbox = &self.link.outbox;
+        for _ in 0..limits::SEND_BATCH {
+            let Some(frame) = outbox.pop() else { break };
+            self.unasked = true;
+            if self.socket.send(&*frame, zmq::DONTWAIT).is_err() {
+                // Not connected, or the connection is full: wait.
+                self.hearing.stuck(now);
+                return outbox.put_back(frame);
+            }
+            self.hearing.sent(now);
+            count(&outbox.counters.sent);
+        }
+    }
+
+    /// Reads the peer's answers over CURVE, and takes up an offer. True where the socket has more
+    /// to say, or takes what waits.
+    pub(super) fn ask(&mut self, porter: Option<&Porter>) -> zmq::Result<bool> {
+        let mut offer = None;
+        for _ in 0..limits::RECEIVE_BATCH {
+            let Ok(answer) = self.socket.recv_msg(zmq::DONTWAIT) else {
+                break;
+            };
+            if self.lane.is_none() {
+                self.hearing.heard(Instant::now());
+                offer = Offer::decode(&answer);
+            }
+        }
+        if let Some((porter, offer)) = porter.zip(offer)
+            && self.opening.as_ref().is_none_or(JoinHandle::is_finished)
+        {
+            self.opening = Some(porter.dial(Arc::clone(&self.link), offer));
+        }
+        let events = self.socket.get_events()?;
+        let waits = self.lane.is_none() && !self.link.outbox.is_empty();
+        self.unasked = events.contains(zmq::POLLIN);
+        Ok(self.unasked || (waits && events.contains(zmq::POLLOUT)))
+    }
+
+    /// Reads the peer's answers on the lane.
+    pub(super) fn hear(&mut self, buffer: &mut [u8]) {
+        let Some(lane) = &mut self.lane else { return };
+        let mut heard = |_| self.hearing.heard(Instant::now());
+        if let Err(error) = lane.receive(buffer, 0, &mut heard) {
+            self.lose_lane(&error);
+        }
+    }
+
+    fn lose_lane(&mut self, error: &io::Error) {
+        tracing::debug!(peer = ?self.link.peer.key, %error, "a lane has ended");
+        self.go_by(None);
+    }
+
+    fn go_by(&mut self, lane: Option<Lane>) {
+        let shown = &self.link.outbox.counters.lane;
+        shown.store(lane.is_some(), Ordering::Relaxed);
+        self.lane = lane;
+        self.hearing = Hearing::new(Instant::now(), self.shared.unanswered_max);
+    }
+
+    /// What has swallowed a lane has swallowed the connection beside it, too.
+    fn dial_anew(&mut self) {
+        count(&self.link.outbox.counters.lost);
+        tracing::debug!(peer = ?self.link.peer.key, "no answer; dialling again");
+        match self.shared.peers.socket(&self.link.peer) {
+            Ok(socket) => (self.socket, self.unasked) = (socket, true),
+            Err(error) => tracing::error!(%error, "a peer cannot be dialled again yet"),
+        }
+        self.go_by(None);
+    }
+}
