@@ -1,6 +1,6 @@
 //! `consensus`: throughput and latency of consensus alone.
 //!
-//! Node processes run the engine of `dctrl-node` (core, gossip over CURVE,
+//! Node processes run the engine of `dctrl-node` (core, encrypted gossip,
 //! signature checks, synced storage) with an application that gives the bytes
 //! no meaning; this process is the load. A transaction's delay counts from the
 //! moment at which it was due, until the last node has executed its block and
@@ -52,7 +52,7 @@ pub struct Arguments {
     /// Whether a write is on disk before it counts
     #[arg(long, default_value = "on", action = ArgAction::Set)]
     pub sync: Switch,
-    /// Whether gossip is encrypted
+    /// Whether gossip is encrypted; where not, it goes by ZeroMQ alone
     #[arg(long, default_value = "on", action = ArgAction::Set)]
     pub encrypt: Switch,
     /// Order by rounds, as published, instead of layers
@@ -119,6 +119,9 @@ impl std::str::FromStr for Rate {
 /// than any federation on one machine takes.
 const FLOOD_RATE: f64 = 400_000.0;
 
+/// Likewise of signed actions, which are all made beforehand.
+const SIGNED_FLOOD_RATE: f64 = 40_000.0;
+
 /// How long it is offered.
 const FLOOD_SECONDS: u32 = 6;
 
@@ -177,7 +180,12 @@ fn measure(arguments: &Arguments, programs: &Programs, story: &mut Story) -> Res
     match arguments.rate {
         Rate::Fixed(rate) => once(arguments, programs, story, rate, arguments.seconds),
         Rate::Max => {
-            let flood = once(arguments, programs, story, FLOOD_RATE, FLOOD_SECONDS)?;
+            let rate = if arguments.signed_actions {
+                SIGNED_FLOOD_RATE
+            } else {
+                FLOOD_RATE
+            };
+            let flood = once(arguments, programs, story, rate, FLOOD_SECONDS)?;
             story.tell(&flood);
             let mut rate = flood.committed_tx_per_s() * MAX_SHARE;
             let mut attempt = 1;

@@ -12,9 +12,10 @@ use bytes::Bytes;
 use crate::codec::{DecodeError, Reader, Writer};
 pub use crate::fork::{ForkProof, SignedHeader};
 
-use crate::crypto::{Check, PreparedKey, Scheme, Signer, sha256};
+use crate::crypto::{Check, PreparedKey, Scheme, Signer, sha256, sha256_each};
 use crate::id::{Digest, NodeIndex, Signature, Timestamp};
 use crate::limits::Limits;
+use crate::merkle::LEAF;
 use crate::roster::{ROSTER_MEMBERS_MAX, Roster};
 
 /// The format version of events made here.
@@ -166,6 +167,8 @@ pub struct Event {
     id: Digest,
     header: EventHeader,
     transactions: Arc<[Bytes]>,
+    /// Their digests as leaves of a block.
+    leaves: Arc<[Digest]>,
     encoded: Bytes,
     header_bytes: usize,
 }
@@ -186,7 +189,8 @@ impl Event {
         }
         let mut encoded = out.finish();
         let (front, payload) = encoded.split_at_mut(header_bytes + 64);
-        header.payload_digest = sha256(PAYLOAD_DOMAIN, &[payload]);
+        let leaves;
+        (header.payload_digest, leaves) = digests(payload, transactions);
         let head = header.encode();
         let signature = signer.sign(&[SIGNATURE_DOMAIN, &head].concat());
         front[..header_bytes].copy_from_slice(&head);
@@ -204,6 +208,7 @@ impl Event {
             id,
             header,
             transactions,
+            leaves,
             encoded,
             header_bytes,
         }
@@ -236,7 +241,8 @@ impl Event {
         }
         input.end()?;
         let payload = &encoded[header_bytes + 64..];
-        if sha256(PAYLOAD_DOMAIN, &[payload]) != header.payload_digest {
+        let (digest, leaves) = digests(payload, &transactions);
+        if digest != header.payload_digest {
             return Err(DecodeError::NotCanonical("the digest of the transactions"));
         }
         let id = sha256(ID_DOMAIN, &[&encoded[..header_bytes]]);
@@ -244,6 +250,7 @@ impl Event {
             id,
             header,
             transactions: transactions.into(),
+            leaves,
             encoded: encoded.clone(),
             header_bytes,
         })
@@ -265,6 +272,10 @@ impl Event {
     #[must_use]
     pub fn transactions(&self) -> &[Bytes] {
         &self.transactions
+    }
+
+    pub(crate) fn leaves(&self) -> &[Digest] {
+        &self.leaves
     }
 
     /// The bytes that travel and that are logged.
@@ -339,4 +350,12 @@ fn signature_of(signed: &[u8]) -> Signature {
     let mut signature = [0; 64];
     signature.copy_from_slice(&signed[signed.len() - 64..]);
     Signature(signature)
+}
+
+/// Of the encoded payload, and of each transaction as a leaf. Together they take little longer than
+/// either, and the thread that orders has no payload left to hash.
+fn digests(payload: &[u8], transactions: &[Bytes]) -> (Digest, Arc<[Digest]>) {
+    let leaves = transactions.iter().map(|transaction| [LEAF, transaction]);
+    let all = sha256_each([[PAYLOAD_DOMAIN, payload]].into_iter().chain(leaves));
+    (all[0], all[1..].into())
 }

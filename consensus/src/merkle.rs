@@ -4,11 +4,11 @@
 //! an inner node never passes for a leaf. A list of n leaves splits at the
 //! largest power of two below n; nothing is duplicated or padded.
 
-use crate::crypto::sha256;
+use crate::crypto::{sha256, sha256_each};
 use crate::id::Digest;
 
 const EMPTY: &[u8] = b"dctrl/merkle/empty/1\0";
-const LEAF: &[u8] = b"\0";
+pub(crate) const LEAF: &[u8] = b"\0";
 const INNER: &[u8] = b"\x01";
 
 fn inner(left: &Digest, right: &Digest) -> Digest {
@@ -61,7 +61,11 @@ impl Tree {
 /// The root of the leaves; of no leaves, the digest of a domain of its own.
 #[must_use]
 pub fn root(leaves: &[impl AsRef<[u8]>]) -> Digest {
-    let mut level = hash_leaves(leaves);
+    root_above(hash_leaves(leaves))
+}
+
+/// The root of the leaves with these digests.
+pub(crate) fn root_above(mut level: Vec<Digest>) -> Digest {
     while level.len() > 1 {
         level = raise(&level);
     }
@@ -114,20 +118,14 @@ fn empty_root() -> Digest {
 }
 
 fn hash_leaves(leaves: &[impl AsRef<[u8]>]) -> Vec<Digest> {
-    leaves
-        .iter()
-        .map(|leaf| sha256(LEAF, &[leaf.as_ref()]))
-        .collect()
+    sha256_each(leaves.iter().map(|leaf| [LEAF, leaf.as_ref()]))
 }
 
 fn raise(level: &[Digest]) -> Vec<Digest> {
-    level
-        .chunks(2)
-        .map(|pair| match pair {
-            [left, right] => inner(left, right),
-            _ => pair[0],
-        })
-        .collect()
+    let (pairs, odd) = level.as_chunks();
+    let mut raised = sha256_each(pairs.iter().map(|[left, right]| [INNER, &left.0, &right.0]));
+    raised.extend(odd);
+    raised
 }
 
 #[cfg(test)]

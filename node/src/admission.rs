@@ -157,3 +157,26 @@ pub fn wall_clock_ms() -> u64 {
             u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
         })
 }
+
+#[cfg(test)]
+mod tests {
+    use dctrl_consensus::Limits;
+    use dctrl_store::Options;
+
+    use super::*;
+
+    #[test]
+    fn what_a_full_pool_cannot_take_is_not_looked_at() {
+        let folder = tempfile::tempdir().unwrap();
+        let store = Store::open(folder.path(), &Options::default()).unwrap();
+        let (pipeline, _end) = crate::pipeline::channel(&Limits::default()).unwrap();
+        while pipeline
+            .submit(Bytes::from_static(b"one of very many"))
+            .is_ok()
+        {}
+        let admission = Admission::new(store, pipeline, ActionSignatures::default());
+        // Who looked at it would find it invalid.
+        let refusal = admission.submit(SignedAction::default()).unwrap_err();
+        assert_eq!(refusal.code(), RefusalCode::Exhausted);
+    }
+}

@@ -55,14 +55,9 @@ pub(super) fn measure_all(
     }
     let unsynced = Arguments {
         sync: Switch::Off,
-        ..max.clone()
-    };
-    run("maximum, not synced", &unsynced)?;
-    let open = Arguments {
-        encrypt: Switch::Off,
         ..max
     };
-    run("maximum, not encrypted", &open)?;
+    run("maximum, not synced", &unsynced)?;
     println!("{HEAD}");
     rows.iter().for_each(|row| println!("{row}"));
     Ok(())

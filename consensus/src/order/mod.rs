@@ -227,6 +227,7 @@ impl Order {
     pub(crate) fn block(&mut self, dag: &Dag, round: u64, ordered: &[Ordered]) -> Option<Block> {
         let count = |event: &Ordered| dag.vertex(event.slot).event.transactions().len();
         let mut transactions = Vec::with_capacity(ordered.iter().map(count).sum());
+        let mut leaves = Vec::with_capacity(transactions.capacity());
         let mut pieces = Vec::new();
         for &Ordered { slot, time } in ordered {
             let event = &dag.vertex(slot).event;
@@ -236,6 +237,7 @@ impl Order {
                     transactions: event.transactions().len(),
                 });
             }
+            leaves.extend_from_slice(event.leaves());
             for bytes in event.transactions() {
                 self.clock = time.max(self.clock.after(1));
                 let origin = Origin {
@@ -252,11 +254,7 @@ impl Order {
             return None;
         }
         self.last_index += 1;
-        let leaves: Vec<&[u8]> = transactions
-            .iter()
-            .map(|transaction| &transaction.bytes[..])
-            .collect();
-        let payload_root = merkle::root(&leaves);
+        let payload_root = merkle::root_above(leaves);
         Some(Block {
             epoch: self.epoch,
             seals: false,

@@ -18,12 +18,19 @@ const EVENT_WAIT: Duration = Duration::from_millis(1);
 const LAZY_WAIT: Duration = Duration::from_millis(50);
 const LAZY_BYTES_MAX: usize = 1 << 20;
 
+/// Where a sync can be so quick, the bytes take the time, and so many are written while the rest of
+/// the layer comes.
+const QUICK_SYNC: Duration = Duration::from_micros(1500);
+const QUICK_BYTES_MAX: usize = 192 << 10;
+
 /// How long the disk takes for a batch.
 #[derive(Debug, Default)]
 pub(crate) struct SyncTime {
     begun: Duration,
     /// A moving average.
     usual: Duration,
+    /// Whether it has ever been quick.
+    is_quick: bool,
 }
 
 impl SyncTime {
@@ -33,7 +40,17 @@ impl SyncTime {
 
     pub(crate) fn end(&mut self, clock: &impl Clock) {
         let took = clock.steady().saturating_sub(self.begun).min(LAZY_WAIT);
+        self.is_quick |= took < QUICK_SYNC;
         self.usual = (self.usual * 7 + took) / 8;
+    }
+
+    /// Bytes that wait though nobody waits for them.
+    pub(crate) fn lazy_bytes_max(&self) -> usize {
+        if self.is_quick {
+            QUICK_BYTES_MAX
+        } else {
+            LAZY_BYTES_MAX
+        }
     }
 
     /// How long a block waits for an own event; not at all where none is to be expected soon.
@@ -84,19 +101,20 @@ impl<N> Default for Pending<N> {
 impl<N> Pending<N> {
     /// Whether it should be made durable now. `event_waits`: an own event is in
     /// it; `event_wait`: how long a block waits for one. Events of others alone
-    /// wait for the next own one: their creators have them on disk.
+    /// wait for the next own one, up to `bytes_max`: their creators have them on disk.
     pub(crate) fn is_due(
         &mut self,
         clock: &impl Clock,
         event_waits: bool,
         event_wait: Duration,
+        bytes_max: usize,
     ) -> bool {
         if !self.any {
             return false;
         }
         let since = *self.since.get_or_insert_with(|| clock.steady());
         event_waits
-            || self.bytes > LAZY_BYTES_MAX
+            || self.bytes > bytes_max
             || clock.steady().saturating_sub(since) >= self.wait(event_wait)
     }
 
@@ -145,25 +163,28 @@ mod tests {
         let begun = At(Duration::from_secs(7));
         let mut pending = Pending::<()>::default();
         assert!(
-            !pending.is_due(&begun, true, EVENT_WAIT),
+            !pending.is_due(&begun, true, EVENT_WAIT, 0),
             "nothing is in it"
         );
         assert_eq!(pending.patience(&begun, EVENT_WAIT), IDLE_WAIT);
         pending.any = true;
-        assert!(pending.is_due(&begun, true, EVENT_WAIT));
+        assert!(pending.is_due(&begun, true, EVENT_WAIT, 0));
         assert!(
-            !pending.is_due(&begun, false, Duration::ZERO),
+            !pending.is_due(&begun, false, Duration::ZERO, 0),
             "events of others"
         );
         assert_eq!(pending.patience(&begun, Duration::ZERO), LAZY_WAIT);
         pending.executed.push((1, ()));
         assert!(
-            pending.is_due(&begun, false, Duration::ZERO),
+            pending.is_due(&begun, false, Duration::ZERO, 0),
             "no event will come"
         );
         assert_eq!(pending.patience(&begun, EVENT_WAIT), EVENT_WAIT);
         let later = At(begun.0 + EVENT_WAIT);
-        assert!(pending.is_due(&later, false, EVENT_WAIT), "it has waited");
+        assert!(
+            pending.is_due(&later, false, EVENT_WAIT, 0),
+            "it has waited"
+        );
         assert_eq!(pending.patience(&later, EVENT_WAIT), Duration::ZERO);
     }
 
@@ -180,5 +201,8 @@ mod tests {
         assert_eq!(time.event_wait(false), Duration::ZERO);
         sync(&mut time, 60_000);
         assert!(time.event_wait(true) < Duration::from_millis(11));
+        assert_eq!(time.lazy_bytes_max(), LAZY_BYTES_MAX);
+        sync(&mut time, 1);
+        assert_eq!(time.lazy_bytes_max(), QUICK_BYTES_MAX);
     }
 }

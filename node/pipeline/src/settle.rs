@@ -52,7 +52,9 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// Whether somebody waits for something in the batch, or it is old.
     fn is_due(&mut self, around: &W) -> bool {
         let event_waits = self.core.event_awaits_sync();
-        self.filling.is_due(around, event_waits, self.event_wait())
+        let bytes_max = self.sync_time.lazy_bytes_max();
+        self.filling
+            .is_due(around, event_waits, self.event_wait(), bytes_max)
     }
 
     /// How long a block waits to be synced with an own event.

@@ -1,7 +1,8 @@
 //! Read everything at one height.
 
 use dctrl_ledger::StateRead;
-use rocksdb::{Direction, IteratorMode, ReadOptions};
+use rocksdb::perf::{PerfStatsLevel, set_perf_stats};
+use rocksdb::{DBPinnableSlice, Direction, IteratorMode, ReadOptions};
 
 use crate::columns::{self, cursor_key, key_number, number_key};
 use crate::error::{StoreError, damaged, read_error};
@@ -42,6 +43,8 @@ impl<'s> Snapshot<'s> {
         snapshot: rocksdb::Snapshot<'s>,
         state: &'static str,
     ) -> Self {
+        // RocksDB counts each step of a read unless the thread says otherwise.
+        set_perf_stats(PerfStatsLevel::Disable);
         let mut one = ReadOptions::default();
         one.set_snapshot(&snapshot);
         Self {
@@ -213,6 +216,16 @@ impl StateRead for Snapshot<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
         self.read(self.state, key)
             .unwrap_or_else(|error| end_process(&error))
+    }
+
+    fn get_all(&self, keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
+        let (db, family) = (self.store.db(), self.store.family(self.state));
+        let found = db.batched_multi_get_cf_opt(family, keys.iter().copied(), false, &self.one);
+        let value = |found: Result<Option<DBPinnableSlice<'_>>, _>| match found {
+            Ok(value) => value.map(|value| value.to_vec()),
+            Err(source) => end_process(&read_error(self.state)(source)),
+        };
+        found.into_iter().map(value).collect()
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {

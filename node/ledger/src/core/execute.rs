@@ -187,10 +187,20 @@ fn open(
     assert_eq!(verdicts.len(), claims.len(), "each claim has a verdict");
     let mut verdicts = verdicts.into_iter();
     let mut next = || verdicts.next().expect("each claim has a verdict");
-    unverified
+    let judged = unverified
         .into_iter()
-        .map(|unverified| unverified?.judged(&mut next))
-        .collect()
+        .map(|unverified| unverified?.judged(&mut next));
+    let envelopes: Vec<_> = judged.collect();
+    let rows = |one: &Envelope| {
+        [
+            keys::receipt(&one.id),
+            keys::request(&one.key, &one.body.request_id),
+        ]
+    };
+    scope
+        .overlay()
+        .read_ahead(envelopes.iter().flatten().flat_map(rows).collect());
+    envelopes
 }
 
 fn transaction(scope: &mut Scope<'_>, envelope: Envelope) -> Ended {

@@ -7,13 +7,18 @@
 //! its changes and shows them.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
 /// Read access to one version of the state, in the order of the keys' bytes.
 pub trait StateRead {
     /// The value at `key`.
     fn get(&self, key: &[u8]) -> Option<Vec<u8>>;
+
+    /// The value at each key, where asking for all is cheaper than asking for each.
+    fn get_all(&self, keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
+        keys.iter().map(|key| self.get(key)).collect()
+    }
 
     /// At most `limit` entries whose key starts with `prefix`, ascending;
     /// only keys greater than `after` where it is given.
@@ -93,6 +98,13 @@ impl StateRead for Changed<'_> {
         }
     }
 
+    fn get_all(&self, keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
+        let below = keys.iter().zip(self.base.get_all(keys));
+        below
+            .map(|(key, value)| self.changes.get(*key).map_or(value, Clone::clone))
+            .collect()
+    }
+
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
         let changed: Vec<_> = range(self.changes, prefix, after).collect();
         // Each change hides at most one entry of the base, so that at least
@@ -118,6 +130,8 @@ impl StateRead for Changed<'_> {
 pub(crate) struct Remembered<'s> {
     base: &'s dyn StateRead,
     rows: RefCell<Rows>,
+    /// Prefixes that have no row.
+    empty: RefCell<BTreeSet<Vec<u8>>>,
 }
 
 #[allow(
@@ -137,7 +151,14 @@ impl StateRead for Remembered<'_> {
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
-        self.base.scan(prefix, after, limit)
+        if self.empty.borrow().contains(prefix) {
+            return Vec::new();
+        }
+        let rows = self.base.scan(prefix, after, limit);
+        if rows.is_empty() && after.is_none() && limit > 0 {
+            self.empty.borrow_mut().insert(prefix.to_vec());
+        }
+        rows
     }
 }
 
@@ -155,6 +176,7 @@ impl<'s> Overlay<'s> {
             base: Remembered {
                 base,
                 rows: RefCell::default(),
+                empty: RefCell::default(),
             },
             changes: ChangeSet::new(),
         }
@@ -169,6 +191,16 @@ impl<'s> Overlay<'s> {
     /// Sets the value at `key`.
     pub fn put(&mut self, key: Vec<u8>, value: Vec<u8>) {
         self.changes.insert(key, Some(value));
+    }
+
+    /// Reads together the rows that will be asked for one by one.
+    pub(crate) fn read_ahead(&self, keys: Vec<Vec<u8>>) {
+        let asked: Vec<&[u8]> = keys.iter().map(Vec::as_slice).collect();
+        let values = self.base.base.get_all(&asked);
+        self.base
+            .rows
+            .borrow_mut()
+            .extend(keys.into_iter().zip(values));
     }
 
     /// Spares the look at a row that the state below cannot have.
@@ -240,6 +272,10 @@ mod tests {
             }
             let mut after_all = below.clone();
             layers.iter().for_each(|layer| after_all.apply(layer));
+            overlay.read_ahead(layers.iter().flat_map(|layer| layer.keys().step_by(2)).cloned().collect());
+            overlay.scan(&prefix, None, 0);
+            overlay.scan(&prefix, Some(b"z"), 1);
+            overlay.scan(&prefix, after.as_deref(), 1);
             prop_assert_eq!(
                 overlay.scan(&prefix, after.as_deref(), limit),
                 after_all.scan(&prefix, after.as_deref(), limit)

@@ -28,3 +28,4 @@ mod scrub;
 mod support;
 #[cfg(test)]
 mod takeover;
+mod together;
