@@ -91,7 +91,7 @@ impl Admission {
                     let admitted = admit(&state, wall_clock_ms(), action)?;
                     self.hand_on(action, admitted)
                 }
-                None => Err(refusal.clone()),
+                None => Err(self.closed.get().unwrap_or(&refusal).clone()),
             };
             return actions.iter().map(alone).collect();
         }
@@ -178,5 +178,8 @@ mod tests {
         // Who looked at it would find it invalid.
         let refusal = admission.submit(SignedAction::default()).unwrap_err();
         assert_eq!(refusal.code(), RefusalCode::Exhausted);
+        admission.close("node.stopping", "ask another one");
+        let refusal = admission.submit(SignedAction::default()).unwrap_err();
+        assert_eq!(refusal.code(), RefusalCode::Unavailable);
     }
 }

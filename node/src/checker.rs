@@ -96,6 +96,8 @@ struct Decoded {
     /// Each with its length.
     messages: Vec<(Message, usize)>,
     signatures: usize,
+    /// Of decoding, beyond the bytes.
+    cost: Cost,
 }
 
 /// What each thread needs to check.
@@ -196,6 +198,7 @@ impl Desk {
     fn decode(&self, letters: Letters, limits: &Limits) -> Decoded {
         let from = letters.from;
         let mut messages = Vec::with_capacity(letters.messages.len());
+        let mut cost = Cost::default();
         for bytes in letters.messages {
             let bytes = Bytes::from(bytes);
             let decode = |part| message::decode_shared(bytes.slice_ref(part), limits);
@@ -206,13 +209,22 @@ impl Desk {
             });
             match decoded {
                 Ok(decoded) => messages.extend(decoded),
-                Err(error) => self.inbox.complain(from, &Complaint::Malformed(error)),
+                Err(error) => {
+                    cost += Cost::malformed(bytes.len());
+                    self.inbox.complain(from, &Complaint::Malformed(error));
+                }
+            }
+        }
+        for (message, _) in &messages {
+            if let Message::Events(events) = message {
+                cost += Cost::transactions(events.iter().map(|it| it.transactions().len()).sum());
             }
         }
         let count = |(message, _): &(Message, usize)| message.signature_count();
         Decoded {
             from,
             signatures: messages.iter().map(count).sum(),
+            cost,
             messages,
         }
     }
@@ -230,16 +242,16 @@ impl Desk {
         for decoded in all {
             let (of_peer, lengths): (Vec<_>, Vec<_>) = decoded.messages.into_iter().unzip();
             messages.extend(of_peer);
-            peers.push((decoded.from, lengths, decoded.signatures));
+            peers.push((decoded.from, lengths, decoded.signatures, decoded.cost));
         }
         let begun = Instant::now();
         let mut verdicts = rules.verifier.verify_all(messages).into_iter();
-        if peers.iter().any(|(_, _, signatures)| *signatures > 0) {
+        if peers.iter().any(|(_, _, signatures, _)| *signatures > 0) {
             self.took.note(begun.elapsed());
         }
         let mut more = false;
-        for (from, lengths, signatures) in peers {
-            let mut cost = Cost::signatures(signatures);
+        for (from, lengths, signatures, mut cost) in peers {
+            cost += Cost::signatures(signatures);
             for (length, verdict) in lengths.into_iter().zip(verdicts.by_ref()) {
                 match verdict {
                     Ok(message) => {

@@ -32,6 +32,12 @@ fn figure(lines: &[&str], name: &str) -> Option<f64> {
     let mut named = lines.iter().enumerate().rev();
     named.find_map(|(at, line)| {
         let (before, behind) = line.split_once(name)?;
+        if behind
+            .trim_start_matches('.')
+            .starts_with(|it: char| it.is_ascii_digit())
+        {
+            return None;
+        }
         if before.contains(BARS) {
             return column(&lines[at + 1..], before.matches(BARS).count());
         }
@@ -47,9 +53,10 @@ fn figure(lines: &[&str], name: &str) -> Option<f64> {
 
 /// The mean of a column, whose rows are nodes.
 fn column(rows: &[&str], place: usize) -> Option<f64> {
-    let cells = rows
+    let rows = rows
         .iter()
-        .filter_map(|row| number(row.split(BARS).nth(place)?));
+        .take_while(|row| row.contains(BARS) || row.trim_start().starts_with(['├', '+']));
+    let cells = rows.filter_map(|row| number(row.split(BARS).nth(place)?));
     let cells: Vec<f64> = cells.collect();
     (!cells.is_empty()).then(|| cells.iter().sum::<f64>() / cells.len() as f64)
 }
@@ -87,8 +94,8 @@ mod tests {
         for output in [
             "12 tx/s\n{\"ok\":true,\"committed_tx_per_s\":95000,\"p50_ms\":250}\n",
             "Load: 100000 tx/s\n[t=  15s] · commits/s= 310 · tx/s= 95k · p50= 250ms · p90=1.1kms\n",
-            "committed 95,000 TX/s of 100,000 offered\r\nafter p50 0.25 s\r\n",
-            "100000 tx/s\n│ node │ tx/s │ p50 latency │\n├──┼──┤\n│ A │ 94000 │ 240 ms │\n│ B │ 96000 │ 260 ms │\n",
+            "committed 95,000 TX/s of 100,000 offered\r\nafter p50 0.25 s\r\np99.9 2 s\r\n",
+            "100000 tx/s\n│ node │ tx/s │ p50 latency │\n├──┼──┤\n│ A │ 94000 │ 240 ms │\n│ B │ 96000 │ 260 ms │\n\n│ C │ 1 │ 1 │\n",
         ] {
             assert_eq!(read(output), Some(figures), "{output}");
         }

@@ -37,9 +37,18 @@ fn household(address: IpAddr) -> IpAddr {
     }
 }
 
+pub(crate) fn files_max() -> u64 {
+    getrlimit(Resource::RLIMIT_NOFILE).map_or(1024, |(files, _)| files)
+}
+
+/// A new file gets the lowest free number, so its number tells how many the process has.
+pub(crate) fn leaves_enough(file: RawFd, files: u64) -> bool {
+    u64::from(file.unsigned_abs()) < files - limits::FILES_KEPT.min(files / 4)
+}
+
 impl Crowd {
-    /// libzmq has accepted a connection at this port.
-    pub(crate) fn came(&mut self, file: RawFd, port: u16) {
+    /// A connection was accepted at this port; whether it stays.
+    pub(crate) fn came(&mut self, file: RawFd, port: u16) -> bool {
         // It may have ended since, and its number be that of something else.
         if getsockname(file)
             .ok()
@@ -47,27 +56,22 @@ impl Crowd {
             .map(|own| own.1)
             != Some(port)
         {
-            return;
+            return false;
         }
         let peer = getpeername(file).ok().and_then(|peer| parts(&peer));
-        let (files, _) = getrlimit(Resource::RLIMIT_NOFILE).unwrap_or((1024, 1024));
-        if !self.enter(
-            file,
-            peer.map(|peer| peer.0)
-                .filter(|ip| !ip.is_loopback())
-                .map(household),
-            files,
-        ) {
-            // libzmq sees the end, and closes it.
+        let from = peer.map(|peer| peer.0).filter(|ip| !ip.is_loopback());
+        let stays = self.enter(file, from.map(household), files_max());
+        if !stays {
+            // Its owner sees the end, and closes it.
             let _ = shutdown(file, Shutdown::Both);
         }
+        stays
     }
 
-    /// A new file gets the lowest free number, so its number tells how many the process has.
     fn enter(&mut self, file: RawFd, address: Option<IpAddr>, files: u64) -> bool {
         self.left(file);
         let has_room = self.len() < limits::CONNECTIONS_MAX
-            && u64::from(file.unsigned_abs()) < files - limits::FILES_KEPT.min(files / 4)
+            && leaves_enough(file, files)
             && address
                 .and_then(|it| self.each.get(&it))
                 .is_none_or(|count| *count < limits::CONNECTIONS_EACH_MAX);

@@ -29,6 +29,7 @@ mod outbox;
 mod peers;
 mod porter;
 mod pump;
+mod retry;
 mod stats;
 
 use std::sync::Arc;

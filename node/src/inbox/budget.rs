@@ -28,6 +28,10 @@ const PER_MESSAGE: Duration = Duration::from_micros(5);
 /// Hashing and copying a byte: nanoseconds.
 const PER_BYTE_NS: u64 = 1;
 
+/// Hashing a transaction as a leaf, however short; and the fewest bytes of one.
+const PER_TRANSACTION: Duration = Duration::from_nanos(300);
+const TRANSACTION_BYTES_MIN: usize = 5;
+
 /// A signature in a batch of usual size.
 const PER_SIGNATURE: Duration = Duration::from_micros(15);
 
@@ -45,6 +49,16 @@ impl Cost {
     /// Of checking this many signatures.
     pub(crate) fn signatures(count: usize) -> Self {
         Self(PER_SIGNATURE.saturating_mul(u32::try_from(count).unwrap_or(u32::MAX)))
+    }
+
+    /// Of decoding this many transactions.
+    pub(crate) fn transactions(count: usize) -> Self {
+        Self(PER_TRANSACTION.saturating_mul(u32::try_from(count).unwrap_or(u32::MAX)))
+    }
+
+    /// The most that so many bytes have cost before they proved to be no message.
+    pub(crate) fn malformed(bytes: usize) -> Self {
+        Self::transactions(bytes / TRANSACTION_BYTES_MIN)
     }
 
     /// Of sending a signature that does not hold.

@@ -85,10 +85,15 @@ impl Gate {
         }
     }
 
-    /// Whether an action of so many bytes would find no place now.
+    /// Whether an action of so many bytes would be refused now for lack of room, and for nothing else.
     pub(super) fn is_full(&self, bytes: usize) -> bool {
-        let entered = self.enter(bytes).map(|()| self.leave(1, bytes));
-        entered == Err(RefusalReason::PoolFull)
+        let both = |of: fn(&Load) -> &AtomicUsize| {
+            of(&self.on_the_way).load(Ordering::Relaxed) + of(&self.pool).load(Ordering::Relaxed)
+        };
+        let lacks_room = both(|it| &it.actions) >= self.actions_max
+            || both(|it| &it.bytes) + bytes > self.bytes_max;
+        let closed = || *self.closed.lock().unwrap_or_else(PoisonError::into_inner);
+        lacks_room && !self.disk_is_full() && closed() != Some(RefusalReason::Stopped)
     }
 
     /// Leaves an action for the pipeline's next turn; true where the pipeline

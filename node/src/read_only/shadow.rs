@@ -26,11 +26,15 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
             copy(&from, &to)?;
         } else if from.extension().is_some_and(|it| it == "sst") {
             symlink(from, to)?;
-        } else if from.is_file() && entry.file_name() != "ballast" {
+        } else if from.is_file() && !is_only_room(&entry.file_name().to_string_lossy()) {
             io::copy(&mut File::open(from)?, &mut File::create(to)?)?;
         }
     }
     Ok(())
+}
+
+fn is_only_room(name: &str) -> bool {
+    name == "ballast" || name.starts_with("spare")
 }
 
 impl Shadow {

@@ -68,7 +68,7 @@ impl Callers {
         }
     }
 
-    /// Reads once from each lane for which `is_ready` says so, in their order.
+    /// Reads once from each lane that has more, or for which `is_ready` says so, in their order.
     pub(super) fn read_lanes(
         &mut self,
         mut is_ready: impl FnMut() -> bool,
@@ -77,7 +77,7 @@ impl Callers {
     ) {
         let (shared, answered) = (&self.shared, &mut self.answered_on_lanes);
         self.lanes.retain_mut(|(link, lane)| {
-            if !is_ready() {
+            if !is_ready() && !lane.has_more() {
                 return true;
             }
             let Err(error) = read_lane(shared, answered, link, lane, buffer, deliver) else {

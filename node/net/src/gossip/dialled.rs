@@ -14,6 +14,7 @@ use super::lane::Lane;
 use super::offer::Offer;
 use super::peers::Link;
 use super::porter::Porter;
+use super::retry::Retry;
 use super::stats::count;
 use crate::limits;
 
@@ -21,6 +22,9 @@ pub(super) struct Dialled {
     pub(super) link: Arc<Link>,
     pub(super) socket: Socket,
     pub(super) lane: Option<Lane>,
+    /// The last one that was not taken up.
+    offer: Option<Offer>,
+    retry: Retry,
     /// Who opens a lane, or has tried to.
     opening: Option<JoinHandle<()>>,
     /// Of whichever carries the messages.
@@ -36,6 +40,8 @@ impl Dialled {
             link,
             socket,
             lane: None,
+            offer: None,
+            retry: Retry::new(Instant::now(), shared.unanswered_max),
             opening: None,
             hearing: Hearing::new(Instant::now(), shared.unanswered_max),
             unasked: true,
@@ -48,9 +54,7 @@ impl Dialled {
         if let Some(lane) = self.link.outgoing.take() {
             self.go_by(Some(lane));
         }
-        if self.hearing.is_lost(now) {
-            self.dial_anew();
-        }
+
         if let Err(error) = self.flush_lane(now) {
             self.lose_lane(&error);
         }
@@ -98,18 +102,19 @@ impl Dialled {
     /// Reads the peer's answers over CURVE, and takes up an offer. True where the socket has more
     /// to say, or takes what waits.
     pub(super) fn ask(&mut self, porter: Option<&Porter>) -> zmq::Result<bool> {
-        let mut offer = None;
         for _ in 0..limits::RECEIVE_BATCH {
             let Ok(answer) = self.socket.recv_msg(zmq::DONTWAIT) else {
                 break;
             };
             if self.lane.is_none() {
                 self.hearing.heard(Instant::now());
-                offer = Offer::decode(&answer);
+                self.offer = Offer::decode(&answer);
             }
         }
-        if let Some((porter, offer)) = porter.zip(offer)
+        if let Some(porter) = porter
+            && self.lane.is_none()
             && self.opening.as_ref().is_none_or(JoinHandle::is_finished)
+            && let Some(offer) = self.offer.take_if(|_| self.retry.tries(Instant::now()))
         {
             self.opening = Some(porter.dial(Arc::clone(&self.link), offer));
         }
@@ -130,18 +135,25 @@ impl Dialled {
 
     fn lose_lane(&mut self, error: &io::Error) {
         tracing::debug!(peer = ?self.link.peer.key, %error, "a lane has ended");
+        self.retry.ended(Instant::now(), false);
         self.go_by(None);
     }
 
     fn go_by(&mut self, lane: Option<Lane>) {
         let shown = &self.link.outbox.counters.lane;
         shown.store(lane.is_some(), Ordering::Relaxed);
-        self.lane = lane;
+        (self.lane, self.offer) = (lane, None);
         self.hearing = Hearing::new(Instant::now(), self.shared.unanswered_max);
     }
 
     /// What has swallowed a lane has swallowed the connection beside it, too.
-    fn dial_anew(&mut self) {
+    pub(super) fn give_up_silent(&mut self, now: Instant) {
+        if !self.hearing.is_lost(now) || (self.unasked && self.lane.is_none()) {
+            return;
+        }
+        if self.lane.is_some() {
+            self.retry.ended(now, true);
+        }
         count(&self.link.outbox.counters.lost);
         tracing::debug!(peer = ?self.link.peer.key, "no answer; dialling again");
         match self.shared.peers.socket(&self.link.peer) {

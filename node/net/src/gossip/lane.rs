@@ -6,16 +6,24 @@
 use std::io::{self, BufRead, ErrorKind, IoSlice, Read, Write};
 use std::net::TcpStream;
 use std::os::fd::{AsFd, BorrowedFd};
+use std::time::{Duration, Instant};
 
 use tokio_rustls::rustls::Connection;
 
 const LENGTH_BYTES: usize = 4;
+
+/// Frames that are taken at once, and for how long at most: then others have their turn, whatever a
+/// peer has put into its bytes.
+const TURN_FRAMES_MAX: usize = 16;
+const TURN_MAX: Duration = Duration::from_millis(2);
 
 /// A connection whose two ends have proven who they are.
 pub(super) struct Lane {
     stream: TcpStream,
     tls: Connection,
     arriving: Arriving,
+    /// What was read and not opened, where a turn has ended early.
+    unread: Option<Vec<u8>>,
     /// The next frame is sealed with new keys.
     renews: bool,
 }
@@ -36,6 +44,7 @@ impl Lane {
             stream,
             tls,
             arriving: Arriving::default(),
+            unread: None,
             renews: false,
         }
     }
@@ -47,6 +56,11 @@ impl Lane {
     /// Whether a part of the last frame waits for the kernel to take it.
     pub(super) fn is_full(&self) -> bool {
         self.tls.wants_write()
+    }
+
+    /// Whether there is more to receive, of which the kernel does not tell.
+    pub(super) fn has_more(&self) -> bool {
+        self.unread.is_some()
     }
 
     pub(super) fn renew_keys(&mut self) {
@@ -79,7 +93,7 @@ impl Lane {
         Ok(())
     }
 
-    /// Reads once, at most so much as `buffer` holds, and hands on the frames that are whole then.
+    /// Reads once, at most so much as `buffer` holds, and hands on a bounded number of frames.
     ///
     /// # Errors
     /// Where the connection has ended, was tampered with, or a frame is longer than `bytes_max`
@@ -90,25 +104,39 @@ impl Lane {
         bytes_max: usize,
         take: &mut dyn FnMut(Vec<u8>),
     ) -> io::Result<()> {
-        let mut sealed = match self.stream.read(buffer) {
-            Ok(0) => return Err(ErrorKind::UnexpectedEof.into()),
-            Err(error) if is_for_later(&error) => return Ok(()),
-            count => &buffer[..count?],
+        let unread = self.unread.take();
+        let mut sealed = match &unread {
+            Some(unread) => &unread[..],
+            None => match self.stream.read(buffer) {
+                Ok(0) => return Err(ErrorKind::UnexpectedEof.into()),
+                Err(error) if is_for_later(&error) => return Ok(()),
+                count => &buffer[..count?],
+            },
         };
-        while !sealed.is_empty() {
-            if self.tls.read_tls(&mut sealed)? == 0 {
-                return Err(ErrorKind::UnexpectedEof.into());
-            }
-            let state = self.tls.process_new_packets().map_err(io::Error::other)?;
-            let (mut left, mut reader) = (state.plaintext_bytes_to_read(), self.tls.reader());
-            while left > 0 {
-                let open = reader.fill_buf()?;
-                let count = open.len();
-                self.arriving.take(open, bytes_max, take)?;
-                reader.consume(count);
-                left -= count;
+        let (begun, mut frames) = (Instant::now(), 0);
+        while frames < TURN_FRAMES_MAX && begun.elapsed() < TURN_MAX {
+            let mut reader = self.tls.reader();
+            match reader.fill_buf() {
+                Ok([]) => return Err(ErrorKind::UnexpectedEof.into()),
+                Ok(mut open) => {
+                    let before = open.len();
+                    let frame = self.arriving.next(&mut open, bytes_max)?;
+                    let count = before - open.len();
+                    reader.consume(count);
+                    if let Some(frame) = frame {
+                        frames += 1;
+                        take(frame);
+                    }
+                }
+                Err(error) if !is_for_later(&error) => return Err(error),
+                Err(_) if sealed.is_empty() => return Ok(()),
+                Err(_) => {
+                    self.tls.read_tls(&mut sealed)?;
+                    self.tls.process_new_packets().map_err(io::Error::other)?;
+                }
             }
         }
+        self.unread = Some(sealed.to_vec());
         Ok(())
     }
 }
@@ -118,24 +146,19 @@ fn is_for_later(error: &io::Error) -> bool {
 }
 
 impl Arriving {
-    fn take(
-        &mut self,
-        mut bytes: &[u8],
-        bytes_max: usize,
-        take: &mut dyn FnMut(Vec<u8>),
-    ) -> io::Result<()> {
+    /// Takes bytes until a frame is whole, or all.
+    fn next(&mut self, bytes: &mut &[u8], bytes_max: usize) -> io::Result<Option<Vec<u8>>> {
         loop {
             let lacking = self.length.unwrap_or(LENGTH_BYTES) - self.bytes.len();
             let (own, rest) = bytes.split_at(lacking.min(bytes.len()));
             self.bytes.extend_from_slice(own);
+            *bytes = rest;
             if own.len() < lacking {
-                return Ok(());
+                return Ok(None);
             }
-            bytes = rest;
             let whole = std::mem::take(&mut self.bytes);
             if self.length.take().is_some() {
-                take(whole);
-                continue;
+                return Ok(Some(whole));
             }
             let length = whole.iter().fold(0, |sum, it| sum << 8 | usize::from(*it));
             if length > bytes_max {
@@ -158,8 +181,10 @@ mod tests {
         let stream: Vec<u8> = frames.iter().flat_map(framed).collect();
         for piece in 1..=stream.len() {
             let (mut arriving, mut came) = (Arriving::default(), Vec::new());
-            for bytes in stream.chunks(piece) {
-                arriving.take(bytes, 300, &mut |it| came.push(it)).unwrap();
+            for mut bytes in stream.chunks(piece) {
+                while !bytes.is_empty() {
+                    came.extend(arriving.next(&mut bytes, 300).unwrap());
+                }
             }
             assert_eq!(came, frames, "in pieces of {piece}");
         }
@@ -168,7 +193,7 @@ mod tests {
     #[test]
     fn a_length_over_the_limit_is_refused_before_room_is_made_for_it() {
         let mut arriving = Arriving::default();
-        let refused = arriving.take(&[0, 0, 1, 45], 300, &mut |_| panic!("no frame"));
+        let refused = arriving.next(&mut &[0, 0, 1, 45][..], 300);
         assert_eq!(refused.unwrap_err().kind(), ErrorKind::FileTooLarge);
         assert_eq!(arriving.bytes.capacity(), 0);
     }

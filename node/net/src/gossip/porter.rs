@@ -15,7 +15,7 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use nix::sys::socket::{setsockopt, sockopt};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::runtime::{Builder, Handle};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
@@ -25,7 +25,7 @@ use super::Shared;
 use super::offer::{self, Offer};
 use super::peers::Link;
 use super::stats::count;
-use crate::crowd::Crowd;
+use crate::crowd::{self, Crowd};
 use crate::error::NetError;
 use crate::limits;
 
@@ -157,7 +157,9 @@ impl Lodge {
         loop {
             match listener.accept().await {
                 Ok((stream, _)) => {
-                    self.crowd().came(stream.as_raw_fd(), self.port);
+                    if !self.crowd().came(stream.as_raw_fd(), self.port) {
+                        continue;
+                    }
                     let place = Place(Arc::clone(&self), stream.as_raw_fd());
                     tokio::spawn(async move {
                         let _ = place.0.receive(stream).await;
@@ -202,7 +204,11 @@ impl Lodge {
 
     /// Until one side ends. libzmq hangs up on who has not proved a key in time.
     async fn lead_on(&self, mut outer: TcpStream) -> io::Result<()> {
-        let mut inner = TcpStream::connect(self.curve).await?;
+        let inner = TcpSocket::new_v4()?;
+        if !crowd::leaves_enough(inner.as_raw_fd(), crowd::files_max()) {
+            return Ok(());
+        }
+        let mut inner = inner.connect(self.curve).await?;
         inner.set_nodelay(true)?;
         let (mut from_outer, mut to_outer) = outer.split();
         let (mut from_inner, mut to_inner) = inner.split();

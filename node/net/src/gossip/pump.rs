@@ -94,7 +94,10 @@ impl Pump {
     ) -> Result<(), NetError> {
         self.flush();
         self.callers.welcome();
-        let mut busy = self.unread;
+        let now = Instant::now();
+        let outgoing = self.dialled.iter().filter_map(|it| it.lane.as_ref());
+        let mut lanes = self.callers.lanes.iter().map(|it| &it.1).chain(outgoing);
+        let mut busy = self.unread || lanes.any(Lane::has_more);
         for dialled in self.dialled.iter_mut().filter(|dialled| dialled.unasked) {
             busy |= dialled.ask(self.porter.as_ref())?;
         }
@@ -111,9 +114,13 @@ impl Pump {
         }
         for dialled in &mut self.dialled {
             dialled.unasked |= is_ready();
-            if dialled.lane.is_some() && is_ready() {
+            if let Some(lane) = &dialled.lane
+                && (is_ready() || lane.has_more())
+            {
                 dialled.hear(&mut self.buffer);
             }
+            // Behind the answers, which may have waited while this thread was held up.
+            dialled.give_up_silent(now);
         }
         self.callers.read_lanes(is_ready, &mut self.buffer, deliver);
         if readable || self.unread {

@@ -1,7 +1,7 @@
 //! Lanes: they take over from CURVE, hide what they carry, and give way when they fail.
 
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use dctrl_net::gossip::{Gossip, To};
@@ -139,6 +139,27 @@ fn keys_are_renewed_before_the_next_frame_however_often_that_is_asked() {
         // One record of TLS with a KeyUpdate.
         assert_eq!(pass(&mut a), usual + 27);
         assert_eq!(pass(&mut a), usual);
+    }
+}
+
+#[test]
+fn what_has_piled_up_is_taken_some_frames_a_turn_and_none_is_forgotten() {
+    let endpoints = endpoints();
+    let (waker, wake_end) = wake::pair().unwrap();
+    let mut b = Gossip::open(config(B, &endpoints), Arc::new(waker), wake_end).unwrap();
+    let a = start(A, &endpoints);
+    a.send(b"hello");
+    eventually("there is a lane", || {
+        b.turn(Duration::ZERO, &mut |_, _| {}).unwrap();
+        has_lane(&a)
+    });
+    (0..900).for_each(|_| a.send(b"x"));
+    eventually("all is sent", || a.stats().peers[0].sent == 901);
+    let mut came = 0;
+    while came < 900 {
+        let (before, begun) = (came, Instant::now());
+        b.turn(PATIENCE, &mut |_, _| came += 1).unwrap();
+        assert!(came - before <= 16 && begun.elapsed() < PATIENCE);
     }
 }
 
