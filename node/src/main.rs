@@ -17,11 +17,6 @@ use dctrl_node::{
 use dctrl_process::{log_through, write_manual};
 use dctrl_telemetry::{Journal, Redacting};
 
-/// Also of RocksDB and libzmq. The system's gives each epoch's memory back, and asks for it again page
-/// by page.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 /// One node of a DCTRL federation.
 #[derive(Debug, Parser)]
 #[command(name = "dctrl-node", version, about)]
