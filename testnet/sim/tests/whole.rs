@@ -41,7 +41,7 @@ fn every_paid_vend_ends_whatever_goes_wrong_around_it() {
 
 #[test]
 fn what_copayers_want_is_paid_once_whatever_goes_wrong_around_them() {
-    let total = campaign(100, 8, &[4], Size::Usual, false);
+    let total = campaign(116, 8, &[4], Size::Usual, false);
     for what in [
         "payouts_settled",
         "payouts_rejected",

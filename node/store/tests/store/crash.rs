@@ -211,17 +211,22 @@ fn pruned_records_and_old_blocks_free_their_segments_and_nothing_else_is_lost() 
         batch.prune(height.saturating_sub(3));
         store.commit(batch).unwrap();
     }
-    let segments = || fs::read_dir(folder.path().join("journal")).unwrap().count();
+    let segments = || {
+        let files = fs::read_dir(folder.path().join("journal")).unwrap();
+        files
+            .filter(|it| it.as_ref().unwrap().path().extension().is_some())
+            .count()
+    };
     let mut next = heights;
     // RocksDB writes its files in another thread.
-    while segments() > 8 && next < 20 * heights {
+    while segments() > 6 && next < 20 * heights {
         next += 1;
         let mut batch = store.begin();
         batch.record(next, vec![next as u8; 4 << 20]);
         batch.prune(next - 3);
         store.commit(batch).unwrap();
     }
-    assert!(segments() <= 8, "{} segments are left", segments());
+    assert!(segments() <= 6, "{} segments are left", segments());
     drop(store);
     let store = reopened(folder.path(), &options);
     let records: Vec<u64> = store.records().unwrap().map(|it| it.unwrap().0).collect();
