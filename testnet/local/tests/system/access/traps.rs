@@ -114,7 +114,9 @@ async fn what_is_unknown_or_foreign_is_no_success(stage: &Stage, cast: &Cast) ->
     }
     for path in ["m/m1/buy", "me", "sign-in", "sign-out"] {
         let url = stage.pages_url(0) + path;
-        let answer = web::ask("POST", &url, &[("sec-fetch-site", "cross-site")], "slot=A1")?;
+        // Refused before its body is read, so the node may hang up behind the answer.
+        let headers = [("sec-fetch-site", "cross-site"), ("connection", "close")];
+        let answer = web::ask("POST", &url, &headers, "slot=A1")?;
         ensure!(answer.status == 403, "{path}: {answer:?}");
     }
     Ok(())
