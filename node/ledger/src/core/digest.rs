@@ -52,14 +52,14 @@ impl Accumulator {
     }
 
     fn add(&mut self, key: &[u8], value: &[u8]) {
-        for (lane, term) in self.0.iter_mut().zip(expand(key, value)) {
-            *lane = lane.wrapping_add(term);
+        for (lane, term) in self.0.iter_mut().zip(&expand(key, value)) {
+            *lane = lane.wrapping_add(u16::from_le_bytes(*term));
         }
     }
 
     fn remove(&mut self, key: &[u8], value: &[u8]) {
-        for (lane, term) in self.0.iter_mut().zip(expand(key, value)) {
-            *lane = lane.wrapping_sub(term);
+        for (lane, term) in self.0.iter_mut().zip(&expand(key, value)) {
+            *lane = lane.wrapping_sub(u16::from_le_bytes(*term));
         }
     }
 
@@ -77,17 +77,16 @@ impl Accumulator {
 
 /// An entry's lanes. The key's length comes first, so that no two entries
 /// share their bytes.
-fn expand(key: &[u8], value: &[u8]) -> [u16; LANES] {
-    let mut bytes = [0; 2 * LANES];
-    derive(&[&(key.len() as u64).to_le_bytes(), key, value], &mut bytes);
-    let mut lanes = [0; LANES];
-    for (lane, pair) in lanes.iter_mut().zip(bytes.chunks_exact(2)) {
-        *lane = u16::from_le_bytes([pair[0], pair[1]]);
-    }
+fn expand(key: &[u8], value: &[u8]) -> [[u8; 2]; LANES] {
+    let mut lanes = [[0; 2]; LANES];
+    derive(
+        &[&(key.len() as u64).to_le_bytes(), key, value],
+        lanes.as_flattened_mut(),
+    );
     lanes
 }
 
-fn derive(parts: &[&[u8]], bytes: &mut [u8; 2 * LANES]) {
+fn derive(parts: &[&[u8]], bytes: &mut [u8]) {
     static KEY: LazyLock<ContextKey> =
         LazyLock::new(|| hash_derive_key_context("dctrl 2026 state entry"));
     // With AVX-512 the crate is faster.

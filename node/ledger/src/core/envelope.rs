@@ -74,7 +74,7 @@ fn forged() -> Refusal {
 
 /// Checks sizes and cluster: what is cheap.
 pub(crate) fn read<'a>(
-    action: &'a SignedAction,
+    action: &'a Rc<SignedAction>,
     scope: &Scope<'_>,
 ) -> Result<Unverified<'a>, Refusal> {
     let length = action.encoded_len();
@@ -107,7 +107,7 @@ pub(crate) fn read<'a>(
         id: action_id(action),
         key,
         body,
-        signed: Rc::new(action.clone()),
+        signed: Rc::clone(action),
     };
     Ok(Unverified {
         envelope,

@@ -1,5 +1,7 @@
 //! One block, carried out.
 
+use std::rc::Rc;
+
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BlockApplied, Receipt, Refusal, RefusalCode, SignedAction};
@@ -49,7 +51,8 @@ pub fn admit_all(
     signatures: &dyn Signatures,
 ) -> Vec<Result<Admitted, Refusal>> {
     let scope = Scope::present(state);
-    open(&scope, actions, signatures)
+    let actions: Vec<_> = actions.iter().cloned().map(Rc::new).collect();
+    open(&scope, &actions, signatures)
         .into_iter()
         .map(|envelope| admit_opened(&scope, now_ms, &envelope?))
         .collect()
@@ -118,8 +121,8 @@ pub fn apply_with(
     realign(&mut scope);
     deadlines::fire_due(&mut scope);
     receipts::forget(&mut scope, block.transactions.len());
-    let decode = |bytes: &&[u8]| SignedAction::decode(*bytes).ok();
-    let actions: Vec<SignedAction> = block.transactions.iter().filter_map(decode).collect();
+    let decode = |bytes: &&[u8]| SignedAction::decode(*bytes).ok().map(Rc::new);
+    let actions: Vec<_> = block.transactions.iter().filter_map(decode).collect();
     let mut receipts = Vec::with_capacity(actions.len());
     let mut refused = block.transactions.len() - actions.len();
     for envelope in open(&scope, &actions, signatures) {
@@ -173,7 +176,7 @@ fn realign(scope: &mut Scope<'_>) {
 /// genuine. Their signatures are judged together.
 fn open(
     scope: &Scope<'_>,
-    actions: &[SignedAction],
+    actions: &[Rc<SignedAction>],
     signatures: &dyn Signatures,
 ) -> Vec<Result<Envelope, Refusal>> {
     let read = |action| envelope::read(action, scope);

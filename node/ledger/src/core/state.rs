@@ -106,10 +106,19 @@ impl StateRead for Changed<'_> {
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
-        let changed: Vec<_> = range(self.changes, prefix, after).collect();
-        // Each change hides at most one entry of the base, so that at least
+        // Changes behind `limit` rows that are there are not reached.
+        let mut there = 0;
+        let is_reached = |(_, value): &(_, &Option<_>)| {
+            let is_reached = there < limit;
+            there += usize::from(value.is_some());
+            is_reached
+        };
+        let changed = range(self.changes, prefix, after).take_while(is_reached);
+        let changed: Vec<_> = changed.collect();
+        // Each deletion hides at most one entry of the base, so that at least
         // `limit` of these remain where the base has more.
-        let below = self.base.scan(prefix, after, limit + changed.len());
+        let hidden = changed.iter().filter(|(_, value)| value.is_none()).count();
+        let below = self.base.scan(prefix, after, limit + hidden);
         if changed.is_empty() {
             return below;
         }
@@ -194,13 +203,15 @@ impl<'s> Overlay<'s> {
     }
 
     /// Reads together the rows that will be asked for one by one.
-    pub(crate) fn read_ahead(&self, keys: Vec<Vec<u8>>) {
+    pub(crate) fn read_ahead(&self, mut keys: Vec<Vec<u8>>) {
+        // A store finds them in this order anyway, and sorts slowly.
+        keys.sort_unstable();
         let asked: Vec<&[u8]> = keys.iter().map(Vec::as_slice).collect();
         let values = self.base.base.get_all(&asked);
-        self.base
-            .rows
-            .borrow_mut()
-            .extend(keys.into_iter().zip(values));
+        let mut rows = self.base.rows.borrow_mut();
+        // Rows that are written come to these.
+        rows.reserve(2 * keys.len());
+        rows.extend(keys.into_iter().zip(values));
     }
 
     /// Spares the look at a row that the state below cannot have.
@@ -294,7 +305,7 @@ mod tests {
         }
     }
 
-    /// Counts how often it is asked for a row.
+    /// Counts how many rows it is asked for.
     struct Counted {
         state: MemoryState,
         asked: RefCell<usize>,
@@ -306,9 +317,23 @@ mod tests {
             self.state.get(key)
         }
 
-        fn scan(&self, _: &[u8], _: Option<&[u8]>, _: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
+        fn scan(&self, _: &[u8], _: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
+            *self.asked.borrow_mut() += limit;
             Vec::new()
         }
+    }
+
+    #[test]
+    fn the_first_row_costs_no_more_below_many_new_ones() {
+        let counted = Counted {
+            state: MemoryState::default(),
+            asked: RefCell::default(),
+        };
+        let row = |key| (vec![key], (key % 100 != 0).then(Vec::new));
+        let changes: ChangeSet = (0..=255_u8).map(row).collect();
+        let first = Changed::new(&counted, &changes).scan(b"", None, 1);
+        assert_eq!(first, [(vec![1], Vec::new())]);
+        assert_eq!(*counted.asked.borrow(), 2, "one more for the deletion");
     }
 
     #[test]

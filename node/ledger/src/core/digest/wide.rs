@@ -24,12 +24,13 @@ const DERIVE_KEY_MATERIAL: u32 = 64;
 const STEP: usize = 8 * BLOCK_LEN;
 
 /// Fills `out` with what is derived from the joined `parts` under the key of a context. False where
-/// that is left to the crate: on another processor, and for more than one chunk.
+/// that is left to the crate: on another processor, for more than one chunk, and for a part of a step.
 #[allow(unsafe_code, reason = "instructions are chosen when the program runs")]
-pub(super) fn derive<const N: usize>(key: &[u8; 32], parts: &[&[u8]], out: &mut [u8; N]) -> bool {
-    const { assert!(N.is_multiple_of(STEP)) };
+pub(super) fn derive(key: &[u8; 32], parts: &[&[u8]], out: &mut [u8]) -> bool {
     let length: usize = parts.iter().map(|part| part.len()).sum();
-    let fits = (1..=CHUNK_LEN).contains(&length) && is_x86_feature_detected!("avx2");
+    let fits = (1..=CHUNK_LEN).contains(&length)
+        && out.len().is_multiple_of(STEP)
+        && is_x86_feature_detected!("avx2");
     if fits {
         // SAFETY: the processor has AVX2.
         unsafe { of_chunk(key, &parts.concat(), out) };
