@@ -23,7 +23,7 @@ use std::{
 
 use dctrl_consensus::{
     Digest, PublicKey, Signature,
-    crypto::{Check, PreparedKey, sha256, verify_batch},
+    crypto::{Check, sha256, verify_batch},
 };
 use dctrl_ledger::{Claim, Signatures};
 
@@ -45,24 +45,19 @@ struct Shared {
     keys: Mutex<Keys>,
 }
 
-/// A claim that is not known to hold.
-struct Unknown {
-    fact: Digest,
-    /// `None` where the key is no key.
-    check: Option<Check>,
-}
-
 impl Signatures for ActionSignatures {
     fn hold(&self, claims: &[Claim<'_>]) -> Vec<bool> {
         let facts: Vec<Digest> = claims.iter().map(fact).collect();
         let mut verdicts = self.known(&facts);
-        let unknown: Vec<usize> = (0..claims.len()).filter(|at| !verdicts[*at]).collect();
-        if unknown.is_empty() {
+        let (places, checks) = self.prepare(claims, &verdicts);
+        if checks.is_empty() {
             return verdicts;
         }
-        let found = self.judge(self.prepare(&unknown, claims, &facts));
-        for (at, holds) in unknown.into_iter().zip(found) {
-            verdicts[at] = holds;
+        let found = in_parallel(&checks);
+        let mut verified = lock(&self.0.verified);
+        for (at, _) in places.into_iter().zip(found).filter(|(_, holds)| *holds) {
+            verdicts[at] = true;
+            verified.insert(facts[at]);
         }
         verdicts
     }
@@ -74,44 +69,19 @@ impl ActionSignatures {
         facts.iter().map(|fact| verified.contains(fact)).collect()
     }
 
-    fn prepare(&self, at: &[usize], claims: &[Claim<'_>], facts: &[Digest]) -> Vec<Unknown> {
-        let keys: Vec<Option<PreparedKey>> = {
-            let mut keys = lock(&self.0.keys);
-            at.iter()
-                .map(|at| keys.prepare(PublicKey(*claims[*at].key)))
-                .collect()
-        };
-        let check = |(at, key): (&usize, Option<PreparedKey>)| {
-            let claim = &claims[*at];
-            let signature = Signature(*claim.signature);
-            Unknown {
-                fact: facts[*at],
-                check: key.map(|key| Check::new(&key, &claim.message(), &signature)),
+    /// The checks of the claims that are not known and whose key is one, and their places.
+    fn prepare(&self, claims: &[Claim<'_>], known: &[bool]) -> (Vec<usize>, Vec<Check>) {
+        let count = known.iter().filter(|known| !**known).count();
+        let (mut places, mut checks) = (Vec::with_capacity(count), Vec::with_capacity(count));
+        for (at, claim) in claims.iter().enumerate().filter(|(at, _)| !known[*at]) {
+            let key = lock(&self.0.keys).prepare(PublicKey(*claim.key));
+            if let Some(key) = key {
+                let signature = Signature(*claim.signature);
+                places.push(at);
+                checks.push(Check::new(&key, &claim.message(), &signature));
             }
-        };
-        at.iter().zip(keys).map(check).collect()
-    }
-
-    /// Judges these, and remembers those that hold.
-    fn judge(&self, unknown: Vec<Unknown>) -> Vec<bool> {
-        let (facts, checks): (Vec<_>, Vec<_>) =
-            unknown.into_iter().map(|one| (one.fact, one.check)).unzip();
-        let is_key: Vec<bool> = checks.iter().map(Option::is_some).collect();
-        let checks: Vec<Check> = checks.into_iter().flatten().collect();
-        let mut found = in_parallel(&checks).into_iter();
-        let judged = is_key
-            .into_iter()
-            .map(|is| is && found.next() == Some(true));
-        let verdicts: Vec<bool> = judged.collect();
-        let mut verified = lock(&self.0.verified);
-        for (fact, _) in facts
-            .into_iter()
-            .zip(&verdicts)
-            .filter(|(_, holds)| **holds)
-        {
-            verified.insert(fact);
         }
-        verdicts
+        (places, checks)
     }
 }
 

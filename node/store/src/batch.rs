@@ -30,13 +30,13 @@ pub struct Batch {
 }
 
 impl Batch {
-    pub(crate) fn new(store: Store) -> Self {
+    pub(crate) fn new(store: Store, expected_bytes: usize) -> Self {
         let live = store.live();
         Self {
             store,
             state: live.state,
             generation: live.generation,
-            changes: WriteBatch::default(),
+            changes: WriteBatch::with_capacity_bytes(expected_bytes),
             records: Vec::new(),
             executed: Vec::new(),
             blocks: Vec::new(),

@@ -47,6 +47,7 @@ mod install;
 mod journal;
 mod leaves;
 pub mod limits;
+mod log;
 mod manifest;
 mod migrate;
 mod open;
@@ -65,7 +66,9 @@ pub use export::StateExport;
 pub use frames::Frames;
 pub use held::Held;
 pub use install::{CheckedState, InstallError, Seal, StateInstall};
+pub use log::Records;
 pub use options::Options;
 pub use scrub::{Scrub, Scrubbed};
 pub use snapshot::{RosterSteps, Snapshot};
-pub use store::{Records, Store};
+
+pub use store::Store;

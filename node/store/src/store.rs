@@ -1,7 +1,7 @@
 //! Open a node's folder, and write to it.
 
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 use std::thread;
 
@@ -11,8 +11,9 @@ use crate::batch::{Batch, Part, Parts};
 use crate::columns::{self, JOURNAL, family, number_key};
 use crate::error::{StoreError, damaged};
 use crate::held;
-use crate::journal::{self, BlockRow, Journal, Long, Record, Segments, entry_bytes, journal_error};
+use crate::journal::{self, BlockRow, Journal, Long, Segments, entry_bytes, journal_error};
 use crate::limits::{BATCH_BYTES_MAX, UNFLUSHED_SEGMENTS_MAX};
+use crate::log::Records;
 use crate::migrate;
 use crate::open::{
     Lock, check_schema, last_number, live_state, lock, read_mark, read_number, read_pruned,
@@ -40,6 +41,8 @@ struct Inner {
     /// Batches in segments below this one are in RocksDB's files.
     flushed: AtomicU64,
     flushing: AtomicBool,
+    /// About the most that recent batches have changed: the next ones need not grow to it.
+    usual_bytes: AtomicUsize,
     history_bytes: u64,
     /// No segment is given up while a backup copies them.
     held: AtomicBool,
@@ -132,6 +135,7 @@ impl Store {
             }),
             flushed: AtomicU64::new(mark.segment),
             flushing: AtomicBool::new(false),
+            usual_bytes: AtomicUsize::new(0),
             history_bytes: options.history_bytes,
             held: AtomicBool::new(false),
             _lock: lock,
@@ -141,7 +145,7 @@ impl Store {
     /// An empty batch.
     #[must_use]
     pub fn begin(&self) -> Batch {
-        Batch::new(self.clone())
+        Batch::new(self.clone(), self.0.usual_bytes.load(Ordering::Relaxed))
     }
 
     /// Writes all of `batch`, or nothing, and returns when it is synced.
@@ -171,6 +175,9 @@ impl Store {
                 max: BATCH_BYTES_MAX,
             });
         }
+        let usual = self.0.usual_bytes.load(Ordering::Relaxed) / 8 * 7;
+        let usual = usual.max(parts.changes.size_in_bytes() / 4 * 5);
+        self.0.usual_bytes.store(usual, Ordering::Relaxed);
         self.write(&mut writer, parts)?;
         writer.tip = next;
         self.tidy(&mut writer)
@@ -369,12 +376,7 @@ impl Store {
     pub fn records(&self) -> Result<Records, StoreError> {
         let (pruned, first) = read_pruned(&self.0.db)?;
         let segments = Segments::list(&self.0.folder, first)?;
-        Ok(Records {
-            segments: Box::new(segments.records()),
-            read: Vec::new().into_iter(),
-            last: pruned,
-            ended: false,
-        })
+        Ok(Records::behind(pruned, segments))
     }
 
     pub(crate) fn read_block(
@@ -442,51 +444,4 @@ fn block_row(journal: &Journal, parts: &[Part]) -> Result<BlockRow, StoreError> 
     };
     let parts = parts.iter().map(part).collect::<Result<_, StoreError>>();
     parts.map(BlockRow::OfRecords)
-}
-
-/// See [`Store::records`].
-pub struct Records {
-    segments: Box<dyn Iterator<Item = Result<Vec<Record>, StoreError>>>,
-    read: std::vec::IntoIter<Record>,
-    last: u64,
-    ended: bool,
-}
-
-impl Records {
-    fn read_on(&mut self) -> Option<Result<Record, StoreError>> {
-        loop {
-            if let Some(record) = self.read.next() {
-                // Those before were pruned.
-                if record.0 > self.last {
-                    return Some(Ok(record));
-                }
-                continue;
-            }
-            match self.segments.next()? {
-                Ok(records) => self.read = records.into_iter(),
-                Err(error) => return Some(Err(error)),
-            }
-        }
-    }
-}
-
-impl Iterator for Records {
-    type Item = Result<(u64, Vec<u8>), StoreError>;
-
-    /// The next record; after an error nothing more.
-    fn next(&mut self) -> Option<Self::Item> {
-        if self.ended {
-            return None;
-        }
-        let expected = self.last + 1;
-        let record = self.read_on()?.and_then(|record| {
-            if record.0 != expected {
-                return Err(damaged("record", expected));
-            }
-            self.last = expected;
-            Ok(record)
-        });
-        self.ended = record.is_err();
-        Some(record)
-    }
 }
