@@ -4,16 +4,27 @@
 //! The pipeline tells and everyone who hands in an action asks, so that nothing
 //! is promised that would be dropped. While consensus is at work the pipeline
 //! has a turn before each event anyway, so it is woken only when it rests.
+//!
+//! The pool is for bursts. Where more comes than is ordered, for long, a full one
+//! would only make each action wait. So while actions are being refused, it holds
+//! no more than keeps the next events full.
 
-use std::sync::{
-    Mutex, OnceLock, PoisonError,
-    atomic::{AtomicBool, AtomicUsize, Ordering},
+use std::{
+    sync::{
+        Mutex, OnceLock, PoisonError,
+        atomic::{AtomicBool, AtomicUsize, Ordering},
+    },
+    time::{Duration, Instant},
 };
 
 use bytes::Bytes;
 use dctrl_consensus::{Limits, RefusalReason};
 
 use crate::space::Space;
+
+/// For so long behind a refusal the pool holds what so many events carry, at most.
+const OVERRUN_LASTS: Duration = Duration::from_secs(1);
+const OVERRUN_EVENTS: usize = 4;
 
 /// What waits on the way to an event, and why nothing more is taken.
 #[derive(Debug)]
@@ -28,8 +39,23 @@ pub(crate) struct Gate {
     rests: AtomicBool,
     /// The disk; nothing where nobody looks after it.
     space: OnceLock<Space>,
-    actions_max: usize,
-    bytes_max: usize,
+    room: Room,
+    /// The room while it is overrun.
+    short: Room,
+    /// When there last was none.
+    refused: Mutex<Option<Instant>>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Room {
+    actions: usize,
+    bytes: usize,
+}
+
+impl Room {
+    fn holds(self, actions: usize, bytes: usize) -> bool {
+        actions <= self.actions && bytes <= self.bytes
+    }
 }
 
 #[derive(Debug, Default)]
@@ -49,9 +75,33 @@ impl Gate {
             space: OnceLock::new(),
             // What a sealed epoch did not order goes back to the pool, and
             // must find room beside what has been taken since.
-            actions_max: limits.pool_transactions_max / 2,
-            bytes_max: limits.pool_bytes_max / 2,
+            room: Room {
+                actions: limits.pool_transactions_max / 2,
+                bytes: limits.pool_bytes_max / 2,
+            },
+            short: Room {
+                actions: OVERRUN_EVENTS * limits.event_transactions_max,
+                bytes: OVERRUN_EVENTS * limits.event_bytes_max,
+            },
+            refused: Mutex::default(),
         }
+    }
+
+    /// Whether so much may be on the way, beside what the pool holds.
+    fn fits(&self, actions: usize, bytes: usize, now: impl FnOnce() -> Instant) -> bool {
+        let actions = actions + self.pool.actions.load(Ordering::Relaxed);
+        let bytes = bytes + self.pool.bytes.load(Ordering::Relaxed);
+        let has_room = self.room.holds(actions, bytes);
+        if has_room && self.short.holds(actions, bytes) {
+            return true;
+        }
+        let mut refused = self.refused.lock().unwrap_or_else(PoisonError::into_inner);
+        let now = now();
+        let fits = has_room && refused.is_none_or(|at| now >= at + OVERRUN_LASTS);
+        if !fits {
+            *refused = Some(now);
+        }
+        fits
     }
 
     /// Takes nothing new from now on while this disk is nearly full.
@@ -75,9 +125,7 @@ impl Gate {
         }
         let actions = 1 + self.on_the_way.actions.fetch_add(1, Ordering::Relaxed);
         let ahead = bytes + self.on_the_way.bytes.fetch_add(bytes, Ordering::Relaxed);
-        let fits = actions + self.pool.actions.load(Ordering::Relaxed) <= self.actions_max
-            && ahead + self.pool.bytes.load(Ordering::Relaxed) <= self.bytes_max;
-        if fits {
+        if self.fits(actions, ahead, Instant::now) {
             Ok(())
         } else {
             self.leave(1, bytes);
@@ -87,11 +135,9 @@ impl Gate {
 
     /// Whether an action of so many bytes would be refused now for lack of room, and for nothing else.
     pub(super) fn is_full(&self, bytes: usize) -> bool {
-        let both = |of: fn(&Load) -> &AtomicUsize| {
-            of(&self.on_the_way).load(Ordering::Relaxed) + of(&self.pool).load(Ordering::Relaxed)
-        };
-        let lacks_room = both(|it| &it.actions) >= self.actions_max
-            || both(|it| &it.bytes) + bytes > self.bytes_max;
+        let actions = 1 + self.on_the_way.actions.load(Ordering::Relaxed);
+        let ahead = bytes + self.on_the_way.bytes.load(Ordering::Relaxed);
+        let lacks_room = !self.fits(actions, ahead, Instant::now);
         let closed = || *self.closed.lock().unwrap_or_else(PoisonError::into_inner);
         lacks_room && !self.disk_is_full() && closed() != Some(RefusalReason::Stopped)
     }
@@ -155,6 +201,17 @@ mod tests {
     }
 
     #[test]
+    fn a_burst_has_all_the_room_and_a_flood_a_short_queue_until_it_has_ended() {
+        let (gate, begun) = (Gate::new(&Limits::default()), Instant::now());
+        let fits = |megabytes: usize, ms| {
+            gate.fits(1, megabytes << 20, || begun + Duration::from_millis(ms))
+        };
+        assert!(fits(3, 0) && !fits(4, 0));
+        assert!(fits(1, 900) && !fits(2, 900) && !fits(2, 1800));
+        assert!(fits(1, 2700) && fits(3, 2800));
+    }
+
+    #[test]
     fn what_is_on_the_way_and_what_the_pool_holds_count_together() {
         let limits = Limits::default();
         let gate = Gate::new(&limits);
@@ -166,6 +223,8 @@ mod tests {
         gate.leave(1, half);
         assert_eq!(gate.enter(1), Err(RefusalReason::PoolFull));
         gate.pool_holds(0, 0);
+        assert_eq!(gate.enter(1), Err(RefusalReason::PoolFull), "it is overrun");
+        *gate.refused.lock().unwrap() = None;
         assert_eq!(gate.enter(1), Ok(()));
         gate.pool_holds(limits.pool_transactions_max, 1);
         assert_eq!(gate.enter(1), Err(RefusalReason::PoolFull));
