@@ -79,7 +79,10 @@ pub(super) struct Tally {
     open: BTreeMap<u64, Block>,
     /// Committed everywhere, not final everywhere.
     unfinal: BTreeMap<u64, Vec<u64>>,
-    finals: Vec<(u64, u64)>,
+    /// The last final height of each node.
+    finals: Vec<u64>,
+    /// When the last node so far found a height final.
+    final_ns: BTreeMap<u64, u64>,
     pub(super) committed: Histogram,
     pub(super) finalised: Histogram,
     /// Committed by the last node within the window.
@@ -99,7 +102,8 @@ impl Tally {
             label_ns,
             open: BTreeMap::new(),
             unfinal: BTreeMap::new(),
-            finals: vec![(0, 0); nodes],
+            finals: vec![0; nodes],
+            final_ns: BTreeMap::new(),
             committed: Histogram::default(),
             finalised: Histogram::default(),
             committed_in_window: 0,
@@ -139,7 +143,11 @@ impl Tally {
                 }
             }
             Report::Final { height, at_ns } => {
-                self.finals[node] = (height, at_ns);
+                let before = std::mem::replace(&mut self.finals[node], height);
+                for height in before + 1..=height {
+                    let last_ns = self.final_ns.entry(height).or_default();
+                    *last_ns = at_ns.max(*last_ns);
+                }
                 self.final_everywhere();
             }
             Report::Refused(count) => self.refused += count,
@@ -181,17 +189,12 @@ impl Tally {
     }
 
     fn final_everywhere(&mut self) {
-        let through = self.finals.iter().map(|(height, _)| *height).min();
-        let last_ns = self.finals.iter().map(|(_, at_ns)| *at_ns).max();
-        let (Some(through), Some(last_ns)) = (through, last_ns) else {
-            return;
-        };
-        let open = self.unfinal.split_off(&(through + 1));
-        for due_ns in std::mem::replace(&mut self.unfinal, open)
-            .into_values()
-            .flatten()
-        {
-            self.finalised.add(last_ns.saturating_sub(due_ns));
+        let through = self.finals.iter().copied().min().unwrap_or(0);
+        let open = self.final_ns.split_off(&(through + 1));
+        for (height, last_ns) in std::mem::replace(&mut self.final_ns, open) {
+            for due_ns in self.unfinal.remove(&height).unwrap_or_default() {
+                self.finalised.add(last_ns.saturating_sub(due_ns));
+            }
         }
     }
 }
@@ -226,6 +229,14 @@ mod tests {
             Report::Final {
                 height: 1,
                 at_ns: 5_000_000,
+            },
+        );
+        // A later height of this node says nothing about the first.
+        tally.take(
+            0,
+            Report::Final {
+                height: 2,
+                at_ns: 9_000_000,
             },
         );
         assert_eq!(tally.finalised.total(), 0);
