@@ -1,16 +1,20 @@
 //! Blocks that a release has carried out give the same state and the same events for ever.
 //!
-//! `tests/released/` has histories of small federations, made by the program of a release:
-//! a genesis and its blocks, each with the beginning of a hash over the state's digest and
-//! what the block told.
+//! `tests/released/` holds histories of small federations, recorded by the program of each
+//! release. Its README describes the format and how to record the next release.
+
+pub(crate) mod format;
+mod novelty;
+mod player;
+mod recorder;
+mod replay;
 
 use dctrl_ledger::{BlockInput, MemoryState, apply};
 use dctrl_proto::v1::Genesis;
 use prost::Message;
 use ring::digest::{SHA256, digest};
 
-/// Bytes of the hash that are kept.
-const HASH_BYTES: usize = 8;
+use format::HASH_BYTES;
 
 /// Reads parts that each stand behind their length, four bytes little-endian.
 struct Parts(Vec<u8>, usize);

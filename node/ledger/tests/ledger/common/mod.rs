@@ -5,8 +5,9 @@ pub(crate) mod certified;
 pub(crate) mod genesis;
 pub(crate) mod nodes;
 pub(crate) mod payouts;
+pub(crate) mod tape;
 
-use dctrl_ledger::{Applied, BlockInput, MemoryState, admit, apply, audit, query};
+use dctrl_ledger::{Admitted, Applied, BlockInput, MemoryState, admit, apply, audit, query};
 use dctrl_proto::action::{Payload, body, encoded_body, signing_bytes};
 use dctrl_proto::order::{NO_RECEIPT, receipt_hash};
 use dctrl_proto::v1::bus_body::Event;
@@ -59,6 +60,7 @@ pub(crate) struct Federation {
     /// Every block so far: its time and its transactions.
     pub(crate) log: Vec<(u64, Vec<Vec<u8>>)>,
     requests: u128,
+    tape: tape::Tape,
 }
 
 impl Federation {
@@ -84,6 +86,7 @@ impl Federation {
             receipt_hash: NO_RECEIPT,
             log: Vec::new(),
             requests: 0,
+            tape: tape::Tape::new(&genesis),
         };
         federation.heartbeat(true);
         federation
@@ -118,6 +121,7 @@ impl Federation {
         };
         let copy = transactions.iter().map(|bytes| bytes.to_vec()).collect();
         self.log.push((self.now_ms, copy));
+        self.tape.block(&block);
         let applied = apply(&self.state, &block);
         let before = self.state.clone();
         self.state.apply(&applied.changes);
@@ -185,7 +189,13 @@ impl Federation {
     /// Whether it would be carried out.
     pub(crate) fn admits(&mut self, seed: u8, name: &str, json: &Value) -> Result<(), Refusal> {
         let action = self.written(seed, name, json);
-        admit(&self.state, self.now_ms, &action).map(drop)
+        self.admit(&action).map(drop)
+    }
+
+    /// What a node answers to an action before it is ordered.
+    pub(crate) fn admit(&mut self, action: &SignedAction) -> Result<Admitted, Refusal> {
+        self.tape.admission(self.height + 1, self.now_ms, action);
+        admit(&self.state, self.now_ms, action)
     }
 
     /// Consensus time passes, and a node ticks.
