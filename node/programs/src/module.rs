@@ -55,8 +55,10 @@ fn engine(floats: bool) -> Engine {
 }
 
 /// A few bytes can declare thousands of locals, which cost time and no fuel. And how far something
-/// can grow depends on the width of the processor.
+/// can grow depends on the width of the processor. Instructions after the end of a function are
+/// invalid, but wasmi translates them before it notices that, and can panic on them.
 fn check_code(bytes: &[u8]) -> wasmparser::Result<Result<(), Unfit>> {
+    let mut overruns = false;
     for payload in Parser::new(0).parse_all(bytes) {
         if let Payload::CodeSectionEntry(body) = payload? {
             let groups = body.get_locals_reader()?.into_iter();
@@ -64,17 +66,27 @@ fn check_code(bytes: &[u8]) -> wasmparser::Result<Result<(), Unfit>> {
             if count? > limits::LOCALS_MAX {
                 return Ok(Err(Unfit::Locals));
             }
+            let mut open_blocks: u32 = 1;
             for operator in body.get_operators_reader()? {
-                if matches!(
-                    operator?,
-                    Operator::MemoryGrow { .. } | Operator::TableGrow { .. }
-                ) {
-                    return Ok(Err(Unfit::Grows));
+                overruns |= open_blocks == 0;
+                match operator? {
+                    Operator::MemoryGrow { .. } | Operator::TableGrow { .. } => {
+                        return Ok(Err(Unfit::Grows));
+                    }
+                    Operator::Block { .. } | Operator::Loop { .. } | Operator::If { .. } => {
+                        open_blocks += 1;
+                    }
+                    Operator::End => open_blocks = open_blocks.saturating_sub(1),
+                    _ => {}
                 }
             }
         }
     }
-    Ok(Ok(()))
+    Ok(if overruns {
+        Err(Unfit::Invalid)
+    } else {
+        Ok(())
+    })
 }
 
 impl Module {

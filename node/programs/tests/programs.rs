@@ -85,6 +85,25 @@ fn what_is_no_program_is_refused_with_its_reason() {
 }
 
 #[test]
+fn instructions_after_the_end_of_a_function_are_refused_without_a_panic() {
+    const NOP: u8 = 0x01;
+    const END: u8 = 0x0b;
+    for rest in [
+        "i64.const 1",
+        "(loop) i64.const 1",
+        "(block (result i64) i64.const 1)",
+    ] {
+        let text =
+            format!(r#"(module (func (export "price") (result i64) i64.const 2 nop {rest} drop))"#);
+        let mut bytes = wat::parse_str(text).unwrap();
+        assert!(Module::new(&bytes).is_ok());
+        let at = bytes.windows(3).position(|three| three == [0x42, 2, NOP]);
+        bytes[at.unwrap() + 2] = END;
+        assert_eq!(Module::new(&bytes).err(), Some(Unfit::Invalid), "{rest}");
+    }
+}
+
+#[test]
 fn each_way_to_run_wild_is_cut_off_and_named() {
     let fill = "(loop (memory.fill (i32.const 0) (i32.const 0) (i32.const 65536)) br 0)";
     for (body, fault) in [
