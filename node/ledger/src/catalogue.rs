@@ -9,7 +9,6 @@ pub(crate) mod facts;
 pub(crate) mod keys;
 pub(crate) mod owner;
 pub(crate) mod query;
-mod rules_0;
 pub(crate) mod stock;
 
 pub(crate) use actions::set_slot::{CAPACITY_MAX, SLOTS_PER_MACHINE_MAX};

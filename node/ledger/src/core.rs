@@ -38,6 +38,8 @@ pub(crate) mod state;
 pub(crate) mod tables;
 pub(crate) mod tree;
 pub(crate) mod votes;
+pub mod wire;
+pub(crate) mod wording;
 
 #[cfg(test)]
 mod tests;

@@ -66,7 +66,7 @@ pub use core::execute::{admit, admit_all, apply, apply_with};
 pub use core::genesis::genesis;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
-pub use core::{audience, audit, circles, facts, inbox, receipts};
+pub use core::{audience, audit, circles, facts, inbox, receipts, wire};
 
 use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 

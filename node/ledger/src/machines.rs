@@ -11,7 +11,6 @@ mod actions {
 pub(crate) mod facts;
 pub(crate) mod keys;
 pub(crate) mod query;
-mod rules_0;
 pub(crate) mod sellable;
 
 use dctrl_proto::order::NO_RECEIPT;

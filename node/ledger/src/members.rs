@@ -12,7 +12,6 @@ mod holding;
 pub(crate) mod keys;
 pub(crate) mod limits;
 pub(crate) mod query;
-mod rules_0;
 
 pub(crate) use holding::{KEYS_MAX, all_keys, save};
 

@@ -31,6 +31,7 @@ mod signers;
 mod size;
 mod taken;
 mod version;
+mod wording;
 
 pub use child::{Parent, child};
 pub use consolidate::consolidate;

@@ -7,7 +7,7 @@ use bitcoin::{Address, Network, Psbt, Script, ScriptBuf, Txid, address::NetworkU
 use crate::room::{SIGNED_BYTES_MAX, signatures_bytes};
 use crate::select::{Order, Target, select};
 use crate::size::{DUST_SATS, Sizes, fee_sats, virtual_size};
-use crate::{Coin, Wallet, psbt};
+use crate::{Coin, Wallet, psbt, wording};
 
 /// Whole of a part in basis points.
 const BPS: u64 = 10_000;
@@ -122,9 +122,9 @@ pub fn parse_address(text: &str, network: Network) -> Result<ScriptBuf, PlanErro
         problem,
     };
     let address = Address::<NetworkUnchecked>::from_str(text)
-        .map_err(|error| wrong(error.to_string()))?
+        .map_err(|_| wrong(wording::address(text).to_owned()))?
         .require_network(network)
-        .map_err(|error| wrong(error.to_string()))?;
+        .map_err(|_| wrong(wording::OTHER_NETWORK.to_owned()))?;
     if address.to_string() != text {
         return Err(wrong(format!("write it as {address}")));
     }

@@ -12,6 +12,7 @@ use crate::deviation::{Deviation, PSBT_BYTES_MAX};
 use crate::finish::PartialSignature;
 use crate::signatures::signatures;
 use crate::version::version_of;
+use crate::wording;
 
 /// The signatures in `returned`, by input and key, each of them valid for
 /// `ordered`, and each key with one for every input.
@@ -41,12 +42,7 @@ pub(crate) fn read(mut bytes: &[u8]) -> Result<Psbt, Deviation> {
         None | Some(0) => {}
         Some(version) => return Err(Deviation::Version(version)),
     }
-    let psbt = Psbt::deserialize_from_reader(&mut bytes).map_err(|error| match error {
-        bitcoin::psbt::Error::InvalidEcdsaSignature(error) => {
-            Deviation::Signature(error.to_string())
-        }
-        other => Deviation::Malformed(other.to_string()),
-    })?;
+    let psbt = Psbt::deserialize_from_reader(&mut bytes).map_err(wording::psbt)?;
     if bytes.is_empty() {
         Ok(psbt)
     } else {

@@ -16,6 +16,7 @@ use crate::contracts::{self, keys, review};
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
+use crate::core::wording::quoted;
 use crate::payouts::shares;
 use crate::{StateRead, clubs};
 
@@ -69,7 +70,8 @@ pub(crate) fn require_open(view: &View<'_>, rules: &PayoutRules) -> Result<(), R
                 precond(
                     "contract.signed",
                     format!(
-                        "The shares of {site:?} stand in a signed contract: propose a new version of that."
+                        "The shares of {} stand in a signed contract: propose a new version of that.",
+                        quoted(&site)
                     ),
                 )
             },

@@ -4,11 +4,12 @@
 //! public keys. Every quote takes the next index, so that no address is shown
 //! twice.
 
-use bitcoin::Network;
+use bitcoin::{Network, ScriptBuf};
 use dctrl_proto::v1::{Genesis, Refusal};
-use dctrl_wallet::Wallet;
+use dctrl_wallet::{PlanError, Wallet, parse_address};
 
 use crate::core::refuse::invalid;
+use crate::core::wording::quoted;
 
 /// The chain that the genesis names.
 pub(crate) fn network(genesis: &Genesis) -> Result<Network, Refusal> {
@@ -23,6 +24,27 @@ pub(crate) fn network(genesis: &Genesis) -> Result<Network, Refusal> {
             format!("Unknown network {other:?}; known: regtest, testnet4, signet, bitcoin."),
         )),
     }
+}
+
+/// The script that an address pays to. A wrong address is refused with the error code `rule`.
+pub(crate) fn script(
+    text: &str,
+    network: Network,
+    rule: &str,
+    field: &str,
+) -> Result<ScriptBuf, Refusal> {
+    parse_address(text, network).map_err(|error| {
+        let message = match error {
+            PlanError::Address { problem, .. } => {
+                format!(
+                    "{} is not an address of this network: {problem}.",
+                    quoted(text)
+                )
+            }
+            other => other.to_string(),
+        };
+        invalid(rule, field, message)
+    })
 }
 
 /// The wallet, its descriptor checked in every way that does not need a chain.

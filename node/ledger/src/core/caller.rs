@@ -8,6 +8,7 @@ use dctrl_proto::v1::{KeyLimits, Member, MemberStatus, Refusal, SignedAction};
 use crate::core::envelope::Envelope;
 use crate::core::refuse::{denied, ensure, unauth};
 use crate::core::scope::{Scope, View};
+use crate::core::wording;
 use crate::core::{keys, tables};
 use crate::partners::guests;
 use crate::sites::rights;
@@ -227,7 +228,7 @@ impl Caller {
         ensure(roles.iter().any(|role| self.has(*role)), || {
             denied(
                 "action.role",
-                format!("This takes one of the roles {roles:?}."),
+                format!("This takes one of the roles {}.", wording::roles(roles)),
             )
         })
     }

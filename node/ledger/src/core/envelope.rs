@@ -10,9 +10,9 @@ use dctrl_proto::v1::{ActionBody, MemberKey, Refusal, SignedAction};
 use prost::Message;
 
 use crate::Claim;
-use crate::core::key_kinds;
 use crate::core::refuse::{ensure, invalid, precond, unauth};
 use crate::core::scope::Scope;
+use crate::core::{key_kinds, wire};
 
 /// An action may be signed at most so long before it expires: 24 h.
 pub const EXPIRY_AHEAD_MS_MAX: u64 = 24 * 60 * 60 * 1000;
@@ -93,7 +93,7 @@ pub(crate) fn read<'a>(
         )?;
         Signature::Ed25519(signature)
     };
-    let body = ActionBody::decode(action.body.as_slice())
+    let body: ActionBody = wire::decode("ActionBody", &action.body, scope.rules())
         .map_err(|error| invalid("action.body", "body", format!("Not an action: {error}.")))?;
     ensure(body.cluster == scope.cluster(), || {
         let message = "The action is for another federation.";

@@ -4,14 +4,15 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use dctrl_proto::action::{self, Description, Payload};
+use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::v1::Refusal;
-use prost::DecodeError;
 
 use crate::FEATURES;
 use crate::core::caller::Caller;
-use crate::core::refuse::invalid;
+use crate::core::refuse::{invalid, not_found};
 use crate::core::scope::{Scope, View};
+use crate::core::wire;
+use crate::core::wording::{nearest_action, quoted};
 
 /// What one action is: checks that need no state, checks against the state,
 /// and what it does. An action without a guard does not build.
@@ -21,15 +22,6 @@ pub(crate) trait Action: Payload {
 
     /// Whether members who are suspended may sign it, too, and with any of their keys.
     const ALSO_SUSPENDED: bool = false;
-
-    /// Reads the payload as the program's rules with this number know it: what came with
-    /// later ones is passed over, as the programs of then did.
-    ///
-    /// # Errors
-    /// For what is no such message.
-    fn read(payload: &[u8], _rules: u32) -> Result<Self, DecodeError> {
-        Self::decode(payload)
-    }
 
     /// Whether the input is right in itself.
     fn check(&self) -> Result<(), Refusal>;
@@ -65,7 +57,11 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
 /// # Errors
 /// NOTFOUND.
 pub(crate) fn find(name: &str, rules: u32) -> Result<&'static ActionKind, Refusal> {
-    known(name, rules).ok_or_else(|| action::unknown(name, rules))
+    known(name, rules).ok_or_else(|| {
+        let (name, nearest) = (quoted(name), quoted(nearest_action(name, rules)));
+        let message = format!("There is no action {name}. The nearest is {nearest}.");
+        not_found("action.name", message)
+    })
 }
 
 pub(crate) fn known(name: &str, rules: u32) -> Option<&'static ActionKind> {
@@ -111,7 +107,7 @@ impl ActionKind {
 }
 
 fn parse<A: Action>(payload: &[u8], rules: u32) -> Result<A, Refusal> {
-    let action = A::read(payload, rules).map_err(|error| {
+    let action: A = wire::decode(A::ACTION.payload, payload, rules).map_err(|error| {
         let message = format!("Not a payload of {}: {error}.", A::NAME);
         invalid("action.payload", "payload", message)
     })?;
@@ -136,6 +132,8 @@ fn run<A: Action>(
 
 #[cfg(test)]
 mod tests {
+    use dctrl_proto::action::ACTIONS;
+
     use super::*;
 
     #[test]
@@ -143,7 +141,7 @@ mod tests {
         let ours = FEATURES.iter().flat_map(|feature| feature.actions);
         let mut ours: Vec<&str> = ours.map(|kind| kind.description.name).collect();
         ours.sort_unstable();
-        let all: Vec<&str> = action::ACTIONS.iter().map(|one| one.name).collect();
+        let all: Vec<&str> = ACTIONS.iter().map(|one| one.name).collect();
         assert_eq!(ours, all);
     }
 }

@@ -7,7 +7,6 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::NodeUpgrade;
-use prost::{DecodeError, Message};
 
 use crate::StateRead;
 use crate::core::envelope::Envelope;
@@ -17,17 +16,6 @@ use crate::core::{keys, tables};
 /// action: they refuse it, and the refusal's receipt is the approval.
 pub(crate) fn approves(envelope: &Envelope) -> bool {
     envelope.body.name == NodeUpgrade::NAME
-}
-
-/// Reads a payload as a message of then, and gives it as the message of now: what came
-/// later is not there, even where it is damaged.
-pub(crate) fn read_as<Then, Now>(payload: &[u8]) -> Result<Now, DecodeError>
-where
-    Then: Message + Default,
-    Now: Message + Default,
-{
-    let then = Then::decode(payload)?;
-    Now::decode(then.encode_to_vec().as_slice())
 }
 
 /// By which rules the block at `height` was carried out.

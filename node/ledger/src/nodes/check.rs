@@ -7,6 +7,7 @@ use super::row;
 use crate::core::caller::Principal;
 use crate::core::genesis::{Problems, Unique};
 use crate::core::refuse::{ensure, exists, invalid, precond};
+use crate::core::wording::quoted;
 use crate::core::{ids, public_key, tables};
 use crate::nodes::{NODES_MAX, keys};
 use crate::{StateRead, machines};
@@ -64,7 +65,7 @@ fn check_endpoint(field: &str, endpoint: &str) -> Result<(), Refusal> {
             named && host != "*" && port.parse::<u16>().is_ok_and(|port| port > 0)
         });
     ensure(fits, || {
-        let message = format!("{endpoint:?} is not of the form tcp://host:port.");
+        let message = format!("{} is not of the form tcp://host:port.", quoted(endpoint));
         invalid("node.endpoint", field, message)
     })
 }

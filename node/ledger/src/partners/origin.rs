@@ -4,10 +4,9 @@
 use dctrl_consensus::{BlockHeader, Certificate, Roster, RosterChain, RosterStep};
 use dctrl_proto::partner::dispatch_key;
 use dctrl_proto::v1::{Dispatch, Partner, PartnerDeliver, Refusal, RowProof};
-use prost::Message;
 
 use crate::core::refuse::{ensure, not_found, unauth};
-use crate::core::tables;
+use crate::core::{tables, wire};
 use crate::{StateRead, replay};
 
 /// What was proven.
@@ -59,12 +58,13 @@ fn said(
     chain: &RosterChain,
     own: &[u8],
     proof: &RowProof,
+    rules: u32,
 ) -> Result<(Dispatch, BlockHeader), Refusal> {
     let certificate = Certificate::decode(&proof.certificate).map_err(forged)?;
     chain.verify_newest(&certificate).map_err(forged)?;
     let holds = proof.present && proof.state_digest() == Some(certificate.header.state_digest.0);
     ensure(holds, || forged("it is not in its state"))?;
-    let dispatch = Dispatch::decode(proof.value.as_slice()).map_err(forged)?;
+    let dispatch: Dispatch = wire::decode("Dispatch", &proof.value, rules).map_err(forged)?;
     let is_ours = proof.key == dispatch_key(own)
         && dispatch.destination == own
         && replay::cluster(&dispatch.origin) == chain.cluster();
@@ -85,7 +85,11 @@ pub(super) fn find(state: &dyn StateRead, origin: &[u8]) -> Result<Partner, Refu
     found.ok_or_else(|| not_found("origin", "This federation has no contract with that one."))
 }
 
-pub(super) fn prove(state: &dyn StateRead, deliver: &PartnerDeliver) -> Result<Proven, Refusal> {
+pub(super) fn prove(
+    state: &dyn StateRead,
+    deliver: &PartnerDeliver,
+    rules: u32,
+) -> Result<Proven, Refusal> {
     let mut partner = find(state, &deliver.origin)?;
     let mut chain = RosterChain::new(replay::cluster(&deliver.origin), roster(&partner));
     let has_moved = advance(&mut chain, &mut partner, &deliver.steps)?;
@@ -93,7 +97,7 @@ pub(super) fn prove(state: &dyn StateRead, deliver: &PartnerDeliver) -> Result<P
         .proof
         .as_ref()
         .ok_or_else(|| forged("there is no proof"));
-    let said = proof.and_then(|proof| said(&chain, &tables::meta(state).cluster, proof));
+    let said = proof.and_then(|proof| said(&chain, &tables::meta(state).cluster, proof, rules));
     let news = said.and_then(|(dispatch, header)| {
         let reads = super::letters::waiting(&partner) < super::letters::UNREAD_FROM;
         let has_letter = reads

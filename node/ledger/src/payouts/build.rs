@@ -3,7 +3,7 @@
 use dctrl_proto::v1::{
     Payout, PayoutKind, PayoutMeta, PayoutRecipient, PayoutRules, PayoutVersion, Refusal,
 };
-use dctrl_wallet::{Coin, Plan, PlanError, Recipient, Terms, fee_sats, parse_address, plan_over};
+use dctrl_wallet::{Coin, Plan, PlanError, Recipient, Terms, fee_sats, plan_over};
 use prost::Message;
 
 use super::{
@@ -248,8 +248,7 @@ fn outputs(view: &View<'_>, recipients: &[PayoutRecipient]) -> Result<Vec<Recipi
     recipients
         .iter()
         .map(|one| {
-            let script = parse_address(&one.address, network)
-                .map_err(|error| invalid("payout.address", "recipients", error.to_string()))?;
+            let script = address::script(&one.address, network, "payout.address", "recipients")?;
             Ok(Recipient {
                 script,
                 sats: one.amount_sats,

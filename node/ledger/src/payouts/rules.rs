@@ -7,7 +7,7 @@ use dctrl_proto::v1::{
     AllowedAddress, Genesis, MemberStatus, Payout, PayoutMeta, PayoutRecipient, PayoutRules,
     PayoutSpent, PayoutState, PayoutTier, Refusal,
 };
-use dctrl_wallet::{Wallet, parse_address};
+use dctrl_wallet::Wallet;
 
 use super::source::Source;
 use super::{OPEN_MAX, RECIPIENTS_MAX, UNAPPROVED_PER_MEMBER_MAX, is_over, keep};
@@ -226,8 +226,7 @@ fn require_payable(
     address: &str,
 ) -> Result<(), Refusal> {
     let network = address::network(view.genesis)?;
-    parse_address(address, network)
-        .map_err(|error| invalid("payout.address", field, error.to_string()))?;
+    address::script(address, network, "payout.address", field)?;
     if !listed {
         return Ok(());
     }

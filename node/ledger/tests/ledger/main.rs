@@ -20,6 +20,7 @@ mod envelope;
 mod executors;
 mod facts;
 mod fobs;
+mod frozen;
 mod genesis;
 mod grid;
 mod held;

@@ -4,9 +4,8 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::currency::{DECIMALS_MAX, decimals_of};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{EarlierProduct, Product, ProductSet, Refusal, Slot};
-use prost::{DecodeError, Message};
 
-use crate::catalogue::{self, facts, keys, owner, rules_0};
+use crate::catalogue::{self, facts, keys, owner};
 use crate::core::caller::Caller;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{aborted, denied, ensure, invalid};
@@ -50,13 +49,6 @@ pub(crate) fn check_price(at: &str, form: &str, price: Option<&Price>) -> Result
 
 impl Action for ProductSet {
     type Plan = Product;
-
-    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
-        match rules {
-            0 => rules_0::product_set(payload),
-            _ => Self::decode(payload),
-        }
-    }
 
     fn check(&self) -> Result<(), Refusal> {
         let product = self.product.as_ref().ok_or_else(|| {

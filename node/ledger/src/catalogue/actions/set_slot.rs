@@ -2,9 +2,8 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Slot, SlotSet};
-use prost::{DecodeError, Message};
 
-use crate::catalogue::{self, keys, owner, rules_0, stock};
+use crate::catalogue::{self, keys, owner, stock};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{aborted, ensure, exhausted, invalid, not_found, precond};
@@ -20,13 +19,6 @@ pub(crate) const SLOTS_PER_MACHINE_MAX: usize = 200;
 
 impl Action for SlotSet {
     type Plan = Slot;
-
-    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
-        match rules {
-            0 => rules_0::slot_set(payload),
-            _ => Self::decode(payload),
-        }
-    }
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;

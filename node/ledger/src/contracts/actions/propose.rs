@@ -10,13 +10,13 @@ use crate::clubs;
 use crate::contracts::terms::{self, rule};
 use crate::contracts::{self, keys, parties, review};
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{aborted, denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
+use crate::core::{ids, wire};
 use crate::sites::rights;
 
 const DOCUMENT_BYTES_MAX: usize = 32 << 10;
@@ -122,7 +122,8 @@ impl Action for ContractPropose {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let (terms, document) = (self.terms.clone().unwrap_or_default(), document(caller));
         let is_fit = document.len() <= DOCUMENT_BYTES_MAX
-            && ContractTerms::decode(document.as_slice()).as_ref() == Ok(&terms);
+            && wire::decode("ContractTerms", &document, view.rules)
+                .is_ok_and(|read: ContractTerms| read == terms);
         ensure(is_fit, || {
             invalid("contract.terms", "terms", "The terms have 32 KiB at most.")
         })?;

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Beacon, Machine, MachineHeartbeat, Refusal, ServedSlots};
-use prost::{DecodeError, Message};
 
 use crate::catalogue::SLOTS_PER_MACHINE_MAX;
 use crate::core::caller::Caller;
@@ -16,7 +15,7 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::machines::{self, keys, rules_0, same_incarnation};
+use crate::machines::{self, keys, same_incarnation};
 use crate::vends;
 
 /// Shortest nonce, bytes: nobody guesses 64 bits in time.
@@ -26,13 +25,6 @@ const NONCE_BYTES_MAX: usize = 64;
 
 impl Action for MachineHeartbeat {
     type Plan = Machine;
-
-    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
-        match rules {
-            0 => rules_0::heartbeat(payload),
-            _ => Self::decode(payload),
-        }
-    }
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;

@@ -6,14 +6,14 @@
 use dctrl_proto::order::receipt_hash;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Evidence, Machine, MachineReceipt, Outcome, Refusal, Vend, VendState};
-use prost::{DecodeError, Message};
+use prost::Message;
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::machines::{self, keys, rules_0, same_incarnation};
+use crate::machines::{self, keys, same_incarnation};
 use crate::{lightning, vends};
 
 /// What a receipt means, by what came before it.
@@ -25,13 +25,6 @@ pub(crate) enum Plan {
 
 impl Action for MachineReceipt {
     type Plan = Plan;
-
-    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
-        match rules {
-            0 => rules_0::receipt(payload),
-            _ => Self::decode(payload),
-        }
-    }
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;

@@ -2,25 +2,17 @@
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Machine, MachineReport, MachineReported, Refusal};
-use prost::{DecodeError, Message};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::machines::{self, keys, rules_0, same_incarnation};
+use crate::machines::{self, keys, same_incarnation};
 use crate::{cash, conditions, doors};
 
 impl Action for MachineReport {
     type Plan = Machine;
-
-    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
-        match rules {
-            0 => rules_0::report(payload),
-            _ => Self::decode(payload),
-        }
-    }
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;

@@ -3,14 +3,13 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::order::NO_RECEIPT;
 use dctrl_proto::v1::{Machine, MachineSet, Refusal};
-use prost::{DecodeError, Message};
 
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
-use crate::machines::{self, FIRST_INCARNATION, rules_0};
+use crate::machines::{self, FIRST_INCARNATION};
 use crate::sites::{self, rights};
 
 /// Checks the part of a machine's record that people decide.
@@ -23,13 +22,6 @@ pub(crate) fn check_machine(at: &str, machine: &Machine) -> Result<(), Refusal> 
 
 impl Action for MachineSet {
     type Plan = Machine;
-
-    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
-        match rules {
-            0 => rules_0::set(payload),
-            _ => Self::decode(payload),
-        }
-    }
 
     fn check(&self) -> Result<(), Refusal> {
         let machine = self.machine.as_ref().ok_or_else(|| {

@@ -6,14 +6,14 @@
 use dctrl_proto::action::{Payload, Role};
 
 use dctrl_proto::v1::{Member, MemberSet, MemberStatus, Refusal};
-use prost::{DecodeError, Message};
 
 use crate::core::caller::{Caller, MEMBER_ROLES, Principal, has_role};
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::wording::quoted;
 use crate::core::{ids, public_key, tables};
-use crate::members::{self, is_operator, keys, rules_0};
+use crate::members::{self, is_operator, keys};
 use crate::sites::{people, rights};
 
 /// Checks a member's record in itself.
@@ -25,11 +25,11 @@ pub(crate) fn check_member(at: &str, member: &Member) -> Result<(), Refusal> {
         let field = format!("{at}.roles[{position}]");
         ensure(MEMBER_ROLES.iter().any(|(name, _)| name == role), || {
             let known = MEMBER_ROLES.map(|(name, _)| name).join(", ");
-            let message = format!("Unknown role {role:?}; known: {known}.");
+            let message = format!("Unknown role {}; known: {known}.", quoted(role));
             invalid("member.role", field.clone(), message)
         })?;
         ensure(!member.roles[..position].contains(role), || {
-            let message = format!("The role {role:?} stands twice.");
+            let message = format!("The role {} stands twice.", quoted(role));
             invalid("member.role", field, message)
         })?;
     }
@@ -58,13 +58,6 @@ pub(super) fn require_alone(before: Option<&Member>, after: &Member) -> Result<(
 
 impl Action for MemberSet {
     type Plan = Member;
-
-    fn read(payload: &[u8], rules: u32) -> Result<Self, DecodeError> {
-        match rules {
-            0 => rules_0::set(payload),
-            _ => Self::decode(payload),
-        }
-    }
 
     fn check(&self) -> Result<(), Refusal> {
         let member = self.member.as_ref().ok_or_else(|| {

@@ -53,7 +53,7 @@ impl Action for PartnerDeliver {
     }
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Proven, Refusal> {
-        origin::prove(view.state, self)
+        origin::prove(view.state, self, view.rules)
     }
 
     fn execute(

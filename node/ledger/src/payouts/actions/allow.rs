@@ -1,10 +1,9 @@
 //! `payout.allow`: the list of addresses that may be paid.
 
 use dctrl_proto::v1::{AllowedAddress, PayoutAllow, Refusal};
-use dctrl_wallet::parse_address;
 
 use crate::core::caller::Caller;
-use crate::core::refuse::{ensure, exhausted, exists, invalid, not_found};
+use crate::core::refuse::{ensure, exhausted, exists, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, ids};
@@ -22,8 +21,7 @@ impl Action for PayoutAllow {
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<(), Refusal> {
         let network = address::network(view.genesis)?;
-        parse_address(&self.address, network)
-            .map_err(|error| invalid("payout.address", "address", error.to_string()))?;
+        address::script(&self.address, network, "payout.address", "address")?;
         let known = view
             .state
             .get(&keys::payout_allowed(&self.address))

@@ -3,7 +3,6 @@
 
 use dctrl_proto::claim::refund_bytes;
 use dctrl_proto::v1::{Refund, RefundRequest, RefundState, Refusal};
-use dctrl_wallet::parse_address;
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, precond};
@@ -39,8 +38,7 @@ impl Action for RefundRequest {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let network = address::network(view.genesis)?;
-        parse_address(&self.address, network)
-            .map_err(|error| invalid("refund.address", "address", error.to_string()))?;
+        address::script(&self.address, network, "refund.address", "address")?;
         let most = payouts::most(&payouts::rules(view.genesis));
         ensure(self.sats <= most || most == 0, || {
             let message = format!("At most {most} sats are paid out at once: ask for parts.");

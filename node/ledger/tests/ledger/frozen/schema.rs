@@ -1,0 +1,94 @@
+//! The tables in `src/core/wire/` list exactly the actions and payload fields of each version.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::action::ACTIONS;
+
+use super::assert_released;
+
+/// What each protocol version added.
+pub(super) const VERSIONS: [&str; 3] = [
+    include_str!("../../../src/core/wire/version-0.txt"),
+    include_str!("../../../src/core/wire/version-1.txt"),
+    include_str!("../../../src/core/wire/version-2.txt"),
+];
+
+/// The digests of the tables of the released versions. A release adds one.
+const RELEASED: [&str; 2] = ["16860a933162996f", "28806ca7616fd1a0"];
+
+/// What the ledger decodes from outside besides payloads.
+const ENVELOPES: [&str; 3] = ["SignedAction", "ActionBody", "Dispatch"];
+
+#[test]
+fn the_table_of_a_released_version_never_changes() {
+    for (table, expected) in VERSIONS.into_iter().zip(RELEASED) {
+        assert_released(&[table.to_owned()], expected);
+    }
+}
+
+#[test]
+fn each_version_has_exactly_the_actions_and_signers_of_its_table() {
+    for (version, table) in (0..).zip(VERSIONS) {
+        let actions = ACTIONS.iter().filter(|one| one.since_rules == version);
+        let actual = actions.map(|one| {
+            let signers: Vec<_> = one.signers.iter().map(|role| format!("{role:?}")).collect();
+            let (name, payload, signers) = (one.name, one.payload, signers.join(","));
+            let (retention, permission) = (one.retention, one.permission);
+            format!("action {name} {payload} {retention:?} {permission:?} {signers}")
+        });
+        assert_same(
+            &actual.collect(),
+            table.lines().filter(|line| line.starts_with("action ")),
+            &format!(
+                "Version {version} has other actions than its table. A released action cannot \
+                 change. A new one needs `since_rules` and a line in the newest version's table."
+            ),
+        );
+    }
+    let listed = |version| usize::try_from(version).unwrap() < VERSIONS.len();
+    assert!(
+        ACTIONS.iter().all(|one| listed(one.since_rules)),
+        "add a table for the new version"
+    );
+}
+
+#[test]
+fn the_tables_have_every_field_and_enum_value_of_every_payload() {
+    // A test of the proto crate keeps this file equal to the `.proto` files.
+    let schema = include_str!("../../../../../proto/golden/schema.txt").replace("dctrl.v1.", "");
+    let mut open: Vec<&str> = ACTIONS
+        .iter()
+        .map(|one| one.payload)
+        .chain(ENVELOPES)
+        .collect();
+    let mut actual = BTreeSet::new();
+    while let Some(name) = open.pop() {
+        let prefix = format!("{name} ");
+        for line in schema.lines().filter(|line| line.starts_with(&prefix)) {
+            if actual.insert(line.to_owned()) {
+                let is_type = |word: &&str| word.starts_with(char::is_uppercase);
+                open.extend(line.split(' ').skip(3).filter(is_type));
+            }
+        }
+    }
+    let listed = VERSIONS.iter().flat_map(|table| table.lines());
+    assert_same(
+        &actual,
+        listed.filter(|line| !line.starts_with("action ")),
+        "Add the missing lines to the newest version's table. Older versions then drop a new \
+         field by themselves, but your code must treat a new enum value as unknown in them.",
+    );
+}
+
+#[track_caller]
+fn assert_same<'a>(actual: &BTreeSet<String>, listed: impl Iterator<Item = &'a str>, remedy: &str) {
+    let listed: BTreeSet<String> = listed.map(str::to_owned).collect();
+    let missing: Vec<&str> = actual.difference(&listed).map(String::as_str).collect();
+    let gone: Vec<&str> = listed.difference(actual).map(String::as_str).collect();
+    assert!(
+        missing.is_empty() && gone.is_empty(),
+        "{remedy}\nMissing in src/core/wire/:\n{}\nNot in the .proto files:\n{}",
+        missing.join("\n"),
+        gone.join("\n")
+    );
+}
