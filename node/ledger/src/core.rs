@@ -6,6 +6,7 @@
 pub(crate) mod address;
 pub mod audience;
 pub mod audit;
+pub(crate) mod cache;
 pub(crate) mod caller;
 pub mod circles;
 pub(crate) mod deadlines;

@@ -23,7 +23,7 @@ use crate::core::tables;
 use crate::sites::rights;
 use crate::{StateRead, clubs, fobs, machines, members};
 
-const DOORS: &[u8] = b"door/";
+pub(crate) const DOORS: &[u8] = b"door/";
 
 pub(crate) static FEATURE: Feature = Feature {
     tables: &[&[DOORS, passages::LOG.table], lists::TABLES],
@@ -48,7 +48,7 @@ pub(crate) fn find(state: &dyn StateRead, machine_id: &str) -> Option<Door> {
     tables::read(state, &text(DOORS, machine_id))
 }
 
-fn entrance(state: &dyn StateRead, machine_id: &str) -> Result<Entrance, Refusal> {
+pub(crate) fn entrance(state: &dyn StateRead, machine_id: &str) -> Result<Entrance, Refusal> {
     let door = find(state, machine_id)
         .ok_or_else(|| not_found("door", format!("{machine_id} is no door.")))?;
     Ok(Entrance {

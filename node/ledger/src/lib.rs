@@ -60,6 +60,7 @@ pub mod replay;
 
 pub use chains::side;
 pub use contracts::verify::verify_contract;
+pub use core::cache::Cache;
 pub use core::digest::StateDigest;
 pub use core::envelope::EXPIRY_AHEAD_MS_MAX;
 pub use core::execute::{admit, admit_all, apply, apply_with};

@@ -22,7 +22,7 @@ use crate::core::tables;
 use crate::{StateRead, clubs, members};
 pub(crate) use actions::set::{keep_sealed, require_sealed};
 
-const PERSONS: &[u8] = b"person/";
+pub(crate) const PERSONS: &[u8] = b"person/";
 const KEEPERS: &[u8] = b"keeper/";
 /// The height of the last block that gave keepers something to do.
 const CHANGED: &[u8] = b"persons-changed";

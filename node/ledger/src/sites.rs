@@ -15,6 +15,7 @@ pub(crate) mod groups;
 pub(crate) mod handover;
 pub(crate) mod keys;
 pub(crate) mod people;
+pub(crate) mod query;
 pub(crate) mod rights;
 
 use dctrl_proto::v1::{Genesis, Machine, Site, SiteGrant, SiteLeave, SiteRemove, SiteSet};

@@ -25,6 +25,7 @@ pub(crate) mod keys;
 mod open;
 pub(crate) mod query;
 pub(crate) mod quotes;
+pub(crate) mod recent;
 mod window;
 
 pub(crate) use deadline::schedule as reschedule;

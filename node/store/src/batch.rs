@@ -1,6 +1,6 @@
 //! Collect what is to be written at once.
 
-use dctrl_ledger::ChangeSet;
+use dctrl_ledger::{Cache, ChangeSet};
 use rocksdb::WriteBatch;
 
 use crate::columns::{self, cursor_key, number_key};
@@ -27,6 +27,8 @@ pub struct Batch {
     /// The state that it changes.
     state: &'static str,
     generation: u64,
+    /// The changed keys that the cache has to hear of.
+    pub(crate) watched: Vec<Vec<u8>>,
 }
 
 impl Batch {
@@ -46,6 +48,7 @@ impl Batch {
             certificates: Vec::new(),
             rosters: Vec::new(),
             longest_cursor_name: 0,
+            watched: Vec::new(),
         }
     }
 
@@ -73,6 +76,7 @@ impl Batch {
 
     /// Carries out changes of the ledger's state.
     pub fn state(&mut self, changes: &ChangeSet) -> &mut Self {
+        self.watched.extend(Cache::watched(changes));
         let family = self.store.family(self.state);
         for (key, value) in changes {
             match value {

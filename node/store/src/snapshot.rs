@@ -218,6 +218,10 @@ impl StateRead for Snapshot<'_> {
             .unwrap_or_else(|error| end_process(&error))
     }
 
+    fn cache(&self) -> Option<(&dctrl_ledger::Cache, u64)> {
+        Some((self.store.cache(), self.executed().ok()??))
+    }
+
     fn get_all(&self, keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
         let (db, family) = (self.store.db(), self.store.family(self.state));
         let found = db.batched_multi_get_cf_opt(family, keys.iter().copied(), false, &self.one);

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
 use std::thread;
 
+use dctrl_ledger::Cache;
 use rocksdb::{ColumnFamily, DB, FlushOptions, WriteBatch};
 
 use crate::batch::{Batch, Part, Parts};
@@ -36,6 +37,7 @@ struct Inner {
     /// The journal's.
     folder: PathBuf,
     writer: Mutex<Writer>,
+    cache: Cache,
     /// Written only while a state that was taken over becomes the present one.
     live: RwLock<Live>,
     /// Batches in segments below this one are in RocksDB's files.
@@ -126,6 +128,7 @@ impl Store {
         Ok(Self(Arc::new(Inner {
             db,
             home: folder.to_owned(),
+            cache: Cache::default(),
             live: RwLock::new(live),
             folder: journal_folder,
             writer: Mutex::new(Writer {
@@ -153,7 +156,7 @@ impl Store {
     /// # Errors
     /// Where the batch is too long or would make a gap: then nothing happened.
     /// Where the disk fails: then nothing more is written until a restart.
-    pub fn commit(&self, batch: Batch) -> Result<(), StoreError> {
+    pub fn commit(&self, mut batch: Batch) -> Result<(), StoreError> {
         // Held while writing, so that two batches cannot both be the next one.
         let mut writer = self.writer();
         if writer.tip.failed {
@@ -163,6 +166,9 @@ impl Store {
             return Err(StoreError::Outdated);
         }
         let next = batch.check(writer.tip)?;
+        let [from, to] = [writer.tip, next].map(|tip| tip.executed.unwrap_or(0));
+        self.cache()
+            .note(from, to, std::mem::take(&mut batch.watched));
         let parts = batch.into_parts();
         if parts.is_empty() {
             return Ok(());
@@ -399,6 +405,10 @@ impl Store {
 
     pub(crate) fn live(&self) -> Live {
         *self.0.live.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn cache(&self) -> &Cache {
+        &self.0.cache
     }
 
     /// The database, for what only one module does with it.

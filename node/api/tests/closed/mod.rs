@@ -6,8 +6,9 @@ use dctrl_access::{Identity, token};
 use dctrl_proto::{
     status::from_status,
     v1::{
-        BusBody, BusFrame, FollowRequest, GetBlockRequest, GetStatusRequest, ListRequest, Member,
-        MemberSet, MemberStatus, Product, ProductSet, bus_body::Event, product::Price,
+        BusBody, BusFrame, FollowRequest, GetBlockRequest, GetCallerRequest, GetStatusRequest,
+        ListRequest, Member, MemberSet, MemberStatus, Product, ProductSet, Site, SiteSet,
+        bus_body::Event, product::Price,
     },
 };
 use prost::Message;
@@ -137,5 +138,27 @@ async fn alerts_members_and_the_ids_of_actions_are_hidden_from_others() {
         assert_eq!(!status.into_inner().alerts.is_empty(), is_officer);
         let found = client.get_block(block).await.unwrap().into_inner();
         assert_eq!(found.action_ids.len(), if is_officer { 3 } else { 0 });
+    }
+}
+
+#[tokio::test]
+async fn the_callers_sites_follow_each_block_through_the_stores_cache() {
+    let node = TestNode::start_as(true).await;
+    let mut operator = shown(&node, &node.operator).await;
+    let mut expected = Vec::new();
+    for (id, parent) in [("hall", ""), ("shop", "hall"), ("tent", "shop")] {
+        let site = Site {
+            id: id.to_owned(),
+            name: id.to_owned(),
+            parent: parent.to_owned(),
+            ..Site::default()
+        };
+        node.take(&SiteSet { site: Some(site) });
+        node.order();
+        expected.push(id);
+        let caller = operator.get_caller(GetCallerRequest::default()).await;
+        let sites = caller.unwrap().into_inner().sites;
+        let ids: Vec<&str> = sites.iter().map(|row| row.site_id.as_str()).collect();
+        assert_eq!(ids, expected);
     }
 }

@@ -3,13 +3,11 @@
 //! it, and nobody else does.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::Machine;
 use dctrl_proto::v1::bus_body::Event;
 
 use crate::core::audience::{Audience, Reader, Whose, audience_of};
-use crate::core::tables;
 use crate::sites::{groups, rights};
-use crate::{StateRead, machines, promises, sites};
+use crate::{StateRead, promises, sites};
 
 const EVERYBODY: &str = "all";
 const OFFICERS: &str = "officers";
@@ -133,9 +131,9 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
         Reader::Machine(id) => all.extend(named('v', [id.clone()])),
         Reader::Member(id) | Reader::Staff(id) => {
             let with = |permission| -> Vec<String> {
-                let all = sites::all(state).map(|site| site.id);
-                all.filter(|site| rights::has_while_active(state, id, site, permission))
-                    .collect()
+                let mut all = sites::query::permitting(state, id, permission);
+                all.retain(|site| rights::has_while_active(state, id, site, permission));
+                all
             };
             let mut own = with(Permission::Tab);
             own.retain(|site| rights::belongs(state, id, site));
@@ -146,9 +144,7 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
             all.extend(named('l', promises::query::ids_of(state, id)));
             if matches!(reader, Reader::Staff(_)) {
                 let read = with(Permission::Read);
-                let tended = tables::rows(state, machines::keys::MACHINES)
-                    .filter(|one: &Machine| read.contains(&one.site));
-                all.extend(named('v', tended.map(|one| one.id)));
+                all.extend(named('v', sites::query::machine_ids(state, &read)));
                 all.extend(named('s', read));
             }
         }

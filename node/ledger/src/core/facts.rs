@@ -14,6 +14,8 @@
 //! reports, evidence, the ends of blocks), and proofs: whoever trusts no single
 //! node follows the certified frames instead.
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::topic::{matches, matches_any};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, Refusal};
@@ -158,6 +160,33 @@ pub fn page_within(
         (number, after) = (source.number + 1, None);
     }
     Ok(page.ends(Vec::new()))
+}
+
+/// The records of a topic that have these ids and that `reader` may see, without a walk over the
+/// others. An id is what follows the table in a row's key. One that ends in `/` stands for all
+/// that begin with it, such as `hall/` for the roles at that site.
+#[must_use]
+pub fn with_ids(
+    state: &dyn StateRead,
+    reader: &Reader,
+    topic: &str,
+    ids: &BTreeSet<String>,
+) -> Vec<Event> {
+    let Some(source) = sources().find(|source| source.topic == topic) else {
+        return Vec::new();
+    };
+    let rows = ids.iter().flat_map(|id| {
+        let key = [source.table, id.as_bytes()].concat();
+        if id.ends_with('/') {
+            tables::walk(state, &key).collect()
+        } else {
+            Vec::from_iter(state.get(&key).map(|value| (key, value)))
+        }
+    });
+    rows.filter_map(|(key, value)| (source.fact)(state, &key, &value))
+        .filter(|fact| audience::sees(state, reader, &fact.topic, &fact.event))
+        .map(|fact| fact.event)
+        .collect()
 }
 
 struct Growing<'q> {

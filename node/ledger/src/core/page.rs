@@ -14,7 +14,7 @@ pub const PAGE_ROWS_DEFAULT: usize = 100;
 pub const PAGE_ROWS_MAX: usize = 1000;
 
 /// Rows that one request may look at to find those that are wanted and may be shown.
-const FILTERED_ROWS_MAX: usize = 10_000;
+pub(crate) const FILTERED_ROWS_MAX: usize = 10_000;
 
 /// Bytes of a page of large records: a message may have 1 MiB.
 const PAGE_BYTES_MAX: usize = 512 * 1024;
@@ -113,6 +113,12 @@ pub(crate) fn short_of(last: &[u8], shown: &[u8]) -> Vec<u8> {
     last[..length.min(last.len())].to_vec()
 }
 
+/// The cursor of a page that has looked as far as the key `last`, and shown up to `shown`.
+pub(crate) fn cursor_between(table: &[u8], last: &[u8], shown: &[u8]) -> String {
+    let place = short_of(last, shown);
+    format!("{BETWEEN}{}", hex::encode(&place[table.len()..]))
+}
+
 /// A page of the rows to keep. It may be short, with a cursor, where few of
 /// very many rows are kept.
 pub(crate) fn filtered<T>(
@@ -154,8 +160,7 @@ pub(crate) fn filtered<T>(
             }
         };
         if looked_at >= FILTERED_ROWS_MAX {
-            let place = short_of(next, &shown);
-            let next = format!("{BETWEEN}{}", hex::encode(&place[table.len()..]));
+            let next = cursor_between(table, next, &shown);
             return Page { rows, next };
         }
     }

@@ -98,16 +98,14 @@ pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal>
     if member.status() == MemberStatus::Active {
         caller.roles = usable(member.roles.clone());
         let home = sites::people::home(state, &id);
-        let rows = sites::all(state).map(|site| SiteMember {
-            roles: rights::roles(state, &id, &site.id),
-            home: site.id == home,
-            site_id: site.id,
+        let rows = sites::query::roles_by_site(state, &id).into_iter();
+        let row = |(site_id, roles): (String, Vec<String>)| SiteMember {
+            roles: usable(roles),
+            home: site_id == home,
+            site_id,
             member_id: id.clone(),
-        });
-        caller.sites = rows.filter(|row| !row.roles.is_empty()).collect();
-        for row in &mut caller.sites {
-            row.roles = usable(std::mem::take(&mut row.roles));
-        }
+        };
+        caller.sites = rows.map(row).collect();
     }
     caller.member = Some(member);
     Ok(caller)

@@ -10,6 +10,8 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
+use crate::Cache;
+
 /// Read access to one version of the state, in the order of the keys' bytes.
 pub trait StateRead {
     /// The value at `key`.
@@ -23,6 +25,11 @@ pub trait StateRead {
     /// At most `limit` entries whose key starts with `prefix`, ascending;
     /// only keys greater than `after` where it is given.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)>;
+
+    /// The node's cache for queries and the height of this state, if it is a stored one.
+    fn cache(&self) -> Option<(&Cache, u64)> {
+        None
+    }
 }
 
 /// Changes to the state: a new value, or `None` where the key goes away.

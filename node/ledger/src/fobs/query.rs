@@ -4,11 +4,13 @@ use dctrl_proto::v1::{Door, FobList, ListFobsRequest, Refusal, Verdict};
 
 use crate::clubs::query::require_site_reader;
 use crate::core::audience::Reader;
+use crate::core::cache::{Doors, Index};
 use crate::core::page::PAGE_ROWS_MAX;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::{audience, ids, tables};
+use crate::doors::Entrance;
 use crate::fobs::keys;
-use crate::sites::people;
+use crate::sites::{self, people};
 use crate::{StateRead, doors, fobs, machines};
 
 /// Those of a member or a site. Where one was last used is for its member, and for who may read
@@ -48,7 +50,7 @@ pub fn fobs(
         list.fobs = fobs::of(state, member_id);
         list.fobs.sort_by_key(|fob| (fob.revoked, fob.added_ms));
         list.fobs.truncate(PAGE_ROWS_MAX);
-        let open = doors::all(state)
+        let open = doors_near(state, member_id)
             .into_iter()
             .filter(|one| one.for_member(state, member_id) == Verdict::Open);
         list.doors = open
@@ -81,4 +83,18 @@ pub fn fobs(
         fob.last.take_if(|last| !shows(&last.machine_id));
     }
     Ok(list)
+}
+
+/// The doors at the sites where a member has a role: no other door opens for them.
+fn doors_near(state: &dyn StateRead, member_id: &str) -> Vec<Entrance> {
+    let site_ids: Vec<String> = sites::query::roles_by_site(state, member_id)
+        .into_keys()
+        .collect();
+    let (ids, all) = (
+        sites::query::machine_ids(state, &site_ids),
+        Doors::of(state),
+    );
+    let own = ids.iter().filter(|id| all.contains(id));
+    own.map(|id| tables::must(doors::entrance(state, id)))
+        .collect()
 }

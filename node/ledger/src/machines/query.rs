@@ -6,8 +6,9 @@ use crate::catalogue::query::slots;
 use crate::core::audience::{self, Reader};
 use crate::core::page::{Page, kept_by_id};
 use crate::core::scope::Scope;
+use crate::core::tables;
 use crate::machines::{facts, keys, sellable};
-use crate::sites::rights;
+use crate::sites::{self, rights};
 use crate::{StateRead, conditions, doors};
 
 /// Machines by id, each with its slots and why it cannot be sold from; only `machine_id`
@@ -22,11 +23,7 @@ pub fn machines(
     machine_id: &str,
     now_ms: u64,
 ) -> Page<MachineView> {
-    let is_known = |machine: &Machine| match reader {
-        Reader::Officer => true,
-        Reader::Machine(own) if *own == machine.id => true,
-        _ => rights::is_shown(state, reader.member_id(), &machine.site),
-    };
+    let is_known = |machine: &Machine| is_known(state, reader, machine);
     let page = match machine_id {
         "" => kept_by_id(
             state,
@@ -44,6 +41,52 @@ pub fn machines(
             next: String::new(),
         },
     };
+    Page {
+        rows: views(state, reader, page.rows, now_ms),
+        next: page.next,
+    }
+}
+
+/// Like [`machines`], but only those at these very sites. `with_unowned` adds the machines whose
+/// place is not a site.
+#[must_use]
+pub fn machines_at(
+    state: &dyn StateRead,
+    reader: &Reader,
+    mut site_ids: Vec<String>,
+    with_unowned: bool,
+    now_ms: u64,
+) -> Vec<MachineView> {
+    if with_unowned {
+        site_ids.extend(sites::query::unowned_places(state));
+    }
+    let ids = sites::query::machine_ids(state, &site_ids);
+    let found = ids.iter().map(|id| tables::must(super::find(state, id)));
+    let known = found.filter(|machine| is_known(state, reader, machine));
+    views(state, reader, known.collect(), now_ms)
+}
+
+/// The machines that may follow the bus. A door that is switched off has to hear of that, or it
+/// would go on opening by its list.
+pub fn listening_machines(state: &dyn StateRead) -> impl Iterator<Item = Machine> {
+    let listens = move |one: &Machine| one.enabled || doors::find(state, &one.id).is_some();
+    tables::rows(state, keys::MACHINES).filter(listens)
+}
+
+fn is_known(state: &dyn StateRead, reader: &Reader, machine: &Machine) -> bool {
+    match reader {
+        Reader::Officer => true,
+        Reader::Machine(own) if *own == machine.id => true,
+        _ => rights::is_shown(state, reader.member_id(), &machine.site),
+    }
+}
+
+fn views(
+    state: &dyn StateRead,
+    reader: &Reader,
+    machines: Vec<Machine>,
+    now_ms: u64,
+) -> Vec<MachineView> {
     let scope = Scope::open(state, 0, now_ms);
     let view = scope.view();
     let show = |mut machine: Machine| {
@@ -69,10 +112,7 @@ pub fn machines(
             machine: Some(machine),
         }
     };
-    Page {
-        rows: page.rows.into_iter().map(show).collect(),
-        next: page.next,
-    }
+    machines.into_iter().map(show).collect()
 }
 
 /// One machine's record.

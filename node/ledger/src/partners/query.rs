@@ -1,9 +1,10 @@
 //! What nodes need to carry letters.
 
 use dctrl_consensus::{Roster, RosterChain};
-use dctrl_proto::v1::{Partner, Refusal};
+use dctrl_proto::v1::{Guest, Partner, Refusal};
 
-use super::{all, letters, origin};
+use super::{all, guests, letters, origin};
+use crate::core::audience::{self, Reader};
 use crate::{StateRead, executors, replay};
 
 /// How much later than the one before it a successor carries letters.
@@ -35,4 +36,17 @@ pub fn origin(
     origin::advance(&mut chain, &mut partner, steps)?;
     let roster = chain.newest().clone();
     Ok((partner, roster))
+}
+
+/// A member's record as a guest, if they come from a partner.
+///
+/// # Errors
+/// UNAUTH for strangers, DENIED for whoever is neither that member nor an officer.
+pub fn guest(
+    state: &dyn StateRead,
+    reader: &Reader,
+    member_id: &str,
+) -> Result<Option<Guest>, Refusal> {
+    audience::require_self(reader, member_id)?;
+    Ok(guests::of_member(state, member_id))
 }

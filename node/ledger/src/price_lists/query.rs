@@ -33,7 +33,7 @@ pub fn prices(
         && (*reader == Reader::Officer
             || sites::rights::is_shown(state, reader.member_id(), site_id))
     {
-        for slot in sites::machines_at(state, site_id)
+        for slot in sites::query::machine_ids(state, std::slice::from_ref(site_id))
             .iter()
             .flat_map(|id| catalogue::query::slots(state, id))
         {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Budget, GetPromisesRequest, ListPromiseListsRequest, Promise, PromiseChanges, PromiseLists,
     PromiseState, Refusal,
@@ -20,9 +21,9 @@ const CHANGES_MAX: u32 = 500;
 const SCORES_MAX: usize = 1_000;
 
 fn sites_of(state: &dyn StateRead, id: &str) -> Vec<String> {
-    let all = sites::all(state).map(|site| site.id);
-    all.filter(|site_id| rights::belongs(state, id, site_id))
-        .collect()
+    let mut all = sites::query::permitting(state, id, Permission::Tab);
+    all.retain(|site_id| rights::belongs(state, id, site_id));
+    all
 }
 
 /// Those of a member's lists.

@@ -12,8 +12,7 @@ use super::{ROUTES, VISITS, today};
 use crate::core::audience::Reader;
 use crate::core::refuse::not_found;
 use crate::core::{audience, tables};
-use crate::sites::rights;
-use crate::{StateRead, catalogue, machines, members};
+use crate::{StateRead, catalogue, machines, members, sites};
 
 const SLOTS_MAX: usize = 5_000;
 
@@ -58,16 +57,19 @@ pub fn pick_list(
         .member_id()
         .and_then(|id| members::find(state, id))
         .filter(|one| one.status() == MemberStatus::Active);
-    let fills = |machine: &Machine| {
-        *reader == Reader::Officer
-            || member
-                .as_ref()
-                .is_some_and(|one| rights::has(state, &one.id, &machine.site, Permission::Stock))
+    let own: Vec<Machine> = match member {
+        _ if *reader == Reader::Officer => tables::rows(state, machines::keys::MACHINES).collect(),
+        Some(member) => {
+            let site_ids = sites::query::permitting(state, &member.id, Permission::Stock);
+            let ids = sites::query::machine_ids(state, &site_ids);
+            ids.iter()
+                .map(|id| tables::must(machines::find(state, id)))
+                .collect()
+        }
+        None => Vec::new(),
     };
-    let mut own: BTreeMap<String, Machine> = tables::rows(state, machines::keys::MACHINES)
-        .filter(fills)
-        .map(|one| (one.id.clone(), one))
-        .collect();
+    let mut own: BTreeMap<String, Machine> =
+        own.into_iter().map(|one| (one.id.clone(), one)).collect();
     let mut routes: Vec<Route> = tables::rows(state, ROUTES).collect();
     routes.retain_mut(|route| {
         route.machine_ids.retain(|id| own.contains_key(id));

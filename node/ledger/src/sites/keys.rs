@@ -4,7 +4,7 @@ use crate::core::keys::text;
 
 pub(crate) const SITES: &[u8] = b"site/";
 pub(crate) const ROLES: &[u8] = b"site-role/";
-pub(super) const MEMBERSHIPS: &[u8] = b"site-of/";
+pub(crate) const MEMBERSHIPS: &[u8] = b"site-of/";
 
 /// Where all of its rows are.
 pub(super) const TABLES: &[&[u8]] = &[SITES, ROLES, MEMBERSHIPS];

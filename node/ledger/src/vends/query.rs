@@ -1,12 +1,17 @@
 //! Reads of vends.
 
+use std::collections::BTreeSet;
+
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Refusal, Vend};
 
-use crate::StateRead;
 use crate::core::audience::{self, Reader};
-use crate::core::page::{Page, bad_cursor, between, filtered, from_id};
+use crate::core::cache::Index;
+use crate::core::page::{Page, bad_cursor, between, cursor_between, filtered, from_id, page_rows};
 use crate::core::tables;
+use crate::vends::recent::RecentVends;
 use crate::vends::{facts, keys};
+use crate::{StateRead, sites};
 
 /// One vend.
 ///
@@ -41,6 +46,9 @@ pub fn vends(
     after: &str,
     machine_id: &str,
 ) -> Result<Page<Vend>, Refusal> {
+    if let ("", Some(member_id)) = (after, reader.member_id()) {
+        return Ok(first_page(state, reader, member_id, limit, machine_id));
+    }
     let after = match (after, between(keys::VENDS_NEWEST, after)) {
         ("", _) => None,
         (_, Some(place)) => Some(place),
@@ -64,6 +72,46 @@ pub fn vends(
         keep,
         cursor,
     ))
+}
+
+/// The first page of [`vends`] for a member, which reads no vend that is hidden from them.
+fn first_page(
+    state: &dyn StateRead,
+    reader: &Reader,
+    member_id: &str,
+    limit: usize,
+    machine_id: &str,
+) -> Page<Vend> {
+    let tended = match reader {
+        Reader::Staff(_) => {
+            let site_ids = sites::query::permitting(state, member_id, Permission::Read);
+            sites::query::machine_ids(state, &site_ids)
+        }
+        _ => BTreeSet::new(),
+    };
+    let (recent, limit) = (RecentVends::of(state), page_rows(limit));
+    let rows: Vec<Vend> = (recent.vends.values().rev())
+        .filter(|one| machine_id.is_empty() || one.machine_id == machine_id)
+        .filter(|one| {
+            one.member_ids.iter().any(|id| id == member_id) || tended.contains(&one.machine_id)
+        })
+        .filter_map(|one| super::find(state, &one.id).ok())
+        .filter(|vend| is_wanted(state, reader, machine_id, vend))
+        .take(limit)
+        .collect();
+    let oldest = recent.vends.keys().next().copied().unwrap_or_default();
+    let next = match rows.last() {
+        Some(last) if last.address_index == oldest && !recent.has_older => String::new(),
+        Some(last) if last.address_index == oldest || rows.len() == limit => last.id.clone(),
+        last if recent.has_older => {
+            let shown = last.map_or(keys::VENDS_NEWEST.to_vec(), |last| {
+                keys::vend_newest(last.address_index)
+            });
+            cursor_between(keys::VENDS_NEWEST, &keys::vend_newest(oldest), &shown)
+        }
+        _ => String::new(),
+    };
+    Page { rows, next }
 }
 
 fn is_wanted(state: &dyn StateRead, reader: &Reader, machine_id: &str, vend: &Vend) -> bool {

@@ -35,6 +35,7 @@ mod nodes;
 mod nodes_leave;
 mod nodes_renew;
 mod nodes_votes;
+mod page_reads;
 mod partners;
 mod payments;
 mod payouts;
