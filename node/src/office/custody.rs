@@ -3,7 +3,7 @@
 use dctrl_vault::Custody;
 use std::sync::Arc;
 
-use dctrl_ledger::query;
+use dctrl_ledger::query::{self, PersonsSeen};
 use dctrl_proto::v1::{DataKeeper, KeeperAnnounce, PersonShare, Refusal, RefusalCode};
 use tokio::time::sleep;
 
@@ -34,33 +34,36 @@ pub(super) async fn run(office: Arc<Office>) {
     }
 }
 
-/// `done` is the last change that was dealt with.
-async fn turn(office: &Office, done: &mut Option<u64>) -> Result<(), Refusal> {
+/// `done` is the last state that was dealt with.
+async fn turn(office: &Office, done: &mut Option<PersonsSeen>) -> Result<(), Refusal> {
     if let Some(trouble) = office.vault.trouble() {
         return Err(super::unavailable(trouble));
     }
-    let (known, sends_mail) = (*done, office.server.is_some());
+    let (before, sends_mail) = (done.clone(), office.server.is_some());
     let read = office.read(move |state, node| {
-        let changed = query::persons_changed(state);
         // A federation without clubs and mail needs no keeper.
-        (known != Some(changed) && (sends_mail || changed > 0)).then(|| {
+        (sends_mail || query::persons_changed(state) > 0).then(|| {
             let keeper = query::keeper(state, node).unwrap_or_else(|| DataKeeper {
                 node: node.to_owned(),
                 ..DataKeeper::default()
             });
-            (
-                changed,
-                Custody {
-                    height: query::meta(state).height,
-                    keeper,
-                    persons: query::persons(state),
-                },
-            )
+            let changes = query::person_changes(state, before);
+            let custody = Custody {
+                height: query::meta(state).height,
+                keeper,
+                persons: changes.persons,
+                is_partial: changes.is_partial,
+            };
+            (changes.seen, custody)
         })
     });
-    let Some((changed, custody)) = read.await else {
+    let Some((seen, custody)) = read.await else {
         return Ok(());
     };
+    if custody.is_partial && custody.persons.is_empty() {
+        *done = Some(seen);
+        return Ok(());
+    }
     let keeper = custody.keeper.clone();
     let (announce, shares) = office
         .vault
@@ -85,6 +88,6 @@ async fn turn(office: &Office, done: &mut Option<u64>) -> Result<(), Refusal> {
             .await?;
     }
     office.health.clear("custody");
-    *done = Some(changed);
+    *done = Some(seen);
     Ok(())
 }

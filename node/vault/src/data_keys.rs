@@ -38,6 +38,8 @@ pub struct Custody {
     pub keeper: DataKeeper,
     /// Everybody, with the keepers that lack their key.
     pub persons: Vec<(Person, Vec<DataKeeper>)>,
+    /// Whether `persons` has only those who changed since the last time. The others' keys stay.
+    pub is_partial: bool,
 }
 
 fn public(own: &Secret) -> Vec<u8> {
@@ -96,12 +98,21 @@ impl Unsealed {
     /// passwords of who was erased. Says which key is the vault's, and what to hand on.
     ///
     /// # Errors
-    /// The disk; or a state that is older than the vault, which would destroy what is needed.
+    /// The disk; or a state that is older than the vault, which would destroy what is needed;
+    /// or a partial list before a whole one, because the file may have been replaced.
     pub fn keep_up(
         &mut self,
         custody: &Custody,
         now: u64,
     ) -> Result<(KeeperAnnounce, Vec<SharedKey>), Refusal> {
+        if custody.is_partial && !self.has_seen_all {
+            let message = "The vault was opened again, and has to see all data keys first.";
+            return Err(Refusal::rule(
+                RefusalCode::Unavailable,
+                "vault.behind",
+                message,
+            ));
+        }
         let before = &self.contents().data_keys;
         if custody.height < before.height {
             return Err(Refusal::rule(
@@ -110,13 +121,14 @@ impl Unsealed {
                 "The node has not caught up with its vault.",
             ));
         }
-        let mut next = DataKeys {
-            members: BTreeMap::new(),
-            ..before.clone()
-        };
+        let mut next = before.clone();
+        if !custody.is_partial {
+            next.members.clear();
+        }
         let (mut shares, mut erased) = (Vec::new(), Vec::new());
         for (person, lacking) in &custody.persons {
             let (id, version) = (&person.member_id, person.version);
+            next.members.remove(id);
             erased.extend((person.erased_height > before.height).then_some(id));
             let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
             let is_given = wraps.any(|wrap| wrap.node == custody.keeper.node);
@@ -152,6 +164,7 @@ impl Unsealed {
                 },
             )?;
         }
+        self.has_seen_all = true;
         Ok((announce, shares))
     }
 

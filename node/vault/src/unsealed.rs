@@ -107,6 +107,8 @@ pub struct Unsealed {
     audit: Audit,
     bytes: usize,
     contents: Contents,
+    /// Whether it has seen everybody's data keys since it was opened.
+    pub(crate) has_seen_all: bool,
 }
 
 impl Unsealed {
@@ -127,6 +129,7 @@ impl Unsealed {
             audit,
             bytes: 0,
             contents: Contents::default(),
+            has_seen_all: false,
         };
         made.change(OPERATOR, "init", now, |_| ())?;
         Ok((made, shares))
@@ -156,6 +159,7 @@ impl Unsealed {
             audit,
             bytes: plain.len(),
             contents,
+            has_seen_all: false,
         };
         open.note(OPERATOR, "unseal", now)?;
         if restored {

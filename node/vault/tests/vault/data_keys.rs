@@ -24,6 +24,7 @@ impl Node {
                 height: 0,
                 keeper,
                 persons: vec![],
+                is_partial: false,
             },
         };
         node.turn();
@@ -120,4 +121,33 @@ fn a_node_that_catches_up_from_an_old_state_destroys_nothing() {
         ),
         "vault.ahead"
     );
+}
+
+#[test]
+fn a_partial_list_changes_only_the_keys_of_those_on_it() {
+    let mut node = Node::new();
+    let (bob, eva) = (node.add("bob"), node.add("eva"));
+    node.turn();
+    let erased = Person {
+        member_id: "bob".into(),
+        erased_height: 9,
+        ..Default::default()
+    };
+    let mut partial = Custody {
+        height: 9,
+        persons: vec![(erased, vec![])],
+        is_partial: true,
+        ..node.ledger.clone()
+    };
+    partial.keeper.owes_renewal = true;
+    let mut vault = boot(&node.folder).unwrap();
+    let open = vault.unsealed().unwrap();
+    assert_eq!(rule(open.keep_up(&partial, NOW)), "vault.behind");
+    open.keep_up(&node.ledger, NOW).unwrap();
+    let (announce, _) = open.keep_up(&partial, NOW).unwrap();
+    // With the vault's old key gone, only the keys that it has kept open anything.
+    (partial.keeper.key, partial.keeper.owes_renewal) = (announce.key, false);
+    open.keep_up(&partial, NOW).unwrap();
+    drop(vault);
+    assert!(!node.opens(&bob) && node.opens(&eva));
 }
