@@ -12,13 +12,10 @@ use dctrl_net::zap::{AllowList, Domain};
 use dctrl_proto::{
     action::Payload,
     topic::{self, Grants},
-    v1::{DoorSet, MachineReset, MachineSet, MachineView, Receipt},
+    v1::{DoorSet, MachineReset, MachineSet, Receipt},
 };
 
 use crate::membership::{Membership, MembershipError, curve_key};
-
-/// Machines read from the state at once.
-const MACHINES_PER_PAGE: usize = 100;
 
 /// Keeps the allow-list of the bus equal to the ledger.
 pub(crate) struct Machines {
@@ -69,28 +66,14 @@ impl Machines {
         let nodes = query::roster(state).nodes.into_iter();
         let nodes = nodes.filter_map(|node| <[u8; 32]>::try_from(node.node?.curve_key).ok());
         keys.extend(nodes.chain([self.own]).map(|key| (key, of_nodes.clone())));
-        let mut after = String::new();
-        loop {
-            // The time only decides what can be sold from, which is not asked.
-            let page = query::machines(state, &Reader::Officer, MACHINES_PER_PAGE, &after, "", 0);
-            // A door that is switched off has to hear it, or it would go on by its list.
-            let hears = |row: MachineView| {
-                row.machine
-                    .filter(|machine| machine.enabled || row.door.is_some())
-            };
-            for machine in page.rows.into_iter().filter_map(hears) {
-                if let Ok(key) = machine.curve_key.try_into() {
-                    let of_machine = grants(&Reader::Machine(machine.id));
-                    // Nobody loses anything where another machine names the same key.
-                    let before = keys.get(&key).cloned().unwrap_or_default();
-                    let both: BTreeSet<&String> = before.iter().chain(&*of_machine).collect();
-                    keys.insert(key, both.into_iter().cloned().collect());
-                }
+        for machine in query::listening_machines(state) {
+            if let Ok(key) = machine.curve_key.try_into() {
+                let of_machine = grants(&Reader::Machine(machine.id));
+                // Nobody loses anything where another machine names the same key.
+                let before = keys.get(&key).cloned().unwrap_or_default();
+                let both: BTreeSet<&String> = before.iter().chain(&*of_machine).collect();
+                keys.insert(key, both.into_iter().cloned().collect());
             }
-            if page.next.is_empty() {
-                break;
-            }
-            after = page.next;
         }
         if let Err(error) = self.allowed.replace(Domain::Bus, keys) {
             tracing::error!(%error, "the keys that may use the bus could not be changed");

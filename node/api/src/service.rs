@@ -4,6 +4,7 @@ mod actions;
 mod agreements;
 mod clubs;
 mod inboxes;
+mod pages;
 mod proofs;
 mod reading;
 mod who;

@@ -1,7 +1,7 @@
 //! What the pages ask the node's service, as a stranger; and what the node signs for one.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     time::{Duration, SystemTime, UNIX_EPOCH},
 };
 
@@ -11,7 +11,8 @@ use dctrl_proto::{
     status::from_status,
     v1::{
         GetStatusRequest, GetVendRequest, ListRequest, MachineView, Product, Refusal, RefusalCode,
-        SignedAction, Stage, Status as NodeStatus, SubmitRequest, Vend, dctrl_server::Dctrl,
+        SignedAction, Stage, Status as NodeStatus, SubmitRequest, Vend, bus_body::Event,
+        dctrl_server::Dctrl,
     },
 };
 use tokio::time::{Instant, timeout_at};
@@ -46,6 +47,12 @@ pub(crate) fn request<Q>(question: Q, shown: &MetadataMap) -> Request<Q> {
     let mut request = Request::new(question);
     request.metadata_mut().clone_from(shown);
     request
+}
+
+/// The ids of the products in these machines' slots.
+pub(crate) fn product_ids(machines: &[MachineView]) -> BTreeSet<String> {
+    let slots = machines.iter().flat_map(|view| &view.slots);
+    slots.map(|slot| slot.product_id.clone()).collect()
 }
 
 impl Site {
@@ -95,22 +102,17 @@ impl Site {
         }
     }
 
-    pub(crate) async fn products(&self) -> Result<BTreeMap<String, Product>, Refusal> {
-        let mut all = BTreeMap::new();
-        let mut after = String::new();
-        loop {
-            let request = ListRequest {
-                limit: PAGE_ROWS,
-                after,
-                ..ListRequest::default()
-            };
-            let page = said(self.service.list_products(Request::new(request)).await)?;
-            all.extend(page.products.into_iter().map(|one| (one.id.clone(), one)));
-            if page.next.is_empty() {
-                return Ok(all);
-            }
-            after = page.next;
-        }
+    /// The products with these ids.
+    pub(crate) async fn products(
+        &self,
+        ids: BTreeSet<String>,
+    ) -> Result<BTreeMap<String, Product>, Refusal> {
+        let found = said(self.service.records("product", Request::new(ids)).await)?;
+        let products = found.into_iter().filter_map(|event| match event {
+            Event::Product(it) => it.product,
+            _ => None,
+        });
+        Ok(products.map(|one| (one.id.clone(), one)).collect())
     }
 
     pub(crate) async fn vend(&self, id: &str) -> Result<Vend, Refusal> {

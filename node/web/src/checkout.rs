@@ -50,7 +50,10 @@ pub(crate) async fn page(
         .with_invoice(|| site.vend(&id), Vend::awaits_invoice)
         .await
         .map_err(fault)?;
-    let products = site.products().await.map_err(fault)?;
+    let products = site
+        .products([vend.product_id.clone()].into())
+        .await
+        .map_err(fault)?;
     shared.tray.look(&id);
     let machines = site.machines(&vend.machine_id).await.map_err(fault)?;
     let slot = machines

@@ -99,10 +99,9 @@ fn rows() -> ListRequest {
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
     let facts = holder
-        .facts(&[
+        .facts_with_sites(&[
             "decision",
             "rules",
-            "site",
             "lightning.",
             "club",
             "program",
@@ -139,7 +138,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         @for open in &facts.open { (decision(open, &holder, &lines(open))) }
         (together::contracts::to_sign(&holder).await?)
         (machines)
-        (pick_list::past_their_date(&holder, &facts).await?)
+        (pick_list::past_their_date(&holder).await?)
         (members::needs(&holder, &facts).await?)
         (webhooks::needs(&holder).await?)
         (partners::needs(&facts)) (programs::needs(&holder, &facts)) (addons::needs(&holder, &facts))
@@ -166,7 +165,10 @@ async fn machines(holder: &Holder, facts: &Facts) -> Result<Markup, Refusal> {
         .ask(rows(), |to, it| to.list_uncertain(it))
         .await?
         .vends;
-    let views = holder.machines("").await?;
+    let permissions = [SlotRestock::ACTION, VendResolve::ACTION].map(|action| action.permission);
+    let views = holder
+        .own_machines(&permissions, holder.caller.is_officer())
+        .await?;
     let own = |action| {
         let all = views
             .iter()

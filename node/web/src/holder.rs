@@ -1,6 +1,6 @@
 //! A member who has shown a key or a session, and what the node's service answers them.
 
-use std::{future::Future, sync::Arc, time::SystemTime};
+use std::{collections::BTreeSet, future::Future, sync::Arc, time::SystemTime};
 
 use axum::{
     extract::FromRequestParts,
@@ -14,10 +14,10 @@ use dctrl_proto::{
     action::Description,
     site::{Permission, is_office, permits},
     v1::{
-        Addon, CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, Guest,
-        IssuedInvitation, LightningInvoice, LightningNode, MachineView, Member, OpenDecision,
-        Partner, PartnerVisit, Program, Reciprocal, Refusal, RefusalCode, Release, SiteFile,
-        SiteMember, bus_body::Event, dctrl_server::Dctrl,
+        Addon, CallerReply, Club, FederationRules, GetCallerRequest, GetFacts, IssuedInvitation,
+        LightningInvoice, LightningNode, MachineView, Member, OpenDecision, Partner, PartnerVisit,
+        Program, Reciprocal, Refusal, RefusalCode, Release, SiteFile, SiteMember, bus_body::Event,
+        dctrl_server::Dctrl,
     },
 };
 use maud::{Markup, html};
@@ -73,10 +73,30 @@ pub(crate) struct Facts {
     pub(crate) partners: Vec<Partner>,
     pub(crate) reciprocal: Vec<Reciprocal>,
     pub(crate) visits: Vec<PartnerVisit>,
-    pub(crate) guests: Vec<Guest>,
 }
 
 impl Facts {
+    fn add(&mut self, event: Event) {
+        match event {
+            Event::Decision(it) => self.open.extend(it.decision),
+            Event::Rules(it) => self.rules = it.rules.unwrap_or_default(),
+            Event::Site(it) => self.sites.extend(it.site),
+            Event::Role(it) => self.roles.extend(it.member),
+            Event::Invitation(it) => self.invitations.extend(it.invitation),
+            Event::LightningNode(it) => self.lightning.extend(it.node),
+            Event::Invoice(it) => self.invoices.extend(it.invoice),
+            Event::Club(it) => self.clubs.push(it),
+            Event::Program(it) => self.programs.push(it),
+            Event::Addon(it) => self.addons.push(it),
+            Event::Release(it) => self.releases.push(it),
+            Event::File(it) => self.files.push(it),
+            Event::Partner(it) => self.partners.push(it),
+            Event::Reciprocal(it) => self.reciprocal.push(it),
+            Event::Visit(it) => self.visits.push(it),
+            _ => {}
+        }
+    }
+
     pub(crate) fn name_of<'f>(&'f self, site_id: &'f str) -> &'f str {
         self.sites
             .iter()
@@ -180,7 +200,7 @@ impl Holder {
             .any(|one| one.key == self.key && one.limits.is_some())
     }
 
-    /// Whether to offer them an action at a place; `facts` has the sites.
+    /// Whether to offer them an action at a place; `facts` has its record if it is a site.
     pub(crate) fn may(&self, action: &Description, site_id: &str, facts: &Facts) -> bool {
         self.caller.may(action, site_id, &facts.sites)
     }
@@ -229,7 +249,74 @@ impl Holder {
         self.site().machines_for(id, &self.shown).await
     }
 
-    /// What the holder may see of these topics.
+    /// The machines at the sites where the holder has one of these permissions. `with_unowned` adds
+    /// those whose place is not a site.
+    pub(crate) async fn own_machines(
+        &self,
+        permissions: &[Permission],
+        with_unowned: bool,
+    ) -> Result<Vec<MachineView>, Refusal> {
+        let ids: Vec<String> = (permissions.iter().flat_map(|one| self.sites(*one)))
+            .map(str::to_owned)
+            .collect();
+        self.ask(ids, |to, it| to.machines_at(it, with_unowned))
+            .await
+    }
+
+    /// What the holder may see of the records of a topic that have these ids.
+    pub(crate) async fn records(
+        &self,
+        topic: &'static str,
+        ids: BTreeSet<String>,
+    ) -> Result<Facts, Refusal> {
+        let mut facts = Facts::default();
+        for event in self.ask(ids, |to, it| to.records(topic, it)).await? {
+            facts.add(event);
+        }
+        Ok(facts)
+    }
+
+    /// The sites at which the holder has a role, and those with the ids in `more`.
+    pub(crate) async fn own_sites(&self, mut more: BTreeSet<String>) -> Result<Facts, Refusal> {
+        more.extend(self.caller.sites.iter().map(|row| row.site_id.clone()));
+        self.records("site", more).await
+    }
+
+    /// [`Self::facts`], with the holder's own sites and those that the records belong to.
+    pub(crate) async fn facts_with_sites(&self, topics: &[&str]) -> Result<Facts, Refusal> {
+        let mut facts = match self.facts(topics).await {
+            // Whoever may see none of these topics gets an empty page.
+            Err(refusal) if refusal.rule == "reader.role" => Facts::default(),
+            facts => facts?,
+        };
+        let named: BTreeSet<String> = (facts.clubs.iter().map(|one| &one.site_id))
+            .chain(facts.programs.iter().map(|one| &one.site_id))
+            .chain(facts.addons.iter().map(|one| &one.site_id))
+            .chain(facts.files.iter().map(|one| &one.site_id))
+            .cloned()
+            .collect();
+        facts.sites = self.own_sites(named).await?.sites;
+        Ok(facts)
+    }
+
+    /// Whether the holder may see any record of a topic.
+    pub(crate) async fn sees_any(&self, topic: &str) -> Result<bool, Refusal> {
+        let mut cursor = Vec::new();
+        loop {
+            let question = GetFacts {
+                topics: vec![topic.to_owned()],
+                cursor,
+                events_max: 1,
+            };
+            let page = self.ask(question, |to, it| to.get_facts(it)).await?;
+            if !page.events.is_empty() || !page.more {
+                return Ok(!page.events.is_empty());
+            }
+            cursor = page.cursor;
+        }
+    }
+
+    /// What the holder may see of these topics. This walks their whole tables.
     pub(crate) async fn facts(&self, topics: &[&str]) -> Result<Facts, Refusal> {
         let (mut facts, mut cursor) = (Facts::default(), Vec::new());
         loop {
@@ -240,26 +327,8 @@ impl Holder {
                 events_max: 0,
             };
             let page = self.ask(question, |to, it| to.get_facts(it)).await?;
-            for body in page.events {
-                match body.event {
-                    Some(Event::Decision(it)) => facts.open.extend(it.decision),
-                    Some(Event::Rules(it)) => facts.rules = it.rules.unwrap_or_default(),
-                    Some(Event::Site(it)) => facts.sites.extend(it.site),
-                    Some(Event::Role(it)) => facts.roles.extend(it.member),
-                    Some(Event::Invitation(it)) => facts.invitations.extend(it.invitation),
-                    Some(Event::LightningNode(it)) => facts.lightning.extend(it.node),
-                    Some(Event::Invoice(it)) => facts.invoices.extend(it.invoice),
-                    Some(Event::Club(it)) => facts.clubs.push(it),
-                    Some(Event::Program(it)) => facts.programs.push(it),
-                    Some(Event::Addon(it)) => facts.addons.push(it),
-                    Some(Event::Release(it)) => facts.releases.push(it),
-                    Some(Event::File(it)) => facts.files.push(it),
-                    Some(Event::Partner(it)) => facts.partners.push(it),
-                    Some(Event::Reciprocal(it)) => facts.reciprocal.push(it),
-                    Some(Event::Visit(it)) => facts.visits.push(it),
-                    Some(Event::Guest(it)) => facts.guests.push(it),
-                    _ => {}
-                }
+            for event in page.events.into_iter().filter_map(|body| body.event) {
+                facts.add(event);
             }
             if !page.more {
                 return Ok(facts);

@@ -20,7 +20,7 @@ use dctrl_proto::v1::{
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::{buy::field, fault::Fault, holder::Holder, shop, together};
+use crate::{ask::product_ids, buy::field, fault::Fault, holder::Holder, shop, together};
 
 /// Purchases that are shown.
 const BOUGHT_MAX: usize = 6;
@@ -197,7 +197,8 @@ async fn bought(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
     if own.is_empty() {
         return Ok(html! {});
     }
-    let products = holder.site().products().await?;
+    let ids = own.iter().map(|vend| vend.product_id.clone()).collect();
+    let products = holder.site().products(ids).await?;
     let name = |vend: &Vend| {
         let product = products.get(&vend.product_id);
         product.map_or_else(|| vend.product_id.clone(), |one| one.name.clone())
@@ -222,6 +223,10 @@ async fn bought(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
 /// Puts what the member pays in the place of what everybody does.
 async fn own_prices(holder: &Holder, machines: &mut [MachineView]) -> Result<(), Refusal> {
     for site_id in holder.sites(Permission::Buy) {
+        let is_there = |view: &MachineView| view.machine.iter().any(|one| one.site == site_id);
+        if !machines.iter().any(is_there) {
+            continue;
+        }
         let question = GetPricesRequest {
             site_id: site_id.to_owned(),
             member_id: holder.member.id.clone(),
@@ -230,9 +235,7 @@ async fn own_prices(holder: &Holder, machines: &mut [MachineView]) -> Result<(),
             .ask(question, |to, it| to.get_prices(it))
             .await?
             .slots;
-        let there = machines
-            .iter_mut()
-            .filter(|view| view.machine.iter().any(|one| one.site == site_id));
+        let there = machines.iter_mut().filter(|view| is_there(view));
         for slot in there.flat_map(|view| &mut view.slots) {
             if let Some(one) = own
                 .iter()
@@ -249,8 +252,9 @@ async fn own_prices(holder: &Holder, machines: &mut [MachineView]) -> Result<(),
 pub(crate) async fn buy(holder: Holder, machine: Option<Path<String>>) -> Result<Response, Fault> {
     let (site, member) = (holder.site(), &holder.member);
     let id = machine.map(|Path(id)| id).unwrap_or_default();
-    let (status, products) = (site.status().await?, site.products().await?);
     let mut machines = holder.machines(&id).await?;
+    let ids = product_ids(&machines);
+    let (status, products) = (site.status().await?, site.products(ids).await?);
     own_prices(&holder, &mut machines).await?;
     let main = html! {
         h1 { "Buy on the tab" }

@@ -15,7 +15,7 @@ use dctrl_proto::v1::{MachineView, Product, Refusal, RefusalCode, Slot, Status};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::{Shared, Site, buy::see, fault::Fault};
+use crate::{Shared, Site, ask::product_ids, buy::see, fault::Fault};
 
 pub(crate) fn page(page: &Page<'_>, main: &Markup) -> Response {
     let headers = [("content-type", "text/html; charset=utf-8")];
@@ -147,7 +147,8 @@ pub(crate) async fn machine(
     if view.door.is_some() {
         return Ok(see("/me/fobs"));
     }
-    let (status, products) = (site.status().await?, site.products().await?);
+    let ids = product_ids(std::slice::from_ref(&view));
+    let (status, products) = (site.status().await?, site.products(ids).await?);
     let goods = goods(site, &view, &products, &status).into_iter();
     let goods: Vec<Good> = goods.map(|(_, good)| good).collect();
     let main = html! {

@@ -19,7 +19,7 @@ pub(crate) const HERE: &str = "/desk/addons";
 /// `GET /desk/addons`
 pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let facts = holder.facts(&["site", "addon", "release"]).await?;
+    let facts = holder.facts_with_sites(&["addon", "release"]).await?;
     let mut all = Vec::new();
     for addon in &facts.addons {
         all.push(shown(

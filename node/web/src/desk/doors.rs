@@ -7,6 +7,7 @@ use axum::response::Response;
 use dctrl_look::{cash, door, form};
 use dctrl_proto::action::Payload;
 use dctrl_proto::fob::short;
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{
     Fob, FobAdd, ListFobsRequest, ListPassagesRequest, Passage, Refusal, Verdict,
@@ -28,15 +29,15 @@ const PASSAGES: u32 = 12;
 /// `GET /desk/doors`
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let facts = holder.facts(&["site"]).await?;
+    let facts = holder.own_sites([].into()).await?;
     let mut readers = Vec::new();
+    let machines = if holder.caller.is_officer() {
+        holder.machines("").await?
+    } else {
+        holder.own_machines(&[Permission::Read], false).await?
+    };
     // The condition is shown to who may read there.
-    for view in holder
-        .machines("")
-        .await?
-        .into_iter()
-        .filter(|view| view.condition.is_some())
-    {
+    for view in machines.into_iter().filter(|view| view.condition.is_some()) {
         let machine = view.machine.clone().unwrap_or_default();
         let question = ListPassagesRequest {
             machine_id: machine.id.clone(),

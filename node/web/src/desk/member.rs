@@ -18,14 +18,12 @@ use crate::{club, details};
 /// `GET /desk/members/{member}`
 pub(crate) async fn page(holder: Holder, Path(id): Path<String>) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let (reply, facts) = (
-        holder.membership(&id, true).await?,
-        holder.facts(&["site"]).await?,
-    );
+    let reply = holder.membership(&id, true).await?;
     let (view, its) = (
         reply.view.clone().unwrap_or_default(),
         reply.club.clone().unwrap_or_default(),
     );
+    let facts = holder.records("site", [its.site_id.clone()].into()).await?;
     let may = |action| holder.may(action, &its.site_id, &facts);
     let number = view.membership.as_ref().map_or(0, |one| one.number);
     let deeds = |one: &DuesInvoice| {

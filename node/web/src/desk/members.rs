@@ -116,7 +116,7 @@ fn is_found(view: &MembershipView, wanted: &str) -> bool {
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
     let (facts, query) = (
-        holder.facts(&["club", "site"]).await?,
+        holder.facts_with_sites(&["club"]).await?,
         query.unwrap_or_default(),
     );
     let [site, wanted, mut after] =

@@ -19,7 +19,7 @@ pub(crate) const HERE: &str = "/desk/partners";
 /// `GET /desk/partners`
 pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let facts = holder.facts(&["site", "partner"]).await?;
+    let facts = holder.facts_with_sites(&["partner"]).await?;
     let main = html! {
         h1 { "Partners" }
         (navigation(&holder, HERE))

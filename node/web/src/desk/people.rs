@@ -33,7 +33,12 @@ const LISTED_MAX: usize = 100;
 /// `GET /desk/people`
 pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let facts = holder.facts(&["site", "role", "invitation"]).await?;
+    let mut facts = holder.facts_with_sites(&["invitation"]).await?;
+    let listed = holder
+        .sites(InvitationMake::ACTION.permission)
+        .map(|id| format!("{id}/"))
+        .collect();
+    facts.roles = holder.records("role", listed).await?.roles;
     let may_invite = |site_id: &str| holder.may(InvitationMake::ACTION, site_id, &facts);
     let own: Vec<&Site> = facts
         .sites

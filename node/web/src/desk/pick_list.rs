@@ -16,16 +16,17 @@ use crate::holder::{Facts, Holder};
 
 pub(super) const HERE: &str = "/desk/stock";
 
-/// Officers are told of all machines, and fill some.
+/// The stops that the holder fills, with their sites. Officers are told of all machines.
 pub(super) async fn own(
     holder: &Holder,
-    facts: &Facts,
     question: GetPickListRequest,
-) -> Result<PickList, Refusal> {
+) -> Result<(PickList, Facts), Refusal> {
     let mut list = holder.ask(question, |to, it| to.get_pick_list(it)).await?;
+    let named = list.stops.iter().map(|stop| stop.site.clone()).collect();
+    let facts = holder.records("site", named).await?;
     list.stops
-        .retain(|stop| holder.may(SlotVisit::ACTION, &stop.site, facts));
-    Ok(list)
+        .retain(|stop| holder.may(SlotVisit::ACTION, &stop.site, &facts));
+    Ok((list, facts))
 }
 
 fn units(stop: &PickStop, of: fn(&PickSlot) -> u32) -> u32 {
@@ -33,8 +34,8 @@ fn units(stop: &PickStop, of: fn(&PickSlot) -> u32) -> u32 {
 }
 
 /// For the desk's first page.
-pub(super) async fn past_their_date(holder: &Holder, facts: &Facts) -> Result<Markup, Refusal> {
-    let list = own(holder, facts, GetPickListRequest::default()).await?;
+pub(super) async fn past_their_date(holder: &Holder) -> Result<Markup, Refusal> {
+    let (list, _) = own(holder, GetPickListRequest::default()).await?;
     Ok(html! {
         @for stop in list.stops.iter().filter(|stop| units(stop, |one| one.expired) > 0) {
             section {
@@ -48,11 +49,9 @@ pub(super) async fn past_their_date(holder: &Holder, facts: &Facts) -> Result<Ma
 /// `GET /desk/stock`
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let facts = holder.facts(&["site"]).await?;
     let route = field(query.unwrap_or_default().as_bytes(), "route").unwrap_or_default();
-    let list = own(
+    let (list, facts) = own(
         &holder,
-        &facts,
         GetPickListRequest {
             route_id: route.clone(),
             machine_id: String::new(),

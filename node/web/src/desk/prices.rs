@@ -11,6 +11,7 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::{navigation, require_desk};
+use crate::ask::product_ids;
 use crate::asked::{Asked, typed};
 use crate::club::weighty;
 use crate::fault::Fault;
@@ -24,7 +25,7 @@ type Products = BTreeMap<String, Product>;
 pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
     require_desk(&holder)?;
     let (facts, sites) = (
-        holder.facts(&["site"]).await?,
+        holder.own_sites([].into()).await?,
         holder.sites(Permission::Prices).collect::<Vec<_>>(),
     );
     let site_id = sites
@@ -38,7 +39,7 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
         member_id: String::new(),
     };
     let prices = holder.ask(question, |to, it| to.get_prices(it)).await?;
-    let products = offered(&holder, &sites, &prices.lists).await?;
+    let products = offered(&holder, &prices.lists).await?;
     let edited = prices
         .lists
         .iter()
@@ -82,29 +83,13 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
     Ok(holder.page("Prices", &main))
 }
 
-/// Those that the machines of these sites sell, or that a list names.
-async fn offered(holder: &Holder, sites: &[&str], lists: &[PriceList]) -> Result<Products, Fault> {
-    let mut products = holder.site().products().await?;
-    let machines = holder.machines("").await?;
-    let slots = machines
-        .iter()
-        .filter(|view| {
-            view.machine
-                .iter()
-                .any(|one| sites.contains(&one.site.as_str()))
-        })
-        .flat_map(|view| &view.slots);
-    let named: Vec<&String> = slots
-        .map(|slot| &slot.product_id)
-        .chain(
-            lists
-                .iter()
-                .flat_map(|list| &list.prices)
-                .map(|one| &one.product_id),
-        )
-        .collect();
-    products.retain(|id, _| named.contains(&id));
-    Ok(products)
+/// The products that the machines of the holder's sites sell, or that a list names.
+async fn offered(holder: &Holder, lists: &[PriceList]) -> Result<Products, Fault> {
+    let mut ids = product_ids(&holder.own_machines(&[Permission::Prices], false).await?);
+    for list in lists {
+        ids.extend(list.prices.iter().map(|one| one.product_id.clone()));
+    }
+    Ok(holder.site().products(ids).await?)
 }
 
 /// What a list says of a product, and in which currency that is typed: its own, or the catalogue's.

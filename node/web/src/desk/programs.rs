@@ -18,7 +18,7 @@ pub(crate) const HERE: &str = "/desk/programs";
 /// `GET /desk/programs`
 pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let facts = holder.facts(&["site", "program"]).await?;
+    let facts = holder.facts_with_sites(&["program"]).await?;
     let main = html! {
         h1 { "Programs" }
         (navigation(&holder, HERE))

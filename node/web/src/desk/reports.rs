@@ -15,7 +15,10 @@ use crate::holder::Holder;
 /// `GET /desk/reports`
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let (facts, query) = (holder.facts(&["site"]).await?, query.unwrap_or_default());
+    let (facts, query) = (
+        holder.own_sites([].into()).await?,
+        query.unwrap_or_default(),
+    );
     let named = |name| field(query.as_bytes(), name).map(|text| text.trim().to_lowercase());
     let own = facts
         .sites

@@ -27,12 +27,12 @@ pub(crate) async fn page(
     RawQuery(query): RawQuery,
 ) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let (facts, query) = (holder.facts(&["site"]).await?, query.unwrap_or_default());
+    let query = query.unwrap_or_default();
     let question = GetPickListRequest {
         machine_id: id.clone(),
         route_id: String::new(),
     };
-    let mut list = pick_list::own(&holder, &facts, question).await?;
+    let (mut list, _) = pick_list::own(&holder, question).await?;
     let mut stop = list.stops.pop().ok_or_else(|| {
         Refusal::rule(
             RefusalCode::Notfound,

@@ -40,7 +40,9 @@ async fn own(holder: &Holder) -> Result<Vec<Webhook>, Refusal> {
 /// `GET /desk/webhooks`
 pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     require_desk(&holder)?;
-    let (all, facts) = (own(&holder).await?, holder.facts(&["site"]).await?);
+    let all = own(&holder).await?;
+    let named = all.iter().map(|hook| hook.site_id.clone()).collect();
+    let facts = holder.own_sites(named).await?;
     let main = html! {
         h1 { "Webhooks" }
         (navigation(&holder, HERE))

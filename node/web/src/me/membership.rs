@@ -15,7 +15,7 @@ use crate::holder::Holder;
 pub(super) async fn summary(holder: &Holder) -> Result<Markup, Refusal> {
     let reply = holder.membership(&holder.member.id, false).await?;
     let view = reply.view.unwrap_or_default();
-    let has_clubs = reply.club.is_some() || !holder.facts(&["club"]).await?.clubs.is_empty();
+    let has_clubs = reply.club.is_some() || holder.sees_any("club").await?;
     let open: u64 = view.payable().map(DuesInvoice::open_amount).sum();
     Ok(html! {
         @if has_clubs || !reply.keepers.is_empty() {
@@ -138,7 +138,7 @@ fn bill(holder: &Holder, club: &Club, view: &MembershipView, tab: &TabReply) -> 
 
 /// The clubs to which the member can apply.
 async fn offers(holder: &Holder) -> Result<Markup, Refusal> {
-    let facts = holder.facts(&["club", "site"]).await?;
+    let facts = holder.facts_with_sites(&["club"]).await?;
     Ok(html! {
         @if facts.clubs.is_empty() { p { "No site takes dues." } }
         @for one in facts.clubs.iter().filter(|one| !one.plans.is_empty()) {

@@ -21,18 +21,17 @@ const DAY_SATS: u64 = 15_000;
 
 /// What a guest is told on their page; nothing for a member of ours.
 pub(super) async fn of_guest(holder: &Holder) -> Result<Option<Markup>, Refusal> {
-    let facts = holder.facts(&["reciprocal", "guest"]).await?;
-    let own = facts
-        .guests
-        .iter()
-        .find(|one| one.member_id == holder.member.id);
-    Ok(own.map(|guest| {
-        let home = facts.reciprocal.iter().find(|one| one.partner_id == guest.partner_id);
-        html! { p id="guest" {
-            "You are a guest from " (home.map_or("", |it| &it.name)) ". Your tab here is filled from the one at home."
-            @if holder.caller.sites.is_empty() { " No site is open to you at the moment." }
-        } }
-    }))
+    let member_id = holder.member.id.clone();
+    let Some(guest) = holder.ask(member_id, |to, it| to.guest(it)).await? else {
+        return Ok(None);
+    };
+    let home = holder
+        .records("reciprocal", [guest.partner_id].into())
+        .await?;
+    Ok(Some(html! { p id="guest" {
+        "You are a guest from " (home.reciprocal.first().map_or("", |it| &it.name)) ". Your tab here is filled from the one at home."
+        @if holder.caller.sites.is_empty() { " No site is open to you at the moment." }
+    } }))
 }
 
 /// On the member's page.
@@ -61,9 +60,13 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         )));
     };
     let (facts, begun) = (
-        holder.facts(&["reciprocal", "visit"]).await?,
+        holder.facts(&["reciprocal"]).await?,
         field(query.as_bytes(), "begun"),
     );
+    let ids = (facts.reciprocal.iter())
+        .map(|one| format!("{}/{}", one.partner_id, holder.member.id))
+        .collect();
+    let visits = holder.records("visit", ids).await?.visits;
     let mut sections = Vec::new();
     for partner in facts.reciprocal.iter().filter(|one| one.in_force) {
         let id = &partner.partner_id;
@@ -72,8 +75,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             format!("{} {id} {occasion}", holder.member.id).as_bytes(),
         );
         let own = |one: &&PartnerVisit| one.partner_id == *id && one.member_id == holder.member.id;
-        let visit = facts
-            .visits
+        let visit = visits
             .iter()
             .find(own)
             .filter(|it| it.told.as_ref().is_some_and(|told| !told.ended));

@@ -23,7 +23,7 @@ const FILES_MAX: usize = 60;
 
 /// `GET /me/files`
 pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    let mut facts = holder.facts(&["site", "file", "addon"]).await?;
+    let mut facts = holder.facts_with_sites(&["file", "addon"]).await?;
     facts
         .files
         .sort_by_key(|one| std::cmp::Reverse(one.time_ms));

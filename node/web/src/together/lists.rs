@@ -22,7 +22,8 @@ pub(super) async fn page(holder: Holder) -> Result<Response, Fault> {
     let own = holder
         .ask(question, |to, it| to.list_promise_lists(it))
         .await?;
-    let facts = holder.facts(&["site"]).await?;
+    let named = own.lists.iter().map(|list| list.site_id.clone()).collect();
+    let facts = holder.own_sites(named).await?;
     let kept = holder
         .sites(Permission::Read)
         .map(|id| (id, facts.name_of(id)));

@@ -22,7 +22,9 @@ const SHOWN: u32 = 30;
 /// `GET /me/messages`, of a `site` and `before` a time.
 pub(super) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
     let (facts, sites) = (
-        holder.facts(&["site"]).await?,
+        holder
+            .own_sites([asked.text("site").to_owned()].into())
+            .await?,
         holder.sites(Permission::Tab).collect::<Vec<_>>(),
     );
     let site_id = Some(asked.text("site"))

@@ -12,7 +12,7 @@ use super::navigation;
 use crate::asked::Asked;
 use crate::club::weighty;
 use crate::fault::Fault;
-use crate::holder::Holder;
+use crate::holder::{Facts, Holder};
 use crate::when;
 
 pub(super) const HERE: &str = "/me/things";
@@ -30,7 +30,13 @@ pub(super) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
     };
     let mut all = holder.ask(question, |to, it| to.get_inventory(it)).await?;
     all.assets.retain(|one| !one.retired);
-    let facts = holder.facts(&["site"]).await?;
+    // Only those who tend things are offered all sites to send them to.
+    let tends = holder.sites(Permission::Stock).next().is_some();
+    let facts = if tends {
+        holder.facts(&["site"]).await?
+    } else {
+        Facts::default()
+    };
     let sites: Vec<(&str, &str)> = facts
         .sites
         .iter()
@@ -41,16 +47,7 @@ pub(super) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
         .copied()
         .filter(|(id, _)| holder.has(Permission::Stock, id))
         .collect();
-    let mut machines = if tended.is_empty() {
-        Vec::new()
-    } else {
-        holder.machines("").await?
-    };
-    machines.retain(|view| {
-        view.machine
-            .iter()
-            .any(|one| holder.has(Permission::Stock, &one.site))
-    });
+    let machines = holder.own_machines(&[Permission::Stock], false).await?;
     let main = html! {
         h1 data-still { "Things" }
         (navigation(HERE))

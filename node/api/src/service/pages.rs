@@ -1,0 +1,65 @@
+//! Reads for the node's own pages, which ask for the few records that they show.
+
+use std::collections::BTreeSet;
+
+use dctrl_ledger::{facts, query};
+use dctrl_proto::v1::{Guest, MachineView, bus_body::Event};
+use tonic::Request;
+
+use super::{Answer, Service};
+use crate::lists::now_ms;
+
+impl Service {
+    /// The records of a topic with these ids that the caller may see: [`facts::with_ids`].
+    ///
+    /// # Errors
+    /// A token that is invalid or lacks the topic's scope.
+    pub async fn records(
+        &self,
+        topic: &'static str,
+        ids: Request<BTreeSet<String>>,
+    ) -> Answer<Vec<Event>> {
+        let asker = self.asker_for(topic, &ids)?;
+        let ids = ids.into_inner();
+        self.read_for(asker, move |snapshot, reader| {
+            Ok(facts::with_ids(snapshot, reader, topic, &ids))
+        })
+        .await
+    }
+
+    /// The machines at these sites that the caller may know of: [`query::machines_at`].
+    ///
+    /// # Errors
+    /// A token that is invalid or lacks the scope.
+    pub async fn machines_at(
+        &self,
+        site_ids: Request<Vec<String>>,
+        with_unowned: bool,
+    ) -> Answer<Vec<MachineView>> {
+        let asker = self.asker_for("machine.*.status", &site_ids)?;
+        let site_ids = site_ids.into_inner();
+        self.read_for(asker, move |snapshot, reader| {
+            Ok(query::machines_at(
+                snapshot,
+                reader,
+                site_ids,
+                with_unowned,
+                now_ms(),
+            ))
+        })
+        .await
+    }
+
+    /// A member's record as a guest, if they come from a partner.
+    ///
+    /// # Errors
+    /// The caller is neither that member nor an officer, or the token lacks the scope.
+    pub async fn guest(&self, member_id: Request<String>) -> Answer<Option<Guest>> {
+        let asker = self.asker_for("guest", &member_id)?;
+        let member_id = member_id.into_inner();
+        self.read_for(asker, move |snapshot, reader| {
+            Ok(query::guest(snapshot, reader, &member_id)?)
+        })
+        .await
+    }
+}
