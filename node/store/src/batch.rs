@@ -6,8 +6,8 @@ use rocksdb::WriteBatch;
 use crate::columns::{self, cursor_key, number_key};
 use crate::error::StoreError;
 use crate::journal::{Long, entry_bytes};
-use crate::leaves;
 use crate::limits::CURSOR_NAME_BYTES_MAX;
+use crate::outputs;
 use crate::store::{Store, Tip};
 
 /// Changes that become durable together, by [`Store::commit`]. Dropping a
@@ -90,11 +90,10 @@ impl Batch {
     /// Keeps the leaves that the outputs root of this height covers, in order.
     pub fn outputs(&mut self, height: u64, leaves: &[Vec<u8>]) -> &mut Self {
         self.outputs.push(height);
-        self.put(
-            columns::OUTPUTS,
-            &number_key(height),
-            &leaves::encode(leaves),
-        )
+        outputs::write(height, leaves, |key, value| {
+            self.put(columns::OUTPUTS, key, value);
+        });
+        self
     }
 
     /// Keeps a certificate: the height is final from then on. It follows the

@@ -19,7 +19,7 @@ pub(crate) const HEADERS: &str = "headers";
 pub(crate) const STATES: [&str; 2] = ["state", "state-other"];
 /// Chunks of a state that is being taken over, by their index.
 pub(crate) const CHUNKS: &str = "chunks";
-/// What a block put out, all leaves of a height in one value.
+/// What blocks emitted, by height; see [`crate::outputs`].
 pub(crate) const OUTPUTS: &str = "outputs";
 /// Certificates by height.
 pub(crate) const CERTIFICATES: &str = "certificates";

@@ -7,7 +7,7 @@
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use dctrl_consensus::Digest;
 use dctrl_consensus::crypto::sha256;
@@ -53,6 +53,9 @@ struct Inner {
     state: &'static str,
     manifest: StateManifest,
     starts: Vec<Start>,
+    /// The key and the stream of the last entry that filled a chunk by itself. Its other
+    /// chunks are cut from here, so that it is not read again for each of them.
+    long: Mutex<(Vec<u8>, Vec<u8>)>,
 }
 
 /// Where a chunk begins: in the middle of an entry, mostly.
@@ -136,6 +139,7 @@ impl Store {
             state,
             manifest,
             starts,
+            long: Mutex::default(),
         })))
     }
 
@@ -183,20 +187,36 @@ impl StateExport {
             return Ok(None);
         };
         let skip = usize::try_from(start.skip).unwrap_or(usize::MAX);
-        let mut stream = Vec::with_capacity(length);
-        for entry in entries(&inner.db, inner.state, &start.key) {
-            let (key, value) = entry?;
-            write_entry(&mut stream, &key, &value);
-            if stream.len().saturating_sub(skip) >= length {
-                break;
-            }
-        }
-        let chunk = stream.get(skip..).and_then(|rest| rest.get(..length));
-        let chunk = chunk.filter(|chunk| inner.manifest.holds(index, chunk));
-        match chunk {
-            Some(chunk) => Ok(Some(chunk.to_vec())),
+        let chunk = inner.read(&start.key, skip, length)?;
+        match chunk.filter(|chunk| inner.manifest.holds(index, chunk)) {
+            Some(chunk) => Ok(Some(chunk)),
             None => Err(damaged("state chunk", u64::from(index))),
         }
+    }
+}
+
+impl Inner {
+    /// `length` bytes of the stream, from `skip` bytes into the entry with this key.
+    fn read(&self, key: &[u8], skip: usize, length: usize) -> Result<Option<Vec<u8>>, StoreError> {
+        let part = |stream: &[u8]| Some(stream.get(skip..)?.get(..length)?.to_vec());
+        let mut long = self.long.lock().unwrap_or_else(PoisonError::into_inner);
+        if long.0 == key
+            && let Some(chunk) = part(&long.1)
+        {
+            return Ok(Some(chunk));
+        }
+        let mut stream = Vec::with_capacity(length);
+        for (count, entry) in entries(&self.db, self.state, key).enumerate() {
+            let (key, value) = entry?;
+            write_entry(&mut stream, &key, &value);
+            if let Some(chunk) = part(&stream) {
+                if count == 0 {
+                    *long = (key.into_vec(), stream);
+                }
+                return Ok(Some(chunk));
+            }
+        }
+        Ok(None)
     }
 }
 

@@ -1,15 +1,20 @@
 //! Certified frames for subscribers, from what is on disk.
 
-use dctrl_consensus::merkle;
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+
+use dctrl_consensus::{Digest, merkle};
 use dctrl_proto::topic::matches_any;
 use dctrl_proto::v1::{BusFrame, MerkleProof};
 use prost::Message;
 
-use crate::columns::{self, key_number, number_key};
+use crate::columns::{self, number_key};
 use crate::error::{StoreError, damaged};
-use crate::leaves;
-use crate::limits::{FRAMES_BYTES_MAX, FRAMES_HEIGHTS_MAX, FRAMES_MAX, FRAMES_SCAN_BYTES_MAX};
+use crate::limits::{
+    FRAMES_BYTES_MAX, FRAMES_HEIGHTS_MAX, FRAMES_MAX, FRAMES_SCAN_BYTES_MAX, OPEN_ROWS_MAX,
+};
 use crate::snapshot::Snapshot;
+use crate::{leaves, outputs};
 
 /// An answer of [`Snapshot::frames`].
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -24,22 +29,61 @@ pub struct Frames {
     pub more: bool,
     /// The first height whose frames are kept.
     pub first_height: u64,
+    /// Bytes of outputs that were read from the database for this answer.
+    pub read_bytes: usize,
 }
 
-/// The one field of a `BusBody` that decides who gets it.
-#[derive(Clone, PartialEq, Message)]
-struct Topic {
-    #[prost(string, tag = "1")]
-    topic: String,
+/// The row that holds all leaves of a block, and their tree once a frame has needed it.
+struct Row {
+    height: u64,
+    value: Vec<u8>,
+    tree: OnceLock<merkle::Tree>,
+}
+
+/// Rows in which an answer has ended, most recent last. The next answer goes on
+/// without reading and hashing them again.
+#[derive(Default)]
+pub(crate) struct OpenRows(Mutex<VecDeque<Arc<Row>>>);
+
+impl OpenRows {
+    fn find(&self, height: u64) -> Option<Arc<Row>> {
+        self.lock().iter().find(|row| row.height == height).cloned()
+    }
+
+    fn keep(&self, row: Arc<Row>) {
+        self.close(row.height);
+        let mut rows = self.lock();
+        rows.push_back(row);
+        if rows.len() > OPEN_ROWS_MAX {
+            rows.pop_front();
+        }
+    }
+
+    fn close(&self, height: u64) {
+        self.lock().retain(|row| row.height != height);
+    }
+
+    fn lock(&self) -> MutexGuard<'_, VecDeque<Arc<Row>>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
 }
 
 /// One answer while it grows.
 struct Answer<'q> {
-    after: (u64, u32),
     topics: &'q [String],
     frames_max: usize,
     frames: Vec<BusFrame>,
     bytes: usize,
+    read_bytes: usize,
+}
+
+/// The block that an answer is reading.
+struct Block {
+    height: u64,
+    /// The first sub-index after the position that was asked for.
+    from: u32,
+    /// Read with the first frame.
+    certificate: Option<Vec<u8>>,
 }
 
 impl Snapshot<'_> {
@@ -48,7 +92,8 @@ impl Snapshot<'_> {
     /// at most `frames_max` and [`FRAMES_MAX`]. Only final heights have
     /// frames. The position (0, 0) is before all of them.
     ///
-    /// Each answer reads a bounded part of the disk; see [`Frames::more`].
+    /// Each answer reads a bounded part of the disk; see [`Frames::more`]. Of a large
+    /// block it reads only the pieces that hold one of the topics.
     ///
     /// # Errors
     /// Where frames after the position are not kept any more, and where the
@@ -64,7 +109,11 @@ impl Snapshot<'_> {
         if after.0.saturating_add(1) < kept {
             return Err(StoreError::Pruned { first: kept });
         }
-        let first = after.0.max(kept);
+        let (next, from) = match after.1.checked_add(1) {
+            Some(from) => (after.0, from),
+            None => (after.0.saturating_add(1), 0),
+        };
+        let first = next.max(kept);
         if first > final_height {
             return Ok(Frames {
                 covered_height: final_height,
@@ -74,25 +123,21 @@ impl Snapshot<'_> {
         }
         let last = final_height.min(first.saturating_add(FRAMES_HEIGHTS_MAX - 1));
         let mut answer = Answer {
-            after,
             topics,
             frames_max: frames_max.clamp(1, FRAMES_MAX),
             frames: Vec::new(),
             bytes: 0,
+            read_bytes: 0,
         };
-        let (mut covered, mut scanned) = (first - 1, 0);
-        let start = number_key(first);
-        let mut outputs = self.entries(columns::OUTPUTS, &start, None);
-        while covered < last && scanned <= FRAMES_SCAN_BYTES_MAX {
+        let mut covered = first - 1;
+        while covered < last && answer.read_bytes <= FRAMES_SCAN_BYTES_MAX {
             let height = covered + 1;
-            let (key, value) = outputs
-                .next()
-                .ok_or_else(|| damaged(columns::OUTPUTS, height))??;
-            if key_number(&key) != Some(height) {
-                return Err(damaged(columns::OUTPUTS, height));
-            }
-            scanned += value.len();
-            if !self.add_height(&mut answer, height, &value)? {
+            let mut block = Block {
+                height,
+                from: if height == next { from } else { 0 },
+                certificate: None,
+            };
+            if !self.add_block(&mut answer, &mut block)? {
                 break;
             }
             covered = height;
@@ -102,75 +147,138 @@ impl Snapshot<'_> {
             covered_height: covered,
             more: covered < final_height,
             first_height: kept,
+            read_bytes: answer.read_bytes,
         })
     }
 
-    /// Adds the matching frames of a height; false where the answer was full
-    /// before its end.
-    fn add_height(
+    /// Adds the matching frames of a block; false if the answer was full before its end.
+    fn add_block(&self, answer: &mut Answer<'_>, block: &mut Block) -> Result<bool, StoreError> {
+        let (height, open) = (block.height, self.store().open_rows());
+        let row = match open.find(height) {
+            Some(row) => row,
+            None => {
+                let value = self.read(columns::OUTPUTS, &number_key(height))?;
+                let value = value.ok_or_else(|| block.damaged())?;
+                answer.read_bytes += value.len();
+                if let Some(count) = outputs::count_in_pieces(&value) {
+                    return self.add_pieces(answer, block, count);
+                }
+                let tree = OnceLock::new();
+                Arc::new(Row {
+                    height,
+                    value,
+                    tree,
+                })
+            }
+        };
+        let whole = self.add_row(answer, block, &row)?;
+        if whole {
+            open.close(height);
+        } else {
+            open.keep(row);
+        }
+        Ok(whole)
+    }
+
+    fn add_row(
         &self,
         answer: &mut Answer<'_>,
-        height: u64,
-        value: &[u8],
+        block: &mut Block,
+        row: &Row,
     ) -> Result<bool, StoreError> {
-        let leaves = leaves::decode(value).ok_or_else(|| damaged(columns::OUTPUTS, height))?;
-        // Both are made once, and only where some frame is wanted.
-        let mut proven = None;
-        for (sub_index, leaf) in leaves.iter().enumerate() {
-            if !answer.wants(height, sub_index, leaf)? {
-                continue;
-            }
-            if answer.is_full() {
+        let all = leaves::decode(&row.value).ok_or_else(|| block.damaged())?;
+        let count = u32::try_from(all.len()).map_err(|_| block.damaged())?;
+        for (index, leaf) in all.iter().enumerate().skip(block.from as usize) {
+            let tree = || row.tree.get_or_init(|| merkle::Tree::new(&all));
+            if !self.add_leaf(answer, block, leaf, count, || tree().proof(index))? {
                 return Ok(false);
             }
-            let (certificate, tree) = match &proven {
-                Some(proven) => proven,
-                None => proven.insert((
-                    self.certificate(height)?
-                        .ok_or_else(|| damaged(columns::CERTIFICATES, height))?,
-                    merkle::Tree::new(&leaves),
-                )),
-            };
-            answer.add(frame(&leaves, sub_index, tree, certificate.clone()));
         }
+        Ok(true)
+    }
+
+    fn add_pieces(
+        &self,
+        answer: &mut Answer<'_>,
+        block: &mut Block,
+        count: u32,
+    ) -> Result<bool, StoreError> {
+        let mut next = block.from;
+        for listed in self.pieces(block.height, block.from) {
+            let (last, topics) = listed?;
+            answer.read_bytes += topics.len();
+            let topics = leaves::decode(&topics).ok_or_else(|| block.damaged())?;
+            let wanted = |topic: &&[u8]| answer.wants(&String::from_utf8_lossy(topic));
+            if topics.iter().any(wanted) {
+                if !answer.has_room(0) {
+                    return Ok(false);
+                }
+                let piece = self.piece(block.height, last)?;
+                answer.read_bytes += piece.len();
+                let proven = outputs::decode(&piece).ok_or_else(|| block.damaged())?;
+                let passed = proven.len().checked_sub((last - next) as usize + 1);
+                let passed = passed.ok_or_else(|| block.damaged())?;
+                for (leaf, path) in proven.into_iter().skip(passed) {
+                    if !self.add_leaf(answer, block, leaf, count, || path)? {
+                        return Ok(false);
+                    }
+                }
+            }
+            next = last.saturating_add(1);
+        }
+        if next < count {
+            return Err(block.damaged());
+        }
+        Ok(true)
+    }
+
+    /// Adds the frame of a leaf if its topic matches; false if there is no room for it.
+    fn add_leaf(
+        &self,
+        answer: &mut Answer<'_>,
+        block: &mut Block,
+        leaf: &[u8],
+        leaf_count: u32,
+        path: impl FnOnce() -> Vec<Digest>,
+    ) -> Result<bool, StoreError> {
+        if !answer.wants(&outputs::topic(leaf).ok_or_else(|| block.damaged())?) {
+            return Ok(true);
+        }
+        if !answer.has_room(leaf.len()) {
+            return Ok(false);
+        }
+        if block.certificate.is_none() {
+            block.certificate = self.certificate(block.height)?;
+        }
+        let missing = || damaged(columns::CERTIFICATES, block.height);
+        let frame = BusFrame {
+            body: leaf.to_vec(),
+            proof: Some(MerkleProof {
+                leaf_count,
+                path: path().iter().map(|digest| digest.0.to_vec()).collect(),
+            }),
+            certificate: block.certificate.clone().ok_or_else(missing)?,
+        };
+        answer.bytes += frame.encoded_len();
+        answer.frames.push(frame);
         Ok(true)
     }
 }
 
 impl Answer<'_> {
-    fn wants(&self, height: u64, sub_index: usize, leaf: &[u8]) -> Result<bool, StoreError> {
-        let (after_height, after_sub_index) = self.after;
-        if height == after_height && sub_index as u64 <= u64::from(after_sub_index) {
-            return Ok(false);
-        }
-        let body = Topic::decode(leaf).map_err(|_| damaged(columns::OUTPUTS, height))?;
-        Ok(matches_any(self.topics, &body.topic))
+    fn wants(&self, topic: &str) -> bool {
+        matches_any(self.topics, topic)
     }
 
-    fn is_full(&self) -> bool {
-        self.frames.len() >= self.frames_max || self.bytes >= FRAMES_BYTES_MAX
-    }
-
-    fn add(&mut self, frame: BusFrame) {
-        self.bytes += frame.encoded_len();
-        self.frames.push(frame);
+    /// The first frame always has room, however long its leaf is.
+    fn has_room(&self, leaf_bytes: usize) -> bool {
+        self.frames.is_empty()
+            || self.frames.len() < self.frames_max && self.bytes + leaf_bytes <= FRAMES_BYTES_MAX
     }
 }
 
-fn frame(
-    leaves: &[&[u8]],
-    sub_index: usize,
-    tree: &merkle::Tree,
-    certificate: Vec<u8>,
-) -> BusFrame {
-    let path = tree.proof(sub_index);
-    BusFrame {
-        body: leaves[sub_index].to_vec(),
-        proof: Some(MerkleProof {
-            // A batch of 256 MiB cannot hold more leaves than u32 counts.
-            leaf_count: u32::try_from(leaves.len()).unwrap_or(u32::MAX),
-            path: path.into_iter().map(|digest| digest.0.to_vec()).collect(),
-        }),
-        certificate,
+impl Block {
+    fn damaged(&self) -> StoreError {
+        damaged(columns::OUTPUTS, self.height)
     }
 }

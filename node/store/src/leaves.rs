@@ -1,12 +1,12 @@
-//! All leaves of a height in one value: a count, then length and bytes of
+//! A list of byte strings in one value: a count, then length and bytes of
 //! each, numbers as u32 big-endian.
 
 /// The value for these leaves.
-pub(crate) fn encode(leaves: &[Vec<u8>]) -> Vec<u8> {
-    let bytes: usize = leaves.iter().map(|leaf| 4 + leaf.len()).sum();
+pub(crate) fn encode(leaves: &[impl AsRef<[u8]>]) -> Vec<u8> {
+    let bytes: usize = leaves.iter().map(|leaf| 4 + leaf.as_ref().len()).sum();
     let mut value = Vec::with_capacity(4 + bytes);
     value.extend(length(leaves.len()));
-    for leaf in leaves {
+    for leaf in leaves.iter().map(AsRef::as_ref) {
         value.extend(length(leaf.len()));
         value.extend(leaf);
     }
@@ -27,8 +27,8 @@ pub(crate) fn decode(value: &[u8]) -> Option<Vec<&[u8]>> {
     rest.is_empty().then_some(leaves)
 }
 
-/// A batch is far below 4 GiB, so every length in it fits.
-fn length(bytes: usize) -> [u8; 4] {
+/// A block has fewer than 2^32 leaves, and protobuf keeps each below 2 GiB.
+pub(crate) fn length(bytes: usize) -> [u8; 4] {
     u32::try_from(bytes).unwrap_or(u32::MAX).to_be_bytes()
 }
 

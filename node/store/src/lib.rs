@@ -52,6 +52,7 @@ mod manifest;
 mod migrate;
 mod open;
 mod options;
+mod outputs;
 mod records;
 mod scrub;
 mod snapshot;

@@ -3,22 +3,31 @@
 use dctrl_consensus::snapshot::STATE_CHUNK_BYTES_MAX;
 pub use dctrl_consensus::snapshot::STATE_CHUNKS_MAX;
 
-/// Largest batch, bytes: many times what one block can change. RocksDB itself
-/// would take 4 GiB and hold it in memory several times over.
-pub const BATCH_BYTES_MAX: usize = 256 * 1024 * 1024;
+/// Memory that an empty batch reserves at most, bytes, however large the last one was.
+pub(crate) const BATCH_RESERVED_BYTES_MAX: usize = 16 << 20;
+
+/// Outputs of a block that are stored as one row, bytes. More are cut into pieces.
+pub const OUTPUTS_ROW_BYTES_MAX: usize = 1 << 20;
+
+/// Outputs in one piece, bytes; a longer event is a piece of its own. A reader that
+/// stops inside a piece reads it again, so it is much shorter than an answer.
+pub const OUTPUTS_PIECE_BYTES: usize = 64 << 10;
+
+/// Rows of outputs that stay in memory while readers are in the middle of them.
+pub(crate) const OPEN_ROWS_MAX: usize = 4;
 
 /// Frames in one answer of [`Snapshot::frames`](crate::Snapshot::frames).
 pub const FRAMES_MAX: usize = 512;
 
-/// Bytes of all frames in one answer, as they are encoded. An answer must fit
-/// into one frame of the network, 1 MiB; the last frame may exceed this.
+/// Bytes of all frames in one answer, not counting the proof of the last. An answer
+/// should fit into one message of the network, 1 MiB. A longer frame is an answer of its own.
 pub const FRAMES_BYTES_MAX: usize = 512 * 1024;
 
 /// Heights that one answer looks through. Of 20,000 blocks without a match a
 /// reader learns in five answers, none of which keeps others waiting.
 pub const FRAMES_HEIGHTS_MAX: u64 = 4_096;
 
-/// Bytes of outputs that one answer looks through.
+/// Bytes of outputs after which an answer begins no further block.
 pub const FRAMES_SCAN_BYTES_MAX: usize = 16 * 1024 * 1024;
 
 /// Changes of membership in one answer.
@@ -35,10 +44,6 @@ pub const STATE_CHUNK_BYTES: usize = STATE_CHUNK_BYTES_MAX;
 /// Longest key of a state that is taken over, bytes.
 pub const STATE_KEY_BYTES_MAX: usize = 4096;
 
-/// Longest value of a state that is taken over, bytes: the longest genesis and
-/// something above it.
-pub const STATE_VALUE_BYTES_MAX: usize = 32 * 1024 * 1024;
-
 /// Bytes of entries that are written at once while a state is taken over.
 pub(crate) const INSTALL_BATCH_BYTES: usize = 1024 * 1024;
 
@@ -47,7 +52,7 @@ pub(crate) const INSTALL_BATCH_BYTES: usize = 1024 * 1024;
 pub const EXPORTS_KEPT: usize = 2;
 
 const _: () = assert!(STATE_CHUNK_BYTES > STATE_KEY_BYTES_MAX);
-const _: () = assert!(INSTALL_BATCH_BYTES + STATE_VALUE_BYTES_MAX < BATCH_BYTES_MAX);
+const _: () = assert!(4 * OUTPUTS_PIECE_BYTES <= FRAMES_BYTES_MAX);
 
 /// Segments of the journal that are filled before RocksDB writes its files:
 /// what is read again after a crash, and what a flush is worth.

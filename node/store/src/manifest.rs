@@ -6,7 +6,7 @@
 //! longer than a message. The manifest, which consensus defines, holds the
 //! digests of the chunks.
 
-use crate::limits::{STATE_KEY_BYTES_MAX, STATE_VALUE_BYTES_MAX};
+use crate::limits::STATE_KEY_BYTES_MAX;
 
 /// Appends an entry to the stream.
 pub(crate) fn write_entry(out: &mut Vec<u8>, key: &[u8], value: &[u8]) {
@@ -39,7 +39,8 @@ pub(crate) fn read_entry(bytes: &[u8]) -> Front<'_> {
         Ok(None) => return Front::Begun,
         Err(()) => return Front::Malformed,
     };
-    match take(rest, STATE_VALUE_BYTES_MAX) {
+    // Protocol version 1 does not limit values. The manifest limits the whole stream.
+    match take(rest, usize::MAX) {
         Ok(Some((value, rest))) => Front::Entry { key, value, rest },
         Ok(None) => Front::Begun,
         Err(()) => Front::Malformed,

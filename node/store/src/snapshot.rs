@@ -6,7 +6,6 @@ use rocksdb::{DBPinnableSlice, Direction, IteratorMode, ReadOptions};
 
 use crate::columns::{self, cursor_key, key_number, number_key};
 use crate::error::{StoreError, damaged, read_error};
-use crate::leaves;
 use crate::limits::{ROSTER_STEPS_BYTES_MAX, ROSTER_STEPS_MAX};
 use crate::store::Store;
 
@@ -157,24 +156,16 @@ impl<'s> Snapshot<'s> {
         Ok(answer)
     }
 
-    /// What a block put out, in order.
-    ///
-    /// # Errors
-    /// Where the disk cannot be read or holds something else.
-    pub fn outputs(&self, height: u64) -> Result<Option<Vec<Vec<u8>>>, StoreError> {
-        let Some(value) = self.read(columns::OUTPUTS, &number_key(height))? else {
-            return Ok(None);
-        };
-        let leaves = leaves::decode(&value).ok_or_else(|| damaged(columns::OUTPUTS, height))?;
-        Ok(Some(leaves.into_iter().map(<[u8]>::to_vec).collect()))
-    }
-
     /// A follower's cursor.
     ///
     /// # Errors
     /// Where the disk cannot be read.
     pub fn cursor(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
         self.read(columns::META, &cursor_key(name))
+    }
+
+    pub(crate) fn store(&self) -> &Store {
+        self.store
     }
 
     /// The column family of the state.
@@ -194,12 +185,12 @@ impl<'s> Snapshot<'s> {
     }
 
     /// Entries from `start` on, below `end` where there is one.
-    pub(crate) fn entries(
-        &self,
+    pub(crate) fn entries<'a>(
+        &'a self,
         what: &'static str,
         start: &[u8],
         end: Option<Vec<u8>>,
-    ) -> impl Iterator<Item = Result<Entry, StoreError>> {
+    ) -> impl Iterator<Item = Result<Entry, StoreError>> + use<'a, 's> {
         let mut options = ReadOptions::default();
         options.set_verify_checksums(true);
         if let Some(end) = end {

@@ -11,9 +11,10 @@ use rocksdb::{ColumnFamily, DB, FlushOptions, WriteBatch};
 use crate::batch::{Batch, Part, Parts};
 use crate::columns::{self, JOURNAL, family, number_key};
 use crate::error::{StoreError, damaged};
+use crate::frames::OpenRows;
 use crate::held;
 use crate::journal::{self, BlockRow, Journal, Long, Segments, entry_bytes, journal_error};
-use crate::limits::{BATCH_BYTES_MAX, UNFLUSHED_SEGMENTS_MAX};
+use crate::limits::{BATCH_RESERVED_BYTES_MAX, UNFLUSHED_SEGMENTS_MAX};
 use crate::log::Records;
 use crate::migrate;
 use crate::open::{
@@ -48,6 +49,8 @@ struct Inner {
     history_bytes: u64,
     /// No segment is given up while a backup copies them.
     held: AtomicBool,
+    /// Rows of outputs that readers are in the middle of.
+    open_rows: OpenRows,
     _lock: Lock,
 }
 
@@ -141,6 +144,7 @@ impl Store {
             usual_bytes: AtomicUsize::new(0),
             history_bytes: options.history_bytes,
             held: AtomicBool::new(false),
+            open_rows: OpenRows::default(),
             _lock: lock,
         })))
     }
@@ -151,10 +155,11 @@ impl Store {
         Batch::new(self.clone(), self.0.usual_bytes.load(Ordering::Relaxed))
     }
 
-    /// Writes all of `batch`, or nothing, and returns when it is synced.
+    /// Writes all of `batch`, or nothing, and returns when it is synced. A batch may
+    /// have any size: what consensus has ordered cannot be refused.
     ///
     /// # Errors
-    /// Where the batch is too long or would make a gap: then nothing happened.
+    /// Where the batch would make a gap: then nothing happened.
     /// Where the disk fails: then nothing more is written until a restart.
     pub fn commit(&self, mut batch: Batch) -> Result<(), StoreError> {
         // Held while writing, so that two batches cannot both be the next one.
@@ -173,16 +178,9 @@ impl Store {
         if parts.is_empty() {
             return Ok(());
         }
-        let bytes = parts.long_bytes() + parts.changes.size_in_bytes();
-        if bytes > BATCH_BYTES_MAX {
-            return Err(StoreError::TooLong {
-                what: "a batch",
-                found: bytes,
-                max: BATCH_BYTES_MAX,
-            });
-        }
         let usual = self.0.usual_bytes.load(Ordering::Relaxed) / 8 * 7;
         let usual = usual.max(parts.changes.size_in_bytes() / 4 * 5);
+        let usual = usual.min(BATCH_RESERVED_BYTES_MAX);
         self.0.usual_bytes.store(usual, Ordering::Relaxed);
         self.write(&mut writer, parts)?;
         writer.tip = next;
@@ -423,6 +421,10 @@ impl Store {
 
     pub(crate) fn held(&self) -> &AtomicBool {
         &self.0.held
+    }
+
+    pub(crate) fn open_rows(&self) -> &OpenRows {
+        &self.0.open_rows
     }
 
     /// The segment that is being written.

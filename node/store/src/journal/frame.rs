@@ -4,8 +4,7 @@
 //! of a recycled file left behind its end is never taken for an entry. All
 //! numbers are little-endian.
 
-/// Bytes before the payload: checksum u32, kind u32, length u32, zero u32,
-/// number u64.
+/// Bytes before the payload: checksum u32, kind u32, length u64, number u64.
 pub(super) const HEADER_BYTES: usize = 24;
 
 /// What an entry is.
@@ -38,9 +37,9 @@ impl Frame<'_> {
     /// What stands before the payload in this segment.
     pub(super) fn header(&self, segment: u64) -> [u8; HEADER_BYTES] {
         let mut header = [0; HEADER_BYTES];
-        let length = u32::try_from(self.payload.len()).unwrap_or(u32::MAX);
+        let length = self.payload.len() as u64;
         header[4..8].copy_from_slice(&(self.kind as u32).to_le_bytes());
-        header[8..12].copy_from_slice(&length.to_le_bytes());
+        header[8..16].copy_from_slice(&length.to_le_bytes());
         header[16..24].copy_from_slice(&self.number.to_le_bytes());
         let sum = checksum(segment, &header, self.payload);
         header[..4].copy_from_slice(&sum.to_le_bytes());
@@ -62,14 +61,14 @@ pub(super) fn parse(segment: u64, bytes: &[u8]) -> Option<Frame<'_>> {
         4 => Kind::End,
         _ => return None,
     };
-    let payload = rest.get(..usize::try_from(number(8)).ok()?)?;
+    let long = |at: usize| header[at..].first_chunk().copied().map(u64::from_le_bytes);
+    let payload = rest.get(..usize::try_from(long(8)?).ok()?)?;
     if checksum(segment, header, payload) != number(0) {
         return None;
     }
-    let long = header[16..].first_chunk::<8>().copied()?;
     Some(Frame {
         kind,
-        number: u64::from_le_bytes(long),
+        number: long(16)?,
         payload,
     })
 }

@@ -17,6 +17,8 @@ mod held;
 #[cfg(test)]
 mod keep;
 #[cfg(test)]
+mod large;
+#[cfg(test)]
 mod points;
 #[cfg(test)]
 mod prune;
