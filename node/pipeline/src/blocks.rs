@@ -1,15 +1,67 @@
 //! Final blocks for a node that was away: read from the disk, and sent as
 //! consensus encodes them.
 
+use std::collections::VecDeque;
+
 use bytes::Bytes;
 use dctrl_consensus::{
     Certificate, FinalBlock, Limits, Message,
-    message::{self, BlocksGone},
+    message::{self, Blocks, BlocksGone},
 };
 use dctrl_proto::v1::BlockPayload;
 use prost::Message as _;
 
 use crate::{History, Unusable};
+
+/// Long blocks that stay in memory while peers fetch them.
+const LONG_BLOCKS_MAX: usize = 4;
+
+/// Serves blocks like [`serve_blocks`], but reads a block that is longer than a
+/// message only once, not again for each of its parts.
+#[derive(Debug, Default)]
+pub struct BlockServer {
+    /// Encoded, by height; the most recently used is last.
+    long: VecDeque<(u64, Bytes)>,
+}
+
+impl BlockServer {
+    /// The part of the blocks' stream from `index` on that begins at `offset`.
+    ///
+    /// # Errors
+    /// A disk that cannot be read, or holds something else.
+    pub fn answer<H: History>(
+        &mut self,
+        history: &H,
+        index: u64,
+        offset: u64,
+        limits: &Limits,
+    ) -> Result<Bytes, Unusable<H::Error>> {
+        let kept = self.long.iter().position(|(height, _)| *height == index);
+        let block = match kept.and_then(|at| self.long.remove(at)) {
+            Some((_, block)) => block,
+            None => final_block(history, index)?.map_or_else(Bytes::new, |it| it.encode().into()),
+        };
+        let start = usize::try_from(offset).unwrap_or(usize::MAX);
+        if block.len() <= limits.message_bytes_max || start >= block.len() {
+            return serve_blocks(history, index, offset, limits);
+        }
+        // This leaves room for the fields around the bytes.
+        let end = block.len().min(start + limits.message_bytes_max / 8 * 7);
+        let bytes = block.slice(start..end);
+        if end < block.len() {
+            self.long.push_back((index, block));
+            if self.long.len() > LONG_BLOCKS_MAX {
+                self.long.pop_front();
+            }
+        }
+        let part = Blocks {
+            index,
+            offset,
+            bytes,
+        };
+        Ok(Message::Blocks(part).encode())
+    }
+}
 
 /// The part of the blocks' stream from `index` on that begins at `offset`.
 ///

@@ -43,6 +43,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         self.batch
             .executed(block.index, &done.changes, &done.outputs);
         self.filling.any = true;
+        self.filling.count(&done.changes, &done.outputs);
         if self.filling.changes.is_empty() {
             self.filling.changes = done.changes;
         } else {

@@ -38,7 +38,7 @@ mod surroundings;
 mod take_over;
 
 pub use application::{Application, Execution};
-pub use blocks::serve_blocks;
+pub use blocks::{BlockServer, serve_blocks};
 pub use crash::CRASH_POINTS;
 pub use history::{History, Unusable};
 pub use ledger::{apply, roster_of};
@@ -56,3 +56,6 @@ pub struct Diverged {
     /// Height of the first block that differs.
     pub index: u64,
 }
+
+#[cfg(test)]
+mod tests;

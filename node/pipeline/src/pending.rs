@@ -69,7 +69,7 @@ pub(crate) struct Pending<N> {
     pub(crate) any: bool,
     /// When that was first noticed.
     since: Option<Duration>,
-    /// Bytes of records and blocks in it.
+    /// Bytes of records, blocks, changes and outputs in it.
     pub(crate) bytes: usize,
     /// Highest consensus record in it.
     pub(crate) through: Option<u64>,
@@ -99,6 +99,13 @@ impl<N> Default for Pending<N> {
 }
 
 impl<N> Pending<N> {
+    /// Counts the results of a block, which can be far larger than the block itself.
+    pub(crate) fn count(&mut self, changes: &ChangeSet, outputs: &[Vec<u8>]) {
+        let values = changes.values().flatten();
+        let all = changes.keys().chain(values).chain(outputs);
+        self.bytes += all.map(Vec::len).sum::<usize>();
+    }
+
     /// Whether it should be made durable now. `event_waits`: an own event is in
     /// it; `event_wait`: how long a block waits for one. Events of others alone
     /// wait for the next own one, up to `bytes_max`: their creators have them on disk.

@@ -8,8 +8,8 @@ use dctrl_consensus::{Input, Output};
 use crate::{Application, Pipeline, Surroundings};
 
 /// Bytes that may come together while a batch is made durable; with more the
-/// pipeline waits for the disk. Twice this is in memory at most.
-const BYTES_FILLING_MAX: usize = 16 << 20;
+/// pipeline waits for the disk. A batch exceeds this by one block at most.
+pub(crate) const BYTES_FILLING_MAX: usize = 16 << 20;
 
 /// Bytes of a batch that nothing else goes on beside.
 const BYTES_SHORT_MAX: usize = 128 << 10;

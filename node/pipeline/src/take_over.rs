@@ -5,16 +5,17 @@ use std::collections::VecDeque;
 
 use dctrl_consensus::{Finish, Output};
 
-use crate::{Application, Pipeline, Surroundings};
+use crate::{Application, Pipeline, Surroundings, settle::BYTES_FILLING_MAX};
 
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
-    /// Nothing is executed into a batch behind which the state is kept aside.
+    /// Nothing is executed into a batch behind which the state is kept aside, or
+    /// into one that is full.
     pub(crate) fn pass_checkpoint(
         &mut self,
         around: &mut W,
         queue: &mut VecDeque<Output>,
     ) -> Result<(), A::Error> {
-        if self.filling.checkpoint {
+        if self.filling.checkpoint || self.filling.bytes > BYTES_FILLING_MAX {
             if self.in_flight.is_some() {
                 around.wait()?;
                 self.kept(around, queue)?;

@@ -25,7 +25,7 @@ use dctrl_consensus::{
         SEALS_OFFERED_MAX, SealOffer, StateAnswer, StateQuestion, manifest_answer, steps_answer,
     },
 };
-use dctrl_pipeline::{Question, Unusable, serve_blocks};
+use dctrl_pipeline::{BlockServer, Question, Unusable};
 use dctrl_store::{CheckedState, InstallError, Seal, StateExport, StateInstall, Store, StoreError};
 
 use super::{Past, PipelineHandle};
@@ -202,11 +202,12 @@ struct Server {
 
 impl Server {
     fn run(self, asked: &Receiver<(PublicKey, Question)>) {
+        let mut blocks = BlockServer::default();
         while let Ok((to, question)) = asked.recv() {
             let answer = match question {
                 Question::Blocks { index, offset } => {
                     let past = Past(self.store.snapshot());
-                    serve_blocks(&past, index, offset, &Limits::default())
+                    blocks.answer(&past, index, offset, &Limits::default())
                 }
                 Question::State(question) => self
                     .answer(question)

@@ -36,6 +36,8 @@ const REST_TIMES: u32 = 5;
 const PATIENCE: Duration = Duration::from_secs(60);
 /// The longest block that nodes take of each other, and a little.
 const ANSWER_BYTES_MAX: usize = 130 << 20;
+/// Outputs after which a batch is full; the remaining blocks of an answer are fetched again.
+const BATCH_OUTPUT_BYTES_MAX: usize = 16 << 20;
 
 type Client = HistoryClient<InterceptedService<Channel, Bearer>>;
 
@@ -52,6 +54,7 @@ fn take(store: &Store, blocks: Vec<FinalBlock>) -> anyhow::Result<Option<replay:
         .map(|bytes| BlockHeader::decode(&bytes))
         .transpose()?;
     let (mut previous, mut wrong) = (last.map_or(Digest::ZERO, |header| header.hash()), None);
+    let mut output_bytes = 0;
     for block in blocks {
         let (certificate, applied) =
             match replay::next(&Changed::new(&state, &changes), previous, &block) {
@@ -77,6 +80,10 @@ fn take(store: &Store, blocks: Vec<FinalBlock>) -> anyhow::Result<Option<replay:
             batch.roster_step(next.number, &RosterStep { certificate, next }.encode());
         }
         changes.extend(applied.changes);
+        output_bytes += applied.outputs.iter().map(Vec::len).sum::<usize>();
+        if output_bytes > BATCH_OUTPUT_BYTES_MAX {
+            break;
+        }
     }
     if !changes.is_empty() {
         store.commit(batch)?;
