@@ -21,7 +21,6 @@ use dctrl_proto::v1::{
     door_reply::Reply, door_request::Request,
 };
 use dctrl_store::{Store, StoreError};
-use prost::Message;
 use tokio::{runtime::Handle, sync::watch};
 
 use crate::{
@@ -31,10 +30,6 @@ use crate::{
 
 /// Frames in one reply where the caller names no number, and at most.
 const FRAMES_PER_REPLY_MAX: u32 = 256;
-
-/// Bytes of frames in one reply; a reply must stay below the 1 MiB of a
-/// ZeroMQ message.
-const REPLY_BYTES_MAX: usize = 768 * 1024;
 
 /// Topics in one replay request.
 const TOPICS_MAX: usize = 64;
@@ -125,22 +120,12 @@ impl Door {
             });
         }
         let read = read.map_err(|error| unreadable(&error))?;
-        let mut reply = ReplayReply {
-            frames: Vec::with_capacity(read.frames.len()),
+        Ok(ReplayReply {
+            frames: read.frames,
             covered_height: read.covered_height,
             more: read.more,
             first_height: read.first_height,
-        };
-        let mut bytes = 0;
-        for frame in read.frames {
-            bytes += frame.encoded_len();
-            if bytes > REPLY_BYTES_MAX && !reply.frames.is_empty() {
-                reply.more = true;
-                break;
-            }
-            reply.frames.push(frame);
-        }
-        Ok(reply)
+        })
     }
 
     /// The state as this node has it, a page from one snapshot.

@@ -223,6 +223,10 @@ impl Follower {
         })
         .await?;
         for frame in portion.frames {
+            if frame.body.len() > limits::FOLLOW_QUEUED_FRAME_BYTES_MAX {
+                // If the client has gone, the send below notices.
+                drop(self.frames.reserve_many(limits::FOLLOW_QUEUE_MAX).await);
+            }
             if self.frames.send(Ok(frame)).await.is_err() {
                 return Ok(false);
             }

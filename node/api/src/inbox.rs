@@ -144,6 +144,10 @@ impl Delivery {
             reached = portion.reached;
             for (body, frame) in portion.events {
                 told = Cursor::of(&body);
+                if frame.body.len() > limits::FOLLOW_QUEUED_FRAME_BYTES_MAX {
+                    // Waits until the queue is empty but for the place that `run` holds.
+                    drop(self.items.reserve_many(self.items.max_capacity() - 1).await);
+                }
                 let frame = self.wish.asked.prove.then_some(frame);
                 self.send(
                     told,

@@ -43,6 +43,8 @@ pub(crate) const PAGE_ROWS_MAX: u32 = 1000;
 pub(crate) const FOLLOW_READ_MAX: usize = 64;
 /// Frames that may wait for a slow follower; more stay in the store.
 pub(crate) const FOLLOW_QUEUE_MAX: usize = 64;
+/// A frame longer than this waits until that queue is empty, bytes.
+pub(crate) const FOLLOW_QUEUED_FRAME_BYTES_MAX: usize = 64 << 10;
 /// Topics of one Follow request.
 pub(crate) const FOLLOW_TOPICS_MAX: usize = 64;
 

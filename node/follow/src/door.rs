@@ -20,7 +20,10 @@ use crate::federation::{Federation, NodeEndpoint};
 use crate::places;
 use crate::position::Position;
 use crate::rosters::Rosters;
-use crate::socket::{LOST_AFTER, Useless, connect};
+use crate::socket::{LOST_AFTER, Useless, connect, is_too_long, send_request};
+
+/// A page that comes in several parts may take so many times the caller's timeout.
+const LONG_REPLY_TIMES: u32 = 10;
 
 /// A node that is not connected after this is passed over.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(700);
@@ -258,7 +261,15 @@ impl Door {
         timeout: Duration,
     ) -> Result<door_reply::Reply, DoorError> {
         let mut links = self.links.lock().unwrap_or_else(PoisonError::into_inner);
-        links.call(request, timeout)
+        let reply = links.call(request.clone(), timeout, false)?;
+        let is_page = matches!(
+            request,
+            door_request::Request::GetFacts(_) | door_request::Request::Replay(_)
+        );
+        if is_page && is_too_long(&reply) {
+            return links.call(request, timeout * LONG_REPLY_TIMES, true);
+        }
+        Ok(reply)
     }
 }
 
@@ -302,6 +313,7 @@ impl Links {
         &mut self,
         request: door_request::Request,
         timeout: Duration,
+        in_parts: bool,
     ) -> Result<door_reply::Reply, DoorError> {
         self.move_on();
         if self.links.is_empty() {
@@ -321,7 +333,7 @@ impl Links {
             let node = first.wrapping_add(step) % count;
             let left = deadline.saturating_duration_since(Instant::now());
             let share = left / u32::try_from(count - step).unwrap_or(u32::MAX);
-            match self.ask(node, request.id, &bytes, share)? {
+            match self.ask(node, request.id, &bytes, in_parts, share)? {
                 Some(door_reply::Reply::Refusal(refusal))
                     if refusal.code() == RefusalCode::Unavailable =>
                 {
@@ -349,6 +361,7 @@ impl Links {
         node: usize,
         id: u64,
         bytes: &[u8],
+        in_parts: bool,
         share: Duration,
     ) -> Result<Option<door_reply::Reply>, DoorError> {
         let deadline = Instant::now() + share;
@@ -365,7 +378,7 @@ impl Links {
         };
         let socket = link.socket.insert(socket);
         if !poll(socket, POLLOUT, share.min(CONNECT_TIMEOUT))?
-            || socket.send(bytes, DONTWAIT).is_err()
+            || send_request(socket, bytes, in_parts).is_err()
         {
             if link.useless.is_lost(Instant::now(), self.lost_after) {
                 link.socket = None;
@@ -384,8 +397,7 @@ impl Links {
                 Err(error) => return Err(error.into()),
             };
             // Late answers to earlier requests are passed over.
-            if let [bytes] = parts.as_slice()
-                && let Ok(reply) = DoorReply::decode(bytes.as_slice())
+            if let Ok(reply) = DoorReply::decode(parts.concat().as_slice())
                 && reply.id == id
             {
                 return Ok(reply.reply);

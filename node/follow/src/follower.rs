@@ -22,8 +22,7 @@ use crate::sequence::{Placed, Sequencer};
 use crate::socket::{LOST_AFTER, Useless, connect};
 use crate::verify::{FrameError, Verifier};
 
-/// Frames asked for in one replay; with frames of up to 16 KiB a reply stays
-/// below the message limit.
+/// Frames asked for in one replay. A node sends fewer where they are long.
 pub(crate) const FRAMES_MAX: u32 = 64;
 
 /// Messages read from one socket before the others have their turn.
@@ -349,11 +348,12 @@ impl Follower {
     /// Makes connections anew of which nothing is heard any more.
     fn dial_again(&mut self) -> Result<(), FollowError> {
         let now = Instant::now();
-        for link in &mut self.links {
+        for (node, link) in self.links.iter_mut().enumerate() {
             if link.silent.is_lost(now, self.lost_after) {
                 tracing::debug!(node = link.endpoint.name, "silence; dialling again");
                 self.counters.dialled_again += 1;
                 *link = self.dial.open(link.endpoint.clone(), &self.topics)?;
+                self.replays.reconnected(node, now);
             }
         }
         Ok(())

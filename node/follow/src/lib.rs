@@ -16,6 +16,8 @@
 //!   followed has forgotten what comes next, [`Follower::forgotten`] says so and
 //!   from where on there is something. Whoever follows decides what to do:
 //!   [`Follower::skip_to`], after reading facts ([`Door::facts`]) or without.
+//! - An event of any length is delivered. One that is too long for the bus is
+//!   replayed in several message parts, and verified like any other.
 //! - Every buffer is bounded. What finds no room is dropped and counted, and
 //!   comes back by replay.
 //!

@@ -14,6 +14,9 @@ use crate::position::Position;
 
 /// A replay that is not answered after this is asked of another node.
 pub(crate) const REPLAY_TIMEOUT: Duration = Duration::from_secs(2);
+/// The same for a reply in several parts, which may have many megabytes. A node that
+/// only pretends to send one occupies one catch-up, and another always remains.
+const LONG_REPLAY_TIMEOUT: Duration = Duration::from_secs(120);
 /// A node that failed to answer is left alone for this long.
 const BACK_OFF: Duration = Duration::from_millis(250);
 /// A node that has forgotten what was asked for is asked again after this.
@@ -40,6 +43,8 @@ pub(crate) struct Ask {
     pub(crate) node: usize,
     pub(crate) need: Need,
     pub(crate) after: Position,
+    /// The reply may come in several parts.
+    pub(crate) in_parts: bool,
 }
 
 /// The nodes no longer have what comes next.
@@ -61,6 +66,7 @@ struct Flight {
     need: Need,
     after: Position,
     deadline: Instant,
+    in_parts: bool,
 }
 
 #[derive(Debug)]
@@ -226,6 +232,7 @@ impl Replays {
                 need: need.clone(),
                 after,
                 deadline: now + REPLAY_TIMEOUT,
+                in_parts: false,
             },
         );
         Ask {
@@ -233,7 +240,32 @@ impl Replays {
             node,
             need,
             after,
+            in_parts: false,
         }
+    }
+
+    /// `node` says that its reply is too long for one part: returns the request to send
+    /// it again, once. Nothing is ever skipped on a node's word.
+    pub(crate) fn too_long(&mut self, node: usize, id: u64, now: Instant) -> Option<Ask> {
+        let flight = self.flights.get_mut(&id)?;
+        if flight.node != node || flight.in_parts || flight.need == Need::Rosters {
+            return None;
+        }
+        flight.in_parts = true;
+        flight.deadline = now + LONG_REPLAY_TIMEOUT;
+        Some(Ask {
+            id,
+            node,
+            need: flight.need.clone(),
+            after: flight.after,
+            in_parts: true,
+        })
+    }
+
+    /// The connection to a node is new, so nothing that it was asked will be answered.
+    pub(crate) fn reconnected(&mut self, node: usize, now: Instant) {
+        let asked = self.flights.values_mut().filter(|it| it.node == node);
+        asked.for_each(|flight| flight.deadline = now);
     }
 
     /// Takes the request that a reply of `node` answers, if it is one of ours:

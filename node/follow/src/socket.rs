@@ -8,9 +8,10 @@
 use std::time::{Duration, Instant};
 
 use dctrl_access::curve_public_of;
-use zmq::{Context, Socket, SocketType};
+use dctrl_proto::v1::door_reply::Reply;
+use zmq::{Context, DONTWAIT, Socket, SocketType};
 
-/// Longest message that is read, bytes; a longer one ends the connection.
+/// Longest message part that is read, bytes; a longer one ends the connection.
 pub(crate) const MESSAGE_BYTES_MAX: i64 = 1024 * 1024;
 
 /// Messages that a socket buffers for each peer.
@@ -82,4 +83,19 @@ pub(crate) fn connect(
     socket.set_curve_secretkey(curve_secret)?;
     socket.connect(endpoint)?;
     Ok(socket)
+}
+
+/// Whether a node says that its reply does not fit into one message part.
+pub(crate) fn is_too_long(reply: &Reply) -> bool {
+    matches!(reply, Reply::Refusal(refusal) if refusal.rule == "door.reply_bytes")
+}
+
+/// Sends a request without waiting. With `in_parts` the node may answer in several
+/// parts. Ask for that only after [`is_too_long`]: older nodes refuse such a request.
+pub(crate) fn send_request(socket: &Socket, request: &[u8], in_parts: bool) -> zmq::Result<()> {
+    if in_parts {
+        socket.send_multipart([request, &[]], DONTWAIT)
+    } else {
+        socket.send(request, DONTWAIT)
+    }
 }

@@ -41,6 +41,8 @@ pub struct Vice {
     pub swallows: bool,
     /// The door shows no change of membership.
     pub hides_rosters: bool,
+    /// The door says that each reply is too long, and never sends it in parts.
+    pub pretends_too_long: bool,
     /// The door keeps nothing from before this height, or says so.
     pub first_height: u64,
 }

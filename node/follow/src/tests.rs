@@ -1,6 +1,7 @@
 //! Claims about following a federation, over real sockets on loopback.
 
 mod forgotten;
+mod long;
 mod places;
 mod rosters;
 mod strangers;

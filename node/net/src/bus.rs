@@ -10,7 +10,9 @@
 //! refused is said at once on the subscriber's own topic ([`topic::own`]).
 //!
 //! The door is a ROUTER: a caller sends one part, an encoded `DoorRequest`,
-//! and gets one part, an encoded `DoorReply`, for each.
+//! and gets one part, an encoded `DoorReply`, for each. A reply that is too long
+//! for one part is refused with `door.reply_bytes`. The caller can then repeat the
+//! request followed by an empty part, and gets the reply in several parts, to be joined.
 //!
 //! The bus may lose frames, to a subscriber that is slow or away: each frame
 //! names the one before it, and the door replays.

@@ -3,7 +3,7 @@
 /// What every socket of the federation accepts in one part, bytes on the wire.
 pub const WIRE_BYTES_MAX: usize = 1024 * 1024;
 
-/// Longest bus frame, gossip message and door reply, bytes: it must stay
+/// Longest bus frame, gossip message and part of a door reply, bytes: it must stay
 /// within [`WIRE_BYTES_MAX`] when CURVE has wrapped it.
 pub const FRAME_BYTES_MAX: usize = WIRE_BYTES_MAX - 1024;
 

@@ -7,12 +7,12 @@ use dctrl_proto::v1::{
     door_request,
 };
 use prost::Message;
-use zmq::DONTWAIT;
 
 use super::{FRAMES_MAX, Follower};
 use crate::position::Position;
 use crate::replay::{Ask, Need};
 use crate::sequence::Placed;
+use crate::socket::{is_too_long, send_request};
 use crate::verify::FrameError;
 
 impl Follower {
@@ -34,19 +34,23 @@ impl Follower {
             .collect();
         let gaps = gaps.iter().map(|(topic, last)| (topic.as_str(), *last));
         for ask in self.replays.due(now, gaps) {
-            let request = self.request(&ask).encode_to_vec();
-            let link = &mut self.links[ask.node];
-            if link.door.send(request, DONTWAIT).is_ok() {
-                link.shut.over();
-                continue;
-            }
-            self.replays.failed(ask.id, ask.node, now);
-            if link.shut.is_lost(now, self.lost_after) {
-                self.counters.dialled_again += 1;
-                match self.dial.door(&link.endpoint) {
-                    Ok(door) => link.door = door,
-                    Err(error) => tracing::error!(%error, "a door cannot be dialled again yet"),
-                }
+            self.send(&ask, now);
+        }
+    }
+
+    fn send(&mut self, ask: &Ask, now: Instant) {
+        let request = self.request(ask).encode_to_vec();
+        let link = &mut self.links[ask.node];
+        if send_request(&link.door, &request, ask.in_parts).is_ok() {
+            link.shut.over();
+            return;
+        }
+        self.replays.failed(ask.id, ask.node, now);
+        if link.shut.is_lost(now, self.lost_after) {
+            self.counters.dialled_again += 1;
+            match self.dial.door(&link.endpoint) {
+                Ok(door) => link.door = door,
+                Err(error) => tracing::error!(%error, "a door cannot be dialled again yet"),
             }
         }
     }
@@ -79,15 +83,16 @@ impl Follower {
 
     pub(super) fn on_door(&mut self, node: usize, parts: &[Vec<u8>]) {
         let now = Instant::now();
-        let reply = match parts {
-            [bytes] => DoorReply::decode(bytes.as_slice()).ok(),
-            _ => None,
-        };
-        let Some(reply) = reply else {
+        let Ok(reply) = DoorReply::decode(parts.concat().as_slice()) else {
             self.counters.invalid += 1;
             self.replays.distrust(node, now);
             return;
         };
+        if reply.reply.as_ref().is_some_and(is_too_long)
+            && let Some(again) = self.replays.too_long(node, reply.id, now)
+        {
+            return self.send(&again, now);
+        }
         // An answer that comes too late, or was never asked for, is no use.
         let Some((need, after)) = self.replays.answered(node, reply.id) else {
             return;

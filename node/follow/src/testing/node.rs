@@ -26,6 +26,9 @@ const HINT_EVERY: Duration = Duration::from_millis(50);
 /// Steps in one answer: few, so that tests see several answers.
 const STEPS_MAX: usize = 256;
 
+/// Longest message part that a node sends, bytes.
+const PART_BYTES_MAX: usize = 1023 * 1024;
+
 type Stored = BTreeMap<u64, Vec<(BusBody, BusFrame)>>;
 
 /// What all fake nodes have decided.
@@ -209,7 +212,8 @@ impl Server {
                 self.answer(&parts);
             }
             while let Ok((topic, bytes)) = self.to_publish.try_recv() {
-                if self.roll() >= self.vice.lock().unwrap().lost_permille {
+                let arrives = self.roll() >= self.vice.lock().unwrap().lost_permille;
+                if arrives && bytes.len() <= PART_BYTES_MAX {
                     self.bus.send_multipart([topic, bytes], DONTWAIT).unwrap();
                 }
             }
@@ -233,7 +237,9 @@ impl Server {
 
     fn answer(&self, parts: &[Vec<u8>]) {
         let vice = *self.vice.lock().unwrap();
-        let [caller, bytes] = parts else { return };
+        let [caller, bytes, in_parts @ ..] = parts else {
+            return;
+        };
         let Ok(request) = DoorRequest::decode(bytes.as_slice()) else {
             return;
         };
@@ -276,12 +282,21 @@ impl Server {
                 "The fake node keeps no receipts.",
             )),
         };
-        let reply = DoorReply {
-            id: request.id,
-            reply: Some(reply),
-        };
-        let _ = self
-            .door
-            .send_multipart([caller.clone(), reply.encode_to_vec()], DONTWAIT);
+        self.reply(caller, request.id, reply, !in_parts.is_empty());
+    }
+
+    fn reply(&self, caller: &[u8], id: u64, mut reply: door_reply::Reply, in_parts: bool) {
+        let pretends = self.vice.lock().unwrap().pretends_too_long;
+        if pretends && in_parts {
+            return;
+        }
+        if pretends || !in_parts && reply.encoded_len() > PART_BYTES_MAX {
+            let refusal = Refusal::rule(RefusalCode::Exhausted, "door.reply_bytes", "Too long.");
+            reply = door_reply::Reply::Refusal(refusal);
+        }
+        let reply = Some(reply);
+        let bytes = DoorReply { id, reply }.encode_to_vec();
+        let parts = std::iter::once(caller).chain(bytes.chunks(PART_BYTES_MAX));
+        let _ = self.door.send_multipart(parts, DONTWAIT);
     }
 }

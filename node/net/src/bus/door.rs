@@ -24,6 +24,8 @@ struct Job {
     routing_id: Vec<u8>,
     key: [u8; 32],
     request: DoorRequest,
+    /// The caller accepts a reply in several parts.
+    in_parts: bool,
 }
 
 /// An encoded reply on its way back.

@@ -186,6 +186,24 @@ fn an_answer_too_long_for_a_frame_becomes_a_refusal() {
 }
 
 #[test]
+fn a_caller_that_asks_for_parts_gets_an_answer_of_any_length() {
+    let zap = zap(&[ALICE]);
+    let long = || reply(vec![7; 2 * FRAME_BYTES_MAX]);
+    let bus = start(&zap, move |_, _| long());
+    let socket = caller(&bus, ALICE);
+    let request = DoorRequest {
+        id: 999,
+        request: Some(Request::GetReceipt(GetReceipt::default())),
+    };
+    let request = [request.encode_to_vec(), Vec::new()];
+    socket.send_multipart(request, 0).unwrap();
+    let parts = socket.recv_multipart(0).unwrap();
+    assert_eq!(parts.len(), 3);
+    assert!(parts.iter().all(|part| part.len() <= FRAME_BYTES_MAX));
+    assert!(parts.concat() == long().encode_to_vec());
+}
+
+#[test]
 fn a_panic_of_the_node_is_answered_and_counted() {
     let zap = zap(&[ALICE]);
     let bus = start(&zap, |_, _| panic!("on purpose"));

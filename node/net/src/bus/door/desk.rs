@@ -1,6 +1,7 @@
 //! Take requests from the socket, hand them to the workers, return replies.
 
 use std::collections::BTreeMap;
+use std::iter;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, SyncSender, TrySendError};
@@ -17,8 +18,8 @@ use crate::socket::Listener;
 use crate::wake::WakeEnd;
 use crate::zap::{Domain, Zap};
 
-/// Routing id and payload.
-const PARTS: usize = 2;
+/// Routing id, payload, and the empty part that accepts a reply in several parts.
+const PARTS: usize = 3;
 
 pub(super) struct Desk {
     zap: Zap,
@@ -137,6 +138,7 @@ impl Desk {
             routing_id: routing_id.to_vec(),
             key,
             request,
+            in_parts: received.parts.len() == PARTS,
         };
         *in_work += 1;
         let handed = self.jobs.try_send(job).map_err(|error| match error {
@@ -164,9 +166,8 @@ impl Desk {
 
     fn reply(&self, routing_id: &[u8], reply: &[u8]) {
         let socket = &self.listener.socket;
-        let sent = socket
-            .send(routing_id, zmq::SNDMORE | zmq::DONTWAIT)
-            .and_then(|()| socket.send(reply, zmq::DONTWAIT));
+        let parts = iter::once(routing_id).chain(reply.chunks(limits::FRAME_BYTES_MAX));
+        let sent = socket.send_multipart(parts, zmq::DONTWAIT);
         if let Err(error) = sent {
             tracing::debug!(%error, "a reply found no caller");
             count(&self.shared.counters.lost_replies);
@@ -179,12 +180,11 @@ fn refused(id: u64, code: RefusalCode, rule: &str, text: &str) -> Box<DoorReply>
 }
 
 fn decode(received: &Received) -> Result<DoorRequest, &'static str> {
-    let [_, payload] = received.parts.as_slice() else {
-        return Err("a request is one message part");
+    let payload = match received.parts.as_slice() {
+        [_, payload] => payload,
+        [_, payload, last] if last.is_empty() && !received.excess => payload,
+        _ => return Err("a request is one message part"),
     };
-    if received.excess {
-        return Err("a request is one message part");
-    }
     if payload.len() > limits::DOOR_REQUEST_BYTES_MAX {
         return Err("the request is too long");
     }

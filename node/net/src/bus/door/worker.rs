@@ -40,7 +40,7 @@ pub(super) fn run(
         let finished = Done {
             routing_id: job.routing_id,
             key: job.key,
-            reply: encode(id, reply, shared),
+            reply: encode(id, reply, job.in_parts, shared),
         };
         if done.send(finished).is_err() {
             return;
@@ -49,9 +49,9 @@ pub(super) fn run(
     }
 }
 
-fn encode(id: u64, mut reply: DoorReply, shared: &Shared) -> Vec<u8> {
+fn encode(id: u64, mut reply: DoorReply, in_parts: bool, shared: &Shared) -> Vec<u8> {
     reply.id = id;
-    if reply.encoded_len() > FRAME_BYTES_MAX {
+    if !in_parts && reply.encoded_len() > FRAME_BYTES_MAX {
         count(&shared.counters.oversize_replies);
         let text = "the answer is too long for one reply; ask for less at once";
         reply = refused(id, RefusalCode::Exhausted, "door.reply_bytes", text);
