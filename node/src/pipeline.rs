@@ -5,7 +5,7 @@
 //! polls the network, takes commands and has the core step (`driver`). A short
 //! batch this thread syncs itself, because each change of threads costs a good
 //! part of a layer; a long one the keeper's thread syncs while the next one
-//! fills.
+//! fills. Final events go to the bus from a third thread (`publish`).
 //!
 //! Deliberately absent: any decision about business, which `execute` leaves to
 //! the ledger. What peers sent is checked by the checker before the core sees

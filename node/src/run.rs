@@ -290,10 +290,11 @@ impl Node {
             &context,
             self.store.clone(),
         )?;
+        let final_height = progress.borrow().final_height;
         let ledger = LedgerApplication {
             store: self.store.clone(),
             signatures,
-            publisher: Publisher::new(bus.clone(), progress.borrow().final_height),
+            publisher: Publisher::start(bus.clone(), self.store.clone(), final_height)?,
             progress: progress_sender,
             next_deadline: effects.deadline_setter(),
             machines,

@@ -88,7 +88,6 @@ impl Application for LedgerApplication {
     }
 
     fn taken_over(&mut self, height: u64, state: &dyn StateRead) {
-        self.publisher.skip_to(height);
         self.progress.send_modify(|progress| {
             progress.applied_height = height;
             progress.final_height = height;
@@ -97,11 +96,11 @@ impl Application for LedgerApplication {
         self.machines.refresh(state);
     }
 
-    fn certified(&mut self, _height: u64) -> Result<(), PipelineError> {
-        let final_height = self.publisher.publish_final(&self.store)?;
+    fn certified(&mut self, height: u64) -> Result<(), PipelineError> {
+        // After a restart, consensus repeats the last certificates.
         self.progress
-            .send_modify(|progress| progress.final_height = final_height);
-        Ok(())
+            .send_modify(|progress| progress.final_height = progress.final_height.max(height));
+        self.publisher.wake()
     }
 }
 
