@@ -2,6 +2,7 @@
 
 mod ask;
 mod layout;
+mod reopen;
 mod sockets;
 mod vault;
 
@@ -134,6 +135,11 @@ impl Federation {
         }
         let said = Cli::new(programs.cli()).run(&arguments).await?;
         said.ok().context("`dctrl testnet init` refused")?;
+        Self::of(options, programs, dir, ports)
+    }
+
+    fn of(options: Options, programs: Programs, dir: &Path, ports: Ports) -> Result<Self> {
+        let base_port = ports.base();
         let bearer = client::operator(dir)?;
         let clients = (0..options.nodes)
             .map(|node| Client::new(&url(base_port, node), bearer.clone()))

@@ -1,19 +1,23 @@
 //! The folder of a federation as each release left it: every later program opens it, finds the
-//! same in it, and goes on.
+//! same in it, takes up the newest protocol version, and goes on.
 //!
-//! `make_the_folder` makes one, once for each release, with its programs:
-//! `DCTRL_RELEASED=FOLDER cargo test --workspace --test system -- --ignored make_the_folder`
+//! `tests/released/README.md` says how a folder is made.
+
+mod club;
 
 use std::{env, fs, os::unix::fs::PermissionsExt, path::Path, process::Command};
 
 use anyhow::{Context, Result, ensure};
-use dctrl_testnet::{Federation, Options, Programs, SLOT_SATS};
+use dctrl_proto::rules::NEWEST;
+use dctrl_testnet::{Federation, MACHINE, Options, Programs, SLOT_SATS, run, until};
 use serde_json::Value;
+
+use crate::stage::STEP_LIMIT;
 
 /// Cargo runs the tests of a crate in its folder.
 const FOLDERS: &str = "tests/released";
-/// The released commits.
-const RELEASES: [&str; 1] = ["4cebbd43"];
+/// The released commits, oldest first.
+const RELEASES: [&str; 2] = ["4cebbd43", "b8fb9fc"];
 /// What is said of the data when they are made.
 const SAID: &str = "said.json";
 /// Actions that are carried out on top.
@@ -40,43 +44,67 @@ async fn make_the_folder() -> Result<()> {
         chain.mine(1).await?;
     }
     let client = federation.client()?;
-    dctrl_testnet::until(std::time::Duration::from_secs(60), "the cans", async || {
-        let vends = client.vends(dctrl_testnet::MACHINE).await?;
+    until(STEP_LIMIT, "the cans", async || {
+        let vends = client.vends(MACHINE).await?;
         let out = |vend: &dctrl_proto::v1::Vend| vend.state().as_str_name() == "DISPENSED";
         Ok((vends.iter().filter(|vend| out(vend)).count() == 2).then_some(()))
     })
     .await?;
+    let club = club::found(&federation).await?;
     federation.stop().await;
     copy(&dir, &place)?;
-    let said = db(&dir.join("node-1/data"))?;
+    let mut said = db(&dir.join("node-1/data"))?;
+    said["club"] = serde_json::to_value(club)?;
     Ok(fs::write(place.join(SAID), format!("{said:#}\n"))?)
 }
 
-#[test]
+#[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
-fn the_folder_of_each_release_holds_the_same_and_goes_on() -> Result<()> {
+async fn the_folder_of_each_release_holds_the_same_and_goes_on() -> Result<()> {
     for release in RELEASES {
-        let folder = tempfile::tempdir()?;
-        let place = folder.path().join("federation");
-        copy(&Path::new(FOLDERS).join(release), &place)?;
-        let then: Value = serde_json::from_slice(&fs::read(place.join(SAID))?)?;
-        let data = place.join("node-1/data");
-        let now = db(&data)?;
-        for fact in ["height", "final_height", "blocks", "rows", "state_digest"] {
-            ensure!(now[fact] == then[fact], "{release}: another {fact}: {now}");
-        }
-        // A copy is another disk, and there are no other nodes that could accept it.
-        node(&place, &["vouch"])?;
-        let key = place.join("keys/operator.key");
-        let key = key.to_str().context("a strange folder")?;
-        node(&place, &["fill", "--actions", ACTIONS, "--key", key])?;
-        let later = db(&data)?;
-        let (before, after) = (now["final_height"].as_u64(), later["final_height"].as_u64());
-        ensure!(
-            later["sound"] == true && after > before,
-            "{release}: {later}"
-        );
+        goes_on(release).await.context(release)?;
     }
+    Ok(())
+}
+
+async fn goes_on(release: &str) -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let place = folder.path().join("federation");
+    copy(&Path::new(FOLDERS).join(release), &place)?;
+    let then: Value = serde_json::from_slice(&fs::read(place.join(SAID))?)?;
+    let club: Option<club::Club> = serde_json::from_value(then["club"].clone())?;
+    let data = place.join("node-1/data");
+    let now = db(&data)?;
+    let facts = ["height", "final_height", "blocks", "rows", "state_digest"];
+    for fact in facts.into_iter().chain(["sound"]) {
+        ensure!(now[fact] == then[fact], "another {fact}: {now}");
+    }
+    let mut federation = Federation::reopen(Programs::find()?, &place)?;
+    // A copy is another disk, and there are no other nodes that could accept it.
+    node(&place, &["vouch"])?;
+    let key = place.join("keys/operator.key");
+    let key = key.to_str().context("a strange folder")?;
+    node(&place, &["fill", "--actions", ACTIONS, "--key", key])?;
+
+    federation.start_chain().await?;
+    federation.start_node(0)?;
+    federation.nodes_ready().await?;
+    if let Some(club) = &club {
+        club.is_whole(&federation, 0).await?;
+    }
+    run(&federation, &["nodes upgrade --key node-1/node.key"]).await?;
+    let status = federation.client()?.status().await?;
+    ensure!(status.rules == NEWEST, "protocol version {}", status.rules);
+    if let Some(club) = &club {
+        club.is_whole(&federation, 1).await?;
+        club::goes_on(&federation).await?;
+    }
+    run(&federation, &["sites set annex --name Annex"]).await?;
+    federation.stop().await;
+
+    let later = db(&data)?;
+    let has_grown = later["final_height"].as_u64() > Some(status.final_height);
+    ensure!(later["sound"] == true && has_grown, "{later}");
     Ok(())
 }
 
@@ -113,7 +141,8 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let target = to.join(name.as_ref());
-        if path.is_dir() {
+        // The node's own log lines name paths of the computer that wrote them.
+        if path.is_dir() && name != "lines" {
             copy(&path, &target)?;
         } else if path.is_file() && !passes(&name) {
             let mut bytes = fs::read(&path)?;
