@@ -74,7 +74,7 @@ pub enum Name {
     Audit,
     /// Four operators found a federation and sell. Twins: another genesis; a clock an hour off
     Found,
-    /// Nodes of the last release are upgraded one by one. Twin: one operator never does
+    /// Nodes are upgraded one by one, through each release. Twin: one operator is late
     Upgrade,
 }
 
@@ -93,9 +93,9 @@ pub struct Arguments {
     /// `axe.min.js`, which checks each page
     #[arg(long, value_name = "FILE")]
     axe: Option<PathBuf>,
-    /// The programs of the last release, from which others are upgraded
+    /// The programs of an earlier release; once for each, oldest first
     #[arg(long, value_name = "FOLDER")]
-    released: Option<PathBuf>,
+    released: Vec<PathBuf>,
     /// Folder for a picture of each page
     #[arg(long, value_name = "FOLDER", default_value = "target/journeys")]
     pictures: PathBuf,
@@ -128,9 +128,11 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     }
     // Nobody sees a page where nodes are upgraded.
     let (studio, founders) = if name == Name::Upgrade {
-        let released = arguments.released.clone();
-        let released = released.context("an upgrade needs --released")?;
-        (None, Programs::new(released)?)
+        let first = arguments.released.first();
+        (
+            None,
+            Programs::new(first.context("an upgrade needs --released")?)?,
+        )
     } else {
         let axe = arguments.axe.as_deref();
         let axe = axe.context("a journey with pages needs --axe")?;
@@ -159,10 +161,15 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
             )
             .await
         }
-        None => match federation.start().await {
-            Ok(()) => upgrade::go(&mut federation, &programs, &mut story).await,
-            Err(error) => Err(error),
-        },
+        None => {
+            upgrade::go(
+                &mut federation,
+                &arguments.released[1..],
+                &programs,
+                &mut story,
+            )
+            .await
+        }
     };
     if gone.is_err() {
         // It outlives us, for whoever looks for the reason.

@@ -192,11 +192,13 @@ pub(crate) fn journey(place: &Place, arguments: &[String]) -> Result<()> {
         return become_program(founding(place).args(arguments.iter().filter(|one| *one != FOUND)));
     }
     if arguments.iter().any(|one| one == "upgrade") {
-        let released = setup::released::install(place)?;
         build::federation(place, Profile::Development, Driver::Testnet)?;
         let mut command = driver(place, Profile::Development);
         command.arg("journey").args(arguments);
-        return become_program(command.arg("--released").arg(released));
+        for release in setup::released::install(place)? {
+            command.arg("--released").arg(release);
+        }
+        return become_program(&mut command);
     }
     if arguments.iter().any(|one| one == "lightning") {
         setup::bitcoind::install(place)?;

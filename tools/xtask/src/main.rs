@@ -121,6 +121,8 @@ enum Extra {
     Postgres,
     /// Fetch QEMU and compile a kernel with simulated GPIO lines, into the cache folder.
     Guest,
+    /// Build the programs of earlier releases into the cache folder.
+    Releases,
 }
 
 #[derive(Debug, Subcommand)]
@@ -246,6 +248,7 @@ fn fetch(place: &Place, extra: &Extra) -> anyhow::Result<()> {
             .map(drop),
         Extra::Postgres => setup::postgres::install(place).map(drop),
         Extra::Mail => setup::mail::install(place).map(drop),
+        Extra::Releases => setup::released::install(place).map(drop),
         Extra::Browser => setup::browser::install(place).map(drop),
     }
 }

@@ -1,71 +1,135 @@
-//! The programs of the last release, built from its commit: nodes of two neighbouring
+//! The programs of earlier releases, built from their commits: nodes of two neighbouring
 //! releases have to work together, and a journey tries it.
+//!
+//! A release is built with today's development profile in today's build folder, so it
+//! reuses every dependency that has the same version and features. Two things keep it
+//! apart from today's code:
+//!
+//! - Its programs go to a target folder of their own, so ours are not overwritten.
+//! - Cargo gives workspace crates of the same name and relative path the same hash, and
+//!   would mistake the release's crates for ours. But the path of a workspace wrapper is
+//!   part of that hash, so each release has a wrapper that only runs the compiler.
 
-use std::{fs, path::PathBuf, process::Command};
+use std::{
+    fs,
+    os::unix::fs::PermissionsExt,
+    path::{Path, PathBuf},
+    process::Command,
+};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 
 use crate::{
-    build::{Profile, cargo, programs, without_paths},
+    build::cargo,
     command::{execute, say},
     place::Place,
 };
 
-/// The commit that is released.
-const COMMIT: &str = "4cebbd43";
+/// The released commits, oldest first.
+const COMMITS: [&str; 2] = ["4cebbd43", "b8fb9fc"];
 const PROGRAMS: [&str; 3] = ["dctrl", "dctrl-agent", "dctrl-node"];
+/// The crate that compiles libzmq with CURVE.
+const ZEROMQ: &str = "tools/zeromq";
 
-/// Builds them where they are not there; gives their folder.
+/// Builds the releases that are not in the cache; returns their folders, oldest first.
 ///
 /// # Errors
-/// Where the history is not there, as in a shallow clone, or the build fails.
-pub(crate) fn install(place: &Place) -> Result<PathBuf> {
-    let folder = place.cache.join("released").join(COMMIT);
-    if PROGRAMS.iter().all(|name| folder.join(name).is_file()) {
-        return Ok(folder);
-    }
-    say("Building the programs of the last release, which takes minutes, but only once");
-    let source = folder.join("source");
-    let _ = fs::remove_dir_all(&source);
-    fs::create_dir_all(&source)?;
-    let archive = folder.join("source.tar");
-    let mut git = Command::new("git");
-    git.current_dir(&place.root).args(["archive", "--output"]);
-    execute(git.arg(&archive).arg(COMMIT)).context("the released commit is not in this clone")?;
-    execute(
-        Command::new("tar")
-            .arg("xf")
-            .arg(&archive)
-            .arg("-C")
-            .arg(&source),
-    )?;
-    // Its own settings ask for the system's libzmq; ours is compiled already.
-    fs::remove_dir_all(source.join(".cargo"))?;
-    let zeromq = place.root.join("tools/zeromq");
-    let patch = format!(
-        "patch.crates-io.zeromq-src.path={:?}",
-        zeromq.display().to_string()
-    );
+/// Where the history is not there, as in a shallow clone, or a build fails.
+pub(crate) fn install(place: &Place) -> Result<Vec<PathBuf>> {
+    let install = |commit: &str| {
+        let folder = place.cache.join("released").join(commit);
+        if !PROGRAMS.iter().all(|name| folder.join(name).is_file()) {
+            say(&format!(
+                "Building the release {commit}, which takes minutes, but only once"
+            ));
+            build(place, commit, &folder)?;
+        }
+        Ok(folder)
+    };
+    COMMITS.into_iter().map(install).collect()
+}
+
+fn build(place: &Place, commit: &str, folder: &Path) -> Result<()> {
+    super::prepare(place)?;
+    let work = folder.join("build");
+    let (source, target) = (work.join("source"), work.join("target"));
+    let _ = fs::remove_dir_all(&work);
+    unpack(place, commit, &source)?;
+    let wrapper = work.join("wrapper");
+    fs::write(&wrapper, "#!/bin/sh\nexec \"$@\"\n")?;
+    fs::set_permissions(&wrapper, fs::Permissions::from_mode(0o755))?;
     let mut build = cargo(place);
     build
         .current_dir(&source)
-        .env("ROCKSDB_LIB_DIR", place.root.join("target/rocksdb-1"))
-        .env("ROCKSDB_STATIC", "1")
-        .env("CARGO_ENCODED_RUSTFLAGS", without_paths(place))
-        .args(["build", "--quiet", "--workspace", "--release"])
-        .args(["--config", &patch]);
+        .env("CARGO_TARGET_DIR", &target)
+        .env("CARGO_BUILD_BUILD_DIR", &place.target)
+        .env("RUSTC_WORKSPACE_WRAPPER", &wrapper)
+        .args(["build", "--workspace", "--config"])
+        .arg(place.root.join(".cargo/config.toml"));
+    if !source.join(ZEROMQ).exists() {
+        let zeromq = place.root.join(ZEROMQ).display().to_string();
+        build.arg(format!(
+            "--config=patch.crates-io.zeromq-src.path={zeromq:?}"
+        ));
+    }
     for name in PROGRAMS {
         build.args(["--bin", name]);
     }
     execute(&mut build)?;
     for name in PROGRAMS {
-        let built = programs(place, Profile::Release).join(name);
-        ensure!(built.is_file(), "the build made no {name}");
-        fs::copy(&built, folder.join(name))?;
-        // Ours has to come to its place again.
-        fs::remove_file(&built)?;
+        // The copy gets its name last, so that an interrupted one is not taken for a program.
+        let copy = work.join(name);
+        fs::copy(target.join("debug").join(name), &copy)
+            .with_context(|| format!("the build made no {name}"))?;
+        fs::rename(copy, folder.join(name))?;
     }
-    fs::remove_dir_all(&source)?;
-    fs::remove_file(&archive)?;
-    Ok(folder)
+    Ok(fs::remove_dir_all(&work)?)
+}
+
+/// Writes the sources of a commit, with today's profiles and without its cargo settings.
+fn unpack(place: &Place, commit: &str, source: &Path) -> Result<()> {
+    fs::create_dir_all(source)?;
+    let archive = source.with_extension("tar");
+    let mut git = Command::new("git");
+    git.current_dir(&place.root).args(["archive", "--output"]);
+    execute(git.arg(&archive).arg(commit)).context("the released commit is not in this clone")?;
+    let mut tar = Command::new("tar");
+    execute(tar.arg("xf").arg(&archive).arg("-C").arg(source))?;
+    fs::remove_dir_all(source.join(".cargo"))?;
+    let manifest = source.join("Cargo.toml");
+    let ours = fs::read_to_string(place.root.join("Cargo.toml"))?;
+    let theirs = with_profiles(&fs::read_to_string(&manifest)?, &ours);
+    Ok(fs::write(manifest, theirs)?)
+}
+
+/// The manifest `theirs`, with the `[profile]` tables of `ours` in place of its own.
+fn with_profiles(theirs: &str, ours: &str) -> String {
+    let lines = |manifest: &str, of_profiles: bool| {
+        let (mut text, mut in_profile) = (String::new(), false);
+        for line in manifest.split_inclusive('\n') {
+            if line.starts_with('[') {
+                in_profile = line.starts_with("[profile.");
+            }
+            if in_profile == of_profiles {
+                text += line;
+            }
+        }
+        text
+    };
+    lines(theirs, false) + &lines(ours, true)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_release_keeps_its_manifest_but_for_the_profiles() {
+        let theirs = "[workspace]\na = 1\n[profile.dev]\nb = 1\n[patch.x]\nc = 1\n";
+        let ours = "[workspace]\na = 2\n[profile.dev]\nb = 2\n";
+        assert_eq!(
+            with_profiles(theirs, ours),
+            "[workspace]\na = 1\n[patch.x]\nc = 1\n[profile.dev]\nb = 2\n"
+        );
+    }
 }
