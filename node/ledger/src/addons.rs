@@ -32,6 +32,7 @@ use crate::{StateRead, files, nodes};
 const ADDONS: &[u8] = b"addon/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "addons",
     tables: &[&[ADDONS], releases::TABLES, rollout::TABLES],
     actions: &[
         action::<AddonRemove>(),

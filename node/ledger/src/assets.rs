@@ -19,6 +19,7 @@ use crate::core::caller::Caller;
 use crate::core::deadlines::Queue;
 use crate::core::facts::{Fact, Source};
 use crate::core::feature::Feature;
+use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::action;
@@ -34,6 +35,7 @@ const HISTORY_MAX: usize = 20;
 const REMINDING_HOUR: u32 = 9;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "assets",
     tables: &[&[ASSETS, LOANS, LOAN_TIMES]],
     actions: &[
         action::<AssetLend>(),
@@ -52,7 +54,18 @@ pub(crate) static FEATURE: Feature = Feature {
         fact: |_, key, value| Some(fact(tables::decode(key, value))),
     }],
     deadlines: &[&OVERDUE],
+    derived: &[Derived::Index(&BY_SITE)],
     ..Feature::NONE
+};
+
+/// Assets by the site where they are, and by the one to which they are on their way.
+static BY_SITE: Index = Index {
+    name: "assets-by-site",
+    table: ASSETS,
+    groups: |key, value| {
+        let row: Asset = tables::decode(key, value);
+        vec![row.site_id, row.to_site_id]
+    },
 };
 
 static OVERDUE: Queue = Queue {
@@ -86,14 +99,16 @@ fn find(state: &dyn StateRead, id: &str) -> Option<Asset> {
 
 /// Those that are at a site, or on their way there.
 pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Asset> {
-    let is_there =
-        |one: &Asset| !one.retired && (one.site_id == site_id || one.to_site_id == site_id);
-    tables::rows(state, ASSETS).filter(is_there).collect()
+    let all = BY_SITE.rows(state, site_id).into_iter();
+    all.filter(|one: &Asset| !one.retired).collect()
 }
 
 /// Whether a site has any that is retired.
 pub(crate) fn retired_at(state: &dyn StateRead, site_id: &str) -> bool {
-    tables::rows(state, ASSETS).any(|one: Asset| one.retired && one.site_id == site_id)
+    BY_SITE
+        .rows(state, site_id)
+        .into_iter()
+        .any(|one: Asset| one.retired && one.site_id == site_id)
 }
 
 /// One that is in use and that the signer sees, without the reservations that are past; and today

@@ -18,6 +18,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "books",
     tables: &[keys::TABLES],
     look: audit::look,
     audit: audit::full,

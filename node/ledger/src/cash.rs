@@ -20,6 +20,7 @@ const CURRENCIES_MAX: usize = 4;
 const PRESENT_MS: u64 = 120_000;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "cash",
     actions: &[action::<CashCount>()],
     ..Feature::NONE
 };

@@ -17,6 +17,7 @@ use dctrl_proto::v1::{Genesis, Product, ProductSet, Refusal, Slot, SlotRestock, 
 
 use crate::StateRead;
 use crate::core::feature::Feature;
+use crate::core::index::{Derived, Index};
 use crate::core::tree::Provable;
 
 use crate::core::genesis::{Problems, Unique};
@@ -28,6 +29,7 @@ use actions::set_product::check_product;
 pub(crate) use actions::set_product::{check_price, next_version, save_product};
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "catalogue",
     tables: &[keys::TABLES],
     actions: &[
         action::<ProductSet>(),
@@ -43,7 +45,18 @@ pub(crate) static FEATURE: Feature = Feature {
         table: keys::PRODUCTS,
         shown: |_, _, _| Ok(()),
     }],
+    derived: &[Derived::Index(&SLOTS_BY_PRODUCT)],
     ..Feature::NONE
+};
+
+/// Slots by the product that they sell.
+pub(crate) static SLOTS_BY_PRODUCT: Index = Index {
+    name: "slots-by-product",
+    table: keys::SLOTS,
+    groups: |key, value| {
+        let row: Slot = tables::decode(key, value);
+        vec![row.product_id]
+    },
 };
 
 /// The product with this id.

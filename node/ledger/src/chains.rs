@@ -27,6 +27,7 @@ const CHAINS: &[u8] = b"side-chain/";
 const ANCHORS: &[u8] = b"anchor/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "chains",
     tables: &[&[CHAINS, ANCHORS]],
     actions: &[
         action::<ChainsAnchor>(),

@@ -39,6 +39,7 @@ const COUNTS: &[u8] = b"club-count/";
 const NUMBER: &[u8] = b"membership-number";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "clubs",
     tables: &[&[CLUBS, MEMBERSHIPS, LISTS, FORMER, COUNTS, NUMBER]],
     actions: &[
         action::<ClubSet>(),

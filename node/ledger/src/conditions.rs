@@ -16,6 +16,7 @@ pub(crate) const CONDITIONS: &[u8] = b"condition/";
 const READINGS_MAX: usize = 128;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "conditions",
     tables: &[&[CONDITIONS]],
     facts: &[Source {
         number: 24,

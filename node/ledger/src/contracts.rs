@@ -22,19 +22,21 @@ pub(crate) mod verify;
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Contract, ContractDecline, ContractNotice, ContractPropose, ContractSign, ContractState,
-    ContractVersion, MailKind,
+    Contract, ContractDecline, ContractKind, ContractNotice, ContractPropose, ContractSign,
+    ContractState, ContractVersion, MailKind,
 };
 
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::facts::{Fact, Source};
 use crate::core::feature::Feature;
+use crate::core::index::{Derived, Index};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::{StateRead, mail};
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "contracts",
     tables: &[keys::TABLES],
     actions: &[
         action::<ContractDecline>(),
@@ -45,7 +47,28 @@ pub(crate) static FEATURE: Feature = Feature {
     facts: &[CONTRACTS],
     deadlines: &[&review::REVIEWS],
     conclude: decided::adopt,
+    derived: &[Derived::Index(&LIVE)],
     ..Feature::NONE
+};
+
+/// The contracts that may still matter. Anybody can propose contracts to others, and those that came
+/// to nothing are kept for ever. By `site/ID` and `member/ID`: those that bind or are still owed for.
+/// By `offer/SITE/MEMBER`: the memberships that are only proposed.
+static LIVE: Index = Index {
+    name: "live-contracts",
+    table: keys::CONTRACTS,
+    groups: |key, value| {
+        let row: Contract = tables::decode(key, value);
+        if !row.binds() && row.owed_sats == 0 {
+            let is_offer = row.proposed.is_some() && row.kind() == ContractKind::Membership;
+            let members = row.member_ids.iter().filter(|_| is_offer);
+            return members
+                .map(|id| format!("offer/{}/{id}", row.site_id))
+                .collect();
+        }
+        let members = row.member_ids.iter().map(|id| format!("member/{id}"));
+        members.chain([format!("site/{}", row.site_id)]).collect()
+    },
 };
 
 const CONTRACTS: Source = Source {
@@ -82,6 +105,35 @@ fn listed(state: &dyn StateRead, index: &[u8]) -> Vec<Contract> {
         .collect()
 }
 
+/// The memberships of a club that are proposed to a member, and do not bind yet.
+fn offers(state: &dyn StateRead, site_id: &str, member_id: &str) -> Vec<Contract> {
+    if LIVE.is_complete(state) {
+        return LIVE.rows(state, &format!("offer/{site_id}/{member_id}"));
+    }
+    let mut all = listed(state, &keys::of_member(member_id));
+    all.retain(|one| {
+        let is_open = one.proposed.is_some() && !one.binds() && one.owed_sats == 0;
+        is_open && one.kind() == ContractKind::Membership && one.site_id == site_id
+    });
+    all
+}
+
+/// Those of a member that bind or are owed for. Without the index, all others too.
+fn of_member(state: &dyn StateRead, id: &str) -> Vec<Contract> {
+    match LIVE.is_complete(state) {
+        true => LIVE.rows(state, &format!("member/{id}")),
+        false => listed(state, &keys::of_member(id)),
+    }
+}
+
+/// The same of a site.
+fn of_site(state: &dyn StateRead, id: &str) -> Vec<Contract> {
+    match LIVE.is_complete(state) {
+        true => LIVE.rows(state, &format!("site/{id}")),
+        false => listed(state, &keys::of_site(id)),
+    }
+}
+
 /// Whether a site ever had one.
 pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
     !state.scan(&keys::of_site(site_id), None, 1).is_empty()
@@ -90,7 +142,7 @@ pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
 /// One that binds a member, or for which they owe.
 pub(crate) fn binding(state: &dyn StateRead, member_id: &str) -> Option<Contract> {
     let names = |one: &ContractVersion| one.says().member_ids().any(|id| id == member_id);
-    let mut all = listed(state, &keys::of_member(member_id)).into_iter();
+    let mut all = of_member(state, member_id).into_iter();
     all.find(|one| (one.binds() || one.owed_sats > 0) && one.agreed().any(names))
 }
 
@@ -140,7 +192,7 @@ fn save(scope: &mut Scope<'_>, mut contract: Contract) {
 /// Tells all who answer for it by mail, but for who has done the thing.
 fn write(scope: &mut Scope<'_>, contract: &Contract, but: &str, what: &str) {
     let words = format!("Contract {}: {what}", contract.id);
-    for id in parties::people(scope, contract)
+    for id in parties::people(&scope.view(), contract)
         .iter()
         .filter(|id| *id != but)
     {

@@ -4,8 +4,10 @@
 //! name, except that members and machines are looked up to tell who signs and who reads.
 
 pub(crate) mod address;
+pub(crate) mod admit;
 pub mod audience;
 pub mod audit;
+pub(crate) mod budget;
 pub(crate) mod cache;
 pub(crate) mod caller;
 pub mod circles;
@@ -20,8 +22,10 @@ pub(crate) mod founded;
 pub(crate) mod genesis;
 pub(crate) mod ids;
 pub mod inbox;
+pub(crate) mod index;
 pub(crate) mod key_kinds;
 pub(crate) mod keys;
+pub(crate) mod meter;
 pub(crate) mod money;
 pub(crate) mod page;
 pub(crate) mod public_key;
@@ -36,8 +40,10 @@ pub(crate) mod scope;
 pub(crate) mod signatures;
 pub(crate) mod spent;
 pub(crate) mod state;
+pub(crate) mod sweep;
 pub(crate) mod tables;
 pub(crate) mod tree;
+pub mod void;
 pub(crate) mod votes;
 pub mod wire;
 pub(crate) mod wording;

@@ -31,6 +31,7 @@ use crate::core::feature::Feature;
 use crate::core::registry::action;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "decisions",
     tables: &[keys::TABLES],
     actions: &[
         action::<DecisionApprove>(),

@@ -7,6 +7,7 @@ mod actions {
 }
 mod lists;
 pub(crate) mod passages;
+mod reviews;
 
 use dctrl_proto::site::is_office;
 use dctrl_proto::v1::bus_body::Event;
@@ -26,13 +27,23 @@ use crate::{StateRead, clubs, fobs, machines, members};
 pub(crate) const DOORS: &[u8] = b"door/";
 
 pub(crate) static FEATURE: Feature = Feature {
-    tables: &[&[DOORS, passages::LOG.table], lists::TABLES],
+    name: "doors",
+    tables: &[
+        &[DOORS, passages::LOG.table],
+        lists::TABLES,
+        reviews::TABLES,
+    ],
     actions: &[
         action::<DoorKnock>(),
         action::<DoorOpen>(),
         action::<DoorSet>(),
     ],
-    deadlines: &[&lists::QUEUE],
+    deadlines: &[
+        &reviews::MEMBERS,
+        &reviews::FOBS,
+        &reviews::DOORS,
+        &lists::QUEUE,
+    ],
     conclude: lists::conclude,
     audit: lists::audit,
     ..Feature::NONE

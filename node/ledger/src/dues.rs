@@ -39,6 +39,7 @@ pub(crate) const AMOUNT_MAX: u64 = 100_000_000_000;
 const HOUR_MS: u64 = 60 * 60 * 1000;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "dues",
     tables: &[keys::TABLES],
     actions: &[
         action::<DuesBilled>(),

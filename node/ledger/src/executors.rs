@@ -23,6 +23,7 @@ const FAULTS: &[u8] = b"executor/";
 const RECENT_MAX: usize = 16;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "executors",
     tables: &[&[FAULTS, results::ERRANDS]],
     facts: &[Source {
         number: 36,

@@ -12,6 +12,7 @@ use dctrl_proto::v1::{FilePut, FileRemove, Refusal, ShownTo, SiteFile};
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::facts::{Fact, Source};
 use crate::core::feature::Feature;
+use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};
 use crate::core::registry::action;
@@ -27,6 +28,7 @@ const QUOTA_BYTES: u64 = 1 << 30;
 const QUOTA_FILES: usize = 2_000;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "files",
     tables: &[&[FILES]],
     actions: &[action::<FilePut>(), action::<FileRemove>()],
     facts: &[Source {
@@ -39,7 +41,15 @@ pub(crate) static FEATURE: Feature = Feature {
         table: FILES,
         fact: |_, key, value| Some(fact(tables::decode(key, value))),
     }],
+    derived: &[Derived::Index(&BY_DIGEST)],
     ..Feature::NONE
+};
+
+/// Files by the digest of their bytes, in hexadecimal.
+pub(crate) static BY_DIGEST: Index = Index {
+    name: "files-by-digest",
+    table: FILES,
+    groups: |key, value| vec![hex::encode(tables::decode::<SiteFile>(key, value).digest)],
 };
 
 /// Who is told of something. What everybody may open is found by its link.
@@ -108,9 +118,9 @@ fn require_room(
     name: &str,
     bytes: u64,
 ) -> Result<(), Refusal> {
-    let top = |id: &str| sites::lineage(state, id).last().map(|site| site.id);
-    let (own, mut used, mut count) = (top(site_id), bytes, 1);
-    for site in sites::all(state).filter(|site| top(&site.id) == own) {
+    let top = sites::lineage(state, site_id).last().unwrap_or_default();
+    let (mut used, mut count) = (bytes, 1);
+    for site in sites::subtree(state, &top.id) {
         for file in tables::rows::<SiteFile>(state, &key(&site.id, "")) {
             if file.site_id != site_id || file.name != name {
                 (used, count) = (used + file.bytes, count + 1);

@@ -19,6 +19,7 @@ use crate::core::tables;
 use crate::{StateRead, sites};
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "fobs",
     tables: &[keys::TABLES],
     actions: &[
         action::<FobAdd>(),

@@ -31,6 +31,7 @@ const INVITATIONS: &[u8] = b"invitation/";
 const ACCEPTED: &[u8] = b"invited/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "invitations",
     tables: &[&[INVITATIONS, ACCEPTED]],
     actions: &[
         action::<InvitationAccept>(),

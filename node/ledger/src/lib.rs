@@ -60,14 +60,15 @@ pub mod replay;
 
 pub use chains::side;
 pub use contracts::verify::verify_contract;
+pub use core::admit::{Allowance, admit, admit_all, admit_within};
 pub use core::cache::Cache;
 pub use core::digest::StateDigest;
 pub use core::envelope::EXPIRY_AHEAD_MS_MAX;
-pub use core::execute::{admit, admit_all, apply, apply_with};
+pub use core::execute::{apply, apply_with};
 pub use core::genesis::genesis;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
-pub use core::{audience, audit, circles, facts, inbox, receipts, wire};
+pub use core::{audience, audit, circles, facts, inbox, receipts, void, wire};
 
 use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
 
@@ -129,6 +130,11 @@ pub struct Applied {
     pub outputs: Vec<Vec<u8>>,
     /// Receipts of actions that came to their end in this block, in order.
     pub receipts: Vec<Receipt>,
+    /// Positions of the transactions that the block had no room for. They have left no trace,
+    /// and whoever submitted them has to submit them again.
+    pub deferred: Vec<usize>,
+    /// Units of work that the block took.
+    pub work: u64,
     /// The nodes from the next block on, exactly where this block changes
     /// them: the block is the last of its epoch. All changes of the block are
     /// in it, remaining nodes keep their order, and its number is one more
@@ -158,4 +164,8 @@ pub struct Admitted {
     pub id: [u8; 32],
     /// Its receipt, where it was applied before: there is nothing to submit.
     pub already: Option<Receipt>,
+    /// The member, machine or invitation that signed it, such as `member/alice`. `None` for a node.
+    pub signer: Option<String>,
+    /// Units of work that it is expected to take. Only large actions are measured in full.
+    pub work: u64,
 }

@@ -44,6 +44,7 @@ use crate::core::feature::Feature;
 use crate::core::registry::action;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "lightning",
     tables: &[keys::TABLES],
     actions: &[
         action::<LightningDismiss>(),

@@ -23,6 +23,7 @@ use crate::StateRead;
 use crate::core::caller::{Principal, hold_key};
 use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
+use crate::core::index::{Derived, Index};
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
@@ -30,6 +31,7 @@ use crate::core::tables;
 use actions::set::check_machine;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "machines",
     tables: &[keys::TABLES],
     actions: &[
         action::<MachineAccept>(),
@@ -42,7 +44,28 @@ pub(crate) static FEATURE: Feature = Feature {
     facts: &[facts::MACHINES],
     check,
     found,
+    derived: &[Derived::Index(&BY_SITE), Derived::Index(&BY_CURVE_KEY)],
     ..Feature::NONE
+};
+
+/// Machines by the place where they stand, which need not be a site.
+pub(crate) static BY_SITE: Index = Index {
+    name: "machines-by-site",
+    table: keys::MACHINES,
+    groups: |key, value| {
+        let row: Machine = tables::decode(key, value);
+        vec![row.site]
+    },
+};
+
+/// Machines by their CURVE key, in hexadecimal.
+pub(crate) static BY_CURVE_KEY: Index = Index {
+    name: "machines-by-curve-key",
+    table: keys::MACHINES,
+    groups: |key, value| {
+        let row: Machine = tables::decode(key, value);
+        vec![hex::encode(row.curve_key)]
+    },
 };
 
 /// Incarnation of a machine that never lost its journal.

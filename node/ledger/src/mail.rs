@@ -33,6 +33,7 @@ const TRIED_MS_MAX: u64 = 5 * DAY_MS;
 const KEPT_MS: u64 = 30 * DAY_MS;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "mail",
     tables: &[keys::TABLES],
     actions: &[
         action::<MailBounce>(),

@@ -24,6 +24,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::caller::{Principal, has_role, hold_key};
 use crate::core::feature::Feature;
+use crate::core::index::{Derived, Index};
 use crate::core::tree::Provable;
 
 use crate::core::genesis::{Problems, Unique};
@@ -34,6 +35,7 @@ use crate::core::tables;
 pub(crate) use actions::set::check_member;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "members",
     tables: &[keys::TABLES],
     actions: &[
         action::<KeyAdd>(),
@@ -50,7 +52,18 @@ pub(crate) static FEATURE: Feature = Feature {
         table: keys::MEMBERS,
         shown: |_, reader, id| crate::core::audience::require_self(reader, id),
     }],
+    derived: &[Derived::Index(&OPERATORS)],
     ..Feature::NONE
+};
+
+/// The operators who may act, in one group without a name.
+static OPERATORS: Index = Index {
+    name: "operators",
+    table: keys::MEMBERS,
+    groups: |key, value| {
+        let row: Member = tables::decode(key, value);
+        Vec::from_iter(is_operator(&row).then(String::new))
+    },
 };
 
 /// The member with this id.
@@ -70,9 +83,7 @@ pub(crate) fn is_operator(member: &Member) -> bool {
 
 /// The operators who may act, by id.
 pub(crate) fn operators(state: &dyn StateRead) -> Vec<Member> {
-    tables::rows(state, keys::MEMBERS)
-        .filter(is_operator)
-        .collect()
+    OPERATORS.rows(state, "")
 }
 
 fn check(genesis: &Genesis, problems: &mut Problems) {

@@ -38,6 +38,7 @@ const WRITTEN: Cap = Cap {
 };
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "messages",
     tables: &[&[MESSAGES, WRITERS]],
     actions: &[action::<MessageEdit>(), action::<MessagePost>()],
     facts: &[Source {

@@ -65,6 +65,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "nodes",
     tables: &[keys::TABLES],
     actions: &[
         action::<NodeApprove>(),

@@ -37,6 +37,7 @@ use crate::core::tables;
 use crate::core::tree::Provable;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "partners",
     tables: &[keys::TABLES],
     actions: &[
         action::<PartnerAsk>(),

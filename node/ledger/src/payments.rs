@@ -15,6 +15,7 @@ mod booking;
 pub(crate) mod facts;
 pub(crate) mod keys;
 pub(crate) mod query;
+mod recount;
 mod risk;
 mod tip;
 
@@ -33,12 +34,14 @@ use crate::vends::{self, is_open, reconsider, reschedule, save};
 use crate::{StateRead, payouts, tabs};
 
 pub(crate) static FEATURE: Feature = Feature {
-    tables: &[keys::TABLES],
+    name: "payments",
+    tables: &[keys::TABLES, recount::TABLES],
     actions: &[action::<ChainObserve>(), action::<PaymentObserve>()],
     facts: &[facts::TIP, facts::PAYMENTS],
     realign,
     look: audit::look,
     audit: audit::full,
+    deadlines: &[&recount::QUEUE],
     ..Feature::NONE
 };
 
@@ -94,23 +97,8 @@ pub(crate) fn observe(scope: &mut Scope<'_>, node: u32, view: PaymentObserve) {
 /// speaks of it again; they do not count.
 pub(crate) fn realign(scope: &mut Scope<'_>) {
     tip::realign(scope);
-    for (key, value) in tables::walk(scope, keys::REPORTED).collect::<Vec<_>>() {
-        let outpoint: Outpoint = tables::decode(&key, &value);
-        let payment = find(scope, &outpoint).expect("an indexed payment is there");
-        if !scope.federation().has(keys::parse_reported(&key)) {
-            scope.delete(key);
-            let mut votes = payment.votes.iter().map(|vote| vote.node);
-            if let Some(node) = votes.find(|node| scope.federation().has(*node)) {
-                scope.put(keys::reported(node, &outpoint), &outpoint);
-            }
-        }
-        conclude(scope, payment);
-    }
-    for table in [keys::SEEN, keys::CONFIRMING] {
-        for outpoint in tables::rows::<Outpoint>(scope, table).collect::<Vec<_>>() {
-            let payment = find(scope, &outpoint).expect("an indexed payment is there");
-            conclude(scope, payment);
-        }
+    for table in [keys::REPORTED, keys::SEEN, keys::CONFIRMING] {
+        recount::all(scope, table);
     }
 }
 

@@ -82,6 +82,7 @@ use dctrl_wallet::SIGNED_BYTES_MAX;
 use crate::core::address;
 use crate::core::caller::Caller;
 use crate::core::feature::Feature;
+use crate::core::index::Derived;
 use crate::core::tree::Provable;
 
 use crate::core::refuse::{ensure, precond};
@@ -90,6 +91,7 @@ use crate::core::scope::{Scope, View};
 use crate::payments;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "payouts",
     tables: &[keys::TABLES],
     actions: &[
         action::<FeeObserve>(),
@@ -114,6 +116,7 @@ pub(crate) static FEATURE: Feature = Feature {
     look: audit::look,
     audit: audit::full,
     provable: &[Provable::for_officers(keys::PAYOUTS)],
+    derived: &[Derived::Total(&cover::OWED)],
     ..Feature::NONE
 };
 

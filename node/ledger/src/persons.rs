@@ -28,6 +28,7 @@ const KEEPERS: &[u8] = b"keeper/";
 const CHANGED: &[u8] = b"persons-changed";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "persons",
     tables: &[&[PERSONS, KEEPERS, CHANGED]],
     actions: &[
         action::<KeeperAnnounce>(),

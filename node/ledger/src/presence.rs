@@ -15,6 +15,7 @@ use crate::sites::rights;
 const HIDDEN: &[u8] = b"presence-hidden/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "presence",
     tables: &[&[HIDDEN]],
     actions: &[action::<PresenceSet>()],
     ..Feature::NONE

@@ -30,6 +30,7 @@ const TURNS: &[u8] = b"price-list-turn/";
 const TURN_TIMES: &[u8] = b"price-list-turn-at/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "price_lists",
     tables: &[&[LISTS, TURNS, TURN_TIMES]],
     actions: &[action::<PriceListSet>()],
     facts: &[Source {
@@ -116,9 +117,10 @@ pub(crate) fn posted(
     for_everybody(&holding(state, site_id, time_ms), product_id)
 }
 
-/// Where a program has a say, that waits for the end of the block.
+/// That waits for the end of the block, and for room in it. Before protocol version 2 it waited
+/// only where a program has a say.
 fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
-    if rule::sets_prices(scope, machine) {
+    if scope.is_bounded() || rule::sets_prices(scope, machine) {
         due::mark(scope, &machine.id);
     } else {
         post_by(scope, machine, None);
@@ -167,15 +169,10 @@ pub(crate) fn post(scope: &mut Scope<'_>, site_id: &str) {
 
 /// The days of a club's site, and of those below, begin at other times now.
 pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &str) {
-    let is_meant = |id: &String| {
-        sites::lineage(scope, id).any(|site| site.id == site_id) && !of(scope, id).is_empty()
-    };
-    for id in sites::all(scope)
-        .map(|site| site.id)
-        .filter(is_meant)
-        .collect::<Vec<_>>()
-    {
-        post(scope, &id);
+    for site in sites::subtree(scope, site_id) {
+        if !of(scope, &site.id).is_empty() {
+            post(scope, &site.id);
+        }
     }
 }
 

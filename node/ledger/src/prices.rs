@@ -15,6 +15,7 @@ use crate::core::feature::Feature;
 use crate::core::registry::action;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "prices",
     tables: &[keys::TABLES],
     actions: &[action::<PriceObserve>()],
     facts: &[facts::RATES],

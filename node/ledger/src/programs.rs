@@ -37,6 +37,7 @@ const TURNS: &[u8] = b"program-turn/";
 const TURN_TIMES: &[u8] = b"program-turn-at/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "programs",
     tables: &[
         &[PROGRAMS, MODULES, REGULARS, TURNS, TURN_TIMES],
         due::TABLES,
@@ -52,7 +53,7 @@ pub(crate) static FEATURE: Feature = Feature {
         table: PROGRAMS,
         fact: |_, key, value| Some(fact(tables::decode(key, value))),
     }],
-    deadlines: &[&HOURS, &due::NEXT_BLOCK],
+    deadlines: &[&HOURS, &due::NEXT_BLOCK, &due::MACHINES],
     conclude: due::work,
     ..Feature::NONE
 };

@@ -36,6 +36,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "promises",
     tables: &[keys::TABLES],
     actions: &[
         action::<BudgetMove>(),

@@ -30,6 +30,7 @@ const MONTH_TIMES: &[u8] = b"report-month-at/";
 const UNMAILED: &[u8] = b"report-unmailed/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "reports",
     tables: &[log::TABLES, &[MONTHS, MONTH_TIMES, UNMAILED]],
     deadlines: &[&MONTH_ENDS],
     conclude: log::conclude,

@@ -13,6 +13,7 @@ use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{RouteSet, SlotVisit, StockReceive, StockSend};
 
 use crate::core::feature::Feature;
+use crate::core::index::Derived;
 use crate::core::registry::action;
 use crate::core::ring::Ring;
 use crate::{StateRead, clubs};
@@ -24,6 +25,7 @@ const VISITS: Ring = Ring {
 };
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "restocking",
     tables: &[&[ROUTES, VISITS.table, lots::LOTS, shipments::TABLE]],
     actions: &[
         action::<RouteSet>(),
@@ -32,6 +34,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<StockSend>(),
     ],
     facts: &[shipments::SHIPMENTS],
+    derived: &[Derived::Index(&shipments::BY_SITE)],
     ..Feature::NONE
 };
 

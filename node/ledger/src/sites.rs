@@ -22,12 +22,14 @@ use dctrl_proto::v1::{Genesis, Machine, Site, SiteGrant, SiteLeave, SiteRemove, 
 
 use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
+use crate::core::index::{Derived, Index};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::{StateRead, machines};
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "sites",
     tables: &[keys::TABLES],
     actions: &[
         action::<SiteGrant>(),
@@ -39,7 +41,18 @@ pub(crate) static FEATURE: Feature = Feature {
     check,
     found,
     audit: people::audit,
+    derived: &[Derived::Index(&BY_PARENT), Derived::Index(&people::BY_ROLE)],
     ..Feature::NONE
+};
+
+/// Sites by the site that they are directly below.
+static BY_PARENT: Index = Index {
+    name: "sites-by-parent",
+    table: keys::SITES,
+    groups: |key, value| {
+        let row: Site = tables::decode(key, value);
+        Vec::from_iter(Some(row.parent).filter(|id| !id.is_empty()))
+    },
 };
 
 /// The site with this id.
@@ -67,8 +80,8 @@ pub(crate) fn lineage<'s>(
 
 /// The ids of the machines that stand at a site.
 pub(crate) fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
-    let all = tables::rows::<Machine>(state, machines::keys::MACHINES);
-    all.filter(|one| one.site == id).map(|one| one.id).collect()
+    let all = machines::BY_SITE.rows(state, id).into_iter();
+    all.map(|one: Machine| one.id).collect()
 }
 
 fn save(scope: &mut Scope<'_>, site: Site) {
@@ -117,10 +130,30 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
     }
 }
 
-/// The machines at a site and below it.
+/// A site and all sites below it, by id.
+pub(crate) fn subtree(state: &dyn StateRead, id: &str) -> Vec<Site> {
+    if !BY_PARENT.is_complete(state) {
+        let is_below = |site: &Site| lineage(state, &site.id).any(|one| one.id == id);
+        return all(state).filter(is_below).collect();
+    }
+    let (mut found, mut next) = (Vec::new(), Vec::from_iter(find(state, id)));
+    while let Some(site) = next.pop() {
+        next.extend(BY_PARENT.rows::<Site>(state, &site.id));
+        found.push(site);
+    }
+    found.sort_by(|one, other| one.id.cmp(&other.id));
+    found
+}
+
+/// The machines at a site and below it, by id.
 pub(crate) fn machines_below(state: &dyn StateRead, id: &str) -> Vec<Machine> {
-    let is_there = |one: &Machine| lineage(state, &one.site).any(|site| site.id == id);
-    tables::rows(state, machines::keys::MACHINES)
-        .filter(is_there)
-        .collect()
+    if !machines::BY_SITE.is_complete(state) {
+        let is_there = |one: &Machine| lineage(state, &one.site).any(|site| site.id == id);
+        let all = tables::rows(state, machines::keys::MACHINES);
+        return all.filter(is_there).collect();
+    }
+    let at = |site: Site| machines::BY_SITE.rows::<Machine>(state, &site.id);
+    let mut found: Vec<Machine> = subtree(state, id).into_iter().flat_map(at).collect();
+    found.sort_by(|one, other| one.id.cmp(&other.id));
+    found
 }

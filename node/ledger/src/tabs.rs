@@ -36,6 +36,7 @@ use crate::core::tables;
 use crate::tabs::purse::Purse;
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "tabs",
     tables: &[keys::TABLES],
     actions: &[
         action::<ClaimRedeem>(),

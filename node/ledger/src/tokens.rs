@@ -31,6 +31,7 @@ static FORGOTTEN: Queue = Queue {
 };
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "tokens",
     tables: &[&[REVOKED, DUE]],
     actions: &[action::<TokenRevoke>()],
     deadlines: &[&FORGOTTEN],

@@ -53,6 +53,7 @@ use crate::core::tables;
 use crate::{StateRead, cash, lightning};
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "vends",
     tables: &[keys::TABLES],
     actions: &[
         action::<VendQuote>(),

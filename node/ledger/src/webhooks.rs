@@ -24,6 +24,7 @@ use crate::{StateRead, nodes};
 const WEBHOOKS: &[u8] = b"webhook/";
 
 pub(crate) static FEATURE: Feature = Feature {
+    name: "webhooks",
     tables: &[&[WEBHOOKS]],
     actions: &[
         action::<WebhookReport>(),

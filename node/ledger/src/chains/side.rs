@@ -176,6 +176,8 @@ pub fn apply(chain: &SideChain, state: &dyn StateRead, block: &BlockInput<'_>) -
         changes,
         outputs,
         receipts: Vec::new(),
+        deferred: Vec::new(),
+        work: 0,
         next_roster: None,
         state_digest,
         next_deadline_ms: None,

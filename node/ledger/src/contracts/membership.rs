@@ -172,7 +172,7 @@ pub(crate) fn require_club(
                 .iter()
                 .any(|price| amount(club, price).is_none())
     };
-    let mut all = contracts::listed(state, &keys::of_site(&club.site_id)).into_iter();
+    let mut all = contracts::of_site(state, &club.site_id).into_iter();
     all.find(|one| {
         one.kind() == ContractKind::Membership && one.binds() && one.agreed().any(differs)
     })
@@ -182,7 +182,11 @@ pub(crate) fn require_club(
 /// A ban ends the member's contracts with the club at once, and what the club has offered.
 pub(crate) fn ban(scope: &mut Scope<'_>, member_id: &str, site_id: &str, today: Day) {
     let why = "The club has ended the membership.";
-    let all = contracts::listed(scope, &keys::of_member(member_id)).into_iter();
+    let mut all = contracts::of_member(scope, member_id);
+    if contracts::LIVE.is_complete(scope) {
+        all.extend(contracts::offers(scope, site_id, member_id));
+    }
+    let all = all.into_iter();
     for mut contract in
         all.filter(|one| one.kind() == ContractKind::Membership && one.site_id == site_id)
     {

@@ -12,6 +12,7 @@ use dctrl_proto::v1::{Contract, ContractKind, ContractVersion, Refusal};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, not_found};
+use crate::core::scope::View;
 use crate::decisions::operators::majority;
 use crate::sites::rights;
 use crate::{StateRead, contracts, members, sites};
@@ -112,8 +113,8 @@ pub(super) fn awaited(
 }
 
 /// All who answer for it.
-pub(super) fn people(state: &dyn StateRead, contract: &Contract) -> BTreeSet<String> {
-    let mut all = rights::holders(state, &contract.site_id, Permission::Manage);
+pub(super) fn people(view: &View<'_>, contract: &Contract) -> BTreeSet<String> {
+    let mut all = rights::holders(view, &contract.site_id, Permission::Manage);
     all.extend(
         contract
             .live()
@@ -121,7 +122,7 @@ pub(super) fn people(state: &dyn StateRead, contract: &Contract) -> BTreeSet<Str
             .cloned(),
     );
     if contract.kind() == ContractKind::RevenueShare {
-        all.extend(members::operators(state).into_iter().map(|one| one.id));
+        all.extend(members::operators(view.state).into_iter().map(|one| one.id));
     }
     all
 }

@@ -11,7 +11,7 @@ use prost::Message;
 use crate::FEATURES;
 use crate::StateRead;
 use crate::core::scope::Scope;
-use crate::core::{digest, tables, tree};
+use crate::core::{digest, index, tables, tree};
 
 /// Sums to which several features contribute and that must come out as 0, such as
 /// money on the chain less what the books have of it.
@@ -111,6 +111,7 @@ pub fn full(state: &dyn StateRead) -> Result<(), AuditFailure> {
     }
     every_row_has_a_home(state, &mut found);
     tree::audit(state, &mut found);
+    index::audit(state, &mut found);
     found.expect(digest::kept(state) == digest::from_scratch(state), || {
         "The state digest does not cover the state.".to_owned()
     });

@@ -30,7 +30,7 @@ pub(crate) fn has_role(member: &Member, role: Role) -> bool {
 }
 
 /// Whose key it is. A key belongs to one principal at most.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Principal {
     /// By its seat.
     Node(u32),

@@ -1,12 +1,16 @@
 //! What consensus time alone brings about: one kind of queue for all features.
 //!
 //! A deadline is a row whose key begins with its time, so that what is due first
-//! stands first. It fires in the first block behind it.
+//! stands first. It fires in the first block behind it that has room for it.
+//!
+//! A deadline cannot be refused. One that passes a limit or is voided is *suspended* instead: its row
+//! stays, with a mark, and does not fire. The thing can still get a new deadline.
 
 use crate::FEATURES;
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
+use crate::core::{budget, tables, void};
 
 /// Deadlines of one queue that fire in one block; the rest fires in the next.
 const FIRED_PER_BLOCK_MAX: usize = 10_000;
@@ -14,6 +18,9 @@ const FIRED_PER_BLOCK_MAX: usize = 10_000;
 /// Deadlines read at once. What a block has changed is looked through for each
 /// reading, so that reading them one by one would cost the square.
 const PAGE: usize = 256;
+
+/// The value of a suspended deadline. That of any other is empty.
+const SUSPENDED: &[u8] = b"suspended";
 
 /// The deadlines of one kind of thing.
 pub(crate) struct Queue {
@@ -70,15 +77,38 @@ impl Queue {
         }
     }
 
-    /// When the first deadline is.
-    fn next_ms(&self, state: &dyn StateRead) -> Option<u64> {
-        let first = state.scan(self.table, None, 1);
-        first.first().map(|(key, _)| self.parse(key).0)
+    /// The thing with this id is due now, unless it is waiting for its turn already.
+    pub(crate) fn enqueue(&self, scope: &mut Scope<'_>, id: &str) {
+        let now_ms = scope.time_ms();
+        let is_waiting = self.due_ms(scope, id).is_some_and(|due_ms| {
+            due_ms <= now_ms && scope.get(&self.key(due_ms, id)).as_deref() != Some(SUSPENDED)
+        });
+        if !is_waiting {
+            self.set(scope, id, Some(now_ms));
+        }
     }
 
-    /// Fires what is due, in order of time. What firing makes due is later than
-    /// now, so that one pass over the queue finds all.
-    fn fire_due(&self, scope: &mut Scope<'_>) {
+    /// Whether no deadline is left, not even a suspended one.
+    pub(crate) fn is_empty(&self, state: &dyn StateRead) -> bool {
+        state.scan(self.table, None, 1).is_empty()
+    }
+
+    /// When the first deadline is.
+    fn next_ms(&self, state: &dyn StateRead) -> Option<u64> {
+        let is_active = |(_, value): &(Vec<u8>, Vec<u8>)| value != SUSPENDED;
+        let first = state.scan(self.table, None, 1).pop()?;
+        let (key, _) = (Some(first).filter(is_active))
+            .or_else(|| tables::walk(state, self.table).find(is_active))?;
+        Some(self.parse(&key).0)
+    }
+
+    /// Fires what is due, in order of time, as far as the block has room. What firing
+    /// makes due is later than now, so that one pass over the queue finds all.
+    pub(crate) fn fire_due(&self, scope: &mut Scope<'_>) {
+        if (self.next_ms(scope)).is_none_or(|at_ms| at_ms > scope.time_ms()) {
+            return;
+        }
+        let work_max = scope.work() + budget::QUEUE_WORK;
         let mut after: Option<Vec<u8>> = None;
         let mut left = FIRED_PER_BLOCK_MAX;
         while left > 0 {
@@ -89,22 +119,41 @@ impl Queue {
             };
             after = Some(last.clone());
             for (key, _) in page {
-                let (at_ms, id) = self.parse(&key);
-                if at_ms > scope.time_ms() {
+                let is_full = scope.is_bounded() && scope.work() >= work_max;
+                if is_full || self.parse(&key).0 > scope.time_ms() {
                     return;
                 }
                 // One that fired before may have given this thing another deadline.
-                if scope.get(&key).is_none() {
-                    continue;
+                if scope.get(&key).is_some_and(|value| value != SUSPENDED) {
+                    self.fire_or_suspend(scope, key);
                 }
-                let id = id.to_owned();
-                scope.delete(key);
-                if self.times.is_some() {
-                    scope.delete(self.time(&id));
-                }
-                (self.fire)(scope, &id);
             }
         }
+    }
+
+    fn fire_or_suspend(&self, scope: &mut Scope<'_>, key: Vec<u8>) {
+        let fire = |scope: &mut Scope<'_>| {
+            let (_, id) = self.parse(&key);
+            scope.delete(key.clone());
+            if self.times.is_some() {
+                scope.delete(self.time(id));
+            }
+            (self.fire)(scope, id);
+        };
+        let name = String::from_utf8_lossy(self.table);
+        let name = name.trim_end_matches('/');
+        let step = || format!("deadline/{name}/{}", hex::encode(&key[self.table.len()..]));
+        let why = if scope.is_voided(step) {
+            void::VOIDED
+        } else if !scope.is_bounded() {
+            return fire(scope);
+        } else if scope.within(budget::DEADLINE, fire).is_ok() {
+            return;
+        } else {
+            "It would have passed the limits of a block, and is suspended."
+        };
+        void::report(scope, format!("a deadline of the queue {name}"), why);
+        scope.put_bytes(key, SUSPENDED);
     }
 }
 
@@ -119,6 +168,13 @@ pub(crate) fn fire_due(scope: &mut Scope<'_>) {
 }
 
 /// When consensus time alone changes something next.
-pub(crate) fn next_ms(state: &dyn StateRead) -> Option<u64> {
-    queues().filter_map(|queue| queue.next_ms(state)).min()
+pub(crate) fn next_ms(scope: &Scope<'_>) -> Option<u64> {
+    let next_ms = queues().filter_map(|queue| queue.next_ms(scope)).min()?;
+    // A backlog asks for another block at once: the nodes tick whenever this time has moved.
+    let earliest_ms = if scope.is_bounded() {
+        scope.time_ms()
+    } else {
+        0
+    };
+    Some(next_ms.max(earliest_ms))
 }

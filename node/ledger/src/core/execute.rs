@@ -2,18 +2,19 @@
 
 use std::rc::Rc;
 
-use dctrl_proto::action::Role;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BlockApplied, Receipt, Refusal, RefusalCode, SignedAction};
-use prost::Message;
 
 use crate::FEATURES;
+use crate::core::budget::{self, Account, Budget};
 use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::{self, Envelope, Unverified};
+use crate::core::feature::Feature;
 use crate::core::refuse::ensure;
 use crate::core::scope::Scope;
-use crate::core::{audit, deadlines, digest, keys, receipts, registry, rules, tree};
-use crate::{Admitted, Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
+use crate::core::void::{self, Steps};
+use crate::core::{audit, deadlines, digest, index, keys, receipts, registry, rules, tree, wire};
+use crate::{Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
 
 /// How one transaction of a block ended.
 enum Ended {
@@ -24,65 +25,34 @@ enum Ended {
     Before,
     /// It ended now.
     Now(Receipt),
+    /// The block has no room for it. It leaves no trace.
+    Deferred,
 }
 
-/// Whether `action` would be carried out on `state`. `now_ms` is the node's
-/// own clock and serves for the expiry only, where consensus time is not later.
-///
-/// # Errors
-/// The refusal that the action would end with.
-pub fn admit(
-    state: &dyn StateRead,
-    now_ms: u64,
-    action: &SignedAction,
-) -> Result<Admitted, Refusal> {
-    let mut all = admit_all(state, now_ms, std::slice::from_ref(action), &OneByOne);
-    all.pop().expect("each action has a verdict")
+/// What became of a block's transactions.
+#[derive(Default)]
+struct Outcomes {
+    receipts: Vec<Receipt>,
+    deferred: Vec<usize>,
+    refused: usize,
 }
 
-/// [`admit`] for each of many, where `signatures` says which signatures hold:
-/// it is asked once, and what the actions have in common is read once. Each is
-/// judged as if it came alone.
-#[must_use]
-pub fn admit_all(
-    state: &dyn StateRead,
-    now_ms: u64,
-    actions: &[SignedAction],
-    signatures: &dyn Signatures,
-) -> Vec<Result<Admitted, Refusal>> {
-    let scope = Scope::present(state);
-    let actions: Vec<_> = actions.iter().cloned().map(Rc::new).collect();
-    open(&scope, &actions, signatures)
-        .into_iter()
-        .map(|envelope| admit_opened(&scope, now_ms, &envelope?))
-        .collect()
-}
-
-fn admit_opened(scope: &Scope<'_>, now_ms: u64, envelope: &Envelope) -> Result<Admitted, Refusal> {
-    let id = envelope.id;
-    let caller = Caller::identify(scope, envelope)?;
-    if let Some(receipt) = receipts::find(scope, &id) {
-        return Ok(Admitted {
-            id,
-            already: Some(receipt),
-        });
+impl Outcomes {
+    fn add(&mut self, position: usize, ended: Ended) {
+        match ended {
+            Ended::Void => self.refused += 1,
+            Ended::Before => {}
+            Ended::Now(receipt) => {
+                self.refused += usize::from(receipt.refusal.is_some());
+                self.receipts.push(receipt);
+            }
+            Ended::Deferred => self.deferred.push(position),
+        }
     }
-    let request = keys::request(&envelope.key, &envelope.body.request_id);
-    fresh(
-        scope.get(&request).is_none(),
-        envelope,
-        now_ms.max(scope.time_ms()),
-    )?;
-    match registry::find(&envelope.body.name, scope.rules()) {
-        Ok(kind) => kind.guard(&scope.view(), &caller, &envelope.body.payload)?,
-        Err(_) if rules::approves(envelope) => caller.require(&[Role::Node])?,
-        Err(refusal) => return Err(refusal),
-    }
-    Ok(Admitted { id, already: None })
 }
 
 /// Refuses what came too late, and a request id that another action has used.
-fn fresh(unused: bool, envelope: &Envelope, now_ms: u64) -> Result<(), Refusal> {
+pub(super) fn fresh(unused: bool, envelope: &Envelope, now_ms: u64) -> Result<(), Refusal> {
     ensure(unused, || {
         let message = "Another action of yours, with another body, has this request id.";
         Refusal::field(
@@ -100,7 +70,7 @@ fn fresh(unused: bool, envelope: &Envelope, now_ms: u64) -> Result<(), Refusal> 
 /// # Panics
 /// When the books or the stock do not add up afterwards. No input can bring
 /// that about; it means that this code is wrong, and a node that stops keeps
-/// the state that was right.
+/// the state that was right. [`void`] is the way out.
 #[must_use]
 pub fn apply(state: &dyn StateRead, block: &BlockInput<'_>) -> Applied {
     apply_with(state, block, &OneByOne)
@@ -117,27 +87,38 @@ pub fn apply_with(
     block: &BlockInput<'_>,
     signatures: &dyn Signatures,
 ) -> Applied {
-    let mut scope = Scope::open(state, block.height, block.time_ms);
-    realign(&mut scope);
+    let (transactions, voided) = void::split(block.transactions);
+    let block = BlockInput {
+        transactions,
+        ..*block
+    };
+    apply_steps(state, &block, signatures, &mut Steps::without(voided))
+}
+
+/// Applies a block that has no note, and skips what `steps` voids.
+pub(super) fn apply_steps(
+    state: &dyn StateRead,
+    block: &BlockInput<'_>,
+    signatures: &dyn Signatures,
+    steps: &mut Steps,
+) -> Applied {
+    let mut scope = Scope::open(state, block.height, block.time_ms).with_steps(steps);
+    if scope.is_bounded() {
+        index::build(&mut scope);
+    }
+    // Under a new roster the votes of nodes that have gone are dropped, and what
+    // depends on the number of nodes is counted anew.
+    if !scope.votes_are_in_line() {
+        call_features(&mut scope, |feature| feature.realign);
+        scope.bring_votes_in_line();
+    }
     deadlines::fire_due(&mut scope);
-    receipts::forget(&mut scope, block.transactions.len());
-    let decode = |bytes: &&[u8]| SignedAction::decode(*bytes).ok().map(Rc::new);
-    let actions: Vec<_> = block.transactions.iter().filter_map(decode).collect();
-    let mut receipts = Vec::with_capacity(actions.len());
-    let mut refused = block.transactions.len() - actions.len();
-    for envelope in open(&scope, &actions, signatures) {
-        match envelope.map_or(Ended::Void, |envelope| transaction(&mut scope, envelope)) {
-            Ended::Void => refused += 1,
-            Ended::Before => {}
-            Ended::Now(receipt) => {
-                refused += usize::from(receipt.refusal.is_some());
-                receipts.push(receipt);
-            }
-        }
-    }
-    for feature in FEATURES {
-        (feature.conclude)(&mut scope);
-    }
+    let Outcomes {
+        receipts,
+        deferred,
+        refused,
+    } = transactions(&mut scope, block.transactions, signatures);
+    call_features(&mut scope, |feature| feature.conclude);
     let next_roster = scope.next_roster();
     let applied = BlockApplied {
         actions: u32::try_from(block.transactions.len()).unwrap_or(u32::MAX),
@@ -145,6 +126,7 @@ pub fn apply_with(
         receipts: receipts::digest(&receipts, scope.rules()),
     };
     scope.emit("block", Event::Block(applied));
+    let work = scope.work();
     audit::block(&scope);
     let next_deadline_ms = deadlines::next_ms(&scope);
     tree::follow(&mut scope);
@@ -154,27 +136,60 @@ pub fn apply_with(
         changes,
         outputs,
         receipts,
+        deferred,
+        work,
         next_roster,
         state_digest,
         next_deadline_ms,
     }
 }
 
-/// The first deed under a new roster: the votes of nodes that have gone are dropped,
-/// and what depends on the number of nodes is counted anew.
-fn realign(scope: &mut Scope<'_>) {
-    if scope.votes_are_in_line() {
-        return;
-    }
+fn call_features(scope: &mut Scope<'_>, hook: fn(&Feature) -> fn(&mut Scope<'_>)) {
     for feature in FEATURES {
-        (feature.realign)(scope);
+        if scope.is_voided(|| void::feature_step(feature)) {
+            let subject = format!("the feature {} in this block", feature.name);
+            void::report(scope, subject, void::VOIDED);
+        } else {
+            hook(feature)(scope);
+        }
     }
-    scope.bring_votes_in_line();
+}
+
+/// Carries out a block's transactions in order, as far as it has room for them.
+fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signatures) -> Outcomes {
+    let examined = match scope.is_bounded() {
+        true => budget::examined(all),
+        false => all.len(),
+    };
+    receipts::forget(scope, examined);
+    let mut outcomes = Outcomes::default();
+    let (mut positions, mut actions) = (Vec::new(), Vec::new());
+    for (position, bytes) in all[..examined].iter().enumerate() {
+        match wire::decode::<SignedAction>("SignedAction", bytes, scope.rules()) {
+            Err(_) => outcomes.add(position, Ended::Void),
+            Ok(action) if scope.is_voided(|| void::action_step(&action)) => {
+                let ended = void::refuse(scope, &action).map_or(Ended::Before, Ended::Now);
+                outcomes.add(position, ended);
+            }
+            Ok(action) => {
+                positions.push(position);
+                actions.push(Rc::new(action));
+            }
+        }
+    }
+    let envelopes = open(scope, &actions, signatures);
+    let mut budget = (scope.is_bounded()).then(|| Budget::new(scope, envelopes.iter().flatten()));
+    for (position, envelope) in positions.into_iter().zip(envelopes) {
+        let ended = envelope.map(|envelope| transaction(scope, &envelope, budget.as_mut()));
+        outcomes.add(position, ended.unwrap_or(Ended::Void));
+    }
+    outcomes.deferred.extend(examined..all.len());
+    outcomes
 }
 
 /// Opens the envelopes; a refusal where one is not for this federation or not
 /// genuine. Their signatures are judged together.
-fn open(
+pub(super) fn open(
     scope: &Scope<'_>,
     actions: &[Rc<SignedAction>],
     signatures: &dyn Signatures,
@@ -206,19 +221,35 @@ fn open(
     envelopes
 }
 
-fn transaction(scope: &mut Scope<'_>, envelope: Envelope) -> Ended {
-    let Ok(caller) = Caller::identify(scope, &envelope) else {
+fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: Option<&mut Budget>) -> Ended {
+    let Ok(caller) = Caller::identify(scope, envelope) else {
         return Ended::Void;
     };
     if receipts::find(scope, &envelope.id).is_some() {
         return Ended::Before;
     }
-    if envelope::leaves_no_row(&envelope, scope.time_ms()) {
+    if envelope::leaves_no_row(envelope, scope.time_ms()) {
         return Ended::Void;
     }
+    let Some(budget) = budget else {
+        return Ended::Now(carry_out(scope, envelope, &caller));
+    };
+    let account = Account::new(caller.principal.clone(), envelope);
+    if !budget.has_room(&account) {
+        return Ended::Deferred;
+    }
+    let before = scope.work();
+    scope.charge(budget::envelope_work(envelope));
+    let receipt = carry_out(scope, envelope, &caller);
+    budget.charge(account, scope.work() - before);
+    Ended::Now(receipt)
+}
+
+/// Runs an action, and keeps how it ended.
+fn carry_out(scope: &mut Scope<'_>, envelope: &Envelope, caller: &Caller) -> Receipt {
     let request = keys::request(&envelope.key, &envelope.body.request_id);
     let unused = scope.get(&request).is_none();
-    let result = run(scope, &envelope, &caller, unused);
+    let result = run(scope, envelope, caller, unused);
     if let (Ok(_), Principal::Node(seat)) = (&result, &caller.principal) {
         for feature in FEATURES {
             (feature.heard)(scope, *seat);
@@ -238,10 +269,10 @@ fn transaction(scope: &mut Scope<'_>, envelope: Envelope) -> Ended {
     };
     let expires_at_ms = envelope.body.expires_at_ms;
     receipts::keep(scope, &receipt, expires_at_ms, unused.then_some(request));
-    if rules::approves(&envelope) {
+    if rules::approves(envelope) {
         scope.count_upgrades();
     }
-    Ended::Now(receipt)
+    receipt
 }
 
 fn run(
@@ -252,5 +283,10 @@ fn run(
 ) -> Result<String, Refusal> {
     fresh(unused, envelope, scope.time_ms())?;
     let kind = registry::find(&envelope.body.name, scope.rules())?;
-    kind.run(scope, caller, &envelope.body.payload)
+    let run = |scope: &mut Scope<'_>| kind.run(scope, caller, &envelope.body.payload);
+    if scope.is_bounded() {
+        scope.within(budget::ACTION, run)?
+    } else {
+        run(scope)
+    }
 }

@@ -7,15 +7,20 @@ use crate::core::audit::{Change, Findings, Sums};
 use crate::core::deadlines::Queue;
 use crate::core::facts::Source;
 use crate::core::genesis::Problems;
+use crate::core::index::Derived;
 use crate::core::registry::ActionKind;
 use crate::core::scope::Scope;
 use crate::core::tree::Provable;
 
 /// One feature.
 pub(crate) struct Feature {
+    /// Names its work at the start and end of a block, should that have to be voided.
+    pub(crate) name: &'static str,
     /// Beginnings of its rows' keys, which no other feature has: a list, or several, so
     /// that an action can bring its own.
     pub(crate) tables: &'static [&'static [&'static [u8]]],
+    /// The indexes and totals over its tables.
+    pub(crate) derived: &'static [Derived],
     /// What people, machines and nodes can do.
     pub(crate) actions: &'static [ActionKind],
     /// What is told of its rows.
@@ -44,7 +49,9 @@ pub(crate) struct Feature {
 impl Feature {
     /// One that has nothing, for what a feature does not say.
     pub(crate) const NONE: Self = Self {
+        name: "",
         tables: &[],
+        derived: &[],
         actions: &[],
         facts: &[],
         provable: &[],

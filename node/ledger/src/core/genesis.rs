@@ -10,7 +10,7 @@ use dctrl_proto::v1::{Genesis, LedgerMeta, Refusal};
 use crate::FEATURES;
 use crate::core::founded::Founded;
 use crate::core::scope::Scope;
-use crate::core::{audit, digest, keys, tree};
+use crate::core::{audit, digest, index, keys, tree};
 use crate::{Applied, MemoryState};
 
 /// Checks `genesis` and makes the state at height 0. It has no outputs: no
@@ -39,6 +39,9 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
         genesis.created_at_ms,
     );
     scope.put(keys::GENESIS.to_vec(), genesis);
+    if scope.is_bounded() {
+        index::build(&mut scope);
+    }
     for feature in FEATURES {
         (feature.found)(&mut scope, genesis);
     }
@@ -50,6 +53,8 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
         changes,
         outputs: Vec::new(),
         receipts: Vec::new(),
+        deferred: Vec::new(),
+        work: 0,
         next_roster: None,
         state_digest,
         next_deadline_ms: None,

@@ -27,6 +27,12 @@ pub(crate) const GENESIS: &[u8] = b"genesis";
 pub(crate) const DECIDED: &[u8] = b"decided";
 pub(crate) const PRINCIPALS: &[u8] = b"principal/";
 pub(crate) const FORGOTTEN: &[u8] = b"forgotten/";
+/// The entries of indexes, the values of totals, and how far each has been built.
+pub(crate) const INDEXED: &[u8] = b"index/";
+pub(crate) const TOTALS: &[u8] = b"index-total/";
+pub(crate) const INDEX_PROGRESS: &[u8] = b"index-progress/";
+/// Where each unfinished sweep goes on.
+pub(crate) const SWEEPS: &[u8] = b"sweep/";
 const RECEIPTS: &[u8] = b"receipt/";
 const REQUESTS: &[u8] = b"request/";
 const CURSORS: &[u8] = b"cursor/";
@@ -34,8 +40,23 @@ const RULES: &[u8] = b"rules/";
 
 /// Where all of its rows are.
 pub(crate) const TABLES: &[&[u8]] = &[
-    DIGEST, CELLS, ROOT, GROWING, META, GENESIS, DECIDED, PRINCIPALS, FORGOTTEN, RECEIPTS,
-    REQUESTS, CURSORS, RULES,
+    DIGEST,
+    CELLS,
+    ROOT,
+    GROWING,
+    META,
+    GENESIS,
+    DECIDED,
+    PRINCIPALS,
+    FORGOTTEN,
+    RECEIPTS,
+    REQUESTS,
+    CURSORS,
+    RULES,
+    INDEXED,
+    TOTALS,
+    INDEX_PROGRESS,
+    SWEEPS,
 ];
 
 pub(crate) fn text(table: &[u8], row: &str) -> Vec<u8> {

@@ -3,6 +3,7 @@
 use dctrl_proto::v1::{Genesis, LedgerMeta, Receipt};
 
 use crate::StateRead;
+use crate::core::scope::Scope;
 use crate::core::{deadlines, digest, keys, receipts, tables};
 
 /// What is known of the ledger as a whole.
@@ -32,7 +33,7 @@ pub fn state_digest(state: &dyn StateRead) -> [u8; 32] {
 /// When consensus time alone changes something next.
 #[must_use]
 pub fn next_deadline_ms(state: &dyn StateRead) -> Option<u64> {
-    deadlines::next_ms(state)
+    deadlines::next_ms(&Scope::present(state))
 }
 
 /// How the action with this id ended, if it has.

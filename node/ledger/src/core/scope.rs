@@ -13,8 +13,10 @@ use prost::Message;
 
 use crate::core::facts::Fact;
 use crate::core::founded::Founded;
+use crate::core::meter::{Exceeded, Limits, Meter};
+use crate::core::void::Steps;
 use crate::core::votes::Federation;
-use crate::core::{keys, tables};
+use crate::core::{budget, index, keys, tables};
 use crate::{Overlay, StateRead};
 
 /// What handlers work on. Handlers cannot fail: whatever could refuse an
@@ -32,6 +34,9 @@ pub(crate) struct Scope<'s> {
     time_ms: u64,
     outputs: Vec<Vec<u8>>,
     next_roster: Option<NodeRoster>,
+    meter: Rc<Meter>,
+    /// Absent where no block is applied.
+    steps: Option<&'s mut Steps>,
 }
 
 /// What guards look at.
@@ -53,6 +58,11 @@ pub(crate) struct View<'v> {
 }
 
 impl View<'_> {
+    /// Whether the protocol version limits the cost of actions and blocks.
+    pub(crate) fn is_bounded(&self) -> bool {
+        self.rules >= budget::SINCE_RULES
+    }
+
     pub(crate) fn policy(&self) -> &Policy {
         policy(self.genesis)
     }
@@ -72,6 +82,12 @@ impl<'s> Scope<'s> {
         let meta = tables::meta(state);
         let time_ms = time_ms.max(meta.time_ms);
         Self::new(state, Founded::of(state), meta, height, time_ms)
+    }
+
+    /// Lets `steps` say which of the block's steps are voided.
+    pub(crate) fn with_steps(mut self, steps: &'s mut Steps) -> Self {
+        self.steps = Some(steps);
+        self
     }
 
     /// The present state, to look at it only.
@@ -100,12 +116,14 @@ impl<'s> Scope<'s> {
             time_ms,
             outputs: Vec::new(),
             next_roster: None,
+            meter: Rc::default(),
+            steps: None,
         }
     }
 
     pub(crate) fn view(&self) -> View<'_> {
         View {
-            state: &self.state,
+            state: self,
             genesis: &self.founded.genesis,
             decided: &self.founded.decided,
             federation: &self.federation,
@@ -113,6 +131,64 @@ impl<'s> Scope<'s> {
             rules: self.rules,
             time_ms: self.time_ms,
         }
+    }
+
+    /// As [`View::is_bounded`].
+    pub(crate) fn is_bounded(&self) -> bool {
+        self.view().is_bounded()
+    }
+
+    /// Units of work that have been done so far.
+    pub(crate) fn work(&self) -> u64 {
+        self.meter.used()
+    }
+
+    /// Counts work other than reading, writing and emitting.
+    pub(crate) fn charge(&self, units: u64) {
+        self.meter.charge(units);
+    }
+
+    /// Runs an action or a deadline. If it passes a limit, it is stopped and has changed nothing.
+    pub(crate) fn within<T>(
+        &mut self,
+        limits: Limits,
+        run: impl FnOnce(&mut Self) -> T,
+    ) -> Result<T, Exceeded> {
+        self.attempt(limits, true, run)
+    }
+
+    /// The same, only to see how it ends: it changes nothing in any case.
+    pub(crate) fn dry_run<T>(
+        &mut self,
+        limits: Limits,
+        run: impl FnOnce(&mut Self) -> T,
+    ) -> Result<T, Exceeded> {
+        self.attempt(limits, false, run)
+    }
+
+    fn attempt<T>(
+        &mut self,
+        limits: Limits,
+        keep: bool,
+        run: impl FnOnce(&mut Self) -> T,
+    ) -> Result<T, Exceeded> {
+        // Only the end of a block changes the nodes or the protocol version.
+        let (meta, outputs) = (self.meta.clone(), self.outputs.len());
+        self.state.set_savepoint();
+        let result = Rc::clone(&self.meter).within(limits, || run(self));
+        if keep && result.is_ok() {
+            self.state.release_savepoint();
+        } else {
+            self.state.roll_back();
+            self.meta = meta;
+            self.outputs.truncate(outputs);
+        }
+        result
+    }
+
+    /// Whether the block's note voids the step with this name.
+    pub(crate) fn is_voided(&mut self, name: impl FnOnce() -> String) -> bool {
+        (self.steps.as_mut()).is_some_and(|steps| steps.is_voided(name))
     }
 
     pub(crate) fn overlay(&self) -> &Overlay<'s> {
@@ -225,21 +301,32 @@ impl<'s> Scope<'s> {
     }
 
     fn put_meta(&mut self) {
-        let value = self.meta.encode_to_vec();
-        self.state.put(keys::META.to_vec(), value);
+        self.write(keys::META.to_vec(), Some(self.meta.encode_to_vec()));
     }
 
     pub(crate) fn put(&mut self, key: Vec<u8>, row: &impl Message) {
-        self.state.put(key, row.encode_to_vec());
+        self.write(key, Some(row.encode_to_vec()));
     }
 
     /// Sets a value that is not a message, such as the id an index leads to.
     pub(crate) fn put_bytes(&mut self, key: Vec<u8>, value: &[u8]) {
-        self.state.put(key, value.to_vec());
+        self.write(key, Some(value.to_vec()));
     }
 
     pub(crate) fn delete(&mut self, key: Vec<u8>) {
-        self.state.delete(key);
+        self.write(key, None);
+    }
+
+    fn write(&mut self, key: Vec<u8>, value: Option<Vec<u8>>) {
+        self.meter
+            .write(key.len() + value.as_ref().map_or(0, Vec::len));
+        if self.is_bounded() {
+            index::follow(self, &key, value.as_deref());
+        }
+        match value {
+            Some(value) => self.state.put(key, value),
+            None => self.state.delete(key),
+        }
     }
 
     /// Tells the world. The frame names the topic's frame before it, so that
@@ -259,7 +346,9 @@ impl<'s> Scope<'s> {
             time_ms: self.time_ms,
             event: Some(event),
         };
-        self.outputs.push(body.encode_to_vec());
+        let output = body.encode_to_vec();
+        self.meter.write(output.len());
+        self.outputs.push(output);
         let cursor = TopicCursor {
             height: self.height,
             sub_index,
@@ -283,10 +372,17 @@ impl<'s> Scope<'s> {
 
 impl StateRead for Scope<'_> {
     fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        self.state.get(key)
+        let value = self.state.get(key);
+        self.meter.read(value.as_ref().map_or(0, Vec::len));
+        value
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
-        self.state.scan(prefix, after, limit)
+        let rows = self.state.scan(prefix, after, limit);
+        self.charge(1 + self.state.skipped(prefix, after, limit) as u64);
+        for (_, value) in &rows {
+            self.meter.read(value.len());
+        }
+        rows
     }
 }

@@ -81,6 +81,21 @@ fn range<'m, V>(
         .take_while(move |(key, _)| key.starts_with(&prefix))
 }
 
+/// The changes that a scan for `limit` rows has to look at.
+fn reached<'c>(
+    changes: &'c ChangeSet,
+    prefix: &[u8],
+    after: Option<&[u8]>,
+    limit: usize,
+) -> impl Iterator<Item = (&'c Vec<u8>, &'c Option<Vec<u8>>)> {
+    let mut there = 0;
+    range(changes, prefix, after).take_while(move |(_, value)| {
+        let is_reached = there < limit;
+        there += usize::from(value.is_some());
+        is_reached
+    })
+}
+
 /// A state with changes on top, which are not yet carried out. Changes that
 /// have been carried out in the meantime change nothing.
 #[derive(Clone, Copy)]
@@ -113,15 +128,7 @@ impl StateRead for Changed<'_> {
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
-        // Changes behind `limit` rows that are there are not reached.
-        let mut there = 0;
-        let is_reached = |(_, value): &(_, &Option<_>)| {
-            let is_reached = there < limit;
-            there += usize::from(value.is_some());
-            is_reached
-        };
-        let changed = range(self.changes, prefix, after).take_while(is_reached);
-        let changed: Vec<_> = changed.collect();
+        let changed: Vec<_> = reached(self.changes, prefix, after, limit).collect();
         // Each deletion hides at most one entry of the base, so that at least
         // `limit` of these remain where the base has more.
         let hidden = changed.iter().filter(|(_, value)| value.is_none()).count();
@@ -182,7 +189,12 @@ impl StateRead for Remembered<'_> {
 pub struct Overlay<'s> {
     base: Remembered<'s>,
     changes: ChangeSet,
+    /// What each write since the savepoint has replaced in `changes`, while there is a savepoint.
+    undo: Option<Vec<Replaced>>,
 }
+
+/// A key, and the change that it had, if any.
+type Replaced = (Vec<u8>, Option<Option<Vec<u8>>>);
 
 impl<'s> Overlay<'s> {
     /// `base` without changes.
@@ -195,6 +207,7 @@ impl<'s> Overlay<'s> {
                 empty: RefCell::default(),
             },
             changes: ChangeSet::new(),
+            undo: None,
         }
     }
 
@@ -206,7 +219,34 @@ impl<'s> Overlay<'s> {
 
     /// Sets the value at `key`.
     pub fn put(&mut self, key: Vec<u8>, value: Vec<u8>) {
-        self.changes.insert(key, Some(value));
+        self.change(key, Some(value));
+    }
+
+    fn change(&mut self, key: Vec<u8>, value: Option<Vec<u8>>) {
+        match &mut self.undo {
+            Some(undo) => undo.push((key.clone(), self.changes.insert(key, value))),
+            None => drop(self.changes.insert(key, value)),
+        }
+    }
+
+    /// From now on, changes can be rolled back.
+    pub(crate) fn set_savepoint(&mut self) {
+        self.undo = Some(Vec::new());
+    }
+
+    /// Keeps the changes since the savepoint.
+    pub(crate) fn release_savepoint(&mut self) {
+        self.undo = None;
+    }
+
+    /// Takes back the changes since the savepoint.
+    pub(crate) fn roll_back(&mut self) {
+        for (key, replaced) in self.undo.take().into_iter().flatten().rev() {
+            match replaced {
+                Some(change) => self.changes.insert(key, change),
+                None => self.changes.remove(&key),
+            };
+        }
     }
 
     /// Reads together the rows that will be asked for one by one.
@@ -229,7 +269,13 @@ impl<'s> Overlay<'s> {
 
     /// Removes `key`.
     pub fn delete(&mut self, key: Vec<u8>) {
-        self.changes.insert(key, None);
+        self.change(key, None);
+    }
+
+    /// How many rows that were deleted here such a scan has to step over.
+    pub(crate) fn skipped(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> usize {
+        let changes = reached(&self.changes, prefix, after, limit);
+        changes.filter(|(_, value)| value.is_none()).count()
     }
 
     /// The changes so far.

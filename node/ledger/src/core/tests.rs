@@ -37,3 +37,18 @@ fn one_machines_slots_are_not_anothers() {
     let slots = catalogue::keys::slots_of("m1");
     assert!(!catalogue::keys::slot("m10", "A1").starts_with(&slots));
 }
+
+#[test]
+fn features_and_indexes_each_have_a_name_of_their_own() {
+    let features: Vec<_> = FEATURES.iter().map(|feature| feature.name).collect();
+    let indexes = super::index::all().map(|one| one.name()).collect();
+    for names in [features, indexes] {
+        let distinct = std::collections::BTreeSet::from_iter(&names);
+        assert_eq!(distinct.len(), names.len(), "{names:?}");
+        assert!(
+            names
+                .iter()
+                .all(|name| !name.is_empty() && !name.contains('/'))
+        );
+    }
+}

@@ -15,6 +15,7 @@ pub(crate) fn majority(operators: usize) -> usize {
 }
 
 /// The operators who may act, as they are now.
+#[derive(Clone, PartialEq, Eq)]
 pub(super) struct Operators(Vec<String>);
 
 impl Operators {

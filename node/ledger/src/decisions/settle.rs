@@ -3,29 +3,52 @@
 
 use dctrl_proto::v1::{OpenDecision, ProposalState};
 
-use super::effect;
 use super::open::{self, of, recovers};
 use super::operators::Operators;
+use super::{effect, keys};
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::members::limits;
 
-/// Looks at all that is open, the oldest first. What one changes counts for the next.
+/// Looks at open decisions, the oldest first. What one changes counts for the next.
 pub(super) fn settle(scope: &mut Scope<'_>) {
-    for open in open::all(scope) {
-        // One before may have closed it.
-        if let Ok(open) = open::find(scope, &open.id) {
-            look(scope, open);
+    if scope.is_bounded() && !has_news(scope) {
+        return;
+    }
+    loop {
+        let open = open::all(scope);
+        if open.is_empty() {
+            return;
+        }
+        let first = Operators::of(scope);
+        let mut operators = first.clone();
+        for open in open {
+            // One before may have closed it.
+            if let Ok(open) = open::find(scope, &open.id) {
+                look(scope, open, &mut operators);
+            }
+        }
+        // With other operators, an older decision may have its majority now. Before protocol
+        // version 2, that showed in the next block.
+        if !scope.is_bounded() || operators == first {
+            return;
         }
     }
 }
 
-fn look(scope: &mut Scope<'_>, open: OpenDecision) {
+/// Whether the block has changed a decision, or reached its deadline. Only a decision removes an
+/// operator, so nothing else can give one its majority.
+fn has_news(scope: &Scope<'_>) -> bool {
+    [keys::DECISIONS, keys::DUE.table]
+        .iter()
+        .any(|table| !scope.changed(table).is_empty())
+}
+
+fn look(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) {
     let now_ms = scope.time_ms();
     if open.effective_at_ms > now_ms {
         return;
     }
-    let operators = Operators::of(scope);
     let is_approved = operators.approving(&open) >= operators.needed(of(&open));
     if open.effective_at_ms == 0 {
         if of(&open).expires_at_ms <= now_ms {
@@ -48,6 +71,7 @@ fn look(scope: &mut Scope<'_>, open: OpenDecision) {
         Ok(()) => {
             effect::carry_out(scope, of(&open), &open.proposed_by);
             open::close(scope, open, ProposalState::Effective, "");
+            *operators = Operators::of(scope);
         }
         Err(refusal) => open::close(scope, open, ProposalState::Void, &refusal.message),
     }

@@ -10,7 +10,7 @@ use dctrl_proto::v1::{
     Door, DoorList, Fob, Machine, Member, Membership, Site, SiteMember, Standing, Verdict,
 };
 
-use super::{DOORS, Entrance};
+use super::{DOORS, Entrance, reviews};
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
@@ -36,7 +36,7 @@ pub(super) static QUEUE: Queue = Queue {
     fire: |scope, id| sign(scope, tables::must(doors::entrance(scope, id)).door),
 };
 
-fn pass(door: &Door, fob_id: &[u8]) -> Vec<u8> {
+pub(super) fn pass(door: &Door, fob_id: &[u8]) -> Vec<u8> {
     [PASSES, door.machine_id.as_bytes(), b"/", fob_id].concat()
 }
 
@@ -55,7 +55,7 @@ fn belongs(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> bool {
 }
 
 /// Keeps the door, and tells it its list.
-fn sign(scope: &mut Scope<'_>, mut door: Door) {
+pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
     let fobs: Vec<u8> = tables::walk(scope, &pass(&door, &[]))
         .flat_map(|(_, listed)| listed)
         .collect();
@@ -82,7 +82,7 @@ pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
     scope.delete(text(DOORS, &door.machine_id));
 }
 
-fn judge(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
+pub(super) fn judge(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
     let key = pass(&at.door, fob_id);
     match (belongs(scope, at, fob_id), scope.get(&key)) {
         (true, None) => scope.put_bytes(key, &fob_id[..LISTED_BYTES]),
@@ -115,8 +115,8 @@ fn changed<M: Message + Default, T: PartialEq>(
     scope.changed(table).into_iter().filter_map(row).collect()
 }
 
-/// The fobs that may open other doors than before.
-fn fobs_in_doubt(scope: &Scope<'_>) -> BTreeSet<Vec<u8>> {
+/// The members who may open other doors than before.
+pub(super) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
     let mut whose = BTreeSet::new();
     whose.extend(
         changed(scope, members::keys::MEMBERS, Member::status)
@@ -134,20 +134,19 @@ fn fobs_in_doubt(scope: &Scope<'_>) -> BTreeSet<Vec<u8>> {
             .into_iter()
             .map(|one| one.member_id),
     );
-    let own = changed(scope, fobs::keys::FOBS, |fob: &Fob| Fob {
+    whose
+}
+
+/// The fobs that the block has given out, changed or removed.
+pub(super) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
+    changed(scope, fobs::keys::FOBS, |fob: &Fob| Fob {
         last: None,
         ..fob.clone()
-    });
-    whose
-        .iter()
-        .flat_map(|id| fobs::of(scope, id))
-        .chain(own)
-        .map(|fob| fob.id)
-        .collect()
+    })
 }
 
 /// The machines whose lists are made anew, if they are doors.
-fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
+pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
     let place = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
     let mut ids: BTreeSet<String> = changed(scope, machines::keys::MACHINES, place)
         .into_iter()
@@ -160,24 +159,42 @@ fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
             .into_iter()
             .map(|door| door.machine_id),
     );
-    for site in changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone()) {
-        let is_below =
-            |at: &Entrance| sites::lineage(scope, &at.machine.site).any(|one| one.id == site.id);
-        ids.extend(
-            doors::all(scope)
-                .into_iter()
-                .filter(is_below)
-                .map(|at| at.machine.id),
-        );
+    let moved = changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone());
+    let moved: BTreeSet<String> = moved.into_iter().map(|site| site.id).collect();
+    if !moved.is_empty() {
+        let is_below = |at: &Entrance| {
+            sites::lineage(scope, &at.machine.site).any(|site| moved.contains(&site.id))
+        };
+        let below = doors::all(scope).into_iter().filter(is_below);
+        ids.extend(below.map(|at| at.machine.id));
     }
     ids
+}
+
+/// The doors that were heard from in this block, and whose lists have become old.
+pub(super) fn due_for_renewal(scope: &Scope<'_>) -> Vec<Door> {
+    let heard = changed(scope, machines::keys::MACHINES, |one: &Machine| {
+        one.heartbeat_at_ms
+    });
+    let is_due = |door: &Door| {
+        door.offline_hours > 0 && scope.time_ms() >= door.listed_ms + life_ms(door) / RENEWALS
+    };
+    let doors = heard.iter().filter_map(|one| doors::find(scope, &one.id));
+    doors.filter(is_due).collect()
 }
 
 pub(super) fn conclude(scope: &mut Scope<'_>) {
     if scope.scan(DOORS, None, 1).is_empty() {
         return;
     }
-    let in_doubt = fobs_in_doubt(scope);
+    if scope.is_bounded() {
+        return reviews::conclude(scope);
+    }
+    let theirs = members_in_doubt(scope).into_iter();
+    let fobs = theirs
+        .flat_map(|id| fobs::of(scope, &id))
+        .chain(changed_fobs(scope));
+    let in_doubt: BTreeSet<Vec<u8>> = fobs.map(|fob| fob.id).collect();
     if !in_doubt.is_empty() {
         for at in doors::all(scope) {
             in_doubt.iter().for_each(|id| judge(scope, &at, id));
@@ -189,20 +206,16 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
             sign(scope, at.door);
         }
     }
-    for machine in changed(scope, machines::keys::MACHINES, |one: &Machine| {
-        one.heartbeat_at_ms
-    }) {
-        let is_due = |door: &Door| {
-            door.offline_hours > 0 && scope.time_ms() >= door.listed_ms + life_ms(door) / RENEWALS
-        };
-        if let Some(door) = doors::find(scope, &machine.id).filter(is_due) {
-            sign(scope, door);
-        }
+    for door in due_for_renewal(scope) {
+        sign(scope, door);
     }
 }
 
 /// Each list has exactly the fobs that a knock would let in.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    if !reviews::are_done(state) {
+        return;
+    }
     for at in doors::all(state) {
         let right = all_fobs(state)
             .into_iter()

@@ -3,17 +3,30 @@
 use dctrl_proto::v1::{FederationPart, Machine, Refusal};
 
 use crate::core::decided;
-use crate::core::refuse::{ensure, precond};
+use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::scope::View;
 use crate::vends;
 
 /// Slots that a refusal names at most: it is kept in a receipt.
 const NAMED_MAX: usize = 12;
 
+/// Paid vends that wait for one machine before it takes no more purchases. The whole queue is part
+/// of every event about the machine.
+pub(crate) const QUEUE_MAX: usize = 100;
+
 /// Refuses with the first reason why `machine` cannot be sold from.
 pub(crate) fn require(view: &View<'_>, machine: &Machine) -> Result<(), Refusal> {
     decided::require_running(view, FederationPart::Sales)?;
-    require_alive(view, machine)
+    require_alive(view, machine)?;
+    ensure(
+        !view.is_bounded() || machine.queue.len() < QUEUE_MAX,
+        || {
+            let id = &machine.id;
+            let message =
+                format!("Machine {id} has {QUEUE_MAX} purchases waiting. Try again in a minute.");
+            exhausted("machine.queue", message)
+        },
+    )
 }
 
 /// Refuses with the first reason why `machine` would not carry out an order.

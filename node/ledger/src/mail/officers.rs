@@ -89,7 +89,7 @@ pub(crate) fn rolled_back(scope: &mut Scope<'_>, release: &Release, reached: &[A
 
 fn in_charge(scope: &Scope<'_>, site_id: &str, permission: Permission) -> BTreeSet<String> {
     match sites::find(scope, site_id) {
-        Some(_) => rights::holders(scope, site_id, permission),
+        Some(_) => rights::holders(&scope.view(), site_id, permission),
         None => members::operators(scope)
             .into_iter()
             .map(|one| one.id)

@@ -8,7 +8,7 @@ use crate::core::caller::Principal;
 use crate::core::genesis::{Problems, Unique};
 use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::wording::quoted;
-use crate::core::{ids, public_key, tables};
+use crate::core::{ids, public_key};
 use crate::nodes::{NODES_MAX, keys};
 use crate::{StateRead, machines};
 
@@ -178,9 +178,8 @@ pub(crate) fn require_free(state: &dyn StateRead, change: &NodeChange) -> Result
     if curve_key.is_empty() {
         return Ok(());
     }
-    let mut machines = tables::rows::<Machine>(state, machines::keys::MACHINES);
-    let machine = machines.find(|machine| machine.curve_key == curve_key);
-    machine.map_or(Ok(()), |machine| {
+    let holder: Vec<Machine> = machines::BY_CURVE_KEY.first(state, &hex::encode(curve_key), 1);
+    holder.first().map_or(Ok(()), |machine| {
         let message = format!("Machine {} has this CURVE key.", machine.id);
         Err(exists("node.curve_key", message))
     })

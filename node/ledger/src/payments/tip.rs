@@ -2,11 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{ChainTip, ChainVote, Outpoint};
+use dctrl_proto::v1::{ChainTip, ChainVote};
 
-use super::conclude;
+use super::recount;
 use crate::core::scope::Scope;
-use crate::core::tables;
 use crate::core::votes::Federation;
 use crate::payments::{self, facts, keys};
 use crate::{dues, payouts};
@@ -55,11 +54,7 @@ fn agree(votes: &[ChainVote], federation: &Federation) -> Option<(u32, Vec<u8>)>
 /// A new tip changes the confirmations of all payments that are not final.
 fn tell(scope: &mut Scope<'_>, tip: &ChainTip) {
     scope.tell(facts::tip(tip.clone()));
-    let waiting: Vec<Outpoint> = tables::rows(scope, keys::CONFIRMING).collect();
-    for outpoint in waiting {
-        let payment = payments::find(scope, &outpoint).expect("an indexed payment is there");
-        conclude(scope, payment);
-    }
+    recount::all(scope, keys::CONFIRMING);
     payouts::tip_moved(scope);
     dues::chain::tip_moved(scope);
 }

@@ -12,23 +12,40 @@ use dctrl_proto::v1::{Account, Refusal};
 
 use super::rules::rules;
 use super::source::Source;
+use crate::core::index::Total;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::View;
 use crate::core::tables;
 use crate::{StateRead, books, partners};
 
+/// The credits in all liability accounts, but for those of payouts and partners.
+pub(super) static OWED: Total = Total {
+    name: "owed",
+    table: books::keys::ACCOUNTS,
+    amount: |key, value| {
+        let name = books::keys::parse_account(key);
+        let counts = name.starts_with(books::LIABILITIES)
+            && !name.starts_with(books::RESERVED)
+            && !name.starts_with(partners::money::LIABILITIES);
+        if counts {
+            credit(&tables::decode(key, value))
+        } else {
+            0
+        }
+    },
+};
+
+fn credit(account: &Account) -> i64 {
+    (-account.balance_sats).max(0)
+}
+
 /// Credits in all liability accounts: owed to people, and reserved for payouts.
 fn owed(state: &dyn StateRead) -> (i64, i64) {
-    let accounts = books::keys::account(books::LIABILITIES);
-    let mut sums = (partners::money::owed_sats(state), 0);
-    for account in tables::rows::<Account>(state, &accounts) {
-        let credit = (-account.balance_sats).max(0);
-        if account.name.starts_with(books::RESERVED) {
-            sums.1 += credit;
-        } else if !account.name.starts_with(partners::money::LIABILITIES) {
-            sums.0 += credit;
-        }
-    }
+    let reserved = books::query::balances(state, books::RESERVED);
+    let mut sums = (
+        partners::money::owed_sats(state) + OWED.sum(state),
+        reserved.iter().map(credit).sum(),
+    );
     // What Lightning only holds is still its payers' own.
     let held = books::query::balances(state, books::LIGHTNING_HELD);
     sums.0 -= held.iter().map(|one| one.balance_sats).sum::<i64>();

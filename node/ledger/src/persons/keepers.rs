@@ -1,12 +1,15 @@
 //! The nodes that are to hold a member's data key, and those that do. They go by their names,
 //! which outlast a change of their keys.
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::v1::{Club, DataKeeper, Person, WrappedKey};
 
-use super::{KEEPERS, PERSONS, wake_keepers};
+use super::{KEEPERS, wake_keepers};
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::sites::people;
 use crate::{StateRead, clubs, nodes, persons};
 
 const WRAPPED_BYTES: usize = 80;
@@ -122,9 +125,14 @@ pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, named: &[Data
 
 /// A club has named others.
 pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &str) {
-    let own = tables::rows(scope, PERSONS)
-        .filter(|one: &Person| clubs::site_of(scope, &one.member_id) == site_id);
-    for person in own.collect::<Vec<_>>() {
+    let at_home = people::at(scope, site_id)
+        .into_iter()
+        .map(|row| row.member_id);
+    let listed = clubs::memberships(scope, site_id).into_iter();
+    let mut ids: BTreeSet<String> = listed.map(|one| one.member_id).chain(at_home).collect();
+    ids.retain(|id| clubs::site_of(scope, id) == site_id);
+    for id in ids {
+        let person = persons::person(scope, &id);
         settle(scope, person);
     }
     wake_keepers(scope);

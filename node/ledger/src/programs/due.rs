@@ -11,19 +11,34 @@ use super::{alerts, exist};
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
-use crate::core::tables;
+use crate::core::{budget, tables};
 use crate::{StateRead, catalogue, conditions, machines, price_lists, sites};
 
-/// By machine: the height since which it waits.
+/// By machine: the height since which it waits. Protocol version 2 has [`MACHINES`] instead.
 const DUE: &[u8] = b"program-due/";
 const MORE: &[u8] = b"program-more/";
+const WAITING: &[u8] = b"machine-prices/";
+const WAITING_TIMES: &[u8] = b"machine-prices-at/";
 const MORE_TIMES: &[u8] = b"program-more-at/";
-pub(super) const TABLES: &[&[u8]] = &[DUE, MORE, MORE_TIMES];
+pub(super) const TABLES: &[&[u8]] = &[DUE, MORE, MORE_TIMES, WAITING, WAITING_TIMES];
 
 /// Runs in one block; the machine with which they are reached is finished.
 const RUNS_MAX: usize = 256;
 /// What compiling a module counts for.
 const MODULE_RUNS: usize = 16;
+
+/// The work of one run, so that a queue has room for [`RUNS_MAX`] of them.
+const RUN_WORK: u64 = budget::QUEUE_WORK / RUNS_MAX as u64;
+
+/// By machine: its prices have to be posted, and its rules have to run.
+pub(super) static MACHINES: Queue = Queue {
+    table: WAITING,
+    times: Some(WAITING_TIMES),
+    fire: |scope, machine_id| {
+        let runs = run(scope, machine_id);
+        scope.charge(RUN_WORK * runs as u64);
+    },
+};
 
 /// Calls for another block while machines wait.
 pub(super) static NEXT_BLOCK: Queue = Queue {
@@ -33,6 +48,9 @@ pub(super) static NEXT_BLOCK: Queue = Queue {
 };
 
 pub(crate) fn mark(scope: &mut Scope<'_>, machine_id: &str) {
+    if scope.is_bounded() {
+        return MACHINES.enqueue(scope, machine_id);
+    }
     let key = text(DUE, machine_id);
     if scope.get(&key).is_none() {
         scope.put_bytes(key, &scope.height().to_be_bytes());
@@ -80,10 +98,9 @@ fn mark_changed(scope: &mut Scope<'_>) {
         catalogue::keys::PRODUCTS,
         |it: dctrl_proto::v1::Product| it.price,
     );
-    if !products.is_empty() {
-        let slots = tables::rows(scope, catalogue::keys::SLOTS)
-            .filter(|one: &Slot| products.contains(&one.product_id));
-        ids.extend(slots.map(|one| one.machine_id));
+    for id in products {
+        let slots = catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(scope, &id);
+        ids.extend(slots.into_iter().map(|one| one.machine_id));
     }
     ids.iter().for_each(|id| mark(scope, id));
     for site_id in changed(scope, sites::keys::SITES, |it: Site| it.parent) {
@@ -99,6 +116,7 @@ pub(super) fn work(scope: &mut Scope<'_>) {
     if exist(scope) {
         mark_changed(scope);
     }
+    MACHINES.fire_due(scope);
     let mut due: Vec<_> = tables::walk(scope, DUE)
         .map(|(key, height)| (height, key))
         .collect();
@@ -108,12 +126,17 @@ pub(super) fn work(scope: &mut Scope<'_>) {
         if runs >= RUNS_MAX {
             return NEXT_BLOCK.set(scope, "all", Some(scope.time_ms() + 1));
         }
-        if let Ok(machine) = machines::find(scope, &String::from_utf8_lossy(&key[DUE.len()..])) {
-            let rule = Rule::for_prices(scope, &machine, scope.time_ms());
-            let slots = price_lists::post_by(scope, &machine, rule.as_ref());
-            runs += rule.map_or(1, |_| MODULE_RUNS + slots)
-                + MODULE_RUNS * alerts::run(scope, &machine);
-        }
+        runs += run(scope, &String::from_utf8_lossy(&key[DUE.len()..]));
         scope.delete(key);
     }
+}
+
+/// Posts a machine's prices and runs its alert rules. Returns how many runs that counts for.
+fn run(scope: &mut Scope<'_>, machine_id: &str) -> usize {
+    let Ok(machine) = machines::find(scope, machine_id) else {
+        return 0;
+    };
+    let rule = Rule::for_prices(scope, &machine, scope.time_ms());
+    let slots = price_lists::post_by(scope, &machine, rule.as_ref());
+    rule.map_or(1, |_| MODULE_RUNS + slots) + MODULE_RUNS * alerts::run(scope, &machine)
 }

@@ -7,9 +7,20 @@ use dctrl_proto::v1::bus_body::Event;
 use crate::StateRead;
 use crate::core::audience::{self, Audience, Circle, Reader, Whose};
 use crate::core::facts::{Fact, Source};
+use crate::core::index::Index;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::tables;
+
+/// Shipments by the sites from which and to which they go.
+pub(super) static BY_SITE: Index = Index {
+    name: "shipments-by-site",
+    table: TABLE,
+    groups: |key, value| {
+        let row: Shipment = tables::decode(key, value);
+        vec![row.from_site_id, row.to_site_id]
+    },
+};
 
 pub(super) const TABLE: &[u8] = b"shipment/";
 const SHOWN_MAX: usize = 200;
@@ -37,6 +48,11 @@ fn fact(shipment: Shipment) -> Fact {
 
 pub(super) fn find(state: &dyn StateRead, id: &str) -> Option<Shipment> {
     tables::read(state, &text(TABLE, id))
+}
+
+/// Whether any is on its way to or from a site.
+pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
+    !BY_SITE.first::<Shipment>(state, site_id, 1).is_empty()
 }
 
 /// Those to or from a site; all, without one.

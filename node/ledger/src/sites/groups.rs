@@ -1,8 +1,10 @@
 //! Some of a site's members by one name: a role there, or a group of its club.
 
-use dctrl_proto::site::{Permission, ROLES};
+use dctrl_proto::site::ROLES;
+use dctrl_proto::v1::SiteMember;
 
-use crate::sites::rights;
+use crate::core::tables;
+use crate::sites::{self, keys, people, rights};
 use crate::{StateRead, clubs};
 
 pub(crate) fn is_role(group: &str) -> bool {
@@ -26,8 +28,17 @@ pub(crate) fn of(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<S
 
 /// Whether anybody is in it.
 pub(crate) fn has_members(state: &dyn StateRead, site_id: &str, group: &str) -> bool {
-    let people = rights::holders(state, site_id, Permission::Tab);
-    people
-        .iter()
-        .any(|id| of(state, id, site_id).iter().any(|one| one == group))
+    let is_in = |row: SiteMember| {
+        of(state, &row.member_id, site_id)
+            .iter()
+            .any(|one| one == group)
+    };
+    sites::lineage(state, site_id).any(|site| {
+        // Most members have this role, so the walk ends at once. A club's groups have no index.
+        if group == "member" || !is_role(group) {
+            return tables::rows(state, &keys::roles(&site.id, "")).any(is_in);
+        }
+        let holders = people::in_role(state, &site.id, group, usize::MAX);
+        holders.into_iter().any(is_in)
+    })
 }

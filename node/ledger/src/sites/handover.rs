@@ -6,7 +6,7 @@ use dctrl_proto::v1::{Machine, Refusal, Site, SiteOwner};
 use crate::core::refuse::{ensure, invalid};
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
-use crate::sites::{self, lineage, people, rights};
+use crate::sites::{self, people, rights};
 use crate::{StateRead, machines, members};
 
 /// Machines that one decision moves.
@@ -59,9 +59,8 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
             ..site
         },
     );
-    let is_within = |site: &Site| lineage(scope, &site.id).any(|one| one.id == owner.site_id);
-    let rows: Vec<_> = sites::all(scope)
-        .filter(is_within)
+    let rows: Vec<_> = sites::subtree(scope, &owner.site_id)
+        .into_iter()
         .flat_map(|site| people::at(scope, &site.id))
         .collect();
     for mut row in rows {

@@ -14,7 +14,7 @@ pub(super) fn site(id: &str) -> Vec<u8> {
 }
 
 /// A `SiteMember`; without a member, what those of a site begin with.
-pub(super) fn roles(site_id: &str, member_id: &str) -> Vec<u8> {
+pub(crate) fn roles(site_id: &str, member_id: &str) -> Vec<u8> {
     text(ROLES, &format!("{site_id}/{member_id}"))
 }
 

@@ -4,11 +4,23 @@ use dctrl_proto::site::{OPERATOR, ROLES};
 use dctrl_proto::v1::{Refusal, SiteMember};
 
 use crate::core::audit::Findings;
+use crate::core::index::Index;
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::sites::{self, facts, keys};
 use crate::{StateRead, members};
+
+/// By `SITE/ROLE`: those who have this role at this very site.
+pub(super) static BY_ROLE: Index = Index {
+    name: "members-by-role",
+    table: keys::ROLES,
+    groups: |key, value| {
+        let row: SiteMember = tables::decode(key, value);
+        let group = |role| format!("{}/{role}", row.site_id);
+        row.roles.iter().map(group).collect()
+    },
+};
 
 /// Sites at which one member has roles: each of their calls looks through them.
 const SITES_PER_MEMBER_MAX: usize = 256;
@@ -57,8 +69,23 @@ pub(crate) fn with(
 }
 
 /// Everybody with a role at this very site.
-pub(super) fn at(state: &dyn StateRead, site_id: &str) -> Vec<SiteMember> {
+pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<SiteMember> {
     tables::rows(state, &keys::roles(site_id, "")).collect()
+}
+
+/// The first `count` of those who have a role at this very site.
+pub(super) fn in_role(
+    state: &dyn StateRead,
+    site_id: &str,
+    role: &str,
+    count: usize,
+) -> Vec<SiteMember> {
+    if BY_ROLE.is_complete(state) {
+        return BY_ROLE.first(state, &format!("{site_id}/{role}"), count);
+    }
+    let has_role = |row: &SiteMember| row.roles.iter().any(|one| one == role);
+    let all = at(state, site_id).into_iter();
+    all.filter(has_role).take(count).collect()
 }
 
 /// All sites at which a member was given a role.
@@ -103,9 +130,9 @@ pub(crate) fn require_fit(state: &dyn StateRead, row: &SiteMember) -> Result<(),
     }
     let is_top = sites::find(state, site_id).is_some_and(|site| site.parent.is_empty());
     let steps_down = is_top && is_operator(&before) && !is_operator(row);
-    let follows = |one: &SiteMember| one.member_id != *member_id && is_operator(one);
+    let follows = |one: &SiteMember| one.member_id != *member_id;
     ensure(
-        !steps_down || at(state, site_id).iter().any(follows),
+        !steps_down || in_role(state, site_id, OPERATOR, 2).iter().any(follows),
         || {
             let message =
                 format!("The last operator of {site_id} has to stay: name another one first.");

@@ -3,14 +3,18 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::action::{Description, Role};
-use dctrl_proto::site::{Permission, permits};
+use dctrl_proto::site::{Permission, ROLES, permits};
 use dctrl_proto::v1::{Machine, MemberStatus, Refusal, Site};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, not_found};
+use crate::core::scope::View;
 use crate::partners::guests;
 use crate::sites::{self, lineage, people};
 use crate::{StateRead, machines, members};
+
+/// Members in one role at one site who get an email about an alarm or a contract.
+const NOTIFIED_MAX: usize = 100;
 
 /// A member's roles at a site, with those from above.
 pub(crate) fn roles(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<String> {
@@ -46,16 +50,21 @@ pub(crate) fn belongs(state: &dyn StateRead, member_id: &str, site_id: &str) -> 
         && !guests::is_foreign(state, member_id)
 }
 
-/// The members who have a permission at a site.
-pub(crate) fn holders(
-    state: &dyn StateRead,
-    site_id: &str,
-    permission: Permission,
-) -> BTreeSet<String> {
-    let rows = lineage(state, site_id).flat_map(|site| people::at(state, &site.id));
-    rows.filter(|row| permits(&row.roles, permission))
-        .map(|row| row.member_id)
-        .collect()
+/// The members who are notified of what takes a permission at a site.
+pub(crate) fn holders(view: &View<'_>, site_id: &str, permission: Permission) -> BTreeSet<String> {
+    let count = if view.is_bounded() {
+        NOTIFIED_MAX
+    } else {
+        usize::MAX
+    };
+    let mut found = BTreeSet::new();
+    for site in lineage(view.state, site_id) {
+        for (role, _) in ROLES.iter().filter(|(_, all)| all.contains(&permission)) {
+            let rows = people::in_role(view.state, &site.id, role, count);
+            found.extend(rows.into_iter().map(|row| row.member_id));
+        }
+    }
+    found
 }
 
 /// Whether a member has a permission at any site.

@@ -36,6 +36,14 @@ pub(crate) fn order_timeout_ms(vend: &Vend) -> u64 {
 /// Puts a paid vend at the end of its machine's queue.
 pub(super) fn enqueue(scope: &mut Scope<'_>, vend: &mut Vend) {
     let mut machine = tables::must(machines::find(scope, &vend.machine_id));
+    // Quotes that were open when the queue filled up can still be paid.
+    if scope.is_bounded() && machine.queue.len() >= 2 * machines::sellable::QUEUE_MAX {
+        return vends::failed(
+            scope,
+            vend,
+            "Too many purchases were waiting for the machine.",
+        );
+    }
     machine.queue.push(vend.id.clone());
     let first = machine.queue.len() == 1;
     machines::save(scope, machine);

@@ -68,7 +68,7 @@ impl Federation {
         assert_eq!(self.says(seed, name, &json), "", "{name} {json}");
     }
 
-    fn announce(&mut self) {
+    pub(crate) fn announce(&mut self) {
         for (node, seed) in (0..).zip(NODES) {
             self.does(
                 seed,

@@ -52,9 +52,9 @@ fn many_deadlines_of_one_block_all_fire_and_cost_a_row_each() {
         transactions: &[],
     };
     let applied = apply(&counted, &block);
-    // One more for the answer that is forgotten next.
+    // One more to see that any is due, and one for the answer that is forgotten next.
     assert!(
-        counted.rows.get() <= 2 * vends.len() + 1,
+        counted.rows.get() <= 2 * vends.len() + 2,
         "{} rows for {} deadlines",
         counted.rows.get(),
         vends.len()

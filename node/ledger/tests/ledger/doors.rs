@@ -238,7 +238,10 @@ fn the_log_keeps_the_last_thousand_with_their_own_time_and_names_no_stranger() {
             )
         })
         .collect();
-    all.block(&reports);
+    // One signer gets only so much of a block.
+    for part in reports.chunks(501) {
+        all.block(part);
+    }
     let log = |reader| {
         query::passages(
             &all.state,

@@ -369,7 +369,7 @@ fn a_block_runs_only_so_many_rules_and_the_next_ones_do_the_rest() {
             .count()
     };
     assert!((1..20).contains(&posted(&all)));
-    assert_eq!(query::next_deadline_ms(&all.state), Some(all.now_ms + 1));
+    assert_eq!(query::next_deadline_ms(&all.state), Some(all.now_ms));
     all.wait(0);
     assert_eq!(posted(&all), 20);
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::v1::manifest::Cage;
-use dctrl_proto::v1::{Refusal, Release, ReleasePublish, ReleaseStage, ReleaseState};
+use dctrl_proto::v1::{Refusal, Release, ReleasePublish, ReleaseStage, ReleaseState, SiteFile};
 
 use crate::addons::{self, manifest, releases, rollout};
 use crate::core::caller::Caller;
@@ -11,7 +11,7 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::files::query::{files, opens};
+use crate::files::{self, query::opens};
 use crate::{StateRead, audience};
 
 const STAGES_MAX: usize = 10;
@@ -135,9 +135,10 @@ impl Action for ReleasePublish {
 fn require_file(state: &dyn StateRead, caller: &Caller, digest: &[u8]) -> Result<(), Refusal> {
     let key = caller.member.as_ref().map(|member| member.key.as_slice());
     let reader = audience::reader(state, key.unwrap_or_default());
+    let same: Vec<SiteFile> = files::BY_DIGEST.rows(state, &hex::encode(digest));
     ensure(
-        files(state)
-            .any(|one| one.digest == digest && opens(state, &reader, &one.site_id, one.shown_to())),
+        same.iter()
+            .any(|one| opens(state, &reader, &one.site_id, one.shown_to())),
         || {
             not_found(
                 "file",

@@ -7,11 +7,11 @@ use dctrl_proto::v1::{EarlierProduct, Product, ProductSet, Refusal, Slot};
 
 use crate::catalogue::{self, facts, keys, owner};
 use crate::core::caller::Caller;
+use crate::core::ids;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{aborted, denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, tables};
 use crate::sites::{self, rights};
 use crate::{StateRead, machines};
 
@@ -79,8 +79,7 @@ impl Action for ProductSet {
 
 /// A product has one price, so that whoever changes it does so wherever it is sold.
 fn require_all_sellers(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<(), Refusal> {
-    let slots = tables::rows::<Slot>(state, keys::SLOTS);
-    for slot in slots.filter(|slot| slot.product_id == id) {
+    for slot in catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(state, id) {
         let site = machines::find(state, &slot.machine_id)?.site;
         rights::require(state, caller, ProductSet::ACTION, &site).map_err(|_| {
             let message = "This takes the permission `prices` at each site that sells it. Make \

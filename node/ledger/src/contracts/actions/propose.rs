@@ -2,7 +2,8 @@
 
 use dctrl_proto::contract::digest;
 use dctrl_proto::v1::{
-    ActionBody, Contract, ContractPropose, ContractState, ContractTerms, ContractVersion, Refusal,
+    ActionBody, Contract, ContractKind, ContractPropose, ContractState, ContractTerms,
+    ContractVersion, Refusal,
 };
 use prost::Message;
 
@@ -19,6 +20,8 @@ use crate::core::spent::Cap;
 use crate::core::{ids, wire};
 use crate::sites::rights;
 
+/// Proposed contracts for one membership. A ban has to end them all in one action.
+const OFFERS_MAX: usize = 16;
 const DOCUMENT_BYTES_MAX: usize = 32 << 10;
 /// Proposals, not satoshi, of one member; of a site's operator ten times as many.
 const PROPOSED: Cap = Cap {
@@ -64,6 +67,15 @@ fn fresh(view: &View<'_>, caller: &Caller, terms: &ContractTerms) -> Result<Cont
         )
     })?;
     ids::require_free(contracts::find(view.state, &contract.id).is_none())?;
+    if view.is_bounded() && terms.kind() == ContractKind::Membership {
+        let open = contracts::offers(view.state, &terms.site_id, &terms.member_id).len();
+        ensure(open < OFFERS_MAX, || {
+            let message = format!(
+                "{open} contracts for this membership wait for signatures. Decline some first."
+            );
+            exhausted("contract.offers", message)
+        })?;
+    }
     Ok(contract)
 }
 

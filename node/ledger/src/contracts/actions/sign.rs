@@ -1,17 +1,56 @@
 //! `contract.sign`: one more signature; with the last one the version is agreed.
 
+use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
     Contract, ContractKind, ContractSign, ContractSignature, ContractState, ContractVersion,
     MemberKey, Refusal,
 };
+use prost::Message;
 
 use crate::clubs;
 use crate::contracts::{self, parties, review, terms};
 use crate::core::caller::Caller;
-use crate::core::refuse::{aborted, ensure, exists};
+use crate::core::refuse::{aborted, ensure, exhausted, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, key_kinds};
+
+/// A signature is kept as it came. One with the largest RSA key has about 1,300 bytes.
+const SIGNATURE_BYTES_MAX: usize = 2048;
+
+/// Once a version has so many signatures, it takes only those that it may still need.
+const SPARE_SIGNATURES_MAX: usize = 32;
+
+/// Every event about a contract has all its signatures, and a site can have any number of managers.
+fn require_room(
+    view: &View<'_>,
+    caller: &Caller,
+    contract: &Contract,
+    version: &ContractVersion,
+) -> Result<(), Refusal> {
+    ensure(caller.signed.encoded_len() <= SIGNATURE_BYTES_MAX, || {
+        let message = format!(
+            "A signed contract.sign action has at most {SIGNATURE_BYTES_MAX} bytes. Leave out \
+             fields that it does not know."
+        );
+        invalid("contract.signature_size", "", message)
+    })?;
+    // Those who signed for the site may have lost their role, again and again.
+    let count = version.signatures.len();
+    let for_site = || {
+        let awaits = parties::awaited(view.state, contract, version);
+        count < 2 * SPARE_SIGNATURES_MAX && awaits.contains(&format!("site/{}", contract.site_id))
+    };
+    let is_named = contract
+        .member_ids
+        .iter()
+        .any(|id| caller.member_id() == Ok(id));
+    let has_room = count < SPARE_SIGNATURES_MAX || is_named || caller.has(Role::Operator);
+    ensure(has_room || for_site(), || {
+        let message = "This version has enough signatures for the site, and does not need yours.";
+        exhausted("contract.signatures", message)
+    })
+}
 
 /// The version with this number, if it is the one that is being signed.
 pub(super) fn proposed(contract: &Contract, number: u32) -> Result<&ContractVersion, Refusal> {
@@ -51,6 +90,9 @@ impl Action for ContractSign {
         ensure(!version.is_signed_by(&member_id), || {
             exists("contract.signed", "You have signed it already.")
         })?;
+        if view.is_bounded() {
+            require_room(view, caller, &contract, &version)?;
+        }
         let MemberKey { kind, public, .. } =
             key_kinds::find(view.state, &caller.key).unwrap_or_default();
         version.signatures.push(ContractSignature {

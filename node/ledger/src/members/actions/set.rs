@@ -12,8 +12,8 @@ use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::wording::quoted;
-use crate::core::{ids, public_key, tables};
-use crate::members::{self, is_operator, keys};
+use crate::core::{ids, public_key};
+use crate::members::{self, is_operator};
 use crate::sites::{people, rights};
 
 /// Checks a member's record in itself.
@@ -74,9 +74,11 @@ impl Action for MemberSet {
         ensure(holder.is_none_or(|holder| holder == own), || {
             exists("member.key", "Somebody else holds this key.")
         })?;
-        let operators = tables::rows(view.state, keys::MEMBERS)
-            .filter(|other: &Member| other.id != member.id && is_operator(other));
-        ensure(is_operator(&member) || operators.count() > 0, || {
+        let is_another = |other: &Member| other.id != member.id && is_operator(other);
+        let has_operator = is_operator(&member)
+            || caller.member.iter().any(is_another)
+            || members::operators(view.state).iter().any(is_another);
+        ensure(has_operator, || {
             precond("member.operator", "The last operator has to stay.")
         })?;
         let before = members::find(view.state, &member.id);

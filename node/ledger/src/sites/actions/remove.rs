@@ -3,7 +3,6 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Site, SiteRemove};
 
-use crate::core::audience::Reader;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
@@ -25,10 +24,7 @@ fn records(state: &dyn StateRead, id: &str) -> impl Iterator<Item = String> + us
         (books::budget_sats(state, id) > 0, "a budget"),
         (contracts::exist_at(state, id), "contracts"),
         (assets::retired_at(state, id), "retired assets"),
-        (
-            !shipments::shown(state, &Reader::Officer, id).is_empty(),
-            "goods on their way",
-        ),
+        (shipments::exist_at(state, id), "goods on their way"),
         (promises::lists::exist_at(state, id), "lists"),
         (!price_lists::of(state, id).is_empty(), "price lists"),
         (messages::newest(state, id).is_some(), "messages"),
@@ -63,7 +59,7 @@ impl Action for SiteRemove {
         let (state, own) = (view.state, caller.member_id()?);
         let site = rights::site(state, caller, Self::ACTION, &self.site_id)?;
         let machines = sites::machines_at(state, &site.id).into_iter();
-        let below = sites::all(state).filter(|one| one.parent == site.id);
+        let below = sites::BY_PARENT.rows::<Site>(state, &site.id).into_iter();
         let others = people::at(state, &site.id)
             .into_iter()
             .filter(|row| row.member_id != own);

@@ -1,13 +1,10 @@
 //! The outbox.
 
 use dctrl_ledger::query;
-use dctrl_ledger::{BlockInput, apply};
 use dctrl_proto::mail::LEASE_MS;
 use dctrl_proto::v1::{
-    DuesTransfer, GetClubRequest, MailKind, MailNews, MailState, MailTake, MemberMail,
-    MembershipSet, Outcome,
+    DuesTransfer, GetClubRequest, MailKind, MailNews, MailState, MailTake, MemberMail, Outcome,
 };
-use prost::Message;
 use serde_json::{Value, json};
 
 use super::{HOUR, club, club_with, sealed};
@@ -138,14 +135,9 @@ fn an_uncertain_vend_and_a_receipt_overtake_5000_newsletters() {
         json!({"member_id": "olga", "details": sealed(&[0, 1])}),
     );
     let vend = club.dispatched();
+    let set = |at| json!({"member_id": format!("m{at}"), "site_id": "hall", "terms": {"plan_id": "year", "reduction_percent": 100}, "details": sealed(&[0, 1])});
+    club.does_all(OPERATOR, "membership.set", (0..5_000).map(set));
     let mut actions = Vec::new();
-    for at in 0..5_000 {
-        let set = json!({"member_id": format!("m{at}"), "site_id": "hall", "terms": {"plan_id": "year", "reduction_percent": 100}, "details": sealed(&[0, 1])});
-        actions.push(club.action(
-            OPERATOR,
-            &serde_json::from_value::<MembershipSet>(set).unwrap(),
-        ));
-    }
     actions.push(club.action(
         OPERATOR,
         &serde_json::from_value::<MailNews>(news()).unwrap(),
@@ -164,18 +156,10 @@ fn an_uncertain_vend_and_a_receipt_overtake_5000_newsletters() {
         &club.receipt(&vend, Outcome::Unknown),
     ));
     // Without the audit, which would take most of the time.
-    let bytes: Vec<_> = actions.iter().map(Message::encode_to_vec).collect();
-    let transactions = &bytes.iter().map(Vec::as_slice).collect::<Vec<_>>();
-    let applied = apply(
-        &club.state,
-        &BlockInput {
-            height: club.height + 1,
-            time_ms: club.now_ms,
-            transactions,
-        },
-    );
-    club.state.apply(&applied.changes);
-    assert_eq!(applied.receipts[5_000].subject, "5001");
+    let receipts = actions
+        .chunks(1)
+        .flat_map(|one| club.unaudited(one).receipts);
+    assert_eq!(receipts.collect::<Vec<_>>()[0].subject, "5001");
     assert!(club.outbox()[..3].iter().map(MemberMail::kind).eq([
         MailKind::Uncertain,
         MailKind::Receipt,

@@ -99,6 +99,11 @@ impl Federation {
         self.sign(seed, body.encode_to_vec())
     }
 
+    pub(crate) fn next_request_id(&mut self) -> [u8; 16] {
+        self.requests += 1;
+        self.requests.to_be_bytes()
+    }
+
     pub(crate) fn sign(&self, seed: u8, body: Vec<u8>) -> SignedAction {
         let key = Key::new(seed);
         SignedAction {

@@ -1,0 +1,152 @@
+//! The check that a node makes before it spends consensus on an action.
+//!
+//! It is advice only: [`apply`](crate::apply) checks again. It applies the limits of
+//! [`budget`] under every protocol version, so honest nodes keep oversized actions out of
+//! older federations, too.
+
+use std::rc::Rc;
+
+use dctrl_proto::action::Role;
+use dctrl_proto::v1::{Refusal, SignedAction};
+
+use crate::core::caller::{Caller, Principal};
+use crate::core::envelope::Envelope;
+use crate::core::execute::{fresh, open};
+use crate::core::meter::{Exceeded, Limits};
+use crate::core::registry::ActionKind;
+use crate::core::scope::Scope;
+use crate::core::{budget, keys, receipts, registry, rules};
+use crate::{Admitted, OneByOne, Signatures, StateRead};
+
+/// An action is tried out in full if its guard takes more work than this, or if its payload is
+/// longer than this. Trying every action would double the cost of the ordinary ones.
+const SMALL_WORK: u64 = 100;
+const SMALL_PAYLOAD_BYTES: usize = 8 << 10;
+
+/// The work of an ordinary action, such as storing and emitting 16 KiB. No [`Allowance`] counts it.
+const FREE_WORK: u64 = 1_000;
+
+/// How much expensive work a node is willing to do for each signer, named as in [`Admitted`].
+pub trait Allowance {
+    /// Whether the signer may start an expensive action.
+    ///
+    /// # Errors
+    /// The refusal for such an action.
+    fn check(&self, signer: &str) -> Result<(), Refusal>;
+
+    /// Counts work that was done for the signer, whether their action was admitted or refused.
+    fn charge(&self, signer: &str, work: u64);
+}
+
+/// Whether `action` would be carried out on `state`. `now_ms` is the node's
+/// own clock and serves for the expiry only, where consensus time is not later.
+///
+/// # Errors
+/// The refusal that the action would end with.
+pub fn admit(
+    state: &dyn StateRead,
+    now_ms: u64,
+    action: &SignedAction,
+) -> Result<Admitted, Refusal> {
+    let mut all = admit_all(state, now_ms, std::slice::from_ref(action), &OneByOne);
+    all.pop().expect("each action has a verdict")
+}
+
+/// [`admit`] for each of many, where `signatures` says which signatures hold:
+/// it is asked once, and what the actions have in common is read once. Each is
+/// judged as if it came alone.
+#[must_use]
+pub fn admit_all(
+    state: &dyn StateRead,
+    now_ms: u64,
+    actions: &[SignedAction],
+    signatures: &dyn Signatures,
+) -> Vec<Result<Admitted, Refusal>> {
+    admit_within(state, now_ms, actions, signatures, None)
+}
+
+/// [`admit_all`] that keeps each signer within an allowance.
+#[must_use]
+pub fn admit_within(
+    state: &dyn StateRead,
+    now_ms: u64,
+    actions: &[SignedAction],
+    signatures: &dyn Signatures,
+    allowance: Option<&dyn Allowance>,
+) -> Vec<Result<Admitted, Refusal>> {
+    let mut scope = Scope::present(state);
+    let actions: Vec<_> = actions.iter().cloned().map(Rc::new).collect();
+    open(&scope, &actions, signatures)
+        .into_iter()
+        .map(|envelope| admit_opened(&mut scope, now_ms, &envelope?, allowance))
+        .collect()
+}
+
+fn admit_opened(
+    scope: &mut Scope<'_>,
+    now_ms: u64,
+    envelope: &Envelope,
+    allowance: Option<&dyn Allowance>,
+) -> Result<Admitted, Refusal> {
+    let caller = Caller::identify(scope, envelope)?;
+    let admitted = Admitted {
+        id: envelope.id,
+        already: receipts::find(scope, &envelope.id),
+        signer: match &caller.principal {
+            Principal::Node(_) => None,
+            other => Some(other.encode()),
+        },
+        work: 0,
+    };
+    if admitted.already.is_some() {
+        return Ok(admitted);
+    }
+    let request = keys::request(&envelope.key, &envelope.body.request_id);
+    let unused = scope.get(&request).is_none();
+    fresh(unused, envelope, now_ms.max(scope.time_ms()))?;
+    let kind = match registry::find(&envelope.body.name, scope.rules()) {
+        Ok(kind) => kind,
+        Err(_) if rules::approves(envelope) => {
+            return caller.require(&[Role::Node]).map(|()| admitted);
+        }
+        Err(refusal) => return Err(refusal),
+    };
+    let account = allowance.zip(admitted.signer.as_deref());
+    let in_debt = account.and_then(|(allowance, signer)| allowance.check(signer).err());
+    let limits = match in_debt {
+        Some(_) => Limits {
+            work_max: FREE_WORK,
+            ..budget::ACTION
+        },
+        None => budget::ACTION,
+    };
+    let (result, work) = measure(scope, limits, kind, &caller, &envelope.body.payload);
+    if let (Err(Exceeded::Work), Some(refusal)) = (&result, in_debt) {
+        return Err(refusal);
+    }
+    if let Some((allowance, signer)) = account.filter(|_| work > FREE_WORK) {
+        allowance.charge(signer, work - FREE_WORK);
+    }
+    result??;
+    Ok(Admitted { work, ..admitted })
+}
+
+/// How an action would end, and the work that it takes. Nothing is changed.
+fn measure(
+    scope: &mut Scope<'_>,
+    limits: Limits,
+    kind: &ActionKind,
+    caller: &Caller,
+    payload: &[u8],
+) -> (Result<Result<(), Refusal>, Exceeded>, u64) {
+    let start = scope.work();
+    let guarded = scope.dry_run(limits, |scope| kind.guard(&scope.view(), caller, payload));
+    let work = scope.work() - start;
+    let is_small = work <= SMALL_WORK && payload.len() <= SMALL_PAYLOAD_BYTES;
+    if is_small || guarded != Ok(Ok(())) {
+        return (guarded, work);
+    }
+    let start = scope.work();
+    let tried = scope.dry_run(limits, |scope| kind.run(scope, caller, payload).map(drop));
+    (tried, scope.work() - start)
+}

@@ -1,0 +1,169 @@
+//! How much an action, a deadline, a signer and a block may do, from protocol version 2 on.
+//!
+//! An action that is too large in itself is refused. One that only finds the block full is
+//! *deferred*: it leaves no trace, and the node that accepted it submits it again.
+//!
+//! Signers compete within four groups, each with a budget of its own, so that no flood of other
+//! actions holds up a sale, or what machines and nodes report. Work is in the units of [`meter`](super::meter).
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{DoorOpen, Refusal, VendCancel, VendQuote};
+
+use crate::StateRead;
+use crate::core::caller::Principal;
+use crate::core::envelope::Envelope;
+use crate::core::meter::{Exceeded, Limits, WRITTEN_BYTES_PER_UNIT};
+use crate::core::refuse::exhausted;
+
+/// The first protocol version that enforces these limits.
+pub(crate) const SINCE_RULES: u32 = 2;
+
+/// The most expensive honest action, news for a club of 10,000, takes about half of this work. The
+/// largest honest record, a payout with all its transactions, has a little over 512 KiB.
+pub(crate) const ACTION: Limits = Limits {
+    work_max: 1_000_000,
+    record_bytes_max: 768 << 10,
+};
+
+/// A deadline has room to end a record that actions have filled. Its event still fits into one
+/// frame of the bus, 1 MiB, together with the certificate.
+pub(crate) const DEADLINE: Limits = Limits {
+    record_bytes_max: 896 << 10,
+    ..ACTION
+};
+
+/// What checking a signature costs.
+const SIGNATURE_WORK: u64 = 50;
+
+/// No further action of a group starts once the group has done this much in a block.
+const GROUP_WORK: u64 = 500_000;
+
+/// No further action of a signer starts once they have done this much in a block. The share is
+/// smaller where more than five signers of a group are in the block.
+const SIGNER_WORK: u64 = 100_000;
+
+/// No further deadline of a queue fires once the queue has done this much in one pass.
+pub(crate) const QUEUE_WORK: u64 = 50_000;
+
+/// Transactions of a block that are looked at, and their bytes. The rest is deferred unread.
+/// Both are several times what one node can get ordered in a layer, so no node fills every block.
+const TRANSACTIONS_MAX: usize = 32_768;
+const TRANSACTION_BYTES_MAX: usize = 16 << 20;
+
+/// Key, signature, federation and request id. Anything shorter is rejected without checking a
+/// signature, so it does not count as one of a block's transactions.
+const ACTION_BYTES_MIN: usize = 32 + 64 + 32 + 16;
+
+/// A longer action is no ordinary purchase, and does not get the room that is kept for those.
+const SALE_BYTES_MAX: usize = 512;
+
+const _: () = assert!(ACTION.work_max * WRITTEN_BYTES_PER_UNIT as u64 <= 32 << 20);
+
+/// What members sign while they stand at a machine or a door.
+const SALES: [&str; 3] = [VendQuote::NAME, VendCancel::NAME, DoorOpen::NAME];
+
+impl From<Exceeded> for Refusal {
+    fn from(exceeded: Exceeded) -> Self {
+        match exceeded {
+            Exceeded::Work => exhausted(
+                "limit.work",
+                "This action concerns too many records at once. Do it for a smaller site or group.",
+            ),
+            Exceeded::Record => exhausted(
+                "limit.record",
+                format!(
+                    "This action would make a record larger than {} KiB.",
+                    ACTION.record_bytes_max >> 10
+                ),
+            ),
+        }
+    }
+}
+
+/// What an action costs before it does anything: its signature, and its bytes in the block.
+pub(crate) fn envelope_work(envelope: &Envelope) -> u64 {
+    SIGNATURE_WORK + (envelope.signed.body.len() / WRITTEN_BYTES_PER_UNIT) as u64
+}
+
+/// How many of a block's first transactions are looked at.
+pub(crate) fn examined(transactions: &[&[u8]]) -> usize {
+    let (mut count, mut bytes) = (0, 0);
+    let fits = |transaction: &&&[u8]| {
+        count += usize::from(transaction.len() >= ACTION_BYTES_MIN);
+        bytes += transaction.len();
+        count <= TRANSACTIONS_MAX && bytes <= TRANSACTION_BYTES_MAX
+    };
+    transactions.iter().take_while(fits).count()
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Group {
+    Nodes,
+    Machines,
+    Sales,
+    Other,
+}
+
+/// Whom an action is charged to. All keys of a member share one account.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Account(Group, Principal);
+
+impl Account {
+    pub(crate) fn new(signer: Principal, envelope: &Envelope) -> Self {
+        let is_sale = SALES.contains(&envelope.body.name.as_str())
+            && envelope.signed.body.len() <= SALE_BYTES_MAX;
+        let group = match signer {
+            Principal::Node(_) => Group::Nodes,
+            Principal::Machine(_) => Group::Machines,
+            _ if is_sale => Group::Sales,
+            _ => Group::Other,
+        };
+        Self(group, signer)
+    }
+}
+
+/// The work that each group and each signer has done in one block.
+pub(crate) struct Budget {
+    signers: BTreeMap<Account, u64>,
+    /// By group.
+    work: [u64; 4],
+    /// By group: the share of each of its signers.
+    shares: [u64; 4],
+}
+
+impl Budget {
+    /// Divides each group's budget among those who have signed the block's actions.
+    pub(crate) fn new<'e>(
+        state: &dyn StateRead,
+        envelopes: impl Iterator<Item = &'e Envelope>,
+    ) -> Self {
+        let account = |envelope: &Envelope| {
+            let signer = Principal::find(state, &envelope.key)?;
+            Some((Account::new(signer, envelope), 0))
+        };
+        let signers: BTreeMap<Account, u64> = envelopes.filter_map(account).collect();
+        let mut counts = [0; 4];
+        for Account(group, _) in signers.keys() {
+            counts[*group as usize] += 1;
+        }
+        Self {
+            signers,
+            work: [0; 4],
+            shares: counts.map(|count| SIGNER_WORK.min(GROUP_WORK / u64::max(count, 1))),
+        }
+    }
+
+    /// Whether another action of this account may start.
+    pub(crate) fn has_room(&self, account: &Account) -> bool {
+        let group = account.0 as usize;
+        let own = self.signers.get(account).copied().unwrap_or(0);
+        self.work[group] < GROUP_WORK && own < self.shares[group]
+    }
+
+    pub(crate) fn charge(&mut self, account: Account, work: u64) {
+        self.work[account.0 as usize] += work;
+        *self.signers.entry(account).or_default() += work;
+    }
+}

@@ -1,0 +1,210 @@
+//! Finds rows by something other than their key, without walking their table.
+//!
+//! A feature declares an [`Index`] or a [`Total`] over one of its tables, and every write to that
+//! table keeps it current. Both are rows of the state, so they exist from protocol version 2 on.
+//! A federation that upgrades builds them over its next blocks. Until one is complete, its readers
+//! walk the table as before, and get the same answer.
+
+use prost::Message;
+
+use crate::core::audit::Findings;
+use crate::core::keys::{INDEX_PROGRESS, INDEXED, TOTALS, text};
+use crate::core::scope::Scope;
+use crate::core::{budget, tables};
+use crate::{FEATURES, StateRead};
+
+/// Rows that are read at once while an index is built.
+const BUILD_ROWS: usize = 64;
+
+/// The progress of what is complete. Any other value is the last key that it covers.
+const COMPLETE: &[u8] = b"";
+
+/// The rows of a table, in named groups.
+pub(crate) struct Index {
+    /// Part of its keys. It has no `/`, and no other index or total has it.
+    pub(crate) name: &'static str,
+    pub(crate) table: &'static [u8],
+    /// The groups that the row with this key and value is in.
+    pub(crate) groups: fn(&[u8], &[u8]) -> Vec<String>,
+}
+
+/// A sum over the rows of a table.
+pub(crate) struct Total {
+    /// As [`Index::name`].
+    pub(crate) name: &'static str,
+    pub(crate) table: &'static [u8],
+    /// What the row with this key and value adds.
+    pub(crate) amount: fn(&[u8], &[u8]) -> i64,
+}
+
+/// What a feature derives from one of its tables.
+#[derive(Clone, Copy)]
+pub(crate) enum Derived {
+    Index(&'static Index),
+    Total(&'static Total),
+}
+
+fn is_complete(state: &dyn StateRead, name: &str) -> bool {
+    state.get(&text(INDEX_PROGRESS, name)).as_deref() == Some(COMPLETE)
+}
+
+impl Index {
+    /// Whether reading a group costs no more than that group's rows.
+    pub(crate) fn is_complete(&self, state: &dyn StateRead) -> bool {
+        is_complete(state, self.name)
+    }
+
+    /// A group's name may be any text, so its length comes first.
+    fn prefix(&self, group: &str) -> Vec<u8> {
+        text(INDEXED, &format!("{}/{}/{group}/", self.name, group.len()))
+    }
+
+    fn entries(&self, key: &[u8], value: Option<&[u8]>) -> Vec<Vec<u8>> {
+        let groups = value.map_or_else(Vec::new, |value| (self.groups)(key, value));
+        let entry = |group: &String| [&self.prefix(group), &key[self.table.len()..]].concat();
+        groups.iter().map(entry).collect()
+    }
+
+    /// The rows of a group, in the order of their keys.
+    pub(crate) fn rows<M: Message + Default>(&self, state: &dyn StateRead, group: &str) -> Vec<M> {
+        self.first(state, group, usize::MAX)
+    }
+
+    /// The same, but at most `count` of them.
+    pub(crate) fn first<M: Message + Default>(
+        &self,
+        state: &dyn StateRead,
+        group: &str,
+        count: usize,
+    ) -> Vec<M> {
+        if !self.is_complete(state) {
+            let is_in = |(key, value): &(Vec<u8>, Vec<u8>)| {
+                (self.groups)(key, value).iter().any(|one| one == group)
+            };
+            let rows = tables::walk(state, self.table).filter(is_in).take(count);
+            return rows
+                .map(|(key, value)| tables::decode(&key, &value))
+                .collect();
+        }
+        let prefix = self.prefix(group);
+        let row = |(entry, _): (Vec<u8>, Vec<u8>)| {
+            let key = [self.table, &entry[prefix.len()..]].concat();
+            tables::read(state, &key).expect("an indexed row is there")
+        };
+        tables::walk(state, &prefix).take(count).map(row).collect()
+    }
+}
+
+impl Total {
+    pub(crate) fn sum(&self, state: &dyn StateRead) -> i64 {
+        if is_complete(state, self.name) {
+            self.stored(state)
+        } else {
+            self.computed(state)
+        }
+    }
+
+    fn stored(&self, state: &dyn StateRead) -> i64 {
+        tables::read(state, &text(TOTALS, self.name)).unwrap_or(0)
+    }
+
+    fn computed(&self, state: &dyn StateRead) -> i64 {
+        let rows = tables::walk(state, self.table);
+        rows.map(|(key, value)| (self.amount)(&key, &value)).sum()
+    }
+}
+
+impl Derived {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Index(index) => index.name,
+            Self::Total(total) => total.name,
+        }
+    }
+
+    fn table(self) -> &'static [u8] {
+        match self {
+            Self::Index(index) => index.table,
+            Self::Total(total) => total.table,
+        }
+    }
+
+    fn update(self, scope: &mut Scope<'_>, key: &[u8], before: Option<&[u8]>, now: Option<&[u8]>) {
+        match self {
+            Self::Index(index) => {
+                let (before, now) = (index.entries(key, before), index.entries(key, now));
+                for gone in before.iter().filter(|entry| !now.contains(entry)) {
+                    scope.delete(gone.clone());
+                }
+                for new in now.iter().filter(|entry| !before.contains(entry)) {
+                    scope.put_bytes(new.clone(), &[]);
+                }
+            }
+            Self::Total(total) => {
+                let amount = |value: Option<&[u8]>| value.map_or(0, |it| (total.amount)(key, it));
+                let change = amount(now) - amount(before);
+                if change != 0 {
+                    scope.put(text(TOTALS, total.name), &(total.stored(scope) + change));
+                }
+            }
+        }
+    }
+}
+
+pub(crate) fn all() -> impl Iterator<Item = Derived> {
+    FEATURES.iter().flat_map(|feature| feature.derived).copied()
+}
+
+/// Follows a row that is about to get this value, or to be deleted.
+pub(crate) fn follow(scope: &mut Scope<'_>, key: &[u8], value: Option<&[u8]>) {
+    static ALL: std::sync::LazyLock<Vec<Derived>> = std::sync::LazyLock::new(|| all().collect());
+    for derived in ALL.iter().filter(|one| key.starts_with(one.table())) {
+        // A row that the build has not reached yet is taken in when it does.
+        let progress = scope.get(&text(INDEX_PROGRESS, derived.name()));
+        if progress.is_some_and(|last| last == COMPLETE || key <= last.as_slice()) {
+            let before = scope.get(key);
+            derived.update(scope, key, before.as_deref(), value);
+        }
+    }
+}
+
+/// Takes rows that are older than their index into it, as many as one block has room for.
+pub(crate) fn build(scope: &mut Scope<'_>) {
+    let work_max = scope.work() + budget::QUEUE_WORK;
+    for derived in all() {
+        let progress = text(INDEX_PROGRESS, derived.name());
+        let mut last = scope.get(&progress);
+        while last.as_deref() != Some(COMPLETE) {
+            if scope.work() >= work_max {
+                return;
+            }
+            let rows = scope.scan(derived.table(), last.as_deref(), BUILD_ROWS);
+            for (key, value) in &rows {
+                derived.update(scope, key, None, Some(value));
+            }
+            let reached = (rows.get(BUILD_ROWS - 1)).map_or(COMPLETE, |(key, _)| key);
+            scope.put_bytes(progress.clone(), reached);
+            last = Some(reached.to_vec());
+        }
+    }
+}
+
+/// Each complete index and total follows from its table.
+pub(crate) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    for derived in all().filter(|one| is_complete(state, one.name())) {
+        let holds = match derived {
+            Derived::Total(total) => total.stored(state) == total.computed(state),
+            Derived::Index(index) => {
+                let rows = tables::walk(state, index.table);
+                let right: std::collections::BTreeSet<Vec<u8>> = rows
+                    .flat_map(|(key, value)| index.entries(&key, Some(&value)))
+                    .collect();
+                let prefix = text(INDEXED, &format!("{}/", index.name));
+                tables::walk(state, &prefix).map(|(key, _)| key).eq(right)
+            }
+        };
+        found.expect(holds, || {
+            format!("The index {} does not match its table.", derived.name())
+        });
+    }
+}

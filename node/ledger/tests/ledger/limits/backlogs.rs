@@ -1,0 +1,156 @@
+//! Work that one block has no room for is done in the next ones, and comes to the same end.
+
+use dctrl_ledger::{StateRead, audit, query};
+use dctrl_proto::v1::{Door, PaymentState};
+use prost::Message;
+use serde_json::{Value, json};
+
+use super::records::{hall, upgrade};
+use super::{By, key_of, member};
+use crate::common::{Federation, NODES, OPERATOR, in_block, tip};
+use crate::sites::machine;
+use crate::tabs::{paying, top_up};
+
+/// The work of one queue and one sweep, with room for what else a block does.
+const STEP_WORK_MAX: u64 = 130_000;
+
+fn members_with_fobs(all: &mut Federation, count: usize) {
+    let ids = || (0..count).map(|number| format!("member-{number}"));
+    all.does_all(OPERATOR, "member.set", ids().map(|id| member(&id)));
+    let fob = |id: String| json!({"site_id": "hall", "fob_id": key_of(&id), "member_id": id});
+    all.does_all(OPERATOR, "fob.add", ids().map(fob));
+}
+
+fn listed(all: &Federation, door: &str) -> u32 {
+    let row = all.state.get(format!("door/{door}").as_bytes()).unwrap();
+    Door::decode(row.as_slice()).unwrap().listed
+}
+
+#[test]
+fn many_doors_of_a_large_club_get_their_lists_over_several_blocks() {
+    let mut all = hall(2);
+    members_with_fobs(&mut all, 1200);
+    let doors: Vec<String> = (0..8).map(|number| format!("door-{number}")).collect();
+    all.does_all(
+        OPERATOR,
+        "machine.set",
+        (90..)
+            .zip(&doors)
+            .map(|(seed, id)| machine(id, seed, "hall")),
+    );
+    for (role, fobs) in [("member", 1200), ("treasurer", 0)] {
+        let set =
+            |id| json!({"machine_id": id, "name": "Door", "roles": [role], "offline_hours": 24});
+        let block: Vec<_> = doors
+            .iter()
+            .map(|id| all.signed(By::Seed(OPERATOR), "door.set", &set(id)))
+            .collect();
+        let mut work = vec![all.unaudited(&block).work];
+        work.extend(all.catch_up());
+        assert!(
+            work.len() > 2 && work.iter().all(|work| *work < 2 * STEP_WORK_MAX),
+            "{work:?}"
+        );
+        assert!(doors.iter().all(|id| listed(&all, id) == fobs));
+        audit::full(&all.state).unwrap();
+    }
+}
+
+#[test]
+fn a_flood_of_small_payments_does_not_hold_up_the_chains_tip() {
+    let mut all = Federation::new();
+    let address = top_up(&mut all);
+    let payment = |vout: u32| {
+        let mut payment = in_block(&paying(&address, 1, 1000), 100);
+        payment.outpoint.as_mut().unwrap().vout = vout;
+        payment
+    };
+    let payments: Vec<Value> = (0..900)
+        .map(|vout| serde_json::to_value(payment(vout)).unwrap())
+        .collect();
+    for node in &NODES[..2] {
+        all.does_all(*node, "payment.observe", payments.iter().cloned());
+    }
+    for height in [100, 105] {
+        let block: Vec<_> = NODES
+            .iter()
+            .map(|node| all.action(*node, &tip(height)))
+            .collect();
+        let first = all.unaudited(&block);
+        assert!(
+            first
+                .receipts
+                .iter()
+                .all(|receipt| receipt.refusal.is_none())
+        );
+        let later = all.catch_up();
+        assert!(
+            first.work < STEP_WORK_MAX && !later.is_empty(),
+            "{}, {later:?}",
+            first.work
+        );
+    }
+    for vout in 0..900 {
+        let found = query::payment(&all.state, payment(vout).outpoint.as_ref().unwrap());
+        assert_eq!(found.unwrap().state(), PaymentState::Final);
+    }
+    audit::full(&all.state).unwrap();
+}
+
+#[test]
+fn an_upgraded_federation_builds_its_indexes_while_it_goes_on_working() {
+    let mut all = hall(1);
+    let site = |number: usize| json!({"site": {"id": format!("room-{number:04}"), "name": "Room", "parent": "hall"}});
+    all.does_all(OPERATOR, "site.set", (0..9000).map(site));
+    upgrade(&mut all);
+    let is_built =
+        |all: &Federation| all.state.get(b"index-progress/sites-by-parent") == Some(Vec::new());
+    let mut blocks = 0;
+    while !is_built(&all) {
+        // One site that the build has passed goes, and one that it has not reached.
+        let gone =
+            [blocks, 8999 - blocks].map(|number| json!({"site_id": format!("room-{number:04}")}));
+        all.does_all(OPERATOR, "site.remove", gone.into_iter());
+        blocks += 1;
+    }
+    assert!(blocks > 1, "it takes more than one block");
+    all.unaudited(&[]);
+    audit::full(&all.state).unwrap();
+    let action = all.signed(
+        By::Seed(OPERATOR),
+        "site.remove",
+        &json!({"site_id": "room-3000"}),
+    );
+    let applied = all.unaudited(&[action]);
+    assert!(
+        applied.receipts[0].refusal.is_none() && applied.work < 1000,
+        "{}",
+        applied.work
+    );
+}
+
+#[test]
+fn a_payment_that_is_withdrawn_while_the_recount_pauses_is_passed_over() {
+    let mut all = Federation::new();
+    let address = top_up(&mut all);
+    let payment = |vout: u32| {
+        let mut payment = paying(&address, 1, 1000);
+        payment.outpoint.as_mut().unwrap().vout = vout;
+        payment
+    };
+    for (node, first) in [(NODES[2], 0), (NODES[3], 1000)] {
+        let reports =
+            (first..first + 1000).map(|vout| serde_json::to_value(payment(vout)).unwrap());
+        all.does_all(node, "payment.observe", reports);
+    }
+    let leave = all.signed(
+        By::Seed(NODES[3]),
+        "node.leave",
+        &json!({"name": "node-3", "force": true}),
+    );
+    assert!(all.unaudited(&[leave]).next_roster.is_some());
+    let withdrawal = all.action(NODES[0], &crate::common::absent(&payment(1999)));
+    assert_eq!(all.unaudited(&[withdrawal]).receipts[0].refusal, None);
+    assert!(!all.catch_up().is_empty());
+    assert_eq!(all.state.scan(b"reported/", None, 5000).len(), 1000);
+}
