@@ -192,6 +192,16 @@ impl Finality {
         self.executing.as_ref()
     }
 
+    /// The block that is being executed has this one's transactions now.
+    pub(crate) fn amend(&mut self, amended: &Block) {
+        let executing = self
+            .executing
+            .as_mut()
+            .filter(|it| it.index == amended.index);
+        let executing = executing.expect("only the block that is being executed is amended");
+        executing.payload_root = amended.payload_root;
+    }
+
     /// The next block was executed and led to this header.
     pub(crate) fn execute(&mut self, header: BlockHeader) {
         self.executing = None;

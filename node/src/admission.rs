@@ -6,14 +6,16 @@
 //! at the state, and one batch of signatures.
 
 mod combine;
+mod throttle;
 
 use std::{
+    panic::{AssertUnwindSafe, catch_unwind},
     sync::{Arc, OnceLock},
-    time::{SystemTime, UNIX_EPOCH},
+    time::{Instant, SystemTime, UNIX_EPOCH},
 };
 
 use bytes::Bytes;
-use dctrl_ledger::{Admitted, admit, admit_all, query};
+use dctrl_ledger::{Admitted, Allowance, admit, admit_within, query};
 use dctrl_proto::action::action_id;
 use dctrl_proto::v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, Submitted};
 use dctrl_store::Store;
@@ -21,6 +23,7 @@ use prost::Message;
 
 use crate::{pipeline::PipelineHandle, signatures::ActionSignatures, waiting::Waiting};
 use combine::Combiner;
+use throttle::Throttle;
 
 /// With so much room in the pool, actions that came together are looked at, however long they are.
 const ROOM_BYTES_MAX: usize = 256 << 10;
@@ -36,6 +39,7 @@ pub struct Admission {
     signatures: ActionSignatures,
     combiner: Arc<Combiner<SignedAction, Outcome>>,
     waiting: Arc<Waiting>,
+    throttle: Arc<Throttle>,
     /// Why nothing is taken any more.
     closed: Arc<OnceLock<Refusal>>,
 }
@@ -55,6 +59,7 @@ impl Admission {
             signatures,
             combiner: Arc::default(),
             waiting: Arc::default(),
+            throttle: Arc::default(),
             closed: Arc::default(),
         }
     }
@@ -67,21 +72,25 @@ impl Admission {
     pub fn submit(&self, action: SignedAction) -> Result<Submitted, Refusal> {
         let outcome = self
             .combiner
-            .run(action.clone(), |all| self.submit_all(&all));
+            .run(action.clone(), |all| self.admit(&all, Source::Client));
         outcome
             .inspect(|outcome| crate::premises::trace::handed_in(&action, outcome))
-            .unwrap_or_else(|| {
-                let message = "the node could not look at the action; try again";
-                Err(Refusal::rule(
-                    RefusalCode::Unavailable,
-                    "node.admission",
-                    message,
-                ))
-            })
+            .unwrap_or_else(|| Err(failed()))
     }
 
-    /// [`Self::submit`] for each of many that came together.
+    /// [`Self::submit`] for each of many that come from another node or a benchmark, without the
+    /// limits on each signer.
     pub(crate) fn submit_all(&self, actions: &[SignedAction]) -> Vec<Outcome> {
+        self.admit(actions, Source::Node)
+    }
+
+    /// A fault in the ledger ends here, since the caller may be the thread of consensus.
+    fn admit(&self, actions: &[SignedAction], source: Source) -> Vec<Outcome> {
+        let admit = AssertUnwindSafe(|| self.check_and_hand_on(actions, source));
+        catch_unwind(admit).unwrap_or_else(|_| vec![Err(failed()); actions.len()])
+    }
+
+    fn check_and_hand_on(&self, actions: &[SignedAction], source: Source) -> Vec<Outcome> {
         let state = self.store.snapshot();
         // In a flood, checking what cannot be taken would starve what was. Who has an answer gets it.
         let bytes: usize = actions.iter().map(Message::encoded_len).sum();
@@ -89,16 +98,24 @@ impl Admission {
             let alone = |action| match query::receipt(&state, &action_id(action)) {
                 Some(_) => {
                     let admitted = admit(&state, wall_clock_ms(), action)?;
-                    self.hand_on(action, admitted)
+                    self.hand_on(action, admitted, source)
                 }
                 None => Err(self.closed.get().unwrap_or(&refusal).clone()),
             };
             return actions.iter().map(alone).collect();
         }
-        let admitted = admit_all(&state, wall_clock_ms(), actions, &self.signatures);
+        let throttle = self.throttle.at(Instant::now());
+        let allowance = matches!(source, Source::Client).then_some(&throttle as &dyn Allowance);
+        let admitted = admit_within(
+            &state,
+            wall_clock_ms(),
+            actions,
+            &self.signatures,
+            allowance,
+        );
         drop(state);
         let both = actions.iter().zip(admitted);
-        both.map(|(action, admitted)| self.hand_on(action, admitted?))
+        both.map(|(action, admitted)| self.hand_on(action, admitted?, source))
             .collect()
     }
 
@@ -126,7 +143,7 @@ impl Admission {
         self.waiting.ordered(ids, now_ms);
     }
 
-    fn hand_on(&self, action: &SignedAction, admitted: Admitted) -> Outcome {
+    fn hand_on(&self, action: &SignedAction, admitted: Admitted, source: Source) -> Outcome {
         if admitted.already.is_none() {
             if let Some(refusal) = self.closed.get() {
                 return Err(refusal.clone());
@@ -135,7 +152,12 @@ impl Admission {
             // what is noted behind that is waited for until its expiry.
             let body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
             let is_new = self.waiting.add(admitted.id, body.expires_at_ms);
-            let taken = self.pipeline.submit(Bytes::from(action.encode_to_vec()));
+            let bytes = Bytes::from(action.encode_to_vec());
+            let taken = match source {
+                Source::Client => self.charge(&admitted, bytes.len()),
+                Source::Node => Ok(()),
+            };
+            let taken = taken.and_then(|()| self.pipeline.submit(bytes));
             if taken.is_err() && is_new {
                 self.waiting.withdraw(&admitted.id);
             }
@@ -146,6 +168,35 @@ impl Admission {
             receipt: admitted.already,
         })
     }
+
+    /// Refuses a signer who has more than their share of the pool.
+    fn charge(&self, admitted: &Admitted, bytes: usize) -> Result<(), Refusal> {
+        let Some(signer) = &admitted.signer else {
+            return Ok(());
+        };
+        if !self.waiting.charge(&admitted.id, signer, bytes) {
+            let message =
+                "Too many of your actions are waiting to be ordered. Try again when they are.";
+            return Err(Refusal::rule(
+                RefusalCode::Exhausted,
+                "node.signer_queue",
+                message,
+            ));
+        }
+        Ok(())
+    }
+}
+
+/// Who hands in an action.
+#[derive(Clone, Copy)]
+enum Source {
+    Client,
+    Node,
+}
+
+fn failed() -> Refusal {
+    let message = "the node could not look at the action; try again";
+    Refusal::rule(RefusalCode::Unavailable, "node.admission", message)
 }
 
 /// Milliseconds since the Unix epoch by this machine's clock.

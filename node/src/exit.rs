@@ -4,6 +4,7 @@
 //! | --- | --- | --- |
 //! | 1 | anything else | the message |
 //! | 65 | the data folder is damaged | `dctrl db check`, `dctrl db repair` |
+//! | 70 | a block cannot be applied | the message; it may ask for `dctrl-node void` |
 //! | 74 | the disk failed or is full | a sound disk with room; then a new start |
 //!
 //! A write or sync that failed is never tried again by the same process:
@@ -17,6 +18,8 @@ use crate::{boot::BootError, engine::EngineError, pipeline::PipelineError, run::
 pub const OTHER: u8 = 1;
 /// The data folder is damaged.
 pub const DAMAGED: u8 = 65;
+/// A fault in the program keeps a block from being applied.
+pub const PANICKED: u8 = 70;
 /// The disk failed or is full.
 pub const DISK_FAILED: u8 = 74;
 
@@ -28,6 +31,7 @@ pub fn code(error: &RunError) -> u8 {
         RunError::Boot(error) | RunError::Engine(EngineError::Boot(error)) => of_boot(error),
         RunError::Engine(EngineError::Pipeline(error)) => match error {
             PipelineError::Store(error) => of_store(error),
+            PipelineError::Panicked { .. } | PipelineError::PanickedAlone { .. } => PANICKED,
             PipelineError::Leaf => DAMAGED,
             _ => OTHER,
         },

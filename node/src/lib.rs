@@ -51,6 +51,7 @@ mod signatures;
 mod space;
 mod stopping;
 pub mod vault;
+pub mod void;
 mod waiting;
 mod webhooks;
 

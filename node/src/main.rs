@@ -70,6 +70,8 @@ enum Command {
         #[arg(long, env = "DCTRL_NODE_CONFIG")]
         config: PathBuf,
     },
+    /// Approve voiding an action or deadline that makes every node stop with a panic.
+    Void(dctrl_node::void::VoidCommand),
     /// Show a stopped node's folder, or keep a checked copy of the federation's state as an auditor.
     #[command(visible_alias = "inspect")]
     ReadOnly(dctrl_node::read_only::ReadOnly),
@@ -435,6 +437,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             backup::restore(&folder, &config)?;
             println!("{RESTORED}");
         }
+        Command::Void(command) => command.run()?,
         Command::ReadOnly(settings) => settings.run(shutdown()).await?,
         Command::Vault { config, command } => command.run(&config)?,
         // They run without this runtime.

@@ -77,6 +77,27 @@ pub enum PipelineError {
         /// Their number.
         rules: u32,
     },
+    /// Applying a block panics, and voiding this step would help.
+    #[error(
+        "block {height} cannot be applied, because a fault in the program makes one of its steps \
+         panic. Nothing is lost. If the other nodes name the same step, each operator runs \
+         `dctrl-node void {step} --config node.toml` and starts the node again"
+    )]
+    Panicked {
+        /// Of the block.
+        height: u64,
+        /// Its name.
+        step: String,
+    },
+    /// Applying a block panics, and voiding is no remedy.
+    #[error(
+        "block {height} cannot be applied, and voiding a part of it would not help. Check this \
+         node's data with `dctrl db check`, and compare its version with the other nodes'"
+    )]
+    PanickedAlone {
+        /// Of the block.
+        height: u64,
+    },
     /// f+1 nodes signed another block than this one computed.
     #[error(transparent)]
     Diverged(#[from] Diverged),

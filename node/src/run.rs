@@ -300,6 +300,7 @@ impl Node {
             machines,
             admission: admission.clone(),
             detours: self.config.net.dial.clone(),
+            approvals: crate::void::Approvals::in_folder(&self.config.log.dir),
         };
         (ledger.next_deadline)(query::next_deadline_ms(&self.store.snapshot()));
         let handle = engine.handle();

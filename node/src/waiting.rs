@@ -13,6 +13,10 @@ use std::{
 /// until then.
 const WAITING_MAX: usize = 262_144;
 
+/// Bytes that one signer may have waiting: about a thousand ordinary actions, and a quarter of what
+/// the pool holds while it is overrun.
+const SIGNER_BYTES_MAX: usize = 256 << 10;
+
 /// The list. An action leaves it when it has a receipt or when its expiry has
 /// passed.
 #[derive(Debug, Default)]
@@ -22,19 +26,50 @@ pub(crate) struct Waiting {
 
 #[derive(Debug, Default)]
 struct Lists {
-    expiry: BTreeMap<[u8; 32], u64>,
+    actions: BTreeMap<[u8; 32], Entry>,
     by_expiry: BTreeSet<(u64, [u8; 32])>,
+    /// The bytes that each signer has waiting.
+    by_signer: BTreeMap<String, usize>,
+}
+
+#[derive(Debug)]
+struct Entry {
+    expires_at_ms: u64,
+    /// Its signer, and the bytes of all its copies, if it counts against one.
+    charged: Option<(String, usize)>,
 }
 
 impl Waiting {
     /// Notes an action that is about to be handed on; whether it is new here.
     pub(crate) fn add(&self, id: [u8; 32], expires_at_ms: u64) -> bool {
         let mut lists = self.lock();
-        if lists.expiry.len() >= WAITING_MAX || lists.expiry.contains_key(&id) {
+        if lists.actions.len() >= WAITING_MAX || lists.actions.contains_key(&id) {
             return false;
         }
-        lists.expiry.insert(id, expires_at_ms);
+        let charged = None;
+        lists.actions.insert(
+            id,
+            Entry {
+                expires_at_ms,
+                charged,
+            },
+        );
         lists.by_expiry.insert((expires_at_ms, id));
+        true
+    }
+
+    /// Counts a copy of a waiting action against its signer, until the action leaves the list.
+    /// Returns false if the signer has too much waiting already.
+    pub(crate) fn charge(&self, id: &[u8; 32], signer: &str, bytes: usize) -> bool {
+        let lists = &mut *self.lock();
+        if lists.by_signer.get(signer).unwrap_or(&0) + bytes > SIGNER_BYTES_MAX {
+            return false;
+        }
+        if let Some(entry) = lists.actions.get_mut(id) {
+            let (signer, own) = entry.charged.get_or_insert_with(|| (signer.to_owned(), 0));
+            *own += bytes;
+            *lists.by_signer.entry(signer.clone()).or_default() += bytes;
+        }
         true
     }
 
@@ -45,18 +80,18 @@ impl Waiting {
 
     /// Whether the action waits here.
     pub(crate) fn has(&self, id: &[u8; 32]) -> bool {
-        self.lock().expiry.contains_key(id)
+        self.lock().actions.contains_key(id)
     }
 
     /// Whether nothing waits.
     pub(crate) fn is_empty(&self) -> bool {
-        self.lock().expiry.is_empty()
+        self.lock().actions.is_empty()
     }
 
     /// A block at this consensus time is durable in which these actions ended.
     pub(crate) fn ordered<'i>(&self, ids: impl IntoIterator<Item = &'i [u8]>, now_ms: u64) {
         let mut lists = self.lock();
-        if lists.expiry.is_empty() {
+        if lists.actions.is_empty() {
             return;
         }
         for id in ids {
@@ -76,8 +111,17 @@ impl Waiting {
 
 impl Lists {
     fn remove(&mut self, id: &[u8]) {
-        if let Some((id, expires_at_ms)) = self.expiry.remove_entry(id) {
-            self.by_expiry.remove(&(expires_at_ms, id));
+        let Some((id, entry)) = self.actions.remove_entry(id) else {
+            return;
+        };
+        self.by_expiry.remove(&(entry.expires_at_ms, id));
+        if let Some((signer, bytes)) = entry.charged
+            && let Some(total) = self.by_signer.get_mut(&signer)
+        {
+            *total -= bytes;
+            if *total == 0 {
+                self.by_signer.remove(&signer);
+            }
         }
     }
 }
@@ -106,6 +150,22 @@ mod tests {
         assert!(!waiting.add([1; 32], 100), "it waits already");
         waiting.withdraw(&[1; 32]);
         assert!(waiting.is_empty() && waiting.lock().by_expiry.is_empty());
+    }
+
+    #[test]
+    fn one_signer_cannot_fill_the_pool_even_with_copies_of_one_action() {
+        let (waiting, half) = (Waiting::default(), SIGNER_BYTES_MAX / 2);
+        for id in 1..=3 {
+            waiting.add([id; 32], 100);
+        }
+        assert!(waiting.charge(&[1; 32], "member/bob", half));
+        assert!(waiting.charge(&[1; 32], "member/bob", half));
+        assert!(!waiting.charge(&[2; 32], "member/bob", 1));
+        assert!(waiting.charge(&[3; 32], "member/alice", half));
+        waiting.ordered([[1; 32].as_slice()], 50);
+        assert!(waiting.charge(&[2; 32], "member/bob", SIGNER_BYTES_MAX));
+        waiting.ordered([], 100);
+        assert!(waiting.lock().by_signer.is_empty());
     }
 
     #[test]

@@ -1,13 +1,38 @@
 //! Executed blocks: own signatures, certificates, divergence.
 
+use bytes::Bytes;
+
 use super::{Core, Stop, Unsent};
+use crate::block::{Block, Transaction};
 use crate::certificate::{BlockHeader, Certificate, signing_bytes};
 use crate::id::{Digest, Timestamp};
 use crate::interface::{Outcome, Output, Recipient, RefusalReason};
+use crate::merkle;
 use crate::message::{BlockSignature, Message};
 use crate::record::Entry;
 
 impl Core {
+    /// Appends transactions to the block that is being executed, before its outcome is reported.
+    ///
+    /// They become part of the header's payload root. So the block is final only if a quorum has
+    /// appended the same ones, and a node that is alone in doing so diverges.
+    ///
+    /// # Panics
+    /// If `block` is not the one that is being executed.
+    #[must_use]
+    pub fn amend(&mut self, block: &Block, more: Vec<Bytes>) -> Block {
+        let origin = None;
+        let mut amended = block.clone();
+        let more = more.into_iter().map(|bytes| Transaction { bytes, origin });
+        amended.transactions.extend(more);
+        let all: Vec<&Bytes> = amended.transactions.iter().map(|one| &one.bytes).collect();
+        amended.payload_root = merkle::root(&all);
+        // No record of an event holds the new transactions.
+        amended.pieces.clear();
+        self.finality.amend(&amended);
+        amended
+    }
+
     pub(super) fn executed(&mut self, index: u64, outcome: Outcome) {
         let expected = self
             .finality

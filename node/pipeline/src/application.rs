@@ -1,6 +1,9 @@
 //! What a federation orders for: the seam between the pipeline and whatever
 //! gives meaning to the ordered bytes, such as the ledger.
 
+use std::any::Any;
+
+use bytes::Bytes;
 use dctrl_consensus::{Block, Digest, PublicKey, Roster};
 use dctrl_ledger::{ChangeSet, StateRead};
 
@@ -26,6 +29,20 @@ pub trait Application {
     /// Executes `block` over the state after the block before it. Must depend
     /// on nothing else: all nodes have to come to the same digests.
     fn execute(&mut self, block: &Block, state: &dyn StateRead) -> Execution<Self::Notice>;
+
+    /// Executing `block` has panicked. Returns transactions to append to it, with which it will
+    /// not. Unless an application knows such a way out, the panic goes on.
+    ///
+    /// # Errors
+    /// What makes the node stop.
+    fn recover(
+        &mut self,
+        _block: &Block,
+        _state: &dyn StateRead,
+        panic: Box<dyn Any + Send>,
+    ) -> Result<Vec<Bytes>, Self::Error> {
+        std::panic::resume_unwind(panic)
+    }
 
     /// The block at `height` and everything that follows from it is durable:
     /// the world may know.
@@ -62,6 +79,9 @@ pub struct Execution<N> {
     pub state_digest: Digest,
     /// The members from the next epoch on, where the block changes them.
     pub next_roster: Option<Roster>,
+    /// Positions of the transactions that the block had no room for. The node whose event carried
+    /// one submits it again.
+    pub deferred: Vec<usize>,
     /// Told to [`Application::durable`].
     pub notice: N,
 }

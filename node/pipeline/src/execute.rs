@@ -2,11 +2,12 @@
 //! peers are.
 
 use std::collections::VecDeque;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use dctrl_consensus::{Block, EpochStart, Input, Outcome, Output, RosterStep, merkle};
 use dctrl_ledger::{ChangeSet, Changed, StateRead};
 
-use crate::{Application, Batch, Pipeline, Surroundings, payload};
+use crate::{Application, Batch, Execution, Pipeline, Surroundings, payload};
 
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// Executes `block` and puts what follows into the batch: state, outputs,
@@ -20,10 +21,9 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         block: &Block,
         queue: &mut VecDeque<Output>,
     ) -> Result<(), A::Error> {
-        let done = self.over_state(around, |application, state| {
-            application.can_execute(state)?;
-            Ok::<_, A::Error>(application.execute(block, state))
-        })?;
+        let (done, amended) = self.execute_or_amend(around, block)?;
+        let block = amended.as_ref().unwrap_or(block);
+        self.resubmit(around, block, &done.deferred, queue);
         let outcome = Outcome {
             state_digest: done.state_digest,
             outputs_root: merkle::root(&done.outputs),
@@ -61,6 +61,46 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         );
         queue.extend(follows);
         Ok(())
+    }
+
+    /// What `block` leads to, and the block as it was amended if it panicked at first.
+    fn execute_or_amend(
+        &mut self,
+        around: &W,
+        block: &Block,
+    ) -> Result<(Execution<A::Notice>, Option<Block>), A::Error> {
+        let tried = self.over_state(around, |application, state| {
+            application.can_execute(state)?;
+            let execute = AssertUnwindSafe(|| application.execute(block, state));
+            Ok::<_, A::Error>(catch_unwind(execute))
+        })?;
+        let panic = match tried {
+            Ok(done) => return Ok((done, None)),
+            Err(panic) => panic,
+        };
+        let more = self.over_state(around, |it, state| it.recover(block, state, panic))?;
+        let amended = self.core.amend(block, more);
+        let done = self.over_state(around, |it, state| it.execute(&amended, state));
+        Ok((done, Some(amended)))
+    }
+
+    /// Puts this node's deferred transactions back into its pool, behind those that wait there.
+    fn resubmit(
+        &mut self,
+        around: &W,
+        block: &Block,
+        deferred: &[usize],
+        queue: &mut VecDeque<Output>,
+    ) {
+        let me = self.core.epoch().me;
+        let own: Vec<_> = (deferred.iter())
+            .map(|&position| &block.transactions[position])
+            .filter(|one| one.origin.is_some_and(|origin| Some(origin.creator) == me))
+            .map(|one| one.bytes.clone())
+            .collect();
+        if !own.is_empty() {
+            queue.extend(self.step(around, Input::SubmitAll(own)));
+        }
     }
 
     /// Another epoch: peers' messages are checked by its roster, and where that

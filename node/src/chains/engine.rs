@@ -54,6 +54,7 @@ impl Application for Ledger {
             outputs: applied.outputs,
             state_digest: Digest(applied.state_digest),
             next_roster: None,
+            deferred: Vec::new(),
             notice: (),
         }
     }

@@ -178,6 +178,7 @@ impl Application for Alone {
             outputs: execution.outputs,
             state_digest: execution.state_digest,
             next_roster: execution.next_roster,
+            deferred: execution.deferred,
             notice: execution.notice.receipts.len() as u64,
         }
     }

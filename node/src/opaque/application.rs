@@ -115,6 +115,7 @@ impl Application for Opaque {
                 outputs: done.outputs,
                 state_digest: done.state_digest,
                 next_roster: done.next_roster,
+                deferred: done.deferred,
                 notice: self.notice(block, done.state_digest, taken),
             };
         }
@@ -130,6 +131,7 @@ impl Application for Opaque {
             outputs: Vec::new(),
             state_digest: self.digest,
             next_roster: None,
+            deferred: Vec::new(),
             notice: self.notice(block, self.digest, block.transactions.len()),
         }
     }

@@ -1,6 +1,9 @@
 //! The ledger as what a node orders for: an ordered block becomes state, and who
 //! waits for that is told.
 
+use std::any::Any;
+
+use bytes::Bytes;
 use dctrl_api::Progress;
 use dctrl_consensus::{Block, Digest, PublicKey, Transaction};
 use dctrl_ledger::{Signatures, StateRead, query};
@@ -17,7 +20,11 @@ use tokio::sync::watch;
 
 use super::{PipelineError, Publisher};
 use crate::{
-    admission::Admission, machines::Machines, premises::trace, signatures::ActionSignatures,
+    admission::Admission,
+    machines::Machines,
+    premises::trace,
+    signatures::ActionSignatures,
+    void::{Approvals, with_planted_fault},
 };
 
 /// The federation's ledger as an application of the engine.
@@ -30,6 +37,7 @@ pub(crate) struct LedgerApplication {
     pub(crate) machines: Machines,
     pub(crate) admission: Admission,
     pub(crate) detours: Detours,
+    pub(crate) approvals: Approvals,
 }
 
 /// What effects and machines are told about a block.
@@ -56,7 +64,18 @@ impl Application for LedgerApplication {
     }
 
     fn execute(&mut self, block: &Block, state: &dyn StateRead) -> Execution<Notice> {
-        applied(block, state, &self.signatures)
+        with_planted_fault(state, |state| applied(block, state, &self.signatures))
+    }
+
+    fn recover(
+        &mut self,
+        block: &Block,
+        state: &dyn StateRead,
+        _panic: Box<dyn Any + Send>,
+    ) -> Result<Vec<Bytes>, PipelineError> {
+        with_planted_fault(state, |state| {
+            self.approvals.note_for(block, state, &self.signatures)
+        })
     }
 
     fn peers(&self, state: &dyn StateRead) -> Option<Vec<Peer>> {
@@ -116,6 +135,7 @@ pub(crate) fn applied(
         outputs: applied.outputs,
         state_digest: Digest(applied.state_digest),
         next_roster: applied.next_roster.as_ref().and_then(roster_of),
+        deferred: applied.deferred,
         notice: Notice {
             time_ms: block.time.as_millis(),
             next_deadline_ms: applied.next_deadline_ms,

@@ -68,6 +68,7 @@ impl Application for Toy {
             outputs: Vec::new(),
             state_digest: self.app.state,
             next_roster,
+            deferred: Vec::new(),
             notice: (),
         }
     }

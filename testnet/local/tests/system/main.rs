@@ -17,6 +17,7 @@ mod forgotten;
 mod hints;
 mod image;
 mod in_python;
+mod insiders;
 mod main_job;
 mod malformed;
 mod membership;

@@ -76,6 +76,7 @@ impl Application for Ledger {
             outputs: applied.outputs.clone(),
             state_digest,
             next_roster: None,
+            deferred: applied.deferred.clone(),
             notice: (),
         };
         self.done.push_back(done);
