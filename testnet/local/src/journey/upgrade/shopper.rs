@@ -65,6 +65,7 @@ impl Shopper {
             runtime.block_on(async {
                 let mut slowest_ms = 0;
                 while !stop.load(Ordering::SeqCst) {
+                    until(QUOTE_LIMIT, "stock", async || customer.refill().await).await?;
                     slowest_ms = slowest_ms.max(customer.buy().await?);
                     count.fetch_add(1, Ordering::SeqCst);
                 }
@@ -101,6 +102,18 @@ impl Shopper {
 }
 
 impl Customer {
+    /// Fills the slot once it is half empty: the journey sells more than it holds.
+    async fn refill(&self) -> Result<Option<()>> {
+        let slot = self.nodes[0].slot(MACHINE, SLOT_SATS).await?;
+        if slot.stock < slot.capacity / 2 {
+            let added = slot.capacity / 2;
+            let line =
+                format!("slots restock --machine {MACHINE} --slot {SLOT_SATS} --added {added}");
+            self.cli.line(&line).await?;
+        }
+        Ok(Some(()))
+    }
+
     /// Gives the time from the payment to the can, milliseconds.
     async fn buy(&self) -> Result<u128> {
         let vend = until(QUOTE_LIMIT, "a price", async || {
