@@ -1,6 +1,7 @@
 //! Payments by Lightning. Node 0 takes them, and Olga owes them.
 
 mod any_order;
+mod bad_invoices;
 mod debt;
 mod offers;
 mod sales;

@@ -1,6 +1,7 @@
 //! Alice of the north is a guest in the south. The simulation `partners` has chance and liars.
 
 mod limits;
+mod paying;
 
 use dctrl_consensus::RosterStep;
 use dctrl_ledger::audience::Reader;
@@ -91,7 +92,11 @@ struct Pair {
 impl Pair {
     /// The south lets the north owe so much.
     fn new(credit_sats: u64) -> Self {
-        let (mut north, mut south) = (federation("north", GUEST), federation("south", ALICE));
+        Self::of(federation("north", GUEST), credit_sats)
+    }
+
+    fn of(mut north: Federation, credit_sats: u64) -> Self {
+        let mut south = federation("south", ALICE);
         propose(&mut north, OPERATOR, agreement("south", &south, 50_000)).unwrap();
         propose(
             &mut south,

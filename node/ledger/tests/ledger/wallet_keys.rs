@@ -11,12 +11,12 @@ use dctrl_proto::v1::{KeyAdd, KeyKind, KeyRevoke, MemberKey, TabTopUp};
 
 use crate::common::{ALICE, Federation, Key};
 
-fn secret(seed: u8) -> SecretKey {
+pub(crate) fn secret(seed: u8) -> SecretKey {
     SecretKey::from_slice(&[seed; 32]).unwrap()
 }
 
 /// `kind` is what BIP-137 adds to the first byte.
-fn signed(seed: u8, bytes: &[u8], kind: u8) -> Vec<u8> {
+pub(crate) fn signed(seed: u8, bytes: &[u8], kind: u8) -> Vec<u8> {
     let digest = Message::from_digest(signed_msg_hash(&wallet_message(bytes)).to_byte_array());
     let signature = Secp256k1::new().sign_ecdsa_recoverable(&digest, &secret(seed));
     let mut bytes = MessageSignature::new(signature, true).serialize().to_vec();

@@ -161,7 +161,8 @@ impl Federation {
         }
     }
 
-    fn written(&mut self, seed: u8, name: &str, json: &Value) -> SignedAction {
+    /// A signed action whose payload is given as JSON.
+    pub(crate) fn written(&mut self, seed: u8, name: &str, json: &Value) -> SignedAction {
         self.requests += 1;
         let action = dctrl_proto::action::find(name).unwrap();
         let payload = action.payload_from_json(&json.to_string()).unwrap();

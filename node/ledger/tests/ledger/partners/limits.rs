@@ -119,3 +119,58 @@ fn a_roster_with_the_last_number_has_no_successor() {
     };
     assert_eq!(deliver(&mut south, &post), "origin.proof");
 }
+
+#[test]
+fn a_federation_has_sixteen_partners_and_opens_sixteen_sites_to_each() {
+    let mut all = federation("south", ALICE);
+    for number in 0..=16 {
+        let id = format!("p{number}");
+        let other = Federation::with(|genesis| genesis.name.clone_from(&id));
+        let refusal = propose(&mut all, OPERATOR, agreement(&id, &other, 1_000)).err();
+        assert_eq!(
+            refusal.map(|it| it.rule),
+            (number == 16).then(|| "partner.count".into())
+        );
+        all.makes(
+            OPERATOR,
+            "site.set",
+            json!({"site": {"id": id, "name": "Site"}}),
+        );
+    }
+    let open = |number| json!({"partner_id": "p0", "site_id": format!("p{number}")});
+    assert_eq!(
+        crate::quotas::fill(&mut all, OPERATOR, "partner.open", 16, open),
+        "partner.sites"
+    );
+}
+
+#[test]
+fn a_visit_does_not_begin_with_a_bitcoin_wallets_key() {
+    use bitcoin::{Address, CompressedPublicKey, Network, secp256k1::Secp256k1};
+    use dctrl_proto::action::signing_bytes;
+    use dctrl_proto::member_key::{fingerprint, key_proof_bytes};
+    use dctrl_proto::v1::{KeyAdd, KeyKind, MemberKey};
+
+    use crate::wallet_keys::{secret, signed};
+
+    let mut north = Pair::new(50_000).north;
+    let own = CompressedPublicKey(secret(1).public_key(&Secp256k1::new()));
+    let public = Address::p2pkh(own, Network::Bitcoin)
+        .to_string()
+        .into_bytes();
+    let key = fingerprint(KeyKind::Secp256k1, &public);
+    let add = KeyAdd {
+        key: Some(MemberKey {
+            key: key.clone(),
+            kind: KeyKind::Secp256k1.into(),
+            public,
+            ..MemberKey::default()
+        }),
+        proof: signed(1, &key_proof_bytes(&north.cluster, "alice"), 0),
+    };
+    north.submit(GUEST, &add).unwrap();
+    let mut visit = north.written(GUEST, "visit.begin", &json!({"partner_id": "south"}));
+    (visit.key, visit.signature) = (key, signed(1, &signing_bytes(&visit.body), 0));
+    let refusal = north.block(&[visit]).remove(0).refusal;
+    assert_eq!(refusal.unwrap().rule, "visit.key");
+}
