@@ -3,11 +3,18 @@
 //! `tests/released/` holds histories of small federations, recorded by the program of each
 //! release. Its README describes the format and how to record the next release.
 
+mod coverage;
+mod explore;
 pub(crate) mod format;
+mod lists;
+mod mutate;
 mod novelty;
 mod player;
 mod recorder;
 mod replay;
+mod side_chain;
+mod sources;
+mod wire;
 
 use dctrl_ledger::{BlockInput, MemoryState, apply};
 use dctrl_proto::v1::Genesis;

@@ -30,6 +30,11 @@ impl Player {
         self.undo.len() as u64
     }
 
+    /// The rows that the latest block changed, as they were before it.
+    pub(super) fn replaced(&self) -> &ChangeSet {
+        self.undo.last().unwrap()
+    }
+
     /// Goes back to the state before the block at `height`.
     pub(super) fn rewind(&mut self, height: u64) {
         assert!(height <= self.next_height(), "a block is missing");

@@ -8,6 +8,7 @@ use dctrl_ledger::query;
 use dctrl_proto::rules::NEWEST;
 use prost::Message;
 
+use super::explore::Explorer;
 use super::format::{Record, Step, path};
 use super::novelty::{Novelty, effects};
 use super::player::Player;
@@ -28,14 +29,11 @@ fn record_the_newest_protocol_version() {
     let mut novelty = Novelty::default();
     tree.choose(&mut novelty);
     let record = Record {
-        steps: tree.record(),
+        steps: tree.record(novelty),
     };
     record.write(&file);
-    println!(
-        "recorded {} of {} steps",
-        record.steps.len(),
-        tree.nodes.len()
-    );
+    super::lists::write(NEWEST, &record.steps);
+    println!("recorded {} steps", record.steps.len());
 }
 
 /// Runs all other tests of this program, and returns the folder with their tapes.
@@ -143,16 +141,21 @@ impl Tree {
         }
     }
 
-    fn record(&self) -> Vec<Step> {
-        let (mut player, mut steps, mut test) = (Player::default(), Vec::new(), "");
+    /// The kept steps, with their results and the side branches that exploring them finds.
+    fn record(&self, novelty: Novelty) -> Vec<Step> {
         let nodes = self.depth_first().into_iter().map(|at| &self.nodes[at]);
-        for node in nodes.filter(|node| node.is_kept) {
-            let mut step = player.play(&node.step).seal(node.step.clone());
-            if step.test == std::mem::replace(&mut test, &node.step.test) {
-                step.test.clear();
+        let kept: Vec<&Step> = nodes.filter(|it| it.is_kept).map(|it| &it.step).collect();
+        let (mut explorer, mut test) = (Explorer::new(novelty, &kept), "");
+        for step in kept {
+            let first = explorer.steps.len();
+            explorer.record(Step {
+                test: String::new(),
+                ..step.clone()
+            });
+            if step.test != std::mem::replace(&mut test, &step.test) {
+                explorer.steps[first].test.clone_from(&step.test);
             }
-            steps.push(step);
         }
-        steps
+        explorer.steps
     }
 }

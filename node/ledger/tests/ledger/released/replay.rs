@@ -1,5 +1,6 @@
 //! Replays the records of protocol version 1 and later.
 
+use super::coverage::{Coverage, list};
 use super::format::{Record, Step, path};
 use super::player::{Played, Player};
 
@@ -8,9 +9,32 @@ fn blocks_of_protocol_version_1_give_what_they_gave_at_its_release() {
     replay(1);
 }
 
+#[test]
+fn text_of_protocol_version_1_that_no_history_reaches_is_unchanged() {
+    assert_literals_remain(1);
+}
+
+fn assert_literals_remain(version: u32) {
+    // A literal that is listed twice must occur twice.
+    let mut gone = list(version, "literals");
+    assert!(!gone.is_empty(), "the list is missing");
+    for literal in super::sources::literals() {
+        let quoted = format!("\"{}\"", literal.text);
+        if let Some(at) = gone.iter().position(|it| *it == quoted) {
+            gone.remove(at);
+        }
+    }
+    assert!(
+        gone.is_empty(),
+        "Released text is gone from the sources. See tests/released/README.md.\n{}",
+        gone.join("\n")
+    );
+}
+
+/// Compares each step with the record, and checks that the record covers its version.
 fn replay(version: u32) {
     let record = Record::read(&path(&format!("rules-{version}")));
-    let mut player = Player::default();
+    let (mut player, mut coverage) = (Player::default(), Coverage::default());
     let (mut test, mut differences) = ("", Vec::new());
     // Blocks that build on one that differs would differ too, so they are skipped.
     let mut skip_above = u64::MAX;
@@ -22,7 +46,7 @@ fn replay(version: u32) {
             continue;
         }
         skip_above = u64::MAX;
-        let played = player.play(step);
+        let played = coverage.play(&mut player, step, version);
         if played.hash != step.hash {
             let what = difference(step, &played);
             differences.push(format!("{test}, height {}: {what}", step.height));
@@ -35,7 +59,7 @@ fn replay(version: u32) {
         differences.len(),
         differences[..differences.len().min(40)].join("\n")
     );
-    assert!(record.steps.len() > 1000, "the record is nearly empty");
+    assert_eq!(coverage.gaps(version), [""; 0], "the record is incomplete");
 }
 
 fn difference(step: &Step, played: &Played) -> String {
