@@ -30,6 +30,7 @@ impl Application for Emitter {
             outputs: vec![vec![0; self.0]],
             state_digest: Digest::ZERO,
             next_roster: None,
+            deferred: Vec::new(),
             notice: (),
         }
     }

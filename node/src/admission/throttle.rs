@@ -16,8 +16,8 @@ use dctrl_proto::v1::{Refusal, RefusalCode};
 /// The time in which one unit of work is earned back: 10,000 units a second.
 const UNIT_TIME: Duration = Duration::from_micros(100);
 
-/// How far a signer may be in debt and still start an expensive action: 1,000,000 units.
-const BURST: Duration = Duration::from_secs(100);
+/// How far a signer may be in debt and still start an expensive action: 250,000 units.
+const BURST: Duration = Duration::from_secs(25);
 
 /// For each signer who is in debt, when that will be paid off.
 #[derive(Debug, Default)]
@@ -71,9 +71,9 @@ mod tests {
     fn a_signer_in_debt_is_told_how_long_to_wait_and_others_are_not_affected() {
         let (throttle, start) = (Throttle::default(), Instant::now());
         let now = throttle.at(start);
-        now.charge("member/bob", 600_000);
+        now.charge("member/bob", 225_000);
         now.check("member/bob").unwrap();
-        now.charge("member/bob", 600_000);
+        now.charge("member/bob", 225_000);
         let refusal = now.check("member/bob").unwrap_err();
         assert_eq!(refusal.rule, "node.signer_rate");
         assert!(refusal.message.contains("in 21 s"), "{refusal}");

@@ -115,14 +115,14 @@ async fn a_flood_of_large_edits_is_refused_or_carried_out_and_the_machine_sells(
             }
         }
     }
-    ensure!(refused > 0 && accepted.len() > 300, "{refused} refused");
+    ensure!(refused > 0 && accepted.len() > 150, "{refused} refused");
     for node in [2, 3] {
         stage.node(node).context("it runs")?.thaw();
     }
 
     let vend = stage.vend(SLOT_SATS).await?;
     // One block has room for some forty of them, so most were deferred and submitted again.
-    for action in accepted.iter().rev().step_by(50) {
+    for action in accepted.iter().rev().step_by(20) {
         ensure!(
             outcome(&stage, action).await?.is_empty(),
             "an edit was refused"

@@ -9,7 +9,7 @@ use super::format::{Step, path};
 use super::player::{Played, Player};
 
 /// The table of each deadline queue, and the protocol version that it is required from.
-const DEADLINES: [(&str, u32); 20] = [
+pub(super) const DEADLINES: [(&str, u32); 25] = [
     ("asset-due/", 1),
     ("contract-review/", 1),
     ("deadline/", 1),
@@ -30,6 +30,11 @@ const DEADLINES: [(&str, u32); 20] = [
     ("release-end/", 1),
     ("report-month/", 1),
     ("revoked-due/", 1),
+    ("door-review-fob/", 2),
+    ("door-review-list/", 2),
+    ("door-review-member/", 2),
+    ("machine-prices/", 2),
+    ("payment-recount/", 2),
 ];
 
 /// What the steps of one protocol version have shown.

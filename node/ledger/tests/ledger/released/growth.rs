@@ -1,0 +1,266 @@
+//! The cost of an action or deadline does not grow with the rest of the federation.
+//!
+//! The recorded histories cover every action and every deadline. Each of their blocks is applied
+//! beside a smaller and a larger club that has nothing to do with it, and has to read as many rows
+//! both times. Not grown are the operators, and the tables with a small fixed limit, such as doors.
+
+use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_ledger::{BlockInput, ChangeSet, Changed, MemoryState, StateRead, apply, query};
+use dctrl_proto::action::ACTIONS;
+use dctrl_proto::rules::NEWEST;
+use dctrl_proto::v1::LedgerMeta;
+use prost::Message;
+use serde_json::{Value, json};
+
+use super::coverage::DEADLINES;
+use super::format::{Record, Step, Transaction, path};
+use super::player::Player;
+use crate::clubs::sealed;
+use crate::common::{Federation, OPERATOR, STAFF};
+use crate::limits::{key_of, member};
+
+/// What the ids of the other club begin with.
+const OTHER: &str = "zz-";
+
+/// How often each action, each of its error codes and each deadline is compared.
+const SAMPLES: usize = 8;
+
+/// Makes a club of `count` members, each with a site, a machine, a fob, a contract and so on.
+fn other_club(count: usize) -> Federation {
+    let mut all = Federation::new();
+    all.announce();
+    all.does(
+        OPERATOR,
+        "site.set",
+        json!({"site": {"id": "zz-club", "name": "Club"}}),
+    );
+    let club = json!({
+        "site_id": "zz-club", "zone": "UTC", "zone_rule": "UTC0", "notice_days": 10,
+        "grace_days": 5, "keepers": ["node-0"],
+        "plans": [{"id": "year", "name": "Year", "amount": 12_000, "months": 12}],
+    });
+    all.does(OPERATOR, "club.set", json!({"club": club}));
+    type Payload = fn(&str) -> Value;
+    let steps: [(&str, Payload); 14] = [
+        ("member.set", member),
+        (
+            "membership.set",
+            |id| json!({"member_id": id, "site_id": "zz-club", "terms": {"plan_id": "year"}, "details": sealed(&[0])}),
+        ),
+        (
+            "site.set",
+            |id| json!({"site": {"id": id, "name": id, "parent": "zz-club"}}),
+        ),
+        (
+            "site.grant",
+            |id| json!({"site_id": id, "member_id": id, "roles": ["operator"]}),
+        ),
+        (
+            "fob.add",
+            |id| json!({"site_id": id, "member_id": id, "fob_id": key_of(&format!("fob {id}"))}),
+        ),
+        ("machine.set", |id| {
+            let key = key_of(&format!("machine {id}"));
+            json!({"machine": {"id": id, "site": id, "key": key, "curve_key": key}})
+        }),
+        (
+            "product.set",
+            |id| json!({"product": {"id": id, "name": id, "price": {"price_sats": 1000}}}),
+        ),
+        (
+            "slot.set",
+            |id| json!({"machine_id": id, "slot": "A1", "product_id": id, "capacity": 9}),
+        ),
+        (
+            "slot.restock",
+            |id| json!({"machine_id": id, "slot": "A1", "added": 5}),
+        ),
+        (
+            "stock.send",
+            |id| json!({"machine_id": id, "slot": "A1", "units": 1, "to_site_id": "zz-club"}),
+        ),
+        (
+            "asset.set",
+            |id| json!({"asset_id": id, "site_id": id, "name": id}),
+        ),
+        ("message.post", |id| json!({"site_id": id, "text": id})),
+        (
+            "file.put",
+            |id| json!({"site_id": id, "name": "a.txt", "bytes": 1, "media_type": "text/plain", "node": "node-0", "digest": key_of(id)}),
+        ),
+        (
+            "contract.propose",
+            |id| json!({"terms": {"kind": "Hosting", "site_id": id, "title": id, "member_id": id, "price": {"sats": 5000}}}),
+        ),
+    ];
+    let ids = || (0..count).map(|number| format!("{OTHER}{number}"));
+    for (name, payload) in steps {
+        all.does_all(OPERATOR, name, ids().map(|id| payload(&id)));
+    }
+    let cash = |id| json!({"member_id": id, "sats": 100, "reason": "coins"});
+    all.does_all(STAFF, "tab.cash", ids().map(cash));
+    all
+}
+
+/// The rows of such a club, to lay them beside any other state.
+fn rows_of_other_club(count: usize) -> MemoryState {
+    let has = |bytes: &[u8], part: &str| bytes.windows(part.len()).any(|it| it == part.as_bytes());
+    let is_theirs = |(key, value): &(Vec<u8>, Vec<u8>)| {
+        let is_of = |table: &str| key.starts_with(table.as_bytes());
+        let by_value = ["fob/", "shipment/", "contract/", "invoice/"]
+            .into_iter()
+            .any(is_of);
+        // Their deadlines would be more work, rightly, and Olga has no part in the other club.
+        let is_left_out = DEADLINES.iter().any(|(table, _)| is_of(table)) || has(key, "olga");
+        (has(key, OTHER) || (by_value && has(value, OTHER))) && !is_left_out
+    };
+    let rows = other_club(count).state.scan(b"", None, usize::MAX);
+    let rows = rows.into_iter().filter(is_theirs);
+    let mut state = MemoryState::default();
+    state.apply(&rows.map(|(key, value)| (key, Some(value))).collect());
+    state
+}
+
+/// A recorded state as it would be under another protocol version, with its indexes built.
+fn under(rules: u32, recorded: &MemoryState) -> ChangeSet {
+    let meta = LedgerMeta {
+        rules,
+        ..query::meta(recorded)
+    };
+    let mut state = recorded.clone();
+    state.apply(&[(b"meta".to_vec(), Some(meta.encode_to_vec()))].into());
+    let empty = BlockInput {
+        height: meta.height,
+        time_ms: meta.time_ms,
+        transactions: &[],
+    };
+    state.apply(&apply(&state, &empty).changes);
+    let rows = state.scan(b"", None, usize::MAX).into_iter();
+    rows.map(|(key, value)| (key, Some(value))).collect()
+}
+
+/// Counts the rows that are read from a state.
+struct Counted<'s>(Changed<'s>, Cell<usize>);
+
+impl StateRead for Counted<'_> {
+    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+        // The tree of proofs is salted, and its depth is a matter of chance.
+        self.1
+            .set(self.1.get() + usize::from(!key.starts_with(b"#")));
+        self.0.get(key)
+    }
+
+    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
+        let rows = self.0.scan(prefix, after, limit);
+        self.1.set(self.1.get() + rows.len());
+        rows
+    }
+}
+
+/// The rows that a block reads, and what it did: its actions, its refusals and its deadlines.
+fn measure(step: &Step, own: &ChangeSet, other: &MemoryState) -> (usize, BTreeSet<String>) {
+    let signed: Vec<Vec<u8>> = step.transactions.iter().map(Transaction::signed).collect();
+    let block = BlockInput {
+        height: step.height,
+        time_ms: step.time_ms,
+        transactions: &signed.iter().map(Vec::as_slice).collect::<Vec<_>>(),
+    };
+    let state = Counted(Changed::new(other, own), Cell::new(0));
+    let applied = apply(&state, &block);
+    let removed = applied.changes.iter().filter(|(_, value)| value.is_none());
+    let removed = removed
+        .map(|(key, _)| key)
+        .filter(|key| own.contains_key(*key));
+    (state.1.get(), subjects(step, &applied.receipts, removed))
+}
+
+fn subjects<'k>(
+    step: &Step,
+    receipts: &[dctrl_proto::v1::Receipt],
+    removed: impl Iterator<Item = &'k Vec<u8>>,
+) -> BTreeSet<String> {
+    let actions = receipts.iter().map(|one| match &one.refusal {
+        Some(refusal) => format!("{} refused with {}", one.name, refusal.rule),
+        None => one.name.clone(),
+    });
+    let fired = removed.filter_map(|key| {
+        let is_due = |table: &&str| {
+            let time = key
+                .strip_prefix(table.as_bytes())
+                .and_then(<[u8]>::first_chunk);
+            time.is_some_and(|time| u64::from_be_bytes(*time) <= step.time_ms)
+        };
+        DEADLINES.into_iter().map(|(table, _)| table).find(is_due)
+    });
+    actions.chain(fired.map(str::to_owned)).collect()
+}
+
+/// What was compared under a protocol version, and what read more beside the larger club.
+fn compare(rules: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>) {
+    let others = [2, 5].map(rows_of_other_club);
+    let (mut compared, mut grown) = (BTreeSet::new(), BTreeSet::new());
+    let (mut player, mut seen) = (Player::default(), BTreeMap::<String, usize>::new());
+    for step in Record::read(&path("rules-1"))
+        .steps
+        .iter()
+        .filter(|it| !it.is_admission)
+    {
+        let receipts = player.play(step).receipts;
+        let replaced = player
+            .replaced()
+            .iter()
+            .filter(|(_, before)| before.is_some());
+        let mut is_wanted = false;
+        for subject in subjects(step, &receipts, replaced.map(|(key, _)| key)) {
+            let most = if subject.contains("refused") {
+                1
+            } else {
+                samples
+            };
+            let is_missing = !compared.contains(&subject) && !subject.contains("refused");
+            let count = seen.entry(subject).or_default();
+            *count += 1;
+            is_wanted |= *count <= most || is_missing;
+        }
+        if !is_wanted {
+            continue;
+        }
+        player.rewind(step.height);
+        // The step from version 0 reads all machines and slots once, to begin the reports.
+        if player.state.get(b"report-day").is_some() {
+            let own = under(rules, &player.state);
+            let [small, large] = others.each_ref().map(|other| measure(step, &own, other));
+            if large.0 > small.0 {
+                grown.insert(format!("{:?}: {} rows, then {}", small.1, small.0, large.0));
+            }
+            compared.extend(small.1);
+        }
+        player.play(step);
+    }
+    (compared, grown)
+}
+
+#[test]
+fn no_action_and_no_deadline_reads_more_beside_a_larger_club() {
+    let (compared, grown) = compare(NEWEST, SAMPLES);
+    assert!(grown.is_empty(), "{grown:#?}");
+    let actions = ACTIONS.iter().map(|action| action.name);
+    // The queues of version 2 fire in the very block that fills them, and are compared with it.
+    let recorded = DEADLINES.iter().filter(|(_, since)| *since == 1);
+    let all = actions.chain(recorded.map(|(table, _)| *table));
+    let missing: Vec<&str> = all.filter(|name| !compared.contains(*name)).collect();
+    assert_eq!(missing, [""; 0], "these were never compared");
+}
+
+#[test]
+fn the_comparison_notices_the_table_scans_of_protocol_version_1() {
+    let (_, grown) = compare(1, 1);
+    for name in ["decision.propose", "door.set", "product.set", "site.set"] {
+        assert!(
+            grown.iter().any(|one| one.contains(name)),
+            "{name}: {grown:#?}"
+        );
+    }
+}
