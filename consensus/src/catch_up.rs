@@ -42,7 +42,7 @@ pub enum BlockProblem {
     /// Its bytes are no block.
     #[error("its bytes are no block")]
     Malformed,
-    /// It is longer than any block of a federation with these limits.
+    /// It is unusually long, and too few peers have said so yet.
     #[error("it is longer than a block may be")]
     TooLarge,
     /// It is not the one that was asked for.
@@ -75,9 +75,10 @@ impl FinalBlock {
 
     /// Reads a body, without its length.
     fn decode(body: Bytes, limits: &Limits) -> Result<Self, DecodeError> {
+        let transactions_max = body.len() / 4;
         let mut input = Reader::new(body);
         let certificate = Certificate::decode(&input.blob("a certificate", 1 << 16)?)?;
-        let count = input.count("block transactions", limits.fetch_block_bytes_max / 5)?;
+        let count = input.count("block transactions", transactions_max)?;
         let mut transactions = Vec::new();
         for _ in 0..count {
             transactions.push(input.blob("transaction_bytes_max", limits.transaction_bytes_max)?);
@@ -166,6 +167,8 @@ pub(crate) struct CatchUp {
     asked: u32,
     /// Who does not keep the block that is wanted, since the last answer.
     gone: BTreeSet<PublicKey>,
+    /// The index of an unusually long block, and the peers who have begun to send it so.
+    long: (u64, BTreeSet<PublicKey>),
 }
 
 /// A question to a peer.
@@ -342,14 +345,22 @@ impl CatchUp {
     }
 
     /// Takes the next whole block out of the buffer; the stream is the one
-    /// from the block behind it then.
+    /// from the block behind it then. `fault_bound` is how many peers may lie.
     pub(crate) fn next_block(
         &mut self,
         limits: &Limits,
+        fault_bound: usize,
     ) -> Option<Result<FinalBlock, BlockProblem>> {
         let length = self.length()?;
         if length > limits.fetch_block_bytes_max {
-            return Some(Err(BlockProblem::TooLarge));
+            // No liar alone makes this node hold so much, and no real block is out of reach.
+            if self.long.0 != self.index {
+                self.long = (self.index, BTreeSet::new());
+            }
+            self.long.1.extend(self.peer);
+            if self.long.1.len() <= fault_bound {
+                return Some(Err(BlockProblem::TooLarge));
+            }
         }
         if !self.holds_block() {
             return None;
@@ -379,6 +390,24 @@ mod tests {
     use super::*;
     use crate::crypto::{Ed25519Signer, Signer};
     use crate::roster::RosterMember;
+
+    #[test]
+    fn an_unusually_long_block_is_fetched_once_an_honest_peer_must_have_offered_it() {
+        let mut catch_up = CatchUp::default();
+        let mut offer = |index, peer| {
+            catch_up.restart(index);
+            catch_up.peer = Some(PublicKey([peer; 32]));
+            catch_up
+                .buffer
+                .extend_from_slice(&(200_u32 << 20).to_be_bytes());
+            catch_up.next_block(&Limits::STANDARD, 1)
+        };
+        let refused = Some(Err(BlockProblem::TooLarge));
+        assert_eq!(offer(7, 1), refused);
+        assert_eq!(offer(7, 1), refused, "the same peer again");
+        assert_eq!(offer(7, 2), None, "it waits for the rest");
+        assert_eq!(offer(8, 2), refused, "that was for one block only");
+    }
 
     #[test]
     fn each_question_takes_one_answer_and_only_of_the_peer_that_was_asked() {

@@ -58,8 +58,8 @@ pub struct Limits {
     /// Bytes of transactions ordered in one epoch at which it is sealed.
     /// Bounds the payload in memory.
     pub seal_bytes: usize,
-    /// Bytes of one final block that a peer may send: all that an epoch can
-    /// order between two decisions.
+    /// Bytes of one final block that are taken on one peer's word. Honest nodes order
+    /// less between two decisions. A longer block is taken once f+1 peers offer it.
     pub fetch_block_bytes_max: usize,
     /// Nanoseconds by which an event may be ahead of this node's clock to be
     /// taken now; one further ahead is left for later. It is never invalid.

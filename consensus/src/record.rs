@@ -104,15 +104,15 @@ impl Entry {
             4 => Self::Evidence(ForkProof::read(&mut input, limits)?),
             5 => Self::Seal(input.u64()?, Roster::read(&mut input)?),
             6 => Self::read_epoch(&mut input)?,
-            7 => Self::read_fetched(&mut input, limits)?,
+            7 => Self::read_fetched(&mut input)?,
             kind => return Err(DecodeError::Kind(kind).into()),
         };
         input.end()?;
         Ok(entry)
     }
 
-    fn read_fetched(input: &mut Reader, limits: &Limits) -> Result<Self, RecordProblem> {
-        let count = input.count("block transactions", limits.fetch_block_bytes_max / 5)?;
+    fn read_fetched(input: &mut Reader) -> Result<Self, RecordProblem> {
+        let count = input.count("block transactions", usize::MAX)?;
         let digests = (0..count).map(|_| input.digest());
         Ok(Self::Fetched(digests.collect::<Result<_, _>>()?))
     }

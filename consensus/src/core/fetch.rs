@@ -74,7 +74,8 @@ impl Core {
         let idle = |core: &Self| core.fetching.is_none() && core.finality.executing().is_none();
         while idle(self) && !self.take_over.installs() {
             let index = self.catch_up.index();
-            match self.catch_up.next_block(&self.config.limits) {
+            let fault_bound = self.epoch.roster().fault_bound();
+            match self.catch_up.next_block(&self.config.limits, fault_bound) {
                 None => return,
                 Some(block) => {
                     let used = block.and_then(|block| self.use_block(index, block));

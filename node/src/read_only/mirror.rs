@@ -34,8 +34,9 @@ const PAUSE: Duration = Duration::from_secs(1);
 /// A node that brings nothing rests so many times as long as it took.
 const REST_TIMES: u32 = 5;
 const PATIENCE: Duration = Duration::from_secs(60);
-/// The longest block that nodes take of each other, and a little.
-const ANSWER_BYTES_MAX: usize = 130 << 20;
+/// As much as gRPC can carry: a dishonest node can get a very long block ordered, and that must
+/// not end every replay.
+const ANSWER_BYTES_MAX: usize = u32::MAX as usize;
 /// Outputs after which a batch is full; the remaining blocks of an answer are fetched again.
 const BATCH_OUTPUT_BYTES_MAX: usize = 16 << 20;
 

@@ -8,8 +8,9 @@ use tonic::{Status, service::interceptor::InterceptedService, transport::Channel
 
 use crate::{context::Context, failure::Failure, nodes::channel};
 
-/// The longest block that nodes take of each other, and a little.
-pub(crate) const ANSWER_BYTES_MAX: usize = 130 << 20;
+/// As much as gRPC can carry: a dishonest node can get a very long block ordered, and that must
+/// not end every replay.
+const ANSWER_BYTES_MAX: usize = u32::MAX as usize;
 /// For one answer, or one part of it.
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(60);
 

@@ -18,7 +18,7 @@ use serde::Serialize;
 use crate::{
     context::Context,
     failure::Failure,
-    history::{self, ANSWER_BYTES_MAX, History, in_time},
+    history::{self, History, in_time},
     verify::Verifier,
 };
 
@@ -94,9 +94,11 @@ pub(super) fn of_file(context: &Context, path: &Path) -> Result<(MemoryState, Ch
         };
         let mut length = [0; 4];
         file.read_exact(&mut length).map_err(|_| damaged())?;
-        let length = Some(u32::from_be_bytes(length) as usize).filter(|it| *it <= ANSWER_BYTES_MAX);
-        let mut bytes = vec![0; length.ok_or_else(damaged)?];
-        file.read_exact(&mut bytes).map_err(|_| damaged())?;
+        // A damaged length must not reserve memory that the file cannot fill.
+        let (length, mut bytes) = (u64::from(u32::from_be_bytes(length)), Vec::new());
+        let read = (&mut file).take(length).read_to_end(&mut bytes).ok();
+        read.filter(|read| *read as u64 == length)
+            .ok_or_else(damaged)?;
         let block = FinalBlock::decode(bytes.as_slice()).map_err(|_| damaged())?;
         replay.take(&block)?;
     }
