@@ -9,6 +9,9 @@ use dctrl_ledger::{ChangeSet, Changed, StateRead};
 
 use crate::{Application, Batch, Execution, Pipeline, Surroundings, payload};
 
+/// What a block has led to, and the block as it was amended if it panicked at first.
+type Executed<N> = (Execution<N>, Option<Block>);
+
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// Executes `block` and puts what follows into the batch: state, outputs,
     /// block and header.
@@ -63,12 +66,11 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         Ok(())
     }
 
-    /// What `block` leads to, and the block as it was amended if it panicked at first.
     fn execute_or_amend(
         &mut self,
         around: &W,
         block: &Block,
-    ) -> Result<(Execution<A::Notice>, Option<Block>), A::Error> {
+    ) -> Result<Executed<A::Notice>, A::Error> {
         let tried = self.over_state(around, |application, state| {
             application.can_execute(state)?;
             let execute = AssertUnwindSafe(|| application.execute(block, state));

@@ -19,8 +19,8 @@ fn repeat(
     count: usize,
     action: impl Fn(&mut Federation, usize) -> SignedAction,
 ) {
-    for first in (0..count).step_by(100) {
-        let numbers = first..count.min(first + 100);
+    for first in (0..count).step_by(50) {
+        let numbers = first..count.min(first + 50);
         let actions: Vec<_> = numbers.map(|number| action(all, number)).collect();
         let receipts = all.block(&actions);
         assert_eq!(receipts.len(), actions.len());

@@ -137,24 +137,25 @@ fn an_uncertain_vend_and_a_receipt_overtake_5000_newsletters() {
     let vend = club.dispatched();
     let set = |at| json!({"member_id": format!("m{at}"), "site_id": "hall", "terms": {"plan_id": "year", "reduction_percent": 100}, "details": sealed(&[0, 1])});
     club.does_all(OPERATOR, "membership.set", (0..5_000).map(set));
-    let mut actions = Vec::new();
-    actions.push(club.action(
-        OPERATOR,
-        &serde_json::from_value::<MailNews>(news()).unwrap(),
-    ));
-    actions.push(club.action(
-        OPERATOR,
-        &DuesTransfer {
-            member_id: "bob".into(),
-            amount: 12_000,
-            id: "1".into(),
-            returned: false,
-        },
-    ));
-    actions.push(club.action(
-        crate::common::MACHINE,
-        &club.receipt(&vend, Outcome::Unknown),
-    ));
+    let actions = [
+        club.action(
+            OPERATOR,
+            &serde_json::from_value::<MailNews>(news()).unwrap(),
+        ),
+        club.action(
+            OPERATOR,
+            &DuesTransfer {
+                member_id: "bob".into(),
+                amount: 12_000,
+                id: "1".into(),
+                returned: false,
+            },
+        ),
+        club.action(
+            crate::common::MACHINE,
+            &club.receipt(&vend, Outcome::Unknown),
+        ),
+    ];
     // Without the audit, which would take most of the time.
     let receipts = actions
         .chunks(1)

@@ -152,5 +152,6 @@ fn a_payment_that_is_withdrawn_while_the_recount_pauses_is_passed_over() {
     let withdrawal = all.action(NODES[0], &crate::common::absent(&payment(1999)));
     assert_eq!(all.unaudited(&[withdrawal]).receipts[0].refusal, None);
     assert!(!all.catch_up().is_empty());
-    assert_eq!(all.state.scan(b"reported/", None, 5000).len(), 1000);
+    // Three nodes believe a single report, and those of the fourth are forgotten.
+    assert_eq!(all.state.scan(b"reported/", None, 1), []);
 }

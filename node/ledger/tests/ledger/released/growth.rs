@@ -27,6 +27,62 @@ const OTHER: &str = "zz-";
 /// How often each action, each of its error codes and each deadline is compared.
 const SAMPLES: usize = 8;
 
+type Payload = fn(&str) -> Value;
+
+/// What is done for each member of the other club.
+const STEPS: [(&str, Payload); 14] = [
+    ("member.set", member),
+    (
+        "membership.set",
+        |id| json!({"member_id": id, "site_id": "zz-club", "terms": {"plan_id": "year"}, "details": sealed(&[0])}),
+    ),
+    (
+        "site.set",
+        |id| json!({"site": {"id": id, "name": id, "parent": "zz-club"}}),
+    ),
+    (
+        "site.grant",
+        |id| json!({"site_id": id, "member_id": id, "roles": ["operator"]}),
+    ),
+    (
+        "fob.add",
+        |id| json!({"site_id": id, "member_id": id, "fob_id": key_of(&format!("fob {id}"))}),
+    ),
+    ("machine.set", |id| {
+        let key = key_of(&format!("machine {id}"));
+        json!({"machine": {"id": id, "site": id, "key": key, "curve_key": key}})
+    }),
+    (
+        "product.set",
+        |id| json!({"product": {"id": id, "name": id, "price": {"price_sats": 1000}}}),
+    ),
+    (
+        "slot.set",
+        |id| json!({"machine_id": id, "slot": "A1", "product_id": id, "capacity": 9}),
+    ),
+    (
+        "slot.restock",
+        |id| json!({"machine_id": id, "slot": "A1", "added": 5}),
+    ),
+    (
+        "stock.send",
+        |id| json!({"machine_id": id, "slot": "A1", "units": 1, "to_site_id": "zz-club"}),
+    ),
+    (
+        "asset.set",
+        |id| json!({"asset_id": id, "site_id": id, "name": id}),
+    ),
+    ("message.post", |id| json!({"site_id": id, "text": id})),
+    (
+        "file.put",
+        |id| json!({"site_id": id, "name": "a.txt", "bytes": 1, "media_type": "text/plain", "node": "node-0", "digest": key_of(id)}),
+    ),
+    (
+        "contract.propose",
+        |id| json!({"terms": {"kind": "Hosting", "site_id": id, "title": id, "member_id": id, "price": {"sats": 5000}}}),
+    ),
+];
+
 /// Makes a club of `count` members, each with a site, a machine, a fob, a contract and so on.
 fn other_club(count: usize) -> Federation {
     let mut all = Federation::new();
@@ -42,61 +98,8 @@ fn other_club(count: usize) -> Federation {
         "plans": [{"id": "year", "name": "Year", "amount": 12_000, "months": 12}],
     });
     all.does(OPERATOR, "club.set", json!({"club": club}));
-    type Payload = fn(&str) -> Value;
-    let steps: [(&str, Payload); 14] = [
-        ("member.set", member),
-        (
-            "membership.set",
-            |id| json!({"member_id": id, "site_id": "zz-club", "terms": {"plan_id": "year"}, "details": sealed(&[0])}),
-        ),
-        (
-            "site.set",
-            |id| json!({"site": {"id": id, "name": id, "parent": "zz-club"}}),
-        ),
-        (
-            "site.grant",
-            |id| json!({"site_id": id, "member_id": id, "roles": ["operator"]}),
-        ),
-        (
-            "fob.add",
-            |id| json!({"site_id": id, "member_id": id, "fob_id": key_of(&format!("fob {id}"))}),
-        ),
-        ("machine.set", |id| {
-            let key = key_of(&format!("machine {id}"));
-            json!({"machine": {"id": id, "site": id, "key": key, "curve_key": key}})
-        }),
-        (
-            "product.set",
-            |id| json!({"product": {"id": id, "name": id, "price": {"price_sats": 1000}}}),
-        ),
-        (
-            "slot.set",
-            |id| json!({"machine_id": id, "slot": "A1", "product_id": id, "capacity": 9}),
-        ),
-        (
-            "slot.restock",
-            |id| json!({"machine_id": id, "slot": "A1", "added": 5}),
-        ),
-        (
-            "stock.send",
-            |id| json!({"machine_id": id, "slot": "A1", "units": 1, "to_site_id": "zz-club"}),
-        ),
-        (
-            "asset.set",
-            |id| json!({"asset_id": id, "site_id": id, "name": id}),
-        ),
-        ("message.post", |id| json!({"site_id": id, "text": id})),
-        (
-            "file.put",
-            |id| json!({"site_id": id, "name": "a.txt", "bytes": 1, "media_type": "text/plain", "node": "node-0", "digest": key_of(id)}),
-        ),
-        (
-            "contract.propose",
-            |id| json!({"terms": {"kind": "Hosting", "site_id": id, "title": id, "member_id": id, "price": {"sats": 5000}}}),
-        ),
-    ];
     let ids = || (0..count).map(|number| format!("{OTHER}{number}"));
-    for (name, payload) in steps {
+    for (name, payload) in STEPS {
         all.does_all(OPERATOR, name, ids().map(|id| payload(&id)));
     }
     let cash = |id| json!({"member_id": id, "sats": 100, "reason": "coins"});
