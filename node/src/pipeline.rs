@@ -81,13 +81,17 @@ pub enum PipelineError {
     #[error(
         "block {height} cannot be applied, because a fault in the program makes one of its steps \
          panic. Nothing is lost. If the other nodes name the same step, each operator runs \
-         `dctrl-node void {step} --config node.toml` and starts the node again"
+         `dctrl-node void {step} --config FILE`, where FILE holds their node's settings, and \
+         starts the node again{}",
+        crate::void::mismatch(.approved)
     )]
     Panicked {
         /// Of the block.
         height: u64,
         /// Its name.
         step: String,
+        /// What the operator has approved instead.
+        approved: std::collections::BTreeSet<String>,
     },
     /// Applying a block panics, and voiding is no remedy.
     #[error(

@@ -70,7 +70,11 @@ impl Approvals {
                     voided.insert(step);
                 }
                 void::Finding::Culprit(step) => {
-                    return Err(PipelineError::Panicked { height, step });
+                    return Err(PipelineError::Panicked {
+                        height,
+                        step,
+                        approved,
+                    });
                 }
                 _ => return Err(PipelineError::PanickedAlone { height }),
             }
@@ -118,10 +122,11 @@ impl VoidCommand {
         let said = if self.undo {
             ensure!(steps.remove(&step), "{step} is not approved");
             "The approval is taken back. Blocks in which the step was voided stay as they are."
+                .to_owned()
         } else {
+            let said = approved(&step);
             steps.insert(step);
-            "Approved. Start the node again. The federation goes on when a quorum of nodes has \
-             voided the same step."
+            said
         };
         let text: String = steps.into_iter().map(|step| step + "\n").collect();
         fs::create_dir_all(&log).with_context(file)?;
@@ -142,7 +147,45 @@ fn parse(typed: &str) -> anyhow::Result<String> {
         "{typed:?} is not the name of a step. Copy it from the end of the node's log: it begins \
          with action/, deadline/ or block/"
     );
+    if let ["action", name, id @ ..] = parts.as_slice() {
+        ensure!(
+            *name == "unknown" || dctrl_proto::action::find(name).is_ok(),
+            "there is no action named {name}. Copy the whole step from the end of the node's log"
+        );
+        let is_id = |id: &str| id.len() == 64 && hex::decode(id).is_ok();
+        ensure!(
+            id.is_empty() || is_id(&id.join("/")),
+            "an action's id has 64 hexadecimal digits. Copy the whole step from the end of the \
+             node's log"
+        );
+    }
     Ok(step)
+}
+
+/// Says how far an approval reaches, and what comes next.
+fn approved(step: &str) -> String {
+    let what = match step.split_once('/') {
+        Some((kind @ ("action" | "deadline"), name)) if !name.contains('/') => {
+            format!("every {kind} {name} that panics, now or later")
+        }
+        _ => step.to_owned(),
+    };
+    format!(
+        "Approved: {what}. Start the node again. The federation goes on when a quorum of nodes \
+         has voided the same step."
+    )
+}
+
+/// Points out approvals that did not help, since one of them may have been mistyped.
+pub(crate) fn mismatch(approved: &BTreeSet<String>) -> String {
+    if approved.is_empty() {
+        return String::new();
+    }
+    let steps: Vec<&str> = approved.iter().map(String::as_str).collect();
+    format!(
+        ". What is approved so far does not cover this step: {}",
+        steps.join(", ")
+    )
 }
 
 /// Runs `work` on the state. For tests of the way out, `DCTRL_PANIC_AT=KEY` plants a fault: reading
@@ -188,12 +231,34 @@ mod tests {
 
     #[test]
     fn a_step_may_be_copied_with_what_surrounds_it() {
-        assert_eq!(
-            parse(" `action/site.set/0A`.\r\n").unwrap(),
-            "action/site.set/0a"
-        );
+        let step = format!("action/site.set/{}", "0a".repeat(32));
+        let copied = format!(" `{}`.\r\n", step.to_uppercase());
+        assert_eq!(parse(&copied).unwrap(), step);
         for wrong in ["", "action", "action//0a", "site.set/0a", "action/a b"] {
             assert!(parse(wrong).is_err(), "{wrong}");
         }
+    }
+
+    #[test]
+    fn a_step_that_was_cut_short_is_refused_or_shown_to_mean_the_whole_kind() {
+        let said = |typed| parse(typed).map_or_else(|it| it.to_string(), |it| approved(&it));
+        assert!(said("action/site.set/0a0a").contains("64 hexadecimal digits"));
+        assert!(said("action/site").contains("no action named site"));
+        assert!(said("action/site.set/").contains("every action site.set that panics"));
+        assert!(said("block/doors").starts_with("Approved: block/doors."));
+    }
+
+    #[test]
+    fn a_node_that_stops_again_shows_the_approvals_that_do_not_match() {
+        let error = PipelineError::Panicked {
+            height: 5,
+            step: "block/doors".to_owned(),
+            approved: ["block/door".to_owned()].into(),
+        };
+        assert!(
+            error
+                .to_string()
+                .ends_with("does not cover this step: block/door")
+        );
     }
 }

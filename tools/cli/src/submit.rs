@@ -213,6 +213,7 @@ pub(crate) async fn submit_as(
             let repeated = (args.request_id.is_some() && !args.fresh) || sent.get() > 1;
             match failure {
                 Failure::Deadline(_) | Failure::Unreachable(_) => {
+                    eprintln!("look it up later with: dctrl action {}", hex::encode(id));
                     eprintln!("the outcome is open; ask again with --request-id {request_id}");
                 }
                 // One node's word for now, and not what became of the action.
