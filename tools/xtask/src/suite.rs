@@ -219,6 +219,7 @@ fn system_tests(place: &Place, bitcoind: &setup::bitcoind::Bitcoind, peers: &[Pe
                 "--skip=corruption_campaign",
                 "--skip=no_mutated_psbt_of_a_million",
                 "--skip=fixture::make",
+                "--skip=released::recorder",
                 "--skip=conforms_in_full",
             ])
             // The last arguments go to the tests.

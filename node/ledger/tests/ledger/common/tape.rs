@@ -16,6 +16,7 @@ pub(crate) const FOLDER_VARIABLE: &str = "DCTRL_TAPES";
 pub(super) struct Tape {
     file: Option<PathBuf>,
     record: Record,
+    next_height: u64,
 }
 
 impl Tape {
@@ -32,11 +33,18 @@ impl Tape {
         Self {
             file: std::env::var_os(FOLDER_VARIABLE).map(|folder| PathBuf::from(folder).join(name)),
             record: Record { steps: vec![first] },
+            next_height: 1,
         }
     }
 
+    /// A tape ends where its test applies a block past it, as those with very large states do.
+    fn takes(&self, height: u64) -> bool {
+        self.file.is_some() && height == self.next_height
+    }
+
     pub(super) fn block(&mut self, block: &BlockInput<'_>) {
-        if self.file.is_some() {
+        if self.takes(block.height) {
+            self.next_height += 1;
             let step = Step::block(block.height, block.time_ms, block.transactions);
             self.record.steps.push(step);
         }
@@ -44,7 +52,7 @@ impl Tape {
 
     /// An action that was offered for the block at `height`, but not ordered.
     pub(super) fn admission(&mut self, height: u64, now_ms: u64, action: &SignedAction) {
-        if self.file.is_some() {
+        if self.takes(height) {
             let mut step = Step::block(height, now_ms, &[&action.encode_to_vec()]);
             step.is_admission = true;
             self.record.steps.push(step);
