@@ -13,6 +13,7 @@ use bytes::Bytes;
 use clap::Args;
 use dctrl_consensus::Block;
 use dctrl_ledger::{BlockInput, Signatures, StateRead, void};
+use dctrl_proto::action;
 
 use crate::{config, pipeline::PipelineError};
 
@@ -147,11 +148,7 @@ fn parse(typed: &str) -> anyhow::Result<String> {
         "{typed:?} is not the name of a step. Copy it from the end of the node's log: it begins \
          with action/, deadline/ or block/"
     );
-    if let ["action", name, id @ ..] = parts.as_slice() {
-        ensure!(
-            *name == "unknown" || dctrl_proto::action::find(name).is_ok(),
-            "there is no action named {name}. Copy the whole step from the end of the node's log"
-        );
+    if let ["action", _, id @ ..] = parts.as_slice() {
         let is_id = |id: &str| id.len() == 64 && hex::decode(id).is_ok();
         ensure!(
             id.is_empty() || is_id(&id.join("/")),
@@ -165,6 +162,10 @@ fn parse(typed: &str) -> anyhow::Result<String> {
 /// Says how far an approval reaches, and what comes next.
 fn approved(step: &str) -> String {
     let what = match step.split_once('/') {
+        // Not refused, since an action with a made-up name can panic, too.
+        Some(("action", name)) if !name.contains('/') && action::find(name).is_err() => {
+            format!("{step}. This program has no action named {name}, so check the spelling")
+        }
         Some((kind @ ("action" | "deadline"), name)) if !name.contains('/') => {
             format!("every {kind} {name} that panics, now or later")
         }
@@ -243,9 +244,17 @@ mod tests {
     fn a_step_that_was_cut_short_is_refused_or_shown_to_mean_the_whole_kind() {
         let said = |typed| parse(typed).map_or_else(|it| it.to_string(), |it| approved(&it));
         assert!(said("action/site.set/0a0a").contains("64 hexadecimal digits"));
-        assert!(said("action/site").contains("no action named site"));
+        assert!(said("action/site").contains("This program has no action named site"));
         assert!(said("action/site.set/").contains("every action site.set that panics"));
         assert!(said("block/doors").starts_with("Approved: block/doors."));
+    }
+
+    #[test]
+    fn an_action_with_a_made_up_name_can_be_approved() {
+        let one = format!("action/made.up/{}", "0a".repeat(32));
+        for step in [one.as_str(), "action/made.up"] {
+            assert_eq!(parse(step).unwrap(), step);
+        }
     }
 
     #[test]

@@ -56,6 +56,19 @@ fn event(creator: u16, timestamp: u64) -> Event {
     event_by(creator, creator, timestamp)
 }
 
+/// The ledger relies on this: an empty transaction marks what only `Core::amend` may append.
+#[test]
+fn no_peer_gets_an_empty_transaction_ordered() {
+    let header = event(0, 1).header().clone();
+    let decode = |first: &'static [u8]| {
+        let transactions = [Bytes::from_static(first), Bytes::from_static(b"note")];
+        let event = Event::create(header.clone(), &transactions, &signer(0));
+        Event::decode(&event.encoded().to_vec().into(), &Limits::STANDARD)
+    };
+    assert!(decode(b"pay").is_ok());
+    assert!(decode(b"").is_err());
+}
+
 /// The same event with one bit of its signature changed: the same id.
 fn damaged(event: &Event) -> Event {
     let mut bytes = event.encoded().to_vec();

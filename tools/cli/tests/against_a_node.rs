@@ -208,6 +208,15 @@ fn absent_unreachable_and_misused_have_their_own_exit_codes() {
 }
 
 #[test]
+fn an_action_without_an_answer_says_how_to_look_it_up() {
+    let dead = folder(&federation().genesis, &[dead_url()]);
+    let said = text(&dctrl(dead.path(), &QUOTE).stderr);
+    let (_, rest) = said.split_once("dctrl action ").expect(&said);
+    let id = hex::decode(rest.lines().next().unwrap()).unwrap();
+    assert_eq!(id.len(), 32);
+}
+
+#[test]
 fn a_retry_with_the_same_request_id_sends_the_same_bytes() {
     let script = Script::default();
     let node = url(serve(script.clone()));

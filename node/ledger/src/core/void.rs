@@ -100,7 +100,8 @@ fn body(action: &SignedAction) -> ActionBody {
     let mut body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
     // Anybody may have written this name, and it goes into a note, a log and a command line.
     let is_plain = |byte: u8| byte.is_ascii_lowercase() || b"._".contains(&byte);
-    if !(1..=32).contains(&body.name.len()) || !body.name.bytes().all(is_plain) {
+    let ends_well = body.name.ends_with(|last: char| last.is_ascii_lowercase());
+    if body.name.len() > 32 || !ends_well || !body.name.bytes().all(is_plain) {
         "unknown".clone_into(&mut body.name);
     }
     body

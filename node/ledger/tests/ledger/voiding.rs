@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use dctrl_ledger::void::{Finding, note, search};
 use dctrl_ledger::{BlockInput, OneByOne, StateRead, apply, query};
-use dctrl_proto::action::action_id;
-use dctrl_proto::v1::{SignedAction, VendState};
+use dctrl_proto::action::{action_id, signing_bytes};
+use dctrl_proto::v1::{ActionBody, SignedAction, VendState};
 use prost::Message;
 use serde_json::json;
 
-use crate::common::{ALICE, Federation, OPERATOR, STAFF};
+use crate::common::{ALICE, Federation, Key, OPERATOR, STAFF};
 use crate::limits::{By, member};
 
 /// A program with a fault: it panics when it reads certain rows.
@@ -173,4 +173,20 @@ fn a_flood_of_actions_that_panic_is_voided_by_its_kind() {
         receipts.iter().filter(|one| one.refusal.is_none()).count(),
         1
     );
+}
+
+#[test]
+fn a_made_up_name_cannot_make_a_step_hard_to_copy_from_the_log() {
+    for name in ["x.", "a b", "$(x)", "a/b", ""] {
+        let mut all = Federation::new();
+        let mut action = all.signed(By::Seed(ALICE), "tab.top_up", &json!({}));
+        let mut body = ActionBody::decode(action.body.as_slice()).unwrap();
+        name.clone_into(&mut body.name);
+        action.body = body.encode_to_vec();
+        action.signature = Key::new(ALICE).sign(&signing_bytes(&action.body));
+        let id = hex::encode(action_id(&action));
+        let faulty = Faulty(&all.state, vec!["member/alice".into()]);
+        let steps = culprits(&all, &faulty, &[action.encode_to_vec()]);
+        assert_eq!(steps, [format!("action/unknown/{id}")].into(), "{name:?}");
+    }
 }
