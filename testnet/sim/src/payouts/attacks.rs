@@ -224,6 +224,9 @@ impl World {
     /// Whoever has seen a signed version may send it at any time, and a miner
     /// may take it.
     pub(super) fn leak_something(&mut self) {
+        if self.plan.planted == Some(Planted::PayTwice) {
+            self.pay_twice();
+        }
         let known: Vec<&Payout> = self.known.values().collect();
         let from = known.len().saturating_sub(20) as u64;
         let at = self.chance.between(from, (known.len() as u64).max(1) - 1);
@@ -253,25 +256,19 @@ impl World {
         } else if sent.is_ok() {
             self.hit("sent_by_others");
         }
-        if self.plan.planted == Some(Planted::PayTwice) {
-            self.pay_twice(&raw);
-        }
     }
 
-    fn pay_twice(&mut self, raw: &Transaction) {
-        let txid = Hash::from_internal(*raw.compute_txid().as_ref());
-        let payout = self.known.values().find(|payout| {
-            let mut ids = payout.versions.iter().map(|version| &version.txid);
-            ids.any(|id| id[..] == txid.0)
+    /// Mines a second version of a payout that is in the chain already.
+    fn pay_twice(&mut self) {
+        let second = self.known.values().find_map(|payout| {
+            let ids = payout.versions.iter();
+            let ids = ids.map(|version| Hash::from_slice(&version.txid).unwrap_or_default());
+            let (mined, others): (Vec<_>, Vec<_>) =
+                ids.partition(|id| self.net.height_of(id).is_some());
+            let second = others.into_iter().find(|id| self.net.tx(id).is_some());
+            second.filter(|_| !mined.is_empty())
         });
-        let mined = payout.is_some_and(|payout| {
-            let mut ids = payout.versions.iter();
-            ids.any(|version| {
-                let id = Hash::from_slice(&version.txid).unwrap_or_default();
-                id != txid && self.net.height_of(&id).is_some()
-            })
-        });
-        if mined && self.net.height_of(&txid).is_none() && self.net.tx(&txid).is_some() {
+        if let Some(txid) = second {
             self.net.mine_twice(txid);
         }
     }

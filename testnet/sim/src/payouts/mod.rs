@@ -60,7 +60,7 @@ const BURIED: u32 = 110;
 /// Steps in which nodes learn of that.
 const LAST_STEPS: u64 = 40;
 /// Seeds in which a planted error is looked for.
-const PLANTED_SEEDS: u64 = 40;
+const PLANTED_SEEDS: u64 = 10;
 
 /// Runs one seed with so many payouts.
 #[must_use]
