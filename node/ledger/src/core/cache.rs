@@ -1,9 +1,10 @@
 //! What a node keeps in memory so that a read does not have to walk a whole table.
 //!
-//! The state cannot say which sites lie below a site, which machines stand at one, or what a member
-//! has bought, and a released protocol version cannot get new rows. So the store tells a [`Cache`]
-//! which keys each commit changes, and an [`Index`] reads only those rows again when it is used.
-//! It is built by one walk on first use, and again if it has missed changes.
+//! Pages ask which sites lie below a site, which machines stand at one, and what a member has
+//! bought. That has to be fast under every protocol version, but the [indexes](super::index) in the
+//! state exist only from version 2 on. So the store tells a [`Cache`] which keys each commit
+//! changes, and a [`Cached`] index reads only those rows again when it is used. It is built by one
+//! walk on first use, and again if it has missed changes.
 //!
 //! Only queries use this. `apply` never does, so nothing here can affect a digest.
 
@@ -76,7 +77,7 @@ impl Cache {
 }
 
 /// Something that is derived from one watched table.
-pub(crate) trait Index: Clone {
+pub(crate) trait Cached: Clone {
     const TABLE: &'static [u8];
 
     fn slot(cache: &Cache) -> &Slot<Self>;

@@ -4,7 +4,7 @@ use dctrl_proto::v1::{Door, FobList, ListFobsRequest, Refusal, Verdict};
 
 use crate::clubs::query::require_site_reader;
 use crate::core::audience::Reader;
-use crate::core::cache::{Doors, Index};
+use crate::core::cache::{Cached, Doors};
 use crate::core::page::PAGE_ROWS_MAX;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::{audience, ids, tables};

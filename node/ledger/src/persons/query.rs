@@ -28,7 +28,7 @@ pub fn persons(state: &dyn StateRead) -> Vec<(Person, Vec<DataKeeper>)> {
 pub struct PersonsSeen {
     height: u64,
     changed: u64,
-    keepers: Vec<DataKeeper>,
+    custodians: Vec<DataKeeper>,
 }
 
 /// What a data custodian has to deal with now.
@@ -49,9 +49,9 @@ pub fn person_changes(state: &dyn StateRead, before: Option<PersonsSeen>) -> Per
     let now = PersonsSeen {
         height: tables::meta(state).height,
         changed: persons_changed(state),
-        keepers: keepers::of_club(state, None),
+        custodians: keepers::of_club(state, None),
     };
-    let before = before.filter(|before| before.keepers == now.keepers);
+    let before = before.filter(|before| before.custodians == now.custodians);
     let ids = before
         .as_ref()
         .and_then(|before| changed_members(state, before.height));

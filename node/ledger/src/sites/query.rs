@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use dctrl_proto::site::{Permission, permits};
 
 use crate::StateRead;
-use crate::core::cache::{Index, MachinesBySite, SitesByParent};
+use crate::core::cache::{Cached, MachinesBySite, SitesByParent};
 use crate::sites::people;
 
 /// A member's roles at each site where they have any, including those inherited from above.

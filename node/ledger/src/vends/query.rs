@@ -6,7 +6,7 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Refusal, Vend};
 
 use crate::core::audience::{self, Reader};
-use crate::core::cache::Index;
+use crate::core::cache::Cached;
 use crate::core::page::{Page, bad_cursor, between, cursor_between, filtered, from_id, page_rows};
 use crate::core::tables;
 use crate::vends::recent::RecentVends;

@@ -7,7 +7,7 @@ use dctrl_proto::v1::Vend;
 
 use crate::StateRead;
 use crate::core::audience::Whose;
-use crate::core::cache::{Cache, Index, Slot};
+use crate::core::cache::{Cache, Cached, Slot};
 use crate::core::page::FILTERED_ROWS_MAX;
 use crate::core::tables;
 use crate::vends::{self, facts, keys};
@@ -52,7 +52,7 @@ impl RecentVends {
     }
 }
 
-impl Index for RecentVends {
+impl Cached for RecentVends {
     const TABLE: &'static [u8] = keys::VENDS;
 
     fn slot(cache: &Cache) -> &Slot<Self> {

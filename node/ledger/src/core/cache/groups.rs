@@ -7,7 +7,7 @@ use std::sync::Arc;
 use dctrl_proto::v1::{Door, Machine, Site};
 use prost::Message;
 
-use super::{Cache, Index, Slot};
+use super::{Cache, Cached, Slot};
 use crate::core::tables;
 use crate::{StateRead, doors, machines, sites};
 
@@ -102,7 +102,7 @@ impl<R: Grouped> Groups<R> {
     }
 }
 
-impl<R: Grouped> Index for Groups<R> {
+impl<R: Grouped> Cached for Groups<R> {
     const TABLE: &'static [u8] = R::TABLE;
 
     fn slot(cache: &Cache) -> &Slot<Self> {
