@@ -153,6 +153,17 @@ fn more_than_half_of_the_operators_make_another_one() {
 }
 
 #[test]
+fn open_decisions_cost_nothing_in_a_block_that_does_not_concern_them() {
+    let mut federation = three();
+    let work = [91, 92, 93, 94].map(|seed| {
+        let change = Kind::Member(anew("alice", seed));
+        propose(&mut federation, OPERATOR, change).unwrap();
+        federation.raw_block(&[]).work
+    });
+    assert_eq!(work, [work[0]; 4]);
+}
+
+#[test]
 fn approvals_count_while_who_gave_them_is_an_operator() {
     let mut federation = three();
     let out = MemberChange {
