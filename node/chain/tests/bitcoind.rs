@@ -47,6 +47,8 @@ impl Bitcoind {
             .expect("DCTRL_BITCOIND is not set: run this test by `cargo xtask test`");
         let programs = PathBuf::from(programs);
         let data = tempfile::tempdir().unwrap();
+        // Bitcoin Knots would refuse lock time 21, which a wallet may pick on a short chain.
+        std::fs::write(data.path().join("bitcoin.conf"), "rejectparasites=0\n").unwrap();
         let [rpc_port, zmq_port] = free_ports();
         let child = spawn(&programs, data.path(), rpc_port, zmq_port);
         let bitcoind = Self {

@@ -67,6 +67,8 @@ impl Bitcoind {
         let programs = std::env::var_os("DCTRL_BITCOIND")
             .expect("DCTRL_BITCOIND is not set: run this test by `cargo xtask test`");
         let data = tempfile::tempdir().unwrap();
+        // Bitcoin Knots would refuse lock time 21, which a wallet may pick on a short chain.
+        std::fs::write(data.path().join("bitcoin.conf"), "rejectparasites=0\n").unwrap();
         let [rpc_port, zmq_port] = free_ports();
         let child = Command::new(PathBuf::from(programs).join("bitcoind"))
             .args(["-regtest", "-server", "-listen=0", "-txindex"])

@@ -41,6 +41,11 @@ const PEERS: u16 = 4;
 /// Where it writes its cookie, within its data.
 const COOKIE: &str = "regtest/.cookie";
 
+/// Bitcoin Knots refuses transactions with lock time 21. Wallets, and our payouts, now and then pick
+/// a lock time up to 99 blocks back, so on a chain this short one in a thousand would be lost.
+/// Bitcoin Core ignores the setting in a file, but would refuse it as an argument.
+const SETTINGS: &str = "rejectparasites=0\n";
+
 const SATS_PER_BITCOIN: u64 = 100_000_000;
 
 /// A bitcoind on regtest, started by us.
@@ -83,6 +88,7 @@ impl Bitcoind {
     async fn launch(programs: &Path, dir: &Path, base_port: u16) -> Result<Self> {
         let data = data_folder(dir);
         fs::create_dir_all(&data)?;
+        fs::write(data.join("bitcoin.conf"), SETTINGS)?;
         let port = base_port + ports::BITCOIND;
         let process = Process::start(
             "bitcoind",

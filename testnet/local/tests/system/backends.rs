@@ -6,6 +6,7 @@ use std::{fs, time::Duration};
 use anyhow::{Context, Result, ensure};
 use dctrl_proto::v1::PayoutState;
 use dctrl_testnet::{Bitcoind, ChainKind, Options, bitcoind, free_ports, until};
+use serde_json::Value;
 
 use crate::stage::{STEP_LIMIT, Stage};
 
@@ -116,4 +117,26 @@ async fn no_payout_leaves_while_two_backends_contradict_each_other() -> Result<(
     ensure!(stage.broadcasts(&payout)? == 1, "broadcast more than once");
     ensure!(stage.books_balance(&payout).await?);
     stage.end().await
+}
+
+#[tokio::test]
+#[ignore = "starts bitcoind"]
+async fn bitcoind_accepts_every_lock_time_that_a_wallet_may_pick_on_a_short_chain() -> Result<()> {
+    let (folder, ports) = (tempfile::tempdir()?, free_ports()?);
+    let chain = Bitcoind::start(&bitcoind()?, folder.path(), ports.base()).await?;
+    let outputs = format!(r#"outputs={{"{MINER}":0.001}}"#);
+    let payment = ["-named", "walletcreatefundedpsbt", &outputs];
+    for lock_time in 0..=101 {
+        let lock = format!("locktime={lock_time}");
+        let funded: Value = chain
+            .run(&[&payment[..], &[&lock]].concat())
+            .await?
+            .parse()?;
+        let psbt = funded["psbt"].as_str().context("no PSBT")?;
+        let signed: Value = chain.run(&["walletprocesspsbt", psbt]).await?.parse()?;
+        let transactions = format!("[{}]", signed["hex"]);
+        let verdict: Value = (chain.run(&["testmempoolaccept", &transactions]).await?).parse()?;
+        ensure!(verdict[0]["allowed"] == true, "{lock}: {verdict}");
+    }
+    Ok(())
 }
