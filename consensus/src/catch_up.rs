@@ -169,6 +169,8 @@ pub(crate) struct CatchUp {
     gone: BTreeSet<PublicKey>,
     /// The index of an unusually long block, and the peers who have begun to send it so.
     long: (u64, BTreeSet<PublicKey>),
+    /// The last block that was asked for out of turn, because a peer offered it.
+    offered: u64,
 }
 
 /// A question to a peer.
@@ -203,6 +205,17 @@ impl CatchUp {
         self.reached.insert(peer, index);
         let patience = now.after(pace.request_retry << PATIENCE_DOUBLINGS);
         self.behind_until.get_or_insert(patience);
+    }
+
+    /// A member tells a node without a seat that it has the final blocks up to `index`, and is asked
+    /// at once. That happens once for each block, so a liar cannot keep interrupting a slow answer.
+    pub(crate) fn is_offered(&mut self, peer: PublicKey, index: u64, now: Timestamp) {
+        if index >= self.index && self.offered < self.index && self.buffer.is_empty() {
+            self.offered = self.index;
+            self.peer = Some(peer);
+            self.asked = 0;
+            self.ask_at = Some(now);
+        }
     }
 
     /// A block became final here by what this node has itself.
@@ -390,6 +403,23 @@ mod tests {
     use super::*;
     use crate::crypto::{Ed25519Signer, Signer};
     use crate::roster::RosterMember;
+
+    #[test]
+    fn an_offer_interrupts_the_wait_for_a_block_only_once() {
+        let (first, second, now) = (PublicKey([1; 32]), PublicKey([2; 32]), Timestamp(5));
+        let mut catch_up = CatchUp::default();
+        catch_up.restart(8);
+        catch_up.is_offered(first, 7, now);
+        assert_eq!(catch_up.peer, None, "it does not have the block");
+        catch_up.is_offered(first, 8, now);
+        catch_up.is_offered(second, 9, now);
+        assert_eq!((catch_up.peer, catch_up.ask_at), (Some(first), Some(now)));
+
+        catch_up.restart(9);
+        catch_up.buffer.extend_from_slice(&[0]);
+        catch_up.is_offered(second, 9, now);
+        assert_eq!(catch_up.peer, Some(first), "a block is arriving");
+    }
 
     #[test]
     fn an_unusually_long_block_is_fetched_once_an_honest_peer_must_have_offered_it() {

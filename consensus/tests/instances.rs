@@ -79,6 +79,28 @@ fn what_it_entrusts_to_the_others_gives_it_its_seat_again() {
 }
 
 #[test]
+fn a_node_on_another_disk_takes_a_block_as_the_quorum_has_amended_it() {
+    let mut federation = Federation::new(4);
+    federation.amends.extend([0, 1, 2]);
+    federation.submit(0, "faulty");
+    federation.run(SECOND);
+    assert_eq!(federation.seen[3].diverged, [1]);
+
+    // Its first requests for blocks are lost, so the events reach it before any certificate.
+    federation.instances.insert(3, 7);
+    federation.cut.extend([(3, 0), (3, 1), (3, 2)]);
+    federation.wipe(3);
+    federation.run(5 * SECOND);
+    federation.cut.clear();
+    federation.submit(1, "later");
+    federation.run(5 * SECOND);
+    assert_eq!(federation.payload(3), ["faulty", "note", "later"]);
+    renew(&mut federation);
+    assert!(federation.cores[3].summary().member);
+    assert!(federation.seen[3].diverged.is_empty());
+}
+
+#[test]
 fn the_old_disk_that_turns_up_again_follows_and_says_nothing() {
     let mut federation = Federation::new(4);
     for node in 0..4 {
@@ -153,7 +175,8 @@ fn a_disk_that_was_set_back_gets_the_seat_as_another_one() {
 
 #[test]
 fn who_signs_nothing_finds_the_certificates_of_what_it_executed_before_a_restart() {
-    let mut federation = with_a_lost_disk();
+    let mut federation = Federation::new(4);
+    federation.run(SECOND);
     let uncertified = |federation: &Federation| {
         let summary = federation.cores[3].summary();
         summary.executed - summary.final_index
@@ -171,6 +194,8 @@ fn who_signs_nothing_finds_the_certificates_of_what_it_executed_before_a_restart
         steps += 1;
         assert!(steps < 100_000, "it never has three blocks to be signed");
     }
+    // Its files are copied to another disk, and it starts from there.
+    federation.instances.insert(3, 7);
     federation.restart(3);
     federation.run(5 * SECOND);
     assert!(!federation.cores[3].summary().member);

@@ -178,8 +178,9 @@ impl Core {
             if block.seals {
                 epoch.sealed_by = Some(block.index);
             }
-            // After a restart or a fetch the first blocks are executed already.
-            if block.index > self.finality.executed() {
+            // After a restart or a fetch the first blocks are executed already. A node without a
+            // seat waits for the certified block, since the quorum may have amended this one.
+            if block.index > self.finality.executed() && epoch.me().is_some() {
                 self.finality.ordered(block);
             }
         }

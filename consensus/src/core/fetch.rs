@@ -1,8 +1,8 @@
 //! Blocks that are final elsewhere: asked for, checked, executed.
 //!
-//! They are asked for by a node whose epoch is over elsewhere, and by one that
-//! stays behind the final blocks of others in the same epoch: what they could
-//! decide by events of a forker it may never be able to decide itself.
+//! They are asked for by a node without a seat, by one whose epoch is over elsewhere, and by one
+//! that stays behind the final blocks of others in the same epoch: what they could decide by events
+//! of a forker it may never be able to decide itself.
 
 use super::epoch::fetched_digest;
 use super::{Core, Stop};

@@ -68,6 +68,9 @@ impl Core {
             let answer = self.known_here(known.asks);
             self.send_member(from, &Message::Known(answer));
         }
+        if self.epoch.me().is_none() {
+            self.catch_up.is_offered(peer, known.final_index, self.now);
+        }
         if known.epoch > here {
             self.catch_up
                 .is_ahead(peer, known.epoch, self.now, &self.config.pace);

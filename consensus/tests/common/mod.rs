@@ -112,6 +112,8 @@ pub struct Federation {
     pub slow: BTreeSet<usize>,
     /// Nodes whose execution goes wrong.
     pub wrong: BTreeSet<usize>,
+    /// Nodes that append a note to each ordered block with the transaction `faulty`.
+    pub amends: BTreeSet<usize>,
     /// Nodes whose blocks, as they serve them, are changed.
     pub forges: BTreeSet<usize>,
     /// The disks of nodes that do not speak from their first one.
@@ -143,6 +145,7 @@ impl Federation {
             cut: BTreeSet::new(),
             slow: BTreeSet::new(),
             wrong: BTreeSet::new(),
+            amends: BTreeSet::new(),
             forges: BTreeSet::new(),
             instances: BTreeMap::new(),
             lies: BTreeMap::new(),
@@ -349,7 +352,12 @@ impl Federation {
         message::blocks_answer(index, offset, blocks, &self.config.limits)
     }
 
-    fn execute(&mut self, node: usize, block: Block) {
+    fn execute(&mut self, node: usize, mut block: Block) {
+        let mut transactions = block.transactions.iter();
+        let is_faulty = transactions.any(|one| one.origin.is_some() && one.bytes == "faulty");
+        if is_faulty && self.amends.contains(&node) {
+            block = self.cores[node].amend(&block, vec![Bytes::from_static(b"note")]);
+        }
         let mistake: &[u8] = if self.wrong.contains(&node) {
             b"wrong"
         } else {
