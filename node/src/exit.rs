@@ -10,6 +10,8 @@
 //! A write or sync that failed is never tried again by the same process:
 //! nobody knows what the disk holds before it is opened anew.
 
+use std::io::Write;
+
 use dctrl_store::{Blame, StoreError};
 
 use crate::{boot::BootError, engine::EngineError, pipeline::PipelineError, run::RunError};
@@ -22,6 +24,17 @@ pub const DAMAGED: u8 = 65;
 pub const PANICKED: u8 = 70;
 /// The disk failed or is full.
 pub const DISK_FAILED: u8 = 74;
+
+/// Ends the process with exactly this code.
+///
+/// An ordinary exit destroys RocksDB's global objects, which aborts the process if another thread is
+/// still using or closing the store. This one skips that. The store loses nothing by it, since all
+/// that was acknowledged is in its journal.
+pub fn now(code: u8) -> ! {
+    // If nobody reads the output any more, there is nobody to tell.
+    let _ = std::io::stdout().flush();
+    signal_hook::low_level::exit(code.into())
+}
 
 /// The exit code of a node that ended so.
 #[must_use]
@@ -57,7 +70,35 @@ fn of_store(error: &StoreError) -> u8 {
 
 #[cfg(test)]
 mod tests {
+    use std::{env, process::Command};
+
     use super::*;
+
+    /// Stands in for RocksDB's global objects, whose destructors abort only about one exit in 600.
+    struct AbortsWhenDropped;
+
+    impl Drop for AbortsWhenDropped {
+        fn drop(&mut self) {
+            std::process::abort();
+        }
+    }
+
+    #[test]
+    fn the_process_ends_with_its_code_and_output_and_runs_no_destructor() {
+        const IS_CHILD: &str = "DCTRL_TEST_IS_CHILD";
+        thread_local!(static GLOBAL: AbortsWhenDropped = const { AbortsWhenDropped });
+        if env::var_os(IS_CHILD).is_some() {
+            GLOBAL.with(|_| print!("a last line without an end"));
+            now(PANICKED);
+        }
+        let ended = Command::new(env::current_exe().unwrap())
+            .args(["exit::tests::the_process_ends", "--nocapture"])
+            .env(IS_CHILD, "1")
+            .output()
+            .unwrap();
+        assert_eq!(ended.status.code(), Some(PANICKED.into()), "{ended:?}");
+        assert!(ended.stdout.ends_with(b"a last line without an end"));
+    }
 
     #[test]
     fn a_failed_disk_and_a_damaged_one_are_told_apart() {

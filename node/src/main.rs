@@ -3,7 +3,6 @@
 use std::{
     net::SocketAddr,
     path::{Path, PathBuf},
-    process::ExitCode,
     time::Duration,
 };
 
@@ -11,8 +10,9 @@ use anyhow::Context;
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use dctrl_consensus::{OrderRule, Ordering, Profile};
 use dctrl_node::{
-    Fill, RunError, UNSTOPPED, backup, config, crash_report::CrashReport, db, fill_bulk, lightning,
-    opaque::OpaqueConfig, run, run_effect, run_filled, shutdown, vault::command::VaultCommand,
+    Fill, RunError, UNSTOPPED, backup, config, crash_report::CrashReport, db, exit, fill_bulk,
+    lightning, opaque::OpaqueConfig, run, run_effect, run_filled, shutdown,
+    vault::command::VaultCommand,
 };
 use dctrl_process::{log_through, write_manual};
 use dctrl_telemetry::{Journal, Redacting};
@@ -200,7 +200,8 @@ const RESTORED: &str = "Restored. Start the node when its old disk will never ru
 const DB_UNKNOWN: u8 = 2;
 
 impl Db {
-    fn run(self) -> ExitCode {
+    /// Prints the result, and returns the exit code.
+    fn run(self) -> u8 {
         let (json, outcome) = match self {
             Self::Check { data, log, json } => (json, db::check(&data, log.as_deref())),
             Self::Repair {
@@ -217,14 +218,14 @@ impl Db {
                 } else {
                     print!("{}", outcome.text());
                 }
-                ExitCode::from(outcome.exit_code())
+                outcome.exit_code()
             }
             Err(error) => {
                 if json {
                     println!("{}", serde_json::json!({"error": error.to_string()}));
                 }
                 eprintln!("error: {error}");
-                ExitCode::from(DB_UNKNOWN)
+                DB_UNKNOWN
             }
         }
     }
@@ -323,7 +324,7 @@ impl From<EffectName> for dctrl_node::EffectKind {
     }
 }
 
-fn main() -> ExitCode {
+fn main() {
     let arguments = Arguments::parse();
     log_through(
         arguments.log_json,
@@ -331,7 +332,7 @@ fn main() -> ExitCode {
         Journal::global().layer(),
     );
     let outcome = match arguments.command {
-        Command::Db(db) => return db.run(),
+        Command::Db(db) => exit::now(db.run()),
         Command::LightningProcess => lightning::process(),
         Command::Lightning { config, command } => {
             println!("{}", lightning::manage(&config, &command));
@@ -340,15 +341,14 @@ fn main() -> ExitCode {
         command => perform(command),
     };
     let code = match outcome {
-        Ok(()) => ExitCode::SUCCESS,
+        Ok(()) => 0,
         Err(error) => {
             tracing::error!("{error:#}");
-            let known = error.downcast_ref().map(dctrl_node::exit::code);
-            ExitCode::from(known.unwrap_or(dctrl_node::exit::OTHER))
+            error.downcast_ref().map_or(exit::OTHER, exit::code)
         }
     };
     Journal::global().flush();
-    code
+    exit::now(code);
 }
 
 /// An actor that does not stop would keep the process for ever: it is left
@@ -356,7 +356,7 @@ fn main() -> ExitCode {
 fn ended(result: Result<(), RunError>) -> Result<(), RunError> {
     if let Err(error @ RunError::Unstopped(_)) = &result {
         tracing::error!("{error}");
-        std::process::exit(UNSTOPPED.into());
+        exit::now(UNSTOPPED);
     }
     result
 }

@@ -3,7 +3,7 @@
 use tokio::signal::unix::{SignalKind, signal};
 
 /// Exit code of a process that was told twice, as a shell shows SIGINT.
-const TOLD_TWICE: i32 = 130;
+const TOLD_TWICE: u8 = 130;
 
 /// Ends at the first signal. From then on a second one ends the process.
 pub(crate) async fn shutdown() {
@@ -11,7 +11,7 @@ pub(crate) async fn shutdown() {
     tokio::spawn(async {
         first_signal().await;
         tracing::warn!("told twice: ends at once; all that was acknowledged is on disk");
-        std::process::exit(TOLD_TWICE);
+        crate::exit::now(TOLD_TWICE);
     });
 }
 
