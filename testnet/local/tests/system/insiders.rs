@@ -15,6 +15,9 @@ use crate::stage::{STEP_LIMIT, Stage};
 /// The exit code of a node that cannot apply a block.
 const PANICKED: i32 = 70;
 
+/// The federation's nodes.
+const ALL: [usize; 4] = [0, 1, 2, 3];
+
 /// Signs with one key, and hands in at the first node.
 struct Signer {
     identity: Identity,
@@ -134,29 +137,34 @@ async fn a_flood_of_large_edits_is_refused_or_carried_out_and_the_machine_sells(
 
 /// Starts all nodes anew with a fault: applying a block panics when it reads this row.
 fn plant(stage: &mut Stage, row: &str) -> Result<()> {
-    stage.kill_nodes(&[0, 1, 2, 3]);
-    for node in 0..4 {
+    stage.kill_nodes(&ALL);
+    for node in ALL {
         stage.start_node_with(node, &[("DCTRL_PANIC_AT", row)])?;
     }
     Ok(())
 }
 
-/// Follows the manual at each node that stops, until `is_done`. Returns the step that they name.
-async fn void(
-    stage: &mut Stage,
-    row: &str,
-    is_done: impl AsyncFn(&Stage) -> bool,
-) -> Result<String> {
-    let mut steps = Vec::new();
+/// The block and the step that a stopped node names in its log.
+fn advice(log: &str) -> Result<(u64, String)> {
+    let (before, after) = log.rsplit_once(" cannot be applied").context("no block")?;
+    let height = before.rsplit(' ').next().unwrap_or_default().parse()?;
+    let (_, rest) = after.split_once("`dctrl-node void ").context("no advice")?;
+    let step = rest.split(' ').next().unwrap_or_default();
+    Ok((height, step.to_owned()))
+}
+
+/// Follows the manual at each of `nodes` that stops, until the block is final at all of them.
+/// Returns the block and the step that they name.
+async fn void(stage: &mut Stage, nodes: &[usize], row: &str) -> Result<(u64, String)> {
+    let mut named = Vec::new();
     until(2 * STEP_LIMIT, "the federation to go on", async || {
-        for node in 0..4 {
+        for &node in nodes {
             let Some(status) = stage.node(node).context("it was started")?.ended()? else {
                 continue;
             };
             let log = std::fs::read_to_string(stage.node_log(node))?;
             ensure!(status.code() == Some(PANICKED), "{status}: {log}");
-            let (_, rest) = log.rsplit_once("`dctrl-node void ").context("no advice")?;
-            let step = rest.split(' ').next().unwrap_or_default().to_owned();
+            let (height, step) = advice(&log)?;
             let mut command = tokio::process::Command::new(stage.programs().node());
             command.args(["void", &step, "--config"]);
             let said = command
@@ -164,21 +172,45 @@ async fn void(
                 .output()
                 .await?;
             ensure!(said.status.success(), "{said:?}");
-            steps.push(step);
+            named.push((height, step));
             stage.start_node_with(node, &[("DCTRL_PANIC_AT", row)])?;
         }
-        Ok((steps.len() >= 3 && is_done(stage).await).then_some(()))
+        let Some((height, _)) = named.first() else {
+            return Ok(None);
+        };
+        Ok(is_final_at(stage, nodes, *height).await.then_some(()))
     })
     .await?;
-    ensure!(steps.iter().all(|step| *step == steps[0]), "{steps:?}");
-    Ok(steps.remove(0))
+    ensure!(named.len() >= 3, "no quorum has approved: {named:?}");
+    ensure!(named.iter().all(|one| *one == named[0]), "{named:?}");
+    Ok(named.remove(0))
 }
 
-/// Whether all four nodes answer, and are at the same height.
-async fn all_answer(stage: &Stage) -> bool {
+/// Whether each of `nodes` answers, and has this block with its certificate.
+async fn is_final_at(stage: &Stage, nodes: &[usize], height: u64) -> bool {
     let statuses = stage.statuses().await;
-    let heights: Vec<u64> = statuses.values().map(|it| it.final_height).collect();
-    heights.len() == 4 && heights.iter().all(|height| *height == heights[0])
+    let has_it = |node| (statuses.get(node)).is_some_and(|it| it.final_height >= height);
+    nodes.iter().all(has_it)
+}
+
+/// Gives the fixed program to a node whose operator has not voided the step. It either fetches the
+/// voided block, or applies the step, which no longer panics, and stops because its block differs.
+async fn fix_without_voiding(stage: &mut Stage, node: usize, height: u64) -> Result<()> {
+    stage.kill_node(node);
+    stage.start_node(node)?;
+    let has_stopped = until(STEP_LIMIT, "the node to go on or stop", async || {
+        if stage.node(node).context("it runs")?.ended()?.is_some() {
+            return Ok(Some(true));
+        }
+        Ok(is_final_at(stage, &[node], height).await.then_some(false))
+    })
+    .await?;
+    if !has_stopped {
+        return stage.is_sound(height).await;
+    }
+    let log = std::fs::read_to_string(stage.node_log(node))?;
+    ensure!(log.contains(&format!("block {height} differs")), "{log}");
+    Ok(())
 }
 
 #[tokio::test]
@@ -199,24 +231,27 @@ async fn an_action_and_a_deadline_that_panic_are_voided_and_the_blocks_replay() 
     let action = operator.sign("member.set", &member)?;
     operator.submit(action.clone(), v1::Stage::Received).await?;
     let id = hex::encode(action::action_id(&action));
-    let is_voided = async |stage: &Stage| {
-        let said = stage.cli().run(&["action", &id, "--json"]).await;
-        said.is_ok_and(|said| said.out.contains("action.voided")) && all_answer(stage).await
-    };
-    let step = void(&mut stage, "member/boom", is_voided).await?;
+    let (_, step) = void(&mut stage, &ALL, "member/boom").await?;
     ensure!(step == format!("action/member.set/{id}"), "{step}");
+    let code = outcome(&stage, &action).await?;
+    ensure!(code == "action.voided", "{code}");
 
+    // The quote reads the same row as its deadline, so every node must have it before the fault.
     stage.sells().await?;
     let quote = stage.quote(SLOT_SATS).await?;
+    until(STEP_LIMIT, "every node to have the quote", async || {
+        let height = Stage::height_of(&quote);
+        Ok(is_final_at(&stage, &ALL, height).await.then_some(()))
+    })
+    .await?;
     let row = format!("vend/{}", quote.id);
     plant(&mut stage, &row)?;
-    let goes_on =
-        async |stage: &Stage| stage.quote(SLOT_SATS).await.is_ok() && all_answer(stage).await;
-    let step = void(&mut stage, &row, goes_on).await?;
+    let (height, step) = void(&mut stage, &[0, 1, 2], &row).await?;
     ensure!(step.starts_with("deadline/"), "{step}");
+    fix_without_voiding(&mut stage, 3, height).await?;
 
     // With the fault fixed, a node without data replays the blocks, and so does an audit.
-    stage.kill_nodes(&[0, 1, 2, 3]);
+    stage.kill_nodes(&ALL);
     std::fs::remove_dir_all(stage.node_dir(3).join("data"))?;
     for node in 0..3 {
         stage.start_node(node)?;
