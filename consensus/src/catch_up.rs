@@ -1,4 +1,4 @@
-//! Final blocks from a peer, for a node whose epoch is over elsewhere, or that
+//! Final blocks from a peer, for a node that has no seat, whose epoch is over elsewhere, or that
 //! stays behind what is final elsewhere.
 //!
 //! A peer that has dropped an epoch's graph still has its blocks with their
@@ -8,141 +8,35 @@
 //! last answer ended. Another peer may hold other signatures, so its stream
 //! differs and is read from the start of a block.
 //!
+//! A peer keeps its turn only while it fills each answer, so a liar cannot hold a node by sending
+//! a byte at a time. The wait for the others grows until a block has proved itself.
+//!
 //! Deliberately absent: graphs of old epochs, and states (see `take_over`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bytes::{Buf, Bytes, BytesMut};
+use bytes::{Buf, BytesMut};
 
-use crate::block::{Block, Transaction};
-use crate::certificate::Certificate;
-use crate::codec::{DecodeError, Reader, Writer};
-use crate::id::{Digest, PublicKey, Timestamp};
-use crate::limits::{Limits, MESSAGE_OVERHEAD_BYTES, Pace};
-use crate::merkle;
-use crate::message::{Blocks, Message};
+use crate::final_block::{BlockProblem, FinalBlock};
+use crate::id::{PublicKey, Timestamp};
+use crate::limits::{Limits, Pace};
+use crate::message::Blocks;
 use crate::roster::Roster;
 
 /// The longest wait for a peer, and for oneself: the shortest one doubled so
 /// often.
 const PATIENCE_DOUBLINGS: u32 = 4;
 
-/// A block with the proof that it is final.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FinalBlock {
-    /// The header and a quorum's signatures.
-    pub certificate: Certificate,
-    /// The transactions, whose root the header names.
-    pub transactions: Vec<Bytes>,
-}
-
-/// Why a block of a peer is not taken.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
-pub enum BlockProblem {
-    /// Its bytes are no block.
-    #[error("its bytes are no block")]
-    Malformed,
-    /// It is unusually long, and too few peers have said so yet.
-    #[error("it is longer than a block may be")]
-    TooLarge,
-    /// It is not the one that was asked for.
-    #[error("it is not the one that was asked for")]
-    OtherBlock,
-    /// Its certificate proves nothing under the roster of the epoch.
-    #[error("its certificate does not hold")]
-    Certificate,
-    /// The transactions are not those that were certified.
-    #[error("its transactions are not the certified ones")]
-    Payload,
-}
-
-impl FinalBlock {
-    /// The one encoding: length, certificate, transactions.
-    #[must_use]
-    pub fn encode(&self) -> Vec<u8> {
-        let payload: usize = self.transactions.iter().map(|each| each.len() + 4).sum();
-        let mut out = Writer::with_capacity(payload + 1024);
-        out.blob(&self.certificate.encode());
-        out.count(self.transactions.len());
-        for transaction in &self.transactions {
-            out.blob(transaction);
-        }
-        let body = out.finish();
-        let mut framed = Writer::with_capacity(body.len() + 4);
-        framed.blob(&body);
-        framed.finish()
-    }
-
-    /// Reads a body, without its length.
-    fn decode(body: Bytes, limits: &Limits) -> Result<Self, DecodeError> {
-        let transactions_max = body.len() / 4;
-        let mut input = Reader::new(body);
-        let certificate = Certificate::decode(&input.blob("a certificate", 1 << 16)?)?;
-        let count = input.count("block transactions", transactions_max)?;
-        let mut transactions = Vec::new();
-        for _ in 0..count {
-            transactions.push(input.blob("transaction_bytes_max", limits.transaction_bytes_max)?);
-        }
-        input.end()?;
-        Ok(Self {
-            certificate,
-            transactions,
-        })
-    }
-
-    /// The block as execution takes it, if its payload is the certified one.
-    pub(crate) fn into_block(self) -> Result<Block, BlockProblem> {
-        let header = self.certificate.header;
-        if merkle::root(&self.transactions) != header.payload_root {
-            return Err(BlockProblem::Payload);
-        }
-        let transaction = |bytes| Transaction {
-            bytes,
-            origin: None,
-        };
-        Ok(Block {
-            epoch: header.epoch,
-            index: header.index,
-            round: header.round,
-            time: header.time,
-            transactions: self.transactions.into_iter().map(transaction).collect(),
-            pieces: Vec::new(),
-            payload_root: header.payload_root,
-            seals: header.next_roster != Digest::ZERO,
-        })
-    }
-}
-
-/// The answer to [`Output::ServeBlocks`](crate::Output::ServeBlocks), as one
-/// encoded message: of the blocks' stream the part from `offset` on. `blocks`
-/// are the final ones from `index` on, ascending without gaps; as many are
-/// taken from the iterator as one message holds.
-#[must_use]
-pub fn blocks_answer(
-    index: u64,
-    offset: u64,
-    blocks: impl IntoIterator<Item = FinalBlock>,
-    limits: &Limits,
-) -> Bytes {
-    let room = limits.message_bytes_max - MESSAGE_OVERHEAD_BYTES;
-    let mut skip = usize::try_from(offset).unwrap_or(usize::MAX);
-    let mut bytes = Vec::new();
-    for block in blocks {
-        let encoded = block.encode();
-        let part = encoded.get(skip..).unwrap_or_default();
-        skip = skip.saturating_sub(encoded.len());
-        bytes.extend_from_slice(&part[..part.len().min(room - bytes.len())]);
-        if bytes.len() == room {
-            break;
-        }
-    }
-    let bytes = Bytes::from(bytes);
-    Message::Blocks(Blocks {
-        index,
-        offset,
-        bytes,
-    })
-    .encode()
+/// How the last question was answered.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+enum Answer {
+    /// Not yet.
+    Awaited,
+    /// With a full message, so the peer may have more.
+    Full,
+    /// With all that the peer has. An honest one has ended at the end of a block.
+    #[default]
+    Short,
 }
 
 /// What is being fetched, and from whom.
@@ -163,13 +57,15 @@ pub(crate) struct CatchUp {
     ask_at: Option<Timestamp>,
     /// Whose turn it is among those who can be asked.
     turn: usize,
-    /// Questions since the last answer.
+    answer: Answer,
+    /// The block that was asked for last, and how many turns have begun since.
+    wanted: u64,
     asked: u32,
     /// Who does not keep the block that is wanted, since the last answer.
     gone: BTreeSet<PublicKey>,
     /// The index of an unusually long block, and the peers who have begun to send it so.
     long: (u64, BTreeSet<PublicKey>),
-    /// The last block that was asked for out of turn, because a peer offered it.
+    /// The last block that was asked for early, because a peer offered it.
     offered: u64,
 }
 
@@ -181,9 +77,10 @@ pub(crate) struct Ask {
     pub(crate) offset: u64,
 }
 
-/// Who asks: the roster, the epoch, and whether this node is no member.
+/// Who asks: its key, the roster, the epoch, and whether this node is no member.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Standing<'a> {
+    pub(crate) key: &'a PublicKey,
     pub(crate) roster: &'a Roster,
     pub(crate) epoch: u64,
     /// The first block that is not final here.
@@ -207,12 +104,12 @@ impl CatchUp {
         self.behind_until.get_or_insert(patience);
     }
 
-    /// A member tells a node without a seat that it has the final blocks up to `index`, and is asked
-    /// at once. That happens once for each block, so a liar cannot keep interrupting a slow answer.
-    pub(crate) fn is_offered(&mut self, peer: PublicKey, index: u64, now: Timestamp) {
+    /// A member tells a node without a seat that the blocks up to `index` are final, so the next
+    /// peer in turn is asked at once. That happens once for each block, so a liar cannot keep
+    /// interrupting a slow answer.
+    pub(crate) fn is_offered(&mut self, index: u64, now: Timestamp) {
         if index >= self.index && self.offered < self.index && self.buffer.is_empty() {
             self.offered = self.index;
-            self.peer = Some(peer);
             self.asked = 0;
             self.ask_at = Some(now);
         }
@@ -240,7 +137,8 @@ impl CatchUp {
                 || epoch.is_some_and(|epoch| *epoch > standing.epoch)
                 || reached.is_some_and(|reached| *reached >= standing.next)
         };
-        keys.filter(ahead).collect()
+        let others = keys.filter(|key| key != standing.key);
+        others.filter(ahead).collect()
     }
 
     /// When there is something to ask; never while a whole block waits here.
@@ -265,36 +163,45 @@ impl CatchUp {
         }
         let peers = self.candidates(standing, now);
         if peers.is_empty() {
-            self.ask_at = None;
+            self.ask_at = (standing.follows).then(|| now.after(pace.idle_summary_interval));
             self.behind_until = self.behind_until.filter(|until| now < *until);
             self.restart(next);
             return None;
         }
-        if self.asked > 0 {
-            self.turn += 1;
+        if self.wanted != next {
+            (self.wanted, self.asked) = (next, 0);
         }
-        // Whoever answers stays the one that is asked.
-        let stays = self
-            .peer
-            .filter(|peer| self.asked == 0 && peers.contains(peer));
-        let peer = stays.unwrap_or(peers[self.turn % peers.len()]);
+        let stays = (self.peer).filter(|peer| self.answer == Answer::Full && peers.contains(peer));
+        let (peer, patience) = match stays {
+            // Another peer would have to begin the block again, so this one gets the longest wait.
+            Some(peer) => (peer, pace.idle_summary_interval),
+            None => self.next_turn(&peers, standing.follows, pace),
+        };
         if self.peer != Some(peer) || self.index != next {
             self.peer = Some(peer);
             self.restart(next);
         }
-        let slowest = if standing.follows {
-            pace.idle_summary_interval
-        } else {
-            pace.request_retry << PATIENCE_DOUBLINGS
-        };
-        let patience = (pace.request_retry << self.asked.min(8)).min(slowest);
         self.ask_at = Some(now.after(patience));
-        self.asked = self.asked.saturating_add(1);
+        self.answer = Answer::Awaited;
         Some(Ask {
             peer,
             index: next,
             offset: self.buffer.len() as u64,
         })
+    }
+
+    /// The next one of `peers`, and how long to wait for its answer.
+    fn next_turn(&mut self, peers: &[PublicKey], follows: bool, pace: &Pace) -> (PublicKey, u64) {
+        let slowest = if follows {
+            pace.idle_summary_interval
+        } else {
+            pace.request_retry << PATIENCE_DOUBLINGS
+        };
+        let peer = peers[self.turn % peers.len()];
+        let patience = (pace.request_retry << self.asked.min(8)).min(slowest);
+        self.turn += 1;
+        self.asked = self.asked.saturating_add(1);
+        (peer, patience)
     }
 
     fn restart(&mut self, index: u64) {
@@ -304,16 +211,23 @@ impl CatchUp {
 
     /// Takes a part of the stream, if it is the one asked for; true where
     /// something is new.
-    pub(crate) fn take(&mut self, from: &PublicKey, part: &Blocks, now: Timestamp) -> bool {
+    pub(crate) fn take(
+        &mut self,
+        from: &PublicKey,
+        part: &Blocks,
+        now: Timestamp,
+        limits: &Limits,
+    ) -> bool {
         // One answer for each question: nobody fills the buffer unasked.
-        let fits = self.asked > 0
+        let fits = self.answer == Answer::Awaited
             && self.peer.as_ref() == Some(from)
             && part.index == self.index
             && part.offset == self.buffer.len() as u64
             && !part.bytes.is_empty();
         if fits {
             self.buffer.extend_from_slice(&part.bytes);
-            self.asked = 0;
+            let is_full = part.bytes.len() >= limits.message_room();
+            self.answer = if is_full { Answer::Full } else { Answer::Short };
             self.ask_at = Some(now);
             self.gone.clear();
         }
@@ -329,7 +243,8 @@ impl CatchUp {
         now: Timestamp,
         pace: &Pace,
     ) -> usize {
-        if self.asked == 0 || self.peer.as_ref() != Some(from) || self.index != index {
+        if self.answer != Answer::Awaited || self.peer.as_ref() != Some(from) || self.index != index
+        {
             return 0;
         }
         self.gone.insert(*from);
@@ -393,7 +308,6 @@ impl CatchUp {
     pub(crate) fn distrust(&mut self, next: u64, now: Timestamp, pace: &Pace) {
         self.restart(next);
         self.peer = None;
-        self.turn += 1;
         self.ask_at = Some(now.after(pace.request_retry));
     }
 }
@@ -404,21 +318,85 @@ mod tests {
     use crate::crypto::{Ed25519Signer, Signer};
     use crate::roster::RosterMember;
 
+    const NOW: Timestamp = Timestamp(0);
+
+    fn roster(nodes: u8) -> Roster {
+        let member = |seed: u8| {
+            RosterMember::new(
+                format!("node-{seed}"),
+                Ed25519Signer::from_seed(&[seed; 32]).public_key(),
+            )
+        };
+        Roster::new(0, (1..=nodes).map(member).collect()).unwrap()
+    }
+
+    /// The roster's first node, without its seat, asks for block 7.
+    fn ask(catch_up: &mut CatchUp, roster: &Roster, now: Timestamp) -> Option<Ask> {
+        let standing = Standing {
+            key: &roster.members[0].key,
+            roster,
+            epoch: 0,
+            next: 7,
+            follows: true,
+        };
+        catch_up.ask(standing, 7, now, &Pace::default())
+    }
+
+    /// Whether so many bytes of a block that never ends are taken as the answer.
+    fn answer(catch_up: &mut CatchUp, ask: Ask, length: usize) -> bool {
+        let part = Blocks {
+            index: ask.index,
+            offset: ask.offset,
+            bytes: vec![1; length].into(),
+        };
+        catch_up.take(&ask.peer, &part, NOW, &Limits::STANDARD)
+    }
+
     #[test]
     fn an_offer_interrupts_the_wait_for_a_block_only_once() {
-        let (first, second, now) = (PublicKey([1; 32]), PublicKey([2; 32]), Timestamp(5));
-        let mut catch_up = CatchUp::default();
-        catch_up.restart(8);
-        catch_up.is_offered(first, 7, now);
-        assert_eq!(catch_up.peer, None, "it does not have the block");
-        catch_up.is_offered(first, 8, now);
-        catch_up.is_offered(second, 9, now);
-        assert_eq!((catch_up.peer, catch_up.ask_at), (Some(first), Some(now)));
+        let (mut catch_up, roster) = (CatchUp::default(), roster(4));
+        ask(&mut catch_up, &roster, NOW).unwrap();
+        let mut interrupts = |index| {
+            catch_up.is_offered(index, NOW);
+            ask(&mut catch_up, &roster, NOW).is_some()
+        };
+        assert!(!interrupts(6), "it does not have the block");
+        assert!(interrupts(7));
+        assert!(!interrupts(8));
+    }
 
-        catch_up.restart(9);
-        catch_up.buffer.extend_from_slice(&[0]);
-        catch_up.is_offered(second, 9, now);
-        assert_eq!(catch_up.peer, Some(first), "a block is arriving");
+    #[test]
+    fn a_peer_keeps_its_turn_only_while_it_fills_its_answers() {
+        let (mut catch_up, roster) = (CatchUp::default(), roster(4));
+        let room = Limits::STANDARD.message_room();
+        let first = ask(&mut catch_up, &roster, NOW).unwrap();
+        assert!(answer(&mut catch_up, first, room));
+        let second = ask(&mut catch_up, &roster, NOW).unwrap();
+        assert_eq!((second.peer, second.offset), (first.peer, room as u64));
+        catch_up.is_offered(7, NOW);
+        assert_eq!(
+            ask(&mut catch_up, &roster, NOW),
+            None,
+            "a block is arriving"
+        );
+
+        assert!(answer(&mut catch_up, second, room - 1));
+        let third = ask(&mut catch_up, &roster, NOW).unwrap();
+        assert_ne!(third.peer, first.peer);
+        assert_eq!(third.offset, 0);
+    }
+
+    #[test]
+    fn a_node_asks_the_others_in_turn_and_never_itself() {
+        let (mut catch_up, four) = (CatchUp::default(), roster(4));
+        for position in [1, 2, 3, 1] {
+            let now = catch_up.due(true, NOW).unwrap();
+            let peer = ask(&mut catch_up, &four, now).unwrap().peer;
+            assert_eq!(peer, four.members[position].key);
+        }
+        let mut alone = CatchUp::default();
+        assert_eq!(ask(&mut alone, &roster(1), NOW), None);
+        assert!(alone.due(true, NOW) > Some(NOW), "it does not spin");
     }
 
     #[test]
@@ -441,40 +419,15 @@ mod tests {
 
     #[test]
     fn each_question_takes_one_answer_and_only_of_the_peer_that_was_asked() {
-        let member = |seed: u8| {
-            RosterMember::new(
-                format!("node-{seed}"),
-                Ed25519Signer::from_seed(&[seed; 32]).public_key(),
-            )
-        };
-        let roster = Roster::new(0, (1..=4).map(member).collect()).unwrap();
-        let standing = Standing {
-            roster: &roster,
-            epoch: 0,
-            next: 7,
-            follows: false,
-        };
-        let (now, pace) = (Timestamp(0), Pace::default());
-        let (peer, other) = (roster.members[1].key, roster.members[2].key);
-        let mut catch_up = CatchUp::default();
-        catch_up.is_ahead(peer, 3, now, &pace);
-        let later = now.after(pace.request_retry);
-        let ask = catch_up.ask(standing, 7, later, &pace).unwrap();
-        assert_eq!((ask.peer, ask.index, ask.offset), (peer, 7, 0));
-        // The beginning of a block that is not here wholly.
-        let part = |offset| Blocks {
-            index: 7,
-            offset,
-            bytes: Bytes::from_static(&[0, 0, 1, 0]),
-        };
-        assert!(!catch_up.take(&other, &part(0), later), "was not asked");
-        assert!(catch_up.take(&peer, &part(0), later));
+        let (mut catch_up, roster) = (CatchUp::default(), roster(4));
+        let asked = ask(&mut catch_up, &roster, NOW).unwrap();
+        let peer = roster.members[3].key;
         assert!(
-            !catch_up.take(&peer, &part(4), later),
-            "nobody asked for more"
+            !answer(&mut catch_up, Ask { peer, ..asked }, 4),
+            "was not asked"
         );
-        let ask = catch_up.ask(standing, 7, later, &pace).unwrap();
-        assert_eq!((ask.peer, ask.offset), (peer, 4));
-        assert!(catch_up.take(&peer, &part(4), later));
+        assert!(answer(&mut catch_up, asked, 4));
+        let more = Ask { offset: 4, ..asked };
+        assert!(!answer(&mut catch_up, more, 4), "nobody asked for more");
     }
 }

@@ -272,7 +272,7 @@ pub enum RefusalReason {
     OtherEpoch,
     /// A final block that a peer sent does not hold what it claims.
     #[error("a block of a peer does not hold: {0}")]
-    Block(#[from] crate::catch_up::BlockProblem),
+    Block(#[from] crate::final_block::BlockProblem),
     /// What a peer said about the state of a seal does not hold.
     #[error("what a peer says of a state does not hold: {0}")]
     State(#[from] crate::snapshot::StateProblem),

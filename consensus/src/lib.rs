@@ -46,6 +46,7 @@ mod emit;
 mod engine;
 pub mod event;
 pub mod explain;
+mod final_block;
 mod finality;
 mod fork;
 mod id;
@@ -69,7 +70,6 @@ mod verify;
 mod weights;
 
 pub use block::{Block, Origin, Piece, Transaction};
-pub use catch_up::{BlockProblem, FinalBlock};
 pub use certificate::{
     BlockHeader, Certificate, CertificateError, RosterChain, RosterChainError, RosterStep,
 };
@@ -78,6 +78,7 @@ pub use core::Core;
 pub use crypto::{Ed25519Signer, NullSigner, Scheme, Signer};
 pub use engine::{Engine, Progress};
 pub use event::{Event, ForkProof};
+pub use final_block::{BlockProblem, FinalBlock};
 pub use id::{ClusterId, Digest, NodeIndex, PublicKey, Signature, Timestamp};
 pub use install::{Finish, Install, InstallProgress};
 pub use interface::{

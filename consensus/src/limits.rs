@@ -105,11 +105,17 @@ pub const ENTRUSTED_BYTES_MAX: usize = 4096;
 /// fields, parents of 42 bytes each, and the signature.
 pub(crate) const EVENT_OVERHEAD_BYTES_MAX: usize = 256 + 128 * 42;
 /// Bytes of a message beside its events.
-pub(crate) const MESSAGE_OVERHEAD_BYTES: usize = 64;
+const MESSAGE_OVERHEAD_BYTES: usize = 64;
 
 const _: () = assert!(Limits::STANDARD.fit_together());
 
 impl Limits {
+    /// Bytes of events, blocks or state that fill one message.
+    #[must_use]
+    pub const fn message_room(&self) -> usize {
+        self.message_bytes_max - MESSAGE_OVERHEAD_BYTES
+    }
+
     /// Whether a transaction fits an event, an event a message and a creator's
     /// share of waiting events, and so on.
     #[must_use]

@@ -16,7 +16,7 @@ use crate::snapshot::{StateAnswer, StateQuestion};
 mod encoding;
 
 pub use self::encoding::{decode, decode_shared};
-pub use crate::catch_up::blocks_answer;
+pub use crate::final_block::blocks_answer;
 
 /// The format version of messages made here.
 pub const MESSAGE_VERSION: u8 = 2;

@@ -5,7 +5,7 @@
 mod common;
 
 use bytes::Bytes;
-use common::{Federation, MILLISECOND};
+use common::{Federation, MILLISECOND, config};
 use dctrl_consensus::{ENTRUSTED_BYTES_MAX, Input, Pace, RefusalReason};
 
 const SECOND: u64 = 1_000 * MILLISECOND;
@@ -98,6 +98,37 @@ fn a_node_on_another_disk_takes_a_block_as_the_quorum_has_amended_it() {
     renew(&mut federation);
     assert!(federation.cores[3].summary().member);
     assert!(federation.seen[3].diverged.is_empty());
+}
+
+#[test]
+fn a_member_that_trickles_blocks_cannot_keep_a_node_from_its_seat() {
+    for (liar, blocks_delay) in [(0, 0), (1, 0), (2, 0), (0, SECOND / 2), (2, SECOND / 2)] {
+        let mut federation = with_a_lost_disk();
+        federation.trickles.insert(liar);
+        federation.blocks_delay = blocks_delay;
+        federation.wipe(3);
+        renew(&mut federation);
+        federation.run(20 * SECOND);
+        let is_member = federation.cores[3].summary().member;
+        assert!(is_member, "liar {liar}, delay {blocks_delay}");
+    }
+}
+
+#[test]
+fn a_node_without_a_seat_gets_a_block_of_several_messages_over_a_slow_link() {
+    let mut config = config(4);
+    config.limits.message_bytes_max = config.limits.event_bytes_max + 100;
+    let mut federation = Federation::with(config, 4);
+    federation.instances.insert(3, 7);
+    federation.wipe(3);
+    federation.blocks_delay = SECOND / 2;
+    for _ in 0..4 {
+        (0..3).for_each(|node| federation.submit(node, &"x".repeat(100_000)));
+    }
+    federation.run(30 * SECOND);
+    let longest = (federation.seen[0].blocks.iter()).map(|block| block.transactions.len());
+    assert!(longest.max().unwrap() * 100_000 > federation.config.limits.message_bytes_max);
+    assert_eq!(federation.payload(3).len(), 12);
 }
 
 #[test]

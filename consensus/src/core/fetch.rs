@@ -6,8 +6,9 @@
 
 use super::epoch::fetched_digest;
 use super::{Core, Stop};
-use crate::catch_up::{BlockProblem, FinalBlock, Standing};
+use crate::catch_up::Standing;
 use crate::certificate::Certificate;
+use crate::final_block::{BlockProblem, FinalBlock};
 use crate::id::{PublicKey, Timestamp};
 use crate::interface::{Output, Recipient, RefusalReason};
 use crate::message::{BlockRequest, Blocks, Message};
@@ -34,6 +35,7 @@ impl Core {
                 certificate.header.index + 1
             });
         let standing = Standing {
+            key: &self.key,
             roster: self.epoch.roster(),
             epoch: self.epoch.start.epoch,
             next,
@@ -64,7 +66,10 @@ impl Core {
     }
 
     pub(super) fn fetched(&mut self, from: &PublicKey, part: &Blocks) {
-        if self.catch_up.take(from, part, self.now) {
+        if self
+            .catch_up
+            .take(from, part, self.now, &self.config.limits)
+        {
             self.use_fetched();
         }
     }

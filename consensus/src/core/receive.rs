@@ -69,7 +69,7 @@ impl Core {
             self.send_member(from, &Message::Known(answer));
         }
         if self.epoch.me().is_none() {
-            self.catch_up.is_offered(peer, known.final_index, self.now);
+            self.catch_up.is_offered(known.final_index, self.now);
         }
         if known.epoch > here {
             self.catch_up

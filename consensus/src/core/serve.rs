@@ -10,7 +10,6 @@ use super::Core;
 use crate::crypto::sha256;
 use crate::id::{Digest, NodeIndex, Timestamp};
 use crate::interface::Recipient;
-use crate::limits::MESSAGE_OVERHEAD_BYTES;
 use crate::message::{Known, Message, Request};
 
 impl Core {
@@ -175,7 +174,7 @@ impl Core {
         }
         let by_id = |id: &Digest| self.epoch.dag.find(id);
         slots.extend(request.ids.iter().filter_map(by_id));
-        let mut room = self.config.limits.message_bytes_max - MESSAGE_OVERHEAD_BYTES;
+        let mut room = self.config.limits.message_room();
         let mut events = Vec::new();
         for slot in slots {
             let vertex = self.epoch.dag.vertex(slot);

@@ -6,7 +6,7 @@ use super::manifest::{MANIFEST_BYTES_MAX, STATE_CHUNK_BYTES_MAX, StateManifest};
 use crate::certificate::{Certificate, RosterStep};
 use crate::codec::{DecodeError, Reader, Writer};
 use crate::id::Digest;
-use crate::limits::{Limits, MESSAGE_OVERHEAD_BYTES};
+use crate::limits::Limits;
 use crate::roster::Roster;
 
 /// Seals that one node offers at most: the newest ones that it keeps.
@@ -91,7 +91,7 @@ pub enum StateAnswer {
 
 /// How many bytes of a manifest the answer from `offset` on holds.
 pub(crate) fn part_bytes(total: u32, offset: u32, limits: &Limits) -> u32 {
-    let room = limits.message_bytes_max - MESSAGE_OVERHEAD_BYTES - 64;
+    let room = limits.message_room() - 64;
     let room = u32::try_from(room).unwrap_or(u32::MAX);
     total.saturating_sub(offset).min(room)
 }
@@ -119,7 +119,7 @@ pub fn steps_answer(
     steps: impl IntoIterator<Item = RosterStep>,
     limits: &Limits,
 ) -> StateAnswer {
-    let mut room = limits.message_bytes_max - MESSAGE_OVERHEAD_BYTES;
+    let mut room = limits.message_room();
     let mut answered = Vec::new();
     for step in steps.into_iter().take(STEPS_ANSWERED_MAX) {
         let bytes = step.encode().len() + 4;

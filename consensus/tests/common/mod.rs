@@ -116,6 +116,10 @@ pub struct Federation {
     pub amends: BTreeSet<usize>,
     /// Nodes whose blocks, as they serve them, are changed.
     pub forges: BTreeSet<usize>,
+    /// Nodes that answer each request for blocks with one more byte of an endless block.
+    pub trickles: BTreeSet<usize>,
+    /// How much longer an honest answer with blocks takes than other messages.
+    pub blocks_delay: u64,
     /// The disks of nodes that do not speak from their first one.
     pub instances: BTreeMap<usize, u64>,
     /// What nodes do to their answers about states.
@@ -147,6 +151,8 @@ impl Federation {
             wrong: BTreeSet::new(),
             amends: BTreeSet::new(),
             forges: BTreeSet::new(),
+            trickles: BTreeSet::new(),
+            blocks_delay: 0,
             instances: BTreeMap::new(),
             lies: BTreeMap::new(),
             prunes: false,
@@ -249,7 +255,7 @@ impl Federation {
                     seen.log.push(record);
                     self.later(self.now + MILLISECOND / 10, Item::Synced(node, number));
                 }
-                Output::Send { to, message } => self.send(node, to, &message),
+                Output::Send { to, message } => self.send(node, to, &message, 0),
                 Output::Execute(block) => blocks.push(block),
                 Output::Final(certificate) => {
                     seen.states.certified(&certificate);
@@ -263,14 +269,23 @@ impl Federation {
                     seen.epochs.push(start);
                 }
                 Output::Prune { through } => seen.log.retain(|record| record.number > through),
+                Output::ServeBlocks { to, index, offset } if self.trickles.contains(&node) => {
+                    let part = message::Blocks {
+                        index,
+                        offset,
+                        bytes: Bytes::from_static(&[1]),
+                    };
+                    let answer = message::Message::Blocks(part).encode();
+                    self.send(node, Recipient::One(to), &answer, 0);
+                }
                 Output::ServeBlocks { to, index, offset } => {
                     let answer = self.blocks_answer(node, index, offset);
-                    self.send(node, Recipient::One(to), &answer);
+                    self.send(node, Recipient::One(to), &answer, self.blocks_delay);
                 }
                 Output::ServeState { to, question } => {
                     for answer in self.state_answers(node, question) {
                         let message = message::Message::State(answer).encode();
-                        self.send(node, Recipient::One(to), &message);
+                        self.send(node, Recipient::One(to), &message, 0);
                     }
                 }
                 Output::Install(step) => {
@@ -304,7 +319,7 @@ impl Federation {
             .for_each(|input| self.step(node, input));
     }
 
-    fn send(&mut self, node: usize, to: Recipient, message: &Bytes) {
+    fn send(&mut self, node: usize, to: Recipient, message: &Bytes, delay: u64) {
         self.seen[node].sent += 1;
         for other in (0..self.cores.len()).filter(|&other| other != node) {
             let meant = match to {
@@ -320,7 +335,7 @@ impl Federation {
             if meant && up && !self.cut.contains(&(node, other)) {
                 let delays = if self.slow.contains(&node) { 3 } else { 1 };
                 self.later(
-                    self.now + delays * MILLISECOND,
+                    self.now + delays * MILLISECOND + delay,
                     Item::Message(node, other, message.clone()),
                 );
             }

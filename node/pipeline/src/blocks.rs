@@ -45,8 +45,8 @@ impl BlockServer {
         if block.len() <= limits.message_bytes_max || start >= block.len() {
             return serve_blocks(history, index, offset, limits);
         }
-        // This leaves room for the fields around the bytes.
-        let end = block.len().min(start + limits.message_bytes_max / 8 * 7);
+        // Only a full answer keeps the peer from asking another node.
+        let end = block.len().min(start + limits.message_room());
         let bytes = block.slice(start..end);
         if end < block.len() {
             self.long.push_back((index, block));

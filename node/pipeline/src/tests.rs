@@ -229,7 +229,7 @@ fn a_long_block_is_read_once_for_a_peer_that_fetches_it_in_parts() {
     while !stream.is_empty() {
         let answer = server.answer(&history, 1, offset, &limits).unwrap();
         assert!(answer.len() <= limits.message_bytes_max);
-        let bytes = stream.split_to(stream.len().min(limits.message_bytes_max / 8 * 7));
+        let bytes = stream.split_to(stream.len().min(limits.message_room()));
         let length = bytes.len() as u64;
         let expected = Blocks {
             index: 1,
