@@ -248,6 +248,7 @@ impl CatchUp {
             return 0;
         }
         self.gone.insert(*from);
+        self.answer = Answer::Short;
         self.ask_at = Some(now.after(pace.request_retry));
         self.gone.len()
     }
@@ -384,6 +385,16 @@ mod tests {
         let third = ask(&mut catch_up, &roster, NOW).unwrap();
         assert_ne!(third.peer, first.peer);
         assert_eq!(third.offset, 0);
+    }
+
+    #[test]
+    fn a_peer_cannot_keep_its_turn_by_repeating_that_the_block_is_gone() {
+        let (mut catch_up, roster, pace) = (CatchUp::default(), roster(4), Pace::default());
+        let liar = ask(&mut catch_up, &roster, NOW).unwrap().peer;
+        let later = NOW.after(pace.request_retry);
+        catch_up.gone(&liar, 7, NOW, &pace);
+        catch_up.gone(&liar, 7, later, &pace);
+        assert!(ask(&mut catch_up, &roster, later).is_some_and(|ask| ask.peer != liar));
     }
 
     #[test]
