@@ -269,18 +269,8 @@ impl Federation {
                     seen.epochs.push(start);
                 }
                 Output::Prune { through } => seen.log.retain(|record| record.number > through),
-                Output::ServeBlocks { to, index, offset } if self.trickles.contains(&node) => {
-                    let part = message::Blocks {
-                        index,
-                        offset,
-                        bytes: Bytes::from_static(&[1]),
-                    };
-                    let answer = message::Message::Blocks(part).encode();
-                    self.send(node, Recipient::One(to), &answer, 0);
-                }
                 Output::ServeBlocks { to, index, offset } => {
-                    let answer = self.blocks_answer(node, index, offset);
-                    self.send(node, Recipient::One(to), &answer, self.blocks_delay);
+                    self.serve_blocks(node, to, index, offset)
                 }
                 Output::ServeState { to, question } => {
                     for answer in self.state_answers(node, question) {
@@ -340,6 +330,20 @@ impl Federation {
                 );
             }
         }
+    }
+
+    fn serve_blocks(&mut self, node: usize, to: PublicKey, index: u64, offset: u64) {
+        let (answer, delay) = if self.trickles.contains(&node) {
+            let part = message::Blocks {
+                index,
+                offset,
+                bytes: Bytes::from_static(&[1]),
+            };
+            (message::Message::Blocks(part).encode(), 0)
+        } else {
+            (self.blocks_answer(node, index, offset), self.blocks_delay)
+        };
+        self.send(node, Recipient::One(to), &answer, delay);
     }
 
     fn blocks_answer(&self, node: usize, index: u64, offset: u64) -> Bytes {
