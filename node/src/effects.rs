@@ -21,7 +21,7 @@ use dctrl_effects::{
 use dctrl_follow::{Federation, FederationError, Rosters, RostersError};
 use dctrl_ledger::query;
 use dctrl_lightning::teller;
-use dctrl_proto::v1::{ActorLag, Policy};
+use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
 use dctrl_store::Store;
 use dctrl_subscriber::{Common, Running, Seat};
 use thiserror::Error;
@@ -86,6 +86,8 @@ pub(crate) struct Effects {
     deadlines: DeadlineHandle,
     alerts: Alerts,
     chain: Board,
+    rosters: Rosters,
+    seat: Seat,
 }
 
 impl Effects {
@@ -99,6 +101,18 @@ impl Effects {
     pub(crate) fn deadline_setter(&self) -> Box<dyn Fn(Option<u64>) + Send> {
         let handle = self.deadlines.clone();
         Box::new(move |next_ms| handle.set_next_deadline(next_ms))
+    }
+
+    /// Tells the effects where the nodes are now. Those of a node that has just joined know only the
+    /// nodes of the genesis, which may all be gone. A removed node's effects are not told, so that
+    /// they read its last blocks first.
+    pub(crate) fn roster_setter(&self) -> Box<dyn Fn(&NodeRoster) + Send> {
+        let (rosters, seat) = (self.rosters.clone(), self.seat.clone());
+        Box::new(move |roster| {
+            if seat().is_some() {
+                rosters.learn(roster);
+            }
+        })
     }
 
     /// Asks for a block behind a consensus time that somebody waits for.
@@ -216,6 +230,8 @@ pub(crate) fn start(
         deadlines,
         alerts,
         chain: settings.backends.board(),
+        rosters: settings.common.rosters,
+        seat: settings.common.seat,
     })
 }
 

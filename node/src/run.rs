@@ -297,6 +297,7 @@ impl Node {
             publisher: Publisher::start(bus.clone(), self.store.clone(), final_height)?,
             progress: progress_sender,
             next_deadline: effects.deadline_setter(),
+            new_roster: effects.roster_setter(),
             machines,
             admission: admission.clone(),
             detours: self.config.net.dial.clone(),

@@ -34,6 +34,7 @@ pub(crate) struct LedgerApplication {
     pub(crate) publisher: Publisher,
     pub(crate) progress: watch::Sender<Progress>,
     pub(crate) next_deadline: Box<dyn Fn(Option<u64>) + Send>,
+    pub(crate) new_roster: Box<dyn Fn(&NodeRoster) + Send>,
     pub(crate) machines: Machines,
     pub(crate) admission: Admission,
     pub(crate) detours: Detours,
@@ -101,6 +102,9 @@ impl Application for LedgerApplication {
             .send_modify(|progress| progress.applied_height = height);
         self.admission.ordered(&notice.receipts, notice.time_ms);
         (self.next_deadline)(notice.next_deadline_ms);
+        if notice.new_nodes {
+            (self.new_roster)(&query::roster(&self.store.snapshot()));
+        }
         self.machines
             .after_block(notice.new_nodes, &notice.receipts, &self.store.snapshot());
         trace::ordered(&notice.traced, &notice.receipts);
@@ -112,6 +116,7 @@ impl Application for LedgerApplication {
             progress.final_height = height;
         });
         (self.next_deadline)(query::next_deadline_ms(state));
+        (self.new_roster)(&query::roster(state));
         self.machines.refresh(state);
     }
 

@@ -30,7 +30,12 @@ async fn is_replaced(stage: &mut Stage, node: usize, others: &[usize]) -> Result
     for (old, new) in old.iter().zip(&new).take(3) {
         settings = settings.replace(&format!(":{old}\""), &format!(":{new}\""));
     }
-    fs::write(&file, settings.replace("[gossip]", "[gossip]\njoin = true"))?;
+    // Its effects never reach the first node, as if that had gone just after passing on its blocks.
+    let ([_, bus, door, _], unused) = (stage.node_ports(0), stage.node_ports(SUCCESSORS)[0]);
+    let detours =
+        [bus, door].map(|port| format!("tcp://127.0.0.1:{port}=tcp://127.0.0.1:{unused}"));
+    let joins = format!("[net]\ndial = {detours:?}\n\n[gossip]\njoin = true");
+    fs::write(&file, settings.replace("[gossip]", &joins))?;
     let key = folder.join("node.key");
     let key = key.to_str().context("the folder's name is text")?;
     stage.cli().run(&["key", "new", key]).await?.ok()?;
