@@ -25,7 +25,7 @@ use crate::roster::Roster;
 
 /// The longest wait for a peer, and for oneself: the shortest one doubled so
 /// often.
-const PATIENCE_DOUBLINGS: u32 = 4;
+const TIMEOUT_DOUBLINGS: u32 = 4;
 
 /// How the last question was answered.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
@@ -100,8 +100,8 @@ impl CatchUp {
     /// final for a while are they fetched.
     pub(crate) fn is_behind(&mut self, peer: PublicKey, index: u64, now: Timestamp, pace: &Pace) {
         self.reached.insert(peer, index);
-        let patience = now.after(pace.request_retry << PATIENCE_DOUBLINGS);
-        self.behind_until.get_or_insert(patience);
+        let timeout = now.after(pace.request_retry << TIMEOUT_DOUBLINGS);
+        self.behind_until.get_or_insert(timeout);
     }
 
     /// A member tells a node without a seat that the blocks up to `index` are final, so the next
@@ -172,7 +172,7 @@ impl CatchUp {
             (self.wanted, self.asked) = (next, 0);
         }
         let stays = (self.peer).filter(|peer| self.answer == Answer::Full && peers.contains(peer));
-        let (peer, patience) = match stays {
+        let (peer, timeout) = match stays {
             // Another peer would have to begin the block again, so this one gets the longest wait.
             Some(peer) => (peer, pace.idle_summary_interval),
             None => self.next_turn(&peers, standing.follows, pace),
@@ -181,7 +181,7 @@ impl CatchUp {
             self.peer = Some(peer);
             self.restart(next);
         }
-        self.ask_at = Some(now.after(patience));
+        self.ask_at = Some(now.after(timeout));
         self.answer = Answer::Awaited;
         Some(Ask {
             peer,
@@ -195,13 +195,13 @@ impl CatchUp {
         let slowest = if follows {
             pace.idle_summary_interval
         } else {
-            pace.request_retry << PATIENCE_DOUBLINGS
+            pace.request_retry << TIMEOUT_DOUBLINGS
         };
         let peer = peers[self.turn % peers.len()];
-        let patience = (pace.request_retry << self.asked.min(8)).min(slowest);
+        let timeout = (pace.request_retry << self.asked.min(8)).min(slowest);
         self.turn += 1;
         self.asked = self.asked.saturating_add(1);
-        (peer, patience)
+        (peer, timeout)
     }
 
     fn restart(&mut self, index: u64) {

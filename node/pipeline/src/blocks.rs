@@ -45,7 +45,7 @@ impl BlockServer {
         if block.len() <= limits.message_bytes_max || start >= block.len() {
             return serve_blocks(history, index, offset, limits);
         }
-        // Only a full answer keeps the peer from asking another node.
+        // After a shorter part, the peer would begin the block again with another node.
         let end = block.len().min(start + limits.message_room());
         let bytes = block.slice(start..end);
         if end < block.len() {
