@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, TrySendError, sync_channel};
 use std::time::{Duration, Instant};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_driver::Driver;
 use dctrl_follow::{Federation, FollowError, Position, Rosters, Verified, Waker};
 use dctrl_process::Watchdog;

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_follow::Federation;
 
 use crate::actuator::{GpioActuator, Level};

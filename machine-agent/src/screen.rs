@@ -36,10 +36,10 @@ use std::str::FromStr;
 use std::sync::Arc;
 
 use bitcoin::Network;
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_follow::{Federation, Rosters};
-use dctrl_look::accent::{Accent, NoColour};
-use dctrl_look::pictures::{PictureError, Pictures};
+use dctrl_ui::accent::{Accent, NoColour};
+use dctrl_ui::pictures::{PictureError, Pictures};
 use dctrl_proto::genesis::simulated_chain_genesis;
 use dctrl_proto::v1::Genesis;
 use dctrl_subscriber::{Common, Health, Running, StartError};

@@ -11,7 +11,7 @@ use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_follow::Door;
 use dctrl_proto::action::signing_bytes;
 use dctrl_proto::side::{self, READINGS, READINGS_MAX};

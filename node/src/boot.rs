@@ -1,6 +1,6 @@
 //! From files to a restored core: what happens before the node can speak.
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_consensus::{
     Config as CoreConfig, Limits, OrderRule, Ordering, Pace, Profile, Record, RestoreError, Scheme,
     Signer, Timestamp,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_api::{Gateway, Service};
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{

@@ -13,7 +13,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use dctrl_effects::{biller::Biller, mail::MailConfig, webhook::Courier};
+use dctrl_workers::{biller::Biller, mail::MailConfig, webhook::Courier};
 use dctrl_settings::{Detours, Key, Kind, SettingsError};
 use serde::Deserialize;
 

@@ -25,8 +25,8 @@ pub fn all() -> Vec<&'static str> {
         CRASH_POINTS,
         dctrl_pipeline::CRASH_POINTS,
         dctrl_store::CRASH_POINTS,
-        dctrl_chain::CRASH_POINTS,
-        dctrl_effects::CRASH_POINTS,
+        dctrl_bitcoin::CRASH_POINTS,
+        dctrl_workers::CRASH_POINTS,
         dctrl_follow::CRASH_POINTS,
     ]
     .concat()

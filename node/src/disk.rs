@@ -218,7 +218,7 @@ impl Disk {
 
 /// A number for a disk; 0 is that of the first.
 fn drawn() -> u64 {
-    let [a, b, c, d, e, f, g, h, ..] = dctrl_access::fresh_request_id();
+    let [a, b, c, d, e, f, g, h, ..] = dctrl_auth::fresh_request_id();
     u64::from_be_bytes([a, b, c, d, e, f, g, h]).max(1)
 }
 

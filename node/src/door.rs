@@ -9,7 +9,7 @@ use std::{
 use dctrl_api::{Progress, Question, ReadError, acknowledge};
 use dctrl_blobs::Shelf;
 use dctrl_ledger::{audience::Reader, facts, query};
-use dctrl_local::PIECE_BYTES;
+use dctrl_hosting::PIECE_BYTES;
 use dctrl_net::{
     bus,
     zap::{AllowList, Domain},

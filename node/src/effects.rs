@@ -6,13 +6,13 @@
 use std::{future::Future, path::PathBuf, str::FromStr, sync::Arc, time::Duration};
 
 use bitcoin::Network;
-use dctrl_access::Identity;
-use dctrl_chain::{
+use dctrl_auth::Identity;
+use dctrl_bitcoin::{
     Backends, Board, ChainError, Hash,
     notifier::{self as chain_notifier, ChainNotifierConfig},
     payout::{self, PayoutConfig},
 };
-use dctrl_effects::{
+use dctrl_workers::{
     deadlines::{self, DeadlineHandle},
     event_logger::{self, EventLoggerConfig},
     machine::{self, Alerts, MachineNotifierConfig},
@@ -74,10 +74,10 @@ pub enum EffectsError {
     Lightning(#[from] lightning::Unfit),
     /// An effect refused.
     #[error(transparent)]
-    Start(#[from] dctrl_effects::StartError),
+    Start(#[from] dctrl_workers::StartError),
     /// What watches the chain refused.
     #[error(transparent)]
-    ChainStart(#[from] dctrl_chain::StartError),
+    ChainStart(#[from] dctrl_bitcoin::StartError),
 }
 
 /// The running effects.
@@ -376,7 +376,7 @@ impl<'a> Settings<'a> {
             low_sats: self.config.lightning.low_sats,
         };
         let started = teller::start(self.common.clone(), config);
-        Ok(Some(started.map_err(dctrl_effects::StartError::from)?))
+        Ok(Some(started.map_err(dctrl_workers::StartError::from)?))
     }
 
     fn chain_genesis(&self) -> Result<Hash, EffectsError> {

@@ -10,7 +10,7 @@ pub use bulk::fill_bulk;
 
 use std::path::PathBuf;
 
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_api::Progress;
 use dctrl_ledger::{StateRead, audience::Reader, query};
 use dctrl_proto::v1::{MemberSet, RefusalCode, SignedAction};

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::Context;
-use dctrl_chain::{Backend, Credentials};
+use dctrl_bitcoin::{Backend, Credentials};
 use dctrl_lightning::{
     ldk::{self, Login, Source},
     lnd::{self, Lnd},

@@ -14,9 +14,9 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use dctrl_chain::notifier::cursor;
+use dctrl_bitcoin::notifier::cursor;
 use dctrl_consensus::RosterChain;
-use dctrl_effects::{event_logger, machine::AlertFile};
+use dctrl_workers::{event_logger, machine::AlertFile};
 use dctrl_follow::Places;
 
 /// The folder of the event log.

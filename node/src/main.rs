@@ -363,7 +363,7 @@ fn ended(result: Result<(), RunError>) -> Result<(), RunError> {
 
 /// Checks an event log and says what it holds.
 fn verify_log(dir: &Path) -> anyhow::Result<()> {
-    let verified = dctrl_effects::event_logger::verify(dir)
+    let verified = dctrl_workers::event_logger::verify(dir)
         .with_context(|| format!("the event log in {}", dir.display()))?;
     println!(
         "{} entries in {} segments are in order, up to height {}; last hash {}",
@@ -460,7 +460,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             file,
         } => {
             let block_every = block_every_ms.map(Duration::from_millis);
-            dctrl_chain::server::serve(listen, block_every, file.as_deref(), shutdown()).await?;
+            dctrl_bitcoin::server::serve(listen, block_every, file.as_deref(), shutdown()).await?;
         }
     }
     Ok(())

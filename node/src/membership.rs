@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_consensus::{ClusterId, Digest, NodeIndex, PublicKey, Roster, RosterError, RosterMember};
 use dctrl_proto::{
     genesis::cluster_id,

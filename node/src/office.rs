@@ -9,9 +9,9 @@ mod post;
 
 use std::{ops::Deref, sync::Arc, time::Duration};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_api::Gateway;
-use dctrl_effects::{biller::Biller, mail::Server};
+use dctrl_workers::{biller::Biller, mail::Server};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_subscriber::Health;
 use dctrl_vault::{Asker, Keeper, Secret};

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_api::{Gateway, Service};
 use dctrl_http::{Http, HttpError, Place};
-use dctrl_local::Premises;
-use dctrl_look::{
+use dctrl_hosting::Premises;
+use dctrl_ui::{
     accent::{Accent, NoColour},
     pictures::{PictureError, Pictures},
 };

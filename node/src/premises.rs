@@ -11,11 +11,11 @@ pub(crate) mod trace;
 
 use std::{io, path::PathBuf, sync::Arc};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_api::{Gateway, Service};
 use dctrl_blobs::Shelf;
 use dctrl_http::{HttpError, Place};
-use dctrl_local::{Parts, Premises};
+use dctrl_hosting::{Parts, Premises};
 use dctrl_runtimes::Runtimes;
 use dctrl_telemetry::{Journal, Retention, Sink, SinkError};
 use thiserror::Error;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use bitcoin::{Transaction, consensus};
 use dctrl_api::Transactions;
-use dctrl_chain::{ChainAdaptor, ChainError, ChainSource, Hash, Tip};
+use dctrl_bitcoin::{ChainAdaptor, ChainError, ChainSource, Hash, Tip};
 use dctrl_proto::v1::{PayoutOrigin, Refusal, RefusalCode};
 
 use crate::config::Chain;

@@ -13,7 +13,7 @@ use std::{
 
 use anyhow::{Context as _, ensure};
 use clap::Args;
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_api::{ApiConfig, Gateway, LiveStatus, NodeFacts, Progress, Service};
 use dctrl_consensus::{Core, Ed25519Signer, PublicKey};
 use dctrl_http::Place;

@@ -10,7 +10,7 @@
 use std::{sync::Arc, time::Duration};
 
 use bytes::Bytes;
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_api::Progress;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::{NodeRenew, RosterNode};
@@ -125,7 +125,7 @@ impl Renewal {
         };
         let action = self.identity.sign_action(
             &self.cluster,
-            dctrl_access::fresh_request_id(),
+            dctrl_auth::fresh_request_id(),
             wall_clock_ms() + EXPIRY_MS,
             &renew,
         );

@@ -7,7 +7,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use dctrl_access::{Identity, KeyFileError};
+use dctrl_auth::{Identity, KeyFileError};
 use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, ServeError, TlsFiles};
 use dctrl_blobs::Shelf;
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};

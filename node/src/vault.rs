@@ -5,10 +5,10 @@ pub mod command;
 
 use std::{io, sync::Arc};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_api::Gateway;
-use dctrl_effects::biller::BillerError;
-use dctrl_effects::mail::{self, Mail, MailError, Mailer, Server};
+use dctrl_workers::biller::BillerError;
+use dctrl_workers::mail::{self, Mail, MailError, Mailer, Server};
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};
 use dctrl_subscriber::Health;

@@ -5,7 +5,7 @@ mod turn;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use dctrl_effects::webhook::Courier;
+use dctrl_workers::webhook::Courier;
 use dctrl_ledger::query;
 use dctrl_proto::position::Cursor;
 use tokio::{

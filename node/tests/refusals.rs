@@ -2,8 +2,8 @@
 
 use std::{fs, path::Path};
 
-use dctrl_access::Identity;
-use dctrl_effects::price::TimeUnit;
+use dctrl_auth::Identity;
+use dctrl_workers::price::TimeUnit;
 use dctrl_node::{
     check, config,
     membership::{Membership, MembershipError},

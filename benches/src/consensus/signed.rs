@@ -10,7 +10,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::{
     genesis::cluster_id,
     v1::{Genesis, MachineHeartbeat},

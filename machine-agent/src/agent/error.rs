@@ -1,6 +1,6 @@
 //! Why an agent does not start, or stopped.
 
-use dctrl_access::KeyFileError;
+use dctrl_auth::KeyFileError;
 use dctrl_follow::{FederationError, FollowError, RostersError};
 
 use crate::actuator::ActuatorError;

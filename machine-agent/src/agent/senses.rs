@@ -1,6 +1,6 @@
 //! Sensors, readers and drivers: their threads, and what becomes of what they tell.
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_driver::{Event as Told, Program};
 use std::io;
 use std::sync::Arc;

@@ -7,7 +7,7 @@ mod orders;
 mod outgoing;
 mod rejoin;
 
-use dctrl_access::key_file::Secrets;
+use dctrl_auth::key_file::Secrets;
 use dctrl_proto::order::{NO_RECEIPT, ORDER_DOMAIN};
 use dctrl_proto::v1::{
     ActionBody, Beacon, BusBody, BusFrame, MachineChanged, MachineHeartbeat, MachineReceipt,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_follow::{Door, DoorError};
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::fob::WRONG_PIN;

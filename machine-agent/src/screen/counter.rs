@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_look::goods::Good;
+use dctrl_ui::goods::Good;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Machine, Product, Rate, Slot, Vend};
 

@@ -6,8 +6,8 @@ use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use dctrl_follow::Position;
-use dctrl_look::pictures::Pictures;
-use dctrl_look::stage::{self, Step};
+use dctrl_ui::pictures::Pictures;
+use dctrl_ui::stage::{self, Step};
 use dctrl_proto::claim::CLAIM_SECRET_BYTES;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, Genesis, VendState};
@@ -332,7 +332,7 @@ impl Desk {
                     let what = format!(
                         "{} for {}",
                         inside.counter.product(&purchase.vend).name,
-                        dctrl_look::money::sats(purchase.vend.price_sats)
+                        dctrl_ui::money::sats(purchase.vend.price_sats)
                     );
                     return Scene::Pin {
                         prompt,

@@ -1,9 +1,9 @@
 //! The screen as a page.
 
-use dctrl_look::page::Page;
-use dctrl_look::stage::{self, Stage, Step};
-use dctrl_look::till::Till;
-use dctrl_look::{cash, goods, money, qr};
+use dctrl_ui::page::Page;
+use dctrl_ui::stage::{self, Stage, Step};
+use dctrl_ui::till::Till;
+use dctrl_ui::{cash, goods, money, qr};
 use dctrl_proto::v1::{VendState, Verdict};
 use maud::{Markup, html};
 
@@ -127,7 +127,7 @@ fn door(verdict: Option<Verdict>) -> Markup {
     let stage = Stage {
         step,
         word,
-        sentence: dctrl_look::door::at_the_reader(verdict).to_owned(),
+        sentence: dctrl_ui::door::at_the_reader(verdict).to_owned(),
     };
     html! { div class="end" id="door" { (stage.mark()) h1 class="why" { (stage.sentence) } } }
 }

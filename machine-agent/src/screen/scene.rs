@@ -1,7 +1,7 @@
 //! What the screen shows, before it is a page or text.
 
-use dctrl_look::goods::Good;
-use dctrl_look::stage::Stage;
+use dctrl_ui::goods::Good;
+use dctrl_ui::stage::Stage;
 use dctrl_proto::v1::{Product, Vend, Verdict};
 
 /// One of these is on the screen at any time.

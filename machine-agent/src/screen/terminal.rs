@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use crossterm::event::{self, Event, KeyCode, KeyEventKind, KeyModifiers};
 use crossterm::{cursor, execute, queue, style, terminal};
-use dctrl_look::pictures::Pictures;
-use dctrl_look::stage::{self, Step};
-use dctrl_look::till::Till;
-use dctrl_look::{money, qr};
+use dctrl_ui::pictures::Pictures;
+use dctrl_ui::stage::{self, Step};
+use dctrl_ui::till::Till;
+use dctrl_ui::{money, qr};
 use dctrl_subscriber::{Running, Stop};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
@@ -172,7 +172,7 @@ fn text(scene: &Scene, look: &Look, typed: &str) -> String {
         Scene::Door(verdict) => verdict
             .map_or(
                 "Hold your fob to the reader.",
-                dctrl_look::door::at_the_reader,
+                dctrl_ui::door::at_the_reader,
             )
             .to_owned(),
     };
@@ -226,7 +226,7 @@ fn sale_of(sale: &Sale, look: &Look) -> String {
 
 #[cfg(test)]
 mod tests {
-    use dctrl_look::goods::Good;
+    use dctrl_ui::goods::Good;
 
     use super::*;
 
@@ -292,7 +292,7 @@ mod tests {
             ..dctrl_proto::v1::Vend::default()
         };
         let sale = Sale {
-            stage: dctrl_look::stage::of(&vend),
+            stage: dctrl_ui::stage::of(&vend),
             product: dctrl_proto::v1::Product::default(),
             vend,
             code: "00ff".to_owned(),

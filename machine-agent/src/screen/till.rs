@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use dctrl_files::Replacement;
 use dctrl_follow::Position;
-use dctrl_look::stage::{self, Step};
+use dctrl_ui::stage::{self, Step};
 use dctrl_proto::claim::{CLAIM_SECRET_BYTES, ClaimKey};
 use dctrl_proto::v1::{Vend, VendState};
 use dctrl_wallet::{Chain, Wallet};

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_agent::actuator::TraceLine;
 use dctrl_follow::testing::FakeFederation;
 use dctrl_proto::order::{ORDER_DOMAIN, receipt_hash};

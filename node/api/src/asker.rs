@@ -2,7 +2,7 @@
 
 use std::time::SystemTime;
 
-use dctrl_access::token::{self, Holder};
+use dctrl_auth::token::{self, Holder};
 use dctrl_ledger::{
     StateRead,
     audience::{self, Reader},

@@ -2,7 +2,7 @@
 
 use std::{fmt, sync::Arc};
 
-use dctrl_access::seen::Seen;
+use dctrl_auth::seen::Seen;
 use dctrl_consensus::explain::Window;
 use dctrl_proto::v1::{
     ActorLag, Genesis, PayoutOrigin, PeerStatus, Person, PersonalDetails, Refusal, SignedAction,

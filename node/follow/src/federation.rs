@@ -132,7 +132,7 @@ pub(crate) const GENESIS_ROSTER: u64 = 0;
 
 #[cfg(test)]
 mod tests {
-    use dctrl_access::Identity;
+    use dctrl_auth::Identity;
     use dctrl_proto::v1::RosterNode;
 
     use super::*;

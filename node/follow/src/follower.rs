@@ -392,7 +392,7 @@ impl Follower {
     /// A node has told somebody what they may not follow. Whoever has everything
     /// hears what others are told, too.
     fn on_refusal(&mut self, node: usize, wire: &[u8], bytes: &[u8]) {
-        let own = dctrl_access::curve_public_of(&self.dial.curve_secret);
+        let own = dctrl_auth::curve_public_of(&self.dial.curve_secret);
         if *wire == topic::wire(&topic::own(&own)) {
             self.counters.refused += 1;
             let refusal = Refusal::decode(bytes).unwrap_or_default();
@@ -441,7 +441,7 @@ impl Dial {
         if topics.is_empty() {
             bus.set_subscribe(b"")?;
         }
-        let own = topic::own(&dctrl_access::curve_public_of(&self.curve_secret));
+        let own = topic::own(&dctrl_auth::curve_public_of(&self.curve_secret));
         for topic in [topic::TIP_HINT, &own] {
             bus.set_subscribe(&topic::wire(topic))?;
         }

@@ -7,7 +7,7 @@
 
 use std::time::{Duration, Instant};
 
-use dctrl_access::curve_public_of;
+use dctrl_auth::curve_public_of;
 use dctrl_proto::v1::door_reply::Reply;
 use zmq::{Context, DONTWAIT, Socket, SocketType};
 

@@ -15,7 +15,7 @@ mod node;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_consensus::certificate::{BlockHeader, Certificate, HEADER_VERSION, signing_bytes};
 use dctrl_consensus::{
     ClusterId, Digest, Ed25519Signer, NodeIndex, Roster, RosterMember, RosterStep, Signer,

@@ -8,7 +8,7 @@ mod strangers;
 
 use std::time::{Duration, Instant};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BlockApplied, BusBody, BusFrame, Evidence, RefusalCode, SignedAction, TimeTick,

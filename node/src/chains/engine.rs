@@ -3,7 +3,7 @@
 use std::{path::Path, sync::Arc};
 
 use anyhow::Context as _;
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_consensus::{Block, Config as CoreConfig, Digest, Ed25519Signer, PublicKey};
 use dctrl_ledger::{BlockInput, StateRead, replay, side};
 use dctrl_net::{

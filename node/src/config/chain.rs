@@ -3,7 +3,7 @@
 
 use std::{path::PathBuf, time::Duration};
 
-use dctrl_chain::{
+use dctrl_bitcoin::{
     BACKENDS_MAX, Backend, Backends, BitcoindConfig, ChainError, Credentials, ElectrumConfig,
     EsploraConfig,
 };

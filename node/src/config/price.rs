@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use dctrl_effects::price::{Shape, ShapeError, Source, TimeAt, TimeUnit, rate_decimals};
+use dctrl_workers::price::{Shape, ShapeError, Source, TimeAt, TimeUnit, rate_decimals};
 use dctrl_settings::{Key, Kind};
 use serde::Deserialize;
 

@@ -9,7 +9,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_consensus::{Block, Ed25519Signer, PublicKey};
 use dctrl_ledger::{Claim, Signatures, StateRead};
 use dctrl_net::{

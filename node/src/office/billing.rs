@@ -1,6 +1,6 @@
 //! Asks the outside biller about each invoice that is due, until it has answered.
 
-use dctrl_effects::biller::Answer;
+use dctrl_workers::biller::Answer;
 use dctrl_vault::Secret;
 use std::collections::BTreeMap;
 use std::sync::Arc;

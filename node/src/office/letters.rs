@@ -1,9 +1,9 @@
 //! What a mail of the outbox says, as things are when it is sent.
 
-use dctrl_effects::mail::owed::Owed;
+use dctrl_workers::mail::owed::Owed;
 use dctrl_ledger::StateRead;
 use dctrl_ledger::query;
-use dctrl_look::{
+use dctrl_ui::{
     letter::{self, Values},
     money, report,
 };
@@ -92,7 +92,7 @@ fn uncertain(vend: &Vend) -> String {
             ..
         },
         price,
-    ) = (vend, dctrl_look::cash::price(vend));
+    ) = (vend, dctrl_ui::cash::price(vend));
     format!(
         "Nobody knows whether vend {id} for {price} has come out. {reason}\n\nLook into slot {slot} of machine {machine_id}, and say it at the desk."
     )

@@ -4,7 +4,7 @@
 //! goes out: a sender that dies leaves at most one in doubt, which its successor sends again under
 //! the same Message-ID.
 
-use dctrl_effects::mail::{Server, owed::Unsent};
+use dctrl_workers::mail::{Server, owed::Unsent};
 use dctrl_proto::mail::LEASE_MS;
 use dctrl_vault::Secret;
 use std::sync::Arc;

@@ -6,9 +6,9 @@ use std::{
     time::Duration,
 };
 
-use dctrl_effects::webhook::Courier;
+use dctrl_workers::webhook::Courier;
 use dctrl_ledger::query;
-use dctrl_programs::{ANSWER_BYTES_MAX, Module, World};
+use dctrl_wasm::{ANSWER_BYTES_MAX, Module, World};
 use dctrl_proto::v1::{Memo, Program, ProgramReport};
 use tokio::{task::JoinSet, time::sleep};
 

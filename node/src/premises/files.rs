@@ -6,12 +6,12 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_api::Gateway;
 use dctrl_blobs::{Digest, Shelf};
 use dctrl_follow::{Door, Federation};
 use dctrl_ledger::{StateRead, query};
-use dctrl_local::{Fetch, PIECE_BYTES, Premises};
+use dctrl_hosting::{Fetch, PIECE_BYTES, Premises};
 use dctrl_proto::{
     program::digest as sha256,
     v1::{GetPiece, SiteFile},

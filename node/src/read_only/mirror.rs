@@ -7,7 +7,7 @@ use std::{
 };
 
 use anyhow::{Context as _, ensure};
-use dctrl_access::{Identity, token};
+use dctrl_auth::{Identity, token};
 use dctrl_api::{Gateway, Progress};
 use dctrl_consensus::{BlockHeader, Digest, RosterStep};
 use dctrl_ledger::{ChangeSet, Changed, replay};

@@ -8,9 +8,9 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_access::webhook::Secret;
+use dctrl_auth::webhook::Secret;
 use dctrl_api::inbox;
-use dctrl_effects::webhook::{Message, PATIENCE};
+use dctrl_workers::webhook::{Message, PATIENCE};
 use dctrl_ledger::{inbox::Owner, query};
 use dctrl_proto::{
     position::Cursor,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_consensus::PublicKey;
 use dctrl_follow::{Door, Federation, Follower, FollowerConfig, Position, Rosters};
 

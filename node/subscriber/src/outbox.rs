@@ -99,7 +99,7 @@ impl<K: Ord + Clone> Outbox<K> {
         self.put_signed(subject, (common.clock)(), |expires_at_ms| {
             common.identity.sign_action(
                 &common.federation.cluster,
-                dctrl_access::fresh_request_id(),
+                dctrl_auth::fresh_request_id(),
                 expires_at_ms,
                 payload,
             )

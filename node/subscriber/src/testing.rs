@@ -8,7 +8,7 @@
 
 use std::sync::Arc;
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_consensus::{PublicKey, Roster, RosterMember};
 use dctrl_follow::{Federation, Rosters};
 

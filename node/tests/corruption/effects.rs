@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use dctrl_chain::{Hash, Tip, notifier::cursor};
+use dctrl_bitcoin::{Hash, Tip, notifier::cursor};
 use dctrl_consensus::RosterStep;
-use dctrl_effects::event_logger::{Log, verify};
-use dctrl_effects::machine::{Alert, AlertFile, AlertKind};
+use dctrl_workers::event_logger::{Log, verify};
+use dctrl_workers::machine::{Alert, AlertFile, AlertKind};
 use dctrl_follow::{Federation, Places, Rosters, RostersError};
 use dctrl_node::log_folder::{self, ALERTS, CURSOR, EVENTS};
 use dctrl_proto::v1::{BlockApplied, BusBody, Node, NodeRoster, RosterNode, bus_body::Event};

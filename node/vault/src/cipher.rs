@@ -1,7 +1,7 @@
 //! AES-256-GCM, and Argon2id for what people choose.
 
 use argon2::{Algorithm, Argon2, Params, Version};
-use dctrl_access::random;
+use dctrl_auth::random;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;

@@ -3,8 +3,8 @@
 //! Old blocks hold each data key, wrapped for the vault's key of that time. So the vault takes the
 //! data keys in, and after an erasure replaces its own key, too.
 
-use dctrl_access::curve_public_of;
-use dctrl_access::sealed::{self, Key};
+use dctrl_auth::curve_public_of;
+use dctrl_auth::sealed::{self, Key};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

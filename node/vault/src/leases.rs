@@ -3,7 +3,7 @@
 //! A lease counts while all from which it was derived do, and opens what all of them open. The
 //! vault keeps its *accessor* only, which names it in the log, revokes it, and opens nothing.
 
-use dctrl_access::scopes::Scopes;
+use dctrl_auth::scopes::Scopes;
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Denied, Exhausted, Invalid, Notfound, Precond, Unauth};
 use serde::{Deserialize, Serialize};

@@ -3,7 +3,7 @@
 //! Each opens the vault's own key, which stays when the lock is changed.
 
 use blahaj::{Share, Sharks};
-use dctrl_access::random;
+use dctrl_auth::random;
 use dctrl_proto::v1::{Refusal, RefusalCode::Invalid};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use dctrl_access::random;
+use dctrl_auth::random;
 use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;

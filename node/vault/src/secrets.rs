@@ -1,6 +1,6 @@
 //! Secrets by path, each with its last versions.
 
-use dctrl_access::scopes::is_segment;
+use dctrl_auth::scopes::is_segment;
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Invalid, Notfound};
 use serde::{Deserialize, Serialize};

@@ -12,7 +12,7 @@ mod session;
 
 use std::collections::{BTreeMap, HashMap};
 
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, RefusalCode::Unauth, SignedAction};
 use serde::{Deserialize, Serialize};

@@ -118,7 +118,7 @@ impl Unsealed {
         locking: &Locking,
         now: u64,
     ) -> Result<(Self, Vec<Secret>), Refusal> {
-        let key = Key::new(dctrl_access::random());
+        let key = Key::new(dctrl_auth::random());
         let (lock, shares) = Lock::new(locking, &key)?;
         let audit = Audit::begin(&files.audit, &key, 0, 0, now)
             .map_err(|error| disk(&files.audit, error))?;

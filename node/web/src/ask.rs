@@ -5,7 +5,7 @@ use std::{
     time::{Duration, SystemTime, UNIX_EPOCH},
 };
 
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_proto::{
     action::Payload,
     status::from_status,

@@ -9,7 +9,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_http::is_from_here;
-use dctrl_look::stage::{self, Step};
+use dctrl_ui::stage::{self, Step};
 use dctrl_proto::{
     claim::{CLAIM_SECRET_BYTES, ClaimKey},
     v1::{Refusal, RefusalCode, VendCancel, VendQuote},

@@ -6,7 +6,7 @@ use axum::{
     extract::{Path, RawQuery, State},
     response::Response,
 };
-use dctrl_look::{
+use dctrl_ui::{
     money,
     page::Page,
     stage::{self, Step},

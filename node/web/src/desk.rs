@@ -16,8 +16,8 @@ pub(crate) mod visit;
 pub(crate) mod webhooks;
 
 use axum::{extract::RawQuery, response::Response};
-use dctrl_access::key_code;
-use dctrl_look::{cash, decisions, form, money};
+use dctrl_auth::key_code;
+use dctrl_ui::{cash, decisions, form, money};
 use dctrl_proto::site::Permission;
 use dctrl_proto::{
     action::Payload,

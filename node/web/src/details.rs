@@ -2,8 +2,8 @@
 
 use axum::body::Bytes;
 use axum::response::Response;
-use dctrl_access::sealed;
-use dctrl_look::form;
+use dctrl_auth::sealed;
+use dctrl_ui::form;
 use dctrl_proto::v1::{MembershipReply, Refusal};
 use maud::{Markup, html};
 use serde_json::{Value, json};

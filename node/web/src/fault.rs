@@ -2,7 +2,7 @@
 
 use axum::response::{IntoResponse, Response};
 use dctrl_http::problem;
-use dctrl_look::page::Page;
+use dctrl_ui::page::Page;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use maud::html;
 

@@ -7,9 +7,9 @@ use axum::{
     http::{HeaderMap, header, request::Parts},
     response::{IntoResponse, Response},
 };
-use dctrl_access::token;
-use dctrl_local::Premises;
-use dctrl_look::form;
+use dctrl_auth::token;
+use dctrl_hosting::Premises;
+use dctrl_ui::form;
 use dctrl_proto::{
     action::Description,
     site::{Permission, is_office, permits},
@@ -182,7 +182,7 @@ impl Holder {
     }
 
     /// What links to files and add-ons are made for.
-    pub(crate) fn for_links(&self) -> dctrl_local::Shown {
+    pub(crate) fn for_links(&self) -> dctrl_hosting::Shown {
         (self.key, self.session.clone().unwrap_or_default())
     }
 

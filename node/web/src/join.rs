@@ -7,8 +7,8 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
-use dctrl_access::invitation;
-use dctrl_look::form;
+use dctrl_auth::invitation;
+use dctrl_ui::form;
 use dctrl_proto::v1::{Invitation, InvitationAccept};
 use maud::{Markup, html};
 

@@ -11,8 +11,8 @@ use std::{
 };
 
 use axum::{Json, extract::State, http::StatusCode, response::Response};
-use dctrl_access::key_code;
-use dctrl_look::form;
+use dctrl_auth::key_code;
+use dctrl_ui::form;
 use maud::{Markup, html};
 use serde::Deserialize;
 

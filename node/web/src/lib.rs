@@ -60,11 +60,11 @@ use axum::{
     response::{IntoResponse, Response},
     routing::{any, get, post},
 };
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_api::{Service, rest};
 use dctrl_http::Room;
-use dctrl_local::Premises;
-use dctrl_look::{
+use dctrl_hosting::Premises;
+use dctrl_ui::{
     accent::Accent,
     page::{
         self, ICON, ICON_PATH, KEY, KEY_PATH, LATER, LATER_PATH, OFFLINE, OFFLINE_PATH, SCRIPT,

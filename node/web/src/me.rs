@@ -10,7 +10,7 @@ use axum::{
     extract::{Path, RawQuery},
     response::Response,
 };
-use dctrl_look::{form, money, qr, stage};
+use dctrl_ui::{form, money, qr, stage};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     GetPricesRequest, GetTabRequest, LightningInvoice, ListRequest, MachineView, Member,

@@ -1,6 +1,6 @@
 //! The link below a mail that is not essential. It works without signing in, at the node that sent it.
 
-use dctrl_access::{Identity, invitation};
+use dctrl_auth::{Identity, invitation};
 use dctrl_vault::Secret;
 use std::sync::Arc;
 

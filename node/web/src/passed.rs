@@ -52,7 +52,7 @@ pub(crate) async fn addon(State(shared): State<Arc<Shared>>, request: Request) -
     match shared.site.premises.forward(request).await {
         Ok(response) => response,
         Err(mut refusal) if refusal.rule == "addon.runtime" => {
-            let id = hex::encode(&dctrl_access::fresh_request_id()[..6]);
+            let id = hex::encode(&dctrl_auth::fresh_request_id()[..6]);
             tracing::warn!(
                 request_id = id,
                 why = refusal.message,

@@ -13,7 +13,7 @@ use axum::{
     middleware::Next,
     response::{IntoResponse, Response},
 };
-use dctrl_access::token;
+use dctrl_auth::token;
 use dctrl_http::Client;
 use dctrl_proto::v1::RefusalCode;
 use dctrl_vault::{

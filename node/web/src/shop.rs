@@ -6,7 +6,7 @@ use axum::{
     extract::{Path, State},
     response::{IntoResponse, Response},
 };
-use dctrl_look::{
+use dctrl_ui::{
     form,
     goods::{self, Good},
     page::Page,

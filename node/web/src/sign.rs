@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use axum::{Extension, extract::State, http::Uri, response::Response};
-use dctrl_access::fresh_request_id;
-use dctrl_look::form;
+use dctrl_auth::fresh_request_id;
+use dctrl_ui::form;
 use dctrl_proto::{
     action::{self, Description, REQUEST_ID_BYTES},
     v1::{Refusal, RefusalCode},

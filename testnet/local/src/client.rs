@@ -7,7 +7,7 @@ use std::{
 };
 
 use anyhow::{Context, Result};
-use dctrl_access::{Identity, token};
+use dctrl_auth::{Identity, token};
 use dctrl_proto::bearer::Bearer;
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{

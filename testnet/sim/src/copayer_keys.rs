@@ -15,7 +15,7 @@ use bitcoin::script::Builder;
 use bitcoin::secp256k1::{All, Message, Secp256k1, SecretKey};
 use bitcoin::sighash::{EcdsaSighashType, SighashCache};
 use bitcoin::{Network, PublicKey, ScriptBuf, Transaction, TxOut, ecdsa};
-use dctrl_chain::{Hash, Output};
+use dctrl_bitcoin::{Hash, Output};
 use miniscript::descriptor::checksum::desc_checksum;
 
 /// BIP-48, for P2WSH on a test network.
@@ -39,7 +39,7 @@ pub(crate) fn wallet(threshold: usize, copayers: usize) -> Rc<Keys> {
 }
 
 /// A transaction without its witnesses, as backends show it.
-pub(crate) fn reduced(raw: &Transaction) -> dctrl_chain::Transaction {
+pub(crate) fn reduced(raw: &Transaction) -> dctrl_bitcoin::Transaction {
     let place = |hash: &[u8; 32]| Hash::from_internal(*hash);
     let inputs = raw.input.iter().map(|input| {
         let from = input.previous_output;
@@ -50,7 +50,7 @@ pub(crate) fn reduced(raw: &Transaction) -> dctrl_chain::Transaction {
         script: one.script_pubkey.to_bytes(),
         amount_sats: one.value.to_sat(),
     });
-    dctrl_chain::Transaction {
+    dctrl_bitcoin::Transaction {
         txid: place(raw.compute_txid().as_ref()),
         coinbase: false,
         inputs: inputs.collect(),

@@ -148,7 +148,7 @@ pub(crate) fn amount(club: &Club, text: &str) -> Result<u64, Failure> {
 
 /// The same for `Müller, Jörg` and `JOERG MUELLER`.
 pub(crate) fn name_key(name: &str) -> String {
-    let name = dctrl_sheets::folded(name);
+    let name = dctrl_import::folded(name);
     let mut words: Vec<&str> = name
         .split(|sign: char| !sign.is_alphanumeric())
         .filter(|word| !word.is_empty())

@@ -2,7 +2,7 @@
 
 use std::{path::Path, time::SystemTime};
 
-use dctrl_access::{Identity, token};
+use dctrl_auth::{Identity, token};
 use dctrl_proto::{bearer::Bearer, genesis::cluster_id, v1::Genesis};
 use dctrl_settings::read_genesis;
 

@@ -13,7 +13,7 @@ mod silence;
 
 use std::time::Duration;
 
-use dctrl_access::{Identity, curve_public_of};
+use dctrl_auth::{Identity, curve_public_of};
 use tokio::net::TcpStream;
 
 use self::{

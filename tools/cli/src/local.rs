@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, fs::File, io::Read, path::Path, time::SystemTime};
 
 use clap::ValueEnum;
-use dctrl_access::token::{self, Terms};
+use dctrl_auth::token::{self, Terms};
 use dctrl_proto::{
     bearer::Bearer,
     genesis::cluster_id,
@@ -109,7 +109,7 @@ pub(crate) fn read(path: &Path, bytes_max: u64) -> Result<Vec<u8>, Failure> {
     if bytes.len() as u64 > bytes_max {
         return Err(wrong(format!(
             "it has more than {}",
-            dctrl_look::program::size(bytes_max)
+            dctrl_ui::program::size(bytes_max)
         )));
     }
     Ok(bytes)

@@ -4,7 +4,7 @@
 use std::{ops::ControlFlow, str::FromStr, time::Duration};
 
 use bitcoin::Network;
-use dctrl_look::money;
+use dctrl_ui::money;
 use dctrl_proto::v1::{Genesis, Stage, Vend, VendState, bus_body::Event};
 use miniscript::{Descriptor, DescriptorPublicKey};
 use serde::Serialize;

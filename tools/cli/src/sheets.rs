@@ -2,7 +2,7 @@
 
 use std::io::Read;
 
-use dctrl_sheets::{BYTES_MAX, DateOrder, Options, SheetError};
+use dctrl_import::{BYTES_MAX, DateOrder, Options, SheetError};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -55,7 +55,7 @@ fn usual() -> Options {
 
 /// A typed day, as the ledger writes it.
 pub(crate) fn day(text: &str) -> Result<String, String> {
-    dctrl_sheets::day(text, &usual())
+    dctrl_import::day(text, &usual())
         .map(|day| day.to_string())
         .map_err(|error| error.to_string())
 }

@@ -10,7 +10,7 @@ use std::cell::Cell;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use clap::{Args, ValueEnum};
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::{
     action::{Description, Payload, REQUEST_ID_BYTES, action_id},
     genesis::cluster_id,
@@ -78,7 +78,7 @@ impl SubmitArgs {
     /// The request id; another one each time, unless it is pinned.
     pub(crate) fn request_bytes(&self) -> [u8; REQUEST_ID_BYTES] {
         self.request_id
-            .map_or_else(dctrl_access::fresh_request_id, |id| id.0)
+            .map_or_else(dctrl_auth::fresh_request_id, |id| id.0)
     }
 }
 
@@ -109,7 +109,7 @@ pub struct RequestId([u8; REQUEST_ID_BYTES]);
 
 impl RequestId {
     fn fresh(now_ms: u64) -> Self {
-        let mut bytes = dctrl_access::fresh_request_id();
+        let mut bytes = dctrl_auth::fresh_request_id();
         bytes[..TIME_BYTES].copy_from_slice(&now_ms.to_be_bytes()[8 - TIME_BYTES..]);
         Self(bytes)
     }

@@ -3,7 +3,7 @@
 
 use std::{io::IsTerminal, ops::ControlFlow};
 
-use dctrl_look::qr;
+use dctrl_ui::qr;
 use dctrl_proto::v1::{Stage, TopUp, bus_body::Event};
 use serde::Serialize;
 

@@ -89,7 +89,7 @@ fn visible(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use dctrl_look::money;
+    use dctrl_ui::money;
     use dctrl_proto::{
         currency,
         v1::{FiatPrice, product::Price},

@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// How deno reads our files.
-const CONFIG: &str = "node/look/deno.json";
+const CONFIG: &str = "node/common/ui/deno.json";
 
 /// Checks every script that git knows or would add.
 ///

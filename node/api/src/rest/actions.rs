@@ -122,7 +122,7 @@ fn drafted(
 /// The same for the same key: of two drafts with one key only one can take effect.
 fn request_id(headers: &HeaderMap) -> Result<Vec<u8>, Refusal> {
     let Some(key) = headers.get("idempotency-key") else {
-        return Ok(dctrl_access::fresh_request_id().to_vec());
+        return Ok(dctrl_auth::fresh_request_id().to_vec());
     };
     if key.is_empty() || key.len() > KEY_BYTES_MAX {
         let message = format!("It has 1 to {KEY_BYTES_MAX} bytes.");

@@ -1,7 +1,7 @@
 //! Search over the real ledger: Olga runs the hall, where Alice is a member and Stefan staff. Otto is
 //! at home nowhere.
 
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_ledger::{BlockInput, MemoryState, facts};
 use dctrl_proto::{
     action,

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, SystemTime};
 
-use dctrl_access::{Identity, token};
+use dctrl_auth::{Identity, token};
 use dctrl_proto::{
     status::from_status,
     v1::{

@@ -2,7 +2,7 @@
 
 use std::time::SystemTime;
 
-use dctrl_access::{fresh_request_id, token};
+use dctrl_auth::{fresh_request_id, token};
 use dctrl_proto::{
     status::from_status,
     v1::{InboxItem, InboxRequest, Member, MemberSet, MemberStatus, bus_body::Event},

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::action::action_id;
 use dctrl_proto::topic;
 use dctrl_proto::v1::{

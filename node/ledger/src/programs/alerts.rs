@@ -1,6 +1,6 @@
 //! Alert rules. Each is one more sensor of a machine.
 
-use dctrl_programs::{Entry, Number};
+use dctrl_wasm::{Entry, Number};
 use dctrl_proto::v1::{Machine, MachineReport};
 
 use super::rule::{self, Rule, having, on_hand};

@@ -1,6 +1,6 @@
 //! The decision on a new version.
 
-use dctrl_programs::{Entry, Module};
+use dctrl_wasm::{Entry, Module};
 use dctrl_proto::program::digest;
 use dctrl_proto::v1::{Program, ProgramDeploy, ProgramTerms, ProgramVersion, Refusal};
 use dctrl_proto::webhook::check_url;

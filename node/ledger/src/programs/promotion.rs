@@ -1,6 +1,6 @@
 //! What a program takes off for one member.
 
-use dctrl_programs::{Entry, Number};
+use dctrl_wasm::{Entry, Number};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{Product, Program, Regular, Vend};
 

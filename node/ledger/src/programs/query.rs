@@ -1,6 +1,6 @@
 //! What a node needs to run programs beside the chain.
 
-use dctrl_programs::World;
+use dctrl_wasm::World;
 use dctrl_proto::program::TURN_MS;
 use dctrl_proto::v1::Program;
 

@@ -1,6 +1,6 @@
 //! One entry of a program that runs, with what all its runs are told.
 
-use dctrl_programs::{Entry, Module, Number, Outcome, Text, World};
+use dctrl_wasm::{Entry, Module, Number, Outcome, Text, World};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{Cost, Machine, Program, Slot};
 

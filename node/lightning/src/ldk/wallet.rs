@@ -8,7 +8,7 @@ use std::{
 };
 
 use bitcoin::{Address, address::NetworkUnchecked, hashes::Hash as _};
-use dctrl_look::money::sats;
+use dctrl_ui::money::sats;
 use ldk_node::{
     ChannelDetails, Event, LightningBalance, Node, NodeError, PendingSweepBalance,
     lightning::ln::channelmanager::PaymentId,

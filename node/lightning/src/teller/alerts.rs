@@ -1,6 +1,6 @@
 //! What the operator is told, before buyers notice.
 
-use dctrl_look::money::sats;
+use dctrl_ui::money::sats;
 use dctrl_proto::v1::LightningNode;
 use dctrl_subscriber::Health;
 

@@ -73,7 +73,7 @@ fn what_is_public_stays() {
     for text in [
         &*format!("request_id={CODE} key={CODE}{CODE} claim_key={CODE}{CODE} vend {CODE}"),
         &format!(r#"{{"key":"{CODE}{CODE}","code":"INVALID","token":null,"page_token":"7"}}"#),
-        "dctrl_access::token: 3 refused: This is no PASETO v4.public token.",
+        "dctrl_auth::token: 3 refused: This is no PASETO v4.public token.",
         "cannot read lnd.macaroon: No such file; password_file=/etc/dctrl/db tokens=3",
         "Basic rules of the bearer token: see http://[::1]:80/a@b, http://host:80/@bob",
         "postgresql://bob@db:5432/x /join/ /addons/cellar/camera /v1/addons/cellar/camera/logs",

@@ -1,6 +1,6 @@
 //! The second factor: a code of an app (RFC 6238) or by mail, or a recovery code. Each counts once.
 
-use dctrl_access::{key_code, random};
+use dctrl_auth::{key_code, random};
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Exhausted, Unauth};
 use serde::{Deserialize, Serialize};

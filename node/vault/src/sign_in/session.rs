@@ -5,8 +5,8 @@
 
 use std::time::{Duration, UNIX_EPOCH};
 
-use dctrl_access::fresh_request_id;
-use dctrl_access::token::{self, Terms};
+use dctrl_auth::fresh_request_id;
+use dctrl_auth::token::{self, Terms};
 use dctrl_proto::action::{Description, REQUEST_ID_BYTES};
 use dctrl_proto::v1::{
     Refusal,

@@ -1,6 +1,6 @@
 //! Personal data opens as long as the ledger says so, and never afterwards.
 
-use dctrl_access::sealed;
+use dctrl_auth::sealed;
 use dctrl_proto::v1::{DataKeeper, Person, PersonalDetails};
 use dctrl_vault::Custody;
 use tempfile::TempDir;

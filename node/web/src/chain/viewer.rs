@@ -9,7 +9,7 @@ use axum::{
     response::{Html, IntoResponse, Response},
 };
 use dctrl_http::problem;
-use dctrl_look::page::Page;
+use dctrl_ui::page::Page;
 use dctrl_proto::v1::{GetStatusRequest, Refusal, Status as NodeStatus, dctrl_server::Dctrl};
 use maud::{Markup, html};
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! Add-ons at the desk: how they fare, their releases, and their logs.
 
 use axum::{extract::Path, response::Response};
-use dctrl_look::{form, program};
+use dctrl_ui::{form, program};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Addon, AddonName, Release, ReleaseName, ReleaseState, local_server::Local};
 use maud::{Markup, html};

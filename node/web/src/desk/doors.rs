@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::RawQuery;
 use axum::response::Response;
-use dctrl_look::{cash, door, form};
+use dctrl_ui::{cash, door, form};
 use dctrl_proto::action::Payload;
 use dctrl_proto::fob::short;
 use dctrl_proto::site::Permission;

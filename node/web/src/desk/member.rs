@@ -2,7 +2,7 @@
 
 use axum::extract::Path;
 use axum::response::Response;
-use dctrl_look::{dues, form};
+use dctrl_ui::{dues, form};
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{
     Club, DuesDecide, DuesInvoice, DuesTransfer, Membership, MembershipSet, Standing,

@@ -2,7 +2,7 @@
 
 use axum::extract::RawQuery;
 use axum::response::Response;
-use dctrl_look::{dues, form};
+use dctrl_ui::{dues, form};
 use dctrl_proto::site::Permission;
 use dctrl_proto::site::permits;
 use dctrl_proto::v1::dctrl_server::Dctrl;

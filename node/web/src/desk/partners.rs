@@ -1,7 +1,7 @@
 //! Other federations at the desk: how each contract stands, which sites are open, and what is due.
 
 use axum::response::Response;
-use dctrl_look::{form, partner};
+use dctrl_ui::{form, partner};
 use dctrl_proto::{site::Permission, v1::Partner};
 use maud::{Markup, html};
 use serde_json::json;

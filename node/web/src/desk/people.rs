@@ -5,8 +5,8 @@ use axum::{
     http::{HeaderMap, header},
     response::Response,
 };
-use dctrl_access::{fresh_request_id, invitation};
-use dctrl_look::{form, qr};
+use dctrl_auth::{fresh_request_id, invitation};
+use dctrl_ui::{form, qr};
 use dctrl_proto::{
     action::Payload,
     site::{Permission, ROLES, is_office, permits},

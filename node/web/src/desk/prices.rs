@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use axum::response::Response;
-use dctrl_look::{form, inventory, money};
+use dctrl_ui::{form, inventory, money};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Cost, GetPricesRequest, ListedPrice, PriceList, Product, Refusal};

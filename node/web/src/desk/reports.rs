@@ -2,7 +2,7 @@
 
 use axum::extract::RawQuery;
 use axum::response::Response;
-use dctrl_look::{form, report};
+use dctrl_ui::{form, report};
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{GetReportRequest, Report, ReportKind};
 use maud::html;

@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, RawQuery};
 use axum::response::Response;
-use dctrl_look::{cash, form, stock};
+use dctrl_ui::{cash, form, stock};
 use dctrl_proto::v1::{GetPickListRequest, PickSlot, Refusal, RefusalCode, Visit};
 use maud::{Markup, html};
 use serde_json::json;

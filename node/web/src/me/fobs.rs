@@ -1,7 +1,7 @@
 //! A member's doors and fobs.
 
 use axum::response::Response;
-use dctrl_look::{door, form};
+use dctrl_ui::{door, form};
 use dctrl_proto::fob::short;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Fob, FobList, ListFobsRequest, Refusal};

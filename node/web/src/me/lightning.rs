@@ -1,6 +1,6 @@
 //! A top-up by Lightning on a member's page.
 
-use dctrl_look::{
+use dctrl_ui::{
     form, money, qr,
     stage::{Stage, Step},
     till,

@@ -1,8 +1,8 @@
 //! A member's visits at other federations.
 
 use axum::{extract::RawQuery, response::Response};
-use dctrl_access::{fresh_request_id, invitation};
-use dctrl_look::{form, money};
+use dctrl_auth::{fresh_request_id, invitation};
+use dctrl_ui::{form, money};
 use dctrl_proto::v1::{PartnerVisit, Reciprocal, Refusal};
 use maud::{Markup, html};
 use serde_json::json;

@@ -8,7 +8,7 @@ use axum::{
     response::Response,
 };
 use dctrl_http::Client;
-use dctrl_look::form;
+use dctrl_ui::form;
 use dctrl_proto::v1::Refusal;
 use maud::html;
 

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use axum::{Extension, extract::State, http::HeaderMap, response::Response};
-use dctrl_access::key_code;
+use dctrl_auth::key_code;
 use dctrl_http::Client;
-use dctrl_look::{form, qr};
+use dctrl_ui::{form, qr};
 use dctrl_proto::v1::Refusal;
 use dctrl_vault::{
     Secret,

@@ -2,7 +2,7 @@
 
 use axum::extract::Path;
 use axum::response::Response;
-use dctrl_look::{contract, form, money};
+use dctrl_ui::{contract, form, money};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Contract, ContractVersion, GetContractRequest};

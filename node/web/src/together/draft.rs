@@ -2,7 +2,7 @@
 //! with the text.
 
 use axum::response::Response;
-use dctrl_look::{contract, form};
+use dctrl_ui::{contract, form};
 use dctrl_proto::contract::WHOLE;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, GetContractRequest, Refusal, Share};

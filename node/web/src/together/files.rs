@@ -1,7 +1,7 @@
 //! The files of the holder's sites, and the pages of their add-ons.
 
 use axum::{extract::RawQuery, response::Response};
-use dctrl_look::{form, program};
+use dctrl_ui::{form, program};
 use dctrl_proto::{
     action::Payload,
     v1::{FileRemove, SiteFile},

@@ -2,7 +2,7 @@
 
 use axum::extract::Path;
 use axum::response::Response;
-use dctrl_look::{form, money, promise as words};
+use dctrl_ui::{form, money, promise as words};
 use dctrl_proto::promise::Replica;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;

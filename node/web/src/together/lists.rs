@@ -1,7 +1,7 @@
 //! A member's lists, and the budgets of their sites.
 
 use axum::response::Response;
-use dctrl_look::{form, money};
+use dctrl_ui::{form, money};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Budget, ListPromiseListsRequest};

@@ -1,7 +1,7 @@
 //! What the members of a site write to each other.
 
 use axum::response::Response;
-use dctrl_look::{form, message};
+use dctrl_ui::{form, message};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{

@@ -1,6 +1,6 @@
 //! One promise on its list, with what the reader can do about it. The ledger decides.
 
-use dctrl_look::{form, promise as words};
+use dctrl_ui::{form, promise as words};
 use dctrl_proto::promise::FIELDS;
 use dctrl_proto::v1::{Promise, PromiseFields, PromiseKind, PromiseList, PromiseState};
 use maud::{Markup, html};

@@ -16,7 +16,7 @@ use std::{
 };
 
 use anyhow::{Context, Result};
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_proto::{
     action::{Payload, action_id},
     genesis::cluster_id,

@@ -7,7 +7,7 @@ use std::{
 };
 
 use anyhow::{Context, Result};
-use dctrl_effects::machine::{Alert, AlertFile, AlertKind};
+use dctrl_workers::machine::{Alert, AlertFile, AlertKind};
 
 /// When a point is passed, and so what has to be done for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

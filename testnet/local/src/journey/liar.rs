@@ -9,7 +9,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_follow::testing::FakeFederation;
 use dctrl_proto::{
     action::Payload,

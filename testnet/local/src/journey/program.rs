@@ -16,8 +16,8 @@ use super::fittings::{LIMIT, let_in, prints, run};
 use crate::federation::{Federation, MACHINE};
 use crate::wait::until;
 
-const HEADER: &str = include_str!("../../../../node/programs/templates/c/dctrl.h");
-const RULE: &str = include_str!("../../../../node/programs/templates/c/rule.c");
+const HEADER: &str = include_str!("../../../../node/ledger/wasm/templates/c/dctrl.h");
+const RULE: &str = include_str!("../../../../node/ledger/wasm/templates/c/rule.c");
 const LOOP: &str =
     r#"__attribute__((export_name("price"))) long long price(void) { for (;;) __asm__(""); }"#;
 const LIST_PRICE: u64 = 1_500;

@@ -10,7 +10,7 @@ mod webhooks;
 use std::time::SystemTime;
 
 use anyhow::{Context, Result};
-use dctrl_access::{Identity, fresh_request_id, token};
+use dctrl_auth::{Identity, fresh_request_id, token};
 use dctrl_proto::{
     action,
     genesis::cluster_id,

@@ -1,7 +1,7 @@
 //! What one participant tries in order to stop the federation, while another one buys.
 
 use anyhow::{Context, Result, ensure};
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_proto::{
     action,
     v1::{self, Receipt, SignedAction, SubmitRequest},

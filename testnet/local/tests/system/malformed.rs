@@ -8,7 +8,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use dctrl_access::{Identity, fresh_request_id};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_proto::{
     status::from_status,
     v1::{Genesis, RefusalCode, SignedAction, Stage as Wait, SubmitRequest, TimeTick, VendQuote},

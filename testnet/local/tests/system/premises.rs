@@ -301,7 +301,7 @@ async fn ways_in(stage: &Stage) -> Result<String> {
             .contains("site.permission")
     );
 
-    let key = dctrl_access::Identity::load(&stage.dir().join("keys/operator.key"))?;
+    let key = dctrl_auth::Identity::load(&stage.dir().join("keys/operator.key"))?;
     let cluster = stage
         .client()?
         .status()
@@ -309,7 +309,7 @@ async fn ways_in(stage: &Stage) -> Result<String> {
         .cluster
         .as_slice()
         .try_into()?;
-    let reads = Bearer::new(move || dctrl_access::token::issue(&key, &cluster, SystemTime::now()));
+    let reads = Bearer::new(move || dctrl_auth::token::issue(&key, &cluster, SystemTime::now()));
     let channel = tonic::transport::Endpoint::from_shared(stage.api_url(0))?
         .connect()
         .await?;

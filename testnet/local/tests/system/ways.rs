@@ -9,7 +9,7 @@ pub(crate) mod sockets;
 use std::cell::RefCell;
 
 use anyhow::{Result, bail, ensure};
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::v1::{Node, Refusal, SignedAction, door_request::Request};
 use dctrl_testnet::{
     socket::{Kind, Listeners},

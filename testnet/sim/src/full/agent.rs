@@ -9,7 +9,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_agent::clock::Now;
 use dctrl_agent::journal::image::Image;
 use dctrl_agent::machine::{Durable, Effect, Facts, Input, Machine, PulseEnd, Record, SlotLine};

@@ -3,9 +3,9 @@
 
 use bitcoin::consensus::deserialize;
 use bitcoin::{Amount, Transaction, TxOut};
-use dctrl_chain::Hash;
-use dctrl_chain::model::SimError;
-use dctrl_chain::payout::view::Order;
+use dctrl_bitcoin::Hash;
+use dctrl_bitcoin::model::SimError;
+use dctrl_bitcoin::payout::view::Order;
 use dctrl_ledger::{audience::Reader, facts, query};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, FeeObserve, PaymentView, Payout, PayoutObserve};
@@ -189,7 +189,7 @@ impl World {
         &self,
         id: &str,
         raw: &Transaction,
-        slim: &dctrl_chain::Transaction,
+        slim: &dctrl_bitcoin::Transaction,
     ) -> Result<(), String> {
         let versions = self.checks.books.payouts.get(id).map(|one| &one.versions);
         let versions = versions.into_iter().flatten();

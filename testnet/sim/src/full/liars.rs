@@ -2,7 +2,7 @@
 //! the chain and the price, keep actions to themselves, and send machines
 //! frames that nobody certified. They count among the faulty.
 
-use dctrl_chain::sight::Saying;
+use dctrl_bitcoin::sight::Saying;
 use dctrl_proto::v1::{BusBody, BusFrame, PaymentView, SignedAction};
 use prost::Message;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_chain::model::SimChain;
-use dctrl_chain::{Block, ChainError, ChainSource, Hash, Hint, Output, Tip, Transaction};
+use dctrl_bitcoin::model::SimChain;
+use dctrl_bitcoin::{Block, ChainError, ChainSource, Hash, Hint, Output, Tip, Transaction};
 use dctrl_proto::v1::{PaymentDoubts, SignedAction};
 
 use super::founding::SLOTS;
@@ -281,7 +281,7 @@ impl World {
 
     /// Each node's backend gives hints of what happened; some are lost.
     pub(super) fn tell_of_the_chain(&mut self) {
-        use dctrl_chain::model::Event;
+        use dctrl_bitcoin::model::Event;
         let notices = self.market.chain.take_notices();
         let mut hints: Vec<Hint> = Vec::new();
         for notice in notices {

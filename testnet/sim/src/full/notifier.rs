@@ -9,8 +9,8 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use dctrl_chain::payout::view::Payouts;
-use dctrl_chain::sight::{Sight, Subject};
+use dctrl_bitcoin::payout::view::Payouts;
+use dctrl_bitcoin::sight::{Sight, Subject};
 use dctrl_follow::DoorError;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{Receipt, SignedAction};

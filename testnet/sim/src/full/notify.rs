@@ -4,8 +4,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use dctrl_chain::Hint;
-use dctrl_chain::sight::Saying;
+use dctrl_bitcoin::Hint;
+use dctrl_bitcoin::sight::Saying;
 use dctrl_ledger::{audience::Reader, facts, query};
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{BusBody, PriceObserve, TimeTick};

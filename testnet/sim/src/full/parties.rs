@@ -10,7 +10,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use dctrl_access::{Identity, key_file::Secrets};
+use dctrl_auth::{Identity, key_file::Secrets};
 use dctrl_consensus::Digest;
 use dctrl_consensus::crypto::{Ed25519Signer, Signer, sha256};
 use dctrl_ledger::{Claim, OneByOne, Signatures};

@@ -1,6 +1,6 @@
 //! Buyers, staff and the operator; copayers have a room of their own.
 
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 use dctrl_ledger::query;
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::v1::{

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 use dctrl_ledger::{audit, query};
 use dctrl_proto::v1::{Payment, PaymentState};
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use dctrl_agent::machine::PulseEnd;
-use dctrl_chain::Hint;
+use dctrl_bitcoin::Hint;
 use dctrl_consensus::Digest;
 use dctrl_proto::v1::{BusFrame, SignedAction};
 

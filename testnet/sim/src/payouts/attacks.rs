@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use bitcoin::sighash::EcdsaSighashType;
 use bitcoin::{Amount, Psbt, PublicKey, Transaction, Witness};
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 use dctrl_proto::v1::{Payout, PayoutApprove, PayoutState, PayoutVersion};
 
 use super::copayers::{newest, script, stranger};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_chain::{Block, ChainError, ChainSource, Hash, Tip, Transaction};
+use dctrl_bitcoin::{Block, ChainError, ChainSource, Hash, Tip, Transaction};
 use dctrl_proto::v1::PaymentDoubts;
 
 use super::net::Net;

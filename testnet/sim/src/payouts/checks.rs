@@ -1,6 +1,6 @@
 //! What must hold, after each step and at the end.
 
-use dctrl_chain::{Hash, Transaction};
+use dctrl_bitcoin::{Hash, Transaction};
 use dctrl_ledger::{audit, query};
 use dctrl_proto::v1::{Payout, PayoutKind, PayoutRecipient, PayoutState, PayoutVersion};
 

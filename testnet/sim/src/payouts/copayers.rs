@@ -7,7 +7,7 @@ use std::str::FromStr;
 use bitcoin::hashes::Hash as _;
 use bitcoin::sighash::EcdsaSighashType;
 use bitcoin::{Address, Network, Psbt, ScriptBuf, WPubkeyHash};
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 use dctrl_proto::v1::{
     Payout, PayoutAllow, PayoutApprove, PayoutBump, PayoutCancel, PayoutKind, PayoutLift,
     PayoutPropose, PayoutRecipient, PayoutReject, PayoutSign, PayoutState, PayoutVersion, TabTopUp,

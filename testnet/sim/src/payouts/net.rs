@@ -10,7 +10,7 @@ mod signed;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use dctrl_chain::{Block, Hash, Output, Tip};
+use dctrl_bitcoin::{Block, Hash, Output, Tip};
 use dctrl_consensus::crypto::sha256;
 use dctrl_proto::genesis::simulated_chain_genesis;
 
@@ -29,7 +29,7 @@ const TAKEN_BACK_FEE: u64 = 1_000;
 
 /// A transaction of the network.
 pub(super) struct Tx {
-    pub(super) slim: dctrl_chain::Transaction,
+    pub(super) slim: dctrl_bitcoin::Transaction,
     fee_sats: u64,
     virtual_size: u64,
     lock_time: u32,
@@ -171,7 +171,7 @@ impl Net {
             script,
             amount_sats: amount_sats.saturating_sub(fee_sats),
         };
-        let slim = dctrl_chain::Transaction {
+        let slim = dctrl_bitcoin::Transaction {
             txid,
             coinbase: false,
             inputs,
@@ -188,7 +188,7 @@ impl Net {
     }
 
     /// Whether a block's transaction spends what is the wallet's.
-    pub(super) fn spends_ours(&self, spend: &dctrl_chain::Transaction) -> bool {
+    pub(super) fn spends_ours(&self, spend: &dctrl_bitcoin::Transaction) -> bool {
         let ours = |place: &Place| {
             let output = self.output(place);
             output.is_some_and(|output| self.is_ours(&output.script))
@@ -213,7 +213,7 @@ impl Net {
     /// Where a coin is, for people.
     pub(super) fn describe(&self, place: &Place) -> String {
         let (txid, vout) = place;
-        let spends = |one: &&dctrl_chain::Transaction| one.inputs.contains(place);
+        let spends = |one: &&dctrl_bitcoin::Transaction| one.inputs.contains(place);
         let mined = self.blocks.iter().flat_map(|block| &block.transactions);
         let by = mined.clone().find(spends).map(|one| one.txid);
         let made = self.height_of(txid);
@@ -229,7 +229,7 @@ impl Net {
         let at = self.miners();
         let txids = std::mem::take(&mut self.pools[at]).order;
         let transactions = txids.iter().map(|txid| self.txs[txid].slim.clone());
-        let transactions: Vec<dctrl_chain::Transaction> = transactions.collect();
+        let transactions: Vec<dctrl_bitcoin::Transaction> = transactions.collect();
         self.connect(transactions);
     }
 
@@ -239,7 +239,7 @@ impl Net {
         self.connect(vec![transaction]);
     }
 
-    fn connect(&mut self, transactions: Vec<dctrl_chain::Transaction>) {
+    fn connect(&mut self, transactions: Vec<dctrl_bitcoin::Transaction>) {
         let tip = self.tip();
         self.counter += 1;
         let mut parts: Vec<&[u8]> = vec![&tip.hash.0];

@@ -2,7 +2,7 @@
 //! the chance: another transaction of theirs is mined in its place, so that a
 //! coin which payouts may hold is not there any more.
 
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 use dctrl_proto::v1::Payout;
 
 use super::checks::{is_over, places};

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use bitcoin::consensus::deserialize;
-use dctrl_chain::payout::view::{Order, Payouts};
-use dctrl_chain::sight::{Saying, Sight};
+use dctrl_bitcoin::payout::view::{Order, Payouts};
+use dctrl_bitcoin::sight::{Saying, Sight};
 use dctrl_ledger::query;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, FeeObserve};

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use dctrl_chain::sight::Subject;
-use dctrl_chain::{Hash, Tip};
+use dctrl_bitcoin::sight::Subject;
+use dctrl_bitcoin::{Hash, Tip};
 use dctrl_ledger::query;
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::v1::bus_body::Event;

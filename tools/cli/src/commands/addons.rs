@@ -3,7 +3,7 @@
 use std::io::{Read, Write};
 
 use clap::{Args, Subcommand};
-use dctrl_look::program::health;
+use dctrl_ui::program::health;
 use dctrl_proto::v1::{
     Addon, AddonName, AddonRemove, AddonSet, ConsoleInput, ExecRequest, bus_body::Event,
 };

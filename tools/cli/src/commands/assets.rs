@@ -1,7 +1,7 @@
 //! `dctrl assets`
 
 use clap::{Args, Subcommand};
-use dctrl_look::inventory;
+use dctrl_ui::inventory;
 use dctrl_proto::v1::{
     Asset, AssetLend, AssetMove, AssetReserve, AssetSet, GetInventoryRequest, Inventory,
 };

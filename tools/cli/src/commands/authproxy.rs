@@ -75,7 +75,7 @@ pub struct InArgs {
 }
 
 fn service(name: &str) -> Result<String, String> {
-    let fits = name.len() <= 32 && dctrl_access::scopes::is_segment(name);
+    let fits = name.len() <= 32 && dctrl_auth::scopes::is_segment(name);
     fits.then(|| name.to_lowercase())
         .ok_or_else(|| "a name has 1 to 32 letters, digits, `-` and `_`".to_owned())
 }

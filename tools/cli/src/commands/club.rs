@@ -1,7 +1,7 @@
 //! `dctrl club`
 
 use clap::{Args, Subcommand};
-use dctrl_look::dues;
+use dctrl_ui::dues;
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{Club, ClubReply, ClubSet, DuesPlan};
 

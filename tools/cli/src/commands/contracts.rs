@@ -6,7 +6,7 @@ mod terms;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use dctrl_look::contract as words;
+use dctrl_ui::contract as words;
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{
     ContractDecline, ContractKind, ContractList, ContractNotice, ContractPropose, ContractReply,

@@ -8,7 +8,7 @@ mod words;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
-use dctrl_look::decisions::present;
+use dctrl_ui::decisions::present;
 use dctrl_proto::{
     genesis::cluster_id,
     proposal::decision_id,

@@ -99,7 +99,7 @@ async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, 
 async fn of_federation(context: &Context) -> Result<Vec<Need>, Failure> {
     let (mut needs, now_ms) = (Vec::new(), crate::submit::now_ms());
     for it in super::partners::all(context).await? {
-        let words = dctrl_look::partner::needs(&it, now_ms).into_iter();
+        let words = dctrl_ui::partner::needs(&it, now_ms).into_iter();
         let command = |words: &str| {
             if words.ends_with("due to them") {
                 format!("dctrl partners pay {}", it.id)
@@ -125,7 +125,7 @@ async fn of_federation(context: &Context) -> Result<Vec<Need>, Failure> {
 }
 
 async fn of_programs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {
-    use dctrl_look::program::{health, is_unwell, trouble};
+    use dctrl_ui::program::{health, is_unwell, trouble};
     let manages = |id: &str| {
         caller
             .sites
@@ -186,7 +186,7 @@ async fn decided(context: &Context) -> Result<Vec<Need>, Failure> {
         need(what, approve)
     });
     let paused = known.rules.paused.iter().map(|pause| {
-        let part = dctrl_look::decisions::part(pause.part());
+        let part = dctrl_ui::decisions::part(pause.part());
         let what = format!("{part} are paused by {}: {}", pause.by, pause.reason);
         need(what, format!("dctrl decisions propose-resume {part}"))
     });
@@ -224,7 +224,7 @@ async fn losses(context: &Context) -> Result<Vec<Need>, Failure> {
     Ok(listed
         .map(|one| {
             need(
-                dctrl_look::lightning::loss(one),
+                dctrl_ui::lightning::loss(one),
                 format!("dctrl lightning dismiss {}", one.id),
             )
         })
@@ -278,7 +278,7 @@ async fn machines(context: &Context, caller: Option<&CallerReply>) -> Result<Vec
             };
             needs.push(need(format!("{id} {fails}: {}", view.not_sellable), ""));
         }
-        let alarms = view.condition.iter().flat_map(dctrl_look::cash::needs);
+        let alarms = view.condition.iter().flat_map(dctrl_ui::cash::needs);
         needs.extend(alarms.map(|words| need(format!("{id}: {words}"), "")));
         let empty = view.slots.iter().filter(|slot| slot.stock + slot.held == 0);
         needs.extend(empty.map(|slot| {

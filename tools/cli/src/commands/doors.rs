@@ -1,7 +1,7 @@
 //! `dctrl doors`
 
 use clap::{Args, Subcommand};
-use dctrl_look::door;
+use dctrl_ui::door;
 use dctrl_proto::fob::short;
 use dctrl_proto::v1::{Door, DoorOpen, DoorSet, ListPassagesRequest, PassageList};
 use serde_json::json;

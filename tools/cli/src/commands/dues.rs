@@ -4,7 +4,7 @@ mod matching;
 mod statement;
 
 use clap::Subcommand;
-use dctrl_look::{dues, letter, money};
+use dctrl_ui::{dues, letter, money};
 use dctrl_proto::v1::{
     Club, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesTransfer, MembershipReply,
     MembershipView,

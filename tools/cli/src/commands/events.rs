@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 
 use clap::Args;
-use dctrl_look::program::{health, state};
+use dctrl_ui::program::{health, state};
 use dctrl_proto::v1::{BusBody, GetStatusRequest, Payment, Refund, TabView, bus_body::Event};
 
 use crate::{
@@ -149,7 +149,7 @@ pub(super) fn what(body: &BusBody) -> String {
         }),
         Event::Refund(one) => one.refund.as_ref().map_or_else(String::new, refund),
         Event::Invoice(one) => one.invoice.iter().map(super::lightning::line).collect(),
-        Event::LightningNode(one) => one.node.iter().map(dctrl_look::lightning::node).collect(),
+        Event::LightningNode(one) => one.node.iter().map(dctrl_ui::lightning::node).collect(),
         Event::Program(one) if !one.removed => format!("{} {} {}", one.site_id, one.id, state(one)),
         Event::Addon(one) if !one.removed => format!("{} {} {}", one.site_id, one.id, health(one)),
         Event::Evidence(one) => format!("evidence against {}: {}", one.subject, one.detail),

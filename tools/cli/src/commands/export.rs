@@ -10,7 +10,7 @@ mod tables;
 use std::{io::IsTerminal, time::Duration};
 
 use clap::{Args, Subcommand, ValueEnum};
-use dctrl_look::csv::Dialect;
+use dctrl_ui::csv::Dialect;
 use dctrl_proto::{
     status::to_status,
     v1::{

@@ -3,7 +3,7 @@
 use std::{fs::File, io::Write, path::PathBuf};
 
 use clap::Subcommand;
-use dctrl_look::program::{shown_to, size};
+use dctrl_ui::program::{shown_to, size};
 use dctrl_proto::{
     program::digest,
     v1::{FileName, FilePiece, FileRemove, SiteFile, bus_body::Event},

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use dctrl_look::door;
+use dctrl_ui::door;
 use dctrl_proto::fob::{Tap, short};
 use dctrl_proto::v1::{Fob, FobAdd, FobRevoke, FobSet, ListFobsRequest};
 use serde_json::json;

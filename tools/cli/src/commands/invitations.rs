@@ -1,8 +1,8 @@
 //! `dctrl invitations`
 
 use clap::{Args, Subcommand};
-use dctrl_access::invitation;
-use dctrl_look::qr;
+use dctrl_auth::invitation;
+use dctrl_ui::qr;
 use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,

@@ -10,7 +10,7 @@ use std::{
 };
 
 use clap::Subcommand;
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::v1::{KeyRevoke, TokenRevoke};
 use serde::Serialize;
 

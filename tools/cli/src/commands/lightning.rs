@@ -4,7 +4,7 @@ mod own;
 mod top_up;
 
 use clap::Subcommand;
-use dctrl_look::lightning as words;
+use dctrl_ui::lightning as words;
 use dctrl_proto::v1::{
     LightningDismiss, LightningInvoice, LightningNode, LightningProve, LightningSettle,
     bus_body::Event,

@@ -1,7 +1,7 @@
 //! `dctrl lists`, and the budgets that reward their chores.
 
 use clap::Subcommand;
-use dctrl_look::promise as words;
+use dctrl_ui::promise as words;
 use dctrl_proto::promise::Replica;
 use dctrl_proto::v1::{
     BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, Promise, PromiseChanges, PromiseLists,

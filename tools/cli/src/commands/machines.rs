@@ -3,8 +3,8 @@
 mod sticker;
 
 use clap::Subcommand;
-use dctrl_access::Identity;
-use dctrl_look::cash;
+use dctrl_auth::Identity;
+use dctrl_ui::cash;
 use dctrl_proto::v1::{ListRequest, Machine, MachineList, MachineReset, MachineSet, MachineView};
 
 use super::{find_row, status::yes};

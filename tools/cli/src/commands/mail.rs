@@ -6,7 +6,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use dctrl_look::letter;
+use dctrl_ui::letter;
 use dctrl_proto::v1::{
     ClubReply, DuesInvoice, MailChoose, MailKind, MailNews, MailTemplate, MailTemplateSet,
     MembershipView,
@@ -94,7 +94,7 @@ fn kind() -> impl TypedValueParser<Value = MailKind> {
 }
 
 fn read(file: &Path, kind: MailKind) -> Result<MailTemplate, Failure> {
-    let all = sheets::read(file, dctrl_sheets::text)?;
+    let all = sheets::read(file, dctrl_import::text)?;
     let (first, text) = all.trim().split_once('\n').unwrap_or((all.trim(), ""));
     let subject = first
         .split_once(':')

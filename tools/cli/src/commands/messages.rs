@@ -143,7 +143,7 @@ fn human(list: &MessageList) -> String {
         text += &printable(&format!(
             "{}{}, {}, message {}{removed}",
             one.author_id,
-            dctrl_look::message::readers(one),
+            dctrl_ui::message::readers(one),
             time(one.time_ms),
             one.time_ms
         ));

@@ -4,7 +4,7 @@ use std::{ops::ControlFlow, path::PathBuf};
 
 use clap::{Args, Subcommand};
 use dctrl_ledger::replay;
-use dctrl_look::partner;
+use dctrl_ui::partner;
 use dctrl_proto::{
     genesis::cluster_id,
     v1::{
@@ -268,7 +268,7 @@ async fn agree(context: &mut Context, args: AgreeArgs) -> Result<(), Failure> {
             ),
         )
     };
-    let text = dctrl_sheets::text(&crate::local::read(&args.card, 1 << 20)?)
+    let text = dctrl_import::text(&crate::local::read(&args.card, 1 << 20)?)
         .map_err(|why| unfit(why.to_string()))?
         .to_string();
     let card: PartnerCard = serde_json::from_str(&text).map_err(|why| unfit(why.to_string()))?;

@@ -1,7 +1,7 @@
 //! `dctrl prices`
 
 use clap::{Args, Subcommand};
-use dctrl_look::inventory;
+use dctrl_ui::inventory;
 use dctrl_proto::v1::{Cost, GetPricesRequest, ListedPrice, PriceListSet, Prices};
 
 use crate::context::Context;

@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use dctrl_look::program;
-use dctrl_programs::{Entry, Module, Number, Text, World};
+use dctrl_ui::program;
+use dctrl_wasm::{Entry, Module, Number, Text, World};
 use dctrl_proto::v1::{
     Program, ProgramDeploy, ProgramSwitch, ProgramTerms, bus_body::Event, decision::Kind,
 };

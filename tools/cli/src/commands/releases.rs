@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use dctrl_look::program::progress;
+use dctrl_ui::program::progress;
 use dctrl_proto::v1::{
     Container, Manifest, MicroVm, Release, ReleaseName, ReleasePublish, ReleaseStage, ReleaseUndo,
     bus_body::Event, manifest::Cage,

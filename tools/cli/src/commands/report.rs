@@ -1,11 +1,11 @@
 //! `dctrl report`. What it prints names no node, so that two nodes' reports can be compared.
 
 use clap::builder::PossibleValuesParser;
-use dctrl_look::csv::Dialect;
+use dctrl_ui::csv::Dialect;
 use std::time::Duration;
 
 use clap::Args;
-use dctrl_look::report;
+use dctrl_ui::report;
 use dctrl_proto::v1::{GetReportRequest, Report, ReportRow};
 use serde_json::json;
 

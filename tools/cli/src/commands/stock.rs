@@ -1,7 +1,7 @@
 //! `dctrl stock`
 
 use clap::{Args, Subcommand};
-use dctrl_look::stock;
+use dctrl_ui::stock;
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{
     CashCount, GetPickListRequest, PickList, RouteSet, SlotVisit, StockReceive, StockSend,

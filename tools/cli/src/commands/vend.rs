@@ -3,7 +3,7 @@
 use std::{io::IsTerminal, ops::ControlFlow};
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_look::{lightning, money, qr};
+use dctrl_ui::{lightning, money, qr};
 use dctrl_proto::v1::{GetVendRequest, Vend, VendQuote, VendReply, VendResolve, VendState};
 use serde::Serialize;
 

@@ -1,9 +1,9 @@
 //! `dctrl webhooks`
 
 use clap::{Args, Subcommand};
-use dctrl_access::webhook::Secret;
+use dctrl_auth::webhook::Secret;
 use dctrl_ledger::inbox::Owner;
-use dctrl_look::webhook::{scope, state};
+use dctrl_ui::webhook::{scope, state};
 use dctrl_proto::v1::{
     ListNodesRequest, ListWebhooksRequest, Node, WebhookList, WebhookSet, WebhookStep,
     WebhookSwitch,

@@ -9,7 +9,7 @@ use std::{
 };
 
 use anyhow::Context as _;
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::v1::Genesis;
 use serde::Serialize;
 

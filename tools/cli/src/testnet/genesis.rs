@@ -1,7 +1,7 @@
 //! The genesis of a testnet: one machine, two members, three slots.
 
 use bitcoin::{Network, constants::genesis_block, hashes::Hash};
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::{
     genesis::simulated_chain_genesis,
     rules::NEWEST,

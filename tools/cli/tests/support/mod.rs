@@ -15,7 +15,7 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_consensus::{
     ClusterId, Digest, Ed25519Signer, NodeIndex, PublicKey, Roster, RosterMember, RosterStep,
     Signer, Timestamp,

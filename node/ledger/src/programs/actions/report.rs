@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_programs::{MEMOS_MAX, NAME_BYTES_MAX};
+use dctrl_wasm::{MEMOS_MAX, NAME_BYTES_MAX};
 use dctrl_proto::v1::{Memo, Program, ProgramReport, Refusal};
 
 use crate::core::caller::Caller;

@@ -7,7 +7,7 @@ use bitcoin::consensus::serialize;
 use bitcoin::{
     Address, Network, Psbt, Transaction, TxIn, TxOut, absolute, base58, psbt, transaction,
 };
-use dctrl_programs::{Entry, Module, World};
+use dctrl_wasm::{Entry, Module, World};
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_wallet::{Deviation, PlanError, check_returned, parse_address};
 

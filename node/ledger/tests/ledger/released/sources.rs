@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 /// The crates whose text can end up in a receipt, an event or the state.
 const FOLDERS: [&str; 5] = [
     "node/ledger/src",
-    "node/programs/src",
-    "node/wallet/src",
+    "node/ledger/wasm/src",
+    "node/common/wallet/src",
     "proto/src",
     "consensus/src",
 ];

@@ -8,7 +8,7 @@ use std::{
 };
 
 use anyhow::{Context, Result};
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::v1::{Genesis, Machine, Slot};
 use nix::sys::signal::Signal;
 

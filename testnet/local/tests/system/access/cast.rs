@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result};
-use dctrl_access::{Identity, fresh_request_id, invitation};
+use dctrl_auth::{Identity, fresh_request_id, invitation};
 use dctrl_proto::{
     action,
     genesis::cluster_id,

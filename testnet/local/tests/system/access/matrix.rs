@@ -7,7 +7,7 @@
 use std::time::{Duration, SystemTime};
 
 use anyhow::{Result, ensure};
-use dctrl_access::{
+use dctrl_auth::{
     fresh_request_id,
     token::{self, Terms},
 };

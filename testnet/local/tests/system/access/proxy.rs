@@ -14,7 +14,7 @@ use crate::stage::{STEP_LIMIT, Stage};
 async fn start(stage: &Stage, who: Who, words: &str) -> Result<(Process, String)> {
     let log = stage.dir().join(format!(
         "proxy-{}.log",
-        hex::encode(dctrl_access::random::<4>())
+        hex::encode(dctrl_auth::random::<4>())
     ));
     let mut command = Command::new(stage.programs().cli());
     command

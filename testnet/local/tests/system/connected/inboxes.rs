@@ -1,7 +1,7 @@
 //! A hundred members at three nodes, two devices of one of them, and a node that starts again.
 
 use anyhow::{Context, Result, ensure};
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_testnet::{socket::Kind, until};
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use anyhow::{Context, Result, ensure};
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::v1::{DoorReply, DoorRequest, Node, door_reply::Reply, door_request::Request};
 use prost::Message;
 

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_chain::{Hash, Output, Transaction};
+use dctrl_bitcoin::{Hash, Output, Transaction};
 use dctrl_proto::v1::{Payout, PayoutKind, PayoutVersion};
 
 use crate::copayer_keys::CHANGE;

@@ -5,7 +5,7 @@ mod steps;
 
 use std::collections::BTreeSet;
 
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 use dctrl_proto::v1::VendState;
 
 use super::plan::{Plan, Planted};

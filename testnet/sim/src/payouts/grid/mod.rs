@@ -8,7 +8,7 @@ mod steps;
 
 use std::collections::BTreeSet;
 
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{
     PaymentView, Payout, PayoutBump, PayoutCancel, PayoutLift, PayoutState, PayoutVersion,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 
 use super::{Net, Place, Tx};
 

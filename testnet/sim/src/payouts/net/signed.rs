@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use bitcoin::Transaction;
-use dctrl_chain::Hash;
+use dctrl_bitcoin::Hash;
 
 use super::{Net, No, Tx};
 use crate::copayer_keys::{Keys, Spent, reduced};

@@ -38,7 +38,7 @@ enum Backend {
 
 impl Backend {
     fn bitcoind(url: String, cookie: &std::path::Path, genesis: &[u8]) -> Result<Self, Failure> {
-        let secret = dctrl_sheets::text(&local::read(cookie, 4_096)?)
+        let secret = dctrl_import::text(&local::read(cookie, 4_096)?)
             .map_err(anyhow::Error::from)?
             .trim()
             .to_owned();

@@ -9,7 +9,7 @@ use std::{
 };
 
 use axum::{http::request::Parts, response::Response};
-use dctrl_access::proxy::{Credentials, Receiver};
+use dctrl_auth::proxy::{Credentials, Receiver};
 use dctrl_proto::{
     genesis::cluster_id,
     v1::{CallerReply, Refusal, RefusalCode},

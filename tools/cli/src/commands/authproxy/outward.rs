@@ -12,7 +12,7 @@ use axum::{
     http::{Method, Uri, request::Parts, uri::Authority},
     response::Response,
 };
-use dctrl_access::{Identity, fresh_request_id, proxy::Sender, token::Terms};
+use dctrl_auth::{Identity, fresh_request_id, proxy::Sender, token::Terms};
 use dctrl_proto::{
     action::{self, REQUEST_ID_BYTES},
     genesis::cluster_id,

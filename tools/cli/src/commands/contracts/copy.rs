@@ -129,7 +129,7 @@ pub(super) fn verify(global: &Global, file: &Path) -> Result<(), Failure> {
             format!("{} is no exported contract: {why}", file.display()),
         )
     };
-    let copy: Copy = serde_json::from_str(&sheets::read(file, dctrl_sheets::text)?)
+    let copy: Copy = serde_json::from_str(&sheets::read(file, dctrl_import::text)?)
         .map_err(|error| unfit(&error))?;
     let cluster = hex::decode(&copy.cluster).map_err(|error| unfit(&error))?;
     check(&cluster, &copy.contract_id, &copy.version)?;

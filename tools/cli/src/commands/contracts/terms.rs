@@ -102,7 +102,7 @@ impl TermsArgs {
     /// With the rest as it is in `terms`.
     pub(super) fn over(&self, mut terms: ContractTerms) -> Result<ContractTerms, Failure> {
         if let Some(file) = &self.text {
-            terms.text = sheets::read(file, dctrl_sheets::text)?
+            terms.text = sheets::read(file, dctrl_import::text)?
                 .replace("\r\n", "\n")
                 .replace('\r', "\n")
                 .trim()

@@ -1,6 +1,6 @@
 //! Decisions in words: what is proposed, and what it would change.
 
-use dctrl_look::decisions::{changes, lines, part, present};
+use dctrl_ui::decisions::{changes, lines, part, present};
 use dctrl_proto::v1::{DecisionChanged, FederationRules, Genesis, OpenDecision};
 
 use super::Known;

@@ -1,11 +1,11 @@
 //! Whose dues a transfer is. A reference says it; an account or a name only together with the
 //! amount of an open invoice, since members also give and buy.
 
-use dctrl_sheets::bank::Transfer;
+use dctrl_import::bank::Transfer;
 use ring::digest::{SHA256, digest};
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_look::dues;
+use dctrl_ui::dues;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Club, DuesTransfer, MembershipView};
 

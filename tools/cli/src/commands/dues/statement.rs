@@ -39,7 +39,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
     }
     let statement = args
         .sheet
-        .read(|bytes, options| dctrl_sheets::bank::read(bytes, club.decimals, options))?;
+        .read(|bytes, options| dctrl_import::bank::read(bytes, club.decimals, options))?;
     let mut payers = Payers::new(&club, clubs::everybody(context, &args.site_id, true).await?);
     let guesses = payers
         .guess(&statement.transfers, &args.assign)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_look::csv::{Cell, Dialect};
+use dctrl_ui::csv::{Cell, Dialect};
 use dctrl_proto::v1::{JournalEntry, Payment, Payout, PayoutKind};
 use serde::Serialize;
 

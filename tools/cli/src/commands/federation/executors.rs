@@ -1,6 +1,6 @@
 //! `dctrl federation faults`: what nodes have done wrong with errands.
 
-use dctrl_look::partner::fault;
+use dctrl_ui::partner::fault;
 use dctrl_proto::v1::{ExecutorFaults, bus_body::Event};
 use serde_json::json;
 

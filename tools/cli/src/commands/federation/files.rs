@@ -4,7 +4,7 @@
 use std::path::Path;
 
 use anyhow::Context;
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_files::Replacement;
 
 use crate::{context::load_identity, failure::Failure};

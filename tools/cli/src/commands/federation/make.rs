@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use serde::Serialize;
 
 use super::{

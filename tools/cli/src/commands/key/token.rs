@@ -3,7 +3,7 @@
 use std::time::SystemTime;
 
 use clap::Args;
-use dctrl_access::{
+use dctrl_auth::{
     scopes::Scopes,
     token::{self, Terms},
 };

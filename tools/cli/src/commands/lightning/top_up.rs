@@ -4,7 +4,7 @@ use std::{io::IsTerminal, ops::ControlFlow};
 
 use anyhow::anyhow;
 use clap::Args;
-use dctrl_look::qr;
+use dctrl_ui::qr;
 use dctrl_proto::{
     lightning::INVOICES_TOPIC,
     v1::{LightningInvoiceChanged, LightningTopUp, Stage, bus_body::Event},

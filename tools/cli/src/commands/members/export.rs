@@ -1,7 +1,7 @@
 //! `dctrl members export`: what `import` reads again without a change.
 
 use clap::Args;
-use dctrl_look::csv::{Cell, Dialect};
+use dctrl_ui::csv::{Cell, Dialect};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesInvoice, MembershipView};
 use serde_json::json;

@@ -9,8 +9,8 @@ mod tests;
 use std::collections::BTreeSet;
 
 use clap::Args;
-use dctrl_access::sealed;
-use dctrl_sheets::folded;
+use dctrl_auth::sealed;
+use dctrl_import::folded;
 
 use crate::context::Context;
 use crate::failure::Failure;
@@ -47,7 +47,7 @@ pub(super) fn group_ids(names: &[String]) -> Vec<String> {
 }
 
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
-    let mut list = args.sheet.read(dctrl_sheets::members::read)?;
+    let mut list = args.sheet.read(dctrl_import::members::read)?;
     let (club, reply) = clubs::with_keepers(context, &args.site_id).await?;
     let present = clubs::everybody(context, &args.site_id, true).await?;
     if present.iter().any(|view| !view.withheld.is_empty()) {

@@ -1,7 +1,7 @@
 //! `dctrl members`: a club's records.
 
 use clap::{Args, Subcommand};
-use dctrl_access::sealed;
+use dctrl_auth::sealed;
 use dctrl_proto::v1::{
     DataKeeper, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms, PersonErase,
     PersonSet, PersonalDetails, SealedDetails,

@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,

@@ -7,7 +7,7 @@ mod uniform;
 use std::io::{self, Write};
 
 use clap::ValueEnum;
-use dctrl_look::qr;
+use dctrl_ui::qr;
 
 use crate::failure::Failure;
 

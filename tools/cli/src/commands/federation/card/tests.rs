@@ -1,6 +1,6 @@
 //! A card is taken as it was signed, however it was saved, and not otherwise.
 
-use dctrl_access::key_file::Secrets;
+use dctrl_auth::key_file::Secrets;
 
 use super::*;
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::v1::{DoorReply, DoorRequest, Hello, HelloReply, Node, door_reply, door_request};
 use dctrl_settings::Detours;
 use prost::Message;

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use dctrl_access::Identity;
+use dctrl_auth::Identity;
 use dctrl_proto::v1::{Genesis, GetStatusRequest, ListNodesRequest, Node, Status};
 
 use super::Fault;

@@ -1,6 +1,6 @@
 //! The fobs of a list. One that was blocked since stays blocked.
 
-use dctrl_sheets::members::List;
+use dctrl_import::members::List;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 

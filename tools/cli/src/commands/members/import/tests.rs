@@ -24,9 +24,9 @@ fn judge(list: &str, present: &[MembershipView]) -> Vec<(Verdict, Option<Deed>)>
         ..Default::default()
     };
     let today = Day::parse("2027-03-10").unwrap();
-    let list = dctrl_sheets::members::read(
+    let list = dctrl_import::members::read(
         list.as_bytes(),
-        &dctrl_sheets::Options {
+        &dctrl_import::Options {
             today: today.0,
             dates: None,
             columns: vec![],

@@ -1,0 +1,28 @@
+//! Made-up files in the shapes of real ones, read through the public functions.
+#![cfg(test)]
+
+mod bank_csv;
+mod camt;
+mod members;
+mod typed;
+
+fn options() -> dctrl_import::Options {
+    dctrl_import::Options {
+        today: jiff::civil::date(2027, 2, 15),
+        dates: None,
+        columns: Vec::new(),
+    }
+}
+
+/// The transfers of a statement and then its faults, a line each.
+fn statement(file: &str) -> Vec<String> {
+    let read = dctrl_import::bank::read(file.as_bytes(), 2, &options()).unwrap();
+    let lines = read.transfers.iter().map(|it| {
+        let mark = if it.is_return { "|return" } else { "" };
+        format!(
+            "{} {} {}{}|{}|{}|{}{mark}",
+            it.line, it.booked_on, it.amount, it.currency, it.name, it.iban, it.text
+        )
+    });
+    lines.chain(read.faults).collect()
+}
