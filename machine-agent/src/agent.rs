@@ -18,9 +18,9 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, TrySendError, sync
 use std::time::{Duration, Instant};
 
 use dctrl_auth::Identity;
+use dctrl_client::follow::{Federation, FollowError, Position, Rosters, Verified, Waker};
 use dctrl_driver::Driver;
-use dctrl_follow::{Federation, FollowError, Position, Rosters, Verified, Waker};
-use dctrl_process::Watchdog;
+use dctrl_host::process::Watchdog;
 
 use crate::actuator::{Actuator, DriverActuator};
 use crate::alarms::Alarms;
@@ -115,9 +115,9 @@ impl Agent {
         let (to_events, events) = sync_channel(EVENTS_MAX);
         // Safe lines first: whatever was left on before is switched off now.
         let own = at_rest(config, &slots)?;
-        dctrl_crash::point("agent.after_safe_state");
+        dctrl_host::crash::point("agent.after_safe_state");
         let (journal, durable) = Journal::open(&config.journal, config.journal_bytes_max)?;
-        dctrl_crash::point("agent.after_journal_open");
+        dctrl_host::crash::point("agent.after_journal_open");
         // Behind the journal's lock: two drivers must not speak with one board.
         let drivers = senses::drivers(config, &to_events).map_err(AgentError::Driver)?;
 
@@ -281,7 +281,7 @@ impl Agent {
         match event {
             Event::Frame(frame) => {
                 if frame.body.topic.ends_with(".order") {
-                    dctrl_crash::point("agent.order_received");
+                    dctrl_host::crash::point("agent.order_received");
                 }
                 self.cashier_hears(&frame);
                 self.door_hears(&frame)?;
@@ -351,7 +351,7 @@ impl Agent {
                 self.offer_cash();
                 tracing::info!(slot = pulse.slot, sequence = pulse.sequence, "pulse");
                 let end = self.actuator.pulse(&pulse, self.phase.cut());
-                dctrl_crash::point("agent.after_pulse");
+                dctrl_host::crash::point("agent.after_pulse");
                 tracing::info!(outcome = end.outcome.as_str_name(), "the pulse is over");
                 return Ok(Some(Input::Pulsed(end)));
             }
@@ -369,8 +369,8 @@ impl Agent {
             tracing::debug!(name, "the queue to the door is full");
         }
         match name {
-            "machine.accept" => dctrl_crash::point("agent.after_accept_sent"),
-            "machine.receipt" => dctrl_crash::point("agent.after_receipt_sent"),
+            "machine.accept" => dctrl_host::crash::point("agent.after_accept_sent"),
+            "machine.receipt" => dctrl_host::crash::point("agent.after_receipt_sent"),
             _ => {}
         }
     }

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_auth::Identity;
-use dctrl_follow::Federation;
+use dctrl_client::follow::Federation;
 
 use crate::actuator::{GpioActuator, Level};
 use crate::agent::AgentError;

@@ -8,9 +8,9 @@ mod schema;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
-use dctrl_follow::{Federation, FederationError};
+use dctrl_client::follow::{Federation, FederationError};
+use dctrl_host::settings::{Detours, GenesisError, SettingsError, read_genesis};
 use dctrl_proto::v1::Genesis;
-use dctrl_settings::{Detours, GenesisError, SettingsError, read_genesis};
 use serde::Deserialize;
 
 use crate::actuator::{ActuatorError, Interface, LINES_MAX};
@@ -188,7 +188,7 @@ impl Config {
         file: &Path,
         env: impl Iterator<Item = (String, String)>,
     ) -> Result<Self, ConfigError> {
-        Self::fitting(dctrl_settings::load(SCHEMA, file, ENV_PREFIX, env)?)
+        Self::fitting(dctrl_host::settings::load(SCHEMA, file, ENV_PREFIX, env)?)
     }
 
     /// Reads the genesis.

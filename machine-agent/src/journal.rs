@@ -24,7 +24,7 @@ use std::io::{self, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use dctrl_files::Replacement;
+use dctrl_host::files::Replacement;
 use serde::{Deserialize, Serialize};
 
 use crate::machine::{Durable, Record};
@@ -193,7 +193,7 @@ impl Journal {
         self.failed = true;
         self.durable.apply(record);
         let kind = record.kind();
-        dctrl_crash::point(&format!("agent.before_{kind}_sync"));
+        dctrl_host::crash::point(&format!("agent.before_{kind}_sync"));
         if self.length > self.bytes_max {
             let (file, path, chain, length) =
                 begin(&self.folder, self.generation + 1, &self.durable)?;
@@ -201,7 +201,7 @@ impl Journal {
             (self.file, self.path, self.chain, self.length) = (file, path, chain, length);
         } else {
             let (line, chain) = encode(&self.chain, record).map_err(at(&self.path))?;
-            dctrl_crash::torn(&format!("agent.{kind}_half_written"), || {
+            dctrl_host::crash::torn(&format!("agent.{kind}_half_written"), || {
                 let _ = self.file.write_all(&line[..line.len() / 2]);
                 let _ = self.file.sync_data();
             });
@@ -210,7 +210,7 @@ impl Journal {
             self.chain = chain;
             self.length += line.len() as u64;
         }
-        dctrl_crash::point(&format!("agent.after_{kind}_sync"));
+        dctrl_host::crash::point(&format!("agent.after_{kind}_sync"));
         self.note()?;
         self.failed = false;
         Ok(())

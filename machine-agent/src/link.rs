@@ -12,7 +12,7 @@ use std::sync::mpsc::{Receiver, SyncSender};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use dctrl_follow::{Door, DoorError, FollowError, Follower, FollowerConfig, Position};
+use dctrl_client::follow::{Door, DoorError, FollowError, Follower, FollowerConfig, Position};
 
 use crate::agent::Event;
 use crate::machine::{Place, Sending};

@@ -30,7 +30,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use dctrl_auth::Identity;
-use dctrl_follow::{Position, Verified};
+use dctrl_client::follow::{Position, Verified};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{self, Outcome, SignedAction};
 

@@ -13,7 +13,7 @@ use dctrl_agent::config::{Config, SCHEMA};
 use dctrl_agent::reader::{self, Read};
 use dctrl_agent::screen::restore_terminal;
 use dctrl_agent::stopping::{Phase, STOP_MAX, UNSTOPPED};
-use dctrl_process::{log_to_stderr, write_manual};
+use dctrl_host::process::{log_to_stderr, write_manual};
 use nix::sys::signal::{SigSet, Signal};
 
 /// Exit code of a process that was told twice, as a shell shows SIGINT.
@@ -59,7 +59,7 @@ fn main() -> anyhow::Result<()> {
     let file = match arguments.config {
         Some(file) if !arguments.document => file,
         _ => {
-            print!("{}", dctrl_settings::document(SCHEMA));
+            print!("{}", dctrl_host::settings::document(SCHEMA));
             return Ok(());
         }
     };
@@ -77,7 +77,7 @@ fn main() -> anyhow::Result<()> {
     let agent = Agent::start(&config, stop);
     let ended = agent.and_then(|agent| {
         tracing::info!(machine = config.machine, "the agent runs");
-        dctrl_process::ready();
+        dctrl_host::process::ready();
         agent.tell(phase).run()
     });
     restore_terminal();
@@ -125,7 +125,7 @@ fn stop_on_signal(stop: Arc<AtomicBool>, phase: Arc<Phase>) -> anyhow::Result<()
         if let Ok(signal) = signals.wait() {
             tracing::info!(%signal, "stopping");
         }
-        dctrl_process::stopping();
+        dctrl_host::process::stopping();
         stop.store(true, Ordering::Relaxed);
         let watched = Arc::clone(&phase);
         std::thread::spawn(move || name_who_stays(&watched));

@@ -37,12 +37,12 @@ use std::sync::Arc;
 
 use bitcoin::Network;
 use dctrl_auth::Identity;
-use dctrl_follow::{Federation, Rosters};
-use dctrl_ui::accent::{Accent, NoColour};
-use dctrl_ui::pictures::{PictureError, Pictures};
+use dctrl_client::follow::{Federation, Rosters};
+use dctrl_client::subscriber::{Common, Health, Running, StartError};
 use dctrl_proto::genesis::simulated_chain_genesis;
 use dctrl_proto::v1::Genesis;
-use dctrl_subscriber::{Common, Health, Running, StartError};
+use dctrl_ui::accent::{Accent, NoColour};
+use dctrl_ui::pictures::{PictureError, Pictures};
 use dctrl_wallet::Wallet;
 
 use crate::clock;

@@ -12,7 +12,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use dctrl_auth::Identity;
-use dctrl_follow::Door;
+use dctrl_client::follow::Door;
 use dctrl_proto::action::signing_bytes;
 use dctrl_proto::side::{self, READINGS, READINGS_MAX};
 use dctrl_proto::v1::{Readings, RecordReadings, SideReading, SignedAction};
@@ -172,7 +172,7 @@ impl Recorder {
             match self.door.record(record, PATIENCE) {
                 Ok(kept) if kept || tries < 2 => return kept,
                 Ok(_) => last = Some("the chain orders nothing".to_owned()),
-                Err(dctrl_follow::DoorError::Refused(refusal))
+                Err(dctrl_client::follow::DoorError::Refused(refusal))
                     if ["chain.time", "action.expired"].contains(&refusal.rule.as_str())
                         && tries > DOUBLED_MAX =>
                 {

@@ -19,7 +19,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use dctrl_settings::SettingsError;
+use dctrl_host::settings::SettingsError;
 use dctrl_store::{Options, Store, StoreError};
 use ring::digest::{Context, SHA256};
 use thiserror::Error;

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_api::{Gateway, Service};
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     action::Payload,

@@ -13,8 +13,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use dctrl_host::settings::{Detours, Key, Kind, SettingsError};
 use dctrl_workers::{biller::Biller, mail::MailConfig, webhook::Courier};
-use dctrl_settings::{Detours, Key, Kind, SettingsError};
 use serde::Deserialize;
 
 use chain::KEYS as CHAIN;
@@ -386,5 +386,5 @@ pub const SCHEMA: &[Key] = &[
 /// # Errors
 /// Every problem at once.
 pub fn load(file: &Path) -> Result<Config, SettingsError> {
-    dctrl_settings::load(SCHEMA, file, ENV_PREFIX, std::env::vars())
+    dctrl_host::settings::load(SCHEMA, file, ENV_PREFIX, std::env::vars())
 }

@@ -1,5 +1,5 @@
 //! Where a test stops a node. What a crash point is, and how one is chosen, says
-//! `dctrl_crash`.
+//! `dctrl_host::crash`.
 
 /// The crash points of this crate.
 pub const CRASH_POINTS: &[&str] = &[
@@ -27,7 +27,7 @@ pub fn all() -> Vec<&'static str> {
         dctrl_store::CRASH_POINTS,
         dctrl_bitcoin::CRASH_POINTS,
         dctrl_workers::CRASH_POINTS,
-        dctrl_follow::CRASH_POINTS,
+        dctrl_client::follow::CRASH_POINTS,
     ]
     .concat()
 }

@@ -27,7 +27,7 @@ use std::{
 };
 
 use dctrl_consensus::crypto::sha256;
-use dctrl_files::Replacement;
+use dctrl_host::files::Replacement;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 

@@ -7,9 +7,9 @@ use std::{
 };
 
 use dctrl_api::{Progress, Question, ReadError, acknowledge};
-use dctrl_blobs::Shelf;
-use dctrl_ledger::{audience::Reader, facts, query};
 use dctrl_hosting::PIECE_BYTES;
+use dctrl_hosting::blobs::Shelf;
+use dctrl_ledger::{audience::Reader, facts, query};
 use dctrl_net::{
     bus,
     zap::{AllowList, Domain},

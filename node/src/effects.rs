@@ -12,18 +12,18 @@ use dctrl_bitcoin::{
     notifier::{self as chain_notifier, ChainNotifierConfig},
     payout::{self, PayoutConfig},
 };
+use dctrl_client::follow::{Federation, FederationError, Rosters, RostersError};
+use dctrl_client::subscriber::{Common, Running, Seat};
+use dctrl_ledger::query;
+use dctrl_lightning::teller;
+use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
+use dctrl_store::Store;
 use dctrl_workers::{
     deadlines::{self, DeadlineHandle},
     event_logger::{self, EventLoggerConfig},
     machine::{self, Alerts, MachineNotifierConfig},
     price::{self, FixedRate, FixedRateError, Limits, PriceNotifierConfig},
 };
-use dctrl_follow::{Federation, FederationError, Rosters, RostersError};
-use dctrl_ledger::query;
-use dctrl_lightning::teller;
-use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
-use dctrl_store::Store;
-use dctrl_subscriber::{Common, Running, Seat};
 use thiserror::Error;
 
 use crate::{

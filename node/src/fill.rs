@@ -10,8 +10,8 @@ pub use bulk::fill_bulk;
 
 use std::path::PathBuf;
 
-use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_api::Progress;
+use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_ledger::{StateRead, audience::Reader, query};
 use dctrl_proto::v1::{MemberSet, RefusalCode, SignedAction};
 use dctrl_store::Store;

@@ -87,7 +87,7 @@ pub fn manage(settings: &Path, command: &str) -> serde_json::Value {
         let config = config::load(settings)?;
         let kind = kind(
             &config,
-            &dctrl_settings::read_genesis::<Genesis>(&config.genesis)?.network,
+            &dctrl_host::settings::read_genesis::<Genesis>(&config.genesis)?.network,
         )?;
         let kind = kind.with_context(|| {
             format!(

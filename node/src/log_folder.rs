@@ -15,9 +15,9 @@ use std::{
 };
 
 use dctrl_bitcoin::notifier::cursor;
+use dctrl_client::follow::Places;
 use dctrl_consensus::RosterChain;
 use dctrl_workers::{event_logger, machine::AlertFile};
-use dctrl_follow::Places;
 
 /// The folder of the event log.
 pub const EVENTS: &str = "events";

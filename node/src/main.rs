@@ -9,12 +9,12 @@ use std::{
 use anyhow::Context;
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use dctrl_consensus::{OrderRule, Ordering, Profile};
+use dctrl_host::process::{log_through, write_manual};
 use dctrl_node::{
     Fill, RunError, UNSTOPPED, backup, config, crash_report::CrashReport, db, exit, fill_bulk,
     lightning, opaque::OpaqueConfig, run, run_effect, run_filled, shutdown,
     vault::command::VaultCommand,
 };
-use dctrl_process::{log_through, write_manual};
 use dctrl_telemetry::{Journal, Redacting};
 
 /// One node of a DCTRL federation.
@@ -448,7 +448,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             }
         }
         Command::Manual { share } => write_manual(Arguments::command(), &share)?,
-        Command::Settings => print!("{}", dctrl_settings::document(config::SCHEMA)),
+        Command::Settings => print!("{}", dctrl_host::settings::document(config::SCHEMA)),
         Command::Effect { effect, config } => {
             ended(run_effect(effect.into(), config::load(&config)?, shutdown()).await)?;
         }

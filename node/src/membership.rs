@@ -4,11 +4,11 @@ use std::path::Path;
 
 use dctrl_auth::Identity;
 use dctrl_consensus::{ClusterId, Digest, NodeIndex, PublicKey, Roster, RosterError, RosterMember};
+use dctrl_host::settings::{GenesisError, read_genesis};
 use dctrl_proto::{
     genesis::cluster_id,
     v1::{Genesis, Node},
 };
-use dctrl_settings::{GenesisError, read_genesis};
 use thiserror::Error;
 
 /// The federation as its genesis says, and which of its nodes this one is.

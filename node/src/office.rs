@@ -9,12 +9,12 @@ mod post;
 
 use std::{ops::Deref, sync::Arc, time::Duration};
 
-use dctrl_auth::Identity;
 use dctrl_api::Gateway;
-use dctrl_workers::{biller::Biller, mail::Server};
+use dctrl_auth::Identity;
+use dctrl_client::subscriber::Health;
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_subscriber::Health;
 use dctrl_vault::{Asker, Keeper, Secret};
+use dctrl_workers::{biller::Biller, mail::Server};
 use tokio::{sync::Mutex, task::JoinSet};
 
 use crate::{

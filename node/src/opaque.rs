@@ -19,12 +19,12 @@ use std::{future::Future, net::SocketAddr, path::PathBuf};
 use dctrl_consensus::{
     Config as CoreConfig, Limits, NodeIndex, Ordering, Pace, RosterError, Scheme,
 };
+use dctrl_host::settings::read_genesis;
 use dctrl_net::{
     NetError,
     gossip::Peer,
     zap::{AllowList, Zap},
 };
-use dctrl_settings::read_genesis;
 use dctrl_store::{Options, Store};
 use thiserror::Error;
 

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use dctrl_auth::Identity;
 use dctrl_api::{Gateway, Service};
-use dctrl_http::{Http, HttpError, Place};
+use dctrl_auth::Identity;
 use dctrl_hosting::Premises;
+use dctrl_http::{Http, HttpError, Place};
 use dctrl_ui::{
     accent::{Accent, NoColour},
     pictures::{PictureError, Pictures},

@@ -11,12 +11,12 @@ pub(crate) mod trace;
 
 use std::{io, path::PathBuf, sync::Arc};
 
-use dctrl_auth::Identity;
 use dctrl_api::{Gateway, Service};
-use dctrl_blobs::Shelf;
-use dctrl_http::{HttpError, Place};
+use dctrl_auth::Identity;
+use dctrl_hosting::blobs::Shelf;
+use dctrl_hosting::runtimes::Runtimes;
 use dctrl_hosting::{Parts, Premises};
-use dctrl_runtimes::Runtimes;
+use dctrl_http::{HttpError, Place};
 use dctrl_telemetry::{Journal, Retention, Sink, SinkError};
 use thiserror::Error;
 use tokio::{sync::watch, task::JoinSet};

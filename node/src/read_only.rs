@@ -13,8 +13,8 @@ use std::{
 
 use anyhow::{Context as _, ensure};
 use clap::Args;
-use dctrl_auth::Identity;
 use dctrl_api::{ApiConfig, Gateway, LiveStatus, NodeFacts, Progress, Service};
+use dctrl_auth::Identity;
 use dctrl_consensus::{Core, Ed25519Signer, PublicKey};
 use dctrl_http::Place;
 use dctrl_ledger::query;
@@ -138,7 +138,7 @@ fn gateway(
 impl ReadOnly {
     fn open(&self, data: &Path) -> anyhow::Result<Store> {
         if let Some(file) = &self.genesis {
-            return open_copy(&self.data, dctrl_settings::read_genesis(file)?);
+            return open_copy(&self.data, dctrl_host::settings::read_genesis(file)?);
         }
         let store = Store::open(data, &Options::default())?;
         ensure!(

@@ -10,8 +10,8 @@
 use std::{sync::Arc, time::Duration};
 
 use bytes::Bytes;
-use dctrl_auth::Identity;
 use dctrl_api::Progress;
+use dctrl_auth::Identity;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::{NodeRenew, RosterNode};
 use dctrl_store::Store;

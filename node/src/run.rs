@@ -7,10 +7,10 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use dctrl_auth::{Identity, KeyFileError};
 use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, ServeError, TlsFiles};
-use dctrl_blobs::Shelf;
+use dctrl_auth::{Identity, KeyFileError};
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};
+use dctrl_hosting::blobs::Shelf;
 use dctrl_http::Place;
 use dctrl_ledger::query;
 use dctrl_net::{

@@ -148,10 +148,10 @@ impl DiskSpaceGuard {
             true if free < reserve / 2 => {
                 tracing::warn!(free, "the ballast is thrown off");
                 fs::remove_file(&path)?;
-                dctrl_crash::point("node.ballast.removed");
+                dctrl_host::crash::point("node.ballast.removed");
             }
             false if free >= reserve + reserve / 4 + BALLAST_BYTES => {
-                dctrl_crash::fallible("node.ballast.before")?;
+                dctrl_host::crash::fallible("node.ballast.before")?;
                 let file = File::create(&path)?;
                 let length = i64::try_from(BALLAST_BYTES).map_err(io::Error::other)?;
                 let made = fallocate(&file, FallocateFlags::empty(), 0, length);
@@ -160,7 +160,7 @@ impl DiskSpaceGuard {
                     fs::remove_file(&path)?;
                     return Err(error.into());
                 }
-                dctrl_crash::point("node.ballast.made");
+                dctrl_host::crash::point("node.ballast.made");
             }
             _ => {}
         }

@@ -5,17 +5,17 @@ pub mod command;
 
 use std::{io, sync::Arc};
 
-use dctrl_auth::Identity;
 use dctrl_api::Gateway;
-use dctrl_workers::biller::BillerError;
-use dctrl_workers::mail::{self, Mail, MailError, Mailer, Server};
+use dctrl_auth::Identity;
+use dctrl_client::subscriber::Health;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};
-use dctrl_subscriber::Health;
 use dctrl_vault::{
     Keeper, Kept, Secret, Vault,
     sign_in::{Letter, Outside},
 };
+use dctrl_workers::biller::BillerError;
+use dctrl_workers::mail::{self, Mail, MailError, Mailer, Server};
 use thiserror::Error;
 use tokio::runtime::Handle;
 

@@ -5,9 +5,9 @@ mod turn;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use dctrl_workers::webhook::Courier;
 use dctrl_ledger::query;
 use dctrl_proto::position::Cursor;
+use dctrl_workers::webhook::Courier;
 use tokio::{
     sync::watch,
     task::{JoinHandle, JoinSet},

@@ -132,13 +132,13 @@ impl FakeActuator {
         if let Err(error) = self.level(pulse, 1) {
             return unknown(error.to_string());
         }
-        dctrl_crash::point("agent.pulse_high");
+        dctrl_host::crash::point("agent.pulse_high");
         let whole = cut.holds(Duration::from_millis(u64::from(pulse.pulse_ms)));
         if let Err(error) = self.end_pulse() {
             return unknown(error.to_string());
         }
         cut.rests();
-        dctrl_crash::point("agent.pulse_low");
+        dctrl_host::crash::point("agent.pulse_low");
         if !whole {
             return cut_short();
         }

@@ -271,7 +271,7 @@ impl GpioActuator {
             let _ = output.switch(false);
             return unknown(error);
         }
-        dctrl_crash::point("agent.pulse_high");
+        dctrl_host::crash::point("agent.pulse_high");
         let length = Duration::from_millis(u64::from(pulse.pulse_ms));
         let during = match &mut self.sensor {
             Some(sensor) => sensor.during(length, cut),
@@ -283,7 +283,7 @@ impl GpioActuator {
         let rests = output.switch(false).or_else(|_| output.switch(false));
         let is_short = cut.is_cut();
         cut.rests();
-        dctrl_crash::point("agent.pulse_low");
+        dctrl_host::crash::point("agent.pulse_low");
         if let Err(error) = rests {
             return unknown(format!("the line could not be put to rest: {error}"));
         }

@@ -58,10 +58,10 @@ impl ScriptActuator {
         };
         // It goes on by itself where the agent ends, and puts its own lines to rest.
         cut.rests();
-        dctrl_crash::point("agent.pulse_high");
+        dctrl_host::crash::point("agent.pulse_high");
         let limit = self.timeout + Duration::from_millis(u64::from(pulse.pulse_ms));
         let status = wait(&mut child, Instant::now() + limit);
-        dctrl_crash::point("agent.pulse_low");
+        dctrl_host::crash::point("agent.pulse_low");
         match status.and_then(|status| status.code()) {
             Some(0) => pulsed(None),
             Some(1) => PulseEnd {

@@ -4,8 +4,8 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+use dctrl_client::follow::Verified;
 use dctrl_driver::Driver;
-use dctrl_follow::Verified;
 use dctrl_proto::v1::CashMoved;
 use dctrl_proto::v1::bus_body::Event;
 

@@ -2,7 +2,7 @@
 
 use std::sync::atomic::Ordering;
 
-use dctrl_follow::{Rosters, Verified};
+use dctrl_client::follow::{Rosters, Verified};
 use dctrl_proto::v1::Passage;
 use dctrl_proto::v1::bus_body::Event;
 

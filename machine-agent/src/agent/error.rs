@@ -1,7 +1,7 @@
 //! Why an agent does not start, or stopped.
 
 use dctrl_auth::KeyFileError;
-use dctrl_follow::{FederationError, FollowError, RostersError};
+use dctrl_client::follow::{FederationError, FollowError, RostersError};
 
 use crate::actuator::ActuatorError;
 use crate::config::ConfigError;

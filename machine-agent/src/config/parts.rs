@@ -1,10 +1,10 @@
 //! Sensors, drivers and the lock of a door, and whether their settings fit together.
 
-use dctrl_settings::Key;
+use dctrl_host::settings::Key;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use dctrl_settings::Kind;
+use dctrl_host::settings::Kind;
 use serde::Deserialize;
 
 use super::ScreenKind;

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use dctrl_settings::{Key, Kind};
+use dctrl_host::settings::{Key, Kind};
 use serde::Deserialize;
 
 use super::schema::LINE;

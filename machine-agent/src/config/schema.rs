@@ -1,6 +1,6 @@
 //! The table behind `agent.toml`.
 
-use dctrl_settings::{Key, Kind};
+use dctrl_host::settings::{Key, Kind};
 
 use super::parts::{DRIVER, SENSOR};
 use super::readers::READER;

@@ -1,15 +1,15 @@
 //! What a door keeps in the journal's folder: its list as the nodes have signed it, and the time.
 //! What is damaged is as if it were not there.
 
-use dctrl_files::Replacement;
-use dctrl_follow::Position;
-use dctrl_follow::verify::Verifier;
-use dctrl_subscriber::sealed;
+use dctrl_client::follow::Position;
+use dctrl_client::follow::verify::Verifier;
+use dctrl_client::subscriber::sealed;
+use dctrl_host::files::Replacement;
 use prost::Message;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use dctrl_follow::{Rosters, Verified};
+use dctrl_client::follow::{Rosters, Verified};
 use dctrl_proto::v1::DoorList;
 use dctrl_proto::v1::bus_body::Event;
 

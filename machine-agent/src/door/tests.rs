@@ -1,6 +1,6 @@
-use dctrl_follow::Rosters;
-use dctrl_follow::testing::FakeFederation;
-use dctrl_follow::verify::Verifier;
+use dctrl_client::follow::Rosters;
+use dctrl_client::follow::testing::FakeFederation;
+use dctrl_client::follow::verify::Verifier;
 use dctrl_proto::v1::bus_body::Event;
 
 use super::memory::Memory;

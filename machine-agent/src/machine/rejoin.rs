@@ -14,7 +14,7 @@
 //! Absent: a way to learn that the machine was reset in those blocks. Its
 //! heartbeats are refused then, and it must be reset once more.
 
-use dctrl_follow::Position;
+use dctrl_client::follow::Position;
 use ring::digest::{SHA256, digest};
 
 use super::{Effect, Machine, Place, Record, Stage};

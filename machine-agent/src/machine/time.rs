@@ -5,7 +5,7 @@
 //! most the beacon's time plus what has passed since the *sending*. Counting
 //! from the arrival instead would let a delayed beacon stretch a deadline.
 
-use dctrl_follow::Verified;
+use dctrl_client::follow::Verified;
 use dctrl_proto::v1::Beacon;
 
 use super::{Effect, Machine};

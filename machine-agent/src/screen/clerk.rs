@@ -5,13 +5,13 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
 use dctrl_auth::{Identity, fresh_request_id};
-use dctrl_follow::{Door, DoorError};
+use dctrl_client::follow::{Door, DoorError};
+use dctrl_client::subscriber::{Common, Running, StartError, Stop};
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::fob::WRONG_PIN;
 use dctrl_proto::v1::{
     GetActionRequest, Receipt, Refusal, RefusalCode, SignedAction, Stage, VendCancel, VendQuote,
 };
-use dctrl_subscriber::{Common, Running, StartError, Stop};
 
 use super::desk::{Ask, Desk};
 use super::pad::{Hitch, Wish};

@@ -6,7 +6,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
-use dctrl_files::Replacement;
+use dctrl_host::files::Replacement;
 use dctrl_proto::v1::Vend;
 
 /// Beside the journal.

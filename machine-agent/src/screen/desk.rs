@@ -5,12 +5,12 @@ mod ways;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use dctrl_follow::Position;
-use dctrl_ui::pictures::Pictures;
-use dctrl_ui::stage::{self, Step};
+use dctrl_client::follow::Position;
 use dctrl_proto::claim::CLAIM_SECRET_BYTES;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, Genesis, VendState};
+use dctrl_ui::pictures::Pictures;
+use dctrl_ui::stage::{self, Step};
 use tokio::sync::watch;
 
 use super::counter::Counter;

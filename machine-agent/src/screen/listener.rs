@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use dctrl_follow::{Follower, Position};
-use dctrl_subscriber::frames::{Feed, Told};
-use dctrl_subscriber::{AT_REST, Common, Health, Running, StartError, Stop};
+use dctrl_client::follow::{Follower, Position};
+use dctrl_client::subscriber::frames::{Feed, Told};
+use dctrl_client::subscriber::{AT_REST, Common, Health, Running, StartError, Stop};
 
 use super::desk::Desk;
 

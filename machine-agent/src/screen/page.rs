@@ -1,10 +1,10 @@
 //! The screen as a page.
 
+use dctrl_proto::v1::{VendState, Verdict};
 use dctrl_ui::page::Page;
 use dctrl_ui::stage::{self, Stage, Step};
 use dctrl_ui::till::Till;
 use dctrl_ui::{cash, goods, money, qr};
-use dctrl_proto::v1::{VendState, Verdict};
 use maud::{Markup, html};
 
 use super::Look;

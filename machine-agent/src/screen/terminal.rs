@@ -8,11 +8,11 @@ use std::time::Duration;
 
 use crossterm::event::{self, Event, KeyCode, KeyEventKind, KeyModifiers};
 use crossterm::{cursor, execute, queue, style, terminal};
+use dctrl_client::subscriber::{Running, Stop};
 use dctrl_ui::pictures::Pictures;
 use dctrl_ui::stage::{self, Step};
 use dctrl_ui::till::Till;
 use dctrl_ui::{money, qr};
-use dctrl_subscriber::{Running, Stop};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 

@@ -7,11 +7,11 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use dctrl_files::Replacement;
-use dctrl_follow::Position;
-use dctrl_ui::stage::{self, Step};
+use dctrl_client::follow::Position;
+use dctrl_host::files::Replacement;
 use dctrl_proto::claim::{CLAIM_SECRET_BYTES, ClaimKey};
 use dctrl_proto::v1::{Vend, VendState};
+use dctrl_ui::stage::{self, Step};
 use dctrl_wallet::{Chain, Wallet};
 use serde::{Deserialize, Serialize};
 

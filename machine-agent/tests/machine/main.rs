@@ -8,7 +8,7 @@ mod parts;
 mod world;
 
 use dctrl_agent::crash::CRASH_POINTS;
-use dctrl_follow::testing::{FakeFederation, Vice};
+use dctrl_client::follow::testing::{FakeFederation, Vice};
 use dctrl_proto::order::receipt_hash;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{self, MachineReceipt, Outcome};

@@ -8,9 +8,9 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-use dctrl_auth::Identity;
 use dctrl_agent::actuator::TraceLine;
-use dctrl_follow::testing::FakeFederation;
+use dctrl_auth::Identity;
+use dctrl_client::follow::testing::FakeFederation;
 use dctrl_proto::order::{ORDER_DOMAIN, receipt_hash};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{

@@ -1,5 +1,5 @@
 //! Where a test stops a process that watches the chain. What a crash point is, and
-//! how one is chosen, says `dctrl_crash`.
+//! how one is chosen, says `dctrl_host::crash`.
 
 /// The crash points of this crate.
 pub const CRASH_POINTS: &[&str] = &[
@@ -19,7 +19,7 @@ mod tests {
         for name in CRASH_POINTS {
             assert!(code.contains(&format!("(\"{name}\"")), "{name}");
         }
-        let points = code.matches("dctrl_crash::").count();
+        let points = code.matches("dctrl_host::crash::").count();
         assert_eq!(points, CRASH_POINTS.len(), "one is in no list");
     }
 }

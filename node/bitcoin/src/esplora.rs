@@ -17,7 +17,7 @@ use std::{
 };
 
 use bitcoin::block::Header;
-use dctrl_follow::Bell;
+use dctrl_client::follow::Bell;
 use dctrl_proto::{decimal::minor_units, v1::PaymentDoubts};
 use serde::Deserialize;
 use serde_json::value::RawValue;

@@ -29,8 +29,8 @@ use std::{
 };
 
 use bitcoin::Network;
-use dctrl_follow::Door;
-use dctrl_subscriber::{
+use dctrl_client::follow::Door;
+use dctrl_client::subscriber::{
     AT_REST, Common, Health, Running, StartError as NotStarted, Stop,
     frames::{self, Told},
 };

@@ -33,13 +33,13 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_follow::Door;
-use dctrl_proto::v1::{FeeObserve, Payout, PayoutObserve, bus_body::Event as BusEvent};
-use dctrl_subscriber::{
+use dctrl_client::follow::Door;
+use dctrl_client::subscriber::{
     AT_REST, Common, Health, Running, Stop,
     frames::{self, Told},
     outbox::{Ended, Outbox},
 };
+use dctrl_proto::v1::{FeeObserve, Payout, PayoutObserve, bus_body::Event as BusEvent};
 
 use crate::{Backends, ChainAdaptor, ChainError, Hash, Sent, StartError};
 use view::{Order, Payouts};

@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use crate::runtimes::{Console, RuntimeError};
 use axum::{extract::Request, response::Response};
 use dctrl_api::Who;
 use dctrl_ledger::{
@@ -13,7 +14,6 @@ use dctrl_proto::{
     status::to_status,
     v1::{Addon, AddonName, ConsoleInput, Piece, Refusal, RefusalCode, ShownTo},
 };
-use dctrl_runtimes::{Console, RuntimeError};
 use tokio::sync::mpsc;
 use tonic::{Status, Streaming, metadata::MetadataMap};
 

@@ -6,7 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_blobs::Digest;
+use crate::blobs::Digest;
 use dctrl_proto::v1::{Refusal, RefusalCode, SiteFile};
 use tokio::sync::oneshot;
 

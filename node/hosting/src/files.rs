@@ -2,12 +2,12 @@
 
 use std::{collections::BTreeSet, sync::PoisonError, time::Duration};
 
+use crate::blobs::{BYTES_MAX, Digest, ServeError, Shelf};
 use axum::{
     http::{HeaderMap, Method},
     response::Response,
 };
 use dctrl_api::Who;
-use dctrl_blobs::{BYTES_MAX, Digest, ServeError, Shelf};
 use dctrl_ledger::query;
 use dctrl_proto::{
     action::Payload,
@@ -105,7 +105,7 @@ impl Premises {
         // The place goes with the work, which goes on if the client hangs up.
         let examined = move || {
             Ok((
-                dctrl_blobs::examine(&shown, bytes)
+                crate::blobs::examine(&shown, bytes)
                     .map_err(|unfit| refused(Invalid, unfit.rule(), unfit))?,
                 place,
             ))
@@ -213,7 +213,7 @@ impl Premises {
         headers: &HeaderMap,
     ) -> Result<Response, Refusal> {
         let (file, digest) = self.open_file(who, file).await?;
-        let served = dctrl_blobs::respond(
+        let served = crate::blobs::respond(
             &self.parts.shelf,
             &digest,
             &file.name,

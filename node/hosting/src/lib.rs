@@ -5,10 +5,12 @@
 //! Deliberately absent: any change of the ledger, and keeping things going, which the node does.
 
 mod addons;
+pub mod blobs;
 mod fetch;
 mod files;
 mod grpc;
 mod log;
+pub mod runtimes;
 mod ticket;
 
 use std::{
@@ -17,11 +19,11 @@ use std::{
     time::{SystemTime, UNIX_EPOCH},
 };
 
+use crate::blobs::{Digest, Shelf};
+use crate::runtimes::Runtimes;
 use dctrl_api::Service;
-use dctrl_blobs::{Digest, Shelf};
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::{Refusal, RefusalCode, local_server::LocalServer};
-use dctrl_runtimes::Runtimes;
 use tokio::sync::{Mutex, Semaphore};
 
 pub use files::{PIECE_BYTES, file_path};

@@ -11,17 +11,17 @@ use std::{
     time::{Duration, Instant},
 };
 
+use dctrl_client::subscriber::{
+    Common, Health, Running, StartError, Stop,
+    frames::{Feed, Lost},
+    outbox::{Ended, Outbox},
+};
 use dctrl_proto::{
     lightning::{INVOICES_TOPIC, NODES_TOPIC},
     v1::{
         InvoiceState, LightningInvoice, LightningLiquidity, LightningNode, Refusal, RefusalCode,
         bus_body::Event,
     },
-};
-use dctrl_subscriber::{
-    Common, Health, Running, StartError, Stop,
-    frames::{Feed, Lost},
-    outbox::{Ended, Outbox},
 };
 
 use crate::{Backend, LightningError, Liquidity, ldk, lnd::Lnd};

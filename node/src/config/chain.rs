@@ -7,7 +7,7 @@ use dctrl_bitcoin::{
     BACKENDS_MAX, Backend, Backends, BitcoindConfig, ChainError, Credentials, ElectrumConfig,
     EsploraConfig,
 };
-use dctrl_settings::{Key, Kind};
+use dctrl_host::settings::{Key, Kind};
 use serde::Deserialize;
 
 /// The kinds, as the file names them.

@@ -2,7 +2,7 @@
 
 use std::{net::SocketAddr, path::PathBuf};
 
-use dctrl_settings::{Key, Kind};
+use dctrl_host::settings::{Key, Kind};
 use serde::Deserialize;
 
 /// Which Lightning node this one has: with `folder` the built-in one, with `lnd` an LND.

@@ -2,7 +2,7 @@
 
 use std::{net::SocketAddr, path::PathBuf};
 
-use dctrl_settings::{Key, Kind};
+use dctrl_host::settings::{Key, Kind};
 use serde::Deserialize;
 
 /// What this node runs for sites.
@@ -13,7 +13,7 @@ pub struct Addons {
     pub sites: Vec<String>,
     /// With what, and within which bounds.
     #[serde(flatten)]
-    pub runtimes: dctrl_runtimes::Settings,
+    pub runtimes: dctrl_hosting::runtimes::Settings,
 }
 
 /// The bytes of the sites' files.

@@ -2,8 +2,8 @@
 
 use std::str::FromStr;
 
+use dctrl_host::settings::{Key, Kind};
 use dctrl_workers::price::{Shape, ShapeError, Source, TimeAt, TimeUnit, rate_decimals};
-use dctrl_settings::{Key, Kind};
 use serde::Deserialize;
 
 /// Price sources.

@@ -2,7 +2,7 @@
 
 use std::{net::SocketAddr, path::PathBuf};
 
-use dctrl_settings::{Key, Kind};
+use dctrl_host::settings::{Key, Kind};
 use serde::Deserialize;
 
 /// Where browsers reach this node.

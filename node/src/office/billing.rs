@@ -1,7 +1,7 @@
 //! Asks the outside biller about each invoice that is due, until it has answered.
 
-use dctrl_workers::biller::Answer;
 use dctrl_vault::Secret;
+use dctrl_workers::biller::Answer;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};

@@ -1,17 +1,17 @@
 //! What a mail of the outbox says, as things are when it is sent.
 
-use dctrl_workers::mail::owed::Owed;
 use dctrl_ledger::StateRead;
 use dctrl_ledger::query;
-use dctrl_ui::{
-    letter::{self, Values},
-    money, report,
-};
 use dctrl_proto::mail::message_id;
 use dctrl_proto::v1::{
     GetReportRequest, MailKind, MailTemplate, MemberMail, Payout, Person, PersonalDetails,
     ReportKind, Vend,
 };
+use dctrl_ui::{
+    letter::{self, Values},
+    money, report,
+};
+use dctrl_workers::mail::owed::Owed;
 
 use super::Office;
 

@@ -4,9 +4,9 @@
 //! goes out: a sender that dies leaves at most one in doubt, which its successor sends again under
 //! the same Message-ID.
 
-use dctrl_workers::mail::{Server, owed::Unsent};
 use dctrl_proto::mail::LEASE_MS;
 use dctrl_vault::Secret;
+use dctrl_workers::mail::{Server, owed::Unsent};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 

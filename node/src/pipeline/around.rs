@@ -162,7 +162,7 @@ impl Disk for Around {
     }
 
     fn passes(&mut self, point: &'static str) -> Result<(), PipelineError> {
-        dctrl_crash::point(point);
+        dctrl_host::crash::point(point);
         Ok(())
     }
 }

@@ -8,9 +8,9 @@ use std::{
 
 use bytes::Bytes;
 use dctrl_consensus::{Input, Output, RefusalReason};
+use dctrl_host::process::Watchdog;
 use dctrl_net::gossip::Gossip;
 use dctrl_pipeline::{Pipeline, Restored, Rules};
-use dctrl_process::Watchdog;
 
 use super::{Around, Command, Ordered, PipelineError};
 use crate::checker::Checker;

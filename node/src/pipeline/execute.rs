@@ -6,6 +6,7 @@ use std::any::Any;
 use bytes::Bytes;
 use dctrl_api::Progress;
 use dctrl_consensus::{Block, Digest, PublicKey, Transaction};
+use dctrl_host::settings::Detours;
 use dctrl_ledger::{Signatures, StateRead, query};
 use dctrl_net::gossip::Peer;
 use dctrl_pipeline::{Application, Execution, apply, roster_of};
@@ -13,7 +14,6 @@ use dctrl_proto::{
     rules::NEWEST,
     v1::{NodeRoster, Receipt, SignedAction},
 };
-use dctrl_settings::Detours;
 use dctrl_store::Store;
 use prost::Message;
 use tokio::sync::watch;

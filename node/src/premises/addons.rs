@@ -2,10 +2,10 @@
 
 use std::{path::PathBuf, sync::Arc, time::Duration};
 
-use dctrl_ledger::query;
 use dctrl_hosting::Premises;
+use dctrl_hosting::runtimes::{Cage, Condition, Health, Spec};
+use dctrl_ledger::query;
 use dctrl_proto::v1::{Addon, AddonHealth, AddonReport, Release, TimeTick, manifest};
-use dctrl_runtimes::{Cage, Condition, Health, Spec};
 use tokio::time::sleep;
 
 use crate::clerk::Clerk;

@@ -6,10 +6,10 @@ use std::{
     time::Duration,
 };
 
-use dctrl_workers::webhook::Courier;
 use dctrl_ledger::query;
-use dctrl_wasm::{ANSWER_BYTES_MAX, Module, World};
 use dctrl_proto::v1::{Memo, Program, ProgramReport};
+use dctrl_wasm::{ANSWER_BYTES_MAX, Module, World};
+use dctrl_workers::webhook::Courier;
 use tokio::{task::JoinSet, time::sleep};
 
 use crate::{

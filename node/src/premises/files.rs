@@ -6,17 +6,17 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_auth::Identity;
 use dctrl_api::Gateway;
-use dctrl_blobs::{Digest, Shelf};
-use dctrl_follow::{Door, Federation};
-use dctrl_ledger::{StateRead, query};
+use dctrl_auth::Identity;
+use dctrl_client::follow::{Door, Federation};
+use dctrl_host::settings::Detours;
+use dctrl_hosting::blobs::{Digest, Shelf};
 use dctrl_hosting::{Fetch, PIECE_BYTES, Premises};
+use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     program::digest as sha256,
     v1::{GetPiece, SiteFile},
 };
-use dctrl_settings::Detours;
 use tokio::time::{sleep, timeout};
 
 use crate::{admission::wall_clock_ms, clerk::Clerk};

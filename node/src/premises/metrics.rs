@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use axum::{Router, routing::get};
+use dctrl_hosting::Premises;
+use dctrl_hosting::runtimes::Health;
 use dctrl_http::{HttpError, Place};
 use dctrl_ledger::{StateRead, audience::Reader, query};
-use dctrl_hosting::Premises;
-use dctrl_runtimes::Health;
 use dctrl_telemetry::{Figures, Journal, METRICS_TYPE, Sink};
 use tokio::sync::watch;
 

@@ -7,8 +7,8 @@ use std::{
 };
 
 use anyhow::{Context as _, ensure};
-use dctrl_auth::{Identity, token};
 use dctrl_api::{Gateway, Progress};
+use dctrl_auth::{Identity, token};
 use dctrl_consensus::{BlockHeader, Digest, RosterStep};
 use dctrl_ledger::{ChangeSet, Changed, replay};
 use dctrl_pipeline::roster_of;

@@ -3,8 +3,8 @@
 use std::{future::Future, time::Duration};
 
 use dctrl_api::Api;
+use dctrl_host::process::Watchdog;
 use dctrl_ledger::query;
-use dctrl_process::Watchdog;
 use dctrl_proto::rules::NEWEST;
 use tokio::{sync::oneshot, task::JoinHandle};
 
@@ -131,7 +131,7 @@ impl Started {
     /// everything, intake first. Where this program is too old for what the federation
     /// does, it goes on showing what it has.
     pub(super) async fn wait(mut self, stop: impl Future<Output = ()>) -> Result<(), RunError> {
-        dctrl_process::ready();
+        dctrl_host::process::ready();
         tokio::pin!(stop);
         tokio::select! {
             () = &mut stop => tracing::info!("stopping"),
@@ -152,7 +152,7 @@ impl Started {
                 }
             }
         }
-        dctrl_process::stopping();
+        dctrl_host::process::stopping();
         self.stop().await
     }
 

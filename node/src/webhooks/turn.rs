@@ -8,15 +8,15 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_auth::webhook::Secret;
 use dctrl_api::inbox;
-use dctrl_workers::webhook::{Message, PATIENCE};
+use dctrl_auth::webhook::Secret;
 use dctrl_ledger::{inbox::Owner, query};
 use dctrl_proto::{
     position::Cursor,
     v1::{BusBody, BusFrame, Refusal, RefusalCode, Webhook, WebhookReport, WebhookTake},
     webhook::{LEASE_MS, TURN_MS},
 };
+use dctrl_workers::webhook::{Message, PATIENCE};
 use tokio::time::sleep;
 
 use super::Sender;

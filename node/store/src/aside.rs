@@ -53,10 +53,10 @@ pub fn set_aside(folder: &Path, extent: Extent<'_>) -> Result<PathBuf, StoreErro
     for name in names {
         let from = folder.join(&name);
         if from.exists() {
-            dctrl_crash::point("store.aside.before_move");
+            dctrl_host::crash::point("store.aside.before_move");
             fs::rename(&from, place.join(&name)).map_err(at(&from))?;
             sync(folder)?;
-            dctrl_crash::point("store.aside.moved");
+            dctrl_host::crash::point("store.aside.moved");
         }
     }
     sync(&place)?;

@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use dctrl_consensus::Digest;
 use dctrl_consensus::crypto::sha256;
 use dctrl_consensus::snapshot::{StateManifest, chunk_digest};
-use dctrl_files::Replacement;
+use dctrl_host::files::Replacement;
 use dctrl_ledger::StateDigest;
 use rocksdb::checkpoint::Checkpoint;
 use rocksdb::{DB, Direction, IteratorMode, ReadOptions};
@@ -83,12 +83,12 @@ impl Store {
         let folder = seals(self.home());
         let place = folder.join(name(height));
         fs::create_dir_all(&folder).map_err(at(&folder))?;
-        dctrl_crash::point("store.checkpoint.before");
+        dctrl_host::crash::point("store.checkpoint.before");
         if !place.exists() {
             let made = Checkpoint::new(self.db()).and_then(|one| one.create_checkpoint(&place));
             made.map_err(read_error("checkpoint"))?;
         }
-        dctrl_crash::point("store.checkpoint.made");
+        dctrl_host::crash::point("store.checkpoint.made");
         drop(writer);
         self.drop_old_exports()?;
         Ok(height)
@@ -156,10 +156,10 @@ impl Store {
         let old = heights.len().saturating_sub(EXPORTS_KEPT);
         for height in &heights[..old] {
             let place = folder.join(name(*height));
-            dctrl_crash::point("store.checkpoint.before_removal");
+            dctrl_host::crash::point("store.checkpoint.before_removal");
             // Whoever reads one now has its files open.
             fs::remove_dir_all(&place).map_err(at(&place))?;
-            dctrl_crash::point("store.checkpoint.half_removed");
+            dctrl_host::crash::point("store.checkpoint.half_removed");
             let _ = fs::remove_file(place.with_extension(MANIFEST_SUFFIX));
         }
         Ok(())

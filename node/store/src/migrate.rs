@@ -81,13 +81,13 @@ fn take(db: &DB, step: &Step) -> Result<(), StoreError> {
                 piece.changes.put_cf(meta, columns::SCHEMA_KEY, version);
             }
         }
-        dctrl_crash::point("store.migrate.before_piece");
+        dctrl_host::crash::point("store.migrate.before_piece");
         // Not in the journal, so in RocksDB's own log.
         let mut options = WriteOptions::default();
         options.set_sync(true);
         db.write_opt(piece.changes, &options)
             .map_err(StoreError::Write)?;
-        dctrl_crash::point("store.migrate.piece_written");
+        dctrl_host::crash::point("store.migrate.piece_written");
         match piece.next {
             Some(next) => place = next,
             None => return Ok(()),

@@ -133,9 +133,9 @@ fn write_schema(db: &DB, version: u32) -> Result<(), StoreError> {
     // No journal yet, so RocksDB's own log.
     let mut written = WriteOptions::default();
     written.set_sync(true);
-    dctrl_crash::point("store.schema.before");
+    dctrl_host::crash::point("store.schema.before");
     db.write_opt(batch, &written).map_err(StoreError::Write)?;
-    dctrl_crash::point("store.schema.written");
+    dctrl_host::crash::point("store.schema.written");
     Ok(())
 }
 
@@ -191,7 +191,7 @@ pub(crate) fn replay(db: &DB, folder: &Path, mark: Mark) -> Result<Replay, Store
         let changes = WriteBatch::from_data(changes);
         db.write_opt(changes, &options::journalled())
             .map_err(StoreError::Write)?;
-        dctrl_crash::point("store.replay.batch_applied");
+        dctrl_host::crash::point("store.replay.batch_applied");
         Ok(())
     })?;
     if found.last_batch < mark.batch {

@@ -207,9 +207,9 @@ impl Store {
         self.forget_blocks(&mut parts.changes, from, below);
         let (meta, first) = (self.family(columns::META), number_key(below));
         parts.changes.put_cf(meta, columns::FIRST_BLOCK_KEY, first);
-        dctrl_crash::point("store.prune.before");
+        dctrl_host::crash::point("store.prune.before");
         self.write(&mut writer, parts)?;
-        dctrl_crash::point("store.prune.after");
+        dctrl_host::crash::point("store.prune.after");
         writer.tip.first_block = below;
         Ok(())
     }
@@ -237,9 +237,9 @@ impl Store {
         next: impl FnOnce(&mut Tip),
     ) -> Result<(), StoreError> {
         // What the journal does not have must be in RocksDB's files first.
-        dctrl_crash::point("store.swap.before_flush");
+        dctrl_host::crash::point("store.swap.before_flush");
         self.flush_now()?;
-        dctrl_crash::point("store.swap.flushed");
+        dctrl_host::crash::point("store.swap.flushed");
         let mut writer = self.writer();
         if writer.tip.failed {
             return Err(StoreError::Failed);
@@ -262,7 +262,7 @@ impl Store {
             parts.records.push(Long { number, bytes });
         }
         self.write(&mut writer, parts)?;
-        dctrl_crash::point("store.swap.written");
+        dctrl_host::crash::point("store.swap.written");
         writer.tip.record += u64::from(record.is_some());
         next(&mut writer.tip);
         live.state = columns::STATES[usize::from(other)];
@@ -324,7 +324,7 @@ impl Store {
         written.map_err(error())?;
         let rocks = self.0.db.write_opt(parts.changes, &options::journalled());
         rocks.map_err(StoreError::Write)?;
-        dctrl_crash::point("store.commit.applied");
+        dctrl_host::crash::point("store.commit.applied");
         Ok(())
     }
 
@@ -347,9 +347,9 @@ impl Store {
 
     /// Makes RocksDB write its files; batches below `segment` are in them then.
     fn flush(&self, segment: u64) {
-        dctrl_crash::point("store.flush.before");
+        dctrl_host::crash::point("store.flush.before");
         let flushed = self.flush_now();
-        dctrl_crash::point("store.flush.after");
+        dctrl_host::crash::point("store.flush.after");
         match flushed {
             Ok(()) => self.0.flushed.store(segment, Ordering::SeqCst),
             // Nobody knows what the disk holds, so nothing is tried again.

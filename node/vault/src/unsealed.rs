@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
 
-use dctrl_files::Replacement;
+use dctrl_host::files::Replacement;
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Exhausted, Precond, Unavailable};
 use serde::{Deserialize, Serialize};

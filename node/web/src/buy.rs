@@ -9,11 +9,11 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_http::is_from_here;
-use dctrl_ui::stage::{self, Step};
 use dctrl_proto::{
     claim::{CLAIM_SECRET_BYTES, ClaimKey},
     v1::{Refusal, RefusalCode, VendCancel, VendQuote},
 };
+use dctrl_ui::stage::{self, Step};
 
 use crate::{Shared, fault::Fault};
 

@@ -6,15 +6,15 @@ use axum::{
     extract::{Path, RawQuery, State},
     response::Response,
 };
+use dctrl_proto::{
+    claim::{CLAIM_SECRET_BYTES, ClaimKey},
+    v1::Vend,
+};
 use dctrl_ui::{
     money,
     page::Page,
     stage::{self, Step},
     till::{self, Till},
-};
-use dctrl_proto::{
-    claim::{CLAIM_SECRET_BYTES, ClaimKey},
-    v1::Vend,
 };
 use maud::{Markup, html};
 

@@ -1,10 +1,10 @@
 //! A membership, as the member and the club both see it.
 
-use dctrl_ui::{dues, form, money};
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{
     Club, DuesInvoice, GetMembershipRequest, Membership, MembershipReply, Refusal, Standing,
 };
+use dctrl_ui::{dues, form, money};
 use maud::{Markup, html};
 use serde_json::Value;
 

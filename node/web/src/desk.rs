@@ -17,7 +17,6 @@ pub(crate) mod webhooks;
 
 use axum::{extract::RawQuery, response::Response};
 use dctrl_auth::key_code;
-use dctrl_ui::{cash, decisions, form, money};
 use dctrl_proto::site::Permission;
 use dctrl_proto::{
     action::Payload,
@@ -27,6 +26,7 @@ use dctrl_proto::{
         VendResolve, dctrl_server::Dctrl, decision::Kind,
     },
 };
+use dctrl_ui::{cash, decisions, form, money};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -3,8 +3,8 @@
 use axum::body::Bytes;
 use axum::response::Response;
 use dctrl_auth::sealed;
-use dctrl_ui::form;
 use dctrl_proto::v1::{MembershipReply, Refusal};
+use dctrl_ui::form;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 

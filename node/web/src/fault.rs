@@ -2,8 +2,8 @@
 
 use axum::response::{IntoResponse, Response};
 use dctrl_http::problem;
-use dctrl_ui::page::Page;
 use dctrl_proto::v1::{Refusal, RefusalCode};
+use dctrl_ui::page::Page;
 use maud::html;
 
 /// A refusal as a page.

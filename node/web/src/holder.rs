@@ -9,7 +9,6 @@ use axum::{
 };
 use dctrl_auth::token;
 use dctrl_hosting::Premises;
-use dctrl_ui::form;
 use dctrl_proto::{
     action::Description,
     site::{Permission, is_office, permits},
@@ -20,6 +19,7 @@ use dctrl_proto::{
         dctrl_server::Dctrl,
     },
 };
+use dctrl_ui::form;
 use maud::{Markup, html};
 use tonic::{Request, Status, metadata::MetadataMap};
 

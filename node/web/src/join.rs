@@ -8,8 +8,8 @@ use axum::{
     response::Response,
 };
 use dctrl_auth::invitation;
-use dctrl_ui::form;
 use dctrl_proto::v1::{Invitation, InvitationAccept};
+use dctrl_ui::form;
 use maud::{Markup, html};
 
 use crate::{

@@ -60,10 +60,11 @@ use axum::{
     response::{IntoResponse, Response},
     routing::{any, get, post},
 };
-use dctrl_auth::Identity;
 use dctrl_api::{Service, rest};
-use dctrl_http::Room;
+use dctrl_auth::Identity;
 use dctrl_hosting::Premises;
+use dctrl_http::Room;
+use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::{
     accent::Accent,
     page::{
@@ -72,7 +73,6 @@ use dctrl_ui::{
     },
     pictures::{self, Pictures},
 };
-use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_vault::Keeper;
 use tokio::sync::watch;
 

@@ -10,13 +10,13 @@ use axum::{
     extract::{Path, RawQuery},
     response::Response,
 };
-use dctrl_ui::{form, money, qr, stage};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     GetPricesRequest, GetTabRequest, LightningInvoice, ListRequest, MachineView, Member,
     MemberStatus, OpenDecision, Refusal, TabReply, TabView, Vend, dctrl_server::Dctrl,
     decision::Kind,
 };
+use dctrl_ui::{form, money, qr, stage};
 use maud::{Markup, html};
 use serde_json::json;
 

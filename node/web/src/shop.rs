@@ -6,12 +6,12 @@ use axum::{
     extract::{Path, State},
     response::{IntoResponse, Response},
 };
+use dctrl_proto::v1::{MachineView, Product, Refusal, RefusalCode, Slot, Status};
 use dctrl_ui::{
     form,
     goods::{self, Good},
     page::Page,
 };
-use dctrl_proto::v1::{MachineView, Product, Refusal, RefusalCode, Slot, Status};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use axum::{Extension, extract::State, http::Uri, response::Response};
 use dctrl_auth::fresh_request_id;
-use dctrl_ui::form;
 use dctrl_proto::{
     action::{self, Description, REQUEST_ID_BYTES},
     v1::{Refusal, RefusalCode},
 };
+use dctrl_ui::form;
 use dctrl_vault::sign_in::Unsigned;
 use maud::{Markup, html};
 use ring::digest::{SHA256, digest};

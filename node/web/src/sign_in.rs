@@ -14,8 +14,8 @@ use axum::{
     routing::{get, post},
 };
 use dctrl_http::{Client, problem};
-use dctrl_ui::form;
 use dctrl_proto::v1::{Refusal, RefusalCode};
+use dctrl_ui::form;
 use dctrl_vault::{Keeper, sign_in::SignIn};
 use maud::{Markup, html};
 

@@ -10,12 +10,12 @@ use std::{
     time::Duration,
 };
 
-use dctrl_follow::Door;
-use dctrl_proto::v1::TimeTick;
-use dctrl_subscriber::{
+use dctrl_client::follow::Door;
+use dctrl_client::subscriber::{
     Common, Health, Running, Stop,
     outbox::{Desk, Outbox},
 };
+use dctrl_proto::v1::TimeTick;
 
 use crate::StartError;
 
@@ -212,7 +212,7 @@ mod tests {
         sync::atomic::{AtomicU64, Ordering},
     };
 
-    use dctrl_follow::DoorError;
+    use dctrl_client::follow::DoorError;
     use dctrl_proto::v1::{Receipt, SignedAction};
 
     use super::*;
@@ -235,8 +235,9 @@ mod tests {
     fn ticks(stagger_ms: u64, deadlines: &[(u64, Option<u64>)]) -> Vec<u32> {
         let now = Arc::new(AtomicU64::new(0));
         let clock = now.clone();
-        let common =
-            dctrl_subscriber::testing::common(Arc::new(move || clock.load(Ordering::SeqCst)));
+        let common = dctrl_client::subscriber::testing::common(Arc::new(move || {
+            clock.load(Ordering::SeqCst)
+        }));
         let (desk, handle) = (Count::default(), DeadlineHandle::default());
         let mut ticker = Ticker {
             stagger_ms,
@@ -303,7 +304,7 @@ mod tests {
 
     #[test]
     fn the_effect_stops_soon_though_it_waits_for_a_far_deadline() {
-        let common = dctrl_subscriber::testing::common(Arc::new(|| 0));
+        let common = dctrl_client::subscriber::testing::common(Arc::new(|| 0));
         let (running, handle) = start(common).unwrap();
         handle.set_next_deadline(Some(u64::MAX));
         let begin = std::time::Instant::now();

@@ -1,6 +1,6 @@
 //! Tell the world and do what the ledger ordered.
 //!
-//! Every effect is an ordinary subscriber of the bus: see `dctrl_subscriber`, whose
+//! Every effect is an ordinary subscriber of the bus: see `dctrl_client::subscriber`, whose
 //! `start(Common, config) -> Running` each of them has:
 //!
 //! - [`price`]: watches exchanges for rates,

@@ -12,7 +12,7 @@ Everything that changes the state is an action that somebody signs. `dctrl submi
 signs and hands one in, with a body as below; [another program](README.md) does the same.
 In JSON bytes are hexadecimal, enums go by name, and what is left out is 0, empty or missing.
 
-This page is made from the `.proto` files: `DCTRL_BLESS=1 cargo test --workspace --test reference`.
+This page is made from the `.proto` files: `DCTRL_BLESS=1 cargo test --workspace --test proto reference`.
 
 ";
 

@@ -3,7 +3,7 @@
 use std::fs::File;
 use std::path::{Path, PathBuf};
 
-use dctrl_settings::{Key, Kind};
+use dctrl_host::settings::{Key, Kind};
 use serde::Deserialize;
 
 use crate::failure::Failure;
@@ -79,8 +79,8 @@ impl Config {
     pub fn load(named: Option<&Path>) -> Result<Self, Failure> {
         let file = named.or_else(|| first(&FILES)).map(Path::to_owned);
         let loaded: Result<Self, _> = match &file {
-            Some(file) => dctrl_settings::load(SCHEMA, file, ENV_PREFIX, std::env::vars()),
-            None => dctrl_settings::load_environment(SCHEMA, ENV_PREFIX, std::env::vars()),
+            Some(file) => dctrl_host::settings::load(SCHEMA, file, ENV_PREFIX, std::env::vars()),
+            None => dctrl_host::settings::load_environment(SCHEMA, ENV_PREFIX, std::env::vars()),
         };
         let loaded = loaded.map_err(|error| Failure::usage("config", error.to_string()))?;
         Ok(Self { file, ..loaded })

@@ -3,8 +3,8 @@
 use std::{path::Path, time::SystemTime};
 
 use dctrl_auth::{Identity, token};
+use dctrl_host::settings::read_genesis;
 use dctrl_proto::{bearer::Bearer, genesis::cluster_id, v1::Genesis};
-use dctrl_settings::read_genesis;
 
 use crate::{
     config::Config, failure::Failure, nodes::Nodes, options::Global, output::Output,

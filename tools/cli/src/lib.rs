@@ -75,7 +75,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Federation(command) => return federation::run(&global, command).await,
         Command::Completions { shell } => return completions(shell),
         Command::Manual { share } => {
-            return Ok(dctrl_process::write_manual(Cli::command(), &share)?);
+            return Ok(dctrl_host::process::write_manual(Cli::command(), &share)?);
         }
         asked => asked,
     };

@@ -13,7 +13,7 @@ use std::{
 use dctrl_consensus::{
     Certificate, ClusterId, Digest, Roster, RosterChain, RosterChainError, RosterStep,
 };
-use dctrl_files::Replacement;
+use dctrl_host::files::Replacement;
 use dctrl_proto::v1::GetRosterChain;
 
 use crate::{

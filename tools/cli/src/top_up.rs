@@ -3,8 +3,8 @@
 
 use std::{io::IsTerminal, ops::ControlFlow};
 
-use dctrl_ui::qr;
 use dctrl_proto::v1::{Stage, TopUp, bus_body::Event};
+use dctrl_ui::qr;
 use serde::Serialize;
 
 use crate::{

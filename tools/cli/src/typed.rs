@@ -89,11 +89,11 @@ fn visible(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use dctrl_ui::money;
     use dctrl_proto::{
         currency,
         v1::{FiatPrice, product::Price},
     };
+    use dctrl_ui::money;
 
     use super::*;
     use crate::text;

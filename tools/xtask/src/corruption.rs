@@ -35,8 +35,8 @@ impl Corruption {
         let mut command = build::cargo(place);
         // The development profile: it optimises dependencies too, and is built.
         command
-            .args(["test", "--quiet", "--package", "dctrl-node"])
-            .args(["--test", "corruption", "--"])
+            .args(["test", "--quiet", "--workspace"])
+            .args(["--test", "node", "--"])
             .args(["--ignored", "--nocapture", "corruption_campaign"])
             .env("DCTRL_CAMPAIGN_CASES", self.cases.to_string())
             .env("DCTRL_CAMPAIGN_SEED", self.seed.to_string())

@@ -37,7 +37,7 @@ fn genesis() -> Genesis {
     serde_json::from_value(json!({
         "name": "test", "network": "regtest", "rules": 1, "created_at_ms": START_MS,
         "chain_genesis_hash": hex::encode(simulated_chain_genesis()),
-        "descriptor": include_str!("../../tests/support/descriptor.txt").trim(),
+        "descriptor": include_str!("../../tests/api/support/descriptor.txt").trim(),
         "nodes": [{"name": "a", "key": key(9), "curve_key": key(10), "gossip_endpoint": endpoint(1), "bus_endpoint": endpoint(2), "door_endpoint": endpoint(3)}],
         "members": PEOPLE.iter().enumerate().map(member).collect::<Vec<_>>(),
         "products": [{"id": "laser-time", "name": "Laser time", "price": {"price_sats": 900}}],

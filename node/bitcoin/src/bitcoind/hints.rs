@@ -10,7 +10,7 @@ use std::{
 };
 
 use bitcoin::consensus::encode;
-use dctrl_follow::Bell;
+use dctrl_client::follow::Bell;
 
 use super::{
     super::{ChainError, Hash, Hint},

@@ -2,7 +2,7 @@
 
 use std::{os::fd::AsRawFd, sync::Arc, time::Duration};
 
-use dctrl_follow::Bell;
+use dctrl_client::follow::Bell;
 
 use super::{
     super::{ChainError, Hint},

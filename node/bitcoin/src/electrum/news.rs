@@ -6,7 +6,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use dctrl_follow::Waker;
+use dctrl_client::follow::Waker;
 
 use super::super::Hint;
 

@@ -3,7 +3,7 @@
 
 use std::sync::mpsc::{SyncSender, sync_channel};
 
-use dctrl_subscriber::Running;
+use dctrl_client::subscriber::Running;
 
 use super::{
     super::{ChainAdaptor, checker::Checker, cross::Cross, sync::Begin},

@@ -3,7 +3,7 @@
 
 use std::{fs, io, path::Path};
 
-use dctrl_subscriber::sealed;
+use dctrl_client::subscriber::sealed;
 use serde::{Deserialize, Serialize};
 
 use super::super::{Hash, Tip};
@@ -36,13 +36,13 @@ pub fn write(path: &Path, tip: Tip) -> io::Result<()> {
         hash: tip.hash.to_string(),
     })?;
     text.push(b'\n');
-    dctrl_crash::torn("effects.cursor.half_written", || {
+    dctrl_host::crash::torn("effects.cursor.half_written", || {
         let _ = fs::write(&new, &text[..text.len() / 2]);
     });
     fs::write(&new, &text)?;
-    dctrl_crash::fallible("effects.cursor.written")?;
+    dctrl_host::crash::fallible("effects.cursor.written")?;
     fs::rename(&new, path)?;
-    dctrl_crash::point("effects.cursor.named");
+    dctrl_host::crash::point("effects.cursor.named");
     Ok(())
 }
 

@@ -3,11 +3,11 @@
 
 use std::time::Duration;
 
-use dctrl_proto::v1::BusBody;
-use dctrl_subscriber::{
+use dctrl_client::subscriber::{
     Common,
     outbox::{Desk, Ended, Outbox},
 };
+use dctrl_proto::v1::BusBody;
 
 use super::super::{
     Board, Tip,

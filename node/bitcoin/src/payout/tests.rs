@@ -1,7 +1,7 @@
 //! Claims about what one fault of the backend does to the other payouts.
 
+use dctrl_client::subscriber::testing::common;
 use dctrl_proto::v1::PayoutVersion;
-use dctrl_subscriber::testing::common;
 
 use super::*;
 use crate::{

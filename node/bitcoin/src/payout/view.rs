@@ -8,10 +8,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use dctrl_client::subscriber::Seat;
 use dctrl_proto::v1::{
     PaymentView, Payout, PayoutObserve, PayoutSpend, PayoutState, PayoutVersion,
 };
-use dctrl_subscriber::Seat;
 
 use super::{
     lineage::Lineage,

@@ -269,7 +269,7 @@ fn the_notifier_starts_and_stops_inside_an_async_runtime_and_refuses_another_net
             genesis,
         )
     };
-    let common = dctrl_subscriber::testing::common(std::sync::Arc::new(|| 1_000));
+    let common = dctrl_client::subscriber::testing::common(std::sync::Arc::new(|| 1_000));
     scene.runtime.block_on(async {
         let refused = start(common.clone(), config(Hash([9; 32])));
         assert!(matches!(

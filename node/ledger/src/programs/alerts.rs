@@ -1,7 +1,7 @@
 //! Alert rules. Each is one more sensor of a machine.
 
-use dctrl_wasm::{Entry, Number};
 use dctrl_proto::v1::{Machine, MachineReport};
+use dctrl_wasm::{Entry, Number};
 
 use super::rule::{self, Rule, having, on_hand};
 use crate::core::scope::Scope;

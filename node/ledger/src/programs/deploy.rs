@@ -1,9 +1,9 @@
 //! The decision on a new version.
 
-use dctrl_wasm::{Entry, Module};
 use dctrl_proto::program::digest;
 use dctrl_proto::v1::{Program, ProgramDeploy, ProgramTerms, ProgramVersion, Refusal};
 use dctrl_proto::webhook::check_url;
+use dctrl_wasm::{Entry, Module};
 
 use super::{PROGRAMS, at, check_ids, find, module_key, start};
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};

@@ -1,8 +1,8 @@
 //! What a program takes off for one member.
 
-use dctrl_wasm::{Entry, Number};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{Product, Program, Regular, Vend};
+use dctrl_wasm::{Entry, Number};
 
 use super::rule::{self, Rule, having};
 use super::{REGULARS, exist};

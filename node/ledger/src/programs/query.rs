@@ -1,8 +1,8 @@
 //! What a node needs to run programs beside the chain.
 
-use dctrl_wasm::World;
 use dctrl_proto::program::TURN_MS;
 use dctrl_proto::v1::Program;
+use dctrl_wasm::World;
 
 use super::{PROGRAMS, module_key, rule};
 use crate::core::tables;

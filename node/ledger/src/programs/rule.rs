@@ -1,8 +1,8 @@
 //! One entry of a program that runs, with what all its runs are told.
 
-use dctrl_wasm::{Entry, Module, Number, Outcome, Text, World};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{Cost, Machine, Program, Slot};
+use dctrl_wasm::{Entry, Module, Number, Outcome, Text, World};
 
 use super::{alerts, at, find, module_key, save};
 use crate::catalogue::{self, check_price};

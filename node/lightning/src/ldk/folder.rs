@@ -8,7 +8,7 @@ use std::{
     time::UNIX_EPOCH,
 };
 
-use dctrl_files::Replacement;
+use dctrl_host::files::Replacement;
 use ldk_node::bip39::Mnemonic;
 
 const SEED: &str = "seed";

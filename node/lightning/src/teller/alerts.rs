@@ -1,8 +1,8 @@
 //! What the operator is told, before buyers notice.
 
-use dctrl_ui::money::sats;
+use dctrl_client::subscriber::Health;
 use dctrl_proto::v1::LightningNode;
-use dctrl_subscriber::Health;
+use dctrl_ui::money::sats;
 
 use crate::{ChannelState, Liquidity};
 

@@ -49,7 +49,7 @@ impl Segment {
         let mut used = 0;
         if let Some(spare) = spares(folder).find(|it| it.exists()) {
             fs::rename(&spare, &path)?;
-            dctrl_crash::point("store.segment.spare_taken");
+            dctrl_host::crash::point("store.segment.spare_taken");
             used = segment_bytes;
         }
         let mut options = OpenOptions::new();
@@ -60,13 +60,13 @@ impl Segment {
             .open(&path)?;
         let length = bytes.max(segment_bytes);
         if file.metadata()?.len() < length as u64 {
-            dctrl_crash::fallible("store.segment.before_allocation")?;
+            dctrl_host::crash::fallible("store.segment.before_allocation")?;
             allocate(&file, length)?;
             file.sync_all()?;
         }
-        dctrl_crash::fallible("store.segment.before_folder_sync")?;
+        dctrl_host::crash::fallible("store.segment.before_folder_sync")?;
         File::open(folder)?.sync_all()?;
-        dctrl_crash::point("store.segment.made");
+        dctrl_host::crash::point("store.segment.made");
         Ok(Self {
             number,
             file,
@@ -90,12 +90,12 @@ impl Segment {
         let length = usize::try_from(file.metadata()?.len()).unwrap_or(usize::MAX);
         let length = length.max(segment_bytes).max(written);
         // A torn batch must never be continued into a whole one.
-        dctrl_crash::fallible("store.reopen.before_cut")?;
+        dctrl_host::crash::fallible("store.reopen.before_cut")?;
         file.set_len(written as u64)?;
-        dctrl_crash::point("store.reopen.cut");
+        dctrl_host::crash::point("store.reopen.cut");
         allocate(&file, length)?;
         file.sync_all()?;
-        dctrl_crash::point("store.reopen.synced");
+        dctrl_host::crash::point("store.reopen.synced");
         file.seek(SeekFrom::Start(written as u64))?;
         Ok(Self {
             number,
@@ -167,13 +167,13 @@ fn spares(folder: &Path) -> impl Iterator<Item = PathBuf> {
 /// Gives up a segment: its file waits to be one of the next, or goes.
 pub(super) fn retire(folder: &Path, number: u64, segment_bytes: usize) -> io::Result<()> {
     let path = path(folder, number);
-    dctrl_crash::fallible("store.retire.before")?;
+    dctrl_host::crash::fallible("store.retire.before")?;
     let is_usual = fs::metadata(&path)?.len() == segment_bytes as u64;
     match spares(folder).find(|it| is_usual && !it.exists()) {
         Some(spare) => fs::rename(path, spare)?,
         None => fs::remove_file(path)?,
     }
-    dctrl_crash::point("store.retire.after");
+    dctrl_host::crash::point("store.retire.after");
     Ok(())
 }
 

@@ -9,8 +9,8 @@ use axum::{
     response::{Html, IntoResponse, Response},
 };
 use dctrl_http::problem;
-use dctrl_ui::page::Page;
 use dctrl_proto::v1::{GetStatusRequest, Refusal, Status as NodeStatus, dctrl_server::Dctrl};
+use dctrl_ui::page::Page;
 use maud::{Markup, html};
 use serde::Serialize;
 use tonic::{Request, Status, metadata::MetadataMap};

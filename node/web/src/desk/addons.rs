@@ -1,9 +1,9 @@
 //! Add-ons at the desk: how they fare, their releases, and their logs.
 
 use axum::{extract::Path, response::Response};
-use dctrl_ui::{form, program};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Addon, AddonName, Release, ReleaseName, ReleaseState, local_server::Local};
+use dctrl_ui::{form, program};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::RawQuery;
 use axum::response::Response;
-use dctrl_ui::{cash, door, form};
 use dctrl_proto::action::Payload;
 use dctrl_proto::fob::short;
 use dctrl_proto::site::Permission;
@@ -12,6 +11,7 @@ use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{
     Fob, FobAdd, ListFobsRequest, ListPassagesRequest, Passage, Refusal, Verdict,
 };
+use dctrl_ui::{cash, door, form};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -2,11 +2,11 @@
 
 use axum::extract::Path;
 use axum::response::Response;
-use dctrl_ui::{dues, form};
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{
     Club, DuesDecide, DuesInvoice, DuesTransfer, Membership, MembershipSet, Standing,
 };
+use dctrl_ui::{dues, form};
 use maud::{Markup, html};
 use serde_json::json;
 

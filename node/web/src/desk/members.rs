@@ -2,7 +2,6 @@
 
 use axum::extract::RawQuery;
 use axum::response::Response;
-use dctrl_ui::{dues, form};
 use dctrl_proto::site::Permission;
 use dctrl_proto::site::permits;
 use dctrl_proto::v1::dctrl_server::Dctrl;
@@ -10,6 +9,7 @@ use dctrl_proto::v1::{
     Club, DuesInvoice, GetClubRequest, ListMembershipsRequest, MembershipList, MembershipView,
     Refusal,
 };
+use dctrl_ui::{dues, form};
 use maud::{Markup, html};
 
 use super::{navigation, require_desk};

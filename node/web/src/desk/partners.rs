@@ -1,8 +1,8 @@
 //! Other federations at the desk: how each contract stands, which sites are open, and what is due.
 
 use axum::response::Response;
-use dctrl_ui::{form, partner};
 use dctrl_proto::{site::Permission, v1::Partner};
+use dctrl_ui::{form, partner};
 use maud::{Markup, html};
 use serde_json::json;
 

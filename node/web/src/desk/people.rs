@@ -6,12 +6,12 @@ use axum::{
     response::Response,
 };
 use dctrl_auth::{fresh_request_id, invitation};
-use dctrl_ui::{form, qr};
 use dctrl_proto::{
     action::Payload,
     site::{Permission, ROLES, is_office, permits},
     v1::{Invitation, InvitationMake, IssuedInvitation, Site, SiteGrant},
 };
+use dctrl_ui::{form, qr};
 use maud::{Markup, html};
 use serde_json::json;
 

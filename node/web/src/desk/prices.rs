@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use axum::response::Response;
-use dctrl_ui::{form, inventory, money};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Cost, GetPricesRequest, ListedPrice, PriceList, Product, Refusal};
+use dctrl_ui::{form, inventory, money};
 use maud::{Markup, html};
 use serde_json::json;
 

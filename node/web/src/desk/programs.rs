@@ -1,8 +1,8 @@
 //! Programs at the desk: what runs, what has failed, and going back.
 
 use axum::response::Response;
-use dctrl_ui::{form, program};
 use dctrl_proto::{site::Permission, v1::Program};
+use dctrl_ui::{form, program};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -2,8 +2,8 @@
 
 use axum::extract::{Path, RawQuery};
 use axum::response::Response;
-use dctrl_ui::{cash, form, stock};
 use dctrl_proto::v1::{GetPickListRequest, PickSlot, Refusal, RefusalCode, Visit};
+use dctrl_ui::{cash, form, stock};
 use maud::{Markup, html};
 use serde_json::json;
 

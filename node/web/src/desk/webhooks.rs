@@ -1,10 +1,10 @@
 //! Webhooks at the desk: how they fare, and pausing them.
 
 use axum::response::Response;
-use dctrl_ui::{form, webhook};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{ListWebhooksRequest, Refusal, Webhook};
+use dctrl_ui::{form, webhook};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -1,10 +1,10 @@
 //! A member's doors and fobs.
 
 use axum::response::Response;
-use dctrl_ui::{door, form};
 use dctrl_proto::fob::short;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Fob, FobList, ListFobsRequest, Refusal};
+use dctrl_ui::{door, form};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -1,8 +1,8 @@
 //! With what a member signs: keys, the sessions of a password, and one more of either.
 
 use dctrl_auth::key_code;
-use dctrl_ui::{form, money};
 use dctrl_proto::v1::MemberKey;
+use dctrl_ui::{form, money};
 use dctrl_vault::sign_in::Overview;
 use maud::{Markup, html};
 use serde_json::json;

@@ -1,11 +1,11 @@
 //! A top-up by Lightning on a member's page.
 
+use dctrl_proto::v1::{InvoiceState, LightningInvoice, TabReply};
 use dctrl_ui::{
     form, money, qr,
     stage::{Stage, Step},
     till,
 };
-use dctrl_proto::v1::{InvoiceState, LightningInvoice, TabReply};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -1,8 +1,8 @@
 //! A member's club: their standing, what is open and how to pay it, or how to apply.
 
 use axum::response::Response;
-use dctrl_ui::{dues, form, money, qr};
 use dctrl_proto::v1::{Club, DuesInvoice, DuesState, MembershipView, Refusal, TabReply};
+use dctrl_ui::{dues, form, money, qr};
 use maud::{Markup, html};
 use serde_json::json;
 

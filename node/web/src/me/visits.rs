@@ -2,8 +2,8 @@
 
 use axum::{extract::RawQuery, response::Response};
 use dctrl_auth::{fresh_request_id, invitation};
-use dctrl_ui::{form, money};
 use dctrl_proto::v1::{PartnerVisit, Reciprocal, Refusal};
+use dctrl_ui::{form, money};
 use maud::{Markup, html};
 use serde_json::json;
 

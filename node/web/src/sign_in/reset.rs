@@ -8,8 +8,8 @@ use axum::{
     response::Response,
 };
 use dctrl_http::Client;
-use dctrl_ui::form;
 use dctrl_proto::v1::Refusal;
+use dctrl_ui::form;
 use maud::html;
 
 use super::{code_field, id_field, new_password_field, page};

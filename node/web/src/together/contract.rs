@@ -2,10 +2,10 @@
 
 use axum::extract::Path;
 use axum::response::Response;
-use dctrl_ui::{contract, form, money};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Contract, ContractVersion, GetContractRequest};
+use dctrl_ui::{contract, form, money};
 use maud::{Markup, html};
 use serde_json::json;
 

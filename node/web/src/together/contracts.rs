@@ -1,9 +1,9 @@
 //! All contracts that a member may see, and those that wait for them.
 
 use axum::response::Response;
-use dctrl_ui::contract;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Contract, ListContractsRequest, Refusal};
+use dctrl_ui::contract;
 use maud::{Markup, html};
 
 use super::{draft, navigation};

@@ -2,10 +2,10 @@
 //! with the text.
 
 use axum::response::Response;
-use dctrl_ui::{contract, form};
 use dctrl_proto::contract::WHOLE;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, GetContractRequest, Refusal, Share};
+use dctrl_ui::{contract, form};
 use maud::{Markup, html};
 use serde_json::json;
 

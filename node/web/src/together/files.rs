@@ -1,11 +1,11 @@
 //! The files of the holder's sites, and the pages of their add-ons.
 
 use axum::{extract::RawQuery, response::Response};
-use dctrl_ui::{form, program};
 use dctrl_proto::{
     action::Payload,
     v1::{FileRemove, SiteFile},
 };
+use dctrl_ui::{form, program};
 use maud::{Markup, html};
 use serde_json::json;
 

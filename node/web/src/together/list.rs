@@ -2,11 +2,11 @@
 
 use axum::extract::Path;
 use axum::response::Response;
-use dctrl_ui::{form, money, promise as words};
 use dctrl_proto::promise::Replica;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Promise, PromiseFields, PromiseList};
+use dctrl_ui::{form, money, promise as words};
 use maud::{Markup, html};
 use serde_json::json;
 

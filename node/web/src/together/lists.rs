@@ -1,10 +1,10 @@
 //! A member's lists, and the budgets of their sites.
 
 use axum::response::Response;
-use dctrl_ui::{form, money};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Budget, ListPromiseListsRequest};
+use dctrl_ui::{form, money};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -1,12 +1,12 @@
 //! What the members of a site write to each other.
 
 use axum::response::Response;
-use dctrl_ui::{form, message};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{
     ListMessagesRequest, ListPresentRequest, MessageList, PresentList, SiteMessage,
 };
+use dctrl_ui::{form, message};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -1,8 +1,8 @@
 //! One promise on its list, with what the reader can do about it. The ledger decides.
 
-use dctrl_ui::{form, promise as words};
 use dctrl_proto::promise::FIELDS;
 use dctrl_proto::v1::{Promise, PromiseFields, PromiseKind, PromiseList, PromiseState};
+use dctrl_ui::{form, promise as words};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -1,10 +1,10 @@
 //! What can be borrowed, and what is on its way between sites.
 
 use axum::response::Response;
-use dctrl_ui::{form, inventory};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Asset, GetInventoryRequest, MachineView, Shipment};
+use dctrl_ui::{form, inventory};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_follow::{Position, Verified};
+use dctrl_client::follow::{Position, Verified};
 
 /// Frames that are held back; beyond it the logger asks for a replay instead.
 const HELD_MAX: usize = 50_000;

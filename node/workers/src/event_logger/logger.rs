@@ -5,8 +5,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_follow::{Follower, Position};
-use dctrl_subscriber::{AT_REST, Common, Health, Running, StartError as NotStarted, Stop};
+use dctrl_client::follow::{Follower, Position};
+use dctrl_client::subscriber::{AT_REST, Common, Health, Running, StartError as NotStarted, Stop};
 
 use super::{
     assemble::Assembly,

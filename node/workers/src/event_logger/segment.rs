@@ -154,7 +154,7 @@ impl Log {
             let bytes = all_bytes - good_bytes;
             tracing::warn!(path = %path.display(), bytes, "a torn end of the log is cut off");
             file.set_len(good_bytes).map_err(wrong)?;
-            dctrl_crash::point("effects.log.torn_line_cut");
+            dctrl_host::crash::point("effects.log.torn_line_cut");
         }
         // What is gone on from may itself never have been synced.
         file.sync_data().map_err(wrong)?;
@@ -195,12 +195,12 @@ impl Log {
         }
         if let Some((path, file, written)) = &mut self.file {
             self.unsynced += line.len() as u64;
-            dctrl_crash::torn("effects.log.half_written", || {
+            dctrl_host::crash::torn("effects.log.half_written", || {
                 let _ = file.write_all(&line[..line.len() / 2]);
             });
             let written_whole = file
                 .write_all(&line)
-                .and_then(|()| dctrl_crash::fallible("effects.log.written"));
+                .and_then(|()| dctrl_host::crash::fallible("effects.log.written"));
             written_whole.map_err(|source| LogError::File {
                 path: path.clone(),
                 source,
@@ -228,7 +228,7 @@ impl Log {
                 source,
             })?;
             self.unsynced = 0;
-            dctrl_crash::point("effects.log.synced");
+            dctrl_host::crash::point("effects.log.synced");
         }
         Ok(())
     }
@@ -244,7 +244,7 @@ impl Log {
             .and_then(|file| File::open(&self.folder)?.sync_all().map(|()| file));
         match made {
             Ok(file) => {
-                dctrl_crash::point("effects.log.segment_made");
+                dctrl_host::crash::point("effects.log.segment_made");
                 self.file = Some((path, file, 0));
                 Ok(())
             }

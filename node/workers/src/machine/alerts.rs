@@ -12,7 +12,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use dctrl_subscriber::sealed;
+use dctrl_client::subscriber::sealed;
 use serde::{Deserialize, Serialize};
 
 /// The file begins anew, with the open alerts, beyond this size, bytes. The
@@ -201,18 +201,18 @@ impl AlertFile {
             sentence: alert.sentence(),
         })?;
         line.push(b'\n');
-        dctrl_crash::torn("effects.alerts.half_written", || {
+        dctrl_host::crash::torn("effects.alerts.half_written", || {
             let _ = self.file.write_all(&line[..line.len() / 2]);
         });
         self.file.write_all(&line)?;
-        dctrl_crash::point("effects.alerts.written");
+        dctrl_host::crash::point("effects.alerts.written");
         self.bytes += line.len() as u64;
         Ok(())
     }
 
     fn rotate(&mut self, time_ms: u64) -> io::Result<()> {
         fs::rename(&self.path, self.path.with_extension("old"))?;
-        dctrl_crash::point("effects.alerts.set_aside");
+        dctrl_host::crash::point("effects.alerts.set_aside");
         self.file = File::create(&self.path)?;
         self.bytes = 0;
         for alert in self.open.clone() {

@@ -5,7 +5,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_subscriber::{
+use dctrl_client::subscriber::{
     Common, Health, Running, Stop,
     frames::{Feed, Lost},
 };

@@ -2,13 +2,13 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use dctrl_follow::Door;
-use dctrl_proto::v1::{PriceObserve, bus_body::Event};
-use dctrl_subscriber::{
+use dctrl_client::follow::Door;
+use dctrl_client::subscriber::{
     Common, Health, Running, Stop,
     frames::{Feed, Lost},
     outbox::{Desk, Ended, Outbox},
 };
+use dctrl_proto::v1::{PriceObserve, bus_body::Event};
 
 use super::{
     agree::{Answers, Limits, Quote, within},

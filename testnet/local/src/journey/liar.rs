@@ -10,7 +10,7 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 use dctrl_auth::Identity;
-use dctrl_follow::testing::FakeFederation;
+use dctrl_client::follow::testing::FakeFederation;
 use dctrl_proto::{
     action::Payload,
     v1::{

@@ -1,7 +1,7 @@
 //! Add-ons, files and telemetry with a real engine, hypervisor and database; and that a machine sells
 //! while all of them fail.
 
-#[path = "../../../../node/runtimes/tests/fixtures/mod.rs"]
+#[path = "../../../../node/hosting/tests/hosting/fixtures/mod.rs"]
 mod cages;
 #[path = "../../../../node/telemetry/tests/fixtures/mod.rs"]
 mod database;

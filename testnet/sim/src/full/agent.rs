@@ -9,10 +9,10 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use dctrl_auth::Identity;
 use dctrl_agent::clock::Now;
 use dctrl_agent::journal::image::Image;
 use dctrl_agent::machine::{Durable, Effect, Facts, Input, Machine, PulseEnd, Record, SlotLine};
+use dctrl_auth::Identity;
 
 use super::ears::Ears;
 use super::founding::{Founding, SLOTS, machine_id, machine_seed};
@@ -84,7 +84,7 @@ impl Agent {
             },
             identity: identity(machine_seed(number)),
             machine: None,
-            ears: Ears::new(nodes, dctrl_follow::Position::default()),
+            ears: Ears::new(nodes, dctrl_client::follow::Position::default()),
             image: None,
             torn: Vec::new(),
             life: 0,
@@ -128,7 +128,7 @@ impl Agent {
         let followed = durable.followed;
         self.ears = Ears::new(
             nodes,
-            dctrl_follow::Position {
+            dctrl_client::follow::Position {
                 height: followed.height,
                 sub_index: followed.sub_index,
             },

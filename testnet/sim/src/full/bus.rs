@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use dctrl_client::follow::{Position, Verified};
 use dctrl_consensus::crypto::sha256;
 use dctrl_consensus::{Certificate, merkle};
-use dctrl_follow::{Position, Verified};
 use dctrl_proto::v1::{BusBody, BusFrame};
 use prost::Message;
 
@@ -150,7 +150,7 @@ impl World {
                 continue;
             };
             let placed = self.agents[machine].ears.hear(verified);
-            if matches!(placed, dctrl_follow::sequence::Placed::Held { .. }) {
+            if matches!(placed, dctrl_client::follow::sequence::Placed::Held { .. }) {
                 self.seen.hit("frames_held");
             }
         }

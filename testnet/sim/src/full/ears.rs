@@ -1,13 +1,13 @@
 //! What a machine hears: frames of the bus, each once and in the order of its
 //! topic, by the real sequencer; and how far it has heard everything.
 //!
-//! Mirrored is the bookkeeping of replays in `node/follow`: what f+1 nodes say
+//! Mirrored is the bookkeeping of replays in `node/common/client`: what f+1 nodes say
 //! that they have told is all that there was.
 
 use std::collections::VecDeque;
 
-use dctrl_follow::sequence::{Placed, Sequencer};
-use dctrl_follow::{Position, Verified};
+use dctrl_client::follow::sequence::{Placed, Sequencer};
+use dctrl_client::follow::{Position, Verified};
 
 /// The ears of one process.
 pub(super) struct Ears {

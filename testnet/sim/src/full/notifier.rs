@@ -11,10 +11,10 @@ use std::sync::Arc;
 use bytes::Bytes;
 use dctrl_bitcoin::payout::view::Payouts;
 use dctrl_bitcoin::sight::{Sight, Subject};
-use dctrl_follow::DoorError;
+use dctrl_client::follow::DoorError;
+use dctrl_client::subscriber::outbox::{Desk, Outbox};
 use dctrl_ledger::query;
 use dctrl_proto::v1::{Receipt, SignedAction};
-use dctrl_subscriber::outbox::{Desk, Outbox};
 use prost::Message;
 
 use super::node::Node;

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use dctrl_bitcoin::Hint;
 use dctrl_bitcoin::sight::Saying;
+use dctrl_client::subscriber::outbox::Ended;
 use dctrl_ledger::{audience::Reader, facts, query};
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{BusBody, PriceObserve, TimeTick};
-use dctrl_subscriber::outbox::Ended;
 
 use super::broadcaster::payout_of;
 use super::founding::CURRENCY;

@@ -3,10 +3,10 @@
 use std::io::{Read, Write};
 
 use clap::{Args, Subcommand};
-use dctrl_ui::program::health;
 use dctrl_proto::v1::{
     Addon, AddonName, AddonRemove, AddonSet, ConsoleInput, ExecRequest, bus_body::Event,
 };
+use dctrl_ui::program::health;
 use serde_json::json;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;

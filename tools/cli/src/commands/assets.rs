@@ -1,10 +1,10 @@
 //! `dctrl assets`
 
 use clap::{Args, Subcommand};
-use dctrl_ui::inventory;
 use dctrl_proto::v1::{
     Asset, AssetLend, AssetMove, AssetReserve, AssetSet, GetInventoryRequest, Inventory,
 };
+use dctrl_ui::inventory;
 
 use crate::context::Context;
 use crate::failure::Failure;

@@ -1,9 +1,9 @@
 //! `dctrl club`
 
 use clap::{Args, Subcommand};
-use dctrl_ui::dues;
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{Club, ClubReply, ClubSet, DuesPlan};
+use dctrl_ui::dues;
 
 use crate::clubs;
 use crate::context::Context;

@@ -6,12 +6,12 @@ mod terms;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use dctrl_ui::contract as words;
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{
     ContractDecline, ContractKind, ContractList, ContractNotice, ContractPropose, ContractReply,
     ContractSign, ContractTerms, ContractVersion, GetContractRequest, ListContractsRequest,
 };
+use dctrl_ui::contract as words;
 
 use crate::context::Context;
 use crate::failure::Failure;

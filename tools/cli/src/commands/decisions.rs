@@ -8,7 +8,6 @@ mod words;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
-use dctrl_ui::decisions::present;
 use dctrl_proto::{
     genesis::cluster_id,
     proposal::decision_id,
@@ -18,6 +17,7 @@ use dctrl_proto::{
         MemberChange, OpenDecision, SiteOwner, bus_body::Event, decision::Kind,
     },
 };
+use dctrl_ui::decisions::present;
 use serde::Serialize;
 
 pub(crate) use self::words::event;

@@ -1,9 +1,9 @@
 //! `dctrl doors`
 
 use clap::{Args, Subcommand};
-use dctrl_ui::door;
 use dctrl_proto::fob::short;
 use dctrl_proto::v1::{Door, DoorOpen, DoorSet, ListPassagesRequest, PassageList};
+use dctrl_ui::door;
 use serde_json::json;
 
 use super::machines;

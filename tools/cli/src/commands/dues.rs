@@ -4,11 +4,11 @@ mod matching;
 mod statement;
 
 use clap::Subcommand;
-use dctrl_ui::{dues, letter, money};
 use dctrl_proto::v1::{
     Club, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesTransfer, MembershipReply,
     MembershipView,
 };
+use dctrl_ui::{dues, letter, money};
 use serde_json::json;
 
 use crate::context::Context;

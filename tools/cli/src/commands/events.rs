@@ -3,8 +3,8 @@
 use std::ops::ControlFlow;
 
 use clap::Args;
-use dctrl_ui::program::{health, state};
 use dctrl_proto::v1::{BusBody, GetStatusRequest, Payment, Refund, TabView, bus_body::Event};
+use dctrl_ui::program::{health, state};
 
 use crate::{
     commands::{decisions, nodes},

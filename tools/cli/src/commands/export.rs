@@ -10,7 +10,6 @@ mod tables;
 use std::{io::IsTerminal, time::Duration};
 
 use clap::{Args, Subcommand, ValueEnum};
-use dctrl_ui::csv::Dialect;
 use dctrl_proto::{
     status::to_status,
     v1::{
@@ -18,6 +17,7 @@ use dctrl_proto::{
         RefusalCode,
     },
 };
+use dctrl_ui::csv::Dialect;
 use serde::Serialize;
 use tokio::time::timeout;
 use tonic::Status;

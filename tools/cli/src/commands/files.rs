@@ -3,11 +3,11 @@
 use std::{fs::File, io::Write, path::PathBuf};
 
 use clap::Subcommand;
-use dctrl_ui::program::{shown_to, size};
 use dctrl_proto::{
     program::digest,
     v1::{FileName, FilePiece, FileRemove, SiteFile, bus_body::Event},
 };
+use dctrl_ui::program::{shown_to, size};
 use serde_json::json;
 
 use super::facts;

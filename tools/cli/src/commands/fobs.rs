@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use dctrl_ui::door;
 use dctrl_proto::fob::{Tap, short};
 use dctrl_proto::v1::{Fob, FobAdd, FobRevoke, FobSet, ListFobsRequest};
+use dctrl_ui::door;
 use serde_json::json;
 
 use crate::context::{Context, load_identity};

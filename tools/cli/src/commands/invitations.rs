@@ -2,7 +2,6 @@
 
 use clap::{Args, Subcommand};
 use dctrl_auth::invitation;
-use dctrl_ui::qr;
 use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,
@@ -12,6 +11,7 @@ use dctrl_proto::{
         IssuedInvitation, bus_body::Event, decision::Kind,
     },
 };
+use dctrl_ui::qr;
 use prost::Message;
 use serde_json::json;
 

@@ -4,11 +4,11 @@ mod own;
 mod top_up;
 
 use clap::Subcommand;
-use dctrl_ui::lightning as words;
 use dctrl_proto::v1::{
     LightningDismiss, LightningInvoice, LightningNode, LightningProve, LightningSettle,
     bus_body::Event,
 };
+use dctrl_ui::lightning as words;
 use serde::Serialize;
 
 use crate::{

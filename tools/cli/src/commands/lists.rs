@@ -1,11 +1,11 @@
 //! `dctrl lists`, and the budgets that reward their chores.
 
 use clap::Subcommand;
-use dctrl_ui::promise as words;
 use dctrl_proto::promise::Replica;
 use dctrl_proto::v1::{
     BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, Promise, PromiseChanges, PromiseLists,
 };
+use dctrl_ui::promise as words;
 
 use crate::context::Context;
 use crate::failure::Failure;

@@ -4,8 +4,8 @@ mod sticker;
 
 use clap::Subcommand;
 use dctrl_auth::Identity;
-use dctrl_ui::cash;
 use dctrl_proto::v1::{ListRequest, Machine, MachineList, MachineReset, MachineSet, MachineView};
+use dctrl_ui::cash;
 
 use super::{find_row, status::yes};
 use crate::{

@@ -6,11 +6,11 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use dctrl_ui::letter;
 use dctrl_proto::v1::{
     ClubReply, DuesInvoice, MailChoose, MailKind, MailNews, MailTemplate, MailTemplateSet,
     MembershipView,
 };
+use dctrl_ui::letter;
 
 use crate::context::Context;
 use crate::failure::Failure;

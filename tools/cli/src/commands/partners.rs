@@ -4,7 +4,6 @@ use std::{ops::ControlFlow, path::PathBuf};
 
 use clap::{Args, Subcommand};
 use dctrl_ledger::replay;
-use dctrl_ui::partner;
 use dctrl_proto::{
     genesis::cluster_id,
     v1::{
@@ -12,6 +11,7 @@ use dctrl_proto::{
         PartnerPay, PartnerSettle, PartnerTerms, bus_body::Event, decision::Kind,
     },
 };
+use dctrl_ui::partner;
 use serde_json::json;
 
 use super::{

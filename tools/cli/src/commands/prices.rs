@@ -1,8 +1,8 @@
 //! `dctrl prices`
 
 use clap::{Args, Subcommand};
-use dctrl_ui::inventory;
 use dctrl_proto::v1::{Cost, GetPricesRequest, ListedPrice, PriceListSet, Prices};
+use dctrl_ui::inventory;
 
 use crate::context::Context;
 use crate::failure::Failure;

@@ -3,11 +3,11 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use dctrl_ui::program;
-use dctrl_wasm::{Entry, Module, Number, Text, World};
 use dctrl_proto::v1::{
     Program, ProgramDeploy, ProgramSwitch, ProgramTerms, bus_body::Event, decision::Kind,
 };
+use dctrl_ui::program;
+use dctrl_wasm::{Entry, Module, Number, Text, World};
 use serde_json::json;
 
 use super::{

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use dctrl_ui::program::progress;
+use dctrl_host::settings::spelling;
 use dctrl_proto::v1::{
     Container, Manifest, MicroVm, Release, ReleaseName, ReleasePublish, ReleaseStage, ReleaseUndo,
     bus_body::Event, manifest::Cage,
 };
-use dctrl_settings::spelling;
+use dctrl_ui::program::progress;
 use serde::Deserialize;
 use serde_json::json;
 

@@ -5,8 +5,8 @@ use dctrl_ui::csv::Dialect;
 use std::time::Duration;
 
 use clap::Args;
-use dctrl_ui::report;
 use dctrl_proto::v1::{GetReportRequest, Report, ReportRow};
+use dctrl_ui::report;
 use serde_json::json;
 
 use super::export::{Format, Separator};

@@ -1,11 +1,11 @@
 //! `dctrl stock`
 
 use clap::{Args, Subcommand};
-use dctrl_ui::stock;
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{
     CashCount, GetPickListRequest, PickList, RouteSet, SlotVisit, StockReceive, StockSend,
 };
+use dctrl_ui::stock;
 
 use crate::context::Context;
 use crate::failure::Failure;

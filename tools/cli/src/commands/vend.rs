@@ -3,8 +3,8 @@
 use std::{io::IsTerminal, ops::ControlFlow};
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_ui::{lightning, money, qr};
 use dctrl_proto::v1::{GetVendRequest, Vend, VendQuote, VendReply, VendResolve, VendState};
+use dctrl_ui::{lightning, money, qr};
 use serde::Serialize;
 
 use crate::{

@@ -25,7 +25,7 @@ use std::{
 
 use bitcoin::{Network, bip32::Fingerprint};
 use clap::{Args, Subcommand};
-use dctrl_settings::spelling;
+use dctrl_host::settings::spelling;
 use dctrl_wallet::{Chain, Key, Wallet};
 use serde::Serialize;
 

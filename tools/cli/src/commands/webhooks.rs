@@ -3,11 +3,11 @@
 use clap::{Args, Subcommand};
 use dctrl_auth::webhook::Secret;
 use dctrl_ledger::inbox::Owner;
-use dctrl_ui::webhook::{scope, state};
 use dctrl_proto::v1::{
     ListNodesRequest, ListWebhooksRequest, Node, WebhookList, WebhookSet, WebhookStep,
     WebhookSwitch,
 };
+use dctrl_ui::webhook::{scope, state};
 use serde_json::json;
 
 use crate::{

@@ -1,7 +1,7 @@
 //! Fetch what cages add-ons in tests: Docker Engine, and QEMU with a kernel.
 //!
 //! Installed, Docker would become a service of the machine and change its firewall. So Debian's
-//! packages are only unpacked. `node/runtimes/tests/fixtures` starts what is here.
+//! packages are only unpacked. `node/hosting/tests/hosting/fixtures` starts what is here.
 
 use std::{
     fs::{self, Permissions},

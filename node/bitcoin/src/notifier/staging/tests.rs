@@ -7,7 +7,7 @@ use std::{
 };
 
 use bitcoin::Network;
-use dctrl_follow::DoorError;
+use dctrl_client::follow::DoorError;
 use dctrl_proto::v1::{
     ActionBody, ChainObserve, Outpoint, Payment, PaymentChanged, PaymentDoubts, PaymentObserve,
     PaymentView, PaymentVote, Receipt, SignedAction, TipAgreed, Vend, VendChanged, bus_body::Event,
@@ -47,7 +47,8 @@ impl Desk for Ledger {
 
 fn staging(now_ms: &Arc<AtomicU64>) -> Staging {
     let clock = now_ms.clone();
-    let common = dctrl_subscriber::testing::common(Arc::new(move || clock.load(Ordering::SeqCst)));
+    let common =
+        dctrl_client::subscriber::testing::common(Arc::new(move || clock.load(Ordering::SeqCst)));
     let mut staging = Staging::new(common, Sight::new(Network::Regtest, None, 1_008));
     staging.sight.abstain = false;
     staging

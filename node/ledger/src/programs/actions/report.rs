@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_wasm::{MEMOS_MAX, NAME_BYTES_MAX};
 use dctrl_proto::v1::{Memo, Program, ProgramReport, Refusal};
+use dctrl_wasm::{MEMOS_MAX, NAME_BYTES_MAX};
 
 use crate::core::caller::Caller;
 use crate::core::ids;

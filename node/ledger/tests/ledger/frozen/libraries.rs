@@ -7,9 +7,9 @@ use bitcoin::consensus::serialize;
 use bitcoin::{
     Address, Network, Psbt, Transaction, TxIn, TxOut, absolute, base58, psbt, transaction,
 };
-use dctrl_wasm::{Entry, Module, World};
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_wallet::{Deviation, PlanError, check_returned, parse_address};
+use dctrl_wasm::{Entry, Module, World};
 
 use super::{Dice, assert_covers, assert_released, is_locked};
 

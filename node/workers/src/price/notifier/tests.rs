@@ -6,7 +6,7 @@ use std::{
     },
 };
 
-use dctrl_follow::DoorError;
+use dctrl_client::follow::DoorError;
 use dctrl_proto::v1::{ActionBody, Rate, RateAgreed, Receipt, SignedAction};
 use prost::Message;
 
@@ -56,8 +56,9 @@ impl Scene {
     fn new(fixed: &[&str]) -> Self {
         let now_ms = Arc::new(AtomicU64::new(0));
         let clock = now_ms.clone();
-        let common =
-            dctrl_subscriber::testing::common(Arc::new(move || clock.load(Ordering::SeqCst)));
+        let common = dctrl_client::subscriber::testing::common(Arc::new(move || {
+            clock.load(Ordering::SeqCst)
+        }));
         Self {
             now_ms,
             speaker: Speaker::new(common, config(fixed), Health::default(), Said::new()),
@@ -174,7 +175,7 @@ fn a_currency_is_either_fixed_or_asked_for() {
         currency: "EUR".to_owned(),
         decimals: 2,
     });
-    let common = dctrl_subscriber::testing::common(Arc::new(|| 0));
+    let common = dctrl_client::subscriber::testing::common(Arc::new(|| 0));
     assert!(matches!(
         start(common, config),
         Err(StartError::Config {

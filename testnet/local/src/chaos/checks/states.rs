@@ -6,8 +6,8 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
+use dctrl_client::follow::{Federation as Followed, Rosters};
 use dctrl_consensus::certificate::Certificate;
-use dctrl_follow::{Federation as Followed, Rosters};
 use dctrl_proto::v1::{BlockReply, GetRosterChain};
 use tokio::task::JoinSet;
 

@@ -1,7 +1,7 @@
 //! A door whose network, power and battery clock can fail. Its lock is judged by the trace.
 
 use dctrl_agent::door::time::Mark;
-use dctrl_subscriber::sealed;
+use dctrl_client::subscriber::sealed;
 use std::fs;
 use std::net::Ipv4Addr;
 use std::path::PathBuf;

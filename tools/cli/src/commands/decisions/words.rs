@@ -1,7 +1,7 @@
 //! Decisions in words: what is proposed, and what it would change.
 
-use dctrl_ui::decisions::{changes, lines, part, present};
 use dctrl_proto::v1::{DecisionChanged, FederationRules, Genesis, OpenDecision};
+use dctrl_ui::decisions::{changes, lines, part, present};
 
 use super::Known;
 use crate::{

@@ -5,9 +5,9 @@ use dctrl_import::bank::Transfer;
 use ring::digest::{SHA256, digest};
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_ui::dues;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Club, DuesTransfer, MembershipView};
+use dctrl_ui::dues;
 
 use crate::clubs;
 use crate::sheets::{Does, Verdict};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_ui::csv::{Cell, Dialect};
 use dctrl_proto::v1::{JournalEntry, Payment, Payout, PayoutKind};
+use dctrl_ui::csv::{Cell, Dialect};
 use serde::Serialize;
 
 use super::{Books, reconcile};

@@ -7,7 +7,7 @@
 use std::{fmt, path::Path};
 
 use dctrl_auth::Identity;
-use dctrl_settings::spelling;
+use dctrl_host::settings::spelling;
 use ring::signature::{ED25519, UnparsedPublicKey};
 use serde::{Deserialize, Serialize, de::Error as _};
 

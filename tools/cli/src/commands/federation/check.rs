@@ -12,8 +12,8 @@ mod own;
 use std::{path::PathBuf, sync::Arc};
 
 use clap::Args;
+use dctrl_host::settings::{Detours, read_genesis};
 use dctrl_proto::{genesis::cluster_id, v1::Genesis};
-use dctrl_settings::{Detours, read_genesis};
 use serde::Serialize;
 
 use self::others::Seen;

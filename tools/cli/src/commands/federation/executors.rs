@@ -1,7 +1,7 @@
 //! `dctrl federation faults`: what nodes have done wrong with errands.
 
-use dctrl_ui::partner::fault;
 use dctrl_proto::v1::{ExecutorFaults, bus_body::Event};
+use dctrl_ui::partner::fault;
 use serde_json::json;
 
 use crate::{

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::Context;
 use dctrl_auth::Identity;
-use dctrl_files::Replacement;
+use dctrl_host::files::Replacement;
 
 use crate::{context::load_identity, failure::Failure};
 

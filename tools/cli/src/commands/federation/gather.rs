@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use dctrl_host::settings::read_genesis;
 use dctrl_proto::{genesis::cluster_id, v1::Genesis};
-use dctrl_settings::read_genesis;
 use dctrl_wallet::Wallet;
 use serde::Serialize;
 

@@ -6,8 +6,8 @@
 
 use std::path::Path;
 
+use dctrl_host::settings::spelling;
 use dctrl_proto::v1::{Consensus, PayoutRules, Policy, Product, Slot};
-use dctrl_settings::spelling;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value};
 

@@ -4,11 +4,11 @@ use std::{io::IsTerminal, ops::ControlFlow};
 
 use anyhow::anyhow;
 use clap::Args;
-use dctrl_ui::qr;
 use dctrl_proto::{
     lightning::INVOICES_TOPIC,
     v1::{LightningInvoiceChanged, LightningTopUp, Stage, bus_body::Event},
 };
+use dctrl_ui::qr;
 use serde_json::json;
 
 use crate::{

@@ -1,9 +1,9 @@
 //! `dctrl members export`: what `import` reads again without a change.
 
 use clap::Args;
-use dctrl_ui::csv::{Cell, Dialect};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesInvoice, MembershipView};
+use dctrl_ui::csv::{Cell, Dialect};
 use serde_json::json;
 
 use crate::clubs;

@@ -10,7 +10,7 @@ use bitcoin::{
     },
     consensus,
 };
-use dctrl_settings::spelling;
+use dctrl_host::settings::spelling;
 use serde_json::Value;
 
 use super::parts;

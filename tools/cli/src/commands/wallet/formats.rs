@@ -4,7 +4,7 @@ use std::str::FromStr;
 
 use bitcoin::Network;
 use clap::ValueEnum;
-use dctrl_settings::spelling;
+use dctrl_host::settings::spelling;
 use dctrl_wallet::{Chain, KEYS_MAX, Key, Wallet, WalletError};
 use serde::Serialize;
 

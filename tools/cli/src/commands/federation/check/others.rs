@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use dctrl_auth::Identity;
+use dctrl_host::settings::Detours;
 use dctrl_proto::v1::{DoorReply, DoorRequest, Hello, HelloReply, Node, door_reply, door_request};
-use dctrl_settings::Detours;
 use prost::Message;
 use serde::Serialize;
 use tokio::task::JoinSet;

@@ -1,12 +1,12 @@
 //! What each row of a list would do. An empty cell changes nothing.
 
-use dctrl_ui::dues;
+use dctrl_import::folded;
+use dctrl_import::members::Row;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
     Club, Membership, MembershipSet, MembershipTerms, MembershipView, PersonalDetails, Standing,
 };
-use dctrl_import::folded;
-use dctrl_import::members::Row;
+use dctrl_ui::dues;
 
 use super::known::{Known, Somebody};
 use crate::clubs;

@@ -9,7 +9,7 @@ use ctr::{
     Ctr128BE,
     cipher::{KeyIvInit, StreamCipher},
 };
-use dctrl_settings::spelling;
+use dctrl_host::settings::spelling;
 use ring::{digest, hmac, pbkdf2};
 
 use super::super::formats::wrong;

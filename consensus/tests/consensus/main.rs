@@ -1,0 +1,13 @@
+//! Tests of consensus through its public interface.
+
+#![allow(clippy::unwrap_used, reason = "a failure in a test is a panic")]
+
+mod bytes_and_proofs;
+mod common;
+mod epochs;
+mod federation;
+mod fork_bomb;
+mod instances;
+mod rest;
+mod roster_chain;
+mod take_over;

@@ -1,9 +1,0 @@
-//! Files as people send and fetch them.
-#![cfg(test)]
-
-mod cleaning;
-mod kinds;
-mod samples;
-mod serving;
-mod shelf;
-mod thumbnails;

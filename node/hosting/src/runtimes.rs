@@ -1,0 +1,142 @@
+//! Run a site's add-ons in a cage: containers and micro-VMs.
+//!
+//! Whoever decides says what is wanted ([`Runtimes::want`]). What this node's [`Settings`] admit
+//! gets a keeper, one task that makes it run, starts it again when it fails, and tells how it
+//! fares ([`Runtimes::conditions`]). Nothing here waits for an engine or a hypervisor.
+//!
+//! Deliberately absent: signatures, rights and releases, which are the ledger's; and any way to
+//! ask for a privilege, a mount or a device.
+
+mod addon;
+mod admission;
+mod container;
+mod image;
+mod limits;
+mod machine;
+mod proxy;
+mod roster;
+mod terms;
+
+use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
+
+use axum::{extract::Request, response::Response};
+
+use crate::runtimes::roster::Roster;
+pub use crate::runtimes::terms::{
+    Abilities, Cage, Condition, Console, Executed, Health, RuntimeError, Settings, Spec,
+};
+
+/// The add-ons of one node. Dropping the last clone is like [`Runtimes::stop`], without waiting.
+#[derive(Clone)]
+pub struct Runtimes(Arc<Roster>);
+
+impl Runtimes {
+    /// Begins to look for an engine and a hypervisor. Working files go into `folder`. Of an
+    /// engine's containers only those are touched that bear `owner`.
+    ///
+    /// # Panics
+    /// Outside of tokio.
+    #[must_use]
+    pub fn start(settings: Settings, folder: PathBuf, owner: String) -> Self {
+        Self(Roster::start(settings, folder, owner, "/dev/kvm".into()))
+    }
+
+    /// Says all that is to run, and returns at once. Nothing is removed before the first call.
+    /// Where the quota is short, what has a place keeps it; then the earlier goes first.
+    pub fn want(&self, specs: Vec<Spec>) {
+        self.0.want(specs);
+    }
+
+    /// How each wanted add-on fares, by its name.
+    #[must_use]
+    pub fn conditions(&self) -> BTreeMap<String, Condition> {
+        self.0.conditions()
+    }
+
+    /// What this node can run just now.
+    #[must_use]
+    pub fn abilities(&self) -> Abilities {
+        Abilities {
+            containers: self.0.engine.ability(),
+            machines: self.0.hall.ability(),
+        }
+    }
+
+    /// The last lines that an add-on wrote, over its restarts, without control characters.
+    ///
+    /// # Errors
+    /// Where it is unknown or refused, or the engine is away.
+    pub async fn log(&self, name: &str, lines: u32) -> Result<String, RuntimeError> {
+        let addon = self.0.admitted(name)?;
+        let lines = lines.min(limits::LOG_LINES_MAX) as usize;
+        let written = match addon.spec.cage {
+            Cage::Container { .. } => self.0.engine.log(&addon, lines).await?,
+            Cage::Machine { .. } => addon.tape.all(),
+        };
+        Ok(last_lines(&written, lines))
+    }
+
+    /// Runs a command in a container, as its user and within its limits.
+    ///
+    /// # Errors
+    /// Where it is no running container, or too many commands run.
+    pub async fn exec(&self, name: &str, command: Vec<String>) -> Result<Executed, RuntimeError> {
+        let addon = self.0.admitted(name)?;
+        self.0.engine.exec(&addon, command).await
+    }
+
+    /// Attaches to the serial console of a micro-VM.
+    ///
+    /// # Errors
+    /// Where it is no micro-VM, or too many consoles are open.
+    pub fn console(&self, name: &str) -> Result<Console, RuntimeError> {
+        machine::console(self.0.admitted(name)?, &self.0.runtime)
+    }
+
+    /// Passes a request to the pages of a container. `rest` is the path and query for it; it
+    /// hears of `prefix` as `X-Forwarded-Prefix` and of `member` as `X-Dctrl-Member`.
+    ///
+    /// # Errors
+    /// Where it has no pages, does not answer in time, or has too many connections.
+    pub async fn forward(
+        &self,
+        name: &str,
+        prefix: &str,
+        rest: &str,
+        member: &str,
+        request: Request,
+    ) -> Result<Response, RuntimeError> {
+        let addon = self.0.admitted(name)?;
+        let visit = proxy::Visit {
+            prefix,
+            rest,
+            member,
+        };
+        self.0.proxy.forward(addon, &visit, request).await
+    }
+
+    /// Ends the micro-VMs and all keeping, for good. Containers go on.
+    pub async fn stop(&self) {
+        for turn in self.0.stop() {
+            drop(turn.lock().await);
+        }
+    }
+}
+
+/// What an add-on wrote is shown in terminals, which it must not steer.
+fn last_lines(written: &[u8], lines: usize) -> String {
+    let mut text = String::from_utf8_lossy(written).into_owned();
+    text.retain(|letter| !letter.is_control() || matches!(letter, '\n' | '\t'));
+    let all: Vec<&str> = text.split_inclusive('\n').collect();
+    all[all.len().saturating_sub(lines)..].concat()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_log_is_its_last_lines_and_cannot_steer_a_terminal() {
+        let written = b"one\r\ntwo\x1b[2J\r\nthree\xff";
+        assert_eq!(super::last_lines(written, 2), "two[2J\nthree\u{fffd}");
+        assert_eq!(super::last_lines(written, 0), "");
+    }
+}

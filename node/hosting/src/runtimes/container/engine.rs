@@ -1,0 +1,156 @@
+//! The container engine: whether it is there, and how it fails.
+
+use std::path::PathBuf;
+
+use axum::http::StatusCode;
+use bollard::{API_DEFAULT_VERSION, Docker, errors::Error};
+use thiserror::Error;
+use tokio::{
+    sync::{Mutex, Semaphore, watch},
+    time::{sleep, timeout},
+};
+
+use crate::runtimes::{
+    Health,
+    addon::Addon,
+    limits::{ENGINE_PATIENCE, ERRANDS_MAX, LOOK_AGAIN},
+};
+
+const UNSET: &str = "No container engine is set: name Docker's socket in the setting `engine`.";
+
+/// What ended a run, or kept it from beginning.
+#[derive(Debug, Error)]
+pub(crate) enum Trouble {
+    #[error("{UNSET}")]
+    Unset,
+    #[error("The engine says: {}", said(.0))]
+    Engine(#[from] Error),
+    #[error("Its image is not here and cannot be pulled: {0}")]
+    Pull(String),
+    #[error("Its container or network was removed by somebody else.")]
+    Gone,
+    #[error("It ended with code {0}: see its log.")]
+    Died(i64),
+    #[error("It ran out of memory: give it more.")]
+    Memory,
+    #[error("Its health check gets no answer: see its log.")]
+    Deaf,
+    #[error("Its health check gives {0}: see its log.")]
+    Sick(StatusCode),
+}
+
+pub(crate) struct Engine {
+    socket: Option<PathBuf>,
+    pub(super) owner: String,
+    /// Held while something is made or removed, so that sweep and keepers do not cross.
+    pub(super) changing: Mutex<()>,
+    pub(super) errands: Semaphore,
+    /// `None` before the first look.
+    ability: watch::Sender<Option<Result<String, String>>>,
+}
+
+impl Engine {
+    pub(crate) fn new(socket: Option<PathBuf>, owner: String) -> Self {
+        Self {
+            ability: watch::Sender::new(socket.is_none().then(|| Err(UNSET.to_owned()))),
+            socket,
+            owner,
+            changing: Mutex::new(()),
+            errands: Semaphore::new(ERRANDS_MAX),
+        }
+    }
+
+    pub(crate) fn ability(&self) -> Result<String, String> {
+        let known = self.ability.borrow().clone();
+        known.unwrap_or_else(|| Err("The engine has not answered yet: ask again.".to_owned()))
+    }
+
+    /// Keeps the ability fresh.
+    pub(crate) async fn watch(self: std::sync::Arc<Self>) {
+        let mut was_there = None;
+        while self.socket.is_some() {
+            // The whole look makes the engine start programs, so it is not for every round.
+            let is_there = (was_there == Some(true) && self.pings().await) || self.look().await;
+            if was_there.replace(is_there) != Some(is_there) {
+                let (Ok(words) | Err(words)) = self.ability();
+                tracing::info!("{words}");
+            }
+            sleep(LOOK_AGAIN).await;
+        }
+    }
+
+    async fn pings(&self) -> bool {
+        let ping = async { Ok::<_, Trouble>(self.docker()?.ping().await?) };
+        self.ability().is_ok() && matches!(timeout(ENGINE_PATIENCE, ping).await, Ok(Ok(_)))
+    }
+
+    /// Whether it is there just now, and fit.
+    pub(super) async fn look(&self) -> bool {
+        let found = self.describe().await;
+        let is_there = found.is_ok();
+        self.ability.send_replace(Some(found));
+        is_there
+    }
+
+    async fn describe(&self) -> Result<String, String> {
+        let socket = self.socket.as_ref().ok_or(UNSET)?.display();
+        let away =
+            || format!("No engine answers: start Docker, and let the node's user open {socket}.");
+        let docker = self.docker().map_err(|_| away())?;
+        let info = timeout(ENGINE_PATIENCE, docker.info()).await;
+        let info = info.ok().and_then(Result::ok).ok_or_else(away)?;
+        // An engine drops the limits that its kernel lacks, with no more than a warning.
+        if [info.memory_limit, info.cpu_cfs_quota, info.pids_limit].contains(&Some(false)) {
+            let words = "The engine cannot limit containers: \
+                         turn on the kernel's cgroups for memory, cpu and pids.";
+            return Err(words.to_owned());
+        }
+        let version = info.server_version.unwrap_or_default();
+        Ok(format!(
+            "Containers run in the engine {version} at {socket}."
+        ))
+    }
+
+    /// Waits until the engine is there, and tells the add-on meanwhile why it is not.
+    pub(super) async fn reached(&self, addon: &Addon) {
+        let mut ability = self.ability.subscribe();
+        loop {
+            match &*ability.borrow_and_update() {
+                Some(Ok(_)) => return,
+                Some(Err(why)) => addon.tell(Health::Unavailable, why),
+                None => {}
+            }
+            // We hold the sender.
+            let _ = ability.changed().await;
+        }
+    }
+
+    pub(super) fn docker(&self) -> Result<Docker, Trouble> {
+        let socket = self.socket.as_ref().ok_or(Trouble::Unset)?;
+        let (socket, patience) = (socket.to_string_lossy(), ENGINE_PATIENCE.as_secs());
+        Ok(Docker::connect_with_unix(
+            &socket,
+            patience,
+            API_DEFAULT_VERSION,
+        )?)
+    }
+}
+
+/// Takes "no such thing" for an answer.
+pub(super) fn found<T>(answer: Result<T, Error>) -> Result<Option<T>, Trouble> {
+    match answer {
+        Ok(thing) => Ok(Some(thing)),
+        Err(Error::DockerResponseServerError {
+            status_code: 404, ..
+        }) => Ok(None),
+        Err(error) => Err(error.into()),
+    }
+}
+
+pub(super) fn said(error: &Error) -> String {
+    match error {
+        Error::DockerResponseServerError { message, .. } => message.clone(),
+        Error::DockerStreamError { error } => error.clone(),
+        other => other.to_string(),
+    }
+}

@@ -1,0 +1,8 @@
+//! Short simulations that every change must pass.
+
+#![allow(clippy::unwrap_used, reason = "a failure in a test is a panic")]
+
+mod federation;
+mod grid;
+mod payouts;
+mod whole;
