@@ -19,6 +19,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use dctrl_engine::disk::Disk;
 use dctrl_host::settings::SettingsError;
 use dctrl_store::{Options, Store, StoreError};
 use ring::digest::{Context, SHA256};
@@ -26,9 +27,7 @@ use thiserror::Error;
 
 use crate::{
     config::{self, Config},
-    control,
-    disk::Disk,
-    log_folder,
+    control, log_folder,
 };
 pub use restore::restore;
 

@@ -2,8 +2,8 @@
 //! (`DCTRL_NODE__API__LISTEN`), read once at the start.
 
 mod chain;
+mod hosting;
 mod lightning;
-mod premises;
 mod price;
 mod vault;
 mod web;
@@ -19,10 +19,10 @@ use serde::Deserialize;
 
 use chain::KEYS as CHAIN;
 pub use chain::{BackendSetting, Chain, ChainBackend};
+use hosting::KEYS as PREMISES;
+pub use hosting::{Addons, Files, Telemetry};
 use lightning::KEYS as LIGHTNING;
 pub use lightning::Lightning;
-use premises::KEYS as PREMISES;
-pub use premises::{Addons, Files, Telemetry};
 use price::SOURCE as PRICE_SOURCE;
 pub use price::{Price, PriceSource, PriceSourceError};
 use vault::KEYS as VAULT;
@@ -30,7 +30,9 @@ pub use vault::Vault;
 use web::KEYS as WEB;
 pub use web::Web;
 
-pub use crate::{chains::ChainsConfig, frames::Frames, partners::Partners};
+pub use dctrl_engine::side_chains::ChainsConfig;
+
+pub use crate::{frames::Frames, partners::Partners};
 
 /// Prefix of environment variables that override the file.
 pub const ENV_PREFIX: &str = "DCTRL_NODE";

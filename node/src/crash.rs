@@ -1,28 +1,10 @@
-//! Where a test stops a node. What a crash point is, and how one is chosen, says
-//! `dctrl_host::crash`.
+//! The points at which a test may stop a node. `dctrl_host::crash` explains how.
 
-/// The crash points of this crate.
-pub const CRASH_POINTS: &[&str] = &[
-    // By which the node knows its disk again.
-    "node.mark.half_written",
-    "node.mark.written",
-    "node.mark.synced",
-    "node.mark.named",
-    "node.guard.half_written",
-    "node.guard.written",
-    "node.guard.synced",
-    "node.guard.named",
-    // The ballast.
-    "node.ballast.before",
-    "node.ballast.made",
-    "node.ballast.removed",
-];
-
-/// Those of everything that a node's process writes.
+/// The crash points of all the crates in a node's process.
 #[must_use]
 pub fn all() -> Vec<&'static str> {
     [
-        CRASH_POINTS,
+        dctrl_engine::crash::CRASH_POINTS,
         dctrl_pipeline::CRASH_POINTS,
         dctrl_store::CRASH_POINTS,
         dctrl_bitcoin::CRASH_POINTS,
@@ -37,11 +19,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_crash_point_of_this_crate_stands_in_the_code_and_none_is_named_twice() {
-        let code = concat!(include_str!("disk.rs"), include_str!("space.rs"));
-        for name in CRASH_POINTS {
-            assert!(code.contains(&format!("\"{name}\"")), "{name}");
-        }
+    fn no_crash_point_is_named_twice() {
         let all = all();
         let once: std::collections::BTreeSet<_> = all.iter().collect();
         assert_eq!(once.len(), all.len());

@@ -17,6 +17,10 @@ use std::{
 
 use crate::log_folder;
 use dctrl_consensus::{ClusterId, Digest, Roster};
+use dctrl_engine::{
+    disk::{self, Disk},
+    membership,
+};
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_store::{
@@ -25,11 +29,6 @@ use dctrl_store::{
     set_aside,
 };
 use serde_json::{Value, json};
-
-use crate::{
-    disk::{self, Disk},
-    membership,
-};
 
 /// The folder of the states that are kept for peers.
 const EXPORTS: &str = "seals";

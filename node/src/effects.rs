@@ -14,6 +14,11 @@ use dctrl_bitcoin::{
 };
 use dctrl_client::follow::{Federation, FederationError, Rosters, RostersError};
 use dctrl_client::subscriber::{Common, Running, Seat};
+use dctrl_engine::{
+    admission::wall_clock_ms,
+    membership::Membership,
+    stopping::{self, Shutdown},
+};
 use dctrl_ledger::query;
 use dctrl_lightning::teller;
 use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
@@ -27,12 +32,9 @@ use dctrl_workers::{
 use thiserror::Error;
 
 use crate::{
-    admission::wall_clock_ms,
     config::{Config, PriceSourceError},
     lightning, log_folder,
-    membership::Membership,
     run::{RunError, blocking},
-    stopping::{self, Shutdown},
 };
 
 /// An effect that can run alone.

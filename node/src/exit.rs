@@ -12,9 +12,10 @@
 
 use std::io::Write;
 
+use dctrl_engine::{boot::BootError, engine::EngineError, pipeline::PipelineError};
 use dctrl_store::{Blame, StoreError};
 
-use crate::{boot::BootError, engine::EngineError, pipeline::PipelineError, run::RunError};
+use crate::run::RunError;
 
 /// Any other failure.
 pub const OTHER: u8 = 1;

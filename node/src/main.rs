@@ -7,13 +7,13 @@ use std::{
 };
 
 use anyhow::Context;
-use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
-use dctrl_consensus::{OrderRule, Ordering, Profile};
+use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
+use dctrl_bench_node::{fill::Fill, opaque};
+use dctrl_engine::{crash_report::CrashReport, stopping::UNSTOPPED};
 use dctrl_host::process::{log_through, write_manual};
 use dctrl_node::{
-    Fill, RunError, UNSTOPPED, backup, config, crash_report::CrashReport, db, exit, fill_bulk,
-    lightning, opaque::OpaqueConfig, run, run_effect, run_filled, shutdown,
-    vault::command::VaultCommand,
+    RunError, backup, config, db, exit, fill_bulk, lightning, run, run_effect, run_filled,
+    shutdown, vault::command::VaultCommand,
 };
 use dctrl_telemetry::{Journal, Redacting};
 
@@ -141,7 +141,7 @@ enum Command {
     },
     /// Order opaque bytes, for `cargo xtask bench consensus`.
     #[command(hide = true)]
-    Opaque(Opaque),
+    Opaque(opaque::Arguments),
     /// Serve a simulated bitcoin chain for demonstrations and tests.
     SimChain {
         /// Address of its gRPC service.
@@ -227,80 +227,6 @@ impl Db {
                 eprintln!("error: {error}");
                 DB_UNKNOWN
             }
-        }
-    }
-}
-
-#[derive(Debug, Args)]
-struct Opaque {
-    /// This node's place, from 0.
-    #[arg(long)]
-    index: u16,
-    /// How many nodes there are.
-    #[arg(long)]
-    nodes: u16,
-    /// Port of node 0; the others follow, ten apart.
-    #[arg(long)]
-    base_port: u16,
-    /// The data folder.
-    #[arg(long)]
-    data: PathBuf,
-    /// From which all keys are derived.
-    #[arg(long, default_value_t = 0)]
-    seed: u64,
-    /// Do not wait for the disk.
-    #[arg(long)]
-    no_sync: bool,
-    /// Execute signed actions by the ledger of this genesis.
-    #[arg(long)]
-    genesis: Option<PathBuf>,
-    /// Where in a transaction its label is.
-    #[arg(long, default_value_t = 0)]
-    label_at: usize,
-    /// Do not encrypt gossip.
-    #[arg(long)]
-    no_encrypt: bool,
-    /// Order by rounds, as published, instead of layers.
-    #[arg(long)]
-    classic: bool,
-    /// Order as soon as one judge knows an event.
-    #[arg(long)]
-    direct: bool,
-    /// Decide only by counted votes, also where enough first votes agree.
-    #[arg(long)]
-    no_unanimity: bool,
-}
-
-impl Opaque {
-    fn config(self) -> OpaqueConfig {
-        OpaqueConfig {
-            ordering: self.ordering(),
-            index: self.index,
-            nodes: self.nodes,
-            base_port: self.base_port,
-            data: self.data,
-            genesis: self.genesis,
-            label_at: self.label_at,
-            seed: self.seed,
-            sync: !self.no_sync,
-            encrypted: !self.no_encrypt,
-        }
-    }
-
-    fn ordering(&self) -> Ordering {
-        Ordering {
-            profile: if self.classic {
-                Profile::Classic
-            } else {
-                Profile::Layered
-            },
-            order: if self.direct {
-                OrderRule::Direct
-            } else {
-                OrderRule::Received
-            },
-            unanimity: !self.no_unanimity && !self.classic,
-            ..Ordering::default()
         }
     }
 }
@@ -453,7 +379,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
             ended(run_effect(effect.into(), config::load(&config)?, shutdown()).await)?;
         }
         Command::VerifyLog { dir } => verify_log(&dir)?,
-        Command::Opaque(opaque) => dctrl_node::opaque::run(opaque.config(), shutdown()).await?,
+        Command::Opaque(arguments) => opaque::run(arguments.config(), shutdown()).await?,
         Command::SimChain {
             listen,
             block_every_ms,

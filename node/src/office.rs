@@ -9,25 +9,25 @@ mod post;
 
 use std::{ops::Deref, sync::Arc, time::Duration};
 
-use dctrl_api::Gateway;
+use dctrl_api::{
+    Gateway,
+    node_client::{NodeClient, outside, unavailable},
+};
 use dctrl_auth::Identity;
 use dctrl_client::subscriber::Health;
+use dctrl_engine::stopping;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_vault::{Asker, Keeper, Secret};
 use dctrl_workers::{biller::Biller, mail::Server};
 use tokio::{sync::Mutex, task::JoinSet};
 
-use crate::{
-    clerk::{Clerk, outside, unavailable},
-    config::Config,
-    stopping,
-};
+use crate::config::Config;
 
 /// Between two looks.
 const PAUSE: Duration = Duration::from_secs(1);
 
 pub(crate) struct Office {
-    clerk: Clerk,
+    client: NodeClient,
     pub(crate) vault: Keeper,
     health: Health,
     server: Option<Server>,
@@ -46,10 +46,10 @@ pub(crate) struct Working {
 }
 
 impl Deref for Office {
-    type Target = Clerk;
+    type Target = NodeClient;
 
-    fn deref(&self) -> &Clerk {
-        &self.clerk
+    fn deref(&self) -> &NodeClient {
+        &self.client
     }
 }
 
@@ -63,7 +63,7 @@ impl Office {
         health: Health,
     ) -> Self {
         Self {
-            clerk: Clerk::new(gateway, identity),
+            client: NodeClient::new(gateway, identity),
             vault,
             health,
             server,

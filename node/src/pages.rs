@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use dctrl_api::{Gateway, Service};
 use dctrl_auth::Identity;
-use dctrl_hosting::Premises;
+use dctrl_engine::stopping::{self, Shutdown};
+use dctrl_hosting::Hosting;
 use dctrl_http::{Http, HttpError, Place};
 use dctrl_ui::{
     accent::{Accent, NoColour},
@@ -18,7 +19,6 @@ use tokio::sync::watch;
 use crate::{
     config::{Config, Web},
     play_money,
-    stopping::{self, Shutdown},
 };
 
 /// Why there are no pages.
@@ -111,7 +111,7 @@ impl Pages {
         gateway: Gateway,
         identity: Arc<Identity>,
         keeper: Option<Keeper>,
-        premises: Arc<Premises>,
+        hosting: Arc<Hosting>,
     ) -> Result<Open, PagesError> {
         let (stop, stopped) = watch::channel(false);
         // Strangers come here, whoever may read the API.
@@ -127,7 +127,7 @@ impl Pages {
         let site = Site {
             service,
             identity,
-            premises,
+            premises: hosting,
             play_money: self.chain_url.map(play_money::payer),
             url: self.url,
             keeper,

@@ -7,6 +7,8 @@ mod exchange;
 
 use std::{collections::BTreeMap, net::SocketAddr, sync::Arc, time::Duration};
 
+use dctrl_api::NodeClient;
+use dctrl_engine::admission::wall_clock_ms;
 use dctrl_http::{HttpError, mutual::Mutual};
 use dctrl_ledger::query;
 use dctrl_proto::v1::Partner;
@@ -17,7 +19,7 @@ use tokio::{
     time::{sleep, timeout},
 };
 
-use crate::{admission::wall_clock_ms, clerk::Clerk, pages::Open};
+use crate::pages::Open;
 use exchange::Carrier;
 
 /// Between two looks at the state.
@@ -44,9 +46,9 @@ struct Line {
     roster_known: u64,
 }
 
-pub(crate) fn open(listen: SocketAddr, clerk: Clerk) -> Result<Open, HttpError> {
-    let tls = Mutual::new(&clerk.identity.seed(), &clerk.identity.public_key())?;
-    let carrier = Arc::new(Carrier::new(clerk, tls.clone()));
+pub(crate) fn open(listen: SocketAddr, client: NodeClient) -> Result<Open, HttpError> {
+    let tls = Mutual::new(&client.identity.seed(), &client.identity.public_key())?;
+    let carrier = Arc::new(Carrier::new(client, tls.clone()));
     let (stop, mut stopped) = watch::channel(false);
     let calling = Arc::clone(&carrier);
     let calls = async move {
@@ -65,7 +67,7 @@ pub(crate) fn open(listen: SocketAddr, clerk: Clerk) -> Result<Open, HttpError> 
 }
 
 async fn call(carrier: Arc<Carrier>) {
-    let mut progress = carrier.clerk.service.gateway().progress.clone();
+    let mut progress = carrier.client.service.gateway().progress.clone();
     // A line is missing while a call is on it.
     let (mut lines, mut calls) = (BTreeMap::<String, Option<Line>>::new(), JoinSet::new());
     loop {
@@ -73,13 +75,13 @@ async fn call(carrier: Arc<Carrier>) {
             lines.insert(id, Some(line));
         }
         progress.mark_unchanged();
-        let all = carrier.clerk.read(query::partners_of).await;
+        let all = carrier.client.read(query::partners_of).await;
         if all.iter().all(|(_, turn_ms)| turn_ms.is_none()) && progress.changed().await.is_err() {
             return;
         }
         for (partner, turn_ms) in all {
             let line = lines.entry(partner.id.clone()).or_insert_with(|| {
-                let endpoint = carrier.clerk.service.gateway().facts.index.into();
+                let endpoint = carrier.client.service.gateway().facts.index.into();
                 Some(Line {
                     endpoint,
                     ..Line::default()
@@ -106,7 +108,7 @@ async fn once(carrier: Arc<Carrier>, partner: Partner, mut line: Line) -> (Strin
     )
     .await;
     let cluster = partner.cluster().to_vec();
-    let acknowledged = carrier.clerk.read(move |state, _| {
+    let acknowledged = carrier.client.read(move |state, _| {
         query::origin(state, &cluster, &[]).map_or(0, |(now, _)| now.acknowledged)
     });
     if acknowledged.await > partner.acknowledged {

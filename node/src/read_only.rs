@@ -16,13 +16,12 @@ use clap::Args;
 use dctrl_api::{ApiConfig, Gateway, LiveStatus, NodeFacts, Progress, Service};
 use dctrl_auth::Identity;
 use dctrl_consensus::{Core, Ed25519Signer, PublicKey};
+use dctrl_engine::{boot, membership::Membership, side_chains::Chains, status};
 use dctrl_http::Place;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{Genesis, Refusal, RefusalCode};
 use dctrl_store::{Options, Store};
 use tokio::sync::watch;
-
-use crate::{boot, chains::Chains, live, membership::Membership};
 
 /// In the folder of a copy, which no voting node may use.
 pub(crate) const MARK: &str = "read-only";
@@ -100,7 +99,7 @@ fn gateway(
     let core = has_graph.then(|| graph(&store, &membership)).transpose()?;
     let seen = core
         .as_ref()
-        .map(|core| live::seen(&core.summary(), &core.epoch().roster, PublicKey([0; 32])));
+        .map(|core| status::seen(&core.summary(), &core.epoch().roster, PublicKey([0; 32])));
     let core = core.map(Mutex::new);
     Ok(Gateway {
         store,

@@ -9,7 +9,25 @@ use std::{
 
 use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, ServeError, TlsFiles};
 use dctrl_auth::{Identity, KeyFileError};
+use dctrl_bench_node::fill::{Fill, NodeFiles, fill};
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};
+use dctrl_engine::{
+    admission::Admission,
+    boot::{self, BootError},
+    crash_report::CrashReport,
+    disk::{Disk, DiskError},
+    engine::{Engine, EngineError, Idle, Keeping, Network},
+    machines::Machines,
+    membership::{Membership, MembershipError},
+    pipeline::{self, LedgerApplication, Meters, PipelineHandle, Publisher, Worth},
+    renewal::Renewal,
+    rpc::RpcHandler,
+    scrub,
+    side_chains::{Chains, Founder},
+    signatures::ActionSignatures,
+    space::DiskSpaceGuard,
+    status::LiveViews,
+};
 use dctrl_hosting::blobs::Shelf;
 use dctrl_http::Place;
 use dctrl_ledger::query;
@@ -23,29 +41,13 @@ use thiserror::Error;
 use tokio::sync::watch;
 
 use crate::{
-    admission::Admission,
-    boot::{self, BootError},
-    chains::{Chains, Founder},
     config::{Config, Readers},
-    crash_report::CrashReport,
-    disk::{Disk, DiskError},
-    door::Door,
     effects::{self, Effects, EffectsError},
-    engine::{Engine, EngineError, Idle, Keeping, Network},
-    fill::{Fill, fill},
     frames::{self, FramesError},
-    live::LiveViews,
-    machines::Machines,
-    membership::{Membership, MembershipError},
+    hosting::{self, HostingError},
     office::Office,
     pages::{Pages, PagesError},
-    pipeline::{self, LedgerApplication, Meters, PipelineHandle, Publisher, Worth},
-    premises::{self, PremisesError},
     previous,
-    renewal::Renewal,
-    scrub,
-    signatures::ActionSignatures,
-    space::DiskSpaceGuard,
     vault::{self, VaultError},
 };
 
@@ -87,7 +89,7 @@ pub enum RunError {
     Frames(#[from] FramesError),
     /// Files, metrics or the database.
     #[error(transparent)]
-    Premises(#[from] PremisesError),
+    Hosting(#[from] HostingError),
     /// The vault or the mail.
     #[error(transparent)]
     Vault(#[from] VaultError),
@@ -140,7 +142,8 @@ pub async fn run_filled(
         started.rooms.admission.clone(),
     );
     let progress = started.rooms.gateway.progress.clone();
-    match blocking(move || fill(&order, &store, &admission, progress)).await {
+    let filling = move || fill(&order, &store, &admission, progress).map_err(fill_error);
+    match blocking(filling).await {
         Ok(height) => println!("filled, final at height {height}"),
         Err(error) => {
             started.stop().await?;
@@ -148,6 +151,25 @@ pub async fn run_filled(
         }
     }
     started.wait(stop).await
+}
+
+/// Writes a long history into the folder of a node that is alone in its federation.
+///
+/// # Errors
+/// If the folder cannot be used, or the node is not alone.
+pub async fn fill_bulk(config: Config, order: Fill) -> Result<u64, RunError> {
+    let node = NodeFiles {
+        key: config.key,
+        genesis: config.genesis,
+        data: config.data,
+        listen: config.gossip.listen,
+        join: config.gossip.join,
+    };
+    blocking(move || dctrl_bench_node::fill::fill_bulk(&node, &order).map_err(fill_error)).await
+}
+
+fn fill_error(error: anyhow::Error) -> RunError {
+    RunError::Fill(format!("{error:#}"))
 }
 
 /// Runs what blocks on a thread of its own.
@@ -171,7 +193,7 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     crate::lightning::kind(config, &membership.genesis.network).map_err(EffectsError::from)?;
     Pages::new(config)?;
     frames::place(config)?;
-    premises::check(config)?;
+    hosting::check(config)?;
     vault::check(config)?;
     Ok(())
 }
@@ -256,7 +278,7 @@ impl Node {
     }
 
     fn start(self) -> Result<Rooms, RunError> {
-        let (shelf, engine) = (premises::open(&self.config)?, self.restore()?);
+        let (shelf, engine) = (hosting::open(&self.config)?, self.restore()?);
         engine.handle().refuse_where_full(self.disk_space.space());
         let (progress_sender, progress) = watch::channel(self.progress()?);
         let (summary, roster) = (engine.summary(), engine.roster());
@@ -274,12 +296,12 @@ impl Node {
         )?;
         let number = roster.lock().unwrap_or_else(PoisonError::into_inner).number;
         let network = self.network(&zap, number)?;
-        let door = Door::new(
+        let door = RpcHandler::new(
             self.store.clone(),
             admission.clone(),
             progress.clone(),
             zap.allowed().clone(),
-            shelf.clone(),
+            hosting::pieces(shelf.clone()),
             self.chains.clone(),
         );
         let bus = Arc::new(self.start_bus(&zap, door)?);
@@ -301,7 +323,7 @@ impl Node {
             machines,
             admission: admission.clone(),
             detours: self.config.net.dial.clone(),
-            approvals: crate::void::Approvals::in_folder(&self.config.log.dir),
+            approvals: dctrl_engine::void::Approvals::in_folder(&self.config.log.dir),
         };
         (ledger.next_deadline)(query::next_deadline_ms(&self.store.snapshot()));
         let handle = engine.handle();
@@ -336,7 +358,10 @@ impl Node {
 
     fn founder(&self) -> Option<Founder> {
         self.config.chains.run.then(|| Founder {
-            config: self.config.clone(),
+            listen: self.config.gossip.listen.clone(),
+            detours: self.config.net.dial.clone(),
+            keep_blocks: self.config.store.keep_blocks,
+            state_every_s: self.config.store.state_every_s,
             core: self.core_config(),
             identity: self.identity.clone(),
             space: self.disk_space.space(),
@@ -405,7 +430,7 @@ impl Node {
             .map_or_else(|| hex::encode(&key[..4]), |node| node.name)
     }
 
-    fn start_bus(&self, zap: &Zap, door: Door) -> Result<Bus, RunError> {
+    fn start_bus(&self, zap: &Zap, door: RpcHandler) -> Result<Bus, RunError> {
         let config = BusConfig {
             zap: zap.clone(),
             listen: self.config.bus.listen.clone(),

@@ -8,6 +8,7 @@ use std::{io, sync::Arc};
 use dctrl_api::Gateway;
 use dctrl_auth::Identity;
 use dctrl_client::subscriber::Health;
+use dctrl_engine::admission::wall_clock_ms;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};
 use dctrl_vault::{
@@ -19,7 +20,7 @@ use dctrl_workers::mail::{self, Mail, MailError, Mailer, Server};
 use thiserror::Error;
 use tokio::runtime::Handle;
 
-use crate::{admission::wall_clock_ms, config::Config, office::Office};
+use crate::{config::Config, office::Office};
 
 /// Why the settings make no vault.
 #[derive(Debug, Error)]

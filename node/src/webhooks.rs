@@ -5,6 +5,8 @@ mod turn;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
+use dctrl_api::NodeClient;
+use dctrl_engine::{admission::wall_clock_ms, stopping};
 use dctrl_ledger::query;
 use dctrl_proto::position::Cursor;
 use dctrl_workers::webhook::Courier;
@@ -14,14 +16,13 @@ use tokio::{
     time::{sleep, timeout},
 };
 
-use crate::{admission::wall_clock_ms, clerk::Clerk, stopping};
 use turn::Turn;
 
 /// Between two looks.
 const PAUSE: Duration = Duration::from_millis(100);
 
 struct Sender {
-    clerk: Clerk,
+    client: NodeClient,
     courier: Courier,
     stopped: watch::Receiver<bool>,
 }
@@ -36,10 +37,10 @@ pub(crate) struct Sending {
 /// turn of it goes on.
 type Looked = BTreeMap<(String, String, Vec<String>), Option<Cursor>>;
 
-pub(crate) fn start(clerk: Clerk, courier: Courier) -> Sending {
+pub(crate) fn start(client: NodeClient, courier: Courier) -> Sending {
     let (stop, stopped) = watch::channel(false);
     let task = tokio::spawn(run(Arc::new(Sender {
-        clerk,
+        client,
         courier,
         stopped,
     })));
@@ -48,7 +49,7 @@ pub(crate) fn start(clerk: Clerk, courier: Courier) -> Sending {
 
 async fn run(sender: Arc<Sender>) {
     let (mut progress, mut stopped) = (
-        sender.clerk.service.gateway().progress.clone(),
+        sender.client.service.gateway().progress.clone(),
         sender.stopped.clone(),
     );
     let (mut looked, mut turns) = (Looked::new(), JoinSet::new());
@@ -59,7 +60,7 @@ async fn run(sender: Arc<Sender>) {
         let end = Cursor::end_of(progress.borrow_and_update().final_height);
         let mut before = std::mem::take(&mut looked);
         let mut is_idle = true;
-        for (hook, wait_ms) in sender.clerk.read(query::webhooks_of).await {
+        for (hook, wait_ms) in sender.client.read(query::webhooks_of).await {
             let name = (hook.site_id.clone(), hook.id.clone(), hook.topics.clone());
             let mut place = before.remove(&name).unwrap_or(Some(hook.cursor()));
             is_idle &= place.is_some_and(|place| place >= end);

@@ -24,6 +24,7 @@ mod limits;
 mod lists;
 mod mask;
 mod money;
+pub mod node_client;
 mod page;
 mod presence;
 mod read;
@@ -43,6 +44,7 @@ pub use gateway::{
     Transactions, Waiting,
 };
 pub use history::{SideStores, with_history};
+pub use node_client::NodeClient;
 pub use presence::Presence;
 pub use read::ReadError;
 pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve, serve_beside};

@@ -17,7 +17,7 @@ use dctrl_proto::{
 use tokio::sync::mpsc;
 use tonic::{Status, Streaming, metadata::MetadataMap};
 
-use crate::{Premises, Shown, now_ms, refused, ticket};
+use crate::{Hosting, Shown, now_ms, refused, ticket};
 
 /// In the place of a ticket, where everybody may.
 const PUBLIC: &str = "public";
@@ -50,7 +50,7 @@ fn folder(site_id: &str, id: &str) -> String {
     format!("/addons/{site_id}/{id}")
 }
 
-impl Premises {
+impl Hosting {
     /// One that is for this reader, and runs here.
     pub(crate) async fn addon(&self, reader: Reader, name: AddonName) -> Result<Addon, Refusal> {
         let addon = self

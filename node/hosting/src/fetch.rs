@@ -10,7 +10,7 @@ use crate::blobs::Digest;
 use dctrl_proto::v1::{Refusal, RefusalCode, SiteFile};
 use tokio::sync::oneshot;
 
-use crate::{Premises, disk, refused};
+use crate::{Hosting, disk, refused};
 
 /// After the first failure; it doubles.
 const PAUSE_MIN: Duration = Duration::from_secs(5);
@@ -21,7 +21,7 @@ const FAILURES_MAX: usize = 100_000;
 /// bytes that there never were.
 pub(crate) type Failures = BTreeMap<(Digest, u64), (Instant, Duration)>;
 
-impl Premises {
+impl Hosting {
     /// Makes sure that the bytes are here.
     ///
     /// # Errors

@@ -21,7 +21,7 @@ use dctrl_proto::{
 use tokio::time::timeout;
 use tonic::Streaming;
 
-use crate::{Premises, Shown, blocking, disk, now_ms, refused, ticket};
+use crate::{Hosting, Shown, blocking, disk, now_ms, refused, ticket};
 
 /// Of one message, to clients and to other nodes.
 pub const PIECE_BYTES: usize = 512 << 10;
@@ -63,7 +63,7 @@ fn too_slow() -> Refusal {
     )
 }
 
-impl Premises {
+impl Hosting {
     pub(crate) async fn take(
         &self,
         who: &Who,

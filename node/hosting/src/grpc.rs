@@ -13,7 +13,7 @@ use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Request, Response, Status, Streaming};
 
-use crate::{PIECE_BYTES, Premises, addons::of_runtime, blocking, disk, log, refused};
+use crate::{Hosting, PIECE_BYTES, addons::of_runtime, blocking, disk, log, refused};
 
 const LOG_LINES: u32 = 500;
 /// The scope of what belongs to no topic.
@@ -32,7 +32,7 @@ fn text(result: Result<String, Refusal>) -> Answer<Text> {
     answer(result.map(|text| Text { text }))
 }
 
-impl Premises {
+impl Hosting {
     async fn asked<R>(&self, topics: &str, request: Request<R>) -> Result<(Who, R), Status> {
         let (shown, _, asked) = request.into_parts();
         let who = self.parts.service.who(&shown, "", topics).await;
@@ -41,7 +41,7 @@ impl Premises {
 }
 
 #[tonic::async_trait]
-impl Local for Premises {
+impl Local for Hosting {
     type DownloadStream = Pieces;
     type ConsoleStream = Pieces;
 

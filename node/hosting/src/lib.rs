@@ -1,15 +1,18 @@
-//! Show what only this node has: bytes of files, add-ons and its log.
+//! Hosts what only this node has: the bytes of files, running add-ons, and its own log.
 //!
-//! This is the service `Local`, and what the pages need of it. The ledger says who may.
-//!
-//! Deliberately absent: any change of the ledger, and keeping things going, which the node does.
+//! [`Hosting`] is the gRPC service `Local`, which the pages use as well. The ledger decides who
+//! may do what. [`jobs`] keep files and add-ons in step with the ledger, and [`metrics`] and
+//! [`database`] feed the operator's monitoring.
 
 mod addons;
 pub mod blobs;
+pub mod database;
 mod fetch;
 mod files;
 mod grpc;
+pub mod jobs;
 mod log;
+pub mod metrics;
 pub mod runtimes;
 mod ticket;
 
@@ -53,7 +56,7 @@ pub struct Parts {
 }
 
 /// One node's own things.
-pub struct Premises {
+pub struct Hosting {
     /// What they are made of.
     pub parts: Parts,
     tickets: Tickets,
@@ -66,7 +69,7 @@ pub struct Premises {
     searches: Semaphore,
 }
 
-impl Premises {
+impl Hosting {
     /// Tickets of an earlier one count no more.
     #[must_use]
     pub fn new(parts: Parts) -> Arc<Self> {

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{LogField, LogLine, LogPage, LogRequest, Refusal, RefusalCo
 use dctrl_telemetry::{Filter, Journal, Level, Line};
 use prost::Message;
 
-use crate::{Premises, blocking, disk, now_ms, refused};
+use crate::{Hosting, blocking, disk, now_ms, refused};
 
 const LINES_USUAL: usize = 100;
 const LINES_MAX: usize = 1_000;
@@ -76,7 +76,7 @@ fn shown(line: Line) -> LogLine {
     }
 }
 
-impl Premises {
+impl Hosting {
     pub(crate) async fn search(&self, who: &Who, asked: LogRequest) -> Result<LogPage, Refusal> {
         require_operator(who)?;
         let filter = Filter::parse(&asked.filter, now_ms()).map_err(|bad| {

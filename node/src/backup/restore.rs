@@ -7,10 +7,11 @@ use std::{
     path::{Component, Path, PathBuf},
 };
 
+use dctrl_engine::disk::Disk;
 use ring::digest::{Context, SHA256};
 
 use super::{BackupError, DATA, SETTINGS, SUMS, at, make_folder, pieces, small, write_new};
-use crate::{config, disk::Disk};
+use crate::config;
 
 /// Puts a backup where the settings say. Where there are none yet, those of the backup are
 /// taken. Nothing is overwritten; what is there already as it was may stay.

@@ -4,6 +4,7 @@
 //! goes out: a sender that dies leaves at most one in doubt, which its successor sends again under
 //! the same Message-ID.
 
+use dctrl_engine::admission::wall_clock_ms;
 use dctrl_proto::mail::LEASE_MS;
 use dctrl_vault::Secret;
 use dctrl_workers::mail::{Server, owed::Unsent};
@@ -15,7 +16,6 @@ use dctrl_proto::v1::{MailReport, MailState, MailTake, Refusal};
 use tokio::time::sleep;
 
 use super::{Office, PAUSE, letters, outside};
-use crate::admission::wall_clock_ms;
 
 /// So long a node leaves the mail to the others when its own server has failed.
 const REST: Duration = Duration::from_secs(10);

@@ -2,7 +2,10 @@
 
 use std::{sync::Arc, time::Duration};
 
-use dctrl_api::Service;
+use dctrl_api::{
+    Service,
+    node_client::{NodeClient, unavailable},
+};
 use dctrl_consensus::{PublicKey, Roster};
 use dctrl_http::{
     Stream,
@@ -25,8 +28,6 @@ use tokio::{
 };
 use tonic::Request;
 
-use crate::clerk::{Clerk, unavailable};
-
 /// For a whole call, in which each side orders an action.
 pub(super) const PATIENCE: Duration = Duration::from_secs(12);
 /// For a connection, and for what a caller has to say.
@@ -35,7 +36,7 @@ const PROMPT: Duration = Duration::from_secs(3);
 const DELIVERED_BYTES_MAX: usize = ACTION_BYTES_MAX - 1_024;
 
 pub(super) struct Carrier {
-    pub(super) clerk: Clerk,
+    pub(super) client: NodeClient,
     /// Shows everything.
     own: Service,
     tls: Mutual,
@@ -60,13 +61,13 @@ async fn hear(stream: &mut Box<dyn Stream>) -> Result<PartnerExchange, Refusal> 
 }
 
 impl Carrier {
-    pub(super) fn new(clerk: Clerk, tls: Mutual) -> Self {
+    pub(super) fn new(client: NodeClient, tls: Mutual) -> Self {
         let own = Service::new(
-            clerk.service.gateway().clone(),
+            client.service.gateway().clone(),
             false,
             watch::channel(false).1,
         );
-        Self { clerk, own, tls }
+        Self { client, own, tls }
     }
 
     /// The partner's nodes behind these steps, if this key is one of them.
@@ -110,7 +111,7 @@ impl Carrier {
             after_number: known,
         }));
         let mut deliver = PartnerDeliver {
-            origin: self.clerk.cluster().to_vec(),
+            origin: self.client.cluster().to_vec(),
             steps: steps.await.map_err(failed)?.into_inner().steps,
             proof,
         };
@@ -130,7 +131,7 @@ impl Carrier {
     }
 
     async fn deliver(&self, deliver: &PartnerDeliver) -> Result<(), Refusal> {
-        match self.clerk.act(deliver).await {
+        match self.client.act(deliver).await {
             Err(refusal) if refusal.rule == "origin.replay" => Ok(()),
             other => other,
         }
@@ -188,7 +189,7 @@ impl Carrier {
         let heard = heard?;
         let deliver = heard.deliver.unwrap_or_default();
         self.meet(&deliver.origin, &deliver.steps, key).await?;
-        if heard.destination != self.clerk.cluster() {
+        if heard.destination != self.client.cluster() {
             return Err(Refusal::rule(
                 RefusalCode::Unauth,
                 "origin.destination",

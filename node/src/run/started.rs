@@ -2,7 +2,15 @@
 
 use std::{future::Future, time::Duration};
 
-use dctrl_api::Api;
+use dctrl_api::{Api, NodeClient};
+use dctrl_engine::{
+    engine::EngineError,
+    hint,
+    pipeline::PipelineError,
+    scrub,
+    side_chains::Tending,
+    stopping::{self, Shutdown},
+};
 use dctrl_host::process::Watchdog;
 use dctrl_ledger::query;
 use dctrl_proto::rules::NEWEST;
@@ -10,17 +18,9 @@ use tokio::{sync::oneshot, task::JoinHandle};
 
 use super::{Rooms, RunError};
 use crate::{
-    chains::Tending,
-    clerk::Clerk,
-    control,
-    engine::EngineError,
-    frames, hint,
+    control, frames, hosting,
     office::{self, Office},
-    pages, partners,
-    pipeline::PipelineError,
-    premises, scrub,
-    stopping::{self, Shutdown},
-    webhooks,
+    pages, partners, webhooks,
 };
 
 /// A node at work.
@@ -31,7 +31,7 @@ pub(super) struct Started {
     pub(super) office: Option<office::Working>,
     pub(super) listeners: Vec<pages::Open>,
     pub(super) webhooks: Option<webhooks::Sending>,
-    pub(super) premises: premises::Working,
+    pub(super) hosting: hosting::Working,
     pub(super) chains: Option<Tending>,
     pub(super) hints: JoinHandle<()>,
     pub(super) renewal: JoinHandle<()>,
@@ -42,7 +42,7 @@ pub(super) struct Started {
 
 impl Rooms {
     /// For TLS frames and for partners, where the settings have them.
-    fn listeners(&self, clerk: Clerk) -> Result<Vec<pages::Open>, RunError> {
+    fn listeners(&self, client: NodeClient) -> Result<Vec<pages::Open>, RunError> {
         let frames = self
             .frames
             .as_ref()
@@ -51,7 +51,7 @@ impl Rooms {
             .config
             .partners
             .listen
-            .map(|listen| partners::open(listen, clerk).map_err(RunError::Partners));
+            .map(|listen| partners::open(listen, client).map_err(RunError::Partners));
         Ok(frames
             .transpose()?
             .into_iter()
@@ -68,7 +68,7 @@ impl Rooms {
             let _ = stopped.await;
         };
         let (identity, space) = (self.renewal.identity.clone(), self.disk_space.space());
-        let working = premises::start(
+        let working = hosting::start(
             &self.config,
             &mut self.gateway,
             &identity,
@@ -77,7 +77,7 @@ impl Rooms {
         )?;
         let metrics = working.metrics(&self.config).await?;
         let routes = dctrl_api::with_history(
-            working.premises.routes(),
+            working.hosting.routes(),
             self.gateway.clone(),
             true,
             self.chains.stores(),
@@ -91,24 +91,24 @@ impl Rooms {
                         self.gateway.clone(),
                         identity.clone(),
                         keeper.clone(),
-                        working.premises.clone(),
+                        working.hosting.clone(),
                     )
                     .await?,
             ),
             None => None,
         };
-        let clerk = || Clerk::new(self.gateway.clone(), identity.clone());
-        let others = self.listeners(clerk())?;
+        let client = || NodeClient::new(self.gateway.clone(), identity.clone());
+        let others = self.listeners(client())?;
         let courier = self.config.webhooks.clone();
         let progress = self.gateway.progress.clone();
         Ok(Started {
             office: self.office.take().map(Office::start),
-            webhooks: courier.send.then(|| webhooks::start(clerk(), courier)),
+            webhooks: courier.send.then(|| webhooks::start(client(), courier)),
             chains: self
                 .founder
                 .take()
-                .map(|founder| Tending::start(self.chains.clone(), founder, clerk())),
-            premises: working,
+                .map(|founder| Tending::start(self.chains.clone(), founder, client())),
+            hosting: working,
             hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
             disk_space: tokio::spawn(self.disk_space.clone().run()),
@@ -165,7 +165,7 @@ impl Started {
         if let Some(webhooks) = self.webhooks {
             webhooks.stop().await;
         }
-        self.premises.stop().await;
+        self.hosting.stop().await;
         if let Some(chains) = self.chains {
             chains.stop().await;
         }

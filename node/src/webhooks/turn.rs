@@ -8,8 +8,12 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_api::inbox;
+use dctrl_api::{
+    inbox,
+    node_client::{outside, unavailable},
+};
 use dctrl_auth::webhook::Secret;
+use dctrl_engine::admission::wall_clock_ms;
 use dctrl_ledger::{inbox::Owner, query};
 use dctrl_proto::{
     position::Cursor,
@@ -20,10 +24,6 @@ use dctrl_workers::webhook::{Message, PATIENCE};
 use tokio::time::sleep;
 
 use super::Sender;
-use crate::{
-    admission::wall_clock_ms,
-    clerk::{outside, unavailable},
-};
 
 /// After what has not worked.
 const REST: Duration = Duration::from_secs(1);
@@ -84,7 +84,7 @@ impl Turn {
             },
         ) = (Instant::now(), self.hook.clone());
         self.sender
-            .clerk
+            .client
             .act(&WebhookTake { site_id, id, turn })
             .await?;
         let before = self.hook.clone();
@@ -127,7 +127,7 @@ impl Turn {
     /// The webhook as it is, while it is this node's.
     async fn own(&self, turn: u64) -> Result<Webhook, Refusal> {
         let (site_id, id) = (self.hook.site_id.clone(), self.hook.id.clone());
-        let read = self.sender.clerk.read(move |state, node| {
+        let read = self.sender.client.read(move |state, node| {
             query::webhook(state, &site_id, &id)
                 .filter(|now| now.taken && now.turn == turn && now.sender == node)
         });
@@ -139,7 +139,7 @@ impl Turn {
     async fn next(&mut self, mut after: Cursor, remember: bool) -> Result<Next, Refusal> {
         loop {
             let (store, hook) = (
-                self.sender.clerk.service.gateway().store.clone(),
+                self.sender.client.service.gateway().store.clone(),
                 self.hook.clone(),
             );
             let read = move || {
@@ -191,7 +191,7 @@ impl Turn {
             Next::Lost => return Ok(failed("the blocks behind the cursor are forgotten")),
             Next::Nothing => return Ok(self.report(self.after)),
         };
-        let Some(secret) = Secret::unwrapped(&self.hook, &self.sender.clerk.identity) else {
+        let Some(secret) = Secret::unwrapped(&self.hook, &self.sender.client.identity) else {
             return Ok(failed("the secret cannot be unwrapped"));
         };
         let (courier, url, message) = (
@@ -217,7 +217,7 @@ impl Turn {
     /// Until the ledger has an answer to it.
     async fn tell(&self, report: &WebhookReport) -> Result<(), Refusal> {
         loop {
-            match self.sender.clerk.act(report).await {
+            match self.sender.client.act(report).await {
                 Err(refusal)
                     if matches!(
                         refusal.code(),

@@ -3,10 +3,8 @@
 use std::{fs, path::Path};
 
 use dctrl_auth::Identity;
-use dctrl_node::{
-    check, config,
-    membership::{Membership, MembershipError},
-};
+use dctrl_engine::membership::{Membership, MembershipError};
+use dctrl_node::{check, config};
 use dctrl_proto::v1::{Genesis, Node};
 use dctrl_workers::price::TimeUnit;
 

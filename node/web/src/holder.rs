@@ -8,7 +8,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_auth::token;
-use dctrl_hosting::Premises;
+use dctrl_hosting::Hosting;
 use dctrl_proto::{
     action::Description,
     site::{Permission, is_office, permits},
@@ -236,7 +236,7 @@ impl Holder {
     pub(crate) async fn ask_here<'a, Q, A, F>(
         &'a self,
         question: Q,
-        method: impl FnOnce(&'a Premises, Request<Q>) -> F,
+        method: impl FnOnce(&'a Hosting, Request<Q>) -> F,
     ) -> Result<A, Refusal>
     where
         F: Future<Output = Result<tonic::Response<A>, Status>>,

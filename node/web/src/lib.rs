@@ -62,7 +62,7 @@ use axum::{
 };
 use dctrl_api::{Service, rest};
 use dctrl_auth::Identity;
-use dctrl_hosting::Premises;
+use dctrl_hosting::Hosting;
 use dctrl_http::Room;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::{
@@ -101,7 +101,7 @@ pub struct Site {
     /// Signs the quotes for guests.
     pub identity: Arc<Identity>,
     /// Files, add-ons and the log.
-    pub premises: Arc<Premises>,
+    pub premises: Arc<Hosting>,
     /// Where the chain is simulated.
     pub play_money: Option<PlayMoney>,
     /// Where people find these pages, for links.

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use dctrl_agent::journal::{Journal, JournalError};
 use dctrl_agent::machine::{Durable, Place, Record, Report};
-use dctrl_node::Disk;
+use dctrl_engine::disk::Disk;
 
 use crate::corruption::damage::{Chance, copy, damage, files};
 use crate::corruption::tally::{Tally, Verdict};

@@ -1,0 +1,119 @@
+//! Reads the state and signs actions in the node's own name, for the node's background jobs.
+
+use std::sync::Arc;
+
+use dctrl_auth::{Identity, fresh_request_id};
+use dctrl_ledger::{StateRead, query};
+use dctrl_proto::{
+    action::Payload,
+    status::from_status,
+    v1::{Refusal, RefusalCode, Stage, SubmitRequest, dctrl_server::Dctrl},
+};
+use tokio::sync::{oneshot, watch};
+
+use crate::{Gateway, Service, lists::now_ms};
+
+/// How long an action may wait for its order.
+const EXPIRY_MS: u64 = 60_000;
+
+/// A client of the node inside its own process.
+pub struct NodeClient {
+    /// The same service that answers gRPC and REST.
+    pub service: Service,
+    /// The service answers as long as this is there.
+    _open: watch::Sender<bool>,
+    /// The node's key.
+    pub identity: Arc<Identity>,
+}
+
+/// A refusal that says the node cannot do this right now.
+pub fn unavailable(why: impl ToString) -> Refusal {
+    Refusal::rule(
+        RefusalCode::Unavailable,
+        "node.unavailable",
+        why.to_string(),
+    )
+}
+
+/// Calls another party's server on a detached thread, which cannot keep the node from stopping.
+///
+/// # Errors
+/// If the thread cannot be started, or panics.
+pub async fn outside<T: Send + 'static>(
+    work: impl FnOnce() -> T + Send + 'static,
+) -> Result<T, Refusal> {
+    let (answer, answered) = oneshot::channel();
+    std::thread::Builder::new()
+        .spawn(move || drop(answer.send(work())))
+        .map_err(unavailable)?;
+    answered.await.map_err(unavailable)
+}
+
+impl NodeClient {
+    /// A client that signs with `identity`.
+    #[must_use]
+    pub fn new(gateway: Gateway, identity: Arc<Identity>) -> Self {
+        let (open, stopped) = watch::channel(false);
+        Self {
+            service: Service::new(gateway, true, stopped),
+            _open: open,
+            identity,
+        }
+    }
+
+    /// The federation's id.
+    #[must_use]
+    pub fn cluster(&self) -> [u8; 32] {
+        self.service.gateway().facts.cluster
+    }
+
+    /// Calls `read` with a snapshot and this node's name. Returns the default while the node has
+    /// no seat, and in protocol version 0, which has no jobs.
+    pub async fn read<T: Default + Send + 'static>(
+        &self,
+        read: impl FnOnce(&dyn StateRead, &str) -> T + Send + 'static,
+    ) -> T {
+        let (store, key) = (
+            self.service.gateway().store.clone(),
+            self.identity.public_key(),
+        );
+        let found = tokio::task::spawn_blocking(move || {
+            let state = store.snapshot();
+            query::seat_of(&state, &key).filter(|_| query::meta(&state).rules > 0)?;
+            let own = query::roster(&state)
+                .nodes
+                .into_iter()
+                .filter_map(|one| one.node)
+                .find(|node| node.key == key)?;
+            Some(read(&state, &own.name))
+        });
+        found.await.ok().flatten().unwrap_or_default()
+    }
+
+    /// Signs an action with the node's key, submits it and waits until it is ordered.
+    ///
+    /// # Errors
+    /// If it is refused, or not ordered in time.
+    pub async fn act(&self, payload: &impl Payload) -> Result<(), Refusal> {
+        let action = self.identity.sign_action(
+            &self.cluster(),
+            fresh_request_id(),
+            now_ms() + EXPIRY_MS,
+            payload,
+        );
+        let request = SubmitRequest {
+            action: Some(action),
+            wait_for: Stage::Ordered.into(),
+            ..SubmitRequest::default()
+        };
+        let reply = self.service.submit(tonic::Request::new(request)).await;
+        let reply = reply.map_err(|status| {
+            from_status(&status).unwrap_or_else(|| unavailable(status.message()))
+        })?;
+        let receipt = reply
+            .into_inner()
+            .receipt
+            .ok_or_else(|| unavailable("It was not ordered in time."))?;
+        receipt.refusal.map_or(Ok(()), Err)
+    }
+}

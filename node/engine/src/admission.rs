@@ -1,0 +1,232 @@
+//! The way in for actions: the ledger's guard on the latest state, then the
+//! pipeline. The same for gRPC and for the door.
+//!
+//! Who hands in an action alone waits for nobody. Actions that several hand in
+//! at the same time are guarded together, which costs less than half: one look
+//! at the state, and one batch of signatures.
+
+mod combine;
+mod throttle;
+
+use std::{
+    panic::{AssertUnwindSafe, catch_unwind},
+    sync::{Arc, OnceLock},
+    time::{Instant, SystemTime, UNIX_EPOCH},
+};
+
+use bytes::Bytes;
+use dctrl_ledger::{Admitted, Allowance, admit, admit_within, query};
+use dctrl_proto::action::action_id;
+use dctrl_proto::v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, Submitted};
+use dctrl_store::Store;
+use prost::Message;
+
+use crate::{pipeline::PipelineHandle, signatures::ActionSignatures, waiting::Waiting};
+use combine::Combiner;
+use throttle::Throttle;
+
+/// With so much room in the pool, actions that came together are looked at, however long they are.
+const ROOM_BYTES_MAX: usize = 256 << 10;
+
+/// What became of an action that was handed in.
+pub type Outcome = Result<Submitted, Refusal>;
+
+/// Admits actions on behalf of one node. Clones share the work.
+#[derive(Clone)]
+pub struct Admission {
+    store: Store,
+    pipeline: PipelineHandle,
+    signatures: ActionSignatures,
+    combiner: Arc<Combiner<SignedAction, Outcome>>,
+    waiting: Arc<Waiting>,
+    throttle: Arc<Throttle>,
+    /// Why nothing is taken any more.
+    closed: Arc<OnceLock<Refusal>>,
+}
+
+impl Admission {
+    /// Admits to `pipeline`, by the state in `store` and by what `signatures`
+    /// says.
+    #[must_use]
+    pub fn new(store: Store, pipeline: PipelineHandle, signatures: ActionSignatures) -> Self {
+        Self {
+            store,
+            pipeline,
+            signatures,
+            combiner: Arc::default(),
+            waiting: Arc::default(),
+            throttle: Arc::default(),
+            closed: Arc::default(),
+        }
+    }
+
+    /// Refuses at once what the latest state refuses; hands on the rest. An
+    /// action that was applied before is answered with its receipt.
+    ///
+    /// # Errors
+    /// The ledger's refusal, or EXHAUSTED and UNAVAILABLE from the node.
+    pub fn submit(&self, action: SignedAction) -> Result<Submitted, Refusal> {
+        let outcome = self
+            .combiner
+            .run(action.clone(), |all| self.admit(&all, Source::Client));
+        outcome
+            .inspect(|outcome| crate::trace::handed_in(&action, outcome))
+            .unwrap_or_else(|| Err(failed()))
+    }
+
+    /// [`Self::submit`] for each of many that come from another node or a benchmark, without the
+    /// limits on each signer.
+    pub fn submit_all(&self, actions: &[SignedAction]) -> Vec<Outcome> {
+        self.admit(actions, Source::Node)
+    }
+
+    /// A fault in the ledger ends here, since the caller may be the thread of consensus.
+    fn admit(&self, actions: &[SignedAction], source: Source) -> Vec<Outcome> {
+        let admit = AssertUnwindSafe(|| self.check_and_hand_on(actions, source));
+        catch_unwind(admit).unwrap_or_else(|_| vec![Err(failed()); actions.len()])
+    }
+
+    fn check_and_hand_on(&self, actions: &[SignedAction], source: Source) -> Vec<Outcome> {
+        let state = self.store.snapshot();
+        // In a flood, checking what cannot be taken would starve what was. Who has an answer gets it.
+        let bytes: usize = actions.iter().map(Message::encoded_len).sum();
+        if let Err(refusal) = self.pipeline.has_room(bytes.min(ROOM_BYTES_MAX)) {
+            let alone = |action| match query::receipt(&state, &action_id(action)) {
+                Some(_) => {
+                    let admitted = admit(&state, wall_clock_ms(), action)?;
+                    self.hand_on(action, admitted, source)
+                }
+                None => Err(self.closed.get().unwrap_or(&refusal).clone()),
+            };
+            return actions.iter().map(alone).collect();
+        }
+        let throttle = self.throttle.at(Instant::now());
+        let allowance = matches!(source, Source::Client).then_some(&throttle as &dyn Allowance);
+        let admitted = admit_within(
+            &state,
+            wall_clock_ms(),
+            actions,
+            &self.signatures,
+            allowance,
+        );
+        drop(state);
+        let both = actions.iter().zip(admitted);
+        both.map(|(action, admitted)| self.hand_on(action, admitted?, source))
+            .collect()
+    }
+
+    /// Takes no more actions, for this reason. Who hands in one that has ended is still
+    /// told how.
+    pub fn close(&self, rule: &str, message: &str) {
+        let refusal = Refusal::rule(RefusalCode::Unavailable, rule, message);
+        // Whoever closed it first knows best.
+        let _ = self.closed.set(refusal);
+    }
+
+    /// Whether all that was taken here has ended.
+    pub fn is_empty(&self) -> bool {
+        self.waiting.is_empty()
+    }
+
+    /// Whether the action was taken here and is not ordered yet.
+    pub fn holds(&self, id: &[u8; 32]) -> bool {
+        self.waiting.has(id)
+    }
+
+    /// A block at this consensus time is durable, with these receipts.
+    pub(crate) fn ordered(&self, receipts: &[Receipt], now_ms: u64) {
+        let ids = receipts.iter().map(|receipt| receipt.action_id.as_slice());
+        self.waiting.ordered(ids, now_ms);
+    }
+
+    fn hand_on(&self, action: &SignedAction, admitted: Admitted, source: Source) -> Outcome {
+        if admitted.already.is_none() {
+            if let Some(refusal) = self.closed.get() {
+                return Err(refusal.clone());
+            }
+            // Noted first: its block may be applied before the call returns, and
+            // what is noted behind that is waited for until its expiry.
+            let body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
+            let is_new = self.waiting.add(admitted.id, body.expires_at_ms);
+            let bytes = Bytes::from(action.encode_to_vec());
+            let taken = match source {
+                Source::Client => self.charge(&admitted, bytes.len()),
+                Source::Node => Ok(()),
+            };
+            let taken = taken.and_then(|()| self.pipeline.submit(bytes));
+            if taken.is_err() && is_new {
+                self.waiting.withdraw(&admitted.id);
+            }
+            taken?;
+        }
+        Ok(Submitted {
+            action_id: admitted.id.to_vec(),
+            receipt: admitted.already,
+        })
+    }
+
+    /// Refuses a signer who has more than their share of the pool.
+    fn charge(&self, admitted: &Admitted, bytes: usize) -> Result<(), Refusal> {
+        let Some(signer) = &admitted.signer else {
+            return Ok(());
+        };
+        if !self.waiting.charge(&admitted.id, signer, bytes) {
+            let message =
+                "Too many of your actions are waiting to be ordered. Try again when they are.";
+            return Err(Refusal::rule(
+                RefusalCode::Exhausted,
+                "node.signer_queue",
+                message,
+            ));
+        }
+        Ok(())
+    }
+}
+
+/// Who hands in an action.
+#[derive(Clone, Copy)]
+enum Source {
+    Client,
+    Node,
+}
+
+fn failed() -> Refusal {
+    let message = "the node could not look at the action; try again";
+    Refusal::rule(RefusalCode::Unavailable, "node.admission", message)
+}
+
+/// Milliseconds since the Unix epoch by this machine's clock.
+#[must_use]
+pub fn wall_clock_ms() -> u64 {
+    SystemTime::now()
+        .duration_since(UNIX_EPOCH)
+        .map_or(0, |since| {
+            u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
+        })
+}
+
+#[cfg(test)]
+mod tests {
+    use dctrl_consensus::Limits;
+    use dctrl_store::Options;
+
+    use super::*;
+
+    #[test]
+    fn what_a_full_pool_cannot_take_is_not_looked_at() {
+        let folder = tempfile::tempdir().unwrap();
+        let store = Store::open(folder.path(), &Options::default()).unwrap();
+        let (pipeline, _end) = crate::pipeline::channel(&Limits::default()).unwrap();
+        while pipeline
+            .submit(Bytes::from_static(b"one of very many"))
+            .is_ok()
+        {}
+        let admission = Admission::new(store, pipeline, ActionSignatures::default());
+        // Who looked at it would find it invalid.
+        let refusal = admission.submit(SignedAction::default()).unwrap_err();
+        assert_eq!(refusal.code(), RefusalCode::Exhausted);
+        admission.close("node.stopping", "ask another one");
+        let refusal = admission.submit(SignedAction::default()).unwrap_err();
+        assert_eq!(refusal.code(), RefusalCode::Unavailable);
+    }
+}

@@ -1,0 +1,38 @@
+//! The final height, repeated on the bus.
+
+use std::{sync::Arc, time::Duration};
+
+use dctrl_api::Progress;
+use dctrl_net::bus::Bus;
+use tokio::sync::watch;
+
+/// How soon the bus says a new final height, so that a subscriber that lost the
+/// last frames notices.
+const EVERY: Duration = Duration::from_secs(1);
+
+/// How often it repeats one that stays: a hint wakes every subscriber.
+const EVERY_MAX: Duration = Duration::from_secs(4);
+
+/// Repeats it until the pipeline ends.
+pub async fn repeat(bus: Arc<Bus>, mut progress: watch::Receiver<Progress>) {
+    let mut pause = EVERY;
+    loop {
+        let told = progress.borrow_and_update().final_height;
+        bus.tip_hint(told);
+        let moved = async {
+            progress
+                .wait_for(|now| now.final_height != told)
+                .await
+                .is_ok()
+        };
+        match tokio::time::timeout(pause, moved).await {
+            Err(_) => pause = (2 * pause).min(EVERY_MAX),
+            Ok(true) => {
+                pause = EVERY;
+                tokio::time::sleep(EVERY).await;
+            }
+            // The pipeline has ended.
+            Ok(false) => return,
+        }
+    }
+}

@@ -1,0 +1,135 @@
+//! The thread that drives the pipeline, and what is around it.
+//!
+//! [`dctrl_pipeline::Pipeline`] says what follows from what. Here are its clock,
+//! its network, its disk and its other threads (`around`), and the loop that
+//! polls the network, takes commands and has the core step (`driver`). A short
+//! batch this thread syncs itself, because each change of threads costs a good
+//! part of a layer; a long one the keeper's thread syncs while the next one
+//! fills. Final events go to the bus from a third thread (`publish`).
+//!
+//! Deliberately absent: any decision about business, which `execute` leaves to
+//! the ledger. What peers sent is checked by the checker before the core sees
+//! it.
+
+mod around;
+mod command;
+mod driver;
+mod execute;
+mod gate;
+mod keeper;
+mod listen;
+mod meter;
+mod past;
+mod places;
+mod publish;
+mod states;
+
+use std::sync::{
+    Arc,
+    mpsc::{Receiver, sync_channel},
+};
+
+use dctrl_consensus::Limits;
+use dctrl_net::{
+    NetError,
+    gossip::Peer,
+    wake::{self, WakeEnd},
+};
+use dctrl_pipeline::{Application, Diverged};
+use dctrl_proto::rules::NEWEST;
+use dctrl_store::{InstallError, StoreError};
+use thiserror::Error;
+
+pub(crate) use around::{Around, Views};
+pub(crate) use command::Command;
+pub use command::{COMMANDS_MAX, PipelineHandle};
+pub(crate) use driver::Driver;
+pub(crate) use execute::reached;
+pub use execute::{LedgerApplication, applied, peers_of};
+pub(crate) use keeper::Keeper;
+pub use meter::{Meter, Meters};
+pub(crate) use past::Past;
+pub use publish::Publisher;
+pub(crate) use states::States;
+pub use states::Worth;
+
+/// Why the pipeline ended although nobody asked it to. Each is fatal: the
+/// process stops and is started anew.
+#[derive(Debug, Error)]
+pub enum PipelineError {
+    /// The disk failed or is full. Nothing after it has been acknowledged.
+    #[error("the store failed, so the node stops: {0}")]
+    Store(#[from] StoreError),
+    /// The network's sockets are gone.
+    #[error("the network failed, so the node stops: {0}")]
+    Net(#[from] NetError),
+    /// An output that this node stored does not decode.
+    #[error("the store holds an output that this version cannot read")]
+    Leaf,
+    /// The state that was taken over cannot become the present one. The next
+    /// start begins anew.
+    #[error("a state that was taken over cannot be kept: {0}")]
+    TakeOver(#[from] InstallError),
+    /// The federation has taken up rules that this program does not know.
+    #[error(
+        "the federation works by rules {rules} of the program now, and this one knows only \
+         {NEWEST}: install a newer version; nothing is lost"
+    )]
+    TooOld {
+        /// Their number.
+        rules: u32,
+    },
+    /// Applying a block panics, and voiding this step would help.
+    #[error(
+        "block {height} cannot be applied, because a fault in the program makes one of its steps \
+         panic. Nothing is lost. If the other nodes name the same step, each operator runs \
+         `dctrl-node void {step} --config FILE`, where FILE holds their node's settings, and \
+         starts the node again{}",
+        crate::void::mismatch(.approved)
+    )]
+    Panicked {
+        /// Of the block.
+        height: u64,
+        /// Its name.
+        step: String,
+        /// What the operator has approved instead.
+        approved: std::collections::BTreeSet<String>,
+    },
+    /// Applying a block panics, and voiding is no remedy.
+    #[error(
+        "block {height} cannot be applied, and voiding a part of it would not help. Check this \
+         node's data with `dctrl db check`, and compare its version with the other nodes'"
+    )]
+    PanickedAlone {
+        /// Of the block.
+        height: u64,
+    },
+    /// f+1 nodes signed another block than this one computed.
+    #[error(transparent)]
+    Diverged(#[from] Diverged),
+}
+
+/// What a node orders for.
+pub trait Ordered:
+    Application<Peer = Peer, Error = PipelineError, Notice: Send> + Send + 'static
+{
+}
+
+impl<T> Ordered for T where
+    T: Application<Peer = Peer, Error = PipelineError, Notice: Send> + Send + 'static
+{
+}
+
+/// A channel to a pipeline that does not run yet.
+///
+/// # Errors
+/// Where the system gives no way to wake it.
+pub fn channel(limits: &Limits) -> std::io::Result<(PipelineHandle, CommandsEnd)> {
+    let (sender, receiver) = sync_channel(COMMANDS_MAX);
+    let (waker, wake_end) = wake::pair()?;
+    let handle = PipelineHandle::new(sender, Arc::new(waker), limits);
+    Ok((handle, (receiver, wake_end)))
+}
+
+/// The pipeline's end of the channel.
+pub(crate) type CommandsEnd = (Receiver<Command>, WakeEnd);

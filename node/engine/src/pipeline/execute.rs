@@ -1,0 +1,195 @@
+//! The ledger as what a node orders for: an ordered block becomes state, and who
+//! waits for that is told.
+
+use std::any::Any;
+
+use bytes::Bytes;
+use dctrl_api::Progress;
+use dctrl_consensus::{Block, Digest, PublicKey, Transaction};
+use dctrl_host::settings::Detours;
+use dctrl_ledger::{Signatures, StateRead, query};
+use dctrl_net::gossip::Peer;
+use dctrl_pipeline::{Application, Execution, apply, roster_of};
+use dctrl_proto::{
+    rules::NEWEST,
+    v1::{NodeRoster, Receipt, SignedAction},
+};
+use dctrl_store::Store;
+use prost::Message;
+use tokio::sync::watch;
+
+use super::{PipelineError, Publisher};
+use crate::{
+    admission::Admission,
+    machines::Machines,
+    signatures::ActionSignatures,
+    trace,
+    void::{Approvals, with_planted_fault},
+};
+
+/// The federation's ledger as an application of the engine.
+pub struct LedgerApplication {
+    /// The store.
+    pub store: Store,
+    /// Remembers which signatures were checked at admission.
+    pub signatures: ActionSignatures,
+    /// Publishes final blocks on the bus.
+    pub publisher: Publisher,
+    /// Announces the applied and the final height.
+    pub progress: watch::Sender<Progress>,
+    /// Gives the workers the ledger's next deadline.
+    pub next_deadline: Box<dyn Fn(Option<u64>) + Send>,
+    /// Gives the workers a changed roster.
+    pub new_roster: Box<dyn Fn(&NodeRoster) + Send>,
+    /// Keeps the keys that may use the bus up to date.
+    pub machines: Machines,
+    /// Learns which waiting actions have been ordered.
+    pub admission: Admission,
+    /// Other ways to reach some peers.
+    pub detours: Detours,
+    /// The steps that the operator allows to be voided.
+    pub approvals: Approvals,
+}
+
+/// What effects and machines are told about a block.
+pub struct Notice {
+    time_ms: u64,
+    next_deadline_ms: Option<u64>,
+    /// Other nodes count from now on.
+    new_nodes: bool,
+    pub receipts: Vec<Receipt>,
+    /// Its first transactions.
+    traced: Vec<Transaction>,
+}
+
+impl Application for LedgerApplication {
+    type Notice = Notice;
+    type Peer = Peer;
+    type Error = PipelineError;
+
+    fn can_execute(&self, state: &dyn StateRead) -> Result<(), PipelineError> {
+        match query::meta(state).rules {
+            rules if rules > NEWEST => Err(PipelineError::TooOld { rules }),
+            _ => Ok(()),
+        }
+    }
+
+    fn execute(&mut self, block: &Block, state: &dyn StateRead) -> Execution<Notice> {
+        with_planted_fault(state, |state| applied(block, state, &self.signatures))
+    }
+
+    fn recover(
+        &mut self,
+        block: &Block,
+        state: &dyn StateRead,
+        _panic: Box<dyn Any + Send>,
+    ) -> Result<Vec<Bytes>, PipelineError> {
+        with_planted_fault(state, |state| {
+            self.approvals.note_for(block, state, &self.signatures)
+        })
+    }
+
+    fn peers(&self, state: &dyn StateRead) -> Option<Vec<Peer>> {
+        Some(reached(query::roster(state), &self.detours))
+    }
+
+    fn entrusted(&mut self, from: PublicKey, transaction: &[u8]) {
+        let submitted = SignedAction::decode(transaction)
+            .map_err(|error| error.to_string())
+            .and_then(|action| {
+                // Apart from what users hand in: this thread waits for nobody.
+                let outcomes = self.admission.submit_all(&[action]).into_iter();
+                let outcome: Result<Vec<_>, _> = outcomes.collect();
+                outcome.map_err(|refusal| refusal.to_string())
+            });
+        if let Err(problem) = submitted {
+            tracing::debug!(?from, problem, "a node's action was not passed on");
+        }
+    }
+
+    fn durable(&mut self, height: u64, notice: Notice) {
+        self.progress
+            .send_modify(|progress| progress.applied_height = height);
+        self.admission.ordered(&notice.receipts, notice.time_ms);
+        (self.next_deadline)(notice.next_deadline_ms);
+        if notice.new_nodes {
+            (self.new_roster)(&query::roster(&self.store.snapshot()));
+        }
+        self.machines
+            .after_block(notice.new_nodes, &notice.receipts, &self.store.snapshot());
+        trace::ordered(&notice.traced, &notice.receipts);
+    }
+
+    fn taken_over(&mut self, height: u64, state: &dyn StateRead) {
+        self.progress.send_modify(|progress| {
+            progress.applied_height = height;
+            progress.final_height = height;
+        });
+        (self.next_deadline)(query::next_deadline_ms(state));
+        (self.new_roster)(&query::roster(state));
+        self.machines.refresh(state);
+    }
+
+    fn certified(&mut self, height: u64) -> Result<(), PipelineError> {
+        // After a restart, consensus repeats the last certificates.
+        self.progress
+            .send_modify(|progress| progress.final_height = progress.final_height.max(height));
+        self.publisher.wake()
+    }
+}
+
+/// What the ledger makes of a block.
+pub fn applied(
+    block: &Block,
+    state: &dyn StateRead,
+    signatures: &dyn Signatures,
+) -> Execution<Notice> {
+    let applied = apply(block, state, signatures);
+    Execution {
+        changes: applied.changes,
+        outputs: applied.outputs,
+        state_digest: Digest(applied.state_digest),
+        next_roster: applied.next_roster.as_ref().and_then(roster_of),
+        deferred: applied.deferred,
+        notice: Notice {
+            time_ms: block.time.as_millis(),
+            next_deadline_ms: applied.next_deadline_ms,
+            new_nodes: applied.next_roster.is_some(),
+            receipts: applied.receipts,
+            traced: block
+                .transactions
+                .iter()
+                .take(trace::ACTIONS_MAX)
+                .cloned()
+                .collect(),
+        },
+    }
+}
+
+/// The ledger's nodes as gossip reaches them: those of the roster with this
+/// number, or of the present one where it is not known any more.
+pub fn peers_of(state: &dyn StateRead, number: u64, detours: &Detours) -> Vec<Peer> {
+    let present = query::roster(state);
+    if present.number == number {
+        return reached(present, detours);
+    }
+    let before = number.checked_sub(1);
+    let after = before.map(|before| before.to_string()).unwrap_or_default();
+    let page = query::rosters(state, 1, &after).map(|page| page.rows);
+    let mut found = page.unwrap_or_default().into_iter();
+    let found = found.find(|roster| roster.number == number);
+    reached(found.unwrap_or(present), detours)
+}
+
+pub(crate) fn reached(roster: NodeRoster, detours: &Detours) -> Vec<Peer> {
+    let nodes = roster.nodes.into_iter();
+    let peer = |node: dctrl_proto::v1::RosterNode| {
+        let node = node.node?;
+        Some(Peer {
+            key: PublicKey(node.key.try_into().ok()?),
+            endpoint: detours.lead(&node.gossip_endpoint).to_owned(),
+            curve_public: node.curve_key.try_into().ok()?,
+        })
+    };
+    nodes.filter_map(peer).collect()
+}

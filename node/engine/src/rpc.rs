@@ -1,0 +1,332 @@
+//! What the node answers at its door: replay, facts, submission, how far an
+//! action has come, rosters, and who it is.
+
+use std::{
+    sync::{Arc, Mutex, TryLockError},
+    time::{Duration, Instant},
+};
+
+use dctrl_api::{Progress, Question, ReadError, acknowledge};
+use dctrl_ledger::{audience::Reader, facts, query};
+use dctrl_net::{
+    bus,
+    zap::{AllowList, Domain},
+};
+use dctrl_proto::topic;
+use dctrl_proto::v1::{
+    DoorReply, DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, Hello,
+    HelloReply, Piece, Refusal, RefusalCode, Replay, ReplayReply, RosterChain, Stage, SubmitReply,
+    door_reply::Reply, door_request::Request,
+};
+use dctrl_store::{Store, StoreError};
+use tokio::{runtime::Handle, sync::watch};
+
+use crate::{
+    admission::{Admission, wall_clock_ms},
+    side_chains::Chains,
+};
+
+/// Frames in one reply where the caller names no number, and at most.
+const FRAMES_PER_REPLY_MAX: u32 = 256;
+
+/// Topics in one replay request.
+const TOPICS_MAX: usize = 64;
+
+/// How long an answer about an action may wait for it to come further: callers
+/// ask again, and a worker is not kept from the others for long.
+const WAIT_MAX: Duration = Duration::from_secs(1);
+
+/// Reads the piece of a hosted file that begins at an offset, if this node has the file.
+pub type ReadPiece = Arc<dyn Fn(&[u8; 32], u64) -> Option<Vec<u8>> + Send + Sync>;
+
+/// Answers requests on the RPC socket.
+#[derive(Clone)]
+pub struct RpcHandler {
+    store: Store,
+    admission: Admission,
+    progress: watch::Receiver<Progress>,
+    allowed: AllowList,
+    read_piece: ReadPiece,
+    chains: Chains,
+    runtime: Handle,
+    /// Held by the one answer that waits: the other worker is always free.
+    waits: Arc<Mutex<()>>,
+}
+
+impl RpcHandler {
+    /// To be made on a thread of the runtime, whose clock it uses.
+    pub fn new(
+        store: Store,
+        admission: Admission,
+        progress: watch::Receiver<Progress>,
+        allowed: AllowList,
+        read_piece: ReadPiece,
+        chains: Chains,
+    ) -> Self {
+        Self {
+            store,
+            admission,
+            progress,
+            allowed,
+            read_piece,
+            chains,
+            runtime: Handle::current(),
+            waits: Arc::default(),
+        }
+    }
+
+    /// Exactly one reply for each request of the holder of a CURVE key.
+    pub fn answer(&self, caller: &[u8; 32], request: DoorRequest) -> DoorReply {
+        let reply = match request.request {
+            Some(Request::Replay(replay)) => self.replay(caller, &replay).map(Reply::Replay),
+            Some(Request::Submit(action)) => self.admission.submit(action).map(Reply::Submitted),
+            Some(Request::GetReceipt(wanted)) => self.receipt(&wanted),
+            Some(Request::GetAction(wanted)) => self.action(&wanted).map(Reply::Action),
+            Some(Request::GetFacts(wanted)) => self.facts(caller, &wanted).map(Reply::Facts),
+            Some(Request::GetRosterChain(wanted)) => {
+                self.rosters(wanted.after_number).map(Reply::RosterChain)
+            }
+            Some(Request::GetPiece(wanted)) => self.piece(caller, &wanted).map(Reply::Piece),
+            Some(Request::Record(readings)) => self.chains.record(readings).map(Reply::Recorded),
+            Some(Request::Hello(Hello {})) => Ok(Reply::Hello(self.hello())),
+            None => Err(Refusal::field(
+                RefusalCode::Invalid,
+                "door.request",
+                "request",
+                "the request is empty or of a kind that this node does not know",
+            )),
+        };
+        DoorReply {
+            id: request.id,
+            reply: Some(reply.unwrap_or_else(Reply::Refusal)),
+        }
+    }
+
+    fn replay(&self, caller: &[u8; 32], replay: &Replay) -> Result<ReplayReply, Refusal> {
+        let topics = granted(&self.allowed, caller, &replay.topics)?;
+        let most = match replay.frames_max {
+            0 => FRAMES_PER_REPLY_MAX,
+            asked => asked.min(FRAMES_PER_REPLY_MAX),
+        };
+        let snapshot = self.store.snapshot();
+        let read = snapshot.frames(
+            (replay.after_height, replay.after_sub_index),
+            &topics,
+            most as usize,
+        );
+        if let Err(StoreError::Pruned { first }) = read {
+            return Ok(ReplayReply {
+                first_height: first,
+                ..ReplayReply::default()
+            });
+        }
+        let read = read.map_err(|error| unreadable(&error))?;
+        Ok(ReplayReply {
+            frames: read.frames,
+            covered_height: read.covered_height,
+            more: read.more,
+            first_height: read.first_height,
+        })
+    }
+
+    /// The state as this node has it, a page from one snapshot.
+    fn facts(&self, caller: &[u8; 32], wanted: &GetFacts) -> Result<FactsReply, Refusal> {
+        let topics = granted(&self.allowed, caller, &wanted.topics)?;
+        let most = wanted.events_max as usize;
+        let page = facts::page(
+            &self.store.snapshot(),
+            &Reader::Officer,
+            &topics,
+            &wanted.cursor,
+            most,
+        )?;
+        Ok(FactsReply {
+            height: page.height,
+            events: page.events,
+            more: !page.next.is_empty(),
+            cursor: page.next,
+        })
+    }
+
+    fn rosters(&self, after: u64) -> Result<RosterChain, Refusal> {
+        let read = self.store.snapshot().roster_steps(after);
+        let read = read.map_err(|error| unreadable(&error))?;
+        Ok(RosterChain {
+            steps: read.steps,
+            more: read.more,
+        })
+    }
+
+    /// Of a file, for another node.
+    fn piece(&self, caller: &[u8; 32], wanted: &GetPiece) -> Result<Piece, Refusal> {
+        let mut nodes = query::roster(&self.store.snapshot())
+            .nodes
+            .into_iter()
+            .filter_map(|one| one.node);
+        if !nodes.any(|node| node.curve_key == caller) {
+            return Err(Refusal::rule(
+                RefusalCode::Denied,
+                "door.piece",
+                "Only nodes fetch files here.",
+            ));
+        }
+        let digest = wanted.digest.as_slice().try_into().ok();
+        let bytes = digest.and_then(|digest| (self.read_piece)(digest, wanted.offset));
+        bytes.map(|bytes| Piece { bytes }).ok_or_else(|| {
+            Refusal::rule(RefusalCode::Notfound, "file", "This node does not have it.")
+        })
+    }
+
+    /// Who this is.
+    fn hello(&self) -> HelloReply {
+        HelloReply {
+            cluster: query::meta(&self.store.snapshot()).cluster,
+            clock_ms: wall_clock_ms(),
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            final_height: self.progress.borrow().final_height,
+        }
+    }
+
+    /// How far an action has come; waits a little where no other answer does.
+    fn action(&self, wanted: &GetActionRequest) -> Result<SubmitReply, Refusal> {
+        let question = Question::try_from(wanted)?;
+        let patience = Duration::from_millis(wanted.timeout_ms.into()).min(WAIT_MAX);
+        let deadline = Instant::now() + patience;
+        let waits = match self.waits.try_lock() {
+            Ok(waits) => Some(waits),
+            // It holds nothing that a panic could have broken.
+            Err(TryLockError::Poisoned(waits)) => Some(waits.into_inner()),
+            Err(TryLockError::WouldBlock) => None,
+        };
+        let mut progress = self.progress.clone();
+        loop {
+            progress.borrow_and_update();
+            let reached = self.acknowledged(&question)?;
+            let stage = reached
+                .as_ref()
+                .map_or(Stage::Unspecified, SubmitReply::stage);
+            let left = deadline.saturating_duration_since(Instant::now());
+            let enough = stage >= wanted.wait_for().min(Stage::Final);
+            if enough || left.is_zero() || waits.is_none() {
+                return reached.ok_or_else(unknown_action);
+            }
+            let changed = async { tokio::time::timeout(left, progress.changed()).await };
+            // A pipeline that has ended makes no progress any more.
+            if matches!(self.runtime.block_on(changed), Ok(Err(_))) {
+                return reached.ok_or_else(unknown_action);
+            }
+        }
+    }
+
+    fn acknowledged(&self, question: &Question) -> Result<Option<SubmitReply>, Refusal> {
+        // Before the snapshot: what has left the waiting list is in the state.
+        let waits = self.admission.holds(&question.id);
+        acknowledge(&self.store.snapshot(), question, waits).map_err(|error| match error {
+            ReadError::Refused(refusal) => refusal,
+            ReadError::Store(error) => unreadable(&error),
+            error => {
+                tracing::error!(%error, "what is stored cannot be read for a caller of the door");
+                unreadable_now()
+            }
+        })
+    }
+
+    fn receipt(&self, wanted: &GetReceipt) -> Result<Reply, Refusal> {
+        query::receipt(&self.store.snapshot(), &wanted.action_id)
+            .map(Reply::Receipt)
+            .ok_or_else(unknown_action)
+    }
+}
+
+/// Of the topics that a caller asks for those that it may see, as on the bus.
+///
+/// # Errors
+/// DENIED where it may see nothing of them.
+fn granted(
+    allowed: &AllowList,
+    caller: &[u8; 32],
+    topics: &[String],
+) -> Result<Vec<String>, Refusal> {
+    check_topics(topics)?;
+    let grants = allowed.grants(Domain::Bus, caller).unwrap_or_default();
+    let granted = topic::within(topics, &grants);
+    // None would mean all.
+    if granted.is_empty() {
+        return Err(bus::refusal(&topics.join(", "), &grants));
+    }
+    Ok(granted)
+}
+
+fn check_topics(topics: &[String]) -> Result<(), Refusal> {
+    if topics.len() <= TOPICS_MAX {
+        return Ok(());
+    }
+    Err(Refusal::field(
+        RefusalCode::Invalid,
+        "door.topics",
+        "topics",
+        format!("at most {TOPICS_MAX} topics in one request"),
+    ))
+}
+
+fn unknown_action() -> Refusal {
+    Refusal::field(
+        RefusalCode::Notfound,
+        "action.id",
+        "action_id",
+        "this node knows no such action",
+    )
+}
+
+fn unreadable(error: &StoreError) -> Refusal {
+    tracing::error!(%error, "cannot read the store for a caller of the door");
+    unreadable_now()
+}
+
+fn unreadable_now() -> Refusal {
+    Refusal::rule(
+        RefusalCode::Unavailable,
+        "node.store",
+        "this node cannot read its store; ask another one",
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use super::*;
+
+    const MACHINE: [u8; 32] = [1; 32];
+    const NODE: [u8; 32] = [2; 32];
+
+    #[test]
+    fn a_caller_is_shown_what_it_may_see_and_told_what_not() {
+        let allowed = AllowList::new();
+        let grants = |topics: &[&str]| topics.iter().map(|one| (*one).to_owned()).collect();
+        let keys = [
+            (MACHINE, grants(&["machine.m1.", "price."])),
+            (NODE, grants(&[""])),
+        ];
+        let keys = BTreeMap::from(keys);
+        allowed.replace(Domain::Bus, keys).unwrap();
+        let ask = |caller: [u8; 32], topic: &str| granted(&allowed, &caller, &[topic.to_owned()]);
+        assert_eq!(
+            ask(MACHINE, "machine.m1.order").unwrap(),
+            ["machine.m1.order"]
+        );
+        assert_eq!(ask(MACHINE, "").unwrap(), ["machine.m1.", "price."]);
+        let refusal = ask(MACHINE, "tab").unwrap_err();
+        assert_eq!(
+            (refusal.code(), &*refusal.rule),
+            (RefusalCode::Denied, "topic.denied")
+        );
+        assert_eq!(ask(NODE, "tab").unwrap(), ["tab"]);
+        let both = ["machine.m1.", "payment"].map(str::to_owned);
+        assert_eq!(granted(&allowed, &MACHINE, &both).unwrap(), ["machine.m1."]);
+        for topics in [&["price.EUR".to_owned()][..], &[]] {
+            let asked = granted(&allowed, &[3; 32], topics);
+            assert!(asked.is_err(), "a key that nobody knows any more");
+        }
+    }
+}

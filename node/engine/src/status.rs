@@ -1,0 +1,153 @@
+//! What the node shows of itself beside the state: for `GetStatus`.
+
+use std::sync::{Arc, Mutex, PoisonError};
+
+use dctrl_api::LiveStatus;
+use dctrl_consensus::{ForkProof, PublicKey, Roster, Summary, Timestamp};
+use dctrl_proto::v1::{ActorLag, PeerStatus};
+
+use crate::{admission::wall_clock_ms, crash_report::CrashReport, scrub::Findings, space::Space};
+
+/// A peer that was not heard from for this long is shown as unreachable,
+/// milliseconds. Idle nodes still exchange a summary every three seconds.
+const PEER_SILENT_MS_MAX: u64 = 10_000;
+
+/// An actor that has not asked for the next event for this long needs a person.
+const LAG_MS_MAX: u64 = 120_000;
+
+/// Alerts of the effects, as sentences.
+pub type Alerts = Arc<dyn Fn() -> Vec<String> + Send + Sync>;
+
+/// Where the present condition is read from.
+pub struct LiveViews {
+    /// The latest summary from consensus.
+    pub summary: Arc<Mutex<Summary>>,
+    /// The present roster.
+    pub roster: Arc<Mutex<Roster>>,
+    /// This node's key.
+    pub me: PublicKey,
+    /// The workers' alerts.
+    pub alerts: Alerts,
+    /// How each bitcoin backend stands, one sentence each.
+    pub chain: Alerts,
+    /// How far each worker lags behind.
+    pub actors: Arc<dyn Fn() -> Vec<ActorLag> + Send + Sync>,
+    /// Whether the disk has space left.
+    pub space: Space,
+    /// What the weekly check of the store has found.
+    pub damage: Findings,
+    /// The report of the last crash, if there was one.
+    pub crash: CrashReport,
+    /// The side chains that this node runs.
+    pub chains: crate::side_chains::Chains,
+}
+
+impl LiveViews {
+    /// The present condition.
+    pub fn read(&self) -> LiveStatus {
+        let summary = self
+            .summary
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone();
+        let actors = (self.actors)();
+        let seen = seen(
+            &summary,
+            &self.roster.lock().unwrap_or_else(PoisonError::into_inner),
+            self.me,
+        );
+        LiveStatus {
+            alerts: self
+                .space
+                .trouble()
+                .into_iter()
+                .chain(self.damage.sentences())
+                .chain(self.crash.trouble())
+                .chain(self.chains.troubles())
+                .chain((self.alerts)())
+                .chain(actors.iter().filter_map(stuck))
+                .collect(),
+            actors,
+            chain_backends: (self.chain)(),
+            ..seen
+        }
+    }
+}
+
+/// What a core says of itself and of the others.
+pub fn seen(summary: &Summary, roster: &Roster, me: PublicKey) -> LiveStatus {
+    let now_ms = wall_clock_ms();
+    // For a moment the one may be of another epoch than the other.
+    let known = summary.last_heard.len().min(summary.known.len());
+    let rows = roster
+        .members
+        .iter()
+        .enumerate()
+        .take(known)
+        .filter(|(_, node)| node.key != me);
+    let peers = rows.map(|(index, node)| {
+        let heard_ms_ago = summary.last_heard[index].map_or(u64::MAX, |at: Timestamp| {
+            now_ms.saturating_sub(at.as_millis())
+        });
+        let proof = summary
+            .proofs
+            .iter()
+            .find(|one| usize::from(one.creator().0) == index);
+        PeerStatus {
+            name: node.name.clone(),
+            index: u32::try_from(index).unwrap_or(u32::MAX),
+            reachable: heard_ms_ago <= PEER_SILENT_MS_MAX,
+            last_heard_ms_ago: heard_ms_ago,
+            last_event_sequence: summary.known[index]
+                .map_or(-1, |sequence| i64::try_from(sequence).unwrap_or(i64::MAX)),
+            forked: summary
+                .forked
+                .iter()
+                .any(|node| usize::from(node.0) == index),
+            height: summary.signed[index],
+            fork_proof: proof.map(ForkProof::encode).unwrap_or_default(),
+        }
+    });
+    LiveStatus {
+        round: summary.round,
+        pool: u32::try_from(summary.pool_transactions).unwrap_or(u32::MAX),
+        undecided_events: u32::try_from(summary.undecided_events).unwrap_or(u32::MAX),
+        peers: peers.collect(),
+        ..LiveStatus::default()
+    }
+}
+
+fn stuck(actor: &ActorLag) -> Option<String> {
+    let ActorLag {
+        name,
+        height,
+        lag_ms,
+    } = actor;
+    (*lag_ms >= LAG_MS_MAX).then(|| {
+        format!(
+            "{name} has taken no event since block {height}, for {} minutes",
+            lag_ms / 60_000
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_actor_that_is_stuck_is_named() {
+        let after = |lag_ms| {
+            stuck(&ActorLag {
+                name: "price".into(),
+                height: 7,
+                lag_ms,
+            })
+        };
+        assert_eq!(after(5_000), None);
+        assert_eq!(
+            after(180_000).unwrap(),
+            "price has taken no event since block 7, for 3 minutes"
+        );
+    }
+}

@@ -1,0 +1,6 @@
+//! The background jobs of hosting. No sale waits for them, and all that they owe is in the
+//! ledger's state, so they need no files of their own to continue after a restart.
+
+pub mod addons;
+pub mod off_chain;
+pub mod replication;

@@ -1,0 +1,187 @@
+//! Runs the add-ons that name this node, as far as its settings allow, and says how they fare.
+
+use std::{path::PathBuf, sync::Arc, time::Duration};
+
+use dctrl_api::NodeClient;
+use dctrl_ledger::query;
+use dctrl_proto::v1::{Addon, AddonHealth, AddonReport, Release, TimeTick, manifest};
+use tokio::time::sleep;
+
+use crate::{
+    Hosting,
+    runtimes::{Cage, Condition, Health, Spec},
+};
+
+const PAUSE: Duration = Duration::from_millis(500);
+/// After a tick that was not ordered.
+const PAUSE_LONG: Duration = Duration::from_secs(2);
+const LAST_LINES: u32 = 20;
+const WORDS_BYTES_MAX: usize = 200;
+
+type Word = (AddonHealth, String);
+
+/// Runs the add-ons of these sites that name this node, and reports their status.
+pub async fn tend(client: Arc<NodeClient>, hosting: Arc<Hosting>, sites: Vec<String>) {
+    let (runtimes, mut progress) = (
+        &hosting.parts.runtimes,
+        client.service.gateway().progress.clone(),
+    );
+    // A node that catches up would start what was removed long ago. Its own tick shows that it has.
+    while !sites.is_empty() && client.act(&TimeTick {}).await.is_err() {
+        sleep(PAUSE_LONG).await;
+    }
+    let mut wanted: Option<Vec<Spec>> = None;
+    loop {
+        progress.mark_unchanged();
+        let own = client.read(query::addons_of).await;
+        let (mut specs, mut words) = (Vec::new(), Vec::new());
+        let conditions = runtimes.conditions();
+        for (addon, release) in &own {
+            let word = match spec(&hosting, &sites, addon, release) {
+                Ok(spec) => {
+                    let condition = conditions
+                        .get(&spec.name)
+                        .filter(|it| it.revision == spec.revision);
+                    specs.push(spec);
+                    condition.and_then(|it| judge(it, addon, release))
+                }
+                Err(word) => {
+                    // What it had runs on until the files are here.
+                    let name = format!("{}/{}", addon.site_id, addon.id);
+                    let before = wanted.iter().flatten().find(|one| one.name == name);
+                    specs.extend(
+                        before
+                            .filter(|_| word.0 == AddonHealth::Unavailable)
+                            .cloned(),
+                    );
+                    Some(word)
+                }
+            };
+            words.extend(
+                word.filter(|(health, _)| *health != addon.health())
+                    .map(|word| report(addon, word)),
+            );
+        }
+        if wanted.as_ref() != Some(&specs) {
+            runtimes.want(specs.clone());
+            wanted = Some(specs);
+        }
+        for report in words {
+            tracing::info!(site = report.site_id, addon = report.id, health = ?report.health(), report.words, "an add-on fares otherwise");
+            if report.health() == AddonHealth::Failing {
+                // Its own log is gone when it is rolled back.
+                let name = format!("{}/{}", report.site_id, report.id);
+                for line in runtimes
+                    .log(&name, LAST_LINES)
+                    .await
+                    .unwrap_or_default()
+                    .lines()
+                {
+                    tracing::warn!(addon = name, line, "an add-on that fails has written");
+                }
+            }
+            if let Err(refusal) = client.act(&report).await {
+                tracing::debug!(%refusal, "that was not taken");
+            }
+        }
+        if own.is_empty() && progress.changed().await.is_err() {
+            return;
+        }
+        sleep(PAUSE).await;
+    }
+}
+
+fn report(addon: &Addon, (health, words): Word) -> AddonReport {
+    let mut words = dctrl_telemetry::redact(&words).replace(char::is_control, " ");
+    words.truncate(words.floor_char_boundary(WORDS_BYTES_MAX));
+    AddonReport {
+        site_id: addon.site_id.clone(),
+        id: addon.id.clone(),
+        release: addon.release,
+        health: health.into(),
+        words,
+    }
+}
+
+/// Nothing while it is on its way: one that starts again stays what it was until it has proven itself.
+fn judge(condition: &Condition, addon: &Addon, release: &Release) -> Option<Word> {
+    let health = match condition.health {
+        Health::Healthy if condition.since.elapsed().as_secs() >= release.healthy_s.into() => {
+            AddonHealth::Healthy
+        }
+        Health::Healthy | Health::Starting => return None,
+        Health::Ended if matches!(addon.health(), AddonHealth::Healthy | AddonHealth::Ended) => {
+            AddonHealth::Ended
+        }
+        Health::Ended | Health::Failing => AddonHealth::Failing,
+        Health::Refused => AddonHealth::Refused,
+        Health::Unavailable => AddonHealth::Unavailable,
+    };
+    Some((health, condition.words.clone()))
+}
+
+fn spec(
+    hosting: &Hosting,
+    sites: &[String],
+    addon: &Addon,
+    release: &Release,
+) -> Result<Spec, Word> {
+    if !sites
+        .iter()
+        .any(|one| one.trim().eq_ignore_ascii_case(&addon.site_id))
+    {
+        return Err((
+            AddonHealth::Refused,
+            format!(
+                "Node {} does not have {} in `addons.sites`.",
+                addon.node, addon.site_id
+            ),
+        ));
+    }
+    let manifest = release.manifest.clone().unwrap_or_default();
+    let cage = match manifest.cage {
+        Some(manifest::Cage::Container(it)) => Cage::Container {
+            image: it.image,
+            command: it.command,
+            environment: it.environment,
+            port: it.port.try_into().unwrap_or_default(),
+            health_path: it.health_path,
+            network: it.network,
+        },
+        Some(manifest::Cage::MicroVm(it)) => Cage::Machine {
+            kernel: path(hosting, &it.kernel)?,
+            initrd: path(hosting, &it.initrd)?,
+            arguments: it.arguments,
+            life_s: it.life_s,
+        },
+        None => {
+            return Err((
+                AddonHealth::Refused,
+                "This node does not know its kind.".to_owned(),
+            ));
+        }
+    };
+    // Numbers begin anew with each publisher, and times do not.
+    Ok(Spec {
+        name: format!("{}/{}", addon.site_id, addon.id),
+        revision: release.time_ms,
+        memory_mib: manifest.memory_mib,
+        cpu_percent: manifest.cpu_percent,
+        cage,
+    })
+}
+
+/// Who keeps the files fetches it.
+fn path(hosting: &Hosting, digest: &[u8]) -> Result<PathBuf, Word> {
+    let shelf = &hosting.parts.shelf;
+    let here = digest
+        .try_into()
+        .ok()
+        .filter(|digest: &&[u8; 32]| shelf.size(digest).is_some());
+    here.map(|digest| shelf.path(digest)).ok_or_else(|| {
+        (
+            AddonHealth::Unavailable,
+            "Its kernel or initrd is not at the node so far.".to_owned(),
+        )
+    })
+}

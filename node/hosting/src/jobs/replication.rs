@@ -1,0 +1,187 @@
+//! Keeps the files that are this node's to keep, and forgets those that nothing names.
+
+use std::{
+    collections::BTreeSet,
+    sync::Arc,
+    time::{Duration, Instant},
+};
+
+use dctrl_api::{Gateway, NodeClient};
+use dctrl_auth::Identity;
+use dctrl_client::follow::{Door, Federation};
+use dctrl_host::settings::Detours;
+use dctrl_ledger::{StateRead, query};
+use dctrl_proto::{
+    program::digest as sha256,
+    v1::{GetPiece, SiteFile},
+};
+use tokio::time::{sleep, timeout};
+
+use crate::{
+    Fetch, Hosting, PIECE_BYTES,
+    blobs::{Digest, Shelf},
+    now_ms,
+};
+
+/// Beside the node that has taken a file.
+const KEEPERS: usize = 2;
+const PIECE_PATIENCE: Duration = Duration::from_secs(10);
+/// For all pieces from one node.
+const FILE_PATIENCE: Duration = Duration::from_secs(600);
+const PAUSE: Duration = Duration::from_secs(1);
+/// Between two rounds, where no file changes.
+const ROUND: Duration = Duration::from_secs(60);
+/// Between two readings of all bytes.
+const VERIFY: Duration = Duration::from_secs(86_400);
+/// In which an upload must be signed.
+const GRACE_MS: u64 = 3_600_000;
+
+/// Nodes in the order in which they keep a file: the first, then by a hash of both.
+fn rank(digest: &[u8], first: &str, node: &str) -> (bool, Vec<u8>) {
+    (node != first, sha256(&[digest, node.as_bytes()].concat()))
+}
+
+/// A function that fetches a missing file from the other nodes.
+pub fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detours) -> Fetch {
+    let (store, facts) = (gateway.store.clone(), Arc::clone(&gateway.facts));
+    Arc::new(move |digest, bytes, first| {
+        let federation = Federation::from_genesis(&facts.genesis)
+            .ok()?
+            .at_present(&query::roster(&store.snapshot()))
+            .ok()?;
+        let (federation, context) = (
+            federation.dialled(|named| detours.lead(named)),
+            zmq::Context::new(),
+        );
+        let mut others: Vec<_> = federation
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(_, node)| node.curve_public != identity.curve_public())
+            .collect();
+        others.sort_by_cached_key(|(_, node)| rank(digest, first, &node.name));
+        others.into_iter().find_map(|(at, _)| {
+            whole(
+                &Door::connect(context.clone(), &federation, &[at], identity.curve_secret()),
+                digest,
+                bytes,
+            )
+        })
+    })
+}
+
+fn whole(door: &Door, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
+    // One byte tells whether the record has the right size.
+    let last = GetPiece {
+        digest: digest.to_vec(),
+        offset: bytes.checked_sub(1)?,
+    };
+    door.piece(last, PIECE_PATIENCE)
+        .ok()
+        .filter(|end| end.len() == 1)?;
+    let (mut all, begun) = (Vec::new(), Instant::now());
+    for offset in (0..bytes).step_by(PIECE_BYTES) {
+        all.extend(
+            door.piece(
+                GetPiece {
+                    digest: digest.to_vec(),
+                    offset,
+                },
+                PIECE_PATIENCE,
+            )
+            .ok()?,
+        );
+        if all.len() as u64 != bytes.min(offset + PIECE_BYTES as u64)
+            || begun.elapsed() > FILE_PATIENCE
+        {
+            return None;
+        }
+    }
+    (sha256(&all) == digest).then_some(all)
+}
+
+/// Fetches the files that this node must hold, and deletes those that nothing refers to.
+pub async fn keep(client: Arc<NodeClient>, hosting: Arc<Hosting>) {
+    let mut progress = client.service.gateway().progress.clone();
+    let (mut told, mut round, mut verified) = (Default::default(), Instant::now(), Instant::now());
+    loop {
+        let now = client
+            .read(|state, _| ["file", "addon"].map(|topic| query::last_told(state, topic)))
+            .await;
+        if now != told || round.elapsed() >= ROUND {
+            let (shelf, verifies) = (hosting.parts.shelf.clone(), verified.elapsed() >= VERIFY);
+            if verifies {
+                verified = Instant::now();
+                let shelf = shelf.clone();
+                drop(tokio::task::spawn_blocking(move || {
+                    shelf
+                        .list()
+                        .unwrap_or_default()
+                        .iter()
+                        .for_each(|one| drop(shelf.verify(&one.digest)))
+                }));
+            }
+            let is_pressed = hosting
+                .shelf_bytes()
+                .await
+                .is_ok_and(|bytes| bytes > hosting.parts.shelf_bytes_max / 4 * 3);
+            let (begun, mut missing) = (Instant::now(), 0);
+            for file in client
+                .read(move |state, node| sweep(state, node, &shelf, is_pressed))
+                .await
+            {
+                // What has failed is passed over for a while, so the next round comes further.
+                missing +=
+                    usize::from(begun.elapsed() < ROUND && hosting.have(&file).await.is_err());
+            }
+            if missing > 0 {
+                tracing::warn!(
+                    missing,
+                    "files that this node is to keep are not here: no node gives them, or there is no room"
+                );
+            }
+            (told, round) = (now, Instant::now());
+        }
+        sleep(PAUSE).await;
+        if matches!(timeout(ROUND, progress.changed()).await, Ok(Err(_))) {
+            return;
+        }
+    }
+}
+
+/// Deletes what nothing names, and where room is short what is here only because somebody asked for
+/// it. Returns what this node is to keep: first what it boots, then the newest.
+fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf, is_pressed: bool) -> Vec<SiteFile> {
+    let (booted, nodes) = (query::booted_at(state, node), query::roster(state).nodes);
+    let names: Vec<String> = nodes
+        .into_iter()
+        .filter_map(|one| Some(one.node?.name))
+        .collect();
+    let (mut own, others): (Vec<_>, Vec<_>) = query::files(state).partition(|file| {
+        let own = rank(&file.digest, &file.node, node);
+        booted.contains(&file.digest)
+            || names
+                .iter()
+                .filter(|other| rank(&file.digest, &file.node, other) < own)
+                .count()
+                <= KEEPERS
+    });
+    let spared = own.iter().chain(others.iter().filter(|_| !is_pressed));
+    let named: BTreeSet<_> = spared
+        .map(|one| (one.digest.as_slice(), one.bytes))
+        .collect();
+    // By the state's own time: a node that catches up does not know the record yet.
+    let state_ms = u128::from(query::meta(state).time_ms);
+    for kept in shelf.list().unwrap_or_default() {
+        let put_ms = u128::from(now_ms()).saturating_sub(kept.age.as_millis());
+        if put_ms + u128::from(GRACE_MS) < state_ms
+            && !named.contains(&(kept.digest.as_slice(), kept.bytes))
+            && !booted.contains(kept.digest.as_slice())
+            && let Err(error) = shelf.remove(&kept.digest)
+        {
+            tracing::warn!(%error, "a file that is gone cannot be deleted");
+        }
+    }
+    own.sort_by_key(|one| std::cmp::Reverse((booted.contains(&one.digest), one.time_ms)));
+    own
+}
