@@ -1,7 +1,7 @@
 //! How a command fails: one line for people, one object for programs, and
 //! an exit code for scripts.
 
-use std::{io, process::ExitCode};
+use std::io;
 
 use dctrl_proto::{
     status::from_status,
@@ -101,11 +101,7 @@ impl Failure {
 
     /// The exit code, as in [`EXIT_CODES`].
     #[must_use]
-    pub fn exit_code(&self) -> ExitCode {
-        ExitCode::from(self.exit_number())
-    }
-
-    fn exit_number(&self) -> u8 {
+    pub fn exit_code(&self) -> u8 {
         match self {
             Self::PipeClosed => 0,
             Self::Refused(refusal) => match refusal.code() {
@@ -212,20 +208,20 @@ mod tests {
 
     #[test]
     fn exit_codes_tell_refused_from_absent_from_unreachable() {
-        assert_eq!(refused(RefusalCode::Invalid).exit_number(), 3);
-        assert_eq!(refused(RefusalCode::Notfound).exit_number(), 4);
-        assert_eq!(refused(RefusalCode::Unavailable).exit_number(), 5);
+        assert_eq!(refused(RefusalCode::Invalid).exit_code(), 3);
+        assert_eq!(refused(RefusalCode::Notfound).exit_code(), 4);
+        assert_eq!(refused(RefusalCode::Unavailable).exit_code(), 5);
         assert_eq!(
-            Failure::from(tonic::Status::deadline_exceeded("late")).exit_number(),
+            Failure::from(tonic::Status::deadline_exceeded("late")).exit_code(),
             5
         );
-        assert_eq!(Failure::usage("config.key", "x").exit_number(), 2);
-        assert_eq!(Failure::from(tonic::Status::internal("x")).exit_number(), 1);
+        assert_eq!(Failure::usage("config.key", "x").exit_code(), 2);
+        assert_eq!(Failure::from(tonic::Status::internal("x")).exit_code(), 1);
     }
 
     #[test]
     fn a_closed_pipe_is_no_failure() {
         let failure = Failure::from(io::Error::from(io::ErrorKind::BrokenPipe));
-        assert_eq!(failure.exit_number(), 0);
+        assert_eq!(failure.exit_code(), 0);
     }
 }

@@ -9,6 +9,10 @@
 //! Deliberately absent: state of its own, and any decision of the ledger but
 //! whether a new genesis is sound.
 
+// First, so that its macros apply to all other modules.
+#[macro_use]
+pub mod console;
+
 pub mod args;
 pub mod claim;
 mod clubs;
@@ -16,6 +20,7 @@ pub mod commands;
 pub mod config;
 pub mod context;
 mod curve;
+pub mod entry;
 pub mod failure;
 pub mod follow;
 mod history;
@@ -155,6 +160,6 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
 fn completions(shell: clap_complete::Shell) -> Result<(), Failure> {
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut Cli::command(), "dctrl", &mut script);
-    std::io::Write::write_all(&mut std::io::stdout(), &script)?;
+    std::io::Write::write_all(&mut console::Stdout, &script)?;
     Ok(())
 }

@@ -1,13 +1,10 @@
 //! Everything a command prints on standard output goes through here.
 
-use std::{
-    fmt,
-    io::{self, Write},
-};
+use std::{fmt, io::Write};
 
 use serde::Serialize;
 
-use crate::failure::Failure;
+use crate::{console, failure::Failure};
 
 /// Standard output, for people or as one JSON object a line.
 pub struct Output {
@@ -39,7 +36,7 @@ impl Output {
     pub fn stdout(json: bool) -> Self {
         Self {
             json,
-            to: Box::new(io::stdout()),
+            to: Box::new(console::Stdout),
         }
     }
 

@@ -1,7 +1,7 @@
 //! An address for top-ups: shown only when a quorum has signed it and it really
 //! belongs to the federation's wallet.
 
-use std::{io::IsTerminal, ops::ControlFlow};
+use std::ops::ControlFlow;
 
 use dctrl_proto::v1::{Stage, TopUp, bus_body::Event};
 use dctrl_ui::qr;
@@ -76,7 +76,7 @@ pub async fn show(
         action_id: hex::encode(&reply.action_id),
         request_id: outcome.reply.request_id.clone(),
     };
-    let draw = qr || std::io::stdout().is_terminal();
+    let draw = qr || crate::console::is_terminal();
     let answer = Answered {
         reply: certified,
         answered_by: outcome.answered_by.clone(),

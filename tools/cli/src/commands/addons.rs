@@ -214,8 +214,8 @@ async fn console(mut node: Local, addon: AddonName) -> Result<(), Failure> {
     });
     let mut output = node.console(ReceiverStream::new(input)).await?.into_inner();
     while let Some(piece) = output.message().await? {
-        std::io::stdout().write_all(harmless(&String::from_utf8_lossy(&piece.bytes)).as_bytes())?;
-        std::io::stdout().flush()?;
+        crate::console::Stdout.write_all(harmless(&String::from_utf8_lossy(&piece.bytes)).as_bytes())?;
+        crate::console::Stdout.flush()?;
     }
     Ok(())
 }

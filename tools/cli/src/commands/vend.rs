@@ -1,6 +1,6 @@
 //! `dctrl vend`
 
-use std::{io::IsTerminal, ops::ControlFlow};
+use std::ops::ControlFlow;
 
 use clap::{Subcommand, ValueEnum};
 use dctrl_proto::v1::{GetVendRequest, Vend, VendQuote, VendReply, VendResolve, VendState};
@@ -184,7 +184,7 @@ async fn ask(
         });
     };
     quote.reply.claim_code = code.map(|code| code.to_string());
-    let draw = qr || std::io::stdout().is_terminal();
+    let draw = qr || crate::console::is_terminal();
     context
         .out
         .answer(&quote, |quote| describe_quote(quote, draw))

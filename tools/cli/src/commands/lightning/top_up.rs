@@ -1,6 +1,6 @@
 //! `dctrl lightning top-up`: the invoice is shown once a quorum has signed it.
 
-use std::{io::IsTerminal, ops::ControlFlow};
+use std::ops::ControlFlow;
 
 use anyhow::anyhow;
 use clap::Args;
@@ -76,7 +76,7 @@ pub(super) async fn run(context: &mut Context, args: TopUpArgs) -> Result<(), Fa
     if invoice.bolt11.is_empty() {
         return Err(anyhow!("there is no invoice: {}", invoice.detail).into());
     }
-    let draw = args.qr || std::io::stdout().is_terminal();
+    let draw = args.qr || crate::console::is_terminal();
     context.out.show(&json!({"invoice": invoice, "final": signed}), |_| {
         let (member, amount, bolt11) = (&invoice.member_id, sats(invoice.sats), &invoice.bolt11);
         let code = qr::blocks(&format!("lightning:{bolt11}").to_uppercase()).ok().filter(|_| draw);

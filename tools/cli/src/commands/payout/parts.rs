@@ -4,7 +4,7 @@
 mod bbqr;
 mod uniform;
 
-use std::io::{self, Write};
+use std::io::Write;
 
 use clap::ValueEnum;
 use dctrl_ui::qr;
@@ -70,7 +70,7 @@ pub(super) fn join(text: &str) -> Result<Vec<u8>, Failure> {
 /// # Errors
 /// The reader went away.
 pub(super) fn draw(parts: &[String]) -> Result<(), Failure> {
-    let mut out = io::stdout().lock();
+    let mut out = crate::console::Stdout;
     for (position, part) in parts.iter().enumerate() {
         let drawing = qr::blocks(part).map_err(anyhow::Error::from)?;
         writeln!(out, "{drawing}part {} of {}\n", position + 1, parts.len())?;
