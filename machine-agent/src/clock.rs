@@ -1,6 +1,6 @@
 //! The clocks of the machine.
 
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 use nix::time::{ClockId, clock_gettime};
 
@@ -33,8 +33,6 @@ pub fn now() -> Now {
         let millis = u64::try_from(time.tv_nsec()).unwrap_or(0) / 1_000_000;
         seconds * 1000 + millis
     });
-    let wall_ms = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .map_or(0, |since| u64::try_from(since.as_millis()).unwrap_or(0));
+    let wall_ms = dctrl_host::clock::now_ms();
     Now { boot_ms, wall_ms }
 }

@@ -1,14 +1,10 @@
 //! Open-loop load: each transaction has a time at which it is due, whatever
 //! the nodes do, and its delay counts from then.
 
-use std::{
-    io::Write,
-    net::TcpStream,
-    thread,
-    time::{Duration, SystemTime, UNIX_EPOCH},
-};
+use std::{io::Write, net::TcpStream, thread, time::Duration};
 
 use anyhow::{Context, Result};
+use dctrl_host::clock::now_ns;
 use dctrl_testnet::Random;
 
 /// Transactions that are due within this are sent together.
@@ -33,11 +29,6 @@ pub(super) struct Stream {
     pub(super) payload: usize,
     /// Distinguishes nodes and runs.
     pub(super) seed: u64,
-}
-
-pub(super) fn now_ns() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH);
-    since.map_or(0, |since| since.as_nanos() as u64)
 }
 
 impl Stream {

@@ -6,11 +6,11 @@ use std::{
     path::{Path, PathBuf},
     process::Command,
     thread,
-    time::{SystemTime, UNIX_EPOCH},
 };
 
 use anyhow::{Context, Result, ensure};
 use dctrl_auth::Identity;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     genesis::cluster_id,
     v1::{Genesis, MachineHeartbeat},
@@ -105,9 +105,4 @@ impl Signed {
             joined.map(Result::unwrap_or_default).collect()
         })
     }
-}
-
-fn now_ms() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH);
-    since.map_or(0, |since| since.as_millis() as u64)
 }

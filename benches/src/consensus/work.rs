@@ -10,10 +10,11 @@ use std::{
 };
 
 use anyhow::{Context, Result};
+use dctrl_host::clock::now_ns;
 
 use super::{
     Arguments,
-    load::{Stream, now_ns},
+    load::Stream,
     memory::Memory,
     nodes::Nodes,
     outcome::{Cost, Outcome},

@@ -9,12 +9,13 @@ mod world;
 
 use dctrl_agent::crash::CRASH_POINTS;
 use dctrl_client::follow::testing::{FakeFederation, Vice};
+use dctrl_host::clock::now_ms;
 use dctrl_proto::order::receipt_hash;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{self, MachineReceipt, Outcome};
 use prost::Message;
 
-use world::{World, topic, wall_ms};
+use world::{World, topic};
 
 #[test]
 fn a_killed_agent_pulses_at_most_once_and_always_ends_with_a_receipt() {
@@ -98,7 +99,7 @@ fn an_order_signed_by_too_few_or_changed_on_the_way_leaves_the_line_untouched() 
         topic: topic("order"),
         cluster: world.fake.federation.cluster.to_vec(),
         height,
-        time_ms: wall_ms(),
+        time_ms: now_ms(),
         event: Some(world.order(1)),
         ..v1::BusBody::default()
     };
@@ -263,7 +264,7 @@ fn an_agent_obeys_the_members_of_today_and_never_again_those_before() {
         topic: topic("order"),
         cluster: world.fake.federation.cluster.to_vec(),
         height: world.fake.height() + 1,
-        time_ms: wall_ms(),
+        time_ms: now_ms(),
         event: Some(Event::Order(order)),
         ..v1::BusBody::default()
     };

@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::{Arc, Mutex};
 use std::thread;
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 
 use dctrl_agent::actuator::TraceLine;
 use dctrl_auth::Identity;
 use dctrl_client::follow::testing::FakeFederation;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::order::{ORDER_DOMAIN, receipt_hash};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
@@ -45,11 +46,6 @@ pub(crate) struct World {
     pub(crate) folder: TempDir,
 }
 
-pub(crate) fn wall_ms() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
-    u64::try_from(since.as_millis()).unwrap()
-}
-
 pub(crate) fn topic(kind: &str) -> String {
     format!("machine.m1.{kind}")
 }
@@ -74,7 +70,7 @@ impl World {
         let (weak, books) = (Arc::downgrade(&fake), Arc::clone(&ledger));
         fake.on_submit(Box::new(move |action| {
             let body = ActionBody::decode(action.body.as_slice()).unwrap();
-            assert!(body.expires_at_ms > wall_ms());
+            assert!(body.expires_at_ms > now_ms());
             let mut books = books.lock().unwrap();
             let answers = ["machine.accept", "machine.receipt"].contains(&body.name.as_str());
             if answers && books.behind > 0 {
@@ -85,7 +81,7 @@ impl World {
             let outputs = books.apply(&body);
             drop(books);
             if let Some(fake) = weak.upgrade() {
-                fake.commit(wall_ms(), outputs);
+                fake.commit(now_ms(), outputs);
             }
             None
         }));
@@ -139,8 +135,8 @@ impl World {
             sequence,
             slot: "A1".to_owned(),
             roster_epoch: self.fake.members().roster.number,
-            issued_at_ms: wall_ms(),
-            expires_at_ms: wall_ms() + 60_000,
+            issued_at_ms: now_ms(),
+            expires_at_ms: now_ms() + 60_000,
             ..Order::default()
         })
     }
@@ -148,7 +144,7 @@ impl World {
     pub(crate) fn issue(&self, sequence: u64) {
         self.ledger.lock().unwrap().machine.last_sequence = sequence;
         self.fake
-            .commit(wall_ms(), vec![(topic("order"), self.order(sequence))]);
+            .commit(now_ms(), vec![(topic("order"), self.order(sequence))]);
     }
 
     pub(crate) fn until(&self, what: &str, is_so: impl Fn(&Ledger) -> bool) {
@@ -207,7 +203,7 @@ impl Ledger {
                     machine_id: heartbeat.machine_id,
                     incarnation: heartbeat.incarnation,
                     nonce: heartbeat.nonce,
-                    time_ms: wall_ms(),
+                    time_ms: now_ms(),
                 });
                 vec![(topic("beacon"), beacon), self.status()]
             }

@@ -3,6 +3,7 @@
 use std::time::SystemTime;
 
 use dctrl_auth::token::{self, Holder};
+use dctrl_host::clock;
 use dctrl_ledger::{
     StateRead,
     audience::{self, Reader},
@@ -40,7 +41,7 @@ impl Asker {
         let Some(token) = bearer::token(metadata) else {
             return Ok(Self::Stranger);
         };
-        let now = SystemTime::now();
+        let now = clock::now();
         let holder = token::holder_for(audience, token, &gateway.facts.cluster, now)?;
         // A stranger's token opens nothing, and takes no room.
         if holder.terms.once

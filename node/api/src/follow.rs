@@ -7,6 +7,7 @@
 
 use std::{sync::Arc, time::SystemTime};
 
+use dctrl_host::clock;
 use dctrl_ledger::{
     StateRead,
     audience::{self, Reader},
@@ -103,7 +104,7 @@ fn is_for(state: &dyn StateRead, reader: &Reader, vend_id: &str, frame: &BusFram
 pub(crate) async fn worthless(until: Option<SystemTime>) {
     match until {
         Some(until) => {
-            let left = until.duration_since(SystemTime::now()).unwrap_or_default();
+            let left = until.duration_since(clock::now()).unwrap_or_default();
             tokio::time::sleep(left).await;
         }
         None => std::future::pending().await,

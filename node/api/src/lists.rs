@@ -1,7 +1,6 @@
 //! Lists of state, a page at a time.
 
-use std::time::{SystemTime, UNIX_EPOCH};
-
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::v1::{
     Balances, MachineList, MemberList, NodeList, PaymentList, PayoutList, ProductList, RosterList,
@@ -121,11 +120,4 @@ pub(crate) fn balances(snapshot: &Snapshot<'_>, prefix: &str) -> Result<Balances
         accounts,
         sum_sats,
     })
-}
-
-pub(crate) fn now_ms() -> u64 {
-    let since = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .unwrap_or_default();
-    u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use dctrl_auth::{Identity, fresh_request_id};
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     action::Payload,
@@ -11,7 +12,7 @@ use dctrl_proto::{
 };
 use tokio::sync::{oneshot, watch};
 
-use crate::{Gateway, Service, lists::now_ms};
+use crate::{Gateway, Service};
 
 /// How long an action may wait for its order.
 const EXPIRY_MS: u64 = 60_000;

@@ -13,6 +13,7 @@ pub use who::Who;
 
 use std::{pin::Pin, sync::Arc};
 
+use dctrl_host::clock::now_ms;
 use dctrl_http::Room;
 use dctrl_ledger::{
     audience::{self, Reader},
@@ -292,7 +293,7 @@ impl Dctrl for Service {
 
     async fn get_pick_list(&self, request: Request<GetPickListRequest>) -> Answer<PickList> {
         self.query("slot.*", request, |state, reader, asked| {
-            query::pick_list(state, reader, asked, crate::lists::now_ms())
+            query::pick_list(state, reader, asked, now_ms())
         })
         .await
     }
@@ -340,7 +341,7 @@ impl Dctrl for Service {
 
     async fn get_prices(&self, request: Request<GetPricesRequest>) -> Answer<Prices> {
         self.query("prices", request, |state, reader, asked| {
-            query::prices(state, reader, asked, lists::now_ms())
+            query::prices(state, reader, asked, now_ms())
         })
         .await
     }

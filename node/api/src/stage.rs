@@ -1,10 +1,8 @@
 //! Waiting for an action to come further.
 
-use std::{
-    sync::Arc,
-    time::{Duration, SystemTime, UNIX_EPOCH},
-};
+use std::{sync::Arc, time::Duration};
 
+use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{Refusal, RefusalCode, Stage, SubmitReply};
 use tokio::{sync::watch, time::Instant};
 use tonic::Status;
@@ -104,13 +102,6 @@ fn expire(gateway: &Gateway, question: &Question, stage: Option<Stage>) -> Durat
     }
     (gateway.expire)(question.expires_at_ms);
     limits::EXPIRE_AGAIN
-}
-
-fn now_ms() -> u64 {
-    let since = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .unwrap_or_default();
-    u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
 }
 
 /// The answer where time was over before the asked stage.

@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 use crate::runtimes::{Console, RuntimeError};
 use axum::{extract::Request, response::Response};
 use dctrl_api::Who;
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::{
     audience::{self, Reader},
     query,
@@ -17,7 +18,7 @@ use dctrl_proto::{
 use tokio::sync::mpsc;
 use tonic::{Status, Streaming, metadata::MetadataMap};
 
-use crate::{Hosting, Shown, now_ms, refused, ticket};
+use crate::{Hosting, Shown, refused, ticket};
 
 /// In the place of a ticket, where everybody may.
 const PUBLIC: &str = "public";

@@ -8,6 +8,7 @@ use axum::{
     response::Response,
 };
 use dctrl_api::Who;
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
 use dctrl_proto::{
     action::Payload,
@@ -21,7 +22,7 @@ use dctrl_proto::{
 use tokio::time::timeout;
 use tonic::Streaming;
 
-use crate::{Hosting, Shown, blocking, disk, now_ms, refused, ticket};
+use crate::{Hosting, Shown, blocking, disk, refused, ticket};
 
 /// Of one message, to clients and to other nodes.
 pub const PIECE_BYTES: usize = 512 << 10;

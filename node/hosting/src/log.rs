@@ -6,12 +6,13 @@ use std::{
 };
 
 use dctrl_api::Who;
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::audience::{self, Reader};
 use dctrl_proto::v1::{LogField, LogLine, LogPage, LogRequest, Refusal, RefusalCode};
 use dctrl_telemetry::{Filter, Journal, Level, Line};
 use prost::Message;
 
-use crate::{Hosting, blocking, disk, now_ms, refused};
+use crate::{Hosting, blocking, disk, refused};
 
 const LINES_USUAL: usize = 100;
 const LINES_MAX: usize = 1_000;

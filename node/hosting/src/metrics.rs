@@ -3,10 +3,11 @@
 use std::sync::Arc;
 
 use axum::{Router, routing::get};
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::{StateRead, audience::Reader, query};
 use dctrl_telemetry::{Figures, Journal, METRICS_TYPE, Sink};
 
-use crate::{Hosting, now_ms, runtimes::Health};
+use crate::{Hosting, runtimes::Health};
 
 /// For a peer that was never heard.
 const DAY_MS: u64 = 86_400_000;

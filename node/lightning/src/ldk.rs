@@ -16,7 +16,7 @@ mod supervisor;
 mod typed;
 mod wallet;
 
-use std::{net::SocketAddr, path::PathBuf, time::UNIX_EPOCH};
+use std::{net::SocketAddr, path::PathBuf};
 
 use bitcoin::Network;
 use serde::{Deserialize, Serialize};
@@ -40,9 +40,4 @@ pub struct Settings {
     pub listen: Option<SocketAddr>,
     /// Where it reads the chain.
     pub source: Source,
-}
-
-/// As ldk-node counts time.
-fn now_s() -> u64 {
-    UNIX_EPOCH.elapsed().unwrap_or_default().as_secs()
 }

@@ -15,9 +15,10 @@ use std::{
     path::Path,
     sync::{Arc, LazyLock, Mutex, OnceLock, Weak},
     thread::{self, Thread},
-    time::{Duration, Instant, SystemTime, UNIX_EPOCH},
+    time::{Duration, Instant},
 };
 
+use dctrl_host::clock::now_ms;
 use tracing::Subscriber;
 use tracing_subscriber::{Layer, registry::LookupSpan};
 
@@ -214,15 +215,6 @@ fn left_out(source: &str, lines: u64, why: &str, time_ms: u64) -> Line {
         message: format!("{lines} lines were left out: {why}"),
         fields: BTreeMap::from([("left_out".to_owned(), lines.to_string())]),
     }
-}
-
-fn now_ms() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH);
-    since
-        .unwrap_or_default()
-        .as_millis()
-        .try_into()
-        .unwrap_or(u64::MAX)
 }
 
 #[cfg(test)]

@@ -2,8 +2,9 @@
 //! told in time that it is unavailable, which is never a "no".
 
 use std::io;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
+use dctrl_host::clock::now_s;
 use dctrl_proto::v1::{Refusal, RefusalCode::Unavailable};
 use tokio::sync::{mpsc, oneshot, watch};
 
@@ -76,10 +77,7 @@ impl Keeper {
             .name("vault".to_owned())
             .spawn(move || {
                 while let Some(question) = asked.blocking_recv() {
-                    let now = SystemTime::now()
-                        .duration_since(UNIX_EPOCH)
-                        .unwrap_or_default();
-                    question(&mut kept, now.as_secs());
+                    question(&mut kept, now_s());
                     tell.send_replace(kept.trouble());
                 }
             })?;

@@ -2,10 +2,11 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    time::{Duration, SystemTime, UNIX_EPOCH},
+    time::Duration,
 };
 
 use dctrl_auth::{Identity, fresh_request_id};
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
     status::from_status,
@@ -26,12 +27,6 @@ pub(crate) const PAGE_ROWS: u32 = 1_000;
 const EXPIRY_MS: u64 = 60_000;
 /// How long a page waits for an invoice.
 const INVOICE_WAIT: Duration = Duration::from_secs(5);
-
-/// Milliseconds since the Unix epoch.
-pub(crate) fn now_ms() -> u64 {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH);
-    u64::try_from(now.unwrap_or_default().as_millis()).unwrap_or(u64::MAX)
-}
 
 pub(crate) fn said<T>(answer: Result<Response<T>, Status>) -> Result<T, Refusal> {
     answer.map(Response::into_inner).map_err(|status| {

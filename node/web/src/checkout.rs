@@ -6,6 +6,7 @@ use axum::{
     extract::{Path, RawQuery, State},
     response::Response,
 };
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     claim::{CLAIM_SECRET_BYTES, ClaimKey},
     v1::Vend,
@@ -19,7 +20,7 @@ use dctrl_ui::{
 use maud::{Markup, html};
 
 use crate::{
-    Shared, ask,
+    Shared,
     buy::{field, purchase},
     fault::Fault,
     live, shop,
@@ -87,7 +88,7 @@ pub(crate) async fn page(
         h1 { (product.name) }
         p { (stage.sentence) }
         @if stage.step == Step::Pay {
-            @let till = Till::of(&vend, &product, ask::now_ms());
+            @let till = Till::of(&vend, &product, now_ms());
             (till.show(&acts(&till, &vend, site.play_money.is_some(), &query)))
             @if let Some(invoice) = &till.invoice { (till::invoice(invoice)) }
         }

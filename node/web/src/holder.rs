@@ -1,6 +1,6 @@
 //! A member who has shown a key or a session, and what the node's service answers them.
 
-use std::{collections::BTreeSet, future::Future, sync::Arc, time::SystemTime};
+use std::{collections::BTreeSet, future::Future, sync::Arc};
 
 use axum::{
     extract::FromRequestParts,
@@ -8,6 +8,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_auth::token;
+use dctrl_host::clock;
 use dctrl_hosting::Hosting;
 use dctrl_proto::{
     action::Description,
@@ -118,7 +119,7 @@ impl FromRequestParts<Arc<Shared>> for Visitor {
         )]));
         let text = dctrl_proto::bearer::token(&shown).unwrap_or_default();
         let token::Holder { key, terms, .. } =
-            token::holder(text, shared.site.cluster(), SystemTime::now())?;
+            token::holder(text, shared.site.cluster(), clock::now())?;
         let session = parts.extensions.get::<Session>().map(|_| terms.session);
         let question = request(GetCallerRequest::default(), &shown);
         let mut caller = match said(shared.site.service.get_caller(question).await) {

@@ -8,13 +8,14 @@ use axum::{
     response::Response,
 };
 use dctrl_auth::invitation;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{Invitation, InvitationAccept};
 use dctrl_ui::form;
 use maud::{Markup, html};
 
 use crate::{
     Shared,
-    ask::{now_ms, said},
+    ask::said,
     fault::Fault,
     holder::Visitor,
     json::{self, Problem},

@@ -1,10 +1,7 @@
 //! Sessions in cookies, for browsers that came with a password. Pages see the token as they see
 //! that of a browser's own key, and one that is about to end is renewed on the way.
 
-use std::{
-    sync::Arc,
-    time::{Duration, SystemTime},
-};
+use std::{sync::Arc, time::Duration};
 
 use axum::{
     Extension,
@@ -14,6 +11,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_auth::token;
+use dctrl_host::clock;
 use dctrl_http::Client;
 use dctrl_proto::v1::RefusalCode;
 use dctrl_vault::{
@@ -100,7 +98,7 @@ pub(crate) async fn carry(
         return next.run(request).await;
     };
     let lasts = |shown: &Secret| {
-        token::holder(shown.expose(), site.cluster(), SystemTime::now() + LEFT_MIN).is_ok()
+        token::holder(shown.expose(), site.cluster(), clock::now() + LEFT_MIN).is_ok()
     };
     if let Some(token) = jar.get(headers, TOKEN).filter(lasts) {
         return next.run(showing(request, &token, refresh)).await;

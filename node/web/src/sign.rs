@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use axum::{Extension, extract::State, http::Uri, response::Response};
 use dctrl_auth::fresh_request_id;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::{self, Description, REQUEST_ID_BYTES},
     v1::{Refusal, RefusalCode},
@@ -16,8 +17,7 @@ use ring::digest::{SHA256, digest};
 use serde_json::Value;
 
 use crate::{
-    Shared, ask::now_ms, buy::see, details, fault::Fault, holder::Visitor, sent::Sent,
-    session::Session, sign_in,
+    Shared, buy::see, details, fault::Fault, holder::Visitor, sent::Sent, session::Session, sign_in,
 };
 
 /// For how long the forms of a page can be sent, milliseconds.

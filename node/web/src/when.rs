@@ -2,9 +2,8 @@
 
 use std::time::{Duration, UNIX_EPOCH};
 
+use dctrl_host::clock::now_ms;
 use maud::{Markup, html};
-
-use crate::ask::now_ms;
 
 const HOUR_MS: u64 = 60 * 60 * 1000;
 const DAY_MS: u64 = 24 * HOUR_MS;

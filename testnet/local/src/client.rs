@@ -1,13 +1,10 @@
 //! One node's gRPC door, as any client uses it.
 
-use std::{
-    fs,
-    path::Path,
-    time::{Duration, SystemTime},
-};
+use std::{fs, path::Path, time::Duration};
 
 use anyhow::{Context, Result};
 use dctrl_auth::{Identity, token};
+use dctrl_host::clock;
 use dctrl_proto::bearer::Bearer;
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{
@@ -39,7 +36,7 @@ pub(crate) fn operator(dir: &Path) -> Result<Bearer> {
     Ok(Bearer::new(move || {
         // A campaign may have changed the genesis before it started the nodes.
         let cluster = federation(&genesis).unwrap_or(first);
-        token::issue(&identity, &cluster, SystemTime::now())
+        token::issue(&identity, &cluster, clock::now())
     }))
 }
 

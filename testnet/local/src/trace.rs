@@ -4,10 +4,10 @@ use std::{
     fs,
     io::{ErrorKind, Write},
     path::PathBuf,
-    time::{SystemTime, UNIX_EPOCH},
 };
 
 use anyhow::{Context, Result};
+pub use dctrl_host::clock::now_ms;
 use serde::Deserialize;
 
 /// One time that the pin was high.
@@ -30,15 +30,6 @@ impl Pulse {
     pub fn after_ms(&self, since_ms: u64) -> u64 {
         self.high_at_ms.saturating_sub(since_ms)
     }
-}
-
-/// The present time on the clock of the trace, milliseconds since the Unix epoch.
-#[must_use]
-pub fn now_ms() -> u64 {
-    let since = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .unwrap_or_default();
-    u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
 }
 
 /// The file that the agent's fake actuator writes: one line of JSON for each

@@ -1,9 +1,9 @@
 //! What every command has at hand.
 
-use std::{path::Path, time::SystemTime};
+use std::path::Path;
 
 use dctrl_auth::{Identity, token};
-use dctrl_host::settings::read_genesis;
+use dctrl_host::{clock, settings::read_genesis};
 use dctrl_proto::{bearer::Bearer, genesis::cluster_id, v1::Genesis};
 
 use crate::{
@@ -137,7 +137,7 @@ fn bearer(config: &Config, genesis: Option<&Genesis>, key_is_named: bool) -> Bea
         return stranger(format!("that takes a genesis file: {place}"));
     };
     let cluster = cluster_id(genesis);
-    Bearer::new(move || token::issue(&identity, &cluster, SystemTime::now()))
+    Bearer::new(move || token::issue(&identity, &cluster, clock::now()))
 }
 
 /// Reads a key file.

@@ -1,9 +1,10 @@
 //! Clients of what only one node has: bytes of files, add-ons and its log.
 
-use std::{collections::BTreeSet, fs::File, io::Read, path::Path, time::SystemTime};
+use std::{collections::BTreeSet, fs::File, io::Read, path::Path};
 
 use clap::ValueEnum;
 use dctrl_auth::token::{self, Terms};
+use dctrl_host::clock;
 use dctrl_proto::{
     bearer::Bearer,
     genesis::cluster_id,
@@ -53,7 +54,7 @@ pub(crate) fn client(context: &Context, url: &str, audience: &str) -> Result<Loc
             once: !audience.is_empty(),
             ..Terms::fresh()
         };
-        token::issue_on(&terms, &identity, &cluster, SystemTime::now())
+        token::issue_on(&terms, &identity, &cluster, clock::now())
     });
     let channel = channel(url, context.config.tls_authority.as_deref())?;
     Ok(LocalClient::with_interceptor(channel, bearer).max_decoding_message_size(ANSWER_BYTES_MAX))

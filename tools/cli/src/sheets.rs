@@ -2,6 +2,7 @@
 
 use std::io::Read;
 
+use dctrl_host::clock::now_ms;
 use dctrl_import::{BYTES_MAX, DateOrder, Options, SheetError};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -14,7 +15,7 @@ use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::submit::{SubmitArgs, now_ms, submit};
+use crate::submit::{SubmitArgs, submit};
 use crate::table::{Table, printable};
 use crate::text::or_dash;
 

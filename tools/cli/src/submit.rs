@@ -7,10 +7,11 @@
 //! arguments always make the same action.
 
 use std::cell::Cell;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 use clap::{Args, ValueEnum};
 use dctrl_auth::Identity;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::{Description, Payload, REQUEST_ID_BYTES, action_id},
     genesis::cluster_id,
@@ -318,15 +319,6 @@ pub(crate) fn describe_end(reply: &SubmitReply, signatures: Option<Signatures>) 
         }
         (None, _) => "received; nothing is promised yet".to_owned(),
     }
-}
-
-/// The system's clock, milliseconds since the Unix epoch.
-#[must_use]
-pub fn now_ms() -> u64 {
-    let since = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .unwrap_or_default();
-    u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
 }
 
 #[cfg(test)]

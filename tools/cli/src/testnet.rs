@@ -17,9 +17,10 @@ use std::{
 
 use anyhow::Context as _;
 use clap::{Args, Subcommand, ValueEnum};
+use dctrl_host::clock::now_ms;
 use serde::Serialize;
 
-use crate::{failure::Failure, output::Output, submit::now_ms, typed};
+use crate::{failure::Failure, output::Output, typed};
 use plan::{NODES_MAX, Plan};
 
 /// A federation on this machine, to try and to test.

@@ -1,9 +1,6 @@
 //! Signed actions, and the bytes that their signers sign.
 
-use std::{
-    sync::Arc,
-    time::{SystemTime, UNIX_EPOCH},
-};
+use std::sync::Arc;
 
 use axum::{
     body::Body,
@@ -12,6 +9,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_consensus::crypto::sha256;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::{self, REQUEST_ID_BYTES, signing_bytes},
     v1::{ActionBody, Refusal, RefusalCode, Stage, SubmitRequest, dctrl_server::Dctrl},
@@ -97,10 +95,7 @@ fn drafted(
     let text = std::str::from_utf8(payload)
         .map_err(|_| wrong_field("action.payload", "payload", "The body is no UTF-8."))?;
     let payload = action.payload_from_json(text)?;
-    let now = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .unwrap_or_default();
-    let expires = u64::try_from((now + DRAFT_LIFE).as_millis()).unwrap_or(u64::MAX);
+    let expires = now_ms().saturating_add(DRAFT_LIFE.as_secs() * 1000);
     let body = ActionBody {
         cluster: service.cluster().to_vec(),
         name: action.name.to_owned(),

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::{facts, query};
 use dctrl_proto::v1::{Guest, MachineView, bus_body::Event};
 use tonic::Request;
 
 use super::{Answer, Service};
-use crate::lists::now_ms;
 
 impl Service {
     /// The records of a topic with these ids that the caller may see: [`facts::with_ids`].

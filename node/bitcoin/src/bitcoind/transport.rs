@@ -6,6 +6,7 @@ use std::{fmt, io::ErrorKind, path::PathBuf, time::Duration};
 
 use bitcoin::base64::{Engine, engine::general_purpose::STANDARD};
 use bitcoincore_rpc::jsonrpc::{self, Request, Response};
+use dctrl_http::outgoing;
 
 use super::super::{ChainError, client::MEMPOOL_BYTES_MAX};
 
@@ -64,12 +65,8 @@ impl Transport {
                 problem: format!("{url} does not begin with http:// or https://"),
             });
         }
-        let agent = ureq::Agent::config_builder()
-            .timeout_global(Some(CALL_TIMEOUT))
+        let agent = outgoing::config(CALL_TIMEOUT)
             .timeout_connect(Some(CONNECT_TIMEOUT))
-            .http_status_as_error(false)
-            .max_redirects(0)
-            .proxy(None)
             .build()
             .new_agent();
         Ok(Self {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use bitcoin::base64::{Engine, engine::general_purpose::STANDARD};
+use dctrl_http::outgoing;
 use serde::de::DeserializeOwned;
 
 use super::{
@@ -32,13 +33,8 @@ impl Http {
                 problem: format!("{url} does not begin with http:// or https://"),
             });
         }
-        let agent = ureq::Agent::config_builder()
-            .timeout_global(Some(CALL_TIMEOUT))
+        let agent = outgoing::config(CALL_TIMEOUT)
             .timeout_connect(Some(CONNECT_TIMEOUT))
-            .http_status_as_error(false)
-            .max_redirects(0)
-            .proxy(None)
-            .user_agent("dctrl")
             .build()
             .new_agent();
         let login = config.login.as_ref();

@@ -2,6 +2,7 @@
 //!
 //! This crate knows nothing about the federation, so every other crate may use it.
 
+pub mod clock;
 pub mod crash;
 pub mod files;
 pub mod process;

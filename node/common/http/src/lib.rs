@@ -1,10 +1,12 @@
-//! Serve HTTP to strangers within limits.
+//! Serve HTTP to strangers within limits, and configure outgoing requests.
 //!
 //! Whoever brings routes gets a server that no single client can hold up: a time for
 //! each part of a request ([`limits`]), as much for one address as for another
 //! ([`rate`], [`room`]), and TLS wherever somebody could listen ([`tls`]). What is
 //! refused is a problem after RFC 9457 ([`problem`]); pages hear of changes by [`live`].
 //! Other protocols get the same by [`serve_streams`], by [`mutual`] TLS, or an [`Entrance`] alone.
+//!
+//! Requests to other servers are configured by [`outgoing`].
 //!
 //! Deliberately absent: routes.
 
@@ -14,6 +16,7 @@ mod handshake;
 mod limits;
 pub mod live;
 pub mod mutual;
+pub mod outgoing;
 pub mod problem;
 mod rate;
 mod room;

@@ -7,13 +7,12 @@ use std::{
 };
 
 use dctrl_api::node_client::{NodeClient, outside};
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{Memo, Program, ProgramReport};
 use dctrl_wasm::{ANSWER_BYTES_MAX, Module, World};
 use dctrl_workers::webhook::Courier;
 use tokio::{task::JoinSet, time::sleep};
-
-use crate::now_ms;
 
 /// Between two looks. A turn is taken that much late, too, so that consensus time has come.
 const PAUSE_MS: u64 = 500;

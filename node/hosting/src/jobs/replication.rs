@@ -9,7 +9,7 @@ use std::{
 use dctrl_api::{Gateway, NodeClient};
 use dctrl_auth::Identity;
 use dctrl_client::follow::{Door, Federation};
-use dctrl_host::settings::Detours;
+use dctrl_host::{clock::now_ms, settings::Detours};
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     program::digest as sha256,
@@ -20,7 +20,6 @@ use tokio::time::{sleep, timeout};
 use crate::{
     Fetch, Hosting, PIECE_BYTES,
     blobs::{Digest, Shelf},
-    now_ms,
 };
 
 /// Beside the node that has taken a file.

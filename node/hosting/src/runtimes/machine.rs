@@ -8,14 +8,10 @@ mod tape;
 #[cfg(test)]
 mod tests;
 
-use std::{
-    io,
-    path::Path,
-    process::ExitStatus,
-    time::{Duration, SystemTime},
-};
+use std::{io, path::Path, process::ExitStatus, time::Duration};
 
 use bytes::Bytes;
+use dctrl_host::clock;
 use thiserror::Error;
 use tokio::{
     io::{AsyncRead, AsyncReadExt, AsyncWriteExt},
@@ -94,7 +90,7 @@ async fn live(
 ) -> String {
     let home = hall.home(addon);
     hall.reached(addon).await;
-    let began = *record.began.get_or_insert_with(SystemTime::now);
+    let began = *record.began.get_or_insert_with(clock::now);
     record.save(&home, addon).await;
     let life = Duration::from_secs(guest.life_s.into());
     let left = life.saturating_sub(began.elapsed().unwrap_or_default());

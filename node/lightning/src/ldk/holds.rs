@@ -7,6 +7,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
+use dctrl_host::clock::now_s;
 use dctrl_proto::lightning::payment_hash;
 use ldk_node::{
     Event, Node,
@@ -17,7 +18,7 @@ use ldk_node::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{folder::PRIVATE, now_s};
+use super::folder::PRIVATE;
 use crate::{Hash, Hold, LightningError, Wanted, backend::refused};
 
 const FILE: &str = "held.json";

@@ -8,6 +8,7 @@ use std::{
 };
 
 use bitcoin::{Address, address::NetworkUnchecked, hashes::Hash as _};
+use dctrl_host::clock::now_s;
 use dctrl_ui::money::sats;
 use ldk_node::{
     ChannelDetails, Event, LightningBalance, Node, NodeError, PendingSweepBalance,
@@ -17,7 +18,7 @@ use ldk_node::{
 };
 
 use super::{
-    folder, now_s,
+    folder,
     typed::{invoice_of, peer_of},
 };
 use crate::{

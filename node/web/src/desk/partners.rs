@@ -1,6 +1,7 @@
 //! Other federations at the desk: how each contract stands, which sites are open, and what is due.
 
 use axum::response::Response;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{site::Permission, v1::Partner};
 use dctrl_ui::{form, partner};
 use maud::{Markup, html};
@@ -8,7 +9,6 @@ use serde_json::json;
 
 use super::{navigation, require_desk};
 use crate::{
-    ask::now_ms,
     club,
     fault::Fault,
     holder::{Facts, Holder},

@@ -6,6 +6,7 @@ use axum::{
     response::Response,
 };
 use dctrl_auth::{fresh_request_id, invitation};
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
     site::{Permission, ROLES, is_office, permits},
@@ -17,7 +18,7 @@ use serde_json::json;
 
 use super::{navigation, require_desk};
 use crate::{
-    ask::{now_ms, said},
+    ask::said,
     buy::{field, see},
     fault::Fault,
     holder::{Facts, Holder},

@@ -1,6 +1,7 @@
 //! A member's doors and fobs.
 
 use axum::response::Response;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::fob::short;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Fob, FobList, ListFobsRequest, Refusal};
@@ -8,7 +9,6 @@ use dctrl_ui::{door, form};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::ask::now_ms;
 use crate::fault::Fault;
 use crate::holder::Holder;
 use crate::{club, when};

@@ -1,5 +1,6 @@
 //! A top-up by Lightning on a member's page.
 
+use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{InvoiceState, LightningInvoice, TabReply};
 use dctrl_ui::{
     form, money, qr,
@@ -8,8 +9,6 @@ use dctrl_ui::{
 };
 use maud::{Markup, html};
 use serde_json::json;
-
-use crate::ask::now_ms;
 
 /// The last one, and how to get another. `stands_still` where no script renews the page.
 pub(super) fn top_up(reply: &TabReply, stands_still: bool) -> Markup {

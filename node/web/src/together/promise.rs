@@ -1,12 +1,11 @@
 //! One promise on its list, with what the reader can do about it. The ledger decides.
 
+use dctrl_host::clock::now_ms;
 use dctrl_proto::promise::FIELDS;
 use dctrl_proto::v1::{Promise, PromiseFields, PromiseKind, PromiseList, PromiseState};
 use dctrl_ui::{form, promise as words};
 use maud::{Markup, html};
 use serde_json::json;
-
-use crate::ask::now_ms;
 
 const REPEATS: [&str; 7] = ["", "P1D", "P1W", "P2W", "P1M", "P3M", "P1Y"];
 

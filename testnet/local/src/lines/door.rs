@@ -1,12 +1,10 @@
 //! A door with a Wiegand reader, in guests of its own: each after the first boots without a network,
 //! with the files of the first, and with a battery clock that stands elsewhere.
 
-use std::{
-    fs,
-    time::{Duration, SystemTime},
-};
+use std::{fs, time::Duration};
 
 use anyhow::{Result, ensure};
+use dctrl_host::clock;
 use serde_json::{Value, json};
 
 use super::{
@@ -140,7 +138,7 @@ pub(super) async fn opens(stage: &mut Stage, image: &Image) -> Result<Value> {
     }
     drop(guest);
 
-    let now = SystemTime::now();
+    let now = clock::now();
     let boots = [
         (now + 23 * HOUR, "Opened (without a network)", 1),
         (now + 25 * HOUR, "the list was too old", 0),

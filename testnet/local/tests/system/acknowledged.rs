@@ -1,8 +1,9 @@
 //! What became of an action, asked of a node that never saw it, and checked.
 
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use dctrl_host::clock::now_ms;
 use dctrl_testnet::{MACHINE, Options, SLOT_SATS};
 use serde_json::Value;
 
@@ -32,8 +33,7 @@ fn restock(request_id: &str) -> Vec<String> {
 
 /// A request id that was made so long ago.
 fn made_ago(ago: Duration) -> Result<String> {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH)?;
-    let made_ms = (now - ago).as_millis();
+    let made_ms = now_ms() - u64::try_from(ago.as_millis())?;
     Ok(format!("{made_ms:012x}{:020x}", std::process::id()))
 }
 

@@ -7,10 +7,9 @@ mod manners;
 mod receiver;
 mod webhooks;
 
-use std::time::SystemTime;
-
 use anyhow::{Context, Result};
 use dctrl_auth::{Identity, fresh_request_id, token};
+use dctrl_host::clock;
 use dctrl_proto::{
     action,
     genesis::cluster_id,
@@ -56,7 +55,7 @@ impl House {
     }
 
     fn token(&self, key: &Identity) -> String {
-        token::issue(key, &cluster_id(&self.genesis), SystemTime::now())
+        token::issue(key, &cluster_id(&self.genesis), clock::now())
     }
 
     fn sign(&self, key: &Identity, name: &str, body: &Value) -> Result<SignedAction> {

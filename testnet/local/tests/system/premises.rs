@@ -6,13 +6,10 @@ mod cages;
 #[path = "../../../../node/telemetry/tests/fixtures/mod.rs"]
 mod database;
 
-use std::{
-    fs,
-    process::Stdio,
-    time::{Duration, SystemTime},
-};
+use std::{fs, process::Stdio, time::Duration};
 
 use anyhow::{Context, Result, ensure};
+use dctrl_host::clock;
 use dctrl_proto::{
     bearer::Bearer,
     v1::{AddonName, ExecRequest, local_client::LocalClient},
@@ -309,7 +306,7 @@ async fn ways_in(stage: &Stage) -> Result<String> {
         .cluster
         .as_slice()
         .try_into()?;
-    let reads = Bearer::new(move || dctrl_auth::token::issue(&key, &cluster, SystemTime::now()));
+    let reads = Bearer::new(move || dctrl_auth::token::issue(&key, &cluster, clock::now()));
     let channel = tonic::transport::Endpoint::from_shared(stage.api_url(0))?
         .connect()
         .await?;

@@ -97,7 +97,7 @@ async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, 
 }
 
 async fn of_federation(context: &Context) -> Result<Vec<Need>, Failure> {
-    let (mut needs, now_ms) = (Vec::new(), crate::submit::now_ms());
+    let (mut needs, now_ms) = (Vec::new(), dctrl_host::clock::now_ms());
     for it in super::partners::all(context).await? {
         let words = dctrl_ui::partner::needs(&it, now_ms).into_iter();
         let command = |words: &str| {

@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 use dctrl_auth::invitation;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,
@@ -19,7 +20,7 @@ use super::{decisions::DAY_MS, facts, sites};
 use crate::{
     context::Context,
     failure::Failure,
-    submit::{SubmitArgs, describe, now_ms, submit, submit_and_show, submit_as},
+    submit::{SubmitArgs, describe, submit, submit_and_show, submit_as},
     table::Table,
     text::{or_dash, time},
 };

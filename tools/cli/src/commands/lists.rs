@@ -1,6 +1,7 @@
 //! `dctrl lists`, and the budgets that reward their chores.
 
 use clap::Subcommand;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::promise::Replica;
 use dctrl_proto::v1::{
     BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, Promise, PromiseChanges, PromiseLists,
@@ -10,7 +11,7 @@ use dctrl_ui::promise as words;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Answered;
-use crate::submit::{SubmitArgs, now_ms, submit_and_show};
+use crate::submit::{SubmitArgs, submit_and_show};
 use crate::table::{Table, printable};
 use crate::text::{or_dash, sats};
 use crate::{clubs, typed};

@@ -3,6 +3,7 @@
 mod bounce;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use dctrl_host::clock::now_ms;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
@@ -14,7 +15,7 @@ use dctrl_ui::letter;
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::submit::{SubmitArgs, now_ms, submit, submit_and_show};
+use crate::submit::{SubmitArgs, submit, submit_and_show};
 use crate::{clubs, sheets};
 
 /// Mail to members.

@@ -3,6 +3,7 @@
 use std::{ops::ControlFlow, path::PathBuf};
 
 use clap::{Args, Subcommand};
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::replay;
 use dctrl_proto::{
     genesis::cluster_id,
@@ -22,7 +23,7 @@ use crate::{
     context::Context,
     failure::Failure,
     follow::{Wanted, follow},
-    submit::{SubmitArgs, now_ms, submit, submit_and_show},
+    submit::{SubmitArgs, submit, submit_and_show},
     table::printable,
     text::sats,
     typed,

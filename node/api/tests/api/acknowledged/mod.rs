@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use dctrl_consensus::certificate::Certificate;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::action_id,
     receipt::{receipt_digest, receipts_digest},
@@ -13,10 +14,7 @@ use dctrl_proto::{
 use prost::Message;
 use tonic::Code;
 
-use crate::{
-    submit,
-    support::{TestNode, now_ms},
-};
+use crate::{submit, support::TestNode};
 
 fn ask(action: &SignedAction) -> GetActionRequest {
     GetActionRequest {

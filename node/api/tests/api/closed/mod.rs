@@ -1,8 +1,9 @@
 //! A node that shows records only to whom they concern.
 
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use dctrl_auth::{Identity, token};
+use dctrl_host::clock;
 use dctrl_proto::{
     status::from_status,
     v1::{
@@ -52,7 +53,7 @@ async fn with_members() -> (TestNode, Identity, Identity) {
 }
 
 async fn shown(node: &TestNode, identity: &Identity) -> Shown {
-    let token = token::issue(identity, &node.cluster, SystemTime::now());
+    let token = token::issue(identity, &node.cluster, clock::now());
     node.client_with(token).await
 }
 
@@ -97,7 +98,7 @@ async fn a_stream_has_what_concerns_who_follows() {
 async fn a_stream_ends_with_its_token() {
     let (node, alice, _) = with_members().await;
     // Good for 15 minutes, and one more for clocks that differ.
-    let long_ago = SystemTime::now() - Duration::from_secs(16 * 60) + 2 * SECOND;
+    let long_ago = clock::now() - Duration::from_secs(16 * 60) + 2 * SECOND;
     let token = token::issue(&alice, &node.cluster, long_ago);
     let mut client = node.client_with(token).await;
     let stream = client.follow(FollowRequest::default()).await;

@@ -1,24 +1,19 @@
 //! An inbox after a long time.
 
-use std::time::SystemTime;
-
 use dctrl_auth::{fresh_request_id, token};
+use dctrl_host::clock::{self, now_ms};
 use dctrl_proto::{
     status::from_status,
     v1::{InboxItem, InboxRequest, Member, MemberSet, MemberStatus, bus_body::Event},
 };
 
-use crate::support::{Shown, TestNode, now_ms};
+use crate::support::{Shown, TestNode};
 
 const HOUR_MS: u64 = 3_600_000;
 
 async fn olga(node: &TestNode) -> Shown {
-    node.client_with(token::issue(
-        &node.operator,
-        &node.cluster,
-        SystemTime::now(),
-    ))
-    .await
+    node.client_with(token::issue(&node.operator, &node.cluster, clock::now()))
+        .await
 }
 
 async fn waiting(client: &mut Shown, after: &str) -> Vec<InboxItem> {

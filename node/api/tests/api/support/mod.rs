@@ -6,12 +6,9 @@
     reason = "this is test code, outside a test module"
 )]
 
-use std::{
-    sync::{
-        Arc, Mutex,
-        atomic::{AtomicUsize, Ordering},
-    },
-    time::{SystemTime, UNIX_EPOCH},
+use std::sync::{
+    Arc, Mutex,
+    atomic::{AtomicUsize, Ordering},
 };
 
 use dctrl_api::{Api, ApiConfig, Gateway, LiveStatus, NodeFacts, Progress, serve};
@@ -23,6 +20,7 @@ use dctrl_consensus::{
     explain::{Window, explain, notation},
     merkle,
 };
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::{BlockInput, admit, apply};
 use dctrl_proto::{
     action::{Payload, action_id},
@@ -59,11 +57,6 @@ pub(crate) struct TestNode {
     signers: Vec<Ed25519Signer>,
     roster: Roster,
     _folder: tempfile::TempDir,
-}
-
-pub(crate) fn now_ms() -> u64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
-    u64::try_from(since.as_millis()).unwrap()
 }
 
 fn signers() -> Vec<Ed25519Signer> {

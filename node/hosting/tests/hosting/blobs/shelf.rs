@@ -1,7 +1,8 @@
 use std::fs::{self, File};
 use std::io::ErrorKind;
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
+use dctrl_host::clock;
 use dctrl_hosting::blobs::{BYTES_MAX, Digest, Shelf, digest_of};
 use tempfile::TempDir;
 
@@ -104,10 +105,10 @@ fn age_counts_from_the_last_put() {
     let (_folder, shelf, digest) = holding(b"old");
     let age = || shelf.list().unwrap()[0].age;
     let date = |when| File::open(shelf.path(&digest)).unwrap().set_modified(when);
-    date(SystemTime::now() - 2 * DAY).unwrap();
+    date(clock::now() - 2 * DAY).unwrap();
     assert!(age() > DAY);
     shelf.put(&digest, b"old").unwrap();
     assert!(age() < DAY);
-    date(SystemTime::now() + DAY).unwrap();
+    date(clock::now() + DAY).unwrap();
     assert_eq!(age(), Duration::ZERO);
 }

@@ -4,13 +4,14 @@
 //! cannot be read: who gets through is told that, and nothing changes. A valid proof goes over every
 //! transport; the wrong ones take turns.
 
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use dctrl_auth::{
     fresh_request_id,
     token::{self, Terms},
 };
+use dctrl_host::clock;
 use dctrl_proto::{action, v1::SignedAction};
 use dctrl_testnet::now_ms;
 
@@ -141,7 +142,7 @@ pub(super) async fn actions(cast: &Cast) -> Result<()> {
 }
 
 fn shown(cast: &Cast, who: Who, proof: Proof) -> Option<String> {
-    let (mut terms, mut cluster, mut at) = (Terms::fresh(), cast.cluster, SystemTime::now());
+    let (mut terms, mut cluster, mut at) = (Terms::fresh(), cast.cluster, clock::now());
     match proof {
         Missing => return None,
         Expired => at -= HOUR,

@@ -4,6 +4,7 @@ use std::{collections::BTreeMap, path::PathBuf, time::Duration};
 
 use anyhow::{Context as _, ensure};
 use bitcoin::base64::{Engine, engine::general_purpose::STANDARD};
+use dctrl_http::outgoing;
 use dctrl_ledger::{MemoryState, query};
 use dctrl_proto::{
     genesis::simulated_chain_genesis,
@@ -14,7 +15,7 @@ use serde_json::{Value, json};
 
 use crate::{context::Context, failure::Failure, local, nodes::channel, text::sats};
 
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Script and amount.
 type Output = (Vec<u8>, u64);
@@ -42,10 +43,8 @@ impl Backend {
             .map_err(anyhow::Error::from)?
             .trim()
             .to_owned();
-        let agent = ureq::Agent::config_builder()
-            .timeout_global(Some(PATIENCE))
-            .max_redirects(0)
-            .proxy(None)
+        let agent = outgoing::config(TIMEOUT)
+            .http_status_as_error(true)
             .build()
             .into();
         let login = format!("Basic {}", STANDARD.encode(secret));

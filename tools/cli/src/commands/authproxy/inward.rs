@@ -1,15 +1,13 @@
 //! What comes in is checked, and the program is told in headers who sends it.
 
-use std::{
-    sync::{
-        Arc,
-        atomic::{AtomicUsize, Ordering},
-    },
-    time::SystemTime,
+use std::sync::{
+    Arc,
+    atomic::{AtomicUsize, Ordering},
 };
 
 use axum::{http::request::Parts, response::Response};
 use dctrl_auth::proxy::{Credentials, Receiver};
+use dctrl_host::clock;
 use dctrl_proto::{
     genesis::cluster_id,
     v1::{CallerReply, Refusal, RefusalCode},
@@ -38,7 +36,7 @@ pub(super) fn relay(context: &Context, args: InArgs) -> Result<Relay, Failure> {
         receiver: Receiver::new(
             cluster_id(context.genesis()?),
             args.audience.clone(),
-            SystemTime::now(),
+            clock::now(),
         ),
         args,
     });
@@ -63,11 +61,11 @@ impl Inward {
                 .to_owned(),
             signature: text(&head.headers, SIGNATURE).to_owned(),
         };
-        let caller =
-            self.receiver
-                .check(&shown, &target(&head), body, SystemTime::now(), |token| {
-                    self.allowed(token)
-                })?;
+        let caller = self
+            .receiver
+            .check(&shown, &target(&head), body, clock::now(), |token| {
+                self.allowed(token)
+            })?;
         // Some servers take `dctrl_caller` for the same header.
         let ours = head
             .headers

@@ -4,7 +4,6 @@ use std::{
     collections::HashMap,
     net::IpAddr,
     sync::{Arc, Mutex, PoisonError},
-    time::SystemTime,
 };
 
 use axum::{
@@ -13,6 +12,7 @@ use axum::{
     response::Response,
 };
 use dctrl_auth::{Identity, fresh_request_id, proxy::Sender, token::Terms};
+use dctrl_host::clock::{self, now_ms};
 use dctrl_proto::{
     action::{self, REQUEST_ID_BYTES},
     genesis::cluster_id,
@@ -25,7 +25,7 @@ use super::{
     OutArgs, Relay, SIGNATURE, nodes, target,
     upstream::{Upstream, set, text},
 };
-use crate::{context::Context, failure::Failure, submit::now_ms};
+use crate::{context::Context, failure::Failure};
 
 /// How long an action can be ordered, and its idempotency key gives the same answer.
 const VALID_MS: u64 = 10 * 60 * 1000;
@@ -120,7 +120,7 @@ impl Outward {
             head.uri = Uri::from_static("/api/v1/actions");
             set(&mut head.headers, "content-type", "application/json")?;
         }
-        let shown = self.sender.vouch(&target(&head), &body, SystemTime::now());
+        let shown = self.sender.vouch(&target(&head), &body, clock::now());
         set(
             &mut head.headers,
             "authorization",

@@ -12,6 +12,7 @@ use axum::{
     http::{HeaderMap, HeaderValue, Request, Uri, request::Parts},
     response::Response,
 };
+use dctrl_http::outgoing;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -92,15 +93,12 @@ impl Upstream {
             let own = Certificate::from_pem(&pem).context("tls_authority")?;
             tls = tls.root_certs(RootCerts::new_with_certs(&[own]));
         }
-        let config = ureq::Agent::config_builder()
+        let config = outgoing::streaming_config()
             .tls_config(tls.build())
             .timeout_connect(Some(QUICK))
             .timeout_send_body(Some(SLOW))
             .timeout_recv_response(Some(SLOW))
-            .http_status_as_error(false)
-            .allow_non_standard_methods(true)
-            .max_redirects(0)
-            .proxy(None);
+            .allow_non_standard_methods(true);
         Ok(Self {
             agent: config.build().into(),
             base,

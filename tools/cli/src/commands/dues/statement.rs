@@ -1,6 +1,7 @@
 //! `dctrl dues import`
 
 use clap::Args;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::DuesStatement;
 
@@ -8,7 +9,7 @@ use super::matching::Payers;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::sheets::{Does, SheetArgs};
-use crate::submit::{SubmitArgs, now_ms, submit};
+use crate::submit::{SubmitArgs, submit};
 use crate::{clubs, sheets};
 
 /// Transfers that one question asks about.

@@ -1,13 +1,11 @@
 //! `dctrl federation faults`: what nodes have done wrong with errands.
 
+use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{ExecutorFaults, bus_body::Event};
 use dctrl_ui::partner::fault;
 use serde_json::json;
 
-use crate::{
-    commands::facts, context::Context, failure::Failure, submit::now_ms, table::printable,
-    text::time,
-};
+use crate::{commands::facts, context::Context, failure::Failure, table::printable, text::time};
 
 pub(in crate::commands) async fn all(context: &Context) -> Result<Vec<ExecutorFaults>, Failure> {
     let own = |event| {

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use dctrl_host::settings::read_genesis;
+use dctrl_host::{clock::now_ms, settings::read_genesis};
 use dctrl_proto::{genesis::cluster_id, v1::Genesis};
 use dctrl_wallet::Wallet;
 use serde::Serialize;
@@ -17,7 +17,7 @@ use super::{
     rules::Rules,
     words,
 };
-use crate::{commands::wallet, failure::Failure, output::Output, submit::now_ms};
+use crate::{commands::wallet, failure::Failure, output::Output};
 
 /// Options of `dctrl federation gather`.
 #[derive(Args, Clone, Debug)]

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use dctrl_auth::Identity;
+use dctrl_host::clock::now_ms;
 use serde::Serialize;
 
 use super::{
@@ -13,7 +14,7 @@ use super::{
     network::Network,
     settings::{PORTS, Place},
 };
-use crate::{commands::wallet, failure::Failure, output::Output, submit::now_ms};
+use crate::{commands::wallet, failure::Failure, output::Output};
 
 /// Longest name, bytes, as the ledger has it.
 const NAME_BYTES_MAX: usize = 32;

@@ -1,12 +1,11 @@
 //! `dctrl key token`
 
-use std::time::SystemTime;
-
 use clap::Args;
 use dctrl_auth::{
     scopes::Scopes,
     token::{self, Terms},
 };
+use dctrl_host::clock;
 use dctrl_proto::genesis::cluster_id;
 use serde_json::json;
 
@@ -40,7 +39,7 @@ pub(super) fn show(context: &mut Context, scopes: ScopeArgs, once: bool) -> Resu
         },
         cluster_id(context.genesis()?),
     );
-    let token = token::issue_on(&terms, &context.identity()?, &cluster, SystemTime::now());
+    let token = token::issue_on(&terms, &context.identity()?, &cluster, clock::now());
     context
         .out
         .show(&json!({"token": token, "id": terms.id}), |_| {

@@ -10,12 +10,12 @@ use std::collections::BTreeSet;
 
 use clap::Args;
 use dctrl_auth::sealed;
+use dctrl_host::clock::now_ms;
 use dctrl_import::folded;
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::sheets::SheetArgs;
-use crate::submit::now_ms;
 use crate::{clubs, sheets};
 
 /// Which list, for which club.

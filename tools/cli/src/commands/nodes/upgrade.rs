@@ -7,6 +7,7 @@
 use std::time::Duration;
 
 use dctrl_auth::Identity;
+use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,
@@ -22,7 +23,7 @@ use crate::{
     failure::Failure,
     nodes::{Client, QUERY_TIMEOUT},
     output::Answered,
-    submit::{TRANSIT, now_ms},
+    submit::TRANSIT,
 };
 
 /// How long an approval waits for those of others, at least: 23 h. Nothing can be signed

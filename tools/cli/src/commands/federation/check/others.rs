@@ -3,17 +3,14 @@
 use std::sync::Arc;
 
 use dctrl_auth::Identity;
-use dctrl_host::settings::Detours;
+use dctrl_host::{clock::now_ms, settings::Detours};
 use dctrl_proto::v1::{DoorReply, DoorRequest, Hello, HelloReply, Node, door_reply, door_request};
 use prost::Message;
 use serde::Serialize;
 use tokio::task::JoinSet;
 
 use super::{super::digest::Spoken, Fault};
-use crate::{
-    curve::{Silence, knock},
-    submit::now_ms,
-};
+use crate::curve::{Silence, knock};
 
 /// What is seen of a node from here.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]

@@ -1,5 +1,6 @@
 //! The fobs of a list. One that was blocked since stays blocked.
 
+use dctrl_host::clock::now_ms;
 use dctrl_import::members::List;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -13,7 +14,6 @@ use crate::context::{Context, load_identity};
 use crate::failure::Failure;
 use crate::sheets::Does;
 use crate::sheets::Verdict;
-use crate::submit::now_ms;
 use crate::typed;
 use crate::typed::Digits;
 
