@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "the child of the next test; does nothing on its own"]
+    #[ignore = "on request: the child process of the next test"]
     fn child() {
         let Some(folder) = std::env::var_os(FOLDER) else {
             return;

@@ -47,7 +47,7 @@ fn damage_to_any_file_is_detected_and_healed_or_changes_nothing() {
 }
 
 #[test]
-#[ignore = "a campaign, run by cargo xtask campaign corruption"]
+#[ignore = "on request: run by cargo xtask campaign corruption"]
 fn corruption_campaign() {
     let number = |name: &str| std::env::var(name).ok().and_then(|text| text.parse().ok());
     // Where nobody asks for it, it is not run with the other ignored tests.

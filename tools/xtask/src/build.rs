@@ -94,15 +94,6 @@ impl Driver {
     }
 }
 
-/// Builds every program and every test of the workspace. One after the other, cargo would
-/// compile twice what tests need with other features.
-///
-/// # Errors
-/// Where the build fails.
-pub(crate) fn programs_and_tests(place: &Place) -> Result<()> {
-    build(place, Profile::Development, &["--bins", "--tests"])
-}
-
 /// Builds the programs of the product.
 ///
 /// # Errors
@@ -128,9 +119,13 @@ pub(crate) fn driver(place: &Place, profile: Profile, driver: Driver) -> Command
     command
 }
 
-/// Always with the features of the whole workspace: with those of a part cargo would
-/// compile the heavy dependencies a second time.
 fn build(place: &Place, profile: Profile, targets: &[&str]) -> Result<()> {
+    execute(&mut command(place, profile, targets))
+}
+
+/// Announces a build and returns its command. It always has the features of the whole workspace:
+/// with those of a part, cargo would compile the heavy dependencies a second time.
+pub(crate) fn command(place: &Place, profile: Profile, targets: &[&str]) -> Command {
     if !has_rocksdb(&programs(place, profile)) {
         say("Building; the first build takes about ten minutes on two cores");
     } else {
@@ -142,7 +137,7 @@ fn build(place: &Place, profile: Profile, targets: &[&str]) -> Result<()> {
         command.arg("--release");
         command.env("CARGO_ENCODED_RUSTFLAGS", without_paths(place));
     }
-    execute(&mut command)
+    command
 }
 
 /// Flags of the compiler, those of the environment too, by which programs do not say in
@@ -191,46 +186,6 @@ pub(crate) fn simulator(place: &Place, arguments: &[String]) -> Result<()> {
     ]))?;
     let programs = programs(place, Profile::Release);
     become_program(Command::new(programs.join("dctrl-sim")).args(arguments))
-}
-
-/// The campaign that every change has to pass: two thousand runs, and in them
-/// every fault, lie and rare branch.
-///
-/// # Errors
-/// Where the build fails, or the campaign finds anything.
-pub(crate) fn short_simulation(place: &Place) -> Result<()> {
-    execute(tested_simulator(place).args(["--seeds", "1000", "--nodes", "4,7", "--json"]))
-}
-
-/// The short form of the whole system: some seeds with every fault, and a kill
-/// at every named crash point.
-///
-/// # Errors
-/// Where the build fails, or anything is found.
-pub(crate) fn short_whole_simulation(place: &Place) -> Result<()> {
-    let full = ["--world", "full", "--json"];
-    let seeds = ["--seeds", "8", "--nodes", "4"];
-    execute(tested_simulator(place).args(full).args(seeds))?;
-    let sweep = ["--sweep", "--seeds", "1", "--nodes", "4"];
-    execute(tested_simulator(place).args(full).args(sweep))
-}
-
-/// The short form of the world of payouts: some runs with every fault, and an
-/// error planted for each check.
-///
-/// # Errors
-/// Where the build fails, or anything is found, or a planted error is not.
-pub(crate) fn short_payouts(place: &Place) -> Result<()> {
-    let payouts = ["--world", "payouts"];
-    let runs = ["--payouts", "500", "--json"];
-    execute(tested_simulator(place).args(payouts).args(runs))?;
-    execute(tested_simulator(place).args(payouts).arg("--planted"))
-}
-
-/// The simulator that was built with the tests. One for release would run short campaigns
-/// faster, and take longer to build than that saves.
-fn tested_simulator(place: &Place) -> Command {
-    Command::new(programs(place, Profile::Development).join("dctrl-sim"))
 }
 
 /// Builds the model checker alone and becomes it.

@@ -200,9 +200,6 @@ pub(crate) fn journey(place: &Place, arguments: &[String]) -> Result<()> {
         }
         return become_program(&mut command);
     }
-    if arguments.iter().any(|one| one == "lightning") {
-        setup::bitcoind::install(place)?;
-    }
     let axe = setup::browser::install(place)?;
     build::federation(place, Profile::Development, Driver::Testnet)?;
     become_program(&mut journeying(place, &axe, arguments)?)
@@ -234,6 +231,9 @@ pub(crate) fn journeying<A: AsRef<OsStr>>(
     let is = |name: &str| arguments.iter().any(|one| one.as_ref() == name);
     if is("dues") {
         setup::needed_clock()?;
+    }
+    if is("lightning") {
+        setup::bitcoind::install(place)?;
     }
     if is("program") {
         setup::compiler()?;

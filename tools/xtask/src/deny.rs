@@ -1,56 +1,22 @@
-//! Advisories, licences, bans and sources, judged by cargo-deny.
-//!
-//! Compiling cargo-deny takes minutes, so `cargo xtask deny` installs it on
-//! demand and `cargo xtask test` uses it only where it is already there.
-
-use std::process::Command;
+//! Checks advisories, licences, bans and sources with cargo-deny, by the rules in `.deny.toml`.
 
 use anyhow::{Context, Result};
 
 use crate::{
     build::cargo,
-    command::{execute, say},
+    command::{execute, output, say},
     place::Place,
 };
 
-/// Runs all checks, installing cargo-deny where it is missing.
+/// Runs all its checks, and installs it first if it is missing.
 ///
 /// # Errors
-/// Where a check refuses, or cargo-deny cannot be installed.
+/// If a check fails, or cargo-deny cannot be installed.
 pub(crate) fn run(place: &Place) -> Result<()> {
-    if !available(place) {
+    if output(cargo(place).args(["deny", "--version"])).is_err() {
         say("Compiling cargo-deny once (several minutes)");
-        run_install(place)?;
+        execute(cargo(place).args(["install", "--locked", "cargo-deny"]))
+            .context("cargo-deny could not be installed")?;
     }
-    check(place, &["advisories", "bans", "licenses", "sources"])
-}
-
-fn run_install(place: &Place) -> Result<()> {
-    execute(cargo(place).args(["install", "--locked", "cargo-deny"]))
-        .context("cargo-deny could not be installed")
-}
-
-/// Whether cargo-deny is installed.
-pub(crate) fn available(place: &Place) -> bool {
-    cargo(place)
-        .args(["deny", "--version"])
-        .stdout(std::process::Stdio::null())
-        .stderr(std::process::Stdio::null())
-        .status()
-        .is_ok_and(|status| status.success())
-}
-
-/// The checks that need no network, for every test run.
-///
-/// # Errors
-/// Where a check refuses.
-pub(crate) fn offline(place: &Place) -> Result<()> {
-    check(place, &["bans", "licenses", "sources"])
-}
-
-fn check(place: &Place, what: &[&str]) -> Result<()> {
-    let mut command: Command = cargo(place);
-    // The rules are found by their name, .deny.toml.
-    command.args(["deny", "check"]).args(what);
-    execute(&mut command)
+    execute(cargo(place).args(["deny", "check"]))
 }

@@ -51,8 +51,8 @@ enum Command {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         arguments: Vec<String>,
     },
-    /// Set up, build, run every test and check, as CI does.
-    Test,
+    /// Set up, build, and run every test and check as CI does, or some of them.
+    Test(suite::Test),
     /// Measure; every benchmark prints the machine-readable result last.
     Bench {
         #[command(subcommand)]
@@ -90,6 +90,8 @@ enum Command {
     Package(package::Package),
     /// Check the house rules: import table, file sizes, words, top level.
     Tidy,
+    /// Check the format, lints and types of the scripts in Python and JavaScript.
+    Scripts,
     /// Check advisories, licences, bans and sources with cargo-deny, which is
     /// compiled on the first use (several minutes).
     Deny,
@@ -194,7 +196,7 @@ fn run(place: &Place, command: Command) -> anyhow::Result<()> {
         Command::Setup { extra: Some(extra) } => fetch(place, &extra),
         Command::Demo(demo) => demo.run(place),
         Command::Journey { arguments } => demo::journey(place, &arguments),
-        Command::Test => suite::run(place),
+        Command::Test(test) => test.run(place),
         Command::Bench { what } => what.run(place),
         Command::Chaos { arguments } => demo::faults(place, "chaos", &arguments),
         Command::Sim { arguments } => build::simulator(place, &arguments),
@@ -228,6 +230,7 @@ fn run(place: &Place, command: Command) -> anyhow::Result<()> {
         } => demo::lines(place, arguments),
         Command::Package(package) => package.run(place),
         Command::Tidy => tidy::run(place),
+        Command::Scripts => scripts::check(place),
         Command::Deny => deny::run(place),
     }
 }

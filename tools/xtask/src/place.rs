@@ -16,6 +16,8 @@ pub(crate) struct Place {
     pub(crate) cache: PathBuf,
     /// Where cargo builds.
     pub(crate) target: PathBuf,
+    /// Whether this is a run of continuous integration.
+    pub(crate) in_ci: bool,
 }
 
 impl Place {
@@ -40,6 +42,7 @@ impl Place {
             root,
             cache,
             target,
+            in_ci: is_ci(variable("CI")),
         })
     }
 }
@@ -62,11 +65,16 @@ fn cache(xdg: Option<String>, home: Option<String>) -> Result<PathBuf> {
 /// CI checks out afresh each time, and the dependencies take minutes to compile: so CI
 /// builds outside the checkout, where the last run's build is.
 fn target(chosen: Option<String>, ci: Option<String>, cache: &Path, root: &Path) -> PathBuf {
-    match (chosen, ci) {
-        (Some(chosen), _) => root.join(chosen),
-        (None, Some(ci)) if ci != "false" && ci != "0" => cache.join("target"),
-        (None, _) => root.join("target"),
+    match chosen {
+        Some(chosen) => root.join(chosen),
+        None if is_ci(ci) => cache.join("target"),
+        None => root.join("target"),
     }
+}
+
+/// Reads the value of the environment variable `CI`.
+fn is_ci(value: Option<String>) -> bool {
+    value.is_some_and(|value| value != "false" && value != "0")
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use std::{path::Path, process::Command};
 use anyhow::Result;
 
 use crate::{
-    command::{execute, output, say},
+    command::{execute, output},
     place::Place,
     setup::python,
 };
@@ -17,16 +17,9 @@ const CONFIG: &str = "node/common/ui/deno.json";
 /// Checks every script that git knows or would add.
 ///
 /// # Errors
-/// Where one has a fault. A machine that cannot fetch the programs for it is told
-/// so, and passes.
+/// If one has a fault, or the programs that check them cannot be fetched.
 pub(crate) fn check(place: &Place) -> Result<()> {
-    let program = match python::READERS.install(place) {
-        Ok(program) => program,
-        Err(error) => {
-            say(&format!("scripts are not checked: {error:#}"));
-            return Ok(());
-        }
-    };
+    let program = python::READERS.install(place)?;
     let run = |arguments: &[&str], scripts: &[&str]| {
         let mut command = Command::new(&program);
         command.current_dir(&place.root).arg("-m");

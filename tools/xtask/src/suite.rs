@@ -1,306 +1,140 @@
-//! `cargo xtask test`: everything that CI checks.
+//! `cargo xtask test`: everything that CI checks, a quick part of it, or a release check.
 //!
-//! Tests that start processes or need bitcoind are marked `#[ignore]`, so that
-//! a plain `cargo test` stays quick; they run here, one at a time, because
-//! each starts a whole federation.
+//! The work is divided into [`stages`], and each stage into checks: one test, one journey or one
+//! run of a tool. Every check is a process of its own, so a failure keeps no other check from
+//! running, and checks that mostly wait can run at the same time.
 
-use std::{
-    path::{Path, PathBuf},
-    process::Command,
-    thread,
-    time::{Duration, Instant},
+mod check;
+mod peers;
+mod programs;
+mod runner;
+mod stages;
+mod summary;
+
+use std::{thread, time::Instant};
+
+use anyhow::{Result, ensure};
+use clap::Args;
+
+use self::{
+    check::Check,
+    runner::Runner,
+    stages::{Context, Level, Pace, STAGES, Stage},
+    summary::StageResult,
 };
+use crate::{command::say, place::Place, setup};
 
-use anyhow::{Result, bail};
-
-use crate::{
-    build::{self, Profile, cargo},
-    command::{execute, exists, output, say},
-    demo, deny,
-    place::Place,
-    scripts, setup, tidy,
-};
-
-/// One thing that is checked.
-struct Outcome {
-    name: &'static str,
-    took: Duration,
-    result: Result<()>,
+/// Arguments of `cargo xtask test`.
+#[derive(Debug, Args)]
+pub(crate) struct Test {
+    /// Run only these: the name of a stage, or a part of the name of a test or journey.
+    #[arg(value_name = "NAME", conflicts_with_all = ["quick", "release_check"])]
+    names: Vec<String>,
+    /// Only formatting, the project's rules and the tests that need no federation of processes.
+    #[arg(long, conflicts_with = "release_check")]
+    quick: bool,
+    /// Also what is too slow for every commit: upgrade, package, dependencies and campaigns.
+    #[arg(long)]
+    release_check: bool,
+    /// List the stages, and run nothing.
+    #[arg(long)]
+    list: bool,
 }
 
-/// Runs everything; a failed check does not keep the others from running.
-///
-/// # Errors
-/// Where the machine cannot be prepared, the build fails, or a check failed.
-pub(crate) fn run(place: &Place) -> Result<()> {
-    setup::prepare(place)?;
-    let bitcoind = setup::bitcoind::install(place)?;
-    let peers = peers(place);
-    let mut outcomes = vec![
-        check("formatting", || format(place)),
-        check("house rules", || tidy::run(place)),
-        check("scripts", || scripts::check(place)),
-    ];
-    build::programs_and_tests(place)?;
-    if deny::available(place) {
-        outcomes.push(check("dependencies", || deny::offline(place)));
-    } else {
-        say("cargo-deny is not installed, so dependencies are not judged; see `cargo xtask deny`");
-    }
-    outcomes.push(check("unit tests", || unit_tests(place)));
-    outcomes.push(check("documentation tests", || doc_tests(place)));
-    thread::scope(|scope| {
-        let computing = scope.spawn(|| computing(place));
-        outcomes.push(check("system tests", || {
-            system_tests(place, &bitcoind, &peers)
-        }));
-        outcomes.push(check("founding", || {
-            setup::clock();
-            execute(&mut demo::founding(place))
-        }));
-        match setup::browser::install(place) {
-            Ok(axe) => outcomes.push(check("journeys", || journeys(place, &axe))),
-            Err(error) => say(&format!("journeys are left out: {error:#}")),
+impl Test {
+    /// Sets up, builds and runs what was asked for.
+    ///
+    /// # Errors
+    /// If the machine cannot be prepared, a name matches nothing, or a check fails. In CI, also if
+    /// a check had to be skipped.
+    pub(crate) fn run(&self, place: &Place) -> Result<()> {
+        if self.list {
+            for stage in STAGES {
+                println!("{:13} {:16} {}", stage.name, stage.level, stage.about);
+            }
+            return Ok(());
         }
-        outcomes.extend(
-            computing
-                .join()
-                .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
-        );
-    });
-    summary(&outcomes)
-}
-
-/// What knows no clock, with the time that real processes leave while they wait. Lints come last:
-/// they hold cargo's lock, which the system tests need to begin.
-fn computing(place: &Place) -> Vec<Outcome> {
-    if let Err(error) = give_way() {
-        say(&format!(
-            "simulations and lints keep their priority: {error:#}"
-        ));
+        let start = Instant::now();
+        setup::prepare(place)?;
+        let context = Context::new(place)?;
+        let plan = self.plan(&context)?;
+        let runner = Runner::new(place)?;
+        let results = run_plan(&runner, plan);
+        runner.save_durations();
+        summary::print(&results, start.elapsed(), place.in_ci)
     }
-    vec![
-        check("simulation", || build::short_simulation(place)),
-        check("whole system", || build::short_whole_simulation(place)),
-        check("payouts", || build::short_payouts(place)),
-        check("lints", || clippy(place)),
-    ]
-}
 
-/// On Linux a priority is one thread's, and that of all which it starts.
-fn give_way() -> Result<()> {
-    let own = std::fs::read_link("/proc/thread-self")?;
-    output(
-        Command::new("renice")
-            .args(["19", "-p"])
-            .args(own.file_name()),
-    )
-    .map(drop)
-}
-
-/// A program of others that tests are compared with.
-struct Peer {
-    /// A word in the names of those tests.
-    word: &'static str,
-    /// The variable that tells them where it is.
-    variable: &'static str,
-    /// Where it is; without it there is nothing to compare with.
-    program: Option<PathBuf>,
-}
-
-/// Fetches them all, and says of each that cannot be had.
-fn peers(place: &Place) -> Vec<Peer> {
-    let python = |word, variable, it: &setup::python::Fetched| (word, variable, it.install(place));
-    let all = [
-        python("embit", "DCTRL_EMBIT", &setup::python::EMBIT),
-        python("electrumx", "DCTRL_ELECTRUMX", &setup::python::ELECTRUMX),
-        python("javascript", "DCTRL_READERS", &setup::python::READERS),
-        python("hwi", "DCTRL_HWI", &setup::python::HWI),
-        python("in_python", "DCTRL_GRPC", &setup::python::GRPC),
-        python(
-            "schemathesis",
-            "DCTRL_SCHEMATHESIS",
-            &setup::python::SCHEMATHESIS,
-        ),
-        (
-            "electrum_derives",
-            "DCTRL_ELECTRUM",
-            setup::electrum::install(place),
-        ),
-        ("docker", "DCTRL_DOCKER", setup::cage::engine(place)),
-        ("qemu", "DCTRL_MICROVM", setup::cage::machine(place)),
-        (
-            "postgres",
-            "DCTRL_POSTGRES",
-            setup::postgres::install(place),
-        ),
-    ];
-    let tell = |(word, variable, program): (&'static str, &'static str, Result<PathBuf>)| Peer {
-        word,
-        variable,
-        program: program
-            .inspect_err(|error| say(&format!("tests with {word} are left out: {error:#}")))
-            .ok(),
-    };
-    all.into_iter().map(tell).collect()
-}
-
-fn check(name: &'static str, work: impl FnOnce() -> Result<()>) -> Outcome {
-    say(&format!("Checking: {name}"));
-    let start = Instant::now();
-    let result = work();
-    if let Err(error) = &result {
-        eprintln!("error: {error:#}");
-    }
-    Outcome {
-        name,
-        took: start.elapsed(),
-        result,
-    }
-}
-
-fn format(place: &Place) -> Result<()> {
-    execute(cargo(place).args(["fmt", "--all", "--check"]))
-}
-
-fn clippy(place: &Place) -> Result<()> {
-    execute(cargo(place).args([
-        "clippy",
-        "--workspace",
-        "--all-targets",
-        "--quiet",
-        "--",
-        "--deny",
-        "warnings",
-    ]))
-}
-
-fn unit_tests(place: &Place) -> Result<()> {
-    let mut command = cargo(place);
-    if exists("cargo-nextest") {
-        command.args([
-            "nextest",
-            "run",
-            "--workspace",
-            "--no-fail-fast",
-            "--status-level",
-            "fail",
-        ]);
-    } else {
-        command.args(["test", "--workspace", "--all-targets", "--no-fail-fast"]);
-    }
-    execute(&mut command)
-}
-
-/// nextest runs no documentation tests; they are few, so both runners are
-/// followed by this.
-fn doc_tests(place: &Place) -> Result<()> {
-    execute(cargo(place).args(["test", "--workspace", "--doc", "--quiet"]))
-}
-
-fn system_tests(place: &Place, bitcoind: &setup::bitcoind::Bitcoind, peers: &[Peer]) -> Result<()> {
-    let missing = peers.iter().filter(|peer| peer.program.is_none());
-    let present = peers
-        .iter()
-        .filter_map(|peer| Some((peer.variable, peer.program.as_deref()?)));
-    execute(
-        cargo(place)
-            .args([
-                "test",
-                "--workspace",
-                // What it ignores are campaigns of minutes.
-                "--exclude=dctrl-consensus",
-                "--tests",
-                "--no-fail-fast",
-                "--",
-                "--ignored",
-                "--test-threads=1",
-                // Campaigns, and what writes into the source tree.
-                "--skip=corruption_campaign",
-                "--skip=no_mutated_psbt_of_a_million",
-                "--skip=fixture::make",
-                "--skip=released::recorder",
-                "--skip=conforms_in_full",
-            ])
-            // The last arguments go to the tests.
-            .args(missing.map(|peer| format!("--skip={}", peer.word)))
-            .envs(present)
-            .env(
-                "DCTRL_PROGRAMS",
-                build::programs(place, Profile::Development),
-            )
-            .env("DCTRL_BITCOIND", &bitcoind.bin),
-    )
-}
-
-/// What people do with the product, in a real browser. Two go at once, since they mostly wait. Those
-/// that install a program are in one lane, since apt takes one caller at a time.
-fn journeys(place: &Place, axe: &Path) -> Result<()> {
-    let lane = |names: &[&str]| {
-        names
-            .iter()
-            .try_for_each(|name| execute(&mut demo::journeying(place, axe, &[name])?))
-    };
-    thread::scope(|scope| {
-        let other = scope.spawn(|| {
-            lane(&[
-                "kiosk",
-                "phone",
-                "lightning",
-                "member",
-                "door",
-                "guest-member",
-            ])
-        });
-        let own = lane(&[
-            "sign-in", "dues", "restock", "split", "chores", "program", "audit",
-        ]);
-        own.and(
-            other
-                .join()
-                .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
-        )
-    })
-}
-
-fn summary(outcomes: &[Outcome]) -> Result<()> {
-    say("Summary");
-    for outcome in outcomes {
-        let word = if outcome.result.is_ok() {
-            "ok"
-        } else {
-            "FAILED"
+    /// The checks to run, by stage.
+    fn plan<'a>(&self, context: &'a Context<'a>) -> Result<Vec<(&'static Stage, Vec<Check<'a>>)>> {
+        let level = match (self.quick, self.release_check) {
+            (true, _) => Level::Quick,
+            (_, true) => Level::Release,
+            _ => Level::Full,
         };
-        println!(
-            "{word:6} {:20} {:6.1} s",
-            outcome.name,
-            outcome.took.as_secs_f64()
-        );
+        let is_stage = |name: &&String| STAGES.iter().any(|stage| stage.name == **name);
+        let (named, filters): (Vec<_>, Vec<_>) = self.names.iter().partition(is_stage);
+        let mut plan = Vec::new();
+        for stage in STAGES {
+            let is_whole = if self.names.is_empty() {
+                stage.level <= level
+            } else {
+                named.iter().any(|name| *name == stage.name)
+            };
+            if !is_whole && (filters.is_empty() || !stage.is_searched) {
+                continue;
+            }
+            let mut checks = match (stage.checks)(context) {
+                Ok(checks) => checks,
+                Err(error) if is_whole => vec![Check::failed(stage.name, error)],
+                Err(error) => return Err(error),
+            };
+            checks.retain(|check| is_whole || filters.iter().any(|it| check.matches(it)));
+            if !checks.is_empty() {
+                plan.push((stage, checks));
+            }
+        }
+        for filter in filters {
+            let mut checks = plan.iter().flat_map(|(_, checks)| checks);
+            ensure!(
+                checks.any(|check| check.matches(filter)),
+                "no stage, test or journey is called `{filter}`; `--list` shows the stages"
+            );
+        }
+        Ok(plan)
     }
-    let failed = outcomes
-        .iter()
-        .filter(|outcome| outcome.result.is_err())
-        .count();
-    println!(
-        "checks: {} passed, {failed} failed",
-        outcomes.len() - failed
-    );
-    if failed > 0 {
-        bail!("{failed} of {} checks failed", outcomes.len());
-    }
-    Ok(())
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn one_failed_check_fails_the_run_and_the_others_still_count() {
-        let passed = check("passes", || Ok(()));
-        let failed = check("fails", || bail!("broken"));
-        let error = summary(&[passed, failed]).expect_err("one failed");
-        assert_eq!(error.to_string(), "1 of 2 checks failed");
-        assert!(summary(&[check("passes", || Ok(()))]).is_ok());
-    }
+/// Runs the stages in order. Those in the background run meanwhile, and end before the first
+/// stage that needs the machine to itself.
+fn run_plan(runner: &Runner, plan: Vec<(&'static Stage, Vec<Check<'_>>)>) -> Vec<StageResult> {
+    // Preparing may install packages, which only one process can do at a time.
+    let prepared: Vec<_> = (plan.into_iter())
+        .map(|(stage, checks)| (stage, checks.into_iter().map(Check::prepare).collect()))
+        .collect();
+    let (alone, shared): (Vec<_>, Vec<_>) =
+        (prepared.into_iter()).partition(|(stage, _)| stage.pace == Pace::Alone);
+    let (background, foreground): (Vec<_>, Vec<_>) =
+        (shared.into_iter()).partition(|(stage, _)| stage.pace == Pace::Background);
+    let run_all = |stages: Vec<(&'static Stage, _)>| -> Vec<StageResult> {
+        let run = |(stage, checks): (&'static Stage, _)| {
+            say(&format!("Checking {}: {}", stage.name, stage.about));
+            let start = Instant::now();
+            let outcomes = runner.run(checks, stage.pace);
+            StageResult {
+                name: stage.name,
+                took: start.elapsed(),
+                outcomes,
+            }
+        };
+        stages.into_iter().map(run).collect()
+    };
+    let mut results = thread::scope(|scope| {
+        let background = scope.spawn(|| run_all(background));
+        let mut results = run_all(foreground);
+        let background = background.join();
+        results.extend(background.unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+        results
+    });
+    results.extend(run_all(alone));
+    results
 }

@@ -239,7 +239,7 @@ fn a_real_electrumx_over_a_real_bitcoind_conforms() {
 
 /// A minute or more: ElectrumX polls its bitcoind and keeps short answers back.
 #[test]
-#[ignore = "needs bitcoind and ElectrumX, and a minute"]
+#[ignore = "on request: needs bitcoind and ElectrumX, and a minute"]
 fn a_real_electrumx_over_a_real_bitcoind_conforms_in_full() {
     over_electrumx(conforms);
 }

@@ -40,7 +40,7 @@ fn a_peer_that_goes_while_its_queue_is_full_does_not_end_the_process() {
 }
 
 #[test]
-#[ignore = "part of the test above, for a process of its own"]
+#[ignore = "on request: the child process of the test above"]
 fn child_with_a_full_queue() {
     let endpoints = [free_endpoint(), free_endpoint()];
     let open = |config| {

@@ -54,7 +54,7 @@ fn consistent_height(store: &Store) -> u64 {
 }
 
 #[test]
-#[ignore = "the child of the next test; does nothing on its own"]
+#[ignore = "on request: the child process of the next test"]
 fn child() {
     let Some(folder) = std::env::var_os(FOLDER) else {
         return;

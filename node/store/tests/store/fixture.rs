@@ -25,7 +25,7 @@ fn place(version: &str) -> PathBuf {
 }
 
 #[test]
-#[ignore = "writes into the source tree"]
+#[ignore = "on request: writes into the source tree"]
 fn make_the_fixture() {
     let folder = tempfile::tempdir().unwrap();
     let chain = Chain::new(SEED, HEIGHT);

@@ -136,7 +136,7 @@ fn take_over(folder: &Path) {
 }
 
 #[test]
-#[ignore = "the child of the next test; does nothing on its own"]
+#[ignore = "on request: the child process of the next test"]
 fn child() {
     let (Some(home), long) = (
         std::env::var_os(FOLDER),

@@ -403,7 +403,7 @@ fn a_state_that_was_not_certified_is_never_installed() {
 const FOLDER: &str = "DCTRL_STORE_TAKEOVER_FOLDER";
 
 #[test]
-#[ignore = "the child of the next test; does nothing on its own"]
+#[ignore = "on request: the child process of the next test"]
 fn child() {
     let Some(folder) = std::env::var_os(FOLDER) else {
         return;

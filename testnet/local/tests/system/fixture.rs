@@ -24,7 +24,7 @@ const SAID: &str = "said.json";
 const ACTIONS: &str = "40";
 
 #[tokio::test]
-#[ignore = "writes into the source tree"]
+#[ignore = "on request: writes into the source tree"]
 async fn make_the_folder() -> Result<()> {
     let programs = env::var_os("DCTRL_RELEASED").context("where are the released programs?")?;
     let [.., release] = RELEASES;

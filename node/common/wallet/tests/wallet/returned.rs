@@ -123,7 +123,7 @@ fn no_mutated_psbt_brings_a_signature_that_was_not_made() {
 }
 
 #[test]
-#[ignore = "minutes in a debug build: the long form of the test above"]
+#[ignore = "on request: the long form of the test above, which takes minutes"]
 fn no_mutated_psbt_of_a_million_brings_a_signature_that_was_not_made() {
     fuzz(1_000_000);
 }

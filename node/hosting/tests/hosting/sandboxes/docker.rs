@@ -24,7 +24,7 @@ struct Site {
 impl Site {
     fn new() -> Option<Self> {
         if !fixtures::has_engine() {
-            eprintln!("passed over: DCTRL_DOCKER is not set");
+            eprintln!("SKIPPED: DCTRL_DOCKER is not set");
             return None;
         }
         fixtures::own_network().unwrap();

@@ -20,7 +20,7 @@ const HURRY: &str = "quiet nokaslr mitigations=off init_on_alloc=0 cryptomgr.not
 
 fn folder() -> Option<TempDir> {
     if !fixtures::has_guest() {
-        eprintln!("passed over: DCTRL_MICROVM is not set");
+        eprintln!("SKIPPED: DCTRL_MICROVM is not set");
     }
     fixtures::has_guest().then(|| tempfile::tempdir().unwrap())
 }

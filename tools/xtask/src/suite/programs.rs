@@ -1,0 +1,137 @@
+//! Builds the test programs, and lists the tests in them.
+
+use std::{
+    io::BufReader,
+    path::PathBuf,
+    process::{Command, Stdio},
+};
+
+use anyhow::{Context, Result, ensure};
+use cargo_metadata::{Artifact, Message};
+
+use crate::{
+    build::{self, Profile},
+    command::output,
+    place::Place,
+};
+
+/// What a test's `#[ignore]` attribute says about it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// It has none.
+    Unit,
+    /// It is ignored, so that a plain `cargo test` stays quick and needs no other programs.
+    System,
+    /// The reason begins with `on request`: a campaign, a recorder, or another test's child process.
+    OnRequest,
+}
+
+/// One test function.
+pub(super) struct TestCase {
+    /// The test program without `dctrl_`, then the path of the function: `ledger::vends::…`.
+    pub(super) name: String,
+    pub(super) kind: Kind,
+    path: String,
+    program: PathBuf,
+    crate_folder: PathBuf,
+}
+
+impl TestCase {
+    /// Runs this test alone, in the environment that `cargo test` would give it.
+    pub(super) fn command(&self, place: &Place) -> Command {
+        let mut command = Command::new(&self.program);
+        command
+            .args(["--exact", &self.path, "--include-ignored", "--nocapture"])
+            .current_dir(&self.crate_folder)
+            .env("CARGO_MANIFEST_DIR", &self.crate_folder)
+            .env("INSTA_WORKSPACE_ROOT", &place.root)
+            .env(
+                "DCTRL_PROGRAMS",
+                build::programs(place, Profile::Development),
+            );
+        command
+    }
+}
+
+/// Builds every program and every test of the workspace, and lists the tests.
+///
+/// # Errors
+/// If the build fails.
+pub(super) fn build(place: &Place) -> Result<Vec<TestCase>> {
+    // In one go, or cargo would compile twice what tests need with other features.
+    let mut command = build::command(place, Profile::Development, &["--bins", "--tests"]);
+    command.args(["--keep-going", "--message-format=json-render-diagnostics"]);
+    let spawned = command.stdout(Stdio::piped()).spawn();
+    let mut cargo = spawned.context("cannot start cargo")?;
+    let messages = BufReader::new(cargo.stdout.take().context("cargo has no output")?);
+    let messages: Vec<_> = Message::parse_stream(messages).collect();
+    ensure!(cargo.wait()?.success(), "the build failed");
+    let mut tests = Vec::new();
+    for message in messages {
+        if let Message::CompilerArtifact(artifact) = message?
+            && artifact.profile.test
+        {
+            tests.extend(list(&artifact)?);
+        }
+    }
+    tests.sort_by(|one, other| one.name.cmp(&other.name));
+    Ok(tests)
+}
+
+fn list(artifact: &Artifact) -> Result<Vec<TestCase>> {
+    let program = artifact.executable.as_ref();
+    let program = program.context("a test is no program")?;
+    let folder = artifact.manifest_path.parent();
+    let folder = folder.context("a manifest has no folder")?;
+    let paths = |options: &[&str]| -> Result<Vec<String>> {
+        let listed = output(Command::new(program).arg("--list").args(options))?;
+        let tests = listed.lines().filter_map(|it| it.strip_suffix(": test"));
+        Ok(tests.map(str::to_owned).collect())
+    };
+    let ignored = paths(&["--ignored"])?;
+    // A list has no reasons. Asking for the ignored tests by name runs nothing, and prints them.
+    let reasons = if ignored.is_empty() {
+        String::new()
+    } else {
+        output(
+            Command::new(program)
+                .args(["--color=never", "--exact"])
+                .args(&ignored),
+        )?
+    };
+    let prefix = artifact.target.name.trim_start_matches("dctrl_");
+    let case = |path: String| TestCase {
+        name: format!("{prefix}::{path}"),
+        kind: kind(&path, &reasons),
+        path,
+        program: program.into(),
+        crate_folder: folder.into(),
+    };
+    Ok(paths(&[])?.into_iter().map(case).collect())
+}
+
+fn kind(path: &str, reasons: &str) -> Kind {
+    let start = format!("test {path} ... ignored");
+    match reasons.lines().find_map(|line| line.strip_prefix(&start)) {
+        None => Kind::Unit,
+        Some(reason) if reason.starts_with(", on request") => Kind::OnRequest,
+        Some(_) => Kind::System,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_ignored_test_is_a_system_test_unless_its_reason_says_on_request() {
+        let reasons = "running 3 tests\n\
+                       test a::sells ... ignored, starts processes\n\
+                       test a::bare ... ignored\n\
+                       test a::record ... ignored, on request: writes files\n";
+        assert_eq!(kind("a::sells", reasons), Kind::System);
+        assert_eq!(kind("a::bare", reasons), Kind::System);
+        assert_eq!(kind("a::record", reasons), Kind::OnRequest);
+        assert_eq!(kind("a::sell", reasons), Kind::Unit);
+    }
+}

@@ -1,0 +1,223 @@
+//! Runs checks, several at a time, and keeps what each one printed in a file.
+
+use std::{
+    cmp::Reverse,
+    collections::BTreeMap,
+    fs::{self, File},
+    io::ErrorKind,
+    num::NonZero,
+    path::{Path, PathBuf},
+    process::{Command, ExitStatus, Stdio},
+    sync::{Mutex, MutexGuard, PoisonError},
+    thread,
+    time::{Duration, Instant},
+};
+
+use anyhow::{Context, Result, bail};
+
+use super::{
+    check::{Outcome, Prepared, Verdict},
+    stages::Pace,
+};
+use crate::{command::shown, place::Place};
+
+/// A check prints this, and the reason, if it has to leave something out on this machine.
+const SKIPPED: &str = "SKIPPED: ";
+
+/// After this time a test counts as hanging. The slowest take two minutes on a busy machine.
+const TEST_TIMEOUT: Duration = Duration::from_secs(10 * 60);
+
+/// How much of a failed check's output is shown. The rest is in its log.
+const SHOWN_LINES_MAX: usize = 200;
+
+/// File names may have 255 bytes.
+const LOG_NAME_BYTES_MAX: usize = 240;
+
+/// Runs checks, and remembers how long each took.
+pub(super) struct Runner {
+    logs: PathBuf,
+    durations_file: PathBuf,
+    /// By name. The slowest checks start first, so that none of them is left running alone.
+    durations_ms: Mutex<BTreeMap<String, u128>>,
+}
+
+impl Runner {
+    /// Removes the logs of the previous run.
+    ///
+    /// # Errors
+    /// If the folder for the logs cannot be made.
+    pub(super) fn new(place: &Place) -> Result<Self> {
+        Self::in_folder(&place.target)
+    }
+
+    fn in_folder(folder: &Path) -> Result<Self> {
+        let logs = folder.join("test-logs");
+        match fs::remove_dir_all(&logs) {
+            Err(error) if error.kind() != ErrorKind::NotFound => Err(error),
+            _ => fs::create_dir_all(&logs),
+        }
+        .with_context(|| format!("cannot empty {}", logs.display()))?;
+        let durations_file = folder.join("test-durations.json");
+        let saved = fs::read(&durations_file).ok();
+        let saved = saved.and_then(|json| serde_json::from_slice(&json).ok());
+        Ok(Self {
+            logs,
+            durations_file,
+            durations_ms: Mutex::new(saved.unwrap_or_default()),
+        })
+    }
+
+    /// Saves the durations for the next run. They only affect the order, so errors are ignored.
+    pub(super) fn save_durations(&self) {
+        if let Ok(json) = serde_json::to_vec_pretty(&*lock(&self.durations_ms)) {
+            let _ = fs::write(&self.durations_file, json);
+        }
+    }
+
+    /// Runs all the checks, whatever becomes of any of them.
+    pub(super) fn run(&self, mut checks: Vec<Prepared>, pace: Pace) -> Vec<Outcome> {
+        checks.sort_by_key(|check| Reverse(lock(&self.durations_ms).get(&check.name).copied()));
+        let at_once = match pace {
+            Pace::PerCore(checks) => {
+                checks * thread::available_parallelism().map_or(1, NonZero::get)
+            }
+            Pace::Background | Pace::Alone => 1,
+        };
+        let (queue, outcomes) = (Mutex::new(checks.into_iter()), Mutex::new(Vec::new()));
+        let next = || lock(&queue).next();
+        thread::scope(|scope| {
+            for _ in 0..at_once {
+                scope.spawn(|| {
+                    while let Some(check) = next() {
+                        let outcome = self.run_one(check, pace);
+                        lock(&outcomes).push(outcome);
+                    }
+                });
+            }
+        });
+        outcomes
+            .into_inner()
+            .unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn run_one(&self, Prepared { name, command }: Prepared, pace: Pace) -> Outcome {
+        let verdict = match command {
+            Ok(command) => {
+                let start = Instant::now();
+                let verdict = self.execute(&name, command, pace);
+                lock(&self.durations_ms).insert(name.clone(), start.elapsed().as_millis());
+                verdict
+            }
+            Err(verdict) => verdict,
+        };
+        Outcome { name, verdict }
+    }
+
+    fn execute(&self, name: &str, mut command: Command, pace: Pace) -> Verdict {
+        let file_name = name.replace("::", ".");
+        let log = (self.logs).join(format!("{file_name:.LOG_NAME_BYTES_MAX$}.log"));
+        let ended = run_logged(&mut command, &log, pace);
+        let printed = fs::read(&log).unwrap_or_default();
+        let printed = String::from_utf8_lossy(&printed);
+        let problem = match ended {
+            Ok(status) if status.success() => {
+                let reason = printed.lines().find_map(|line| line.split_once(SKIPPED));
+                return reason.map_or(Verdict::Passed, |(_, why)| Verdict::Skipped(why.into()));
+            }
+            Ok(status) => status.to_string(),
+            Err(error) => format!("{error:#}"),
+        };
+        let lines: Vec<&str> = printed.lines().collect();
+        let end = lines[lines.len().saturating_sub(SHOWN_LINES_MAX)..].join("\n");
+        eprintln!("--- FAILED: {name} ({problem})\n{end}\n---");
+        Verdict::Failed(format!("{problem}; see {}", log.display()))
+    }
+}
+
+fn run_logged(command: &mut Command, log: &Path, pace: Pace) -> Result<ExitStatus> {
+    let file = File::create(log).with_context(|| format!("cannot write {}", log.display()))?;
+    command.stdin(Stdio::null());
+    command.stdout(file.try_clone()?).stderr(file);
+    let spawned = command.spawn();
+    let mut child = spawned.with_context(|| format!("cannot start `{}`", shown(command)))?;
+    // The other stages may have to compile first, for as long as the machine needs.
+    if !matches!(pace, Pace::PerCore(_)) {
+        return Ok(child.wait()?);
+    }
+    let start = Instant::now();
+    while start.elapsed() < TEST_TIMEOUT {
+        if let Some(status) = child.try_wait()? {
+            return Ok(status);
+        }
+        // Most tests end within milliseconds.
+        let pause = start.elapsed() / 10;
+        thread::sleep(pause.clamp(Duration::from_millis(1), Duration::from_millis(100)));
+    }
+    child.kill()?;
+    child.wait()?;
+    bail!("stopped after {} seconds", TEST_TIMEOUT.as_secs())
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{super::check::Check, *};
+
+    fn shell(name: &str, script: &str) -> Prepared {
+        let mut command = Command::new("sh");
+        command.args(["-c", script]);
+        Check::new(name, command).prepare()
+    }
+
+    #[test]
+    fn the_checks_after_a_failure_still_run_and_each_gets_its_own_verdict() {
+        let folder = tempfile::tempdir().unwrap();
+        let checks = vec![
+            shell("fails", "echo broken; exit 3"),
+            Check::new("missing", Command::new("no-such-program")).prepare(),
+            shell("skips", &format!("echo '  {SKIPPED}no loop devices' >&2")),
+            shell("passes", "true"),
+        ];
+        let runner = Runner::in_folder(folder.path()).unwrap();
+        let outcomes = runner.run(checks, Pace::Alone);
+        let verdicts: Vec<_> = outcomes.iter().map(|it| &it.verdict).collect();
+        assert!(matches!(verdicts[0], Verdict::Failed(why) if why.contains("status: 3")));
+        assert!(matches!(verdicts[1], Verdict::Failed(why) if why.contains("cannot start")));
+        assert_eq!(verdicts[2], &Verdict::Skipped("no loop devices".into()));
+        assert_eq!(verdicts[3], &Verdict::Passed);
+        let log = fs::read_to_string(folder.path().join("test-logs/fails.log"));
+        assert_eq!(log.unwrap(), "broken\n");
+    }
+
+    #[test]
+    fn the_check_that_was_slowest_last_time_starts_first() {
+        let folder = tempfile::tempdir().unwrap();
+        let earlier = Runner::in_folder(folder.path()).unwrap();
+        lock(&earlier.durations_ms).extend([("fast".into(), 1), ("slow".into(), 900)]);
+        earlier.save_durations();
+        let runner = Runner::in_folder(folder.path()).unwrap();
+        let outcomes = runner.run(
+            vec![shell("fast", "true"), shell("slow", "true")],
+            Pace::Alone,
+        );
+        assert_eq!(outcomes[0].name, "slow");
+    }
+
+    #[test]
+    fn checks_run_at_the_same_time() {
+        let folder = tempfile::tempdir().unwrap();
+        let pipe = folder.path().join("pipe").display().to_string();
+        crate::command::execute(Command::new("mkfifo").arg(&pipe)).unwrap();
+        // Neither end of a pipe can be opened until the other one is.
+        let checks = vec![
+            shell("reads", &format!("timeout 60 cat {pipe}")),
+            shell("writes", &format!("timeout 60 tee {pipe}")),
+        ];
+        let runner = Runner::in_folder(folder.path()).unwrap();
+        let outcomes = runner.run(checks, Pace::PerCore(2));
+        assert!(outcomes.iter().all(|it| it.verdict == Verdict::Passed));
+    }
+}

@@ -1,0 +1,343 @@
+//! The stages of `cargo xtask test`, and the checks that each consists of.
+
+use std::{
+    cell::{LazyCell, OnceCell},
+    env, fmt,
+    path::PathBuf,
+    process::Command,
+    rc::Rc,
+};
+
+use anyhow::{Result, anyhow};
+
+use super::{
+    check::Check,
+    peers::Peers,
+    programs::{self, Kind, TestCase},
+};
+use crate::{
+    build::{self, Profile, cargo},
+    demo,
+    place::Place,
+    setup,
+};
+
+/// The shortest run that includes a stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Level {
+    Quick,
+    Full,
+    Release,
+}
+
+impl fmt::Display for Level {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(match self {
+            Self::Quick => "--quick",
+            Self::Full => "",
+            Self::Release => "--release-check",
+        })
+    }
+}
+
+/// How the checks of a stage share the machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Pace {
+    /// So many at a time for each core, because they spend much of their time waiting.
+    PerCore(usize),
+    /// One at a time, while the other stages run. For checks that only compute and cannot time
+    /// out; their commands go through [`low_priority`].
+    Background,
+    /// One at a time, after everything else has ended.
+    Alone,
+}
+
+/// A group of checks that can be asked for by name.
+pub(super) struct Stage {
+    pub(super) name: &'static str,
+    pub(super) about: &'static str,
+    pub(super) level: Level,
+    pub(super) pace: Pace,
+    /// Whether `cargo xtask test NAME` looks for NAME among its checks.
+    pub(super) is_searched: bool,
+    pub(super) checks: for<'a> fn(&'a Context<'a>) -> Result<Vec<Check<'a>>>,
+}
+
+/// In the order in which they run.
+pub(super) const STAGES: &[Stage] = &[
+    Stage {
+        name: "format",
+        about: "rustfmt",
+        level: Level::Quick,
+        pace: Pace::PerCore(1),
+        is_searched: false,
+        checks: |it| Ok(vec![Check::new("format", it.cargo("fmt --all --check"))]),
+    },
+    Stage {
+        name: "tidy",
+        about: "the project's rules for imports, files and words",
+        level: Level::Quick,
+        pace: Pace::PerCore(1),
+        is_searched: false,
+        checks: |it| Ok(vec![Check::new("tidy", it.xtask("tidy"))]),
+    },
+    Stage {
+        name: "unit",
+        about: "unit tests, the ledger's tests and the in-process federation",
+        level: Level::Quick,
+        pace: Pace::PerCore(3),
+        is_searched: true,
+        checks: unit_tests,
+    },
+    Stage {
+        name: "system",
+        about: "tests with real processes and other people's programs",
+        level: Level::Full,
+        pace: Pace::PerCore(2),
+        is_searched: true,
+        checks: system_tests,
+    },
+    Stage {
+        name: "journeys",
+        about: "what people do, in a real browser",
+        level: Level::Full,
+        pace: Pace::PerCore(1),
+        is_searched: true,
+        checks: journeys,
+    },
+    Stage {
+        name: "scripts",
+        about: "format, lints and types of Python and JavaScript",
+        level: Level::Full,
+        pace: Pace::Background,
+        is_searched: false,
+        checks: scripts,
+    },
+    Stage {
+        name: "lints",
+        about: "clippy, and the examples in documentation comments",
+        level: Level::Full,
+        pace: Pace::Background,
+        is_searched: false,
+        checks: lints,
+    },
+    Stage {
+        name: "simulations",
+        about: "short runs of the deterministic simulator",
+        level: Level::Full,
+        pace: Pace::Background,
+        is_searched: true,
+        checks: simulations,
+    },
+    Stage {
+        name: "upgrade",
+        about: "a running federation is upgraded through every release",
+        level: Level::Release,
+        pace: Pace::Alone,
+        is_searched: false,
+        checks: |it| {
+            Ok(vec![Check::new(
+                "upgrade",
+                it.xtask("journey upgrade --json"),
+            )])
+        },
+    },
+    Stage {
+        name: "campaigns",
+        about: "short campaigns of faults against real processes",
+        level: Level::Release,
+        pace: Pace::Alone,
+        is_searched: true,
+        checks: campaigns,
+    },
+    Stage {
+        name: "dependencies",
+        about: "advisories, licences, bans and sources, by cargo-deny",
+        level: Level::Release,
+        pace: Pace::Alone,
+        is_searched: false,
+        checks: |it| Ok(vec![Check::new("dependencies", it.xtask("deny"))]),
+    },
+    Stage {
+        name: "package",
+        about: "the release build, installed and tried in a clean Debian 12",
+        level: Level::Release,
+        pace: Pace::Alone,
+        is_searched: false,
+        checks: |it| {
+            Ok(vec![Check::new(
+                "package",
+                it.xtask("package --try --json"),
+            )])
+        },
+    },
+];
+
+/// The journeys with pages.
+const JOURNEYS: &[&str] = &[
+    "audit",
+    "chores",
+    "door",
+    "dues",
+    "guest-member",
+    "kiosk",
+    "lightning",
+    "member",
+    "phone",
+    "program",
+    "restock",
+    "sign-in",
+    "split",
+];
+
+/// What the stages share.
+pub(super) struct Context<'a> {
+    place: &'a Place,
+    /// This program.
+    xtask: PathBuf,
+    /// Built when the first stage asks for them.
+    tests: OnceCell<Result<Vec<TestCase>>>,
+}
+
+impl<'a> Context<'a> {
+    /// # Errors
+    /// If the system does not say where this program is.
+    pub(super) fn new(place: &'a Place) -> Result<Self> {
+        Ok(Self {
+            place,
+            xtask: env::current_exe()?,
+            tests: OnceCell::new(),
+        })
+    }
+
+    /// Builds all programs and tests, once.
+    fn built(&self) -> Result<&[TestCase]> {
+        let tests = self.tests.get_or_init(|| programs::build(self.place));
+        tests.as_deref().map_err(|error| anyhow!("{error:#}"))
+    }
+
+    fn cargo(&self, arguments: &str) -> Command {
+        let mut command = cargo(self.place);
+        command.args(arguments.split(' '));
+        command
+    }
+
+    fn xtask(&self, arguments: &str) -> Command {
+        let mut command = Command::new(&self.xtask);
+        command.args(arguments.split(' '));
+        command
+    }
+}
+
+/// The same command, but it gets the processor only when nothing else wants it.
+fn low_priority(command: &Command) -> Command {
+    let mut nice = Command::new("nice");
+    nice.args(["-n", "19"]).arg(command.get_program());
+    nice.args(command.get_args());
+    for (name, value) in command.get_envs() {
+        match value {
+            Some(value) => nice.env(name, value),
+            None => nice.env_remove(name),
+        };
+    }
+    if let Some(folder) = command.get_current_dir() {
+        nice.current_dir(folder);
+    }
+    nice
+}
+
+fn unit_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    let tests = context
+        .built()?
+        .iter()
+        .filter(|test| test.kind == Kind::Unit);
+    let check = |test: &TestCase| Check::new(&test.name, test.command(context.place));
+    Ok(tests.map(check).collect())
+}
+
+fn system_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    let peers = Rc::new(LazyCell::new(|| Peers::install(context.place)));
+    let is_system = |test: &&TestCase| test.kind == Kind::System;
+    let check = |test: &'a TestCase| {
+        let peers = Rc::clone(&peers);
+        Check::needing(&test.name, move || {
+            let mut command = test.command(context.place);
+            peers.provide(&test.name, &mut command)?;
+            Ok(command)
+        })
+    };
+    Ok(context
+        .built()?
+        .iter()
+        .filter(is_system)
+        .map(check)
+        .collect())
+}
+
+fn journeys<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    context.built()?;
+    let place = context.place;
+    let with_pages = JOURNEYS.iter().map(|name| {
+        Check::needing(format!("journey::{name}"), move || {
+            demo::journeying(place, &setup::browser::install(place)?, &[name])
+        })
+    });
+    let founding = Check::needing("journey::found", move || {
+        setup::clock();
+        Ok(demo::founding(place))
+    });
+    Ok(with_pages.chain([founding]).collect())
+}
+
+fn scripts<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    Ok(vec![Check::needing("scripts", || {
+        setup::python::READERS.install(context.place)?;
+        Ok(low_priority(&context.xtask("scripts")))
+    })])
+}
+
+fn lints<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    let check = |name, arguments| Check::new(name, low_priority(&context.cargo(arguments)));
+    Ok(vec![
+        check(
+            "lints",
+            "clippy --workspace --all-targets --keep-going --quiet -- --deny warnings",
+        ),
+        check("examples", "test --workspace --doc --no-fail-fast --quiet"),
+    ])
+}
+
+fn simulations<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    // A release build would run them faster, but take longer to compile than that saves.
+    context.built()?;
+    let simulator = build::programs(context.place, Profile::Development).join("dctrl-sim");
+    let runs = [
+        ("consensus", "--seeds 1000 --nodes 4,7 --json"),
+        ("full", "--world full --seeds 8 --nodes 4 --json"),
+        (
+            "crash-points",
+            "--world full --sweep --seeds 1 --nodes 4 --json",
+        ),
+        ("payouts", "--world payouts --payouts 500 --json"),
+        ("planted", "--world payouts --planted"),
+    ];
+    let check = |(name, arguments): (&str, &str)| {
+        let command = low_priority(Command::new(&simulator).args(arguments.split(' ')));
+        Check::new(format!("simulation::{name}"), command)
+    };
+    Ok(runs.map(check).into())
+}
+
+fn campaigns<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    let runs = [
+        ("chaos", "chaos --minutes 2 --json"),
+        ("corruption", "campaign corruption --cases 300 --json"),
+        ("crash-points", "campaign crash-points --json"),
+        ("lightning", "campaign lightning --payments 100 --json"),
+        ("reorgs", "campaign reorgs --depths 1,6 --json"),
+        ("vends", "campaign vends --vends 100 --json"),
+    ];
+    let check =
+        |(name, arguments)| Check::new(format!("campaign::{name}"), context.xtask(arguments));
+    Ok(runs.map(check).into())
+}
