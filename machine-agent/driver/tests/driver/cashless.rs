@@ -6,7 +6,7 @@ use std::time::Duration;
 use dctrl_driver::Vended;
 use dctrl_driver::testing::Controller;
 
-use crate::rig::{EXAMPLE, PATIENCE, Rig, program, until};
+use crate::rig::{EXAMPLE, Rig, TIMEOUT, program, until};
 
 const RESET: &[u8] = &[0x10];
 const POLL: &[u8] = &[0x12];
@@ -31,7 +31,7 @@ fn machine() -> (Controller, Rig) {
     let rig = Rig::start(program(&EXAMPLE, arguments));
     // Once the driver itself refuses a slot, it has opened the line.
     until(
-        || matches!(rig.driver.vend("B2", PATIENCE), Vended::Failed(why) if why.contains("--slot")),
+        || matches!(rig.driver.vend("B2", TIMEOUT), Vended::Failed(why) if why.contains("--slot")),
     );
     leads_to(&mut bus, RESET, JUST_RESET);
     assert_eq!(
@@ -66,7 +66,7 @@ fn session(timeout: Duration, play: impl FnOnce(&mut Controller)) -> Vended {
 
 #[test]
 fn only_the_item_of_the_slot_is_approved_and_only_once() {
-    let vended = session(PATIENCE, |bus| {
+    let vended = session(TIMEOUT, |bus| {
         leads_to(bus, REQUEST_OTHER, DENIED);
         leads_to(bus, COMPLETE, END);
         assert_eq!(bus.news().unwrap(), BEGIN);
@@ -81,7 +81,7 @@ fn only_the_item_of_the_slot_is_approved_and_only_once() {
 
 #[test]
 fn a_failure_of_the_machine_is_certain() {
-    let vended = session(PATIENCE, |bus| {
+    let vended = session(TIMEOUT, |bus| {
         assert_eq!(bus.ask(REQUEST).unwrap(), []);
         leads_to(bus, CANCEL, DENIED);
         leads_to(bus, REQUEST, APPROVED);
@@ -93,7 +93,7 @@ fn a_failure_of_the_machine_is_certain() {
 #[test]
 fn an_approval_without_a_result_is_unknown() {
     for (command, answer) in [(RESET, JUST_RESET), (COMPLETE, END)] {
-        let vended = session(PATIENCE, |bus| {
+        let vended = session(TIMEOUT, |bus| {
             leads_to(bus, REQUEST, APPROVED);
             leads_to(bus, command, answer);
         });
@@ -115,7 +115,7 @@ fn a_timeout_is_a_failure_only_before_the_approval() {
 
 #[test]
 fn a_vend_survives_noise_and_lost_acks() {
-    let vended = session(PATIENCE, |bus| {
+    let vended = session(TIMEOUT, |bus| {
         for noise in [
             &[0x10, 0x11][..],
             &[0x08, 0x08],
@@ -145,7 +145,7 @@ fn a_request_without_a_session_is_out_of_sequence() {
 fn a_silent_controller_degrades_until_it_polls_again() {
     let (mut bus, rig) = machine();
     rig.is_degraded("controller is silent");
-    assert!(matches!(rig.driver.vend("A1", PATIENCE), Vended::Failed(_)));
+    assert!(matches!(rig.driver.vend("A1", TIMEOUT), Vended::Failed(_)));
     leads_to(&mut bus, POLL, &[]);
     rig.becomes_healthy();
 }

@@ -9,7 +9,7 @@ use std::{fs, thread};
 use dctrl_driver::{Driver, Event, Program, testing};
 
 /// Only a test that fails waits so long.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The checks that this `cc` has, and whose programs run here.
 static CHECKS: LazyLock<Vec<&str>> = LazyLock::new(|| {
@@ -32,20 +32,27 @@ static CHECKS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     checks
 });
 
-pub(crate) static EXAMPLE: LazyLock<PathBuf> =
-    LazyLock::new(|| keep(&testing::build_example_with(scratch().path(), &CHECKS).unwrap()));
+pub(crate) static EXAMPLE: LazyLock<PathBuf> = LazyLock::new(|| {
+    compiled("dctrl-mdb", |dir| {
+        testing::build_example_with(dir, &CHECKS).unwrap()
+    })
+});
 
 pub(crate) static PUPPET: LazyLock<PathBuf> = LazyLock::new(|| {
-    let dir = scratch();
-    let puppet = dir.path().join("dctrl-puppet");
-    let status = Command::new("cc")
-        .args(["-std=c11", "-Wall", "-Wextra", "-Iinclude"])
-        .args(&*CHECKS)
-        .args(["include/dctrl_driver.c", "tests/driver/puppet.c", "-o"])
-        .arg(&puppet)
-        .status();
-    assert!(status.unwrap().success());
-    keep(&puppet)
+    compiled("dctrl-puppet", |dir| {
+        let (source, puppet) = (dir.join("puppet.c"), dir.join("puppet"));
+        fs::write(&source, include_str!("puppet.c")).unwrap();
+        let status = Command::new("cc")
+            .args(["-std=c11", "-Wall", "-Wextra", "-Iinclude"])
+            .args(&*CHECKS)
+            .arg("include/dctrl_driver.c")
+            .arg(source)
+            .arg("-o")
+            .arg(&puppet)
+            .status();
+        assert!(status.unwrap().success());
+        puppet
+    })
 });
 
 pub(crate) fn scratch() -> tempfile::TempDir {
@@ -53,9 +60,17 @@ pub(crate) fn scratch() -> tempfile::TempDir {
     tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap()
 }
 
-fn keep(built: &Path) -> PathBuf {
-    let kept = Path::new(env!("CARGO_TARGET_TMPDIR")).join(built.file_name().unwrap());
-    fs::rename(built, &kept).unwrap();
+/// Compiles a program once for all the processes that run these tests. Its sources are included in
+/// the test program, so it is up to date if it is newer than that.
+fn compiled(name: &str, compile: impl FnOnce(&Path) -> PathBuf) -> PathBuf {
+    let dir = scratch();
+    let kept = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let lock = fs::File::create(kept.with_extension("lock")).unwrap();
+    lock.lock().unwrap();
+    let modified = |path: &Path| fs::metadata(path).and_then(|it| it.modified()).ok();
+    if modified(&kept) <= modified(&std::env::current_exe().unwrap()) {
+        fs::rename(compile(dir.path()), &kept).unwrap();
+    }
     kept
 }
 
@@ -64,7 +79,7 @@ pub(crate) fn program(path: &Path, arguments: Vec<String>) -> Program {
         name: "test".to_owned(),
         path: path.to_owned(),
         arguments,
-        silence_max: PATIENCE,
+        silence_max: TIMEOUT,
     }
 }
 
@@ -72,7 +87,7 @@ pub(crate) fn program(path: &Path, arguments: Vec<String>) -> Program {
 pub(crate) fn until(holds: impl Fn() -> bool) {
     let began = Instant::now();
     while !holds() {
-        assert!(began.elapsed() < PATIENCE, "it never came true");
+        assert!(began.elapsed() < TIMEOUT, "it never came true");
         thread::sleep(Duration::from_millis(10));
     }
 }
@@ -95,7 +110,7 @@ impl Rig {
 
     #[track_caller]
     pub(crate) fn next(&self) -> Event {
-        self.events.recv_timeout(PATIENCE).unwrap()
+        self.events.recv_timeout(TIMEOUT).unwrap()
     }
 
     /// On a busy computer a start may take so long that it is degraded first.
@@ -105,7 +120,7 @@ impl Rig {
         loop {
             match self.next() {
                 Event::Health(Ok(())) => return,
-                Event::Health(Err(_)) if began.elapsed() < PATIENCE => {}
+                Event::Health(Err(_)) if began.elapsed() < TIMEOUT => {}
                 event => panic!("{event:?} instead of health"),
             }
         }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use dctrl_driver::{Event, Program, Vended};
 use nix::sys::signal::{SigSet, Signal};
 
-use crate::rig::{PATIENCE, PUPPET, Rig, program, until};
+use crate::rig::{PUPPET, Rig, TIMEOUT, program, until};
 
 fn puppet(silence_max: Duration) -> Rig {
     let rig = Rig::start(Program {
@@ -23,14 +23,11 @@ fn sensor(name: &str, value: i64) -> Event {
 }
 
 fn vends(rig: &Rig, slot: &str) {
-    assert_eq!(rig.driver.vend(slot, PATIENCE), Vended::Dispensed);
+    assert_eq!(rig.driver.vend(slot, TIMEOUT), Vended::Dispensed);
 }
 
 fn leaves_open(rig: &Rig, slot: &str) {
-    assert!(matches!(
-        rig.driver.vend(slot, PATIENCE),
-        Vended::Unknown(_)
-    ));
+    assert!(matches!(rig.driver.vend(slot, TIMEOUT), Vended::Unknown(_)));
 }
 
 fn told_process(rig: &Rig) -> std::path::PathBuf {
@@ -42,7 +39,7 @@ fn told_process(rig: &Rig) -> std::path::PathBuf {
 
 #[test]
 fn events_arrive_whatever_the_driver_prints() {
-    let rig = puppet(PATIENCE);
+    let rig = puppet(TIMEOUT);
     vends(&rig, "print-events");
     assert_eq!(rig.next(), sensor("cold-1", -5));
     assert_eq!(rig.next(), Event::Fob(vec![1, 0, 255]));
@@ -56,7 +53,7 @@ fn events_arrive_whatever_the_driver_prints() {
 
 #[test]
 fn a_crash_keeps_the_last_coin_and_what_is_due_but_not_the_vend() {
-    let rig = puppet(PATIENCE);
+    let rig = puppet(TIMEOUT);
     rig.driver.accept(150);
     assert_eq!(rig.next(), sensor("due", 150));
     leaves_open(&rig, "coin-crash");
@@ -69,7 +66,7 @@ fn a_crash_keeps_the_last_coin_and_what_is_due_but_not_the_vend() {
 
 #[test]
 fn a_payout_is_not_repeated_after_a_crash() {
-    let rig = puppet(PATIENCE);
+    let rig = puppet(TIMEOUT);
     rig.driver.pay_out(13);
     assert_eq!(rig.next(), sensor("paying", 13));
     rig.is_degraded("died");
@@ -105,7 +102,7 @@ fn a_program_that_never_speaks_hangs() {
 
 #[test]
 fn a_driver_that_owes_a_vend_cannot_do_it_later() {
-    let rig = puppet(PATIENCE);
+    let rig = puppet(TIMEOUT);
     // On a busy computer the time may be over before the driver is asked.
     until(|| {
         matches!(
@@ -119,7 +116,7 @@ fn a_driver_that_owes_a_vend_cannot_do_it_later() {
 
 #[test]
 fn a_flood_ends_with_its_driver() {
-    let rig = puppet(PATIENCE);
+    let rig = puppet(TIMEOUT);
     leaves_open(&rig, "flood");
     let end = (0..5000)
         .map(|_| rig.next())
@@ -133,7 +130,7 @@ fn a_flood_ends_with_its_driver() {
 
 #[test]
 fn a_slow_listener_skips_readings_but_gets_the_last() {
-    let rig = puppet(PATIENCE);
+    let rig = puppet(TIMEOUT);
     vends(&rig, "chatter");
     assert!((0..300).any(|_| rig.next() == sensor("heat", 600)));
 }
@@ -144,7 +141,7 @@ fn a_missing_program_moves_nothing_until_it_is_there() {
     let path = dir.path().join("driver");
     let rig = Rig::start(program(&path, Vec::new()));
     rig.is_degraded("cannot be started");
-    assert!(matches!(rig.driver.vend("A1", PATIENCE), Vended::Failed(_)));
+    assert!(matches!(rig.driver.vend("A1", TIMEOUT), Vended::Failed(_)));
     rig.driver.pay_out(50);
     assert_eq!(rig.next(), Event::CashOut { minor: 0 });
     std::os::unix::fs::symlink(puppet, path).unwrap();
@@ -154,7 +151,7 @@ fn a_missing_program_moves_nothing_until_it_is_there() {
 #[test]
 fn sigterm_reaches_a_driver_although_the_agent_blocks_it() {
     SigSet::from(Signal::SIGTERM).thread_block().unwrap();
-    let rig = puppet(PATIENCE);
+    let rig = puppet(TIMEOUT);
     SigSet::from(Signal::SIGTERM).thread_unblock().unwrap();
     vends(&rig, "term");
     rig.is_degraded("died");
@@ -162,7 +159,7 @@ fn sigterm_reaches_a_driver_although_the_agent_blocks_it() {
 
 #[test]
 fn a_drop_reaps_the_process_even_while_the_listener_blocks() {
-    let rig = puppet(PATIENCE);
+    let rig = puppet(TIMEOUT);
     vends(&rig, "pid-coin");
     let process = told_process(&rig);
     assert!(process.exists());

@@ -1,6 +1,6 @@
 //! The cages as a node uses them: without any, with a real Docker Engine, and with a real QEMU.
 //!
-//! The tests with real programs pass over themselves, and say so, where `DCTRL_DOCKER` or
+//! The tests with real programs are skipped, and say so, if `DCTRL_DOCKER` or
 //! `DCTRL_MICROVM` is not set: not every machine lets an engine run.
 
 mod bare;

@@ -27,7 +27,9 @@ async fn sound(arguments: &[&str]) -> Result<Value> {
     let out = String::from_utf8_lossy(&said.stdout);
     let last = out.lines().last().with_context(|| story.to_string())?;
     let result: Value = serde_json::from_str(last)?;
-    ensure!(said.status.success(), "{result:#}\n{story}");
+    // It says so if this machine made it leave something out.
+    eprint!("{story}");
+    ensure!(said.status.success(), "{result:#}");
     Ok(result)
 }
 

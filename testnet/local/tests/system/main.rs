@@ -1,7 +1,7 @@
 //! The whole product as its users meet it: real processes, driven from outside.
 //!
 //! Every test starts a federation of its own, so all are ignored in a plain
-//! `cargo test`; `cargo xtask test` runs them, one at a time.
+//! `cargo test`; `cargo xtask test` runs them, a few at a time.
 
 mod access;
 mod acknowledged;
