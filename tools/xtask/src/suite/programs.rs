@@ -15,14 +15,20 @@ use crate::{
     place::Place,
 };
 
-/// What a test's `#[ignore]` attribute says about it.
+/// The test program of `testnet/sim`.
+const SIMULATIONS: &str = "sim";
+
+/// Decides which stage runs a test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// It has none.
+    /// An ordinary test.
     Unit,
-    /// It is ignored, so that a plain `cargo test` stays quick and needs no other programs.
+    /// An ordinary test in the simulator's test program, where most compute for many seconds.
+    Simulation,
+    /// It is marked `#[ignore]`, so that a plain `cargo test` stays quick and needs no other programs.
     System,
-    /// The reason begins with `on request`: a campaign, a recorder, or another test's child process.
+    /// It is ignored with a reason that begins with `on request`: a campaign, a recorder, or
+    /// another test's child process.
     OnRequest,
 }
 
@@ -102,7 +108,10 @@ fn list(artifact: &Artifact) -> Result<Vec<TestCase>> {
     let prefix = artifact.target.name.trim_start_matches("dctrl_");
     let case = |path: String| TestCase {
         name: format!("{prefix}::{path}"),
-        kind: kind(&path, &reasons),
+        kind: match kind(&path, &reasons) {
+            Kind::Unit if artifact.target.name == SIMULATIONS => Kind::Simulation,
+            kind => kind,
+        },
         path,
         program: program.into(),
         crate_folder: folder.into(),

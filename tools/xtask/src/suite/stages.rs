@@ -216,6 +216,10 @@ impl<'a> Context<'a> {
         tests.as_deref().map_err(|error| anyhow!("{error:#}"))
     }
 
+    fn tests(&self, kind: Kind) -> Result<impl Iterator<Item = &TestCase>> {
+        Ok(self.built()?.iter().filter(move |test| test.kind == kind))
+    }
+
     fn cargo(&self, arguments: &str) -> Command {
         let mut command = cargo(self.place);
         command.args(arguments.split(' '));
@@ -247,17 +251,12 @@ fn low_priority(command: &Command) -> Command {
 }
 
 fn unit_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
-    let tests = context
-        .built()?
-        .iter()
-        .filter(|test| test.kind == Kind::Unit);
     let check = |test: &TestCase| Check::new(&test.name, test.command(context.place));
-    Ok(tests.map(check).collect())
+    Ok(context.tests(Kind::Unit)?.map(check).collect())
 }
 
 fn system_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
     let peers = Rc::new(LazyCell::new(|| Peers::install(context.place)));
-    let is_system = |test: &&TestCase| test.kind == Kind::System;
     let check = |test: &'a TestCase| {
         let peers = Rc::clone(&peers);
         Check::needing(&test.name, move || {
@@ -266,12 +265,7 @@ fn system_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
             Ok(command)
         })
     };
-    Ok(context
-        .built()?
-        .iter()
-        .filter(is_system)
-        .map(check)
-        .collect())
+    Ok(context.tests(Kind::System)?.map(check).collect())
 }
 
 fn journeys<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
@@ -308,24 +302,24 @@ fn lints<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
 }
 
 fn simulations<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    let test = |test: &TestCase| Check::new(&test.name, low_priority(&test.command(context.place)));
+    let mut checks: Vec<_> = context.tests(Kind::Simulation)?.map(test).collect();
     // A release build would run them faster, but take longer to compile than that saves.
-    context.built()?;
     let simulator = build::programs(context.place, Profile::Development).join("dctrl-sim");
-    let runs = [
-        ("consensus", "--seeds 1000 --nodes 4,7 --json"),
-        ("full", "--world full --seeds 8 --nodes 4 --json"),
+    for (name, arguments) in [
+        ("sim::campaign::core", "--seeds 1000 --nodes 4,7"),
+        ("sim::campaign::full", "--world full --seeds 8 --nodes 4"),
+        ("sim::campaign::payouts", "--world payouts --payouts 500"),
         (
-            "crash-points",
-            "--world full --sweep --seeds 1 --nodes 4 --json",
+            "sim::campaign::sweep",
+            "--world full --sweep --seeds 1 --nodes 4",
         ),
-        ("payouts", "--world payouts --payouts 500 --json"),
-        ("planted", "--world payouts --planted"),
-    ];
-    let check = |(name, arguments): (&str, &str)| {
-        let command = low_priority(Command::new(&simulator).args(arguments.split(' ')));
-        Check::new(format!("simulation::{name}"), command)
-    };
-    Ok(runs.map(check).into())
+    ] {
+        let mut command = Command::new(&simulator);
+        command.args(arguments.split(' ')).arg("--json");
+        checks.push(Check::new(name, low_priority(&command)));
+    }
+    Ok(checks)
 }
 
 fn campaigns<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
