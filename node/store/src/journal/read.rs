@@ -416,9 +416,9 @@ fn has_later_batch(segment: u64, rest: &[u8], last_batch: u64) -> bool {
         let frame: Option<Frame<'_>> = parse(segment, &rest[at..]);
         frame.is_some_and(|frame| frame.kind == Kind::Commit && frame.number > last_batch + 1)
     };
-    let kinds = rest.windows(4).enumerate().skip(4);
-    let mut commits = kinds.filter(|(_, kind)| *kind == commit);
-    commits.any(|(at, _)| later(at - 4))
+    // A frame's kind starts at its fifth byte.
+    let kinds = rest.get(4..).unwrap_or_default();
+    memchr::memmem::find_iter(kinds, &commit).any(later)
 }
 
 fn damage(folder: &Path, segment: u64, offset: usize, what: &'static str) -> StoreError {
