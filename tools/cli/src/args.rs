@@ -1,4 +1,4 @@
-//! The command line as one table: parser, help and completions come from it.
+//! The table of commands. The parser, the help and the completions are derived from it.
 
 use std::path::PathBuf;
 
@@ -66,13 +66,15 @@ use crate::{
         webhooks::WebhooksCommand,
     },
     failure::EXIT_CODES,
+    help::GroupCommands,
     options::Global,
     testnet::TestnetCommand,
 };
 
-/// The command line of a DCTRL federation: ask nodes, sign actions, verify answers.
+/// Manage the vending machines, doors, dues and money of a DCTRL federation.
 #[derive(Debug, Parser)]
 #[command(name = "dctrl", version, after_help = EXIT_CODES, max_term_width = 100)]
+#[command(group_commands())]
 pub struct Cli {
     /// Options of every command.
     #[command(flatten)]
@@ -82,184 +84,184 @@ pub struct Cli {
     pub command: Command,
 }
 
-/// What to do.
+/// The commands, in the order of their groups in `help.rs`.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// How a node and the federation are
+    /// Show whether a node and the federation are working
     Status,
-    /// What needs you now, and with which command
+    /// List what needs your attention, and the commands to use
     Doctor,
-    /// Members: their roles, and the records of clubs
+    /// Show what is new for you, a site or a machine
+    Inbox(InboxArgs),
+    /// Search everything that you are allowed to see
+    Search(SearchArgs),
+    /// Add, import and list members, and set their roles
     #[command(subcommand)]
     Members(MembersCommand),
-    /// A site whose members pay dues: its plans and rules
-    #[command(subcommand)]
-    Club(ClubCommand),
-    /// Invoices, and what pays them
-    #[command(subcommand)]
-    Dues(DuesCommand),
-    /// Mail to members: news, templates, bounces
-    #[command(subcommand)]
-    Mail(MailCommand),
-    /// Income, members, balances, aging, groups, stock, cash, chores, settlement
-    Report(ReportArgs),
-    /// Membership, hosting and shares: propose, sign, give notice, verify
-    #[command(subcommand)]
-    Contracts(ContractsCommand),
-    /// Shared lists of promises, and the budgets for their rewards
-    #[command(subcommand)]
-    Lists(ListsCommand),
-    /// Chores, pledges and settlements: add, claim, confirm
-    #[command(subcommand)]
-    Promises(PromisesCommand),
-    /// Keys and tools: lend, reserve, send to another site
-    #[command(subcommand)]
-    Assets(AssetsCommand),
-    /// What the members of a site write to each other
-    #[command(subcommand)]
-    Messages(MessagesCommand),
-    /// What has come for you, a site or a machine since you looked last
-    Inbox(InboxArgs),
-    /// Who of a site is connected
-    #[command(subcommand)]
-    Present(PresentCommand),
-    /// Have what happens at a site sent to a URL
-    #[command(subcommand)]
-    Webhooks(WebhooksCommand),
-    /// Prices, promotions and alerts of your own, in WebAssembly
-    #[command(subcommand)]
-    Programs(ProgramsCommand),
-    /// Containers and micro-VMs that nodes run for sites
-    #[command(subcommand)]
-    Addons(AddonsCommand),
-    /// Versions of add-ons: publish in stages, take back
-    #[command(subcommand)]
-    Releases(ReleasesCommand),
-    /// The files and pictures of sites
-    #[command(subcommand)]
-    Files(FilesCommand),
-    /// What the nodes have logged, and the way of one action
-    Logs(LogsArgs),
-    /// Find words in all that you may see
-    Search(SearchArgs),
-    /// Sites, and who has which role there
+    /// Create sites, and give people roles there
     #[command(subcommand)]
     Sites(SitesCommand),
-    /// Links by which people join
+    /// Create and accept links for joining
     #[command(subcommand)]
     Invitations(InvitationsCommand),
-    /// Found a federation with other operators; see which nodes have failed their errands
-    #[command(subcommand)]
-    Federation(FederationCommand),
-    /// Contracts with other federations, and what is owed between them
-    #[command(subcommand)]
-    Partners(PartnersCommand),
-    /// Be a guest of another federation
-    #[command(subcommand)]
-    Visits(VisitsCommand),
-    /// Further chains, for the readings of a site's machines
-    #[command(subcommand)]
-    Chains(ChainsCommand),
-    /// Who the nodes are, and how that changes
-    #[command(subcommand)]
-    Nodes(NodesCommand),
-    /// What operators decide together: rules, roles, keys, and pauses
-    #[command(subcommand)]
-    Decisions(DecisionsCommand),
-    /// The catalogue
-    #[command(subcommand)]
-    Products(ProductsCommand),
-    /// A site's own prices, by day and for members
-    #[command(subcommand)]
-    Prices(PricesCommand),
-    /// Machines and what they hold
-    #[command(subcommand)]
-    Machines(MachinesCommand),
-    /// The slots of machines
-    #[command(subcommand)]
-    Slots(SlotsCommand),
-    /// Restocking: pick lists, routes, counts of goods and cash
-    #[command(subcommand)]
-    Stock(StockCommand),
-    /// Doors: who may enter, and who came
-    #[command(subcommand)]
-    Doors(DoorsCommand),
-    /// Fobs: give out, allow to spend, block
-    #[command(subcommand)]
-    Fobs(FobsCommand),
-    /// Buy, watch or decide one vend
-    #[command(subcommand)]
-    Vend(VendCommand),
-    /// All vends
-    #[command(subcommand)]
-    Vends(VendsCommand),
-    /// Payments seen by the federation
-    #[command(subcommand)]
-    Payments(PaymentsCommand),
-    /// Money that leaves the wallet: propose, check, sign
-    #[command(subcommand)]
-    Payout(PayoutCommand),
-    /// The wallet for other programs, and how copayers put one together
-    #[command(subcommand)]
-    Wallet(WalletCommand),
-    /// Members' balances: top up, transfer, cash, limits
-    #[command(subcommand)]
-    Tab(TabCommand),
-    /// What a guest's vend left over
-    #[command(subcommand)]
-    Claim(ClaimCommand),
-    /// The books for other programs, as CSV or JSON
-    #[command(subcommand)]
-    Export(ExportCommand),
-    /// Certified events, each verified against the genesis
-    Events(EventsArgs),
-    /// Every record there is, by topic, by the word of one node
-    Facts(FactsArgs),
-    /// One record, or that there is none, as a quorum has signed it
-    Prove(ProveArgs),
-    /// Check the log, the books, a tab and the coins, believing no node
-    Audit(AuditArgs),
-    /// The books: accounts and their sum, which is 0
-    Balance(BalanceArgs),
-    /// One block and who signed it
-    Block(BlockArgs),
-    /// What became of an action that was handed in, checked
-    Action(ActionArgs),
-    /// What consensus decides about a graph of events, and pictures of it
-    #[command(subcommand)]
-    Dag(DagCommand),
-    /// Payments by Lightning: your node's channels, and who owes what
-    #[command(subcommand)]
-    Lightning(LightningCommand),
-    /// The data of a stopped node on this machine
-    #[command(subcommand)]
-    Db(DbCommand),
-    /// The event log of a node on this machine
-    #[command(subcommand)]
-    Log(LogCommand),
-    /// Play with the simulated chain
-    Chain(ChainCommand),
-    /// The actions that can be signed, and what they carry
-    Actions(ActionsArgs),
-    /// Sign any action, with its payload as JSON
-    Submit(AnyArgs),
-    /// Keys of operators, members and agents, and what else a member signs with
+    /// Create your key, and add or revoke devices
     #[command(subcommand)]
     Key(KeyCommand),
-    /// Sign and check for a program that knows nothing of DCTRL
+    /// Show, top up and transfer members' balances
+    #[command(subcommand)]
+    Tab(TabCommand),
+    /// Get back a guest's money with a claim code
+    #[command(subcommand)]
+    Claim(ClaimCommand),
+    /// List incoming bitcoin payments
+    #[command(subcommand)]
+    Payments(PaymentsCommand),
+    /// Top up by Lightning, manage channels and settle debts
+    #[command(subcommand)]
+    Lightning(LightningCommand),
+    /// Propose, review and sign payments from the shared wallet
+    #[command(subcommand)]
+    Payout(PayoutCommand),
+    /// Set up the shared wallet, or export it to a wallet app
+    #[command(subcommand)]
+    Wallet(WalletCommand),
+    /// Show the balance of every account in the books
+    Balance(BalanceArgs),
+    /// Export the books as CSV or JSON
+    #[command(subcommand)]
+    Export(ExportCommand),
+    /// Buy something, or follow or resolve one sale
+    #[command(subcommand)]
+    Vend(VendCommand),
+    /// List sales
+    #[command(subcommand)]
+    Vends(VendsCommand),
+    /// Add and change products and their list prices
+    #[command(subcommand)]
+    Products(ProductsCommand),
+    /// Set a site's own prices, by date or for members
+    #[command(subcommand)]
+    Prices(PricesCommand),
+    /// Register machines and see what is in them
+    #[command(subcommand)]
+    Machines(MachinesCommand),
+    /// Choose what each slot of a machine sells, and refill it
+    #[command(subcommand)]
+    Slots(SlotsCommand),
+    /// Plan restocking trips, and count goods and cash
+    #[command(subcommand)]
+    Stock(StockCommand),
+    /// Set up a club and its membership plans
+    #[command(subcommand)]
+    Club(ClubCommand),
+    /// Show and pay dues, and import bank statements
+    #[command(subcommand)]
+    Dues(DuesCommand),
+    /// Email members, edit templates and handle bounces
+    #[command(subcommand)]
+    Mail(MailCommand),
+    /// Propose, sign and end contracts
+    #[command(subcommand)]
+    Contracts(ContractsCommand),
+    /// Choose who can open a door, and see who came in
+    #[command(subcommand)]
+    Doors(DoorsCommand),
+    /// Hand out and block key fobs, and set spending limits
+    #[command(subcommand)]
+    Fobs(FobsCommand),
+    /// Report on income, members, unpaid dues, stock and more
+    Report(ReportArgs),
+    /// Create shared task lists, and budgets for rewards
+    #[command(subcommand)]
+    Lists(ListsCommand),
+    /// Add, claim and confirm tasks such as chores and pledges
+    #[command(subcommand)]
+    Promises(PromisesCommand),
+    /// Lend and reserve equipment, or send it to another site
+    #[command(subcommand)]
+    Assets(AssetsCommand),
+    /// Read and write messages to the members of a site
+    #[command(subcommand)]
+    Messages(MessagesCommand),
+    /// Show who at a site is online
+    #[command(subcommand)]
+    Present(PresentCommand),
+    /// Upload and download a site's files and pictures
+    #[command(subcommand)]
+    Files(FilesCommand),
+    /// Run a site's own services in containers or micro-VMs
+    #[command(subcommand)]
+    Addons(AddonsCommand),
+    /// Publish or roll back versions of an add-on
+    #[command(subcommand)]
+    Releases(ReleasesCommand),
+    /// Run your own scripts for prices, promotions and alerts
+    #[command(subcommand)]
+    Programs(ProgramsCommand),
+    /// Send a site's events to a URL
+    #[command(subcommand)]
+    Webhooks(WebhooksCommand),
+    /// Start a new federation, and check its nodes
+    #[command(subcommand)]
+    Federation(FederationCommand),
+    /// List, add and remove nodes
+    #[command(subcommand)]
+    Nodes(NodesCommand),
+    /// Propose and approve changes together, or pause sales
+    #[command(subcommand)]
+    Decisions(DecisionsCommand),
+    /// Make contracts with other federations, and settle up
+    #[command(subcommand)]
+    Partners(PartnersCommand),
+    /// Use your membership as a guest at another federation
+    #[command(subcommand)]
+    Visits(VisitsCommand),
+    /// Manage side chains, which store readings from machines
+    #[command(subcommand)]
+    Chains(ChainsCommand),
+    /// Check the log, books and coins without trusting a node
+    Audit(AuditArgs),
+    /// Get signed proof that a record exists, or does not
+    Prove(ProveArgs),
+    /// Find out what happened to an action that was submitted
+    Action(ActionArgs),
+    /// Show one block and who signed it
+    Block(BlockArgs),
+    /// Show events, checking the signatures of each
+    Events(EventsArgs),
+    /// List the current records of a topic, as one node has them
+    Facts(FactsArgs),
+    /// Explain and draw how the nodes reached consensus
+    #[command(subcommand)]
+    Dag(DagCommand),
+    /// Search the nodes' logs, or trace one action through them
+    Logs(LogsArgs),
+    /// Work with the event log of a node on this computer
+    #[command(subcommand)]
+    Log(LogCommand),
+    /// Work with the database of a stopped node on this computer
+    #[command(subcommand)]
+    Db(DbCommand),
+    /// List every action that can be signed, with its fields
+    Actions(ActionsArgs),
+    /// Sign and submit any action, given as JSON
+    Submit(AnyArgs),
+    /// Sign and check requests on behalf of another program
     #[command(subcommand)]
     Authproxy(AuthproxyCommand),
-    /// A federation on this machine, to try and to test
+    /// Create a test federation on this computer
     #[command(subcommand)]
     Testnet(TestnetCommand),
-    /// Completions for a shell, on standard output
+    /// Control the simulated bitcoin network of a test federation
+    Chain(ChainCommand),
+    /// Print tab completions for your shell
     Completions {
         /// The shell
         shell: Shell,
     },
-    /// Man pages and completions below a folder, such as ~/.local/share
+    /// Write man pages and completions to a folder
     Manual {
-        /// The folder
+        /// The folder, such as ~/.local/share
         share: PathBuf,
     },
 }

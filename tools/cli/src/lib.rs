@@ -23,6 +23,7 @@ mod curve;
 pub mod entry;
 pub mod failure;
 pub mod follow;
+mod help;
 mod history;
 pub mod local;
 pub mod nodes;
