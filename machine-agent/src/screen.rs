@@ -41,8 +41,10 @@ use dctrl_client::follow::{Federation, Rosters};
 use dctrl_client::subscriber::{Common, Health, Running, StartError};
 use dctrl_proto::genesis::simulated_chain_genesis;
 use dctrl_proto::v1::Genesis;
-use dctrl_ui::accent::{Accent, NoColour};
-use dctrl_ui::pictures::{PictureError, Pictures};
+use dctrl_ui::components::{
+    accent::{Accent, NoColour},
+    pictures::{PictureError, Pictures},
+};
 use dctrl_wallet::Wallet;
 
 use crate::clock;

@@ -7,7 +7,7 @@ use dctrl_auth::Identity;
 use dctrl_engine::stopping::{self, Shutdown};
 use dctrl_hosting::Hosting;
 use dctrl_http::{Http, HttpError, Place};
-use dctrl_ui::{
+use dctrl_ui::components::{
     accent::{Accent, NoColour},
     pictures::{PictureError, Pictures},
 };

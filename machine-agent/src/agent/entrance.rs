@@ -107,7 +107,7 @@ impl Agent {
                     None
                 }
                 Effect::Passed(passage) => {
-                    tracing::info!("{}", dctrl_ui::door::passage(&passage));
+                    tracing::info!("{}", dctrl_ui::features::door::log_entry(&passage));
                     Some(Report {
                         sensor: "fob".to_owned(),
                         passage: Some(passage),
@@ -126,7 +126,7 @@ impl Agent {
                     let report = self.alarms.says(
                         CONTACT,
                         true,
-                        dctrl_ui::door::passage(&passage).to_lowercase(),
+                        dctrl_ui::features::door::log_entry(&passage).to_lowercase(),
                     );
                     report.map(|report| Report {
                         passage: Some(passage),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Machine, Product, Rate, Slot, Vend};
-use dctrl_ui::goods::Good;
+use dctrl_ui::components::goods::Good;
 
 /// Goods of one machine.
 #[derive(Debug, Default)]

@@ -9,8 +9,10 @@ use dctrl_client::follow::Position;
 use dctrl_proto::claim::CLAIM_SECRET_BYTES;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, Genesis, VendState};
-use dctrl_ui::pictures::Pictures;
-use dctrl_ui::stage::{self, Step};
+use dctrl_ui::{
+    components::{pictures::Pictures, stage::Step},
+    features::vend,
+};
 use tokio::sync::watch;
 
 use super::counter::Counter;
@@ -236,7 +238,7 @@ impl Desk {
         match inside.till.hand() {
             Hand::Free | Hand::Asking { .. } => {}
             Hand::Refused { .. } => inside.till.free(now),
-            Hand::Buying(purchase) => match stage::of(&purchase.vend).step {
+            Hand::Buying(purchase) => match vend::stage(&purchase.vend).step {
                 // It stays until that is sure: who paid a moment ago must get the code.
                 Step::Pay if purchase.vend.received_sats == 0 => {
                     let vend_id = purchase.vend.id.clone();
@@ -323,7 +325,7 @@ impl Desk {
         }
         match inside.till.hand() {
             Hand::Buying(purchase) => {
-                let stage = stage::of(&purchase.vend);
+                let stage = vend::stage(&purchase.vend);
                 // Nobody should pay a machine that does not hear of it.
                 if offline && stage.step == Step::Pay {
                     return Scene::Offline;
@@ -332,7 +334,7 @@ impl Desk {
                     let what = format!(
                         "{} for {}",
                         inside.counter.product(&purchase.vend).name,
-                        dctrl_ui::money::sats(purchase.vend.price_sats)
+                        dctrl_ui::format::money::sats(purchase.vend.price_sats)
                     );
                     return Scene::Pin {
                         prompt,

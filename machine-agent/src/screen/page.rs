@@ -1,10 +1,17 @@
 //! The screen as a page.
 
 use dctrl_proto::v1::{VendState, Verdict};
-use dctrl_ui::page::Page;
-use dctrl_ui::stage::{self, Stage, Step};
-use dctrl_ui::till::Till;
-use dctrl_ui::{cash, goods, money, qr};
+use dctrl_ui::{
+    components::{
+        checkout::Checkout,
+        goods,
+        page::Page,
+        qr,
+        stage::{Stage, Step},
+    },
+    features::{cash, vend},
+    format::money,
+};
 use maud::{Markup, html};
 
 use super::Look;
@@ -127,7 +134,7 @@ fn door(verdict: Option<Verdict>) -> Markup {
     let stage = Stage {
         step,
         word,
-        sentence: dctrl_ui::door::at_the_reader(verdict).to_owned(),
+        sentence: dctrl_ui::features::door::at_the_reader(verdict).to_owned(),
     };
     html! { div class="end" id="door" { (stage.mark()) h1 class="why" { (stage.sentence) } } }
 }
@@ -165,26 +172,26 @@ fn sale_of(sale: &Sale, hint: &str, look: &Look) -> Markup {
         };
     }
     if step == Step::Pay {
-        return html! { (head) (till(sale, hint, look)) };
+        return html! { (head) (checkout(sale, hint, look)) };
     }
     let acts = match step {
         // Nothing can be done while the machine is at work.
         Step::Coming if vend.state() != VendState::Authorised => html! {},
         Step::Seen | Step::Coming => act("/back", "back", "act second", "Let the next one choose"),
-        Step::Held if stage::worth(vend).is_some() => {
+        Step::Held if vend::claim_code_note(vend).is_some() => {
             act("/back", "back", "act", "I have the code")
         }
         Step::Take => act("/back", "back", "act second", "Buy something else"),
         Step::Pay | Step::Held | Step::Over => act("/back", "back", "act", "Choose again"),
     };
-    match stage::worth(vend) {
+    match vend::claim_code_note(vend) {
         Some(worth) => html! { (head) p { (stage.sentence) } (claim(sale, look, worth, &acts)) },
         None => html! { div class="end" { (head) p { (stage.sentence) } (acts) } },
     }
 }
 
 /// What is to be paid. Of a payment that was too small the code is shown, too.
-fn till(sale: &Sale, hint: &str, look: &Look) -> Markup {
+fn checkout(sale: &Sale, hint: &str, look: &Look) -> Markup {
     let Sale {
         vend,
         product,
@@ -212,7 +219,7 @@ fn till(sale: &Sale, hint: &str, look: &Look) -> Markup {
     };
     html! {
         @if is_begun || has_lightning { p { (sale.stage.sentence) } } @else { p { "Scan the code with a bitcoin wallet." } }
-        (Till::of(vend, product, sale.time_ms).show(&acts))
+        (Checkout::new(vend, product, sale.time_ms).render(&acts))
     }
 }
 

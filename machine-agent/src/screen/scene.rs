@@ -1,8 +1,7 @@
 //! What the screen shows, before it is a page or text.
 
 use dctrl_proto::v1::{Product, Vend, Verdict};
-use dctrl_ui::goods::Good;
-use dctrl_ui::stage::Stage;
+use dctrl_ui::components::{goods::Good, stage::Stage};
 
 /// One of these is on the screen at any time.
 #[derive(Clone, Debug)]

@@ -13,9 +13,11 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use dctrl_client::subscriber::Running;
 use dctrl_http::{Place, is_from_here, live};
-use dctrl_ui::accent::Accent;
-use dctrl_ui::page::{ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH, policy};
-use dctrl_ui::pictures;
+use dctrl_ui::components::{
+    accent::Accent,
+    page::{ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH, policy},
+    pictures,
+};
 use tokio::runtime::Builder;
 use tokio::sync::watch;
 

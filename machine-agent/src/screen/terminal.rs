@@ -9,10 +9,11 @@ use std::time::Duration;
 use crossterm::event::{self, Event, KeyCode, KeyEventKind, KeyModifiers};
 use crossterm::{cursor, execute, queue, style, terminal};
 use dctrl_client::subscriber::{Running, Stop};
-use dctrl_ui::pictures::Pictures;
-use dctrl_ui::stage::{self, Step};
-use dctrl_ui::till::Till;
-use dctrl_ui::{money, qr};
+use dctrl_ui::{
+    components::{checkout::Checkout, pictures::Pictures, qr, stage::Step},
+    features::vend,
+    format::money,
+};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
@@ -172,7 +173,7 @@ fn text(scene: &Scene, look: &Look, typed: &str) -> String {
         Scene::Door(verdict) => verdict
             .map_or(
                 "Hold your fob to the reader.",
-                dctrl_ui::door::at_the_reader,
+                dctrl_ui::features::door::at_the_reader,
             )
             .to_owned(),
     };
@@ -189,9 +190,9 @@ fn sale_of(sale: &Sale, look: &Look) -> String {
     } = sale;
     let head = format!("{}: {}\n", product.name, stage.word.to_uppercase());
     if stage.step == Step::Pay {
-        let till = Till::of(vend, product, sale.time_ms);
-        let price = till.price.as_ref().map(|price| format!(" ({price})"));
-        let drawn = qr::blocks(&money::scanned(&till.uri())).unwrap_or_default();
+        let checkout = Checkout::new(vend, product, sale.time_ms);
+        let price = checkout.price.as_ref().map(|price| format!(" ({price})"));
+        let drawn = qr::blocks(&money::scanned(&checkout.uri())).unwrap_or_default();
         let end = if vend.cash.iter().any(|cash| cash.kept > 0) {
             format!("{} Esc: cancel", stage.sentence)
         } else if vend.received_sats == 0 {
@@ -204,13 +205,13 @@ fn sale_of(sale: &Sale, look: &Look) -> String {
         };
         return format!(
             "{head}{drawn}{}{}, {} left\n{}\n{end}\n",
-            money::sats(till.sats),
+            money::sats(checkout.sats),
             price.unwrap_or_default(),
-            till.left(),
-            till.address,
+            checkout.left(),
+            checkout.address,
         );
     }
-    let Some(worth) = stage::worth(vend) else {
+    let Some(worth) = vend::claim_code_note(vend) else {
         return format!("{head}\n{}\n", stage.sentence);
     };
     let taken = match &look.pages {
@@ -226,7 +227,7 @@ fn sale_of(sale: &Sale, look: &Look) -> String {
 
 #[cfg(test)]
 mod tests {
-    use dctrl_ui::goods::Good;
+    use dctrl_ui::components::goods::Good;
 
     use super::*;
 
@@ -292,7 +293,7 @@ mod tests {
             ..dctrl_proto::v1::Vend::default()
         };
         let sale = Sale {
-            stage: dctrl_ui::stage::of(&vend),
+            stage: dctrl_ui::features::vend::stage(&vend),
             product: dctrl_proto::v1::Product::default(),
             vend,
             code: "00ff".to_owned(),
@@ -313,7 +314,7 @@ mod tests {
             ..Vend::default()
         };
         let sale = Sale {
-            stage: stage::of(&vend),
+            stage: vend::stage(&vend),
             vend,
             product: Product::default(),
             code: String::new(),

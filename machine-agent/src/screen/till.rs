@@ -11,7 +11,7 @@ use dctrl_client::follow::Position;
 use dctrl_host::files::Replacement;
 use dctrl_proto::claim::{CLAIM_SECRET_BYTES, ClaimKey};
 use dctrl_proto::v1::{Vend, VendState};
-use dctrl_ui::stage::{self, Step};
+use dctrl_ui::{components::stage::Step, features::vend};
 use dctrl_wallet::{Chain, Wallet};
 use serde::{Deserialize, Serialize};
 
@@ -219,7 +219,7 @@ impl Till {
     /// noted, for whoever asks the operator.
     pub(super) fn free(&mut self, now: Moment) {
         if let Hand::Buying(purchase) = &self.hand {
-            if stage::worth(&purchase.vend).is_some() {
+            if vend::claim_code_note(&purchase.vend).is_some() {
                 self.codes
                     .note(&purchase.vend, purchase.claim.text(), now.time_ms);
             }
@@ -260,11 +260,11 @@ impl Till {
 /// Until when a purchase that stands so is shown, by the clock of the machine: never for ever,
 /// since its end may be missed.
 fn shown_until(vend: &Vend, now: Moment) -> u64 {
-    let left_ms = match stage::of(vend).step {
+    let left_ms = match vend::stage(vend).step {
         Step::Pay => vend.expires_at_ms.saturating_sub(now.time_ms) + LATE_MS,
         Step::Seen => SEEN_MS,
         Step::Coming => COMING_MS,
-        Step::Take if stage::worth(vend).is_none() => TAKE_MS,
+        Step::Take if vend::claim_code_note(vend).is_none() => TAKE_MS,
         Step::Take | Step::Held | Step::Over => HELD_MS,
     };
     now.boot_ms + left_ms

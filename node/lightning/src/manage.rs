@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use dctrl_ui::money::{grouped, sats};
+use dctrl_ui::format::{money::sats, number::grouped};
 use serde::{Deserialize, Serialize};
 
 use crate::{

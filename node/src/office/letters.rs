@@ -8,8 +8,9 @@ use dctrl_proto::v1::{
     ReportKind, Vend,
 };
 use dctrl_ui::{
+    features::report,
+    format::money,
     letter::{self, Values},
-    money, report,
 };
 use dctrl_workers::mail::owed::Owed;
 
@@ -92,7 +93,7 @@ fn uncertain(vend: &Vend) -> String {
             ..
         },
         price,
-    ) = (vend, dctrl_ui::cash::price(vend));
+    ) = (vend, dctrl_ui::features::cash::price(vend));
     format!(
         "Nobody knows whether vend {id} for {price} has come out. {reason}\n\nLook into slot {slot} of machine {machine_id}, and say it at the desk."
     )

@@ -8,6 +8,7 @@ use dctrl_proto::{
     decimal::minor_units,
     v1::{Cost, FiatPrice, Refusal, RefusalCode},
 };
+use dctrl_ui::format::number::decimal;
 
 /// Its fields.
 pub(crate) struct Asked(Vec<(String, String)>);
@@ -102,15 +103,6 @@ pub(crate) fn typed(cost: &Cost) -> (String, &str) {
     )
 }
 
-/// What [`Asked::number`] reads.
-pub(crate) fn decimal(units: u64, decimals: u32) -> String {
-    let (unit, width) = (10_u64.pow(decimals), decimals as usize);
-    match units % unit {
-        0 => (units / unit).to_string(),
-        part => format!("{}.{part:0width$}", units / unit),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -141,6 +133,5 @@ mod tests {
             ],
             [None; 4]
         );
-        assert_eq!([decimal(205, 2), decimal(500, 0)], ["2.05", "500"]);
     }
 }

@@ -13,7 +13,7 @@ use dctrl_proto::{
     claim::{CLAIM_SECRET_BYTES, ClaimKey},
     v1::{Refusal, RefusalCode, VendCancel, VendQuote},
 };
-use dctrl_ui::stage::{self, Step};
+use dctrl_ui::{components::stage::Step, features::vend};
 
 use crate::{Shared, fault::Fault};
 
@@ -132,7 +132,7 @@ pub(crate) async fn play(
     };
     let vend = shared.site.vend(&id).await.map_err(fault)?;
     let left = vend.price_sats.saturating_sub(vend.received_sats);
-    if stage::of(&vend).step == Step::Pay && left > 0 {
+    if vend::stage(&vend).step == Step::Pay && left > 0 {
         pay(vend.address, left).await.map_err(|why| {
             let code = RefusalCode::Unavailable;
             fault(Refusal::rule(code, "chain.simulated", why))

@@ -19,7 +19,7 @@ use axum::{
 use dctrl_proto::v1::{
     DagReply, GetDagRequest, ListRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
 };
-use dctrl_ui::page::{self, ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH};
+use dctrl_ui::components::page::{self, ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -12,10 +12,13 @@ use dctrl_proto::{
     v1::Vend,
 };
 use dctrl_ui::{
-    money,
-    page::Page,
-    stage::{self, Step},
-    till::{self, Till},
+    components::{
+        checkout::{self, Checkout},
+        page::Page,
+        stage::Step,
+    },
+    features::vend,
+    format::money,
 };
 use maud::{Markup, html};
 
@@ -66,7 +69,7 @@ pub(crate) async fn page(
         .get(&vend.product_id)
         .map(|product| product.at(posted))
         .unwrap_or_default();
-    let stage = stage::of(&vend);
+    let stage = vend::stage(&vend);
     let code = code_of(query.as_deref(), &vend);
     let query = query.map(|query| format!("?{query}")).unwrap_or_default();
     let others = site.others.iter();
@@ -88,11 +91,11 @@ pub(crate) async fn page(
         h1 { (product.name) }
         p { (stage.sentence) }
         @if stage.step == Step::Pay {
-            @let till = Till::of(&vend, &product, now_ms());
-            (till.show(&acts(&till, &vend, site.play_money.is_some(), &query)))
-            @if let Some(invoice) = &till.invoice { (till::invoice(invoice)) }
+            @let checkout = Checkout::new(&vend, &product, now_ms());
+            (checkout.render(&acts(&checkout, &vend, site.play_money.is_some(), &query)))
+            @if let Some(invoice) = &checkout.invoice { (checkout::invoice(invoice)) }
         }
-        @if let Some((code, worth)) = code.as_ref().zip(stage::worth(&vend)) { (claim(code, worth)) }
+        @if let Some((code, worth)) = code.as_ref().zip(vend::claim_code_note(&vend)) { (claim(code, worth)) }
         @if ended {
             div class="acts" {
                 a class="act" href={"/m/" (vend.machine_id)} { "Buy something else" }
@@ -105,7 +108,7 @@ pub(crate) async fn page(
 }
 
 /// One main action, and what else can be done.
-fn acts(till: &Till, vend: &Vend, plays: bool, query: &str) -> Markup {
+fn acts(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup {
     let at = format!("/pay/{}", vend.id);
     html! {
         div class="acts" {
@@ -113,9 +116,9 @@ fn acts(till: &Till, vend: &Vend, plays: bool, query: &str) -> Markup {
                 form method="post" action={(at) "/play" (query)} {
                     button class="act" id="play" { "Pay with play money" }
                 }
-                a class="act second" id="wallet" href=(till.uri()) { "Open wallet" }
+                a class="act second" id="wallet" href=(checkout.uri()) { "Open wallet" }
             } @else {
-                a class="act" id="wallet" href=(till.uri()) { "Open wallet" }
+                a class="act" id="wallet" href=(checkout.uri()) { "Open wallet" }
             }
             @if vend.received_sats == 0 {
                 form method="post" action={(at) "/cancel" (query)} {

@@ -4,7 +4,11 @@ use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{
     Club, DuesInvoice, GetMembershipRequest, Membership, MembershipReply, Refusal, Standing,
 };
-use dctrl_ui::{dues, form, money};
+use dctrl_ui::{
+    components::form,
+    features::dues,
+    format::{date, money},
+};
 use maud::{Markup, html};
 use serde_json::Value;
 
@@ -29,7 +33,7 @@ impl Holder {
 
 /// The standing, and what it rests on.
 pub(crate) fn standing(membership: &Membership) -> Markup {
-    let stage = dues::standing(membership);
+    let stage = dues::status(membership);
     html! {
         div id="standing" class=(membership.standing().word()) {
             (stage.mark())
@@ -46,8 +50,8 @@ pub(crate) fn terms(club: &Club, membership: &Membership, reply: &MembershipRepl
     html! {
         dl {
             dt { "Terms" } dd { (dues::terms(club, membership)) }
-            @if !membership.joined_on.is_empty() { dt { "Since" } dd { (dues::day(&membership.joined_on)) } }
-            @if !membership.last_on.is_empty() { dt { "Last day" } dd { (dues::day(&membership.last_on)) } }
+            @if !membership.joined_on.is_empty() { dt { "Since" } dd { (date::day(&membership.joined_on)) } }
+            @if !membership.last_on.is_empty() { dt { "Last day" } dd { (date::day(&membership.last_on)) } }
             @if !membership.groups().is_empty() { dt { "Groups" } dd { (membership.groups().join(", ")) } }
             @if !club.bank_account.is_empty() { dt { "Reference" } dd { (membership.reference()) } }
             @if sats > 0 { dt { "In advance" } dd { (money::sats(sats)) } }
@@ -67,9 +71,9 @@ pub(crate) fn invoices(reply: &MembershipReply, deeds: impl Fn(&DuesInvoice) -> 
             li {
                 span class="what" {
                     (dues::period(one)) ": " (dues::billed(one))
-                    small { (one.id) @if one.open_sats() > 0 { ", due on " (dues::day(&one.pay_by)) } }
+                    small { (one.id) @if one.open_sats() > 0 { ", due on " (date::day(&one.pay_by)) } }
                     @if let Some(last) = one.history.last() {
-                        small { (dues::day(&zone.day(last.time_ms).to_string())) ": " (last.cause) }
+                        small { (date::day(&zone.day(last.time_ms).to_string())) ": " (last.cause) }
                     }
                 }
                 (dues::state(one).mark())

@@ -26,7 +26,11 @@ use dctrl_proto::{
         VendResolve, dctrl_server::Dctrl, decision::Kind,
     },
 };
-use dctrl_ui::{cash, decisions, form, money};
+use dctrl_ui::{
+    components::form,
+    features::{cash, decisions},
+    format::money,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -335,7 +339,7 @@ fn register(shared: &Shared, code: Option<&str>) -> Markup {
             h2 { "A new member" }
             @if let Some(knock) = knock {
                 p { "Their browser shows " strong { (key_code::of(&knock.key)) } "." }
-                (form::leading(
+                (form::signed_then(
                     "member.set",
                     &json!({"member": {
                         "key": hex::encode(knock.key), "roles": ["member"], "status": "Active",

@@ -4,7 +4,7 @@ use axum::body::Bytes;
 use axum::response::Response;
 use dctrl_auth::sealed;
 use dctrl_proto::v1::{MembershipReply, Refusal};
-use dctrl_ui::form;
+use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -60,7 +60,7 @@ pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
                     (keepers.join(" or ")) "."
                 }
                 @if person.bounced { p class="fault" { "Mail to this address has come back. Check it, and save." } }
-                (form::leading("person.set", &json!({"member_id": id, PLAIN: {}}), then, &html! {
+                (form::signed_then("person.set", &json!({"member_id": id, PLAIN: {}}), then, &html! {
                     @for (name, value) in details.fields() { (input(name, value)) }
                     div class="acts" { button class="act" id="save" { "Save" } }
                 }))

@@ -3,7 +3,7 @@
 use axum::response::{IntoResponse, Response};
 use dctrl_http::problem;
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_ui::page::Page;
+use dctrl_ui::components::page::Page;
 use maud::html;
 
 /// A refusal as a page.

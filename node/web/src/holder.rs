@@ -20,7 +20,7 @@ use dctrl_proto::{
         dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::form;
+use dctrl_ui::components::form;
 use maud::{Markup, html};
 use tonic::{Request, Status, metadata::MetadataMap};
 

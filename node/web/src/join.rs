@@ -10,7 +10,7 @@ use axum::{
 use dctrl_auth::invitation;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{Invitation, InvitationAccept};
-use dctrl_ui::form;
+use dctrl_ui::components::form;
 use maud::{Markup, html};
 
 use crate::{

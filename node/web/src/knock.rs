@@ -12,7 +12,7 @@ use std::{
 
 use axum::{Json, extract::State, http::StatusCode, response::Response};
 use dctrl_auth::key_code;
-use dctrl_ui::form;
+use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde::Deserialize;
 

@@ -65,7 +65,7 @@ use dctrl_auth::Identity;
 use dctrl_hosting::Hosting;
 use dctrl_http::Room;
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_ui::{
+use dctrl_ui::components::{
     accent::Accent,
     page::{
         self, ICON, ICON_PATH, KEY, KEY_PATH, LATER, LATER_PATH, OFFLINE, OFFLINE_PATH, SCRIPT,

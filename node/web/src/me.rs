@@ -16,7 +16,11 @@ use dctrl_proto::v1::{
     MemberStatus, OpenDecision, Refusal, TabReply, TabView, Vend, dctrl_server::Dctrl,
     decision::Kind,
 };
-use dctrl_ui::{form, money, qr, stage};
+use dctrl_ui::{
+    components::{form, qr},
+    features::vend,
+    format::money,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -161,7 +165,7 @@ fn to_somebody(title: &str, action: &str, field: &str, word: &str) -> Markup {
     html! {
         details {
             summary { (title) }
-            (form::leading(action, &json!({}), "/me?done", &html! {
+            (form::signed_then(action, &json!({}), "/me?done", &html! {
                 (form::id("Their member id", field))
                 (form::number("How many sats", "sats"))
                 div class="acts" { button class="act second" { (word) } }
@@ -210,7 +214,7 @@ async fn bought(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
                 @for vend in &own {
                     li {
                         span class="what" { (name(vend)) " for " (money::sats(vend.price_sats)) }
-                        (stage::of(vend).mark())
+                        (vend::stage(vend).mark())
                     }
                 }
             }

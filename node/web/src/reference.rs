@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{extract::State, response::Response};
 use dctrl_api::rest::{ROOT, openapi::operations};
-use dctrl_ui::page::Page;
+use dctrl_ui::components::page::Page;
 use maud::html;
 
 use crate::{Shared, shop};

@@ -7,7 +7,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use dctrl_proto::v1::{MachineView, Product, Refusal, RefusalCode, Slot, Status};
-use dctrl_ui::{
+use dctrl_ui::components::{
     form,
     goods::{self, Good},
     page::Page,
@@ -130,7 +130,7 @@ pub(crate) fn on_tab(slot: &Slot, good: &Good, member_id: &str) -> Markup {
     });
     let id = format!("tab-{}-{}", slot.machine_id, slot.slot);
     let button = html! { button class="good" id=(id) { (goods::inside(good)) } };
-    form::leading("vend.quote", &quote, "/me", &button)
+    form::signed_then("vend.quote", &quote, "/me", &button)
 }
 
 /// What one machine sells.

@@ -10,7 +10,7 @@ use dctrl_proto::{
     action::{self, Description, REQUEST_ID_BYTES},
     v1::{Refusal, RefusalCode},
 };
-use dctrl_ui::form;
+use dctrl_ui::components::form;
 use dctrl_vault::sign_in::Unsigned;
 use maud::{Markup, html};
 use ring::digest::{SHA256, digest};

@@ -15,7 +15,7 @@ use axum::{
 };
 use dctrl_http::{Client, problem};
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_ui::form;
+use dctrl_ui::components::form;
 use dctrl_vault::{Keeper, sign_in::SignIn};
 use maud::{Markup, html};
 

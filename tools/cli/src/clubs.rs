@@ -6,12 +6,11 @@ use dctrl_proto::v1::{
     Club, ClubReply, GetCallerRequest, GetClubRequest, GetMembershipRequest,
     ListMembershipsRequest, MembershipReply, MembershipView, RefusalCode,
 };
+use dctrl_ui::{parse, terminal::table::printable};
 use tonic::Response;
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::table::printable;
-use crate::typed;
 
 const KEEPERS_WAIT: Duration = Duration::from_secs(5);
 
@@ -142,7 +141,7 @@ pub(crate) fn if_any<T>(found: Result<T, Failure>) -> Result<Option<T>, Failure>
 
 /// A typed amount, in the smallest unit of the club's currency, which need not be named.
 pub(crate) fn amount(club: &Club, text: &str) -> Result<u64, Failure> {
-    typed::amount(&club.currency, club.decimals, text)
+    parse::amount(&club.currency, club.decimals, text)
         .map_err(|why| Failure::usage("dues.amount", why))
 }
 

@@ -7,6 +7,7 @@ use dctrl_proto::{
     status::from_status,
     v1::{Refusal, RefusalCode},
 };
+use dctrl_ui::parse::AmountError;
 use serde::Serialize;
 use thiserror::Error;
 use tonic::Code;
@@ -170,6 +171,12 @@ impl From<tonic::Status> for Failure {
             }
             other => Self::Other(anyhow::anyhow!("the node answered {other:?}: {message}")),
         }
+    }
+}
+
+impl From<AmountError> for Failure {
+    fn from(error: AmountError) -> Self {
+        Self::usage("payee.amount", error.to_string())
     }
 }
 

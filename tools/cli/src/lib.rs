@@ -36,11 +36,8 @@ mod rosters;
 mod sheets;
 pub mod standard;
 pub mod submit;
-pub mod table;
 pub mod testnet;
-pub mod text;
 pub mod top_up;
-pub mod typed;
 pub mod verify;
 
 use args::{Cli, Command};

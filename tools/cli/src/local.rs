@@ -110,7 +110,7 @@ pub(crate) fn read(path: &Path, bytes_max: u64) -> Result<Vec<u8>, Failure> {
     if bytes.len() as u64 > bytes_max {
         return Err(wrong(format!(
             "it has more than {}",
-            dctrl_ui::program::size(bytes_max)
+            dctrl_ui::format::number::size(bytes_max)
         )));
     }
     Ok(bytes)

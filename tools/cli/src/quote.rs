@@ -5,7 +5,7 @@ use std::{ops::ControlFlow, str::FromStr, time::Duration};
 
 use bitcoin::Network;
 use dctrl_proto::v1::{Genesis, Stage, Vend, VendState, bus_body::Event};
-use dctrl_ui::money;
+use dctrl_ui::format::money;
 use miniscript::{Descriptor, DescriptorPublicKey};
 use serde::Serialize;
 

@@ -10,14 +10,16 @@ use std::path::{Path, PathBuf};
 use clap::{Args, ValueEnum};
 use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::{Refusal, RefusalCode};
+use dctrl_ui::terminal::{
+    table::{Table, printable},
+    text::or_dash,
+};
 use serde::Serialize;
 use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit};
-use crate::table::{Table, printable};
-use crate::text::or_dash;
 
 /// A file with rows, and how to read it.
 #[derive(Args, Debug)]

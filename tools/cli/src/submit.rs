@@ -17,11 +17,10 @@ use dctrl_proto::{
     genesis::cluster_id,
     v1::{Refusal, RefusalCode, Stage, SubmitReply, SubmitRequest},
 };
+use dctrl_ui::terminal::text;
 use serde::Serialize;
 
-use crate::{
-    context::Context, failure::Failure, output::Answered, prove, text, verify::Signatures,
-};
+use crate::{context::Context, failure::Failure, output::Answered, prove, verify::Signatures};
 
 /// An action is void this long after its request id was made.
 const VALID_MS: u64 = 10 * 60 * 1000;

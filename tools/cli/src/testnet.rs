@@ -18,9 +18,10 @@ use std::{
 use anyhow::Context as _;
 use clap::{Args, Subcommand, ValueEnum};
 use dctrl_host::clock::now_ms;
+use dctrl_ui::parse;
 use serde::Serialize;
 
-use crate::{failure::Failure, output::Output, typed};
+use crate::{failure::Failure, output::Output};
 use plan::{NODES_MAX, Plan};
 
 /// A federation on this machine, to try and to test.
@@ -46,7 +47,7 @@ pub struct InitArgs {
     #[arg(long, default_value = "17000")]
     pub base_port: u16,
     /// Largest unconfirmed payment that counts; 0 for none
-    #[arg(long, value_name = "SATS", default_value = "0", value_parser = typed::sats)]
+    #[arg(long, value_name = "SATS", default_value = "0", value_parser = parse::sats)]
     pub zero_conf_sats_max: u64,
     /// How long an unconfirmed payment must have been seen [default: 10000]
     #[arg(long, value_name = "MS")]

@@ -4,7 +4,7 @@
 use std::ops::ControlFlow;
 
 use dctrl_proto::v1::{Stage, TopUp, bus_body::Event};
-use dctrl_ui::qr;
+use dctrl_ui::components::qr;
 use serde::Serialize;
 
 use crate::{

@@ -10,7 +10,7 @@ use std::fmt::Write;
 use dctrl_proto::calendar::Day;
 use jiff::Timestamp;
 
-use crate::money;
+use crate::format::money;
 
 /// Columns that hold a time.
 const TIMES: [&str; 2] = ["time", "proposed"];

@@ -7,7 +7,10 @@ use std::collections::BTreeMap;
 use dctrl_proto::v1::{Billing, Club, DuesInvoice, MailKind, MailTemplate, MembershipView};
 use maud::{Markup, html};
 
-use crate::{dues, money};
+use crate::{
+    features::dues,
+    format::{date, money},
+};
 
 /// What a template's placeholders stand for.
 pub type Values = BTreeMap<&'static str, String>;
@@ -107,7 +110,7 @@ pub fn of_invoice(club: &Club, view: &MembershipView, invoice: &DuesInvoice) -> 
     let lock = (!invoice.lock_on.is_empty()).then(|| {
         format!(
             "Without them, your tab is locked on {}.",
-            dues::day(&invoice.lock_on)
+            date::day(&invoice.lock_on)
         )
     });
     Values::from([
@@ -115,7 +118,7 @@ pub fn of_invoice(club: &Club, view: &MembershipView, invoice: &DuesInvoice) -> 
         ("period", dues::period(invoice)),
         ("amount", dues::billed(invoice)),
         ("open", dues::amount(club, invoice.open_amount())),
-        ("pay_by", dues::day(&invoice.pay_by)),
+        ("pay_by", date::day(&invoice.pay_by)),
         ("how_to_pay", ways.join("\n\n")),
         ("lock", lock.unwrap_or_default()),
     ])

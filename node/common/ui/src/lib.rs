@@ -1,44 +1,18 @@
-//! Show goods, prices and purchases alike, on a machine's screen and on a phone.
+//! Formats and parses what people read and type: on pages, on a machine's screen and in a terminal.
 //!
-//! - [`page`]: the frame of every page with its style and script,
-//! - [`goods`]: what can be chosen, with [`pictures`] where there are some,
-//! - [`stage`]: what the state of a vend means to whoever pays for it,
-//! - [`till`]: where the money goes, with its [`qr`] code,
-//! - [`form`]: what a reader's own key signs,
-//! - [`decisions`] and [`lightning`]: what operators decide, and what they owe, in words,
-//! - [`dues`], and the [`letter`]s about them; a [`report`], also as [`csv`],
-//! - [`door`], [`cash`] and [`stock`]: passages, coins and counts, in words,
-//! - a [`contract`], a [`promise`], a [`program`] and the [`inventory`], in words,
-//! - [`money`] and [`accent`]: amounts, and a site's own colour.
+//! - [`format`](mod@format): amounts, numbers and dates for pages and emails.
+//! - [`terminal`]: values and tables for the command line.
+//! - [`parse`]: amounts, prices, bitcoin addresses and fob numbers as people type them.
+//! - [`components`]: shared HTML, such as the page layout, forms and the checkout.
+//! - [`features`]: the records of each feature in words, such as the state of an invoice.
 //!
-//! Markup is escaped by `maud`: what people have typed stays text.
-//!
-//! Deliberately absent: any knowledge of a node or an agent, and anything fetched from
-//! elsewhere.
+//! `maud` escapes all markup, so what people have typed stays text. This crate knows nothing about
+//! nodes or agents, and its pages load nothing from other sites.
 
-pub mod accent;
-pub mod cash;
-pub mod contract;
+pub mod components;
 pub mod csv;
-pub mod decisions;
-pub mod door;
-pub mod dues;
-pub mod form;
-pub mod goods;
-mod icon;
-pub mod inventory;
+pub mod features;
+pub mod format;
 pub mod letter;
-pub mod lightning;
-pub mod message;
-pub mod money;
-pub mod page;
-pub mod partner;
-pub mod pictures;
-pub mod program;
-pub mod promise;
-pub mod qr;
-pub mod report;
-pub mod stage;
-pub mod stock;
-pub mod till;
-pub mod webhook;
+pub mod parse;
+pub mod terminal;

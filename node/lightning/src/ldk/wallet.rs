@@ -9,7 +9,7 @@ use std::{
 
 use bitcoin::{Address, address::NetworkUnchecked, hashes::Hash as _};
 use dctrl_host::clock::now_s;
-use dctrl_ui::money::sats;
+use dctrl_ui::format::money::sats;
 use ldk_node::{
     ChannelDetails, Event, LightningBalance, Node, NodeError, PendingSweepBalance,
     lightning::ln::channelmanager::PaymentId,

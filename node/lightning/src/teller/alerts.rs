@@ -2,7 +2,7 @@
 
 use dctrl_client::subscriber::Health;
 use dctrl_proto::v1::LightningNode;
-use dctrl_ui::money::sats;
+use dctrl_ui::format::money::sats;
 
 use crate::{ChannelState, Liquidity};
 

@@ -10,7 +10,7 @@ use axum::{
 };
 use dctrl_http::problem;
 use dctrl_proto::v1::{GetStatusRequest, Refusal, Status as NodeStatus, dctrl_server::Dctrl};
-use dctrl_ui::page::Page;
+use dctrl_ui::components::page::Page;
 use maud::{Markup, html};
 use serde::Serialize;
 use tonic::{Request, Status, metadata::MetadataMap};

@@ -3,7 +3,7 @@
 use axum::{extract::Path, response::Response};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Addon, AddonName, Release, ReleaseName, ReleaseState, local_server::Local};
-use dctrl_ui::{form, program};
+use dctrl_ui::{components::form, features::program};
 use maud::{Markup, html};
 use serde_json::json;
 

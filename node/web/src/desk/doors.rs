@@ -11,7 +11,10 @@ use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{
     Fob, FobAdd, ListFobsRequest, ListPassagesRequest, Passage, Refusal, Verdict,
 };
-use dctrl_ui::{cash, door, form};
+use dctrl_ui::{
+    components::form,
+    features::{cash, door},
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -81,7 +84,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             @for (machine, view, passages) in &readers {
                 section {
                     h2 { @if let Some(one) = &view.door { (one.name) } @else { "The reader of " (machine.id) } }
-                    @if let Some(one) = &view.door { p class="quiet" { (door::rules(one)) } }
+                    @if let Some(one) = &view.door { p class="quiet" { (door::policy(one)) } }
                     @for words in view.condition.iter().flat_map(cash::needs) { p class="fault" { (words) } }
                     (log(passages, &givers(&machine.site), &taken))
                 }
@@ -126,14 +129,14 @@ fn log(passages: &[Passage], givers: &[(&str, &str)], taken: &BTreeSet<&Vec<u8>>
                 li {
                     span class="what" {
                         @if !one.member_id.is_empty() { strong { (one.member_id) } " · " }
-                        (door::passage(one))
+                        (door::log_entry(one))
                         @if one.member_id.is_empty() && !one.fob_id.is_empty() { " " code { (short(&one.fob_id)) } }
                     }
                     span class="quiet" { (when::time(one.time_ms)) }
                     @if is_free(one) {
                         details class="below give" {
                             summary { "Give it to a member" }
-                            (form::leading("fob.add", &json!({"fob_id": hex::encode(&one.fob_id)}), DONE, &html! {
+                            (form::signed_then("fob.add", &json!({"fob_id": hex::encode(&one.fob_id)}), DONE, &html! {
                                 p class="quiet" { "Only if you have held it to the reader yourself, at that time." }
                                 (form::id("Their member id", "member_id"))
                                 (form::choice("For the site", "site_id", givers))

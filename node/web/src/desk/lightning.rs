@@ -1,6 +1,6 @@
 //! Lightning on the desk: goods that came out unpaid, and who owes what.
 
-use dctrl_ui::{form, lightning};
+use dctrl_ui::{components::form, features::lightning};
 use maud::{Markup, html};
 use serde_json::json;
 

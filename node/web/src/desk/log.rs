@@ -2,6 +2,7 @@
 
 use axum::{extract::RawQuery, response::Response};
 use dctrl_proto::v1::{LogLine, LogPage, LogRequest, RefusalCode, local_server::Local};
+use dctrl_ui::format::date;
 use maud::{Markup, html};
 
 use super::navigation;
@@ -56,12 +57,11 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
 }
 
 fn shown(line: &LogLine) -> Markup {
-    let time = std::time::UNIX_EPOCH + std::time::Duration::from_millis(line.time_ms);
     html! { li {
         span class="what log" {
             span class=[["warn", "error"].contains(&line.level.as_str()).then_some("fault")] { (line.message) }
             small {
-                (humantime::format_rfc3339_millis(time)) " " (line.level) " " (line.source)
+                (date::timestamp(line.time_ms)) " " (line.level) " " (line.source)
                 @for one in &line.fields {
                     " " (one.name) "="
                     @if one.name == "request_id" { a href=(link(&format!("request_id={}", one.value), 0)) { (one.value) } } @else { (one.value) }

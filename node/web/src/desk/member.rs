@@ -6,7 +6,7 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{
     Club, DuesDecide, DuesInvoice, DuesTransfer, Membership, MembershipSet, Standing,
 };
-use dctrl_ui::{dues, form};
+use dctrl_ui::{components::form, features::dues};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
     Club, DuesInvoice, GetClubRequest, ListMembershipsRequest, MembershipList, MembershipView,
     Refusal,
 };
-use dctrl_ui::{dues, form};
+use dctrl_ui::{components::form, features::dues};
 use maud::{Markup, html};
 
 use super::{navigation, require_desk};
@@ -98,7 +98,7 @@ fn is_found(view: &MembershipView, wanted: &str) -> bool {
     );
     let all = [
         &one.member_id,
-        dues::standing(&one).word,
+        dues::status(&one).word,
         &one.reference(),
         &one.groups().join(" "),
         &details.name,
@@ -187,7 +187,7 @@ fn row(club: &Club, view: &MembershipView) -> Markup {
                 a href={(HERE) "/" (one.member_id)} { (called(view, &one.member_id)) }
                 small { (one.member_id) @if open > 0 { " · " (dues::amount(club, open)) " open" } }
             }
-            (dues::standing(&one).mark())
+            (dues::status(&one).mark())
         }
     }
 }

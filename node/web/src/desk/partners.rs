@@ -3,7 +3,7 @@
 use axum::response::Response;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{site::Permission, v1::Partner};
-use dctrl_ui::{form, partner};
+use dctrl_ui::{components::form, features::partner};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -12,7 +12,7 @@ use dctrl_proto::{
     site::{Permission, ROLES, is_office, permits},
     v1::{Invitation, InvitationMake, IssuedInvitation, Site, SiteGrant},
 };
-use dctrl_ui::{form, qr};
+use dctrl_ui::components::{form, qr};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -83,7 +83,7 @@ fn cash() -> Markup {
             @for (title, paid_out) in [("A member pays in", false), ("A member has asked for some", true)] {
                 details {
                     summary { (title) }
-                    (form::leading("tab.cash", &json!({"paid_out": paid_out}), DONE, &html! {
+                    (form::signed_then("tab.cash", &json!({"paid_out": paid_out}), DONE, &html! {
                         (form::id("Member id", "member_id"))
                         (form::number("How many sats", "sats"))
                         (form::text("What changed hands, such as 20 euros", "reason"))
@@ -102,7 +102,7 @@ fn suspensions() -> Markup {
             @for (title, lift) in [("Suspend a member", false), ("End a suspension", true)] {
                 details {
                     summary { (title) }
-                    (form::leading("member.suspend", &json!({"lift": lift}), DONE, &html! {
+                    (form::signed_then("member.suspend", &json!({"lift": lift}), DONE, &html! {
                         (form::id("Member id", "member_id"))
                         div class="acts" { button class="act second" { (title) } }
                     }))
@@ -238,7 +238,7 @@ pub(crate) async fn invite(
             let button =
                 html! { div class="acts" { button class="act" id="invite" { "Make the link" } } };
             let here = format!("/desk/invite?{query}");
-            html! { (terms(&wanted)) (form::leading("invitation.make", &json!({"invitation": wanted}), &here, &button)) }
+            html! { (terms(&wanted)) (form::signed_then("invitation.make", &json!({"invitation": wanted}), &here, &button)) }
         }
         Err(refusal) => html! {
             p role="status" { (refusal.message) }

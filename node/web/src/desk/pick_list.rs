@@ -5,7 +5,7 @@ use axum::response::Response;
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{GetPickListRequest, PickList, PickSlot, PickStop, Refusal, SlotVisit};
-use dctrl_ui::form;
+use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -6,7 +6,7 @@ use axum::response::Response;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Cost, GetPricesRequest, ListedPrice, PriceList, Product, Refusal};
-use dctrl_ui::{form, inventory, money};
+use dctrl_ui::{components::form, features::inventory, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -65,7 +65,7 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
             section id="review" {
                 (shown(&list, &products))
                 @let body = json!({"list": list, "expected_version": list.version});
-                (form::leading("prices.set", &body, &here, &html! { div class="acts" { button class="act" id="set" { "Set these prices" } } }))
+                (form::signed_then("prices.set", &body, &here, &html! { div class="acts" { button class="act" id="set" { "Set these prices" } } }))
                 details { summary { "Change them" } (fields(&list, &products)) }
             }
         } @else {

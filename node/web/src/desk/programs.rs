@@ -2,7 +2,7 @@
 
 use axum::response::Response;
 use dctrl_proto::{site::Permission, v1::Program};
-use dctrl_ui::{form, program};
+use dctrl_ui::{components::form, features::program};
 use maud::{Markup, html};
 use serde_json::json;
 

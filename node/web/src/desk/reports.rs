@@ -4,7 +4,7 @@ use axum::extract::RawQuery;
 use axum::response::Response;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{GetReportRequest, Report, ReportKind};
-use dctrl_ui::{form, report};
+use dctrl_ui::{components::form, features::report};
 use maud::html;
 
 use super::{members, navigation, require_desk};

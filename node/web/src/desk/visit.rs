@@ -3,7 +3,10 @@
 use axum::extract::{Path, RawQuery};
 use axum::response::Response;
 use dctrl_proto::v1::{GetPickListRequest, PickSlot, Refusal, RefusalCode, Visit};
-use dctrl_ui::{cash, form, stock};
+use dctrl_ui::{
+    components::form,
+    features::{cash, stock},
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -98,7 +101,7 @@ fn visit(one: &PickSlot, next: &str) -> Markup {
                 @if slot.held > 0 { " Held for purchases that have not ended: " (slot.held) ". Count those as there." }
             }
             @if one.expired > 0 { p class="fault" { "Past their date: " (one.expired) ". Take them out." } }
-            (form::leading("slot.visit", &body, next, &html! {
+            (form::signed_then("slot.visit", &body, next, &html! {
                 div class="choices" {
                     (form::count("I find", "counted", expected.into()))
                     (form::count("I take out", "discarded", one.expired.into()))

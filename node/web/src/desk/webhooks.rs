@@ -4,7 +4,7 @@ use axum::response::Response;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{ListWebhooksRequest, Refusal, Webhook};
-use dctrl_ui::{form, webhook};
+use dctrl_ui::{components::form, features::webhook};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -5,7 +5,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_proto::fob::short;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Fob, FobList, ListFobsRequest, Refusal};
-use dctrl_ui::{door, form};
+use dctrl_ui::{components::form, features::door};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -51,7 +51,7 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
                     li {
                         span { (one.name) }
                         @if one.by_phone {
-                            (form::leading("door.open", &json!({"machine_id": one.machine_id}), DONE, &html! {
+                            (form::signed_then("door.open", &json!({"machine_id": one.machine_id}), DONE, &html! {
                                 button class="act" id={"open-" (one.machine_id)} aria-label={"Open " (one.name)} { "Open" }
                             }))
                         }
@@ -73,7 +73,7 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
             h2 { "Fob " @if fob.label.is_empty() { (short(&fob.id)) } @else { "“" (fob.label) "”" } }
             p { (door::fob(fob)) }
             @if let Some(last) = &fob.last {
-                p class="quiet" { "At " (last.machine_id) ", " (when::time(last.time_ms)) ". " (door::passage(last)) "." }
+                p class="quiet" { "At " (last.machine_id) ", " (when::time(last.time_ms)) ". " (door::log_entry(last)) "." }
             }
             @if !fob.revoked && is_limited {
                 p class="quiet" { "To confirm or change it, use a key without limits, such as that of your first phone." }
@@ -81,7 +81,7 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
                 @if chooses { p role="status" { "Buy something with it within the hour: the machine lets you choose the PIN." } }
                 details open[!fob.confirmed] {
                     summary { "What it may spend" }
-                    (form::leading("fob.set", &body, DONE, &html! {
+                    (form::signed_then("fob.set", &body, DONE, &html! {
                         p class="quiet" { "Whoever finds or copies the fob can spend the first sum. Go on only if you have it in your hand." }
                         (form::count("Sats a day", "day_sats", fob.day_sats))
                         (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats))

@@ -2,7 +2,7 @@
 
 use dctrl_auth::key_code;
 use dctrl_proto::v1::MemberKey;
-use dctrl_ui::{form, money};
+use dctrl_ui::{components::form, format::money};
 use dctrl_vault::sign_in::Overview;
 use maud::{Markup, html};
 use serde_json::json;
@@ -161,7 +161,7 @@ pub(super) fn admit(holder: &Holder, knock: &Knock, then: &str) -> Markup {
             p class="fault" { "This takes a key without limits, such as that with which you joined." }
             (super::sign_out(holder))
         } @else {
-            (form::leading("key.add", &json!({"key": key, "proof": hex::encode(&knock.proof)}), then, &fields))
+            (form::signed_then("key.add", &json!({"key": key, "proof": hex::encode(&knock.proof)}), then, &fields))
         }
     }
 }

@@ -3,9 +3,11 @@
 use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{InvoiceState, LightningInvoice, TabReply};
 use dctrl_ui::{
-    form, money, qr,
-    stage::{Stage, Step},
-    till,
+    components::{
+        checkout, form, qr,
+        stage::{Stage, Step},
+    },
+    format::{money, number},
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -27,7 +29,7 @@ pub(super) fn top_up(reply: &TabReply, stands_still: bool) -> Markup {
             details {
                 summary id="by-lightning" { "Top up at once, by Lightning" }
                 (form::signed("lightning.top_up", &json!({}), &html! {
-                    (form::number(&format!("How many sats, up to {}", money::grouped(reply.lightning_sats_max)), "sats"))
+                    (form::number(&format!("How many sats, up to {}", number::grouped(reply.lightning_sats_max)), "sats"))
                     div class="acts" { button class="act second" id="ask-invoice" { "Show the invoice" } }
                 }))
             }
@@ -77,6 +79,6 @@ pub(super) fn bill(invoice: &LightningInvoice, address: &str) -> Markup {
     html! {
         (qr::code(&money::scanned(&uri), "The invoice as a QR code for a bitcoin wallet"))
         p { a class="act second" id="wallet" href=(uri) { "Open wallet" } }
-        (till::invoice(&invoice.bolt11))
+        (checkout::invoice(&invoice.bolt11))
     }
 }

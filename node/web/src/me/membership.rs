@@ -2,7 +2,11 @@
 
 use axum::response::Response;
 use dctrl_proto::v1::{Club, DuesInvoice, DuesState, MembershipView, Refusal, TabReply};
-use dctrl_ui::{dues, form, money, qr};
+use dctrl_ui::{
+    components::{form, qr},
+    features::dues,
+    format::money,
+};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -3,7 +3,7 @@
 use axum::{extract::RawQuery, response::Response};
 use dctrl_auth::{fresh_request_id, invitation};
 use dctrl_proto::v1::{PartnerVisit, Reciprocal, Refusal};
-use dctrl_ui::{form, money};
+use dctrl_ui::{components::form, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -85,7 +85,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             @if let Some(visit) = visit { (standing(visit)) }
             @if visit.is_some() && begun.as_ref() == Some(id) { (link(partner, &code)) }
             @else if holder.is_limited() { p class="quiet" { "To be a guest there, use a key without limits." } }
-            @else { (form::leading("visit.begin", &body, &format!("{HERE}?occasion={occasion}&begun={id}"), &sums(visit))) }
+            @else { (form::signed_then("visit.begin", &body, &format!("{HERE}?occasion={occasion}&begun={id}"), &sums(visit))) }
             @if visit.is_some() { (club::weighty("End the visit", "What you have taken along comes back, and your devices are signed out there.", "visit.end", &json!({"partner_id": id}))) }
         } });
     }

@@ -9,7 +9,7 @@ use axum::{
 };
 use dctrl_http::Client;
 use dctrl_proto::v1::Refusal;
-use dctrl_ui::form;
+use dctrl_ui::components::form;
 use maud::html;
 
 use super::{code_field, id_field, new_password_field, page};

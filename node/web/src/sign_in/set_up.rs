@@ -6,7 +6,7 @@ use axum::{Extension, extract::State, http::HeaderMap, response::Response};
 use dctrl_auth::key_code;
 use dctrl_http::Client;
 use dctrl_proto::v1::Refusal;
-use dctrl_ui::{form, qr};
+use dctrl_ui::components::{form, qr};
 use dctrl_vault::{
     Secret,
     sign_in::{Application, Step},

@@ -5,7 +5,7 @@ use axum::response::Response;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Contract, ContractVersion, GetContractRequest};
-use dctrl_ui::{contract, form, money};
+use dctrl_ui::{components::form, features::contract, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 

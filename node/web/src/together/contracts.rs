@@ -3,7 +3,7 @@
 use axum::response::Response;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Contract, ListContractsRequest, Refusal};
-use dctrl_ui::contract;
+use dctrl_ui::features::contract;
 use maud::{Markup, html};
 
 use super::{draft, navigation};

@@ -5,12 +5,12 @@ use axum::response::Response;
 use dctrl_proto::contract::WHOLE;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, GetContractRequest, Refusal, Share};
-use dctrl_ui::{contract, form};
+use dctrl_ui::{components::form, features::contract, format::number::decimal};
 use maud::{Markup, html};
 use serde_json::json;
 
 use super::{contracts, navigation};
-use crate::asked::{Asked, decimal, typed};
+use crate::asked::{Asked, typed};
 use crate::fault::Fault;
 use crate::holder::{Facts, Holder};
 
@@ -116,7 +116,7 @@ fn review(before: &Contract, terms: &ContractTerms) -> Markup {
         section id="review" {
             h2 { (terms.title) }
             (super::contract::terms(&contract::terms(terms)))
-            (form::leading("contract.propose", &body, "/me/contracts?done", &html! {
+            (form::signed_then("contract.propose", &body, "/me/contracts?done", &html! {
                 (form::lines("Whatever else is agreed", "terms.text", &terms.text, 8))
                 p class="quiet" { "This binds nobody yet. All parties sign it next, you too." }
                 div class="acts" { button class="act" id="propose" { "Propose it" } }

@@ -5,7 +5,7 @@ use dctrl_proto::{
     action::Payload,
     v1::{FileRemove, SiteFile},
 };
-use dctrl_ui::{form, program};
+use dctrl_ui::{components::form, features::program, format::number};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -70,7 +70,7 @@ fn shown(file: &SiteFile, holder: &Holder, facts: &Facts) -> Markup {
         @if file.media_type.starts_with("image/") { img class="thumbnail" src={(link) "&side=128"} alt="" loading="lazy"; }
         span class="what" {
             a href=(link) { (file.name) }
-            small { (facts.name_of(&file.site_id)) " · " (program::size(file.bytes)) " · for " (program::shown_to(file.shown_to())) " · " (when::time(file.time_ms)) }
+            small { (facts.name_of(&file.site_id)) " · " (number::size(file.bytes)) " · for " (program::shown_to(file.shown_to())) " · " (when::time(file.time_ms)) }
         }
         @if holder.may(FileRemove::ACTION, &file.site_id, facts) {
             details class="below" {

@@ -6,7 +6,7 @@ use dctrl_proto::promise::Replica;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Promise, PromiseFields, PromiseList};
-use dctrl_ui::{form, money, promise as words};
+use dctrl_ui::{components::form, features::task as words, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -123,7 +123,7 @@ fn sharing(seat: &Seat<'_>, list: &PromiseList) -> Markup {
     };
     let leave = |word: &str, remove: bool| {
         let body = json!({"list_id": list.id, "remove": remove});
-        form::leading(
+        form::signed_then(
             "list.leave",
             &body,
             lists::HERE,

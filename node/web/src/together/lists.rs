@@ -4,7 +4,7 @@ use axum::response::Response;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Budget, ListPromiseListsRequest};
-use dctrl_ui::{form, money};
+use dctrl_ui::{components::form, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 

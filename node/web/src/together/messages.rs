@@ -6,7 +6,7 @@ use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{
     ListMessagesRequest, ListPresentRequest, MessageList, PresentList, SiteMessage,
 };
-use dctrl_ui::{form, message};
+use dctrl_ui::{components::form, features::message};
 use maud::{Markup, html};
 use serde_json::json;
 

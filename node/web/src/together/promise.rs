@@ -3,7 +3,7 @@
 use dctrl_host::clock::now_ms;
 use dctrl_proto::promise::FIELDS;
 use dctrl_proto::v1::{Promise, PromiseFields, PromiseKind, PromiseList, PromiseState};
-use dctrl_ui::{form, promise as words};
+use dctrl_ui::{components::form, features::task as words};
 use maud::{Markup, html};
 use serde_json::json;
 

@@ -4,7 +4,7 @@ use axum::response::Response;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::dctrl_server::Dctrl;
 use dctrl_proto::v1::{Asset, GetInventoryRequest, MachineView, Shipment};
-use dctrl_ui::{form, inventory};
+use dctrl_ui::{components::form, features::inventory};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 

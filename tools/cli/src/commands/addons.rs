@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
     Addon, AddonName, AddonRemove, AddonSet, ConsoleInput, ExecRequest, bus_body::Event,
 };
-use dctrl_ui::program::health;
+use dctrl_ui::{features::program::health, terminal::table::printable};
 use serde_json::json;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
@@ -17,7 +17,6 @@ use crate::{
     failure::Failure,
     local::{self, For, Local, harmless},
     submit::{SubmitArgs, submit_and_show},
-    table::printable,
 };
 
 /// Containers and micro-VMs of sites.
@@ -214,7 +213,8 @@ async fn console(mut node: Local, addon: AddonName) -> Result<(), Failure> {
     });
     let mut output = node.console(ReceiverStream::new(input)).await?.into_inner();
     while let Some(piece) = output.message().await? {
-        crate::console::Stdout.write_all(harmless(&String::from_utf8_lossy(&piece.bytes)).as_bytes())?;
+        crate::console::Stdout
+            .write_all(harmless(&String::from_utf8_lossy(&piece.bytes)).as_bytes())?;
         crate::console::Stdout.flush()?;
     }
     Ok(())

@@ -4,14 +4,18 @@ use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
     Asset, AssetLend, AssetMove, AssetReserve, AssetSet, GetInventoryRequest, Inventory,
 };
-use dctrl_ui::inventory;
+use dctrl_ui::{
+    features::inventory,
+    terminal::{
+        table::{Table, printable},
+        text::time,
+    },
+};
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::sheets;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::{Table, printable};
-use crate::text::time;
 
 /// Keys and tools that sites lend.
 #[derive(Debug, Subcommand)]

@@ -9,14 +9,13 @@ use std::path::PathBuf;
 use clap::Args;
 use dctrl_ledger::{MemoryState, audit, query};
 use dctrl_proto::v1::{Account, JournalEntry, TabView};
-use serde::Serialize;
-
-use crate::{
-    context::Context,
-    failure::Failure,
+use dctrl_ui::terminal::{
     table::printable,
     text::{sats, signed_sats, time},
 };
+use serde::Serialize;
+
+use crate::{context::Context, failure::Failure};
 
 /// What is checked, and against what.
 #[derive(Args, Debug)]

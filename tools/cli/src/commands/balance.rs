@@ -2,8 +2,9 @@
 
 use clap::Args;
 use dctrl_proto::v1::{Balances, GetBalancesRequest};
+use dctrl_ui::terminal::{table::Table, text::grouped};
 
-use crate::{context::Context, failure::Failure, table::Table, text::grouped};
+use crate::{context::Context, failure::Failure};
 
 /// The books.
 #[derive(Args, Debug)]

@@ -2,9 +2,10 @@
 
 use clap::Args;
 use dctrl_proto::v1::{BlockReply, GetBlockRequest};
+use dctrl_ui::terminal::text::time;
 use serde::Serialize;
 
-use crate::{context::Context, failure::Failure, output::Answered, text::time, verify::Signatures};
+use crate::{context::Context, failure::Failure, output::Answered, verify::Signatures};
 
 /// One block.
 #[derive(Args, Debug)]

@@ -5,16 +5,12 @@ use dctrl_proto::v1::{
     GetTipRequest, SimMineRequest, SimPayRequest, SimReorganiseRequest, SimReplaceRequest, SimTip,
     SimTransaction, simulated_chain_client::SimulatedChainClient,
 };
-
-use crate::{
-    context::settings,
-    failure::Failure,
-    nodes::channel,
-    options::Global,
-    output::Output,
-    text::sats,
-    typed::{self, Payee},
+use dctrl_ui::{
+    parse::{self, Payee},
+    terminal::text::sats,
 };
+
+use crate::{context::settings, failure::Failure, nodes::channel, options::Global, output::Output};
 
 /// Play with the simulated chain.
 #[derive(Args, Debug)]
@@ -31,10 +27,10 @@ enum Deed {
     /// Pay an address: the transaction enters the mempool
     Pay {
         /// The address, or a URI
-        #[arg(value_parser = typed::payee)]
+        #[arg(value_parser = parse::payee)]
         address: Payee,
         /// Satoshi; not needed with a URI that asks for an amount
-        #[arg(value_parser = typed::sats)]
+        #[arg(value_parser = parse::sats)]
         amount: Option<u64>,
     },
     /// Mine blocks with all of the mempool in the first
@@ -48,10 +44,10 @@ enum Deed {
         /// Transaction to replace
         txid: String,
         /// Address that is paid instead, or a URI
-        #[arg(value_parser = typed::payee)]
+        #[arg(value_parser = parse::payee)]
         address: Payee,
         /// Satoshi; not needed with a URI that asks for an amount
-        #[arg(value_parser = typed::sats)]
+        #[arg(value_parser = parse::sats)]
         amount: Option<u64>,
     },
     /// Undo the newest blocks

@@ -10,6 +10,10 @@ use dctrl_proto::{
         bus_body::Event,
     },
 };
+use dctrl_ui::terminal::{
+    table::{Table, printable},
+    text::time,
+};
 use prost::Message;
 use serde_json::json;
 
@@ -19,8 +23,6 @@ use crate::{
     failure::Failure,
     history,
     submit::{SubmitArgs, submit_and_show},
-    table::{Table, printable},
-    text::time,
 };
 
 /// Further chains, which keep the readings of a site's machines.

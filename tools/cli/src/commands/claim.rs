@@ -6,6 +6,7 @@ use dctrl_proto::{
     genesis::cluster_id,
     v1::{ClaimRedeem, RefundRequest},
 };
+use dctrl_ui::parse::{self, Payee};
 
 use crate::{
     claim::ClaimCode,
@@ -13,7 +14,6 @@ use crate::{
     context::Context,
     failure::Failure,
     submit::{SubmitArgs, submit_and_show},
-    typed::{self, Payee},
 };
 
 /// What a guest's vend left over.
@@ -37,10 +37,10 @@ pub enum ClaimCommand {
         #[command(flatten)]
         claim: ClaimArgs,
         /// How much
-        #[arg(long, value_parser = typed::sats)]
+        #[arg(long, value_parser = parse::sats)]
         sats: u64,
         /// Where to
-        #[arg(long, value_parser = typed::payee)]
+        #[arg(long, value_parser = parse::payee)]
         address: Payee,
         /// How to submit.
         #[command(flatten)]

@@ -3,14 +3,18 @@
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{Club, ClubReply, ClubSet, DuesPlan};
-use dctrl_ui::dues;
+use dctrl_ui::{
+    features::dues,
+    terminal::{
+        table::{Table, printable},
+        text::or_dash,
+    },
+};
 
 use crate::clubs;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::{Table, printable};
-use crate::text::or_dash;
 
 /// A site whose members pay dues.
 #[derive(Debug, Subcommand)]

@@ -11,7 +11,13 @@ use dctrl_proto::v1::{
     ContractDecline, ContractKind, ContractList, ContractNotice, ContractPropose, ContractReply,
     ContractSign, ContractTerms, ContractVersion, GetContractRequest, ListContractsRequest,
 };
-use dctrl_ui::contract as words;
+use dctrl_ui::{
+    features::contract as words,
+    terminal::{
+        table::{Table, printable, prose},
+        text::or_dash,
+    },
+};
 
 use crate::context::Context;
 use crate::failure::Failure;
@@ -19,8 +25,6 @@ use crate::options::Global;
 use crate::output::Answered;
 use crate::pages::more;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::{Table, printable, prose};
-use crate::text::or_dash;
 use terms::{Kind, TermsArgs};
 
 /// Contracts.

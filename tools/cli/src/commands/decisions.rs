@@ -17,7 +17,7 @@ use dctrl_proto::{
         MemberChange, OpenDecision, SiteOwner, bus_body::Event, decision::Kind,
     },
 };
-use dctrl_ui::decisions::present;
+use dctrl_ui::features::decisions::present;
 use serde::Serialize;
 
 pub(crate) use self::words::event;
@@ -118,7 +118,7 @@ pub enum DecisionsCommand {
         #[arg(long, value_name = "ID")]
         site: Vec<String>,
         /// The most that the operator may owe; 0 switches it off
-        #[arg(long, value_name = "SATS", value_parser = crate::typed::sats)]
+        #[arg(long, value_name = "SATS", value_parser = dctrl_ui::parse::sats)]
         limit: u64,
         /// How to propose.
         #[command(flatten)]

@@ -9,10 +9,11 @@ use dctrl_proto::{
         PayoutState, SlotRestock, Vend, VendResolve,
     },
 };
+use dctrl_ui::terminal::{table::printable, text::sats};
 use serde::Serialize;
 
 use super::{club, decisions, sites};
-use crate::{clubs, context::Context, failure::Failure, table::printable, text::sats};
+use crate::{clubs, context::Context, failure::Failure};
 
 /// Rows of each list that are looked at.
 const ROWS: u32 = 1000;
@@ -99,7 +100,7 @@ async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, 
 async fn of_federation(context: &Context) -> Result<Vec<Need>, Failure> {
     let (mut needs, now_ms) = (Vec::new(), dctrl_host::clock::now_ms());
     for it in super::partners::all(context).await? {
-        let words = dctrl_ui::partner::needs(&it, now_ms).into_iter();
+        let words = dctrl_ui::features::partner::needs(&it, now_ms).into_iter();
         let command = |words: &str| {
             if words.ends_with("due to them") {
                 format!("dctrl partners pay {}", it.id)
@@ -125,7 +126,7 @@ async fn of_federation(context: &Context) -> Result<Vec<Need>, Failure> {
 }
 
 async fn of_programs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {
-    use dctrl_ui::program::{health, is_unwell, trouble};
+    use dctrl_ui::features::program::{health, is_unwell, trouble};
     let manages = |id: &str| {
         caller
             .sites
@@ -186,7 +187,7 @@ async fn decided(context: &Context) -> Result<Vec<Need>, Failure> {
         need(what, approve)
     });
     let paused = known.rules.paused.iter().map(|pause| {
-        let part = dctrl_ui::decisions::part(pause.part());
+        let part = dctrl_ui::features::decisions::part(pause.part());
         let what = format!("{part} are paused by {}: {}", pause.by, pause.reason);
         need(what, format!("dctrl decisions propose-resume {part}"))
     });
@@ -224,7 +225,7 @@ async fn losses(context: &Context) -> Result<Vec<Need>, Failure> {
     Ok(listed
         .map(|one| {
             need(
-                dctrl_ui::lightning::loss(one),
+                dctrl_ui::features::lightning::loss(one),
                 format!("dctrl lightning dismiss {}", one.id),
             )
         })
@@ -278,7 +279,10 @@ async fn machines(context: &Context, caller: Option<&CallerReply>) -> Result<Vec
             };
             needs.push(need(format!("{id} {fails}: {}", view.not_sellable), ""));
         }
-        let alarms = view.condition.iter().flat_map(dctrl_ui::cash::needs);
+        let alarms = view
+            .condition
+            .iter()
+            .flat_map(dctrl_ui::features::cash::needs);
         needs.extend(alarms.map(|words| need(format!("{id}: {words}"), "")));
         let empty = view.slots.iter().filter(|slot| slot.stock + slot.held == 0);
         needs.extend(empty.map(|slot| {

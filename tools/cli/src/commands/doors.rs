@@ -3,7 +3,13 @@
 use clap::{Args, Subcommand};
 use dctrl_proto::fob::short;
 use dctrl_proto::v1::{Door, DoorOpen, DoorSet, ListPassagesRequest, PassageList};
-use dctrl_ui::door;
+use dctrl_ui::{
+    features::door,
+    terminal::{
+        table::Table,
+        text::{or_dash, time},
+    },
+};
 use serde_json::json;
 
 use super::machines;
@@ -11,8 +17,6 @@ use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Answered;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::Table;
-use crate::text::{or_dash, time};
 
 /// Doors.
 #[derive(Debug, Subcommand)]
@@ -82,7 +86,7 @@ pub async fn run(context: &mut Context, command: DoorsCommand) -> Result<(), Fai
                     time(one.time_ms),
                     or_dash(&short(&one.fob_id)).to_owned(),
                     or_dash(&one.member_id).to_owned(),
-                    door::passage(one),
+                    door::log_entry(one),
                 ]);
             }
             context.out.answer(&answer, |_| table.to_string())
@@ -114,7 +118,7 @@ async fn list(context: &mut Context) -> Result<(), Failure> {
             &view.not_sellable
         };
         let rules = if view.condition.is_some() {
-            door::rules(&one)
+            door::policy(&one)
         } else {
             "-".to_owned()
         };

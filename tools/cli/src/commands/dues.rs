@@ -8,15 +8,21 @@ use dctrl_proto::v1::{
     Club, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesTransfer, MembershipReply,
     MembershipView,
 };
-use dctrl_ui::{dues, letter, money};
+use dctrl_ui::{
+    features::dues,
+    format::money,
+    letter, parse,
+    terminal::{
+        table::{Table, printable},
+        text::or_dash,
+    },
+};
 use serde_json::json;
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::{Table, printable};
-use crate::text::or_dash;
-use crate::{clubs, sheets, typed};
+use crate::{clubs, sheets};
 
 /// Invoices of a club's members.
 #[derive(Debug, Subcommand)]
@@ -34,7 +40,7 @@ pub enum DuesCommand {
     /// Pay your own from your tab. By Lightning: `dctrl lightning top-up --for-dues`
     Pay {
         /// How much; more than is open pays in advance [default: all that is open]
-        #[arg(long, value_parser = typed::sats)]
+        #[arg(long, value_parser = parse::sats)]
         sats: Option<u64>,
         /// Put what was paid in advance onto the tab
         #[arg(long)]
@@ -200,7 +206,7 @@ fn one(reply: &MembershipReply) -> String {
     let rows = [
         (
             "standing",
-            format!("{}. {} {}", dues::standing(it).word, it.cause, it.paused),
+            format!("{}. {} {}", dues::status(it).word, it.cause, it.paused),
         ),
         ("terms", dues::terms(&club, it)),
         ("joined", it.joined_on.clone()),
@@ -248,7 +254,7 @@ fn list(club: &Club, all: &[MembershipView]) -> String {
         let one = view.membership.clone().unwrap_or_default();
         table.row([
             one.member_id.clone(),
-            dues::standing(&one).word.to_owned(),
+            dues::status(&one).word.to_owned(),
             dues::amount(club, view.open.iter().map(DuesInvoice::open_amount).sum()),
             view.open
                 .first()

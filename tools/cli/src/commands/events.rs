@@ -4,15 +4,19 @@ use std::ops::ControlFlow;
 
 use clap::Args;
 use dctrl_proto::v1::{BusBody, GetStatusRequest, Payment, Refund, TabView, bus_body::Event};
-use dctrl_ui::program::{health, state};
+use dctrl_ui::{
+    features::program::{health, state},
+    terminal::{
+        table::printable,
+        text::{self, payment_state, sats, short, signed_sats, time, vend_state, words},
+    },
+};
 
 use crate::{
     commands::{decisions, nodes},
     context::Context,
     failure::Failure,
     follow::{Wanted, follow},
-    table::printable,
-    text::{self, payment_state, sats, short, signed_sats, time, vend_state, words},
     verify::Verified,
 };
 
@@ -149,7 +153,11 @@ pub(super) fn what(body: &BusBody) -> String {
         }),
         Event::Refund(one) => one.refund.as_ref().map_or_else(String::new, refund),
         Event::Invoice(one) => one.invoice.iter().map(super::lightning::line).collect(),
-        Event::LightningNode(one) => one.node.iter().map(dctrl_ui::lightning::node).collect(),
+        Event::LightningNode(one) => one
+            .node
+            .iter()
+            .map(dctrl_ui::features::lightning::node)
+            .collect(),
         Event::Program(one) if !one.removed => format!("{} {} {}", one.site_id, one.id, state(one)),
         Event::Addon(one) if !one.removed => format!("{} {} {}", one.site_id, one.id, health(one)),
         Event::Evidence(one) => format!("evidence against {}: {}", one.subject, one.detail),

@@ -2,9 +2,10 @@
 
 use clap::Args;
 use dctrl_proto::v1::{GetFacts, bus_body::Event};
+use dctrl_ui::terminal::table::printable;
 use serde::Serialize;
 
-use crate::{context::Context, failure::Failure, output::Answered, table::printable};
+use crate::{context::Context, failure::Failure, output::Answered};
 
 use super::events::what;
 

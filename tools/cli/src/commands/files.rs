@@ -7,7 +7,11 @@ use dctrl_proto::{
     program::digest,
     v1::{FileName, FilePiece, FileRemove, SiteFile, bus_body::Event},
 };
-use dctrl_ui::program::{shown_to, size};
+use dctrl_ui::{
+    features::program::shown_to,
+    format::number::size,
+    terminal::{table::Table, text},
+};
 use serde_json::json;
 
 use super::facts;
@@ -16,8 +20,6 @@ use crate::{
     failure::Failure,
     local::{self, For},
     submit::{SubmitArgs, submit_and_show},
-    table::Table,
-    text,
 };
 
 const FILE_BYTES_MAX: u64 = 64 << 20;

@@ -6,16 +6,20 @@ use std::path::PathBuf;
 use clap::Subcommand;
 use dctrl_proto::fob::{Tap, short};
 use dctrl_proto::v1::{Fob, FobAdd, FobRevoke, FobSet, ListFobsRequest};
-use dctrl_ui::door;
+use dctrl_ui::{
+    features::door,
+    parse::{self, Digits},
+    terminal::{
+        table::Table,
+        text::{or_dash, time},
+    },
+};
 use serde_json::json;
 
+use crate::clubs;
 use crate::context::{Context, load_identity};
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::Table;
-use crate::text::{or_dash, time};
-use crate::typed::Digits;
-use crate::{clubs, typed};
 
 /// Fobs.
 #[derive(Debug, Subcommand)]
@@ -58,10 +62,10 @@ pub enum FobsCommand {
         /// Its id or label
         fob: String,
         /// Within 24 hours [default: as before]
-        #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
         day: Option<u64>,
         /// The same with its PIN; 0 for no PIN [default: as before]
-        #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
         with_pin: Option<u64>,
         /// Choose another PIN at a machine, with a purchase within the hour
         #[arg(long)]
@@ -153,7 +157,7 @@ pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Fail
 }
 
 fn by_number(fob_key: &std::path::Path, text: &str, is_hex: bool) -> Result<Vec<u8>, Failure> {
-    let number = typed::fob(text, if is_hex { Digits::Hex } else { Digits::Printed });
+    let number = parse::fob(text, if is_hex { Digits::Hex } else { Digits::Printed });
     let number = number.map_err(|why| Failure::usage("fob.number", why))?;
     Ok(Tap::new(&load_identity(fob_key)?.seed(), number).id())
 }
@@ -224,7 +228,7 @@ fn table(fobs: &[Fob]) -> String {
         let last = fob
             .last
             .as_ref()
-            .map(|last| format!("{} {}", time(last.time_ms), door::passage(last)))
+            .map(|last| format!("{} {}", time(last.time_ms), door::log_entry(last)))
             .unwrap_or_default();
         table.row([
             short(&fob.id),

@@ -12,7 +12,13 @@ use dctrl_proto::{
         IssuedInvitation, bus_body::Event, decision::Kind,
     },
 };
-use dctrl_ui::qr;
+use dctrl_ui::{
+    components::qr,
+    terminal::{
+        table::Table,
+        text::{or_dash, time},
+    },
+};
 use prost::Message;
 use serde_json::json;
 
@@ -21,8 +27,6 @@ use crate::{
     context::Context,
     failure::Failure,
     submit::{SubmitArgs, describe, submit, submit_and_show, submit_as},
-    table::Table,
-    text::{or_dash, time},
 };
 
 /// Days for which the other operators can approve an invitation at most.

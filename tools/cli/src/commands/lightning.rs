@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
     LightningDismiss, LightningInvoice, LightningNode, LightningProve, LightningSettle,
     bus_body::Event,
 };
-use dctrl_ui::lightning as words;
+use dctrl_ui::{features::lightning as words, parse, terminal::table::printable};
 use serde::Serialize;
 
 use crate::{
@@ -16,8 +16,6 @@ use crate::{
     failure::Failure,
     options::Global,
     submit::{SubmitArgs, submit_and_show},
-    table::printable,
-    typed,
 };
 
 /// Payments by Lightning.
@@ -31,7 +29,7 @@ pub enum LightningCommand {
     /// Pay from your tab what you owe for payments that your node has taken
     Settle {
         /// How much
-        #[arg(long, value_parser = typed::sats)]
+        #[arg(long, value_parser = parse::sats)]
         sats: u64,
         /// How to submit.
         #[command(flatten)]

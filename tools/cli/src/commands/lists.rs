@@ -6,15 +6,20 @@ use dctrl_proto::promise::Replica;
 use dctrl_proto::v1::{
     BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, Promise, PromiseChanges, PromiseLists,
 };
-use dctrl_ui::promise as words;
+use dctrl_ui::{
+    features::task as words,
+    parse,
+    terminal::{
+        table::{Table, printable},
+        text::{or_dash, sats},
+    },
+};
 
+use crate::clubs;
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Answered;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::{Table, printable};
-use crate::text::{or_dash, sats};
-use crate::{clubs, typed};
 
 /// Lists of chores, pledges and settlements.
 #[derive(Debug, Subcommand)]
@@ -64,7 +69,7 @@ pub enum ListsCommand {
         /// The site
         site: String,
         /// How many
-        #[arg(value_parser = typed::sats)]
+        #[arg(value_parser = parse::sats)]
         sats: u64,
         /// Take them out, as the site's operator
         #[arg(long)]

@@ -1,12 +1,13 @@
 //! `dctrl logs`: the logs of all nodes, as one.
 
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 
 use clap::Args;
 use dctrl_proto::v1::{LogLine, LogPage, LogRequest};
+use dctrl_ui::{format::date, terminal::table::printable};
 use serde_json::json;
 
-use crate::{context::Context, failure::Failure, local, table::printable};
+use crate::{context::Context, failure::Failure, local};
 
 /// For all pages of one node.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -121,10 +122,7 @@ async fn of_node(
 }
 
 fn human(node: &str, line: &LogLine) -> String {
-    // The last millisecond of a year with four digits.
-    let time = humantime::format_rfc3339_millis(
-        UNIX_EPOCH + Duration::from_millis(line.time_ms.min(253_402_300_799_999)),
-    );
+    let time = date::timestamp(line.time_ms);
     let fields: String = line
         .fields
         .iter()

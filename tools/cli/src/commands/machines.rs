@@ -5,7 +5,13 @@ mod sticker;
 use clap::Subcommand;
 use dctrl_auth::Identity;
 use dctrl_proto::v1::{ListRequest, Machine, MachineList, MachineReset, MachineSet, MachineView};
-use dctrl_ui::cash;
+use dctrl_ui::{
+    features::cash,
+    terminal::{
+        table::Table,
+        text::{or_dash, short_text, time},
+    },
+};
 
 use super::{find_row, status::yes};
 use crate::{
@@ -14,8 +20,6 @@ use crate::{
     failure::Failure,
     pages::{PageArgs, more},
     submit::{SubmitArgs, submit_and_show},
-    table::Table,
-    text::{or_dash, short_text, time},
 };
 
 /// Machines and what they hold.
@@ -201,7 +205,9 @@ fn conditions(list: &MachineList) -> String {
             .into_iter()
             .map(|words| format!("ALARM: {words}"));
         for words in needs.chain(calm).chain(one.cash.iter().map(cash::inside)) {
-            lines += &(crate::table::printable(&format!("{}: {words}", one.machine_id)) + "\n");
+            lines +=
+                &(dctrl_ui::terminal::table::printable(&format!("{}: {words}", one.machine_id))
+                    + "\n");
         }
     }
     lines

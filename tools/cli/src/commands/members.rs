@@ -6,6 +6,10 @@ mod records;
 
 use clap::{Subcommand, ValueEnum};
 use dctrl_proto::v1::{Member, MemberList, MemberSet, MemberStatus, MemberSuspend};
+use dctrl_ui::terminal::{
+    table::Table,
+    text::{or_dash, short, words},
+};
 
 use super::find_row;
 use crate::{
@@ -14,8 +18,6 @@ use crate::{
     failure::Failure,
     pages::{PageArgs, more},
     submit::{SubmitArgs, submit_and_show},
-    table::Table,
-    text::{or_dash, short, words},
 };
 
 /// Members and their roles.

@@ -2,13 +2,15 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{ListMessagesRequest, MessageEdit, MessageList, MessagePost};
+use dctrl_ui::terminal::{
+    table::{printable, prose},
+    text::time,
+};
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Answered;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::{printable, prose};
-use crate::text::time;
 
 /// What the members of a site write to each other.
 #[derive(Debug, Subcommand)]
@@ -143,7 +145,7 @@ fn human(list: &MessageList) -> String {
         text += &printable(&format!(
             "{}{}, {}, message {}{removed}",
             one.author_id,
-            dctrl_ui::message::readers(one),
+            dctrl_ui::features::message::readers(one),
             time(one.time_ms),
             one.time_ms
         ));

@@ -12,7 +12,11 @@ use dctrl_proto::{
         PartnerPay, PartnerSettle, PartnerTerms, bus_body::Event, decision::Kind,
     },
 };
-use dctrl_ui::partner;
+use dctrl_ui::{
+    features::partner,
+    parse,
+    terminal::{table::printable, text::sats},
+};
 use serde_json::json;
 
 use super::{
@@ -24,9 +28,6 @@ use crate::{
     failure::Failure,
     follow::{Wanted, follow},
     submit::{SubmitArgs, submit, submit_and_show},
-    table::printable,
-    text::sats,
-    typed,
 };
 
 /// Other federations, whose members are guests here while ours are guests there.
@@ -101,7 +102,7 @@ pub struct AgreeArgs {
     /// The file with its card
     card: PathBuf,
     /// What it may owe, in satoshi
-    #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+    #[arg(long, value_name = "SATS", value_parser = parse::sats)]
     credit: u64,
     /// How long its answers are waited for
     #[arg(long, value_name = "TIME", default_value = "120s")]

@@ -2,13 +2,15 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{Payment, PaymentList};
+use dctrl_ui::terminal::{
+    table::Table,
+    text::{grouped, payment_state, short, short_text},
+};
 
 use crate::{
     context::Context,
     failure::Failure,
     pages::{PageArgs, more},
-    table::Table,
-    text::{grouped, payment_state, short, short_text},
 };
 
 /// Payments seen by the federation.

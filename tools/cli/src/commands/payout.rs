@@ -23,13 +23,13 @@ use dctrl_proto::v1::{
     GetPayoutRequest, Payout, PayoutAllow, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift,
     PayoutPropose, PayoutRecipient, PayoutReject,
 };
+use dctrl_ui::parse;
 
 use crate::{
     context::Context,
     failure::Failure,
     pages::PageArgs,
     submit::{SubmitArgs, submit_and_show},
-    typed,
 };
 pub(crate) use psbt::write_new;
 pub(crate) use review::wallet;
@@ -60,7 +60,7 @@ pub enum PayoutCommand {
             default_value = "0",
             hide_default_value = true,
             conflicts_with = "recipients",
-            value_parser = typed::sats
+            value_parser = parse::sats
         )]
         most: u64,
         /// What for, for people
@@ -135,7 +135,7 @@ pub enum PayoutCommand {
     /// Put an address onto the list of those that may be paid
     Allow {
         /// The address
-        #[arg(value_parser = typed::address)]
+        #[arg(value_parser = parse::address)]
         address: String,
         /// Whose it is
         #[arg(long, default_value = "", hide_default_value = true)]
@@ -165,7 +165,7 @@ pub struct WhichArgs {
 }
 
 fn recipient(text: &str) -> Result<PayoutRecipient, String> {
-    let (address, amount_sats) = typed::recipient(text)?;
+    let (address, amount_sats) = parse::recipient(text)?;
     Ok(PayoutRecipient {
         address,
         amount_sats,

@@ -2,13 +2,13 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{ListPresentRequest, PresenceSet, PresentList};
+use dctrl_ui::terminal::table::printable;
 
 use crate::{
     context::Context,
     failure::Failure,
     nodes::QUERY_TIMEOUT,
     submit::{SubmitArgs, submit_and_show},
-    table::printable,
 };
 
 /// Who is connected.

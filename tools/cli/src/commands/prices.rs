@@ -2,14 +2,20 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{Cost, GetPricesRequest, ListedPrice, PriceListSet, Prices};
-use dctrl_ui::inventory;
+use dctrl_ui::{
+    features::inventory,
+    parse,
+    terminal::{
+        table::{Table, printable},
+        text,
+    },
+};
 
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::output::Answered;
+use crate::sheets;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::{Table, printable};
-use crate::{sheets, text, typed};
 
 /// A site's price lists.
 #[derive(Debug, Subcommand)]
@@ -61,7 +67,7 @@ pub struct SetArgs {
 fn listed(text: &str) -> Result<ListedPrice, String> {
     let (product, price) = sheets::pair(text)?;
     let price = (!price.eq_ignore_ascii_case("none"))
-        .then(|| typed::price(&price))
+        .then(|| parse::price(&price))
         .transpose()?;
     Ok(ListedPrice {
         product_id: product.to_lowercase(),

@@ -4,6 +4,13 @@ use clap::Subcommand;
 use dctrl_proto::v1::{
     GetProductRequest, Product, ProductList, ProductReply, ProductSet, product::Price,
 };
+use dctrl_ui::{
+    parse,
+    terminal::{
+        table::Table,
+        text::{price, time},
+    },
+};
 
 use super::find_row;
 use crate::{
@@ -11,9 +18,6 @@ use crate::{
     failure::Failure,
     pages::{PageArgs, more},
     submit::{SubmitArgs, submit_and_show},
-    table::Table,
-    text::{price, time},
-    typed,
 };
 
 /// The catalogue.
@@ -46,7 +50,7 @@ pub struct ProductArgs {
     #[arg(long)]
     name: Option<String>,
     /// Price: `1500` in sats, or in a currency `EUR:2.50`, `JPY:500`
-    #[arg(long, value_name = "PRICE", value_parser = typed::price)]
+    #[arg(long, value_name = "PRICE", value_parser = parse::price)]
     price: Option<Price>,
     /// The version this change rests on [default: the present one]
     #[arg(long, value_name = "VERSION")]

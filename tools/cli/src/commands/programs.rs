@@ -6,7 +6,10 @@ use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
     Program, ProgramDeploy, ProgramSwitch, ProgramTerms, bus_body::Event, decision::Kind,
 };
-use dctrl_ui::program;
+use dctrl_ui::{
+    features::program,
+    terminal::{table::printable, text},
+};
 use dctrl_wasm::{Entry, Module, Number, Text, World};
 use serde_json::json;
 
@@ -21,8 +24,6 @@ use crate::{
     options::Global,
     output::Output,
     submit::{SubmitArgs, submit_and_show},
-    table::printable,
-    text,
 };
 
 /// Above what a module may have, so that the refusal says how much it is.

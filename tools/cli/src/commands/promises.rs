@@ -5,12 +5,13 @@ use dctrl_proto::promise::Repeat;
 use dctrl_proto::v1::{
     Promise, PromiseEdit, PromiseFields, PromiseKind, PromiseMake, PromiseMove, PromiseStep,
 };
+use dctrl_ui::parse;
 
 use super::lists;
 use crate::context::Context;
 use crate::failure::Failure;
+use crate::sheets;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::{sheets, typed};
 
 /// One chore, pledge or settlement; `dctrl lists show` has them all.
 #[derive(Debug, Subcommand)]
@@ -140,7 +141,7 @@ pub struct FieldArgs {
 }
 
 fn sats(text: &str) -> Result<u64, String> {
-    typed::amount("", 0, text)
+    parse::amount("", 0, text)
 }
 
 fn every(text: &str) -> Result<String, &'static str> {

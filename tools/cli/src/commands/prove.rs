@@ -3,6 +3,10 @@
 use clap::{Args, ValueEnum};
 use dctrl_consensus::BlockHeader;
 use dctrl_proto::v1::{Account, GetProofRequest, Member, Payout, Product, RowProof, Vend};
+use dctrl_ui::terminal::{
+    table::printable,
+    text::{signed_sats, time},
+};
 use prost::Message;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -11,8 +15,6 @@ use crate::{
     context::Context,
     failure::Failure,
     nodes::QUERY_TIMEOUT,
-    table::printable,
-    text::{signed_sats, time},
     verify::{Signatures, Verifier},
 };
 

@@ -8,7 +8,10 @@ use dctrl_proto::v1::{
     Container, Manifest, MicroVm, Release, ReleaseName, ReleasePublish, ReleaseStage, ReleaseUndo,
     bus_body::Event, manifest::Cage,
 };
-use dctrl_ui::program::progress;
+use dctrl_ui::{
+    features::program::progress,
+    terminal::{table::Table, text},
+};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -18,8 +21,6 @@ use crate::{
     failure::Failure,
     local::{self, harmless},
     submit::{SubmitArgs, submit_and_show},
-    table::Table,
-    text,
 };
 
 const LOG_BYTES_MAX: usize = 32 << 10;

@@ -1,18 +1,20 @@
 //! `dctrl report`. What it prints names no node, so that two nodes' reports can be compared.
 
 use clap::builder::PossibleValuesParser;
-use dctrl_ui::csv::Dialect;
+use dctrl_ui::{
+    csv::Dialect,
+    features::report,
+    terminal::table::{Table, printable},
+};
 use std::time::Duration;
 
 use clap::Args;
 use dctrl_proto::v1::{GetReportRequest, Report, ReportRow};
-use dctrl_ui::report;
 use serde_json::json;
 
 use super::export::{Format, Separator};
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::table::{Table, printable};
 
 /// A node reads its whole journal for one.
 const PATIENCE: Duration = Duration::from_secs(120);

@@ -2,10 +2,10 @@
 
 use clap::Args;
 use dctrl_proto::v1::{SearchReply, SearchRequest};
+use dctrl_ui::terminal::table::{Table, printable};
 
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::table::{Table, printable};
 
 /// What to look for.
 #[derive(Args, Debug)]

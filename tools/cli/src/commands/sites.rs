@@ -5,6 +5,7 @@ use dctrl_proto::{
     site::ROLES,
     v1::{Site, SiteGrant, SiteLeave, SiteMember, SiteRemove, SiteSet, bus_body::Event},
 };
+use dctrl_ui::terminal::{table::Table, text::or_dash};
 use serde::Serialize;
 
 use super::{facts, status::yes};
@@ -12,8 +13,6 @@ use crate::{
     context::Context,
     failure::Failure,
     submit::{SubmitArgs, submit_and_show},
-    table::Table,
-    text::or_dash,
 };
 
 /// Sites, and who has which role there.

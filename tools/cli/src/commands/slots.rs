@@ -2,13 +2,13 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{Machine, SlotRestock, SlotSet};
+use dctrl_ui::terminal::table::printable;
 
 use super::machines::{serves, views};
 use crate::{
     context::Context,
     failure::Failure,
     submit::{SubmitArgs, submit_and_show},
-    table::printable,
 };
 
 /// The slots of machines.

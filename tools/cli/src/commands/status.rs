@@ -1,13 +1,12 @@
 //! `dctrl status`
 
 use dctrl_proto::v1::{GetStatusRequest, Status};
-
-use crate::{
-    context::Context,
-    failure::Failure,
+use dctrl_ui::terminal::{
     table::{Table, printable},
     text::{self, short, time},
 };
+
+use crate::{context::Context, failure::Failure};
 
 /// Shows how one node and, through it, the federation is.
 ///

@@ -5,14 +5,19 @@ use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{
     CashCount, GetPickListRequest, PickList, RouteSet, SlotVisit, StockReceive, StockSend,
 };
-use dctrl_ui::stock;
+use dctrl_ui::{
+    features::stock,
+    parse,
+    terminal::{
+        table::Table,
+        text::{or_dash, time},
+    },
+};
 
 use crate::context::Context;
 use crate::failure::Failure;
+use crate::sheets;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::Table;
-use crate::text::{or_dash, time};
-use crate::{sheets, typed};
 
 /// Restocking.
 #[derive(Debug, Subcommand)]
@@ -186,7 +191,7 @@ pub async fn run(context: &mut Context, command: StockCommand) -> Result<(), Fai
 async fn count_cash(context: &mut Context, args: CashArgs) -> Result<(), Failure> {
     let currency = args.currency.trim().to_uppercase();
     let units = |text| {
-        let units = typed::amount(&currency, decimals(&currency), text).and_then(|units| {
+        let units = parse::amount(&currency, decimals(&currency), text).and_then(|units| {
             u32::try_from(units).map_err(|_| "that is more than a machine holds".to_owned())
         });
         units.map_err(|why| Failure::usage("cash.amount", why))

@@ -5,16 +5,20 @@ use dctrl_proto::v1::{
     GetTabRequest, RefundRequest, RefundWithdraw, TabCash, TabLimit, TabList, TabReply, TabTopUp,
     TabTransfer, TabView,
 };
+use dctrl_ui::{
+    parse::{self, Payee},
+    terminal::{
+        table::Table,
+        text::{grouped, or_dash, sats, signed_sats},
+    },
+};
 
 use crate::{
     context::Context,
     failure::Failure,
     pages::{PageArgs, more},
     submit::{SubmitArgs, submit, submit_and_show},
-    table::Table,
-    text::{grouped, or_dash, sats, signed_sats},
     top_up,
-    typed::{self, Payee},
 };
 
 /// Members' balances.
@@ -42,7 +46,7 @@ pub enum TabCommand {
         #[arg(long, value_name = "ID")]
         to: String,
         /// How much
-        #[arg(long, value_parser = typed::sats)]
+        #[arg(long, value_parser = parse::sats)]
         sats: u64,
         /// What for, in the journal
         #[arg(long, default_value = "", hide_default_value = true)]
@@ -56,7 +60,7 @@ pub enum TabCommand {
         /// The member
         member: String,
         /// How much
-        #[arg(long, value_parser = typed::sats)]
+        #[arg(long, value_parser = parse::sats)]
         sats: u64,
         /// You gave the cash
         #[arg(long)]
@@ -73,10 +77,10 @@ pub enum TabCommand {
         /// The member
         member: String,
         /// How far the balance may be below 0
-        #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
         credit: u64,
         /// Largest price that is sold on an unconfirmed payment; the site's without
-        #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
         zero_conf: Option<u64>,
         /// Why
         #[arg(long, default_value = "", hide_default_value = true)]
@@ -88,10 +92,10 @@ pub enum TabCommand {
     /// Ask to have some of it paid to an address
     Refund {
         /// How much
-        #[arg(long, value_parser = typed::sats)]
+        #[arg(long, value_parser = parse::sats)]
         sats: u64,
         /// Where to
-        #[arg(long, value_parser = typed::payee)]
+        #[arg(long, value_parser = parse::payee)]
         address: Payee,
         /// How to submit.
         #[command(flatten)]

@@ -4,7 +4,15 @@ use std::ops::ControlFlow;
 
 use clap::{Subcommand, ValueEnum};
 use dctrl_proto::v1::{GetVendRequest, Vend, VendQuote, VendReply, VendResolve, VendState};
-use dctrl_ui::{lightning, money, qr};
+use dctrl_ui::{
+    components::qr,
+    features::lightning,
+    format::money,
+    terminal::{
+        table::Table,
+        text::{or_dash, sats, time, vend_state},
+    },
+};
 use serde::Serialize;
 
 use crate::{
@@ -15,8 +23,6 @@ use crate::{
     output::Answered,
     quote::{self, Quote, vend_of},
     submit::{SubmitArgs, submit, submit_and_show},
-    table::Table,
-    text::{or_dash, sats, time, vend_state},
     verify::Signatures,
 };
 
@@ -293,11 +299,14 @@ fn describe(reply: &VendReply) -> String {
     if let Some(invoice) = &vend.lightning {
         text += &format!(
             "invoice  {}\n",
-            crate::table::printable(&lightning::invoice(invoice))
+            dctrl_ui::terminal::table::printable(&lightning::invoice(invoice))
         );
     }
     if !vend.reason.is_empty() {
-        text += &format!("reason   {}\n", crate::table::printable(&vend.reason));
+        text += &format!(
+            "reason   {}\n",
+            dctrl_ui::terminal::table::printable(&vend.reason)
+        );
     }
     let mut table = Table::new(&["STATE", "TIME", ">HEIGHT", "DETAIL"]);
     for step in &vend.history {

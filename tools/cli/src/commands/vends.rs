@@ -2,13 +2,15 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{HeldReason, VendList};
+use dctrl_ui::terminal::{
+    table::Table,
+    text::{grouped, or_dash, time, vend_state},
+};
 
 use crate::{
     context::Context,
     failure::Failure,
     pages::{PageArgs, more},
-    table::Table,
-    text::{grouped, or_dash, time, vend_state},
 };
 
 /// All vends.

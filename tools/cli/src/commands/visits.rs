@@ -2,6 +2,13 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{VisitBegin, VisitEnd, bus_body::Event};
+use dctrl_ui::{
+    parse,
+    terminal::{
+        table::printable,
+        text::{sats, time},
+    },
+};
 use serde_json::json;
 
 use super::{facts, partners::id};
@@ -9,9 +16,6 @@ use crate::{
     context::Context,
     failure::Failure,
     submit::{SubmitArgs, submit_and_show},
-    table::printable,
-    text::{sats, time},
-    typed,
 };
 
 /// Members who are guests of other federations.
@@ -25,10 +29,10 @@ pub enum VisitsCommand {
         #[arg(value_parser = id)]
         partner: String,
         /// What you take along; it is filled up from your tab after each purchase
-        #[arg(long, value_name = "SATS", value_parser = typed::sats)]
+        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
         purse: Option<u64>,
         /// What leaves your tab for it in a day at most; three purses without this
-        #[arg(long, value_name = "SATS", value_parser = typed::sats, requires = "purse")]
+        #[arg(long, value_name = "SATS", value_parser = parse::sats, requires = "purse")]
         day: Option<u64>,
         /// How to submit.
         #[command(flatten)]

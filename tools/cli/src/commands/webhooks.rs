@@ -7,7 +7,10 @@ use dctrl_proto::v1::{
     ListNodesRequest, ListWebhooksRequest, Node, WebhookList, WebhookSet, WebhookStep,
     WebhookSwitch,
 };
-use dctrl_ui::webhook::{scope, state};
+use dctrl_ui::{
+    features::webhook::{scope, state},
+    terminal::table::printable,
+};
 use serde_json::json;
 
 use crate::{
@@ -15,7 +18,6 @@ use crate::{
     failure::Failure,
     output::Answered,
     submit::{SubmitArgs, describe, submit, submit_and_show},
-    table::printable,
 };
 
 /// What happens at a site, sent to a URL.

@@ -10,10 +10,11 @@ use dctrl_proto::{
     genesis::simulated_chain_genesis,
     v1::{GetTipRequest, Outpoint, SimBlockRequest, simulated_chain_client::SimulatedChainClient},
 };
+use dctrl_ui::terminal::text::sats;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::{context::Context, failure::Failure, local, nodes::channel, text::sats};
+use crate::{context::Context, failure::Failure, local, nodes::channel};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 

@@ -6,10 +6,11 @@ use clap::{Args, ValueEnum};
 use dctrl_proto::contract::WHOLE;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{ContractKind, ContractTerms, Share};
+use dctrl_ui::parse;
 
 use crate::failure::Failure;
+use crate::sheets;
 use crate::submit::SubmitArgs;
-use crate::{sheets, typed};
 
 /// What a contract is for.
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -54,7 +55,7 @@ pub struct TermsArgs {
     #[arg(long, value_name = "DAYS")]
     notice: Option<u32>,
     /// For a month: `5000` in sats, or `EUR:20`
-    #[arg(long, value_parser = typed::price)]
+    #[arg(long, value_parser = parse::price)]
     price: Option<Price>,
     /// The club's plan, for a membership
     #[arg(long)]
@@ -89,7 +90,7 @@ fn share(text: &str) -> Result<Share, String> {
     let address = if address.is_empty() {
         String::new()
     } else {
-        typed::address(address)?
+        parse::address(address)?
     };
     Ok(Share {
         member_id: member.to_lowercase(),

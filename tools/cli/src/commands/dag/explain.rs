@@ -7,9 +7,10 @@ use dctrl_consensus::{
     Profile,
     explain::{self, Explained, Explanation, Graph, Relation},
 };
+use dctrl_ui::terminal::table::Table;
 
 use super::{RulesArgs, file, json::ExplanationJson, refused};
-use crate::{failure::Failure, output::Output, table::Table};
+use crate::{failure::Failure, output::Output};
 
 /// What to explain.
 #[derive(Args, Clone, Debug)]

@@ -1,13 +1,15 @@
 //! Decisions in words: what is proposed, and what it would change.
 
 use dctrl_proto::v1::{DecisionChanged, FederationRules, Genesis, OpenDecision};
-use dctrl_ui::decisions::{changes, lines, part, present};
+use dctrl_ui::{
+    features::decisions::{changes, lines, part, present},
+    terminal::{
+        table::printable,
+        text::{or_dash, short_text, time, words},
+    },
+};
 
 use super::Known;
-use crate::{
-    table::printable,
-    text::{or_dash, short_text, time, words},
-};
 
 /// Everything that there is to know.
 pub(super) fn list(known: &Known, genesis: &Genesis) -> String {

@@ -7,11 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Club, DuesTransfer, MembershipView};
-use dctrl_ui::dues;
+use dctrl_ui::{features::dues, terminal::text::or_dash};
 
 use crate::clubs;
 use crate::sheets::{Does, Verdict};
-use crate::text::or_dash;
 
 /// Characters of a member's reference.
 const REFERENCE_LENGTH: usize = 12;

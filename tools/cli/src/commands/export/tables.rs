@@ -3,11 +3,14 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::{JournalEntry, Payment, Payout, PayoutKind};
-use dctrl_ui::csv::{Cell, Dialect};
+use dctrl_ui::{
+    csv::{Cell, Dialect},
+    terminal::text::payment_state,
+};
 use serde::Serialize;
 
 use super::{Books, reconcile};
-use crate::{commands::payout, text::payment_state};
+use crate::commands::payout;
 
 /// A payment and when it was counted.
 #[derive(Serialize)]

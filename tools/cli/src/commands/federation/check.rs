@@ -21,7 +21,8 @@ use super::{
     digest::{BITS, Spoken},
     words,
 };
-use crate::{context::settings, failure::Failure, options::Global, output::Output, table::Table};
+use crate::{context::settings, failure::Failure, options::Global, output::Output};
+use dctrl_ui::terminal::table::Table;
 
 /// Options of `dctrl federation check`.
 #[derive(Args, Clone, Debug)]

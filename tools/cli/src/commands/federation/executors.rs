@@ -2,10 +2,13 @@
 
 use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{ExecutorFaults, bus_body::Event};
-use dctrl_ui::partner::fault;
+use dctrl_ui::{
+    features::partner::fault,
+    terminal::{table::printable, text::time},
+};
 use serde_json::json;
 
-use crate::{commands::facts, context::Context, failure::Failure, table::printable, text::time};
+use crate::{commands::facts, context::Context, failure::Failure};
 
 pub(in crate::commands) async fn all(context: &Context) -> Result<Vec<ExecutorFaults>, Failure> {
     let own = |event| {

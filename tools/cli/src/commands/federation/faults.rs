@@ -6,13 +6,13 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use dctrl_ui::terminal::text::time;
 use serde::Serialize;
 
 use super::{
     card::{Card, Content},
     network::Network,
 };
-use crate::text::time;
 
 /// How far a card may have been signed ahead of the clock here, milliseconds.
 const AHEAD_MS_MAX: u64 = 5 * 60 * 1000;

@@ -8,10 +8,11 @@ use std::path::Path;
 
 use dctrl_host::settings::spelling;
 use dctrl_proto::v1::{Consensus, PayoutRules, Policy, Product, Slot};
+use dctrl_ui::parse;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value};
 
-use crate::{standard, typed};
+use crate::standard;
 
 /// Longest rules file, bytes.
 const BYTES_MAX: usize = 1024 * 1024;
@@ -213,8 +214,8 @@ fn merge(
 
 fn product(written: &WrittenProduct) -> Result<Product, String> {
     let price = match &written.price {
-        Value::String(text) => typed::price(text),
-        number => typed::price(&number.to_string()),
+        Value::String(text) => parse::price(text),
+        number => parse::price(&number.to_string()),
     };
     let price = price.map_err(|why| format!("has no price for {}: {why}", written.id))?;
     Ok(Product {

@@ -6,13 +6,13 @@ use dctrl_proto::{
     genesis::cluster_id,
     v1::{Genesis, PayoutRules, Policy},
 };
-use dctrl_wallet::{Chain, Wallet};
-
-use super::digest::{BITS, GROUPS, Spoken};
-use crate::{
+use dctrl_ui::terminal::{
     table::{Table, printable},
     text::{price, sats, time},
 };
+use dctrl_wallet::{Chain, Wallet};
+
+use super::digest::{BITS, GROUPS, Spoken};
 
 /// How many nodes must agree, and how many may fail.
 pub(super) fn agreement(genesis: &Genesis) -> (usize, usize) {

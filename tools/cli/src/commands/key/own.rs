@@ -9,13 +9,13 @@ use dctrl_proto::{
     member_key::key_proof_bytes,
     v1::{KeyAdd, KeyLimits, ListRequest, MemberKey},
 };
+use dctrl_ui::parse;
 
 use super::foreign;
 use crate::{
     context::{Context, load_identity},
     failure::Failure,
     submit::{SubmitArgs, submit_and_show},
-    typed,
 };
 
 /// A day in milliseconds.
@@ -39,7 +39,7 @@ pub struct AddArgs {
     label: String,
     /// What it may take from your tab within 24 hours: nothing, where only other limits are
     /// named. Without any limit it may do all that you may
-    #[arg(long, value_name = "AMOUNT", value_parser = typed::sats)]
+    #[arg(long, value_name = "AMOUNT", value_parser = parse::sats)]
     day: Option<u64>,
     /// Days for which it is good
     #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u64).range(1..=3650))]

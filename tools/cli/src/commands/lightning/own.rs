@@ -8,15 +8,13 @@ use std::{
 
 use anyhow::{Context, anyhow};
 use clap::{Args, Subcommand};
+use dctrl_ui::{
+    parse::{self, Payee},
+    terminal::table::printable,
+};
 use serde_json::{Value, json};
 
-use crate::{
-    commands::db,
-    failure::Failure,
-    output::Output,
-    table::printable,
-    typed::{self, Payee},
-};
+use crate::{commands::db, failure::Failure, output::Output};
 
 /// Which node.
 #[derive(Args, Debug)]
@@ -52,7 +50,7 @@ pub enum OwnCommand {
         /// KEY@HOST:PORT
         peer: String,
         /// Its size
-        #[arg(long, value_parser = typed::sats)]
+        #[arg(long, value_parser = parse::sats)]
         sats: u64,
         #[command(flatten)]
         at: At,
@@ -70,10 +68,10 @@ pub enum OwnCommand {
     /// Send coins of that wallet to an address
     Withdraw {
         /// Where to
-        #[arg(value_parser = typed::payee)]
+        #[arg(value_parser = parse::payee)]
         address: Payee,
         /// How much
-        #[arg(long, value_parser = typed::sats, required_unless_present = "all")]
+        #[arg(long, value_parser = parse::sats, required_unless_present = "all")]
         sats: Option<u64>,
         /// All but the reserve for channels
         #[arg(long, conflicts_with = "sats")]

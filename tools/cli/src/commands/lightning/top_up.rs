@@ -8,7 +8,11 @@ use dctrl_proto::{
     lightning::INVOICES_TOPIC,
     v1::{LightningInvoiceChanged, LightningTopUp, Stage, bus_body::Event},
 };
-use dctrl_ui::qr;
+use dctrl_ui::{
+    components::qr,
+    parse,
+    terminal::text::{sats, time},
+};
 use serde_json::json;
 
 use crate::{
@@ -17,15 +21,13 @@ use crate::{
     follow::{Wanted, follow},
     quote::FRAME_TIMEOUT,
     submit::{SubmitArgs, describe, submit},
-    text::{sats, time},
-    typed,
 };
 
 /// Which top-up.
 #[derive(Args, Debug)]
 pub struct TopUpArgs {
     /// How much
-    #[arg(long, value_parser = typed::sats)]
+    #[arg(long, value_parser = parse::sats)]
     sats: u64,
     /// It pays your dues instead
     #[arg(long)]

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use anyhow::Context as _;
 use clap::Args;
-use dctrl_ui::qr;
+use dctrl_ui::components::qr;
 use maud::html;
 use serde::Serialize;
 

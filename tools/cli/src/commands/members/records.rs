@@ -6,13 +6,12 @@ use dctrl_proto::v1::{
     DataKeeper, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms, PersonErase,
     PersonSet, PersonalDetails, SealedDetails,
 };
+use dctrl_ui::terminal::{table::printable, text::or_dash};
 
 use super::{export, import};
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit_and_show};
-use crate::table::printable;
-use crate::text::or_dash;
 use crate::{clubs, sheets};
 
 /// Members of clubs.

@@ -4,13 +4,13 @@ use dctrl_proto::v1::{
     Node, NodeChange, NodeList, NodeProposal, NodeRoster, ProposalChanged, RosterChanged,
     RosterList, node_change::Kind,
 };
-
-use super::change::row;
-use crate::{
-    pages::more,
+use dctrl_ui::terminal::{
     table::{Table, printable},
     text::{or_dash, short, time, words as words_of},
 };
+
+use super::change::row;
+use crate::pages::more;
 
 /// The present nodes and the open proposals.
 pub(super) fn list(list: &NodeList) -> String {

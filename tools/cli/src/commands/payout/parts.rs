@@ -7,7 +7,7 @@ mod uniform;
 use std::io::Write;
 
 use clap::ValueEnum;
-use dctrl_ui::qr;
+use dctrl_ui::components::qr;
 
 use crate::failure::Failure;
 

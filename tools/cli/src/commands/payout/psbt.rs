@@ -49,7 +49,11 @@ pub(super) fn read(file: &Path) -> Result<Vec<u8>, Failure> {
 /// It cannot be written; a file that is there is not overwritten.
 pub(super) fn write(file: &Path, psbt: &[u8]) -> Result<(), Failure> {
     if file == Path::new("-") {
-        return Ok(writeln!(crate::console::Stdout, "{}", STANDARD.encode(psbt))?);
+        return Ok(writeln!(
+            crate::console::Stdout,
+            "{}",
+            STANDARD.encode(psbt)
+        )?);
     }
     write_new(file, psbt)
 }

@@ -1,12 +1,12 @@
 //! Refunds that payers have asked for, and how far each is.
 
 use dctrl_proto::v1::{Refund, RefundList, RefundState};
-
-use crate::{
-    pages::more,
+use dctrl_ui::terminal::{
     table::Table,
     text::{sats, time, words},
 };
+
+use crate::pages::more;
 
 /// Its state in the words of the screen, with the payout that carries it out or
 /// the transaction that has paid it.

@@ -7,6 +7,10 @@ use std::{collections::BTreeSet, str::FromStr};
 
 use bitcoin::{Network, OutPoint, Psbt, Txid, hashes::Hash};
 use dctrl_proto::v1::{Genesis, Payout, PayoutKind, PayoutRules, PayoutVersion};
+use dctrl_ui::terminal::{
+    table::printable,
+    text::{sats, time},
+};
 use dctrl_wallet::{Chain, Coin, Plan, Recipient, Terms, Wallet, parse_address};
 use known::Known;
 use lifts::Lifts;
@@ -15,12 +19,7 @@ use serde::Serialize;
 pub(super) use known::AsOf;
 
 use super::{dossier::Dossier, show::state};
-use crate::{
-    failure::Failure,
-    table::printable,
-    text::{sats, time},
-    verify::Signatures,
-};
+use crate::{failure::Failure, verify::Signatures};
 
 /// A fee above this part of what is paid is worth a word: 1 in 20.
 const FEE_PART: u64 = 20;

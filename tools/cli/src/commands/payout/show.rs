@@ -1,13 +1,13 @@
 //! Payouts as tables and lines.
 
 use dctrl_proto::v1::{PaymentView, Payout, PayoutKind, PayoutList, PayoutState};
-
-use super::review::since;
-use crate::{
-    pages::more,
+use dctrl_ui::terminal::{
     table::{Table, printable},
     text::{or_dash, sats, words},
 };
+
+use super::review::since;
+use crate::pages::more;
 
 /// A state in the words of the screen.
 pub(crate) fn state(state: PayoutState) -> String {

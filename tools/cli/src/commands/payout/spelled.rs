@@ -135,7 +135,7 @@ fn in_json(answer: &Value) -> Result<Option<Found>, Failure> {
             let said = said
                 .as_str()
                 .map_or_else(|| said.to_string(), str::to_owned);
-            let said = crate::table::printable(&said);
+            let said = dctrl_ui::terminal::table::printable(&said);
             Err(malformed(format!("it is an error of the signer: {said}")))
         }
         (found, _) => Ok(found),

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use dctrl_auth::Identity;
 use dctrl_proto::v1::{Genesis, GetStatusRequest, ListNodesRequest, Node, Status};
+use dctrl_ui::terminal::table::printable;
 
 use super::Fault;
 use crate::{
@@ -11,7 +12,6 @@ use crate::{
     context::{Context, load_identity},
     failure::Failure,
     options::Global,
-    table::printable,
 };
 
 /// The keys of this folder.

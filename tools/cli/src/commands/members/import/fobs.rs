@@ -8,14 +8,13 @@ use std::path::PathBuf;
 use clap::Args;
 use dctrl_proto::fob::Tap;
 use dctrl_proto::v1::{Club, FobAdd};
+use dctrl_ui::parse::{self, Digits};
 
 use crate::commands::fobs;
 use crate::context::{Context, load_identity};
 use crate::failure::Failure;
 use crate::sheets::Does;
 use crate::sheets::Verdict;
-use crate::typed;
-use crate::typed::Digits;
 
 #[derive(Args, Debug)]
 pub(super) struct FobArgs {
@@ -69,7 +68,7 @@ impl FobArgs {
                 .split([';', '|', '\n'])
                 .filter(|text| !text.trim_matches([' ', '-']).is_empty())
             {
-                match typed::fob(text, digits) {
+                match parse::fob(text, digits) {
                     Ok(number) => found
                         .by_line
                         .entry(row.line)
@@ -78,7 +77,7 @@ impl FobArgs {
                     // Then those without letters are, too.
                     Err(_)
                         if text.contains(char::is_alphabetic)
-                            && typed::fob(text, Digits::Hex).is_ok() =>
+                            && parse::fob(text, Digits::Hex).is_ok() =>
                     {
                         return Err(Failure::usage(
                             "fob.number",

@@ -6,7 +6,7 @@ use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
     Club, Membership, MembershipSet, MembershipTerms, MembershipView, PersonalDetails, Standing,
 };
-use dctrl_ui::dues;
+use dctrl_ui::features::dues;
 
 use super::known::{Known, Somebody};
 use crate::clubs;

@@ -6,13 +6,10 @@
 //! named beside it. A payout of a ledger that does not say it is shown as such.
 
 use dctrl_proto::v1::{Payout, PayoutRules, PayoutStanding};
+use dctrl_ui::terminal::{table::printable, text::time};
 use serde::Serialize;
 
-use crate::{
-    table::printable,
-    text::time,
-    verify::{Signatures, Verified},
-};
+use crate::verify::{Signatures, Verified};
 
 /// The block whose frame tells of the payout, and who signed it.
 #[derive(Clone, Copy, Debug, Serialize)]

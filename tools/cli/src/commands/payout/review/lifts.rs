@@ -1,11 +1,12 @@
 //! A child that pays for its parent: that it pays only ourselves, and what it lifts.
 
 use dctrl_proto::v1::{Payout, PayoutKind, PayoutVersion};
+use dctrl_ui::terminal::table::printable;
 use dctrl_wallet::Plan;
 use serde::Serialize;
 
 use super::wrong;
-use crate::{failure::Failure, table::printable};
+use crate::failure::Failure;
 
 /// What a child lifts. The fee rates are for 1000 virtual bytes of the largest
 /// that the transactions can become.

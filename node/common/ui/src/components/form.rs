@@ -1,0 +1,216 @@
+//! Forms that name an action. The script in [`page::KEY`](crate::components::page::KEY) signs it with the
+//! browser's own key. Without that script the form is sent to its page's address, where the node
+//! signs for a session.
+
+use maud::{Markup, PreEscaped, html};
+use serde_json::{Value, json};
+
+/// The field with the action's name.
+pub const ACTION: &str = "_action";
+/// The field with the page to show next.
+pub const THEN: &str = "_then";
+/// The field by which a form that is sent twice is known; see [`stamped`].
+pub const STAMP: &str = "_stamp";
+const BODY: &str = "_body";
+/// Names a field that holds a number.
+const NUMBER: &str = "_number";
+/// Parts of a field's path.
+const DEPTH_MAX: usize = 8;
+
+/// A form that signs `action`. What it says is `body` with the fields of `inside`, each at the
+/// path that is its name; where `body` has a list there, the field is added to it.
+#[must_use]
+pub fn signed(action: &str, body: &Value, inside: &Markup) -> Markup {
+    signed_then(action, body, "", inside)
+}
+
+/// Like [`signed`], but goes to the page `then` afterwards.
+#[must_use]
+pub fn signed_then(action: &str, body: &Value, then: &str, inside: &Markup) -> Markup {
+    html! {
+        form method="post" {
+            (hidden(ACTION, action)) (hidden(BODY, &body.to_string())) (hidden(STAMP, ""))
+            @if !then.is_empty() { (hidden(THEN, then)) }
+            (inside)
+        }
+    }
+}
+
+/// A page whose forms all carry `stamp`.
+#[must_use]
+pub fn stamped(page: &Markup, stamp: &str) -> Markup {
+    PreEscaped(
+        page.0
+            .replace(&hidden(STAMP, "").0, &hidden(STAMP, stamp).0),
+    )
+}
+
+/// What the fields of such a form say together; nothing where they are of none.
+#[must_use]
+pub fn payload(fields: &[(&str, &str)]) -> Option<Value> {
+    let (_, body) = fields.iter().find(|(name, _)| *name == BODY)?;
+    let mut body: Value = serde_json::from_str(body).ok()?;
+    for (name, text) in fields.iter().map(|(name, text)| (*name, text.trim())) {
+        if name.starts_with('_') || text.is_empty() {
+            continue;
+        }
+        // What is no number stays text, and is refused as that.
+        let number = text
+            .parse::<u64>()
+            .ok()
+            .filter(|_| fields.contains(&(NUMBER, name)));
+        let value = number.map_or_else(|| json!(text.replace("\r\n", "\n")), Value::from);
+        let mut place = &mut body;
+        for part in name.splitn(DEPTH_MAX, '.') {
+            place = place
+                .as_object_mut()?
+                .entry(part)
+                .or_insert_with(|| json!({}));
+        }
+        match place {
+            Value::Array(list) => list.push(value),
+            place => *place = value,
+        }
+    }
+    Some(body)
+}
+
+/// A button that signs, and nothing else.
+#[must_use]
+pub fn button(action: &str, body: &Value, word: &str) -> Markup {
+    signed(
+        action,
+        body,
+        &html! { button class="act second" { (word) } },
+    )
+}
+
+/// What is sent along.
+#[must_use]
+pub fn hidden(name: &str, value: &str) -> Markup {
+    html! { input type="hidden" name=(name) value=(value); }
+}
+
+/// A line of text that must not be empty.
+#[must_use]
+pub fn text(label: &str, name: &str) -> Markup {
+    html! { label { (label) input name=(name) autocomplete="off" required; } }
+}
+
+/// An id, which no phone is to correct.
+#[must_use]
+pub fn id(label: &str, name: &str) -> Markup {
+    html! {
+        label {
+            (label)
+            input name=(name) autocomplete="off" autocapitalize="none" spellcheck="false" required;
+        }
+    }
+}
+
+/// An amount or count.
+#[must_use]
+pub fn number(label: &str, name: &str) -> Markup {
+    html! {
+        label { (label) input name=(name) type="number" inputmode="numeric" min="1" required; }
+        (hidden(NUMBER, name))
+    }
+}
+
+/// 0 or more, with what is suggested.
+#[must_use]
+pub fn count(label: &str, name: &str, value: u64) -> Markup {
+    html! {
+        label { (label) input name=(name) type="number" inputmode="numeric" min="0" value=(value); }
+        (hidden(NUMBER, name))
+    }
+}
+
+/// A line of text that may be left out.
+#[must_use]
+pub fn note(label: &str, name: &str) -> Markup {
+    line(label, name, "")
+}
+
+/// The same with what it is now.
+#[must_use]
+pub fn line(label: &str, name: &str, value: &str) -> Markup {
+    html! { label { (label) input name=(name) value=(value) autocomplete="off"; } }
+}
+
+/// Text of several lines, with what it is now.
+#[must_use]
+pub fn lines(label: &str, name: &str, value: &str, rows: u8) -> Markup {
+    html! { label { (label) textarea name=(name) rows=(rows) { (value) } } }
+}
+
+/// A day that may be left out.
+#[must_use]
+pub fn day(label: &str, name: &str, value: &str) -> Markup {
+    html! { label { (label) input type="date" name=(name) value=(value); } }
+}
+
+/// A number that may have decimals, for a form that only asks.
+#[must_use]
+pub fn amount(label: &str, name: &str, value: &str) -> Markup {
+    html! { label { (label) input name=(name) type="number" inputmode="decimal" min="0" step="any" value=(value); } }
+}
+
+/// Lets the script in [`page::LATER`](crate::components::page::LATER) keep the form until there is a network.
+/// `key` tells it from the others of its page, and `words` say what waits.
+#[must_use]
+pub fn later(key: &str, words: &str) -> Markup {
+    html! { (hidden("_later", key)) (hidden("_words", words)) }
+}
+
+/// 0 to 100, with what it is now.
+#[must_use]
+pub fn percent(label: &str, name: &str, value: u32) -> Markup {
+    html! {
+        label { (label) input name=(name) type="number" inputmode="numeric" min="0" max="100" value=(value); }
+        (hidden(NUMBER, name))
+    }
+}
+
+/// One of some values, each with its words. The first one is chosen.
+#[must_use]
+pub fn choice(label: &str, name: &str, values: &[(&str, &str)]) -> Markup {
+    html! {
+        label {
+            (label)
+            select name=(name) { @for (value, words) in values { option value=(value) { (words) } } }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_signed_stays_text() {
+        let body = json!({"reason": format!("\"><script>{}", hidden(STAMP, "").0)});
+        let form = stamped(&button("vend.resolve", &body, "It came out"), "1.abc").into_string();
+        assert!(
+            form.contains("&quot;reason&quot;") && !form.contains("<script>"),
+            "{form}"
+        );
+        assert_eq!(form.matches("1.abc").count(), 1);
+    }
+
+    #[test]
+    fn each_field_comes_to_its_path_as_what_it_is() {
+        let fields = [
+            (BODY, r#"{"roles": [], "id": "a"}"#),
+            ("roles", "staff"),
+            ("to.id", " 42 "),
+            ("to.sats", "42"),
+            (NUMBER, "to.sats"),
+            ("reason", ""),
+        ];
+        let said = json!({"roles": ["staff"], "id": "a", "to": {"id": "42", "sats": 42}});
+        assert_eq!(payload(&fields), Some(said));
+        assert_eq!(payload(&[fields[0], ("id.x", "1")]), None);
+        assert_eq!(payload(&fields[1..]), None);
+    }
+}

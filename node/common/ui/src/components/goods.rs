@@ -1,0 +1,151 @@
+//! The list of products that a machine offers.
+
+use dctrl_proto::v1::{Product, Rate};
+use maud::{Markup, html};
+
+use crate::{components::pictures, format::money};
+
+/// One slot of a machine, as people see it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Good {
+    /// Such as `A1`, which a customer types on a keypad.
+    pub slot: String,
+    /// The product's.
+    pub name: String,
+    /// In the currency in which it is sold.
+    pub price: String,
+    /// About as much in satoshi, or why there is none.
+    pub note: String,
+    /// Where its picture is; empty where there is none.
+    pub picture: String,
+    /// Why it cannot be bought now; empty where it can.
+    pub missing: String,
+}
+
+impl Good {
+    /// A product in a slot. `has_picture` says which products have a picture.
+    #[must_use]
+    pub fn new(
+        slot: &str,
+        product: &Product,
+        rates: &[Rate],
+        has_picture: impl Fn(&str) -> bool,
+    ) -> Self {
+        let about = money::about(product, rates);
+        let (note, missing) = match (money::is_fiat(product), about) {
+            (true, Some(sats)) => (format!("about {}", money::sats(sats)), String::new()),
+            (true, None) => (String::new(), "No exchange rate".to_owned()),
+            (false, _) => (String::new(), String::new()),
+        };
+        let picture = match has_picture(&product.id) {
+            true => format!("{}{}", pictures::PATH, product.id),
+            false => String::new(),
+        };
+        Self {
+            slot: slot.to_owned(),
+            name: product.name.clone(),
+            price: money::price(product),
+            note,
+            picture,
+            missing,
+        }
+    }
+
+    /// A slot without a product.
+    #[must_use]
+    pub fn empty(slot: &str) -> Self {
+        Self {
+            slot: slot.to_owned(),
+            name: "Empty".to_owned(),
+            missing: "Nothing in it".to_owned(),
+            ..Self::default()
+        }
+    }
+
+    /// The same, but it cannot be bought for a reason, unless that is empty.
+    #[must_use]
+    pub fn but(mut self, missing: &str) -> Self {
+        if !missing.is_empty() {
+            missing.clone_into(&mut self.missing);
+        }
+        self
+    }
+}
+
+/// All of them, each a button that sends its slot to `action`. `marked` is the one that a
+/// machine's keys stand on.
+#[must_use]
+pub fn list(goods: &[Good], action: &str, marked: Option<&str>) -> Markup {
+    html! {
+        form method="post" action=(action) {
+            ul class="goods" {
+                @for good in goods {
+                    li {
+                        @if good.missing.is_empty() {
+                            button class={"good" (if marked == Some(&good.slot) { " marked" } else { "" })}
+                                id={"slot-" (good.slot)} name="slot" value=(good.slot) { (inside(good)) }
+                        } @else {
+                            div class="good none" { (inside(good)) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// What is shown of one.
+#[must_use]
+pub fn inside(good: &Good) -> Markup {
+    html! {
+        @if !good.picture.is_empty() { img src=(good.picture) alt="" width="72" height="72"; }
+        span class="what" {
+            span class="name" { (good.name) }
+            @if !good.missing.is_empty() { span class="note" { (good.missing) } }
+            @else if !good.note.is_empty() { span class="note" { (good.note) } }
+        }
+        span class="price" { (good.price) }
+        span class="slot" { (good.slot) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dctrl_proto::v1::{FiatPrice, product::Price};
+
+    use super::*;
+
+    #[test]
+    fn what_cannot_be_bought_is_no_button_and_says_why() {
+        let price = FiatPrice {
+            currency: "EUR".to_owned(),
+            minor_units: 250,
+            decimals: None,
+        };
+        let product = Product {
+            id: "kit".to_owned(),
+            name: "Kit <b>".to_owned(),
+            price: Some(Price::PriceFiat(price)),
+            ..Product::default()
+        };
+        let rate = Rate {
+            currency: "EUR".to_owned(),
+            minor_per_bitcoin: 6_000_000,
+            ..Rate::default()
+        };
+        let shown = |good: Good| list(&[good], "/buy", None).into_string();
+        let sold = shown(Good::new("A1", &product, &[rate], |_| true));
+        assert!(
+            sold.contains("value=\"A1\"") && sold.contains("Kit &lt;b&gt;"),
+            "{sold}"
+        );
+        assert!(
+            sold.contains("/pictures/kit") && sold.contains("about"),
+            "{sold}"
+        );
+        let unpriced = shown(Good::new("A1", &product, &[], |_| false));
+        assert!(!unpriced.contains("<button") && unpriced.contains("No exchange rate"));
+        let out = shown(Good::new("A1", &Product::default(), &[], |_| false).but("Sold out"));
+        assert!(!out.contains("<button") && out.contains("Sold out"));
+    }
+}

@@ -1,0 +1,119 @@
+//! The layout of every page, with its stylesheet and scripts.
+
+use maud::{DOCTYPE, Markup, html};
+
+/// The one stylesheet.
+pub const STYLE: &str = concat!(
+    include_str!("../../assets/style.css"),
+    include_str!("../../assets/report.css"),
+    include_str!("../../assets/community.css"),
+    include_str!("../../assets/keypad.css")
+);
+/// What is live where scripts run. Everything works without it.
+pub const SCRIPT: &str = include_str!("../../assets/live.js");
+/// Makes a browser's own key, and signs with it.
+pub const KEY: &str = include_str!("../../assets/key.js");
+/// Loads that, and adds an outbox for when there is no network.
+pub const LATER: &str = include_str!("../../assets/later.js");
+/// The service worker by which lists open without one.
+pub const OFFLINE: &str = include_str!("../../assets/offline.js");
+
+/// The favicon.
+pub const ICON: &str = include_str!("../../assets/icon.svg");
+
+/// Where a page finds its style, script and icon.
+pub const STYLE_PATH: &str = "/look/style.css";
+/// See [`STYLE_PATH`].
+pub const SCRIPT_PATH: &str = "/look/live.js";
+/// See [`STYLE_PATH`].
+pub const KEY_PATH: &str = "/look/key.js";
+/// See [`STYLE_PATH`].
+pub const LATER_PATH: &str = "/look/later.js";
+/// A worker serves only pages below its own folder.
+pub const OFFLINE_PATH: &str = "/me/offline.js";
+/// See [`STYLE_PATH`].
+pub const ICON_PATH: &str = "/look/icon.svg";
+
+/// The content security policy of all pages: nothing is loaded but the page's own files,
+/// nothing runs but the script, and no other site can frame it. The script may look whether
+/// `others`, the same pages elsewhere, are there.
+#[must_use]
+pub fn policy(others: &[String]) -> String {
+    let others: String = others.iter().map(|other| format!(" {other}")).collect();
+    format!(
+        "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; \
+         connect-src 'self'{others}; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
+    )
+}
+
+/// What a page is.
+#[derive(Clone, Debug, Default)]
+pub struct Page<'a> {
+    /// In the window's title, before the site's name.
+    pub title: &'a str,
+    /// The federation's or the machine's.
+    pub site: &'a str,
+    /// The URL that notifies the page of changes. Empty for a static page.
+    pub live: &'a str,
+    /// The same page elsewhere, for when this place is gone.
+    pub others: &'a [String],
+    /// Seconds after which a browser without scripts looks again; 0 for never.
+    pub again_s: u32,
+    /// For a machine's own screen, read at arm's length.
+    pub is_screen: bool,
+    /// For who has a key: the federation's identity in hexadecimal. Else empty.
+    pub cluster: &'a str,
+}
+
+impl Page<'_> {
+    /// The whole document.
+    #[must_use]
+    pub fn with(&self, main: &Markup) -> Markup {
+        let live = Some(self.live).filter(|live| !live.is_empty());
+        let cluster = Some(self.cluster).filter(|cluster| !cluster.is_empty());
+        let others = Some(self.others.join(" ")).filter(|others| !others.is_empty());
+        html! {
+            (DOCTYPE)
+            html lang="en" {
+                head {
+                    meta charset="utf-8";
+                    meta name="viewport" content="width=device-width, initial-scale=1";
+                    meta name="color-scheme" content="light dark";
+                    title { (self.title) " · " (self.site) }
+                    link rel="stylesheet" href=(STYLE_PATH);
+                    link rel="icon" href=(ICON_PATH);
+                    script src=(SCRIPT_PATH) defer {}
+                    @if cluster.is_some() { link rel="modulepreload" href=(KEY_PATH); script src=(LATER_PATH) type="module" {} }
+                    @if self.again_s > 0 {
+                        noscript { meta http-equiv="refresh" content=(self.again_s); }
+                    }
+                }
+                body class=[self.is_screen.then_some("screen")] {
+                    header {
+                        a href="/" { (self.site) }
+                        @if !self.is_screen { a href="/me" { "My page" } }
+                    }
+                    main data-live=[live] data-others=[others] data-cluster=[cluster] { (main) }
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_people_typed_stays_text() {
+        let page = Page {
+            title: "<script>alert(1)</script>",
+            site: "a & b",
+            ..Page::default()
+        };
+        let text = page.with(&html! { p { "<b>" } }).into_string();
+        assert!(text.contains("&lt;script&gt;alert(1)&lt;/script&gt;"));
+        assert!(text.contains("a &amp; b") && text.contains("<p>&lt;b&gt;</p>"));
+        assert!(!text.contains("data-live") && !text.contains("http-equiv"));
+    }
+}

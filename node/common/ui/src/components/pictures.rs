@@ -1,0 +1,125 @@
+//! Product pictures, loaded from a folder that the operator provides.
+
+use std::{
+    collections::BTreeMap,
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use thiserror::Error;
+
+/// Below this path a page finds the picture of a product by its id.
+pub const PATH: &str = "/pictures/";
+
+/// Longest picture, bytes: a phone loads a machine's page over a poor connection.
+const PICTURE_BYTES_MAX: u64 = 256 * 1024;
+/// Most pictures, all of which are kept in memory.
+const PICTURES_MAX: usize = 500;
+/// What browsers show, by the end of the file's name.
+const KINDS: [(&str, &str); 6] = [
+    ("avif", "image/avif"),
+    ("jpeg", "image/jpeg"),
+    ("jpg", "image/jpeg"),
+    ("png", "image/png"),
+    ("svg", "image/svg+xml"),
+    ("webp", "image/webp"),
+];
+
+/// Pictures by the id of their product.
+#[derive(Clone, Debug, Default)]
+pub struct Pictures(BTreeMap<String, (&'static str, Vec<u8>)>);
+
+/// Why a folder of pictures is of no use.
+#[derive(Debug, Error)]
+pub enum PictureError {
+    /// The folder or a file in it cannot be read.
+    #[error("cannot read {path}: {source}")]
+    Io {
+        /// Which.
+        path: PathBuf,
+        /// What the system said.
+        source: io::Error,
+    },
+    /// A file is longer than pages should load.
+    #[error("{0} is longer than {PICTURE_BYTES_MAX} bytes: make the picture smaller")]
+    Long(PathBuf),
+    /// There are too many.
+    #[error("{0} has more than {PICTURES_MAX} pictures")]
+    Many(PathBuf),
+}
+
+impl Pictures {
+    /// Reads files such as `club-mate.webp`, named by the product's id. Others are left alone.
+    ///
+    /// # Errors
+    /// [`PictureError`].
+    pub fn read(folder: &Path) -> Result<Self, PictureError> {
+        let unread = |path: &Path, source| PictureError::Io {
+            path: path.to_owned(),
+            source,
+        };
+        let mut pictures = BTreeMap::new();
+        for entry in fs::read_dir(folder).map_err(|error| unread(folder, error))? {
+            let path = entry.map_err(|error| unread(folder, error))?.path();
+            let name = path.file_name().and_then(|name| name.to_str());
+            let Some((id, end)) = name.and_then(|name| name.rsplit_once('.')) else {
+                continue;
+            };
+            let end = end.to_lowercase();
+            let Some((_, kind)) = KINDS.iter().find(|(known, _)| *known == end) else {
+                continue;
+            };
+            let length = fs::metadata(&path)
+                .map_err(|error| unread(&path, error))?
+                .len();
+            if length > PICTURE_BYTES_MAX {
+                return Err(PictureError::Long(path));
+            }
+            let bytes = fs::read(&path).map_err(|error| unread(&path, error))?;
+            pictures.insert(id.to_lowercase(), (*kind, bytes));
+            if pictures.len() > PICTURES_MAX {
+                return Err(PictureError::Many(folder.to_owned()));
+            }
+        }
+        Ok(Self(pictures))
+    }
+
+    /// Whether there is one of this product.
+    #[must_use]
+    pub fn has(&self, product_id: &str) -> bool {
+        self.0.contains_key(product_id)
+    }
+
+    /// Its media type and bytes.
+    #[must_use]
+    pub fn get(&self, product_id: &str) -> Option<(&'static str, &[u8])> {
+        let (kind, bytes) = self.0.get(product_id)?;
+        Some((kind, bytes))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pictures_are_found_by_the_id_of_their_product() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = |name: &str, bytes: &[u8]| fs::write(folder.path().join(name), bytes).unwrap();
+        file("club-mate.webp", b"1");
+        file("Cookies.JPG", b"2");
+        file("readme.txt", b"3");
+        let pictures = Pictures::read(folder.path()).unwrap();
+        assert_eq!(
+            pictures.get("club-mate"),
+            Some(("image/webp", b"1".as_slice()))
+        );
+        assert!(pictures.has("cookies") && !pictures.has("readme"));
+        file("huge.png", &vec![0; 300 * 1024]);
+        assert!(matches!(
+            Pictures::read(folder.path()),
+            Err(PictureError::Long(_))
+        ));
+        assert!(Pictures::read(&folder.path().join("none")).is_err());
+    }
+}

@@ -1,0 +1,101 @@
+//! Describes cash payments and the cash in a machine.
+
+use crate::{
+    components::stage::{Stage, Step},
+    format::money,
+};
+use dctrl_proto::currency::decimals;
+use dctrl_proto::v1::{CashBox, Condition, FiatPrice, Vend, VendState};
+
+/// Of the currency's smallest unit.
+#[must_use]
+pub fn amount(currency: &str, minor_units: u64) -> String {
+    money::fiat(&FiatPrice {
+        currency: currency.to_owned(),
+        minor_units,
+        decimals: Some(decimals(currency)),
+    })
+}
+
+/// What a vend costs, in what it was paid with.
+#[must_use]
+pub fn price(vend: &Vend) -> String {
+    match &vend.cash {
+        Some(cash) if cash.paid => amount(&cash.currency, cash.price.into()) + " in cash",
+        _ => money::sats(vend.price_sats),
+    }
+}
+
+/// What should be in a machine.
+#[must_use]
+pub fn inside(it: &CashBox) -> String {
+    let signed = |units: i64| {
+        format!(
+            "{}{}",
+            if units < 0 { "−" } else { "" },
+            amount(&it.currency, units.unsigned_abs())
+        )
+    };
+    let mut words = format!(
+        "Cash: {} inside, {} sold in all.",
+        signed(it.inside),
+        amount(&it.currency, it.sold)
+    );
+    if it.difference != 0 {
+        words += &format!(
+            " All counts together differed by {}.",
+            signed(it.difference)
+        );
+    }
+    words
+}
+
+/// What needs somebody at a machine: its alarms, and change that it owes.
+#[must_use]
+pub fn needs(condition: &Condition) -> Vec<String> {
+    let alarms = condition
+        .readings
+        .iter()
+        .filter(|one| one.alarm)
+        .map(|one| one.words.clone());
+    let owed = condition.cash.iter().filter(|it| it.owed > 0);
+    alarms
+        .chain(owed.map(|it| {
+            format!(
+                "{} of change did not come out",
+                amount(&it.currency, it.owed)
+            )
+        }))
+        .collect()
+}
+
+/// What is otherwise because cash was put in.
+pub(crate) fn stage(vend: &Vend, mut usual: Stage) -> Stage {
+    let Some(cash) = &vend.cash else { return usual };
+    let amount = |units| amount(&cash.currency, units);
+    let change = amount(cash.change);
+    let back = if cash.withheld {
+        "Ask whoever runs this machine for your cash: it is noted.".to_owned()
+    } else {
+        format!(
+            "Take your {change} from the coin return. If it is not there, ask whoever runs this machine."
+        )
+    };
+    usual.sentence = match vend.state() {
+        _ if usual.step == Step::Pay && cash.kept > 0 => format!(
+            "{} of {} are in.",
+            amount(cash.kept),
+            amount(cash.price.into())
+        ),
+        VendState::Failed | VendState::Credited if cash.paid => {
+            usual.word = "It did not come out";
+            back
+        }
+        VendState::Uncertain if cash.paid => {
+            "The machine cannot say. If it did not, ask whoever runs it for your cash.".to_owned()
+        }
+        _ if cash.change > 0 => format!("{} {back}", usual.sentence),
+        _ => usual.sentence,
+    };
+    usual
+}

@@ -1,0 +1,159 @@
+//! Describes what an operators' decision would change.
+
+use dctrl_proto::v1::{
+    Decision, FederationPart, FederationRules, Genesis, MemberChange, MemberStatus, PayoutRules,
+    Policy, decision::Kind,
+};
+use serde::Serialize;
+use serde_json::Value;
+
+/// The rules in force: those of the genesis, but for what was decided since.
+#[must_use]
+pub fn present(rules: &FederationRules, genesis: &Genesis) -> (Policy, PayoutRules) {
+    let policy = rules.policy.clone().or_else(|| genesis.policy.clone());
+    let payouts = rules.payouts.clone().or_else(|| genesis.payouts.clone());
+    (policy.unwrap_or_default(), payouts.unwrap_or_default())
+}
+
+/// What a decision does, a line for each change.
+#[must_use]
+pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) -> Vec<String> {
+    let (policy, payouts) = present(rules, genesis);
+    match &decision.kind {
+        None => vec!["nothing that this version knows".to_owned()],
+        Some(Kind::Policy(new)) => changes("policy", &policy, new),
+        Some(Kind::Payouts(new)) => changes("payouts", &payouts, new),
+        Some(Kind::Member(change)) => vec![member(change)],
+        Some(Kind::Recovery(it)) => vec![format!(
+            "{} has lost all keys, and signs with {} from then on",
+            it.member_id,
+            hex::encode(&it.key)
+        )],
+        Some(Kind::Site(it)) => {
+            let (site, operator) = (&it.site_id, &it.operator_id);
+            let moved = it
+                .machine_ids
+                .iter()
+                .map(|id| format!("machine {id} stands at {site}"));
+            [format!(
+                "{operator} alone runs site {site}: all other offices there end"
+            )]
+            .into_iter()
+            .chain(moved)
+            .collect()
+        }
+        Some(Kind::Invitation(it)) => vec![format!(
+            "whoever gets the proposer's link becomes the operator {}",
+            it.member_id
+        )],
+        Some(Kind::Product(it)) => {
+            let product = it.product.clone().unwrap_or_default();
+            let price = crate::format::money::price(&product);
+            vec![format!(
+                "{} is called {} and costs {price}, wherever it is sold",
+                product.id, product.name
+            )]
+        }
+        Some(Kind::Lightning(it)) => vec![crate::features::lightning::terms(it)],
+        Some(Kind::Program(it)) => crate::features::program::deploy(it),
+        Some(Kind::Partner(it)) => crate::features::partner::agree(it),
+        Some(Kind::Resume(it)) => vec![format!("{} go on", part(it.part()))],
+    }
+}
+
+/// What can be paused.
+#[must_use]
+pub fn part(part: FederationPart) -> &'static str {
+    match part {
+        FederationPart::Sales => "sales",
+        FederationPart::Payouts => "payouts",
+        FederationPart::SignIns => "sign-ins",
+        FederationPart::Unspecified => "all things",
+    }
+}
+
+fn member(change: &MemberChange) -> String {
+    let mut parts = Vec::new();
+    if !change.name.is_empty() {
+        parts.push(format!("is called {}", change.name));
+    }
+    if !change.roles.is_empty() {
+        parts.push(format!("is {} and nothing else", change.roles.join(", ")));
+    }
+    if change.status() != MemberStatus::Unspecified {
+        let status = change.status().as_str_name().to_lowercase();
+        parts.push(format!("is {status}"));
+    }
+    if !change.key.is_empty() {
+        parts.push(format!("signs with {} only", hex::encode(&change.key)));
+    }
+    format!("{} {}", change.member_id, parts.join(", "))
+}
+
+/// Each field that differs, as `policy.quote_ms: 900000 → 600000`.
+#[must_use]
+pub fn changes<T: Serialize>(at: &str, old: &T, new: &T) -> Vec<String> {
+    let value = |it| serde_json::to_value(it).unwrap_or_default();
+    let mut lines = Vec::new();
+    differences(at, &value(old), &value(new), &mut lines);
+    lines
+}
+
+fn differences(at: &str, old: &Value, new: &Value, lines: &mut Vec<String>) {
+    match (old, new) {
+        _ if old == new => {}
+        (Value::Object(before), Value::Object(after)) => {
+            for (name, value) in after {
+                let old = before.get(name).unwrap_or(&Value::Null);
+                differences(&format!("{at}.{name}"), old, value, lines);
+            }
+        }
+        (Value::Array(before), Value::Array(after)) if before.len() == after.len() => {
+            for (number, (old, new)) in before.iter().zip(after).enumerate() {
+                differences(&format!("{at}[{number}]"), old, new, lines);
+            }
+        }
+        _ => lines.push(format!("{at}: {old} → {new}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use dctrl_proto::v1::PayoutTier;
+
+    #[test]
+    fn a_decision_names_what_it_changes_and_nothing_else() {
+        let tier = |approvals| PayoutTier {
+            sats_max: 100,
+            approvals,
+            delay_ms: 0,
+        };
+        let old = PayoutRules {
+            tiers: vec![tier(1)],
+            day_sats_max: 7,
+            ..PayoutRules::default()
+        };
+        let new = PayoutRules {
+            tiers: vec![tier(2)],
+            day_sats_max: 5,
+            ..PayoutRules::default()
+        };
+        let genesis = Genesis {
+            payouts: Some(old),
+            ..Genesis::default()
+        };
+        let decision = Decision {
+            kind: Some(Kind::Payouts(new)),
+            ..Decision::default()
+        };
+        let lines = lines(&decision, &FederationRules::default(), &genesis);
+        assert_eq!(
+            lines,
+            [
+                "payouts.day_sats_max: 7 → 5",
+                "payouts.tiers[0].approvals: 1 → 2"
+            ]
+        );
+    }
+}

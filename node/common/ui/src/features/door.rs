@@ -1,0 +1,110 @@
+//! Describes doors, key fobs, and why a door opened or stayed shut.
+
+use crate::format::money::sats;
+use dctrl_proto::v1::{Door, Fob, Passage, Verdict};
+
+fn why(verdict: Verdict) -> &'static str {
+    match verdict {
+        Verdict::Open => "Opened",
+        Verdict::Unknown | Verdict::Unspecified => "An unknown fob",
+        Verdict::Revoked => "Closed: the fob is blocked",
+        Verdict::NoRole => "Closed: the door is for other roles",
+        Verdict::Locked => "Closed: dues are unpaid",
+        Verdict::Suspended => "Closed: the membership is suspended or over",
+        Verdict::Unconfirmed => "Closed: the fob is from another site, and not confirmed",
+        Verdict::SwitchedOff => "Closed: the door is switched off",
+        Verdict::NotListed => "Closed: the fob was not on the list yet",
+        Verdict::ListTooOld => "Closed: the list was too old",
+        Verdict::NoList => "Closed: the door had no list",
+        Verdict::NoTime => "Closed: the door did not know the time",
+        Verdict::Forced => "Forced open",
+        Verdict::HeldOpen => "Held open",
+    }
+}
+
+/// Describes an access log entry for the member and for staff.
+#[must_use]
+pub fn log_entry(one: &Passage) -> String {
+    let how = match one.verdict() {
+        _ if one.offline => " (without a network)",
+        Verdict::Open if one.fob_id.is_empty() => " by phone",
+        _ => "",
+    };
+    format!("{}{how}", why(one.verdict()))
+}
+
+/// For whoever stands there, who may have found the fob: nothing of a person.
+#[must_use]
+pub fn at_the_reader(verdict: Verdict) -> &'static str {
+    match verdict {
+        Verdict::Open => "Come in.",
+        Verdict::Revoked => "This fob is blocked.",
+        Verdict::SwitchedOff => "This door is switched off by its operator.",
+        Verdict::NotListed => "The network is down, and this fob is not on the door's list.",
+        Verdict::ListTooOld => "The network is down, and the door's list is too old.",
+        Verdict::NoList => "The network is down, and the door has no list.",
+        Verdict::NoTime => "The network is down, and the door does not know the time.",
+        Verdict::Forced | Verdict::HeldOpen => "Please close the door.",
+        _ => "This fob does not open this door. If you are a member, your page says why.",
+    }
+}
+
+/// Says whom a door lets in.
+#[must_use]
+pub fn policy(door: &Door) -> String {
+    let who = if door.roles.is_empty() {
+        "nobody".to_owned()
+    } else {
+        door.roles.join(", ")
+    };
+    let how = if door.by_phone { "fob or phone" } else { "fob" };
+    match door.offline_hours {
+        0 => format!("For: {who}. By {how}. Closed without a network."),
+        hours => format!(
+            "For: {who}. By {how}. Without a network for up to {hours} h; fobs on its list: {}.",
+            door.listed
+        ),
+    }
+}
+
+/// What it can do.
+#[must_use]
+pub fn fob(fob: &Fob) -> String {
+    let (day, with_pin) = (sats(fob.day_sats), sats(fob.pin_day_sats));
+    let place = if fob.everywhere {
+        "everywhere".to_owned()
+    } else {
+        format!("at {}", fob.site_id)
+    };
+    match (fob.day_sats, fob.pin_day_sats) {
+        _ if fob.revoked => "Blocked.".to_owned(),
+        _ if !fob.confirmed => format!(
+            "Not confirmed: it opens doors at {} only, and pays nothing.",
+            fob.site_id
+        ),
+        (0, 0) => "It opens doors, and pays nothing.".to_owned(),
+        (_, 0) => format!("It pays {day} a day {place}."),
+        _ if fob.is_pin_blocked() => format!("It pays {day} a day {place}. Its PIN is blocked."),
+        _ if !fob.has_pin => {
+            format!("It pays {day} a day {place}, and {with_pin} once it has a PIN.")
+        }
+        _ => format!("It pays {day} a day {place}, and {with_pin} with its PIN."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reader_says_of_a_debtor_what_it_says_of_a_stranger() {
+        for personal in [
+            Verdict::Locked,
+            Verdict::Suspended,
+            Verdict::NoRole,
+            Verdict::Unconfirmed,
+        ] {
+            assert_eq!(at_the_reader(personal), at_the_reader(Verdict::Unknown));
+        }
+    }
+}

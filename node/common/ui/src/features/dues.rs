@@ -1,0 +1,163 @@
+//! Describes membership plans, invoices and the status of a membership.
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{
+    Club, ClubReply, DuesInvoice, DuesPlan, DuesState, FiatPrice, MemberMail, Membership, Standing,
+};
+
+use crate::{
+    components::stage::{Stage, Step},
+    format::{date, money},
+};
+
+/// An amount in a club's currency.
+#[must_use]
+pub fn amount(club: &Club, units: u64) -> String {
+    in_currency(&club.currency, club.decimals, units)
+}
+
+fn in_currency(currency: &str, decimals: u32, units: u64) -> String {
+    match currency {
+        "" => money::sats(units),
+        _ => money::fiat(&FiatPrice {
+            currency: currency.to_owned(),
+            minor_units: units,
+            decimals: Some(decimals),
+        }),
+    }
+}
+
+/// What an invoice is for in all.
+#[must_use]
+pub fn billed(invoice: &DuesInvoice) -> String {
+    in_currency(&invoice.currency, invoice.decimals, invoice.amount)
+}
+
+/// `January 2027`, or the first and the last day.
+#[must_use]
+pub fn period(invoice: &DuesInvoice) -> String {
+    match Day::parse(&invoice.from_on) {
+        Some(from)
+            if from == from.first(0) && from.first(1).plus(-1).to_string() == invoice.to_on =>
+        {
+            from.0.strftime("%B %Y").to_string()
+        }
+        _ => format!(
+            "{} to {}",
+            date::day(&invoice.from_on),
+            date::day(&invoice.to_on)
+        ),
+    }
+}
+
+/// A plan with its price.
+#[must_use]
+pub fn plan(club: &Club, plan: &DuesPlan) -> String {
+    let each = match plan.months {
+        1 => "a month".to_owned(),
+        12 => "a year".to_owned(),
+        months => format!("for {months} months"),
+    };
+    format!("{}, {} {each}", plan.name, amount(club, plan.amount))
+}
+
+/// What a membership costs, or who pays for it.
+#[must_use]
+pub fn terms(club: &Club, membership: &Membership) -> String {
+    let terms = membership.terms.clone().unwrap_or_default();
+    let parts = [
+        club.plan(&terms.plan_id).map(|it| plan(club, it)),
+        (!terms.payer_id.is_empty()).then(|| format!("Paid by {}", terms.payer_id)),
+        (terms.reduction_percent > 0).then(|| format!("{}% less", terms.reduction_percent)),
+        (!membership.family.is_empty())
+            .then(|| format!("also pays for {}", membership.family.join(", "))),
+        terms
+            .by_biller
+            .then(|| "collected by the biller".to_owned()),
+    ];
+    parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
+}
+
+/// The status of a membership, with the reason.
+#[must_use]
+pub fn status(membership: &Membership) -> Stage {
+    let (step, word) = match membership.standing() {
+        Standing::Active => (Step::Take, "Active"),
+        Standing::Applied => (Step::Seen, "Applied"),
+        Standing::PendingPayment => (Step::Pay, "First payment open"),
+        Standing::Grace => (Step::Pay, "Late"),
+        Standing::Overdue => (Step::Held, "Overdue"),
+        Standing::Locked => (Step::Held, "Locked"),
+        Standing::Suspended => (Step::Held, "Suspended"),
+        Standing::Banned => (Step::Over, "Banned"),
+        Standing::Left | Standing::Unspecified => (Step::Over, "Left"),
+    };
+    Stage {
+        step,
+        word,
+        sentence: membership.cause.clone(),
+    }
+}
+
+/// An invoice's state, and its last step.
+#[must_use]
+pub fn state(invoice: &DuesInvoice) -> Stage {
+    let (step, word) = match invoice.state() {
+        DuesState::Upcoming | DuesState::Unspecified => (Step::Seen, "Upcoming"),
+        DuesState::Issued => (Step::Pay, "Open"),
+        DuesState::Due => (Step::Pay, "Due"),
+        DuesState::Grace => (Step::Pay, "Late"),
+        DuesState::Overdue => (Step::Held, "Overdue"),
+        DuesState::Locked => (Step::Held, "Locked"),
+        DuesState::PartPaid => (Step::Pay, "Paid in part"),
+        DuesState::Paid => (Step::Take, "Paid"),
+        DuesState::Waived => (Step::Take, "Waived"),
+        DuesState::Disputed => (Step::Seen, "Disputed"),
+        DuesState::Paused => (Step::Seen, "Paused"),
+    };
+    Stage {
+        step,
+        word,
+        sentence: invoice
+            .history
+            .last()
+            .map(|last| last.cause.clone())
+            .unwrap_or_default(),
+    }
+}
+
+/// What has become of a mail that did not arrive.
+#[must_use]
+pub fn unsent(mail: &MemberMail) -> String {
+    let what = match mail.code {
+        0 => "could be sent by no keeper".to_owned(),
+        code => format!("was refused by the server ({code})"),
+    };
+    format!(
+        "A mail ({}) to {} {what}.",
+        mail.kind().word(),
+        mail.member_id
+    )
+}
+
+/// Lists the problems with a club's data custodians.
+#[must_use]
+pub fn troubles(reply: &ClubReply) -> Vec<String> {
+    let named = reply.club.iter().flat_map(|club| &club.keepers);
+    let of_one =
+        named.filter_map(
+            |name| match reply.keepers.iter().find(|one| one.node == *name) {
+                None => Some(format!(
+                    "Node {name} keeps nothing: it needs an unsealed vault."
+                )),
+                Some(one) if one.owes_renewal => Some(format!(
+                    "Node {name} has not destroyed the keys to erased data yet."
+                )),
+                Some(_) => None,
+            },
+        );
+    let is_stuck = reply.mails_waiting > 0 && !reply.keepers.iter().any(|one| one.sends_mail);
+    of_one
+        .chain(is_stuck.then(|| "Mail waits, and no keeper has a mail server.".to_owned()))
+        .collect()
+}

@@ -1,0 +1,18 @@
+//! Describes who a message is addressed to.
+
+use dctrl_proto::v1::SiteMessage;
+
+/// What follows the author's name, such as ` to staff`; nothing for one to all.
+#[must_use]
+pub fn readers(message: &SiteMessage) -> String {
+    let group = (!message.group.is_empty()).then(|| format!("the group {}", message.group));
+    let all: Vec<String> = group
+        .into_iter()
+        .chain(message.member_ids.clone())
+        .collect();
+    if all.is_empty() {
+        String::new()
+    } else {
+        format!(" to {}", all.join(", "))
+    }
+}

@@ -1,0 +1,17 @@
+//! Describes each feature's records in words, so that pages and commands say the same thing.
+
+pub mod cash;
+pub mod contract;
+pub mod decisions;
+pub mod door;
+pub mod dues;
+pub mod inventory;
+pub mod lightning;
+pub mod message;
+pub mod partner;
+pub mod program;
+pub mod report;
+pub mod stock;
+pub mod task;
+pub mod vend;
+pub mod webhook;

@@ -1,0 +1,158 @@
+//! Renders a report as CSV, as a bar chart and as an HTML table.
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{Report, ReportKind, ReportRow};
+use maud::{Markup, html};
+
+use crate::{
+    csv::{Cell, Dialect},
+    format::{money, number},
+};
+
+/// Every report: its name, and how many of its first columns add up to one bar.
+pub const KINDS: [(ReportKind, &str, usize); 9] = [
+    (ReportKind::Income, "income", 3),
+    (ReportKind::Members, "members", 6),
+    (ReportKind::Balances, "balances", 0),
+    (ReportKind::Aging, "aging", 5),
+    (ReportKind::Groups, "groups", 1),
+    (ReportKind::Stock, "stock", 0),
+    (ReportKind::Cash, "cash", 0),
+    (ReportKind::Chores, "chores", 1),
+    (ReportKind::Settlement, "settlement", 1),
+];
+
+/// Rows that a page shows.
+const ROWS_MAX: usize = 500;
+/// Bars; of more rows, the longest.
+const BARS_MAX: usize = 36;
+
+/// Its rows, without their sums.
+#[must_use]
+pub fn csv(report: &Report, dialect: Dialect) -> String {
+    let headings: Vec<&str> = report
+        .labels
+        .iter()
+        .chain(&report.numbers)
+        .map(String::as_str)
+        .collect();
+    // To a spreadsheet a month is its first day.
+    let label = |text: &String| match dialect.spreadsheet && report.labels == ["month"] {
+        true => Cell::Day(Day::parse(&format!("{text}-01"))),
+        false => Cell::text(text),
+    };
+    let cells = |row: &ReportRow| {
+        row.labels
+            .iter()
+            .map(label)
+            .chain(
+                row.numbers
+                    .iter()
+                    .zip(&report.decimals)
+                    .map(|(one, decimals)| Cell::Decimal(*one, *decimals)),
+            )
+            .collect()
+    };
+    dialect.table(&headings, report.rows.iter().map(cells))
+}
+
+/// The same for a person who is handed it as a file.
+#[must_use]
+pub fn spreadsheet(report: &Report) -> String {
+    csv(
+        report,
+        Dialect {
+            spreadsheet: true,
+            separator: ',',
+        },
+    )
+}
+
+fn signed(units: i64, decimals: u32) -> String {
+    let (sign, whole, part) = money::parts(units, decimals);
+    format!("{}{}{part}", sign.replace('-', "−"), number::grouped(whole))
+}
+
+/// Those of a row or the totals, for people.
+#[must_use]
+pub fn numbers(report: &Report, row: &[i64]) -> Vec<String> {
+    row.iter()
+        .zip(&report.decimals)
+        .map(|(one, decimals)| signed(*one, *decimals))
+        .collect()
+}
+
+/// Bars of the first `columns`, which the table has in numbers.
+#[must_use]
+pub fn plot(report: &Report, columns: usize) -> Markup {
+    let reach = |row: &ReportRow, columns: usize| {
+        row.numbers
+            .iter()
+            .take(columns)
+            .map(|one| i128::from(*one).max(0))
+            .sum::<i128>()
+    };
+    let mut rows: Vec<&ReportRow> = report
+        .rows
+        .iter()
+        .skip_while(|row| reach(row, columns) == 0)
+        .collect();
+    let is_cut = rows.len() > BARS_MAX;
+    if report.labels == ["month"] {
+        rows.drain(..rows.len().saturating_sub(BARS_MAX));
+    } else {
+        rows.sort_by_key(|row| -reach(row, columns));
+        rows.truncate(BARS_MAX);
+    }
+    let most = rows
+        .iter()
+        .map(|row| reach(row, columns))
+        .max()
+        .unwrap_or_default();
+    html! {
+        @if most > 0 {
+            figure class="plot" {
+                figcaption {
+                    @for (at, name) in report.numbers.iter().take(columns).enumerate() {
+                        span class={"part-" (at)} { (name.replace('_', " ")) }
+                    }
+                    @if is_cut { small { (BARS_MAX) " of " (report.rows.len()) " rows" } }
+                }
+                @for row in rows {
+                    span { (row.labels.join(" ")) }
+                    svg viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true" {
+                        @for at in 0..columns {
+                            @let [from, to] = [at, at + 1].map(|it| reach(row, it) * 1000 / most);
+                            @if from < to { rect class={"part-" (at)} x=(from) width=(to - from) height="10" {} }
+                        }
+                    }
+                    span class="number" { (signed(row.numbers.iter().take(columns).sum(), 0)) }
+                }
+            }
+        }
+    }
+}
+
+/// All its numbers.
+#[must_use]
+pub fn table(report: &Report) -> Markup {
+    let cells =
+        |row: &[i64]| html! { @for one in numbers(report, row) { td class="number" { (one) } } };
+    html! {
+        div class="sheet" role="region" aria-label="The report's numbers" tabindex="0" {
+            table {
+                thead { tr {
+                    @for name in &report.labels { th { (name) } }
+                    @for name in &report.numbers { th class="number" { (name.replace('_', " ")) } }
+                } }
+                tbody { @for row in report.rows.iter().take(ROWS_MAX) {
+                    tr { @for label in &row.labels { td { (label) } } (cells(&row.numbers)) }
+                } }
+                @if !report.totals.is_empty() {
+                    tfoot { tr { th scope="row" colspan=(report.labels.len()) { "in all" } (cells(&report.totals)) } }
+                }
+            }
+        }
+        @if report.rows.len() > ROWS_MAX { p class="quiet" { "The file has all " (report.rows.len()) " rows." } }
+    }
+}

@@ -1,0 +1,185 @@
+//! Amounts and prices for pages and emails, and the payment URIs that wallets open.
+
+use dctrl_proto::{
+    currency::{DECIMALS_MAX, decimals_of},
+    v1::{Cost, FiatPrice, Product, Rate, product::Price},
+};
+
+use super::number::{grouped, split};
+
+/// Satoshi in one bitcoin.
+const SATS_PER_BITCOIN: u128 = 100_000_000;
+/// What an invoice follows in a link. Not every wallet reads it in upper case.
+const LIGHTNING: &str = "&lightning=";
+/// Decimals of a rate.
+const RATE_DECIMALS: u32 = 2;
+
+/// `12 345 sats`, with spaces that do not break.
+#[must_use]
+pub fn sats(amount: u64) -> String {
+    format!("{}\u{a0}sats", grouped(amount))
+}
+
+/// The sign of smallest units, the whole ones, and the rest with its point.
+pub(crate) fn parts(units: i64, decimals: u32) -> (&'static str, u64, String) {
+    let (whole, fraction) = split(units.unsigned_abs(), decimals.min(DECIMALS_MAX));
+    (
+        if units < 0 { "-" } else { "" },
+        whole,
+        with_point(&fraction),
+    )
+}
+
+fn with_point(fraction: &str) -> String {
+    match fraction {
+        "" => String::new(),
+        digits => format!(".{digits}"),
+    }
+}
+
+/// `1.50 EUR`, `500 JPY`.
+#[must_use]
+pub fn fiat(price: &FiatPrice) -> String {
+    let (whole, fraction) = split(price.minor_units, decimals_of(price));
+    format!(
+        "{}{}\u{a0}{}",
+        grouped(whole),
+        with_point(&fraction),
+        price.currency
+    )
+}
+
+/// In sats or in its currency.
+#[must_use]
+pub fn cost(cost: &Cost) -> String {
+    cost.fiat.as_ref().map_or_else(|| sats(cost.sats), fiat)
+}
+
+/// The list price of a product.
+#[must_use]
+pub fn price(product: &Product) -> String {
+    match &product.price {
+        Some(Price::PriceSats(amount)) => sats(*amount),
+        Some(Price::PriceFiat(price)) => fiat(price),
+        None => "no price".to_owned(),
+    }
+}
+
+/// Whether it is sold for a currency.
+#[must_use]
+pub fn is_fiat(product: &Product) -> bool {
+    matches!(product.price, Some(Price::PriceFiat(_)))
+}
+
+/// About what a price in a currency is in satoshi now; none without a rate.
+#[must_use]
+pub fn about(product: &Product, rates: &[Rate]) -> Option<u64> {
+    let Some(Price::PriceFiat(price)) = &product.price else {
+        return None;
+    };
+    let rate = rates.iter().find(|rate| rate.currency == price.currency)?;
+    let scale = 10_u128.checked_pow(decimals_of(price))?;
+    let cost = u128::from(price.minor_units) * 10_u128.pow(RATE_DECIMALS) * SATS_PER_BITCOIN;
+    let per_bitcoin = u128::from(rate.minor_per_bitcoin).checked_mul(scale)?;
+    (per_bitcoin > 0).then(|| u64::try_from(cost.div_ceil(per_bitcoin)).ok())?
+}
+
+/// The BIP-21 URI that asks for `amount` satoshi to `address`.
+#[must_use]
+pub fn uri(address: &str, amount: u64) -> String {
+    let amount = u128::from(amount);
+    let (whole, part) = (amount / SATS_PER_BITCOIN, amount % SATS_PER_BITCOIN);
+    format!("bitcoin:{address}?amount={whole}.{part:08}")
+}
+
+/// The same with a Lightning invoice, where there is one. A wallet takes the way that it knows.
+#[must_use]
+pub fn unified(address: &str, amount: u64, invoice: Option<&str>) -> String {
+    let invoice = invoice.map(|text| format!("{LIGHTNING}{text}"));
+    uri(address, amount) + &invoice.unwrap_or_default()
+}
+
+/// The same for a QR code: upper case takes a smaller one, and wallets read it as well.
+#[must_use]
+pub fn scanned(uri: &str) -> String {
+    if let Some((on_chain, invoice)) = uri.split_once(LIGHTNING) {
+        return format!("{}{LIGHTNING}{}", scanned(on_chain), invoice.to_uppercase());
+    }
+    let parts = uri
+        .strip_prefix("bitcoin:")
+        .and_then(|rest| rest.split_once('?'));
+    match parts {
+        // The letters of an older address mean something else in upper case.
+        Some((address, amount))
+            if ["bc1", "tb1", "bcrt1"]
+                .iter()
+                .any(|one| address.starts_with(one)) =>
+        {
+            format!("BITCOIN:{}?{amount}", address.to_uppercase())
+        }
+        _ => uri.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn priced(currency: &str, minor_units: u64, decimals: Option<u32>) -> Product {
+        let price = FiatPrice {
+            currency: currency.to_owned(),
+            minor_units,
+            decimals,
+        };
+        Product {
+            price: Some(Price::PriceFiat(price)),
+            ..Product::default()
+        }
+    }
+
+    #[test]
+    fn amounts_are_grouped_and_have_the_decimals_that_they_say() {
+        assert_eq!(grouped(1_234_567), "1\u{202f}234\u{202f}567");
+        assert_eq!(grouped(999), "999");
+        assert_eq!(price(&priced("EUR", 150, None)), "1.50\u{a0}EUR");
+        assert_eq!(price(&priced("EUR", 5, None)), "0.05\u{a0}EUR");
+        assert_eq!(price(&priced("JPY", 500, Some(0))), "500\u{a0}JPY");
+    }
+
+    #[test]
+    fn a_price_is_about_what_it_costs_at_the_present_rate() {
+        let rate = |currency: &str, minor_per_bitcoin| Rate {
+            currency: currency.to_owned(),
+            minor_per_bitcoin,
+            ..Rate::default()
+        };
+        let rates = [rate("EUR", 6_000_000), rate("JPY", 1_000_000_000)];
+        assert_eq!(about(&priced("EUR", 150, None), &rates), Some(2_500));
+        assert_eq!(about(&priced("JPY", 500, Some(0)), &rates), Some(5_000));
+        assert_eq!(about(&priced("CHF", 500, None), &rates), None);
+    }
+
+    #[test]
+    fn the_amount_of_a_wallet_link_is_in_bitcoin_with_eight_digits() {
+        assert_eq!(uri("bcrt1qx", 1500), "bitcoin:bcrt1qx?amount=0.00001500");
+        assert_eq!(
+            uri("bcrt1qx", 150_000_000),
+            "bitcoin:bcrt1qx?amount=1.50000000"
+        );
+        assert_eq!(
+            scanned(&uri("bcrt1qx", 1500)),
+            "BITCOIN:BCRT1QX?amount=0.00001500"
+        );
+        assert_eq!(scanned("bitcoin:1BoAt?amount=1"), "bitcoin:1BoAt?amount=1");
+    }
+
+    #[test]
+    fn one_code_has_address_and_invoice_in_upper_case_and_the_keys_in_lower() {
+        let link = unified("bc1qx", 1_500, Some("lnbc15u1x"));
+        assert_eq!(link, "bitcoin:bc1qx?amount=0.00001500&lightning=lnbc15u1x");
+        assert_eq!(
+            scanned(&link),
+            "BITCOIN:BC1QX?amount=0.00001500&lightning=LNBC15U1X"
+        );
+    }
+}

@@ -1,0 +1,84 @@
+//! Parses the number of a key fob, as printed on the fob or listed in a spreadsheet.
+
+/// How to read a number that consists of digits only.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Digits {
+    /// Typed from a fob, which has ten.
+    Printed,
+    /// From a spreadsheet, which drops leading zeros.
+    Listed,
+    /// Hexadecimal.
+    Hex,
+}
+
+/// Parses `0012345678`, `188,24910` (facility and card), `0xBC614E` or `00:BC:61:4E`.
+///
+/// # Errors
+/// A message that says how to write the number. It never repeats the input.
+pub fn fob(text: &str, digits: Digits) -> Result<u128, &'static str> {
+    let text = text.trim().trim_start_matches('\'').to_lowercase();
+    let read = |text: &str, radix| {
+        u128::from_str_radix(text, radix)
+            .ok()
+            .filter(|_| !text.starts_with('+'))
+    };
+    let bytes: Vec<&str> = text.split([':', '-', ' ']).collect();
+    let number = if text.contains("e+") {
+        return Err("A spreadsheet has rounded the fob's number: keep that column as text.");
+    } else if let Some((facility, card)) = text.split_once(',') {
+        if card.len() == 3 {
+            return Err(
+                "That may be thousands: leave the comma out, or give the card five digits, as in 4,00711.",
+            );
+        }
+        let part = |text: &str| text.trim().parse::<u16>().ok().map(u128::from);
+        part(facility)
+            .zip(part(card))
+            .map(|(facility, card)| facility << 16 | card)
+    } else if let Some(hex) = text.strip_prefix("0x") {
+        read(hex, 16)
+    } else if digits == Digits::Hex || (bytes.len() > 2 && bytes.iter().all(|byte| byte.len() == 2))
+    {
+        read(&bytes.concat(), 16)
+    } else {
+        read(&text, 10).filter(|_| digits == Digits::Listed || text.len() >= 10)
+    };
+    number.filter(|number| *number > 0).ok_or(
+        "A fob's number is like 0012345678 (ten digits), 188,24910 or 00:BC:61:4E; or say --hex.",
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Digits::*, fob};
+
+    #[test]
+    fn a_fob_is_the_same_however_it_is_written_and_is_never_guessed() {
+        for text in [
+            "0012345678",
+            " '0012345678 ",
+            "188,24910",
+            "188, 24910",
+            "0XBC614E",
+            "00:bc:61:4E",
+            "BC 61 4E",
+        ] {
+            assert_eq!(fob(text, Printed), Ok(12_345_678), "{text}");
+        }
+        assert_eq!(fob("12345678", Listed), Ok(12_345_678));
+        assert_eq!(fob("12345678", Hex), Ok(0x1234_5678));
+        for text in [
+            "",
+            "012345678",
+            "00BC614E",
+            "1,23457E+11",
+            "0000000000",
+            "+012345678",
+            "188,99999",
+            "4,711",
+            &"9".repeat(60),
+        ] {
+            assert!(fob(text, Printed).is_err(), "{text}");
+        }
+    }
+}
