@@ -1,14 +1,18 @@
-//! Read lists of members and bank statements as people have them.
+//! Reads member lists and bank statements, and works out what importing them would change.
 //!
-//! A file gives the same result as its clean twin, or a message that names the cause. What spoils
-//! the whole file is a [`SheetError`]; what spoils one row is a fault beside the other rows.
-//! Nothing here opens a file, reads a clock or knows the rules of a club.
+//! - [`members`] and [`bank`] read the files. A messy file gives the same result as a clean one, or
+//! an error that names the cause. A problem with the whole file is a [`SheetError`]. A problem with
+//! one row is reported with that row, and the other rows are still read.
+//! - [`matching`] compares the rows with a club's records, and returns the actions to submit.
+//!
+//! Nothing here opens a file, reads a clock, uses the network or prints.
 
 pub mod bank;
 mod columns;
 mod dates;
 mod encoding;
 mod error;
+pub mod matching;
 pub mod members;
 mod numbers;
 mod records;

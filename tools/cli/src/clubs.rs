@@ -144,14 +144,3 @@ pub(crate) fn amount(club: &Club, text: &str) -> Result<u64, Failure> {
     parse::amount(&club.currency, club.decimals, text)
         .map_err(|why| Failure::usage("dues.amount", why))
 }
-
-/// The same for `Müller, Jörg` and `JOERG MUELLER`.
-pub(crate) fn name_key(name: &str) -> String {
-    let name = dctrl_import::folded(name);
-    let mut words: Vec<&str> = name
-        .split(|sign: char| !sign.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .collect();
-    words.sort_unstable();
-    words.join(" ")
-}

@@ -1,9 +1,12 @@
-//! Files that people bring, and what is said of each of their rows.
+//! Reads the files to import, submits their rows and prints the outcome of each.
 
 use std::io::Read;
 
 use dctrl_host::clock::now_ms;
-use dctrl_import::{BYTES_MAX, DateOrder, Options, SheetError};
+use dctrl_import::{
+    BYTES_MAX, DateOrder, Options, SheetError,
+    matching::{Effect, Outcome},
+};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -14,7 +17,6 @@ use dctrl_ui::terminal::{
     table::{Table, printable},
     text::or_dash,
 };
-use serde::Serialize;
 use serde_json::json;
 
 use crate::context::Context;
@@ -113,10 +115,10 @@ impl SheetArgs {
     }
 
     /// Prints what each row does. A real run fails if one cannot.
-    pub(crate) fn tell(
+    pub(crate) fn print_outcomes(
         &self,
         context: &mut Context,
-        mut rows: Vec<Verdict>,
+        mut rows: Vec<Outcome>,
         notes: &[String],
     ) -> Result<(), Failure> {
         rows.sort_by_key(|row| row.line);
@@ -125,13 +127,13 @@ impl SheetArgs {
             Table::new(&[">LINE", "DOES", "MEMBER", "WHAT"]),
         );
         for row in &rows {
-            let word = format!("{:?}", row.does).to_lowercase();
+            let word = format!("{:?}", row.effect).to_lowercase();
             *counts.entry(word.clone()).or_default() += 1;
             table.row([
                 row.line.to_string(),
                 word,
                 or_dash(&row.member_id).to_owned(),
-                row.what.clone(),
+                row.description.clone(),
             ]);
         }
         context.out.show(
@@ -157,7 +159,7 @@ impl SheetArgs {
                 )
             },
         )?;
-        if self.dry_run || rows.iter().all(|row| row.does != Does::Cannot) {
+        if self.dry_run || rows.iter().all(|row| row.effect != Effect::Cannot) {
             return Ok(());
         }
         let message = "some rows cannot be taken; the others were. Mend them and run it again";
@@ -169,45 +171,22 @@ impl SheetArgs {
     }
 }
 
-/// What a row does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum Does {
-    Add,
-    Change,
-    Pay,
-    Nothing,
-    Unclear,
-    Cannot,
-}
-
-/// The same with its reason.
-#[derive(Clone, Debug, Serialize)]
-pub(crate) struct Verdict {
-    pub(crate) line: usize,
-    pub(crate) does: Does,
-    pub(crate) member_id: String,
-    pub(crate) what: String,
-}
-
-impl Verdict {
-    /// Carries it out. A refusal of this row alone lets the others go on.
-    pub(crate) async fn carry_out(
-        &mut self,
-        context: &Context,
-        action: &impl dctrl_proto::action::Payload,
-    ) -> Result<(), Failure> {
-        match submit(context, &SubmitArgs::usual(), action).await {
-            Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => {
-                (self.does, self.what) = (Does::Cannot, refusal.message)
-            }
-            done => drop(done.inspect_err(|_| {
-                eprintln!(
-                    "stopped at line {}; run it again, and no row counts twice",
-                    self.line
-                )
-            })?),
+/// Submits a row's action. A refusal only marks this row as failed, so that the others can go on.
+pub(crate) async fn submit_row(
+    context: &Context,
+    outcome: &mut Outcome,
+    action: &impl dctrl_proto::action::Payload,
+) -> Result<(), Failure> {
+    match submit(context, &SubmitArgs::usual(), action).await {
+        Err(Failure::Refused(refusal)) if refusal.code() != RefusalCode::Unavailable => {
+            (outcome.effect, outcome.description) = (Effect::Cannot, refusal.message)
         }
-        Ok(())
+        done => drop(done.inspect_err(|_| {
+            eprintln!(
+                "stopped at line {}; run it again, and no row counts twice",
+                outcome.line
+            )
+        })?),
     }
+    Ok(())
 }

@@ -1,11 +1,13 @@
 //! Read a list of members. Duplicates, and whether a mail address or IBAN is valid, are the caller's.
 
+mod export;
 mod fields;
 mod row;
 
 use jiff::civil::Date;
 
 use crate::{Options, SheetError, dates::Calendar, table::Table};
+pub use export::export;
 
 /// The members in a file.
 #[derive(Clone, Default, Debug, PartialEq)]

@@ -1,6 +1,5 @@
 //! `dctrl dues`
 
-mod matching;
 mod statement;
 
 use clap::Subcommand;

@@ -2,18 +2,20 @@
 
 use clap::Args;
 use dctrl_host::clock::now_ms;
-use dctrl_proto::calendar::Day;
+use dctrl_import::matching::{
+    Effect,
+    transfers::{Matcher, complete_until},
+};
 use dctrl_proto::v1::DuesStatement;
 
-use super::matching::Payers;
 use crate::context::Context;
 use crate::failure::Failure;
-use crate::sheets::{Does, SheetArgs};
+use crate::sheets::SheetArgs;
 use crate::submit::{SubmitArgs, submit};
 use crate::{clubs, sheets};
 
-/// Transfers that one question asks about.
-const ASKED_MAX: usize = 1_000;
+/// How many transfers one query looks up.
+const QUERY_TRANSFERS_MAX: usize = 1_000;
 
 /// Which statement, for which club.
 #[derive(Args, Debug)]
@@ -41,34 +43,29 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
     let statement = args
         .sheet
         .read(|bytes, options| dctrl_import::bank::read(bytes, club.decimals, options))?;
-    let mut payers = Payers::new(&club, clubs::everybody(context, &args.site_id, true).await?);
-    let guesses = payers
-        .guess(&statement.transfers, &args.assign)
+    let mut matcher = Matcher::new(&club, clubs::everybody(context, &args.site_id, true).await?);
+    let matches = matcher
+        .find(&statement.transfers, &args.assign)
         .map_err(|why| Failure::usage("dues.assign", why))?;
-    let mut verdicts = Vec::new();
-    for some in guesses.chunks(ASKED_MAX) {
-        let ids: Vec<String> = some.iter().map(|guess| guess.action.id.clone()).collect();
+    let mut outcomes = Vec::new();
+    for chunk in matches.chunks(QUERY_TRANSFERS_MAX) {
+        let ids: Vec<String> = chunk
+            .iter()
+            .map(|matched| matched.action.id.clone())
+            .collect();
         let (_, reply) = clubs::club(context, &args.site_id, &ids).await?;
-        for (guess, recorded_for) in some.iter().zip(reply.recorded_for) {
-            let mut verdict = payers.judge(guess, recorded_for);
-            if verdict.does == Does::Pay && !args.sheet.dry_run {
-                verdict.carry_out(context, &guess.action).await?;
+        for (matched, recorded_for) in chunk.iter().zip(reply.recorded_for) {
+            let mut outcome = matcher.apply(matched, recorded_for);
+            if outcome.effect == Effect::Pay && !args.sheet.dry_run {
+                sheets::submit_row(context, &mut outcome, &matched.action).await?;
             }
-            verdicts.push(verdict);
+            outcomes.push(outcome);
         }
     }
+    let today = club.clocks().day(now_ms());
+    let until = complete_until(&statement, &outcomes, today).map(|day| day.to_string());
     let mut notes = statement.faults;
-    let is_clear = notes.is_empty()
-        && verdicts
-            .iter()
-            .all(|one| matches!(one.does, Does::Pay | Does::Nothing));
-    // More may be booked today.
-    let last = statement.until.map(|day| {
-        Day(day)
-            .min(club.clocks().day(now_ms()).plus(-1))
-            .to_string()
-    });
-    match args.complete_until.or(last.filter(|_| is_clear)) {
+    match args.complete_until.or(until) {
         Some(until) => {
             notes.push(format!("all dues up to {until} count as in"));
             if !args.sheet.dry_run {
@@ -77,5 +74,5 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         }
         None => notes.push("locks wait until the rest is settled with --assign, or passed over with --complete-until".to_owned()),
     }
-    args.sheet.tell(context, verdicts, &notes)
+    args.sheet.print_outcomes(context, outcomes, &notes)
 }

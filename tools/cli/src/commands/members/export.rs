@@ -1,18 +1,13 @@
-//! `dctrl members export`: what `import` reads again without a change.
+//! `dctrl members export`
 
 use clap::Args;
-use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DuesInvoice, MembershipView};
-use dctrl_ui::csv::{Cell, Dialect};
+use dctrl_import::members;
 use serde_json::json;
 
 use crate::clubs;
 use crate::commands::export::Separator;
 use crate::context::Context;
 use crate::failure::Failure;
-
-const HEADINGS: &str = "member_id number name mail phone address born_on iban notes plan \
-    reduction_percent payer groups joined_on left_on standing reference open_sats";
 
 /// Which list.
 #[derive(Args, Debug)]
@@ -27,47 +22,6 @@ pub struct ExportArgs {
 pub(super) async fn run(context: &mut Context, args: ExportArgs) -> Result<(), Failure> {
     let all = clubs::everybody(context, &args.site_id, true).await?;
     context.out.show(&json!({"members": all}), |_| {
-        csv(&all, args.separator.sign())
+        members::export(&all, args.separator.sign())
     })
-}
-
-pub(super) fn csv(all: &[MembershipView], separator: char) -> String {
-    let headings: Vec<&str> = HEADINGS.split(' ').collect();
-    Dialect {
-        spreadsheet: true,
-        separator,
-    }
-    .table(&headings, all.iter().map(row))
-}
-
-fn row(view: &MembershipView) -> Vec<Cell> {
-    let (one, details) = (
-        view.membership.clone().unwrap_or_default(),
-        view.details.clone().unwrap_or_default(),
-    );
-    let (terms, day) = (one.terms.clone().unwrap_or_default(), |text| {
-        Cell::Day(Day::parse(text))
-    });
-    let mut cells = vec![Cell::text(&one.member_id)];
-    cells.extend(
-        details
-            .fields()
-            .map(|(name, text)| match (name, text.parse::<u32>()) {
-                ("born_on", _) => day(text),
-                ("number", Ok(number)) if number.to_string() == text => Cell::number(number),
-                _ => Cell::text(text),
-            }),
-    );
-    cells.extend([
-        Cell::text(terms.plan_id),
-        Cell::number(terms.reduction_percent),
-        Cell::text(terms.payer_id),
-        Cell::text(terms.groups.join(", ")),
-        day(&one.joined_on),
-        day(&one.last_on),
-        Cell::text(one.standing().word()),
-        Cell::text(one.reference()),
-        Cell::number(view.open.iter().map(DuesInvoice::open_sats).sum::<u64>()),
-    ]);
-    cells
 }

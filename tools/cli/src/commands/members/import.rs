@@ -1,22 +1,27 @@
 //! `dctrl members import`
 
-mod fobs;
-mod known;
-mod rows;
-#[cfg(test)]
-mod tests;
-
-use std::collections::BTreeSet;
+use std::path::PathBuf;
 
 use clap::Args;
 use dctrl_auth::sealed;
 use dctrl_host::clock::now_ms;
-use dctrl_import::folded;
+use dctrl_import::{
+    matching::{
+        fobs::Fobs,
+        members::{Importer, PlannedAction},
+    },
+    members::List,
+};
+use dctrl_proto::v1::Club;
+use dctrl_ui::parse::Digits;
 
-use crate::context::Context;
-use crate::failure::Failure;
-use crate::sheets::SheetArgs;
-use crate::{clubs, sheets};
+use crate::{
+    clubs,
+    commands::fobs,
+    context::{Context, load_identity},
+    failure::Failure,
+    sheets::{self, SheetArgs},
+};
 
 /// Which list, for which club.
 #[derive(Args, Debug)]
@@ -31,19 +36,12 @@ pub struct ImportArgs {
     /// The first day that is billed [default: that of each plan's next period]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     billed_from: Option<String>,
-    #[command(flatten)]
-    fobs: fobs::FobArgs,
-}
-
-/// Groups as people call them, as ids.
-pub(super) fn group_ids(names: &[String]) -> Vec<String> {
-    let ids = names
-        .iter()
-        .map(|name| folded(name).replace(|sign: char| !sign.is_alphanumeric(), "-"));
-    ids.filter(|id| !id.is_empty())
-        .collect::<BTreeSet<_>>()
-        .into_iter()
-        .collect()
+    /// The federation's fob key, to give out the fobs of the list
+    #[arg(long, value_name = "FILE")]
+    fob_key: Option<PathBuf>,
+    /// Their numbers are hexadecimal
+    #[arg(long, requires = "fob_key")]
+    hex: bool,
 }
 
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
@@ -54,24 +52,28 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         let message = "these would be added twice: ask another keeper, or use `dctrl members details --replace`";
         return Err(Failure::usage("person.withheld", message));
     }
-    let rules = rows::Rules {
+    let mut fobs = read_fobs(context, &args, &club, &mut list).await?;
+    let importer = Importer {
         club: &club,
         today: club.clocks().day(now_ms()),
         plan: args.plan,
         billed_from: args.billed_from,
     };
-    let mut fobs = args.fobs.read(context, &club, &mut list).await?;
-    let mut verdicts = Vec::new();
-    for (mut verdict, deed) in rules.judge(&list.rows, &present) {
-        if let Some(rows::Deed { mut set, details }) = deed.filter(|_| !args.sheet.dry_run) {
+    let mut outcomes = Vec::new();
+    for (mut outcome, action) in importer.plan(&list.rows, &present) {
+        if let Some(PlannedAction { mut set, details }) = action.filter(|_| !args.sheet.dry_run) {
             set.details = details
                 .map(|it| sealed::seal(&set.member_id, it, &reply.keepers))
                 .transpose()
                 .map_err(Failure::Refused)?;
-            verdict.carry_out(context, &set).await?;
+            sheets::submit_row(context, &mut outcome, &set).await?;
         }
-        fobs.give(context, &mut verdict, args.sheet.dry_run).await?;
-        verdicts.push(verdict);
+        while let Some(add) = fobs.next_action(&mut outcome) {
+            if !args.sheet.dry_run {
+                sheets::submit_row(context, &mut outcome, &add).await?;
+            }
+        }
+        outcomes.push(outcome);
     }
     let ignored = (!list.ignored.is_empty()).then(|| {
         format!(
@@ -79,5 +81,34 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
             list.ignored.join(", ")
         )
     });
-    args.sheet.tell(context, verdicts, ignored.as_slice())
+    args.sheet
+        .print_outcomes(context, outcomes, ignored.as_slice())
+}
+
+async fn read_fobs(
+    context: &Context,
+    args: &ImportArgs,
+    club: &Club,
+    list: &mut List,
+) -> Result<Fobs, Failure> {
+    let Some(file) = &args.fob_key else {
+        if list.rows.iter().any(|row| !row.fob.is_empty()) {
+            list.ignored.push("fobs, which take --fob-key".to_owned());
+        }
+        return Ok(Fobs::default());
+    };
+    let (key, today) = (load_identity(file)?.seed(), club.clocks().day(now_ms()));
+    let digits = if args.hex {
+        Digits::Hex
+    } else {
+        Digits::Listed
+    };
+    let listed =
+        Fobs::read(&mut list.rows, &club.site_id, &key, digits, today).map_err(|error| {
+            Failure::usage(
+                "fob.number",
+                format!("{error}: say --hex if all are hexadecimal"),
+            )
+        })?;
+    Ok(listed.with_issued(fobs::all(context, None, Some(club.site_id.clone())).await?))
 }

@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 use dctrl_auth::sealed;
+use dctrl_import::matching::group_ids;
 use dctrl_proto::v1::{
     DataKeeper, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms, PersonErase,
     PersonSet, PersonalDetails, SealedDetails,
@@ -234,9 +235,7 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
             plan_id,
             payer_id,
             reduction_percent: args.reduction.unwrap_or(before.reduction_percent),
-            groups: args
-                .groups
-                .map_or(before.groups, |names| import::group_ids(&names)),
+            groups: args.groups.map_or(before.groups, |names| group_ids(&names)),
             by_biller: args.by_biller.unwrap_or(before.by_biller),
         }),
         joined_on: args.joined.unwrap_or_default(),

@@ -1,33 +1,44 @@
-//! What each row of a list would do. An empty cell changes nothing.
+//! Matches the rows of a member list to existing members, and plans the changes.
+//!
+//! An empty cell never changes anything.
 
-use dctrl_import::folded;
-use dctrl_import::members::Row;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
     Club, Membership, MembershipSet, MembershipTerms, MembershipView, PersonalDetails, Standing,
 };
 use dctrl_ui::features::dues;
 
-use super::known::{Known, Somebody};
-use crate::clubs;
-use crate::sheets::{Does, Verdict};
+use super::{
+    Effect, Outcome,
+    directory::{Directory, Entry},
+    name_key,
+};
+use crate::{folded, members::Row};
 
-/// What holds for all rows.
-pub(super) struct Rules<'c> {
-    pub(super) club: &'c Club,
-    pub(super) today: Day,
-    pub(super) plan: Option<String>,
-    pub(super) billed_from: Option<String>,
+/// The settings that apply to all rows of a list.
+#[derive(Debug)]
+pub struct Importer<'c> {
+    /// The club that the list is imported into.
+    pub club: &'c Club,
+    /// Today in the club's time zone.
+    pub today: Day,
+    /// The plan for new members whose row names none.
+    pub plan: Option<String>,
+    /// The first day to bill. The default is the start of each plan's next period.
+    pub billed_from: Option<String>,
 }
 
-/// What is to be signed, and to be sealed for that.
-pub(super) struct Deed {
-    pub(super) set: MembershipSet,
-    pub(super) details: Option<PersonalDetails>,
+/// The action that imports one row.
+#[derive(Debug)]
+pub struct PlannedAction {
+    /// The action, still without personal data.
+    pub set: MembershipSet,
+    /// New personal data, which the caller encrypts and puts into the action.
+    pub details: Option<PersonalDetails>,
 }
 
 /// Why a row changes nothing.
-type Passed = (Does, String);
+type Skipped = (Effect, String);
 
 fn details(row: &Row, before: &PersonalDetails) -> PersonalDetails {
     let newer = |cell: &String, before: &String| {
@@ -52,25 +63,25 @@ fn details(row: &Row, before: &PersonalDetails) -> PersonalDetails {
     details.tidied()
 }
 
-/// Whether another member pays: lists often name the head of a family in their own row, too.
+/// Whether another member pays. Lists often name the head of a family as their own payer.
 fn has_payer(row: &Row) -> bool {
-    let payer = clubs::name_key(&row.payer);
+    let payer = name_key(&row.payer);
     !payer.is_empty()
         && [&row.id, &row.number, &row.name]
             .iter()
-            .all(|own| clubs::name_key(own) != payer)
+            .all(|own| name_key(own) != payer)
 }
 
-/// What keeps a row out although each of its cells is right.
-fn misfits(
-    known: &Known,
+/// Lists the reasons to reject a row whose cells are all valid.
+fn conflicts(
+    directory: &Directory,
     was: &Membership,
     has_id: bool,
     name: &str,
     joined_on: &str,
 ) -> Vec<String> {
     let mut faults = Vec::new();
-    if !has_id && !joined_on.is_empty() && known.erased.contains(joined_on) {
+    if !has_id && !joined_on.is_empty() && directory.erased.contains(joined_on) {
         faults.push("Somebody who joined on that day was erased: remove the row, or give it a new member_id.".to_owned());
     }
     if !has_id && name.is_empty() {
@@ -82,22 +93,25 @@ fn misfits(
             was.joined_on
         ));
     }
-    if was.member_id.is_empty() && known.count() >= Club::LISTED_MAX as usize {
+    if was.member_id.is_empty() && directory.count() >= Club::LISTED_MAX as usize {
         faults.push(format!("A club lists {} people at most.", Club::LISTED_MAX));
     }
     faults
 }
 
-impl Rules<'_> {
-    /// In the order in which to carry them out: who pays comes first.
-    pub(super) fn judge(
+impl Importer<'_> {
+    /// Plans every row, given the members who are `present` already.
+    ///
+    /// The results are in the order in which to submit them: payers come before those they pay for.
+    #[must_use]
+    pub fn plan(
         &self,
         rows: &[Row],
         present: &[MembershipView],
-    ) -> Vec<(Verdict, Option<Deed>)> {
-        let mut known = Known::default();
+    ) -> Vec<(Outcome, Option<PlannedAction>)> {
+        let mut directory = Directory::default();
         for view in present.iter().cloned() {
-            known.add(Somebody {
+            directory.add(Entry {
                 membership: view.membership.unwrap_or_default(),
                 details: view.details.unwrap_or_default(),
                 line: None,
@@ -105,46 +119,47 @@ impl Rules<'_> {
         }
         let mut rows: Vec<&Row> = rows.iter().collect();
         rows.sort_by_cached_key(|row| has_payer(row));
-        let judge = |row: &Row| {
+        let plan_row = |row: &Row| {
             let mut member_id = String::new();
-            let (does, what, deed) = match self.one(row, &mut known, &mut member_id) {
-                Ok((does, what, deed)) => (does, what, Some(deed)),
-                Err((does, why)) => (does, why, None),
-            };
-            let what = if row.name.is_empty() {
-                what
+            let (effect, description, action) =
+                match self.plan_row(row, &mut directory, &mut member_id) {
+                    Ok((effect, description, action)) => (effect, description, Some(action)),
+                    Err((effect, why)) => (effect, why, None),
+                };
+            let description = if row.name.is_empty() {
+                description
             } else {
-                format!("{}: {what}", row.name)
+                format!("{}: {description}", row.name)
             };
             (
-                Verdict {
+                Outcome {
                     line: row.line,
-                    does,
+                    effect,
                     member_id,
-                    what,
+                    description,
                 },
-                deed,
+                action,
             )
         };
-        rows.into_iter().map(judge).collect()
+        rows.into_iter().map(plan_row).collect()
     }
 
-    fn one(
+    fn plan_row(
         &self,
         row: &Row,
-        known: &mut Known,
+        directory: &mut Directory,
         id: &mut String,
-    ) -> Result<(Does, String, Deed), Passed> {
-        let found = known
+    ) -> Result<(Effect, String, PlannedAction), Skipped> {
+        let found = directory
             .find(
                 &row.id.to_lowercase(),
                 &details(row, &PersonalDetails::default()),
             )
-            .map_err(|why| (Does::Cannot, why))?;
+            .map_err(|why| (Effect::Cannot, why))?;
         let (is_new, before) = (found.is_none(), found.cloned().unwrap_or_default());
         id.clone_from(&before.membership.member_id);
         self.require_running(row, &before)?;
-        let (set, now) = self.wanted(row, known, &before)?;
+        let (set, now) = self.wanted(row, directory, &before)?;
         id.clone_from(&set.member_id);
         let differ = now
             .fields()
@@ -158,11 +173,11 @@ impl Rules<'_> {
         let changed = changed.join(", ");
         match before.line {
             Some(line) if changed.is_empty() => {
-                return Err((Does::Nothing, format!("a duplicate of line {line}")));
+                return Err((Effect::Nothing, format!("a duplicate of line {line}")));
             }
             Some(line) => {
                 return Err((
-                    Does::Cannot,
+                    Effect::Cannot,
                     format!("Line {line} is the same person, with another {changed}."),
                 ));
             }
@@ -174,36 +189,36 @@ impl Rules<'_> {
             standing: Standing::Active.into(),
             ..before.membership
         };
-        let (does, mut what) = match is_new {
+        let (effect, mut description) = match is_new {
             true => (
-                Does::Add,
+                Effect::Add,
                 format!(
                     "{}, from {}",
                     dues::terms(self.club, &membership),
                     set.billed_from
                 ),
             ),
-            false => (Does::Change, changed.clone()),
+            false => (Effect::Change, changed.clone()),
         };
-        what.extend(
+        description.extend(
             row.left_on
                 .filter(|_| is_new)
                 .map(|day| format!("; give notice before {day}")),
         );
-        known.add(Somebody {
+        directory.add(Entry {
             membership,
             details: now.clone(),
             line: Some(row.line),
         });
         if changed.is_empty() {
-            return Err((Does::Nothing, "up to date".to_owned()));
+            return Err((Effect::Nothing, "up to date".to_owned()));
         }
         let details = (now != before.details).then_some(now);
-        Ok((does, what, Deed { set, details }))
+        Ok((effect, description, PlannedAction { set, details }))
     }
 
-    /// A list ends no membership, and brings none back.
-    fn require_running(&self, row: &Row, before: &Somebody) -> Result<(), Passed> {
+    /// Skips former members. An import neither ends a membership nor revives one.
+    fn require_running(&self, row: &Row, before: &Entry) -> Result<(), Skipped> {
         let (it, has_left) = (
             &before.membership,
             row.left_on
@@ -211,14 +226,14 @@ impl Rules<'_> {
         );
         if has_left && it.standing().runs() && before.line.is_none() && it.last_on.is_empty() {
             Err((
-                Does::Unclear,
+                Effect::Unclear,
                 format!("has left by the list: `dctrl members end {}`", it.member_id),
             ))
         } else if has_left {
-            Err((Does::Nothing, "has left".to_owned()))
+            Err((Effect::Nothing, "has left".to_owned()))
         } else if !it.member_id.is_empty() && !it.standing().runs() {
             Err((
-                Does::Nothing,
+                Effect::Nothing,
                 format!(
                     "{}; `dctrl members enrol` takes them in",
                     it.standing().word()
@@ -229,13 +244,13 @@ impl Rules<'_> {
         }
     }
 
-    /// What the row makes of somebody, or all that is wrong with it.
+    /// The membership and personal data that the row asks for, or everything that is wrong with it.
     fn wanted(
         &self,
         row: &Row,
-        known: &Known,
-        before: &Somebody,
-    ) -> Result<(MembershipSet, PersonalDetails), Passed> {
+        directory: &Directory,
+        before: &Entry,
+    ) -> Result<(MembershipSet, PersonalDetails), Skipped> {
         let (now, was, mut faults) = (
             details(row, &before.details),
             &before.membership,
@@ -243,7 +258,7 @@ impl Rules<'_> {
         );
         faults.extend(now.check().err().map(|refusal| refusal.message));
         let terms = self
-            .terms(row, known, was)
+            .terms(row, directory, was)
             .map_err(|why| faults.push(why))
             .ok();
         let plan = terms
@@ -254,10 +269,16 @@ impl Rules<'_> {
             .into_iter()
             .find(|id| !id.is_empty());
         let joined_on = row.joined_on.map(|day| day.to_string()).unwrap_or_default();
-        faults.extend(misfits(known, was, named.is_some(), &now.name, &joined_on));
+        faults.extend(conflicts(
+            directory,
+            was,
+            named.is_some(),
+            &now.name,
+            &joined_on,
+        ));
         let set = MembershipSet {
             only_new: named.is_none(),
-            member_id: named.unwrap_or_else(|| known.fresh_id(&self.club.site_id)),
+            member_id: named.unwrap_or_else(|| directory.fresh_id(&self.club.site_id)),
             site_id: self.club.site_id.clone(),
             billed_from: self
                 .billed_from
@@ -278,14 +299,14 @@ impl Rules<'_> {
         if faults.is_empty() {
             Ok((set, now))
         } else {
-            Err((Does::Cannot, faults.join(" ")))
+            Err((Effect::Cannot, faults.join(" ")))
         }
     }
 
     fn terms(
         &self,
         row: &Row,
-        known: &Known,
+        directory: &Directory,
         before: &Membership,
     ) -> Result<MembershipTerms, String> {
         let (mut terms, plans) = (before.terms.clone().unwrap_or_default(), &self.club.plans);
@@ -294,10 +315,10 @@ impl Rules<'_> {
             terms.groups = super::group_ids(&row.groups);
         }
         if has_payer(row) {
-            let payer = known
+            let payer = directory
                 .named(&row.payer)
-                .map(|one| &one.membership)
-                .filter(|one| one.standing().runs() && one.payer_id().is_empty());
+                .map(|member| &member.membership)
+                .filter(|member| member.standing().runs() && member.payer_id().is_empty());
             let payer = payer.ok_or_else(|| {
                 format!(
                     "{:?} is not one member with a plan, who could pay.",

@@ -1,8 +1,11 @@
-//! Made-up files in the shapes of real ones, read through the public functions.
+//! Made-up files in the shapes of real ones, read and matched through the public functions.
 #![cfg(test)]
 
 mod bank_csv;
 mod camt;
+mod match_fobs;
+mod match_members;
+mod match_transfers;
 mod members;
 mod typed;
 

@@ -1,5 +1,7 @@
-use super::rows::{Deed, Rules};
-use crate::sheets::{Does::*, Verdict};
+//! What importing each row of a member list does.
+
+use dctrl_import::matching::members::{Importer, PlannedAction};
+use dctrl_import::matching::{Effect::*, Outcome};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Club, DuesPlan, Membership, MembershipSet, MembershipView, Standing};
 
@@ -11,7 +13,7 @@ const LIST: &str = "Mitglieder 2027;;\n\nNr.;Name;E-Mail;Eintritt;Plan;Payer;Tel
     2;Bea;bea@example.org;;full;;;\n\
     5;Cem;cem(at)example.org;31.2.2020;gold;;;\n";
 
-fn judge(list: &str, present: &[MembershipView]) -> Vec<(Verdict, Option<Deed>)> {
+fn plan_import(list: &str, present: &[MembershipView]) -> Vec<(Outcome, Option<PlannedAction>)> {
     let plan = |id: &str, name: &str, months| DuesPlan {
         id: id.into(),
         name: name.into(),
@@ -33,17 +35,17 @@ fn judge(list: &str, present: &[MembershipView]) -> Vec<(Verdict, Option<Deed>)>
         },
     )
     .unwrap();
-    Rules {
+    Importer {
         club: &club,
         today,
         plan: None,
         billed_from: None,
     }
-    .judge(&list.rows, present)
+    .plan(&list.rows, present)
 }
 
 fn imported() -> Vec<MembershipView> {
-    let view = |Deed { set, details }| {
+    let view = |PlannedAction { set, details }| {
         let MembershipSet {
             member_id,
             terms,
@@ -63,19 +65,19 @@ fn imported() -> Vec<MembershipView> {
             ..Default::default()
         }
     };
-    judge(LIST, &[])
+    plan_import(LIST, &[])
         .into_iter()
-        .filter_map(|(_, deed)| deed)
+        .filter_map(|(_, action)| action)
         .map(view)
         .collect()
 }
 
 #[test]
 fn each_row_says_what_it_does_or_all_that_is_wrong() {
-    let all = judge(LIST, &[]);
-    let said: Vec<_> = all.iter().map(|(it, _)| (it.line, it.does)).collect();
+    let all = plan_import(LIST, &[]);
+    let effects: Vec<_> = all.iter().map(|(it, _)| (it.line, it.effect)).collect();
     assert_eq!(
-        said,
+        effects,
         [
             (5, Add),
             (6, Add),
@@ -90,7 +92,7 @@ fn each_row_says_what_it_does_or_all_that_is_wrong() {
     assert!(
         ["31.2.2020", "cem(at)", "gold"]
             .iter()
-            .all(|word| all[4].0.what.contains(word))
+            .all(|word| all[4].0.description.contains(word))
     );
     let set = |at: usize| all[at].1.as_ref().unwrap().set.clone();
     assert_eq!(
@@ -107,40 +109,40 @@ fn each_row_says_what_it_does_or_all_that_is_wrong() {
 #[test]
 fn the_same_list_again_and_the_own_export_change_nothing() {
     assert!(
-        judge(LIST, &imported())
+        plan_import(LIST, &imported())
             .iter()
-            .all(|(_, deed)| deed.is_none())
+            .all(|(_, action)| action.is_none())
     );
     for separator in [',', ';'] {
-        let again = judge(
-            &super::super::export::csv(&imported(), separator),
+        let again = plan_import(
+            &dctrl_import::members::export(&imported(), separator),
             &imported(),
         );
         assert_eq!(again.len(), 3);
         again
             .iter()
-            .for_each(|(it, _)| assert!(it.what.ends_with("up to date"), "{it:?}"));
+            .for_each(|(it, _)| assert!(it.description.ends_with("up to date"), "{it:?}"));
     }
 }
 
 #[test]
 fn a_new_address_changes_somebody_only_where_it_is_surely_them() {
-    let (verdict, deed) = judge(
+    let (outcome, action) = plan_import(
         "number,name,mail\n3,Kim Müller,kim@example.org\n",
         &imported(),
     )
     .remove(0);
     assert_eq!(
         (
-            verdict.does,
-            deed.unwrap().set.terms.unwrap().payer_id.as_str()
+            outcome.effect,
+            action.unwrap().set.terms.unwrap().payer_id.as_str()
         ),
         (Change, "lab-1")
     );
     assert_eq!(
-        judge("name,mail\nJoerg Mueller,other@example.org\n", &imported())[0]
+        plan_import("name,mail\nJoerg Mueller,other@example.org\n", &imported())[0]
             .0
-            .does,
+            .effect,
         Cannot
     );
 }
@@ -154,5 +156,10 @@ fn an_old_list_brings_nobody_back_who_was_erased() {
         .as_mut()
         .unwrap()
         .set_standing(Standing::Left);
-    assert!(judge(LIST, &present)[5].0.what.contains("was erased"));
+    assert!(
+        plan_import(LIST, &present)[5]
+            .0
+            .description
+            .contains("was erased")
+    );
 }

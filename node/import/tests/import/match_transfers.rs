@@ -1,8 +1,20 @@
-use dctrl_proto::v1::{DuesInvoice, Membership, PersonalDetails};
+//! Which member and invoice a bank transfer belongs to.
 
-use super::*;
+use std::collections::BTreeSet;
 
-/// Day, cents, sender, text, and what is said of it.
+use dctrl_import::{
+    bank::{Statement, Transfer},
+    matching::{
+        Effect, Outcome,
+        transfers::{Matcher, complete_until},
+    },
+};
+use dctrl_proto::{
+    calendar::Day,
+    v1::{Club, DuesInvoice, Membership, MembershipView, PersonalDetails},
+};
+
+/// Day, cents, sender, text, and a part of the expected description.
 const CASES: [(&str, i64, &str, &str, &str); 8] = [
     ("2027-02-01", 2000, "Jörg Müller", "", "no invoice"),
     ("2027-03-01", 5000, "Jörg Müller", "gift", "no invoice"),
@@ -47,7 +59,7 @@ fn a_reference_is_believed_and_a_name_only_with_the_amount() {
         }],
         ..Default::default()
     };
-    let mut payers = Payers::new(
+    let mut matcher = Matcher::new(
         &club,
         vec![
             member("a", 1, "Jörg Müller"),
@@ -63,26 +75,50 @@ fn a_reference_is_believed_and_a_name_only_with_the_amount() {
         text: text.into(),
         ..Default::default()
     });
-    let guesses = payers.guess(&transfers, &[]).unwrap();
+    let matches = matcher.find(&transfers, &[]).unwrap();
     assert_eq!(
-        guesses
+        matches
             .iter()
             .map(|it| &it.action.id)
             .collect::<BTreeSet<_>>()
             .len(),
         CASES.len()
     );
-    let assigned = payers
-        .guess(&transfers, &[("0".into(), "c".into())])
+    let assigned = matcher
+        .find(&transfers, &[("0".into(), "c".into())])
         .unwrap();
     assert!(
         assigned
             .iter()
-            .zip(&guesses)
+            .zip(&matches)
             .all(|(one, other)| one.action.id == other.action.id)
     );
-    for (guess, (.., expected)) in guesses.iter().zip(CASES) {
-        let verdict = payers.judge(guess, String::new());
-        assert!(verdict.what.contains(expected), "{verdict:?}");
+    for (matched, (.., expected)) in matches.iter().zip(CASES) {
+        let outcome = matcher.apply(matched, String::new());
+        assert!(outcome.description.contains(expected), "{outcome:?}");
     }
+}
+
+#[test]
+fn dues_are_complete_until_yesterday_at_most_and_only_if_no_transfer_is_unclear() {
+    let day = |text| Day::parse(text).unwrap();
+    let statement = Statement {
+        until: Some(day("2027-03-10").0),
+        ..Statement::default()
+    };
+    let until = |effect, today| {
+        let outcome = Outcome {
+            line: 1,
+            effect,
+            member_id: String::new(),
+            description: String::new(),
+        };
+        complete_until(&statement, &[outcome], day(today))
+    };
+    assert_eq!(until(Effect::Pay, "2027-03-20"), Some(day("2027-03-10")));
+    assert_eq!(
+        until(Effect::Nothing, "2027-03-10"),
+        Some(day("2027-03-09"))
+    );
+    assert_eq!(until(Effect::Unclear, "2027-03-20"), None);
 }

@@ -1,7 +1,8 @@
-//! Whose dues a transfer is. A reference says it; an account or a name only together with the
-//! amount of an open invoice, since members also give and buy.
+//! Matches bank transfers to members and their open invoices.
+//!
+//! A payment reference identifies the member. An account number or a name counts only if the amount
+//! also fits an open invoice, because members send donations and other payments too.
 
-use dctrl_import::bank::Transfer;
 use ring::digest::{SHA256, digest};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,40 +10,43 @@ use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Club, DuesTransfer, MembershipView};
 use dctrl_ui::{features::dues, terminal::text::or_dash};
 
-use crate::clubs;
-use crate::sheets::{Does, Verdict};
+use super::{Effect, Outcome, name_key};
+use crate::bank::{Statement, Transfer};
 
-/// Characters of a member's reference.
+/// The length of a member's payment reference.
 const REFERENCE_LENGTH: usize = 12;
 
-/// A club's members, by all that a statement may name of them.
-pub(super) struct Payers<'c> {
+/// A club's members and their open invoices, indexed by reference, IBAN and name.
+#[derive(Debug)]
+pub struct Matcher<'c> {
     club: &'c Club,
-    by_sign: BTreeMap<String, BTreeSet<String>>,
-    /// By member: id, due day and open amount of each invoice that a payment goes to.
+    by_key: BTreeMap<String, BTreeSet<String>>,
+    /// The id, due date and open amount of each payable invoice, by member.
     open: BTreeMap<String, Vec<(String, Day, u64)>>,
 }
 
-pub(super) struct Guess<'t> {
+/// A transfer, and the member that it probably belongs to.
+#[derive(Debug)]
+pub struct Match<'t> {
     transfer: &'t Transfer,
-    /// Without a member where there is no guess.
-    pub(super) action: DuesTransfer,
-    by: By,
+    /// The action that records the transfer. Its member id is empty if no member was found.
+    pub action: DuesTransfer,
+    by: MatchedBy,
 }
 
-#[derive(Clone, Copy, PartialEq)]
-enum By {
-    Hand,
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum MatchedBy {
+    Manual,
     Reference,
     Sender,
 }
 
-/// What looks like a member's reference. Banks break the text anywhere.
+/// Finds everything that looks like a payment reference. Banks may break the text anywhere.
 fn references(transfer: &Transfer) -> BTreeSet<String> {
     let text = transfer
         .text
         .to_uppercase()
-        .replace(|sign: char| !sign.is_ascii_alphanumeric(), "");
+        .replace(|c: char| !c.is_ascii_alphanumeric(), "");
     let all = text
         .match_indices("RF")
         .filter_map(|(at, _)| text.get(at..at + REFERENCE_LENGTH));
@@ -51,18 +55,21 @@ fn references(transfer: &Transfer) -> BTreeSet<String> {
         .collect()
 }
 
-/// What its id rests on: the same in every form of a statement, and whomever it is taken for. Of a
-/// name too little to find it by.
-fn likeness(transfer: &Transfer) -> String {
-    let name =
-        || hex::encode(&digest(&SHA256, clubs::name_key(&transfer.name).as_bytes()).as_ref()[..2]);
+/// The text from which a transfer's id is derived.
+///
+/// It is the same in every statement format, and does not depend on the member that the transfer is
+/// matched to. It includes too little of the sender's name to identify them.
+fn fingerprint(transfer: &Transfer) -> String {
+    let name = || hex::encode(&digest(&SHA256, name_key(&transfer.name).as_bytes()).as_ref()[..2]);
     let who = references(transfer).pop_first().unwrap_or_else(name);
     format!("{who} {} {}", transfer.booked_on, transfer.amount)
 }
 
-impl<'c> Payers<'c> {
-    pub(super) fn new(club: &'c Club, all: Vec<MembershipView>) -> Self {
-        let (mut by_sign, mut open) = (BTreeMap::<_, BTreeSet<_>>::new(), BTreeMap::new());
+impl<'c> Matcher<'c> {
+    /// Indexes all members of a club.
+    #[must_use]
+    pub fn new(club: &'c Club, all: Vec<MembershipView>) -> Self {
+        let (mut by_key, mut open) = (BTreeMap::<_, BTreeSet<_>>::new(), BTreeMap::new());
         for view in all {
             let invoices: Vec<_> = view
                 .payable()
@@ -83,49 +90,47 @@ impl<'c> Payers<'c> {
             } else {
                 one.payer_id()
             };
-            for sign in [
-                one.reference(),
-                details.iban,
-                clubs::name_key(&details.name),
-            ]
-            .into_iter()
-            .filter(|sign| !sign.is_empty())
+            for key in [one.reference(), details.iban, name_key(&details.name)]
+                .into_iter()
+                .filter(|key| !key.is_empty())
             {
-                by_sign.entry(sign).or_default().insert(payer.to_owned());
+                by_key.entry(key).or_default().insert(payer.to_owned());
             }
             open.insert(one.member_id, invoices);
         }
-        Self {
-            club,
-            by_sign,
-            open,
-        }
+        Self { club, by_key, open }
     }
 
-    fn whose(&self, transfer: &Transfer) -> (Option<&String>, By) {
+    fn payer(&self, transfer: &Transfer) -> (Option<&String>, MatchedBy) {
         let references = references(transfer)
             .into_iter()
-            .filter_map(|one| self.by_sign.get(&one));
+            .filter_map(|one| self.by_key.get(&one));
         let named: BTreeSet<&String> = references.flatten().collect();
         if !named.is_empty() {
             return (
                 named.first().copied().filter(|_| named.len() == 1),
-                By::Reference,
+                MatchedBy::Reference,
             );
         }
-        let only = |sign: &str| self.by_sign.get(sign).filter(|all| all.len() == 1)?.first();
+        let only = |key: &str| self.by_key.get(key).filter(|all| all.len() == 1)?.first();
         (
-            only(&transfer.iban).or_else(|| only(&clubs::name_key(&transfer.name))),
-            By::Sender,
+            only(&transfer.iban).or_else(|| only(&name_key(&transfer.name))),
+            MatchedBy::Sender,
         )
     }
 
-    /// For all that has come in or gone back, the oldest first.
-    pub(super) fn guess<'t>(
+    /// Finds the member for each incoming or returned transfer, oldest first.
+    ///
+    /// `assigned` overrides the search with pairs of a line number and a member id. An empty id
+    /// means that the transfer is not dues.
+    ///
+    /// # Errors
+    /// An assignment names a line or a member that does not exist.
+    pub fn find<'t>(
         &self,
         transfers: &'t [Transfer],
         assigned: &[(String, String)],
-    ) -> Result<Vec<Guess<'t>>, String> {
+    ) -> Result<Vec<Match<'t>>, String> {
         for (line, id) in assigned {
             if !transfers.iter().any(|one| one.line.to_string() == *line)
                 || !(id.is_empty() || self.open.contains_key(id))
@@ -135,98 +140,101 @@ impl<'c> Payers<'c> {
                 ));
             }
         }
-        let (mut counts, mut guesses) = (BTreeMap::<_, u32>::new(), Vec::new());
+        let (mut counts, mut matches) = (BTreeMap::<_, u32>::new(), Vec::new());
         for transfer in transfers {
             let (member, by) = match assigned
                 .iter()
                 .find(|(line, _)| *line == transfer.line.to_string())
             {
-                Some((_, id)) => (Some(id), By::Hand),
-                None if transfer.amount > 0 || transfer.is_return => self.whose(transfer),
+                Some((_, id)) => (Some(id), MatchedBy::Manual),
+                None if transfer.amount > 0 || transfer.is_return => self.payer(transfer),
                 None => continue,
             };
             let member_id = member.cloned().unwrap_or_default();
-            let alike = likeness(transfer);
+            let fingerprint = fingerprint(transfer);
             let count = counts
-                .entry(alike.clone())
+                .entry(fingerprint.clone())
                 .and_modify(|count| *count += 1)
                 .or_default();
-            let id =
-                hex::encode(&digest(&SHA256, format!("{alike} {count}").as_bytes()).as_ref()[..16]);
+            let id = hex::encode(
+                &digest(&SHA256, format!("{fingerprint} {count}").as_bytes()).as_ref()[..16],
+            );
             let action = DuesTransfer {
                 member_id,
                 id,
                 amount: transfer.amount.unsigned_abs(),
                 returned: transfer.amount < 0,
             };
-            guesses.push(Guess {
+            matches.push(Match {
                 transfer,
                 action,
                 by,
             });
         }
-        guesses.sort_by_key(|guess| (guess.transfer.booked_on, guess.action.returned));
-        Ok(guesses)
+        matches.sort_by_key(|matched| (matched.transfer.booked_on, matched.action.returned));
+        Ok(matches)
     }
 
-    /// What it pays is not open for later transfers.
-    pub(super) fn judge(&mut self, guess: &Guess<'_>, recorded_for: String) -> Verdict {
-        let Guess {
+    /// Works out which invoices a transfer pays. They are then no longer open for later transfers.
+    ///
+    /// `recorded_for` is the member for whom an earlier import recorded this transfer, or empty.
+    pub fn apply(&mut self, matched: &Match<'_>, recorded_for: String) -> Outcome {
+        let Match {
             transfer,
             action,
             by,
-        } = guess;
-        let (does, why) = if !recorded_for.is_empty() {
+        } = matched;
+        let (effect, why) = if !recorded_for.is_empty() {
             (
-                Does::Nothing,
+                Effect::Nothing,
                 format!("recorded before, for {recorded_for}"),
             )
-        } else if *by == By::Hand && action.member_id.is_empty() {
-            (Does::Nothing, "no dues".to_owned())
+        } else if *by == MatchedBy::Manual && action.member_id.is_empty() {
+            (Effect::Nothing, "no dues".to_owned())
         } else if !transfer.currency.is_empty() && transfer.currency != self.club.currency {
             (
-                Does::Unclear,
+                Effect::Unclear,
                 format!(
                     "but in {}: record it with `dctrl dues record`",
                     transfer.currency
                 ),
             )
         } else {
-            self.pay(guess).map_or_else(
-                |why| (Does::Unclear, format!("{why} ({:.60})", transfer.text)),
-                |what| (Does::Pay, what),
+            self.pay(matched).map_or_else(
+                |why| (Effect::Unclear, format!("{why} ({:.60})", transfer.text)),
+                |description| (Effect::Pay, description),
             )
         };
         let (amount, way) = (
             dues::amount(self.club, action.amount),
             if action.returned { "to" } else { "from" },
         );
-        let what = format!(
+        let description = format!(
             "{} {amount} {way} {}: {why}",
             transfer.booked_on,
             or_dash(&transfer.name)
         );
-        Verdict {
+        Outcome {
             line: transfer.line,
-            does,
+            effect,
             member_id: action.member_id.clone(),
-            what,
+            description,
         }
     }
 
     fn pay(
         &mut self,
-        Guess {
+        Match {
             transfer,
             action,
             by,
-        }: &Guess<'_>,
+        }: &Match<'_>,
     ) -> Result<String, &'static str> {
         let open = self
             .open
             .get_mut(&action.member_id)
             .ok_or("it is not one member's")?;
-        if transfer.is_return && *by != By::Hand {
+        if transfer.is_return && *by != MatchedBy::Manual {
             return Err("it has gone back, perhaps with a fee");
         } else if action.returned {
             return Ok("undoes a payment".to_owned());
@@ -239,7 +247,7 @@ impl<'c> Payers<'c> {
             sum += amount;
             [sum, *amount].contains(&action.amount)
         });
-        if *by == By::Sender && !fits {
+        if *by == MatchedBy::Sender && !fits {
             return Err("no reference, and no invoice of that amount was open");
         }
         let (mut left, mut paid) = (action.amount, Vec::new());
@@ -259,5 +267,14 @@ impl<'c> Payers<'c> {
     }
 }
 
-#[cfg(test)]
-mod tests;
+/// The day up to which all dues count as recorded after importing `statement`.
+///
+/// It is yesterday at the latest, because the bank may still book transfers today. There is no such
+/// day if a row could not be read or matched.
+#[must_use]
+pub fn complete_until(statement: &Statement, outcomes: &[Outcome], today: Day) -> Option<Day> {
+    let is_settled = |outcome: &Outcome| matches!(outcome.effect, Effect::Pay | Effect::Nothing);
+    let is_complete = statement.faults.is_empty() && outcomes.iter().all(is_settled);
+    let last = statement.until.filter(|_| is_complete)?;
+    Some(Day(last).min(today.plus(-1)))
+}

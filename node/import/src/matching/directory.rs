@@ -1,99 +1,96 @@
-//! Who a row is: somebody of the club, of an earlier row, or nobody so far.
+//! Finds the person that a row refers to, among the members and the earlier rows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::v1::{Membership, PersonalDetails};
 
-use crate::clubs;
+use super::name_key;
 
-/// Namesakes that can be told apart by their dates of birth.
+/// How many people with the same name are compared by date of birth.
 const NAMESAKES_MAX: usize = 50;
 
 #[derive(Clone, Default)]
-pub(super) struct Somebody {
+pub(super) struct Entry {
     pub(super) membership: Membership,
     pub(super) details: PersonalDetails,
-    /// Of the row that has named them.
+    /// The line of the row that refers to this person, if one does.
     pub(super) line: Option<usize>,
 }
 
 #[derive(Default)]
-pub(super) struct Known {
-    by_id: BTreeMap<String, Somebody>,
+pub(super) struct Directory {
+    by_id: BTreeMap<String, Entry>,
     by_number: BTreeMap<String, String>,
     by_name: BTreeMap<String, BTreeSet<String>>,
-    /// The highest number with which an id ends.
+    /// The highest number at the end of a member id.
     last: u64,
-    /// The days on which those have joined who have left no details.
+    /// The joining dates of former members whose personal data was erased.
     pub(super) erased: BTreeSet<String>,
 }
 
-/// Spreadsheets drop leading zeros.
+/// Normalises a member number, because spreadsheets drop leading zeros.
 fn number(text: &str) -> String {
     text.trim_start_matches('0').to_lowercase()
 }
 
-/// Whether both are given, and then whether they are equal.
-fn agree(one: &str, other: &str) -> Option<bool> {
-    (!one.is_empty() && !other.is_empty()).then(|| one.eq_ignore_ascii_case(other))
+/// Compares two values. Returns `None` if either is empty.
+fn agree(entry: &str, other: &str) -> Option<bool> {
+    (!entry.is_empty() && !other.is_empty()).then(|| entry.eq_ignore_ascii_case(other))
 }
 
-impl Known {
-    pub(super) fn add(&mut self, one: Somebody) {
-        let id = one.membership.member_id.clone();
+impl Directory {
+    pub(super) fn add(&mut self, entry: Entry) {
+        let id = entry.membership.member_id.clone();
         let count = id
             .rsplit('-')
             .next()
             .and_then(|end| end.parse::<u16>().ok());
         self.last = self.last.max(count.unwrap_or_default().into());
-        if one.membership.standing().has_ended() && one.details == PersonalDetails::default() {
-            self.erased.insert(one.membership.joined_on.clone());
+        if entry.membership.standing().has_ended() && entry.details == PersonalDetails::default() {
+            self.erased.insert(entry.membership.joined_on.clone());
         }
-        if !one.details.number.is_empty() {
+        if !entry.details.number.is_empty() {
             self.by_number
-                .insert(number(&one.details.number), id.clone());
+                .insert(number(&entry.details.number), id.clone());
         }
         self.by_name
-            .entry(clubs::name_key(&one.details.name))
+            .entry(name_key(&entry.details.name))
             .or_default()
             .insert(id.clone());
-        self.by_id.insert(id, one);
+        self.by_id.insert(id, entry);
     }
 
     pub(super) fn count(&self) -> usize {
         self.by_id.len()
     }
 
-    /// It tells nothing of the person: ids stay in the books.
+    /// Makes the next free id. It reveals nothing about the person, because ids are never erased.
     pub(super) fn fresh_id(&self, site_id: &str) -> String {
         format!("{site_id:.24}-{}", self.last + 1)
     }
 
-    fn called(&self, name: &str) -> impl Iterator<Item = &Somebody> + use<'_> {
+    fn with_name(&self, name: &str) -> impl Iterator<Item = &Entry> + use<'_> {
         self.by_name
-            .get(&clubs::name_key(name))
+            .get(&name_key(name))
             .into_iter()
             .flatten()
             .take(NAMESAKES_MAX)
             .map(|id| &self.by_id[id])
     }
 
-    /// By id, number, or a name that only one has.
-    pub(super) fn named(&self, text: &str) -> Option<&Somebody> {
+    /// Finds a person by id, by member number, or by a name that nobody else has.
+    pub(super) fn named(&self, text: &str) -> Option<&Entry> {
         let by_number = || self.by_number.get(&number(text)).map(|id| &self.by_id[id]);
         self.by_id.get(text).or_else(by_number).or_else(|| {
-            self.called(text)
+            self.with_name(text)
                 .next()
-                .filter(|_| self.called(text).count() == 1)
+                .filter(|_| self.with_name(text).count() == 1)
         })
     }
 
-    /// Nobody is guessed: a wrong guess would bill somebody twice, or overwrite another one.
-    pub(super) fn find(
-        &self,
-        id: &str,
-        row: &PersonalDetails,
-    ) -> Result<Option<&Somebody>, String> {
+    /// Finds the person in a row. A doubtful match is an error, because a wrong guess would bill
+    /// somebody twice or overwrite another member.
+    pub(super) fn find(&self, id: &str, row: &PersonalDetails) -> Result<Option<&Entry>, String> {
         if !id.is_empty() {
             return Ok(self.by_id.get(id));
         }
@@ -103,7 +100,7 @@ impl Known {
             .filter(|_| !row.number.is_empty())
         {
             let it = &self.by_id[id].details;
-            let fits = clubs::name_key(&it.name) == clubs::name_key(&row.name)
+            let fits = name_key(&it.name) == name_key(&row.name)
                 || agree(&it.born_on, &row.born_on).or(agree(&it.mail, &row.mail)) == Some(true);
             return if fits {
                 Ok(self.by_id.get(id))
@@ -115,16 +112,16 @@ impl Known {
             };
         }
         let mut doubt = None;
-        for one in self.called(&row.name) {
-            let it = &one.details;
+        for entry in self.with_name(&row.name) {
+            let it = &entry.details;
             match (
                 agree(&it.born_on, &row.born_on),
                 agree(&it.mail, &row.mail),
                 agree(&it.number, &row.number),
             ) {
                 (Some(false), ..) | (None, Some(false) | None, Some(false)) => {}
-                (None, Some(false), _) => doubt = Some(&one.membership.member_id),
-                _ => return Ok(Some(one)),
+                (None, Some(false), _) => doubt = Some(&entry.membership.member_id),
+                _ => return Ok(Some(entry)),
             }
         }
         doubt.map_or(Ok(None), |id| {

@@ -1,0 +1,53 @@
+//! Writes a member list that can be imported again without changing anything.
+
+use dctrl_proto::{
+    calendar::Day,
+    v1::{DuesInvoice, MembershipView},
+};
+use dctrl_ui::csv::{Cell, Dialect};
+
+const HEADINGS: &str = "member_id number name mail phone address born_on iban notes plan \
+    reduction_percent payer groups joined_on left_on standing reference open_sats";
+
+/// Writes the members as CSV for a spreadsheet.
+#[must_use]
+pub fn export(all: &[MembershipView], separator: char) -> String {
+    let headings: Vec<&str> = HEADINGS.split(' ').collect();
+    Dialect {
+        spreadsheet: true,
+        separator,
+    }
+    .table(&headings, all.iter().map(row))
+}
+
+fn row(view: &MembershipView) -> Vec<Cell> {
+    let (one, details) = (
+        view.membership.clone().unwrap_or_default(),
+        view.details.clone().unwrap_or_default(),
+    );
+    let (terms, day) = (one.terms.clone().unwrap_or_default(), |text| {
+        Cell::Day(Day::parse(text))
+    });
+    let mut cells = vec![Cell::text(&one.member_id)];
+    cells.extend(
+        details
+            .fields()
+            .map(|(name, text)| match (name, text.parse::<u32>()) {
+                ("born_on", _) => day(text),
+                ("number", Ok(number)) if number.to_string() == text => Cell::number(number),
+                _ => Cell::text(text),
+            }),
+    );
+    cells.extend([
+        Cell::text(terms.plan_id),
+        Cell::number(terms.reduction_percent),
+        Cell::text(terms.payer_id),
+        Cell::text(terms.groups.join(", ")),
+        day(&one.joined_on),
+        day(&one.last_on),
+        Cell::text(one.standing().word()),
+        Cell::text(one.reference()),
+        Cell::number(view.open.iter().map(DuesInvoice::open_sats).sum::<u64>()),
+    ]);
+    cells
+}
