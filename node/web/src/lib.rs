@@ -1,64 +1,44 @@
-//! Let people buy with a browser: a node's pages.
+//! Renders a node's web pages.
 //!
-//! A sticker on a machine leads to its page; there somebody chooses, pays with a wallet
-//! and watches until it comes out. Every page is whole without scripts. A link holds all
-//! that it needs, so that another node's page takes over under the same path.
+//! The folders are features. Each lists its routes in `mod.rs`, and has one file for each page or
+//! part of a page, which holds both the handler and the HTML.
 //!
-//! - [`shop`]: machines and what they sell,
-//! - [`buy`]: what a visitor does: choose, give up, pay with play money,
-//! - [`checkout`]: one purchase, from the price to the can or the claim code,
-//! - [`tray`]: prices that this node has asked for and nobody has paid,
-//! - [`me`]: a member's own page, for whoever shows a key ([`holder`]), and how a browser gets
-//!   one that counts ([`knock`]),
-//! - [`club`], [`details`] and [`opt_out`]: a membership, personal data, and less mail,
-//! - [`together`]: lists, contracts, messages, things to borrow, and search,
-//! - [`join`]: where an invitation leads,
-//! - [`sign_in`]: passwords, with a [`session`] for whose forms the node's vault will [`sign`],
-//! - [`desk`]: what needs an operator, copayer or staff now; [`chain`]: how the nodes are,
-//! - [`passed`]: the bytes of files, and the pages of add-ons,
-//! - [`leases`]: the vault for programs,
-//! - [`reference`]: the operations of REST for people.
+//! - `identity`: signing in, keys, invitations, sites and personal data.
+//! - `money`: balances, top-ups and payouts.
+//! - `vending`: the shop, the checkout, price lists and restocking.
+//! - `club`: memberships, dues, doors, fobs and reports.
+//! - `community`: tasks, contracts, messages, equipment and search.
+//! - `hosting`: files, add-ons, pricing scripts, webhooks and the log.
+//! - `federation`: decisions, partners, visits and the block explorer.
 //!
-//! Deliberately absent: a copy of anything that the ledger has. That is read from the node's
-//! one service, as the visitor sees it.
+//! Two pages collect sections from several features: `my_page` for members and `admin` for staff.
+//! `common` has what all handlers share.
+//!
+//! Every page works without scripts, and a link holds everything that it needs, so another node can
+//! serve the same path. This crate keeps no copy of the ledger's state: it reads from the node's
+//! API with the visitor's own permissions.
 
-mod ask;
-mod asked;
-mod buy;
-mod chain;
-mod checkout;
+mod admin;
+mod api_reference;
 mod club;
-mod desk;
-mod details;
-mod fault;
-mod holder;
-mod join;
-mod json;
-mod knock;
-mod leases;
-mod live;
-mod me;
-mod opt_out;
-mod passed;
-mod reference;
-mod sent;
-mod session;
-mod shop;
-mod sign;
-mod sign_in;
-mod together;
-mod tray;
-mod when;
+mod common;
+mod community;
+mod federation;
+mod hosting;
+mod identity;
+mod money;
+mod my_page;
+mod vending;
 
 use std::{future::Future, pin::Pin, sync::Arc};
 
 use axum::{
     Router,
-    extract::{Path, State},
+    extract::State,
     http::{HeaderName, HeaderValue, Uri, header},
     middleware::{from_fn_with_state, map_response_with_state},
     response::{IntoResponse, Response},
-    routing::{any, get, post},
+    routing::get,
 };
 use dctrl_api::{Service, rest};
 use dctrl_auth::Identity;
@@ -67,27 +47,22 @@ use dctrl_http::Room;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::components::{
     accent::Accent,
-    page::{
-        self, ICON, ICON_PATH, KEY, KEY_PATH, LATER, LATER_PATH, OFFLINE, OFFLINE_PATH, SCRIPT,
-        SCRIPT_PATH, STYLE, STYLE_PATH,
-    },
-    pictures::{self, Pictures},
+    page::{self, STYLE},
+    pictures::Pictures,
 };
 use dctrl_vault::Keeper;
 use tokio::sync::watch;
 
-pub use chain::read_only;
-use fault::Fault;
-use knock::Knocks;
-pub use opt_out::opt_out_path;
-use tray::Tray;
+use common::{assets, error::Fault};
+use identity::{pairing::Knocks, session, sign_form, sign_in};
+use vending::open_quotes::Tray;
+
+pub use club::opt_out::opt_out_path;
+pub use federation::explorer::read_only;
 
 /// Pages that are told of changes at one time, in all and of one address.
 const LIVE_MAX: usize = 1_000;
 const LIVE_EACH_MAX: usize = 50;
-
-/// How long a browser keeps style, script and pictures.
-const KEPT: &str = "max-age=300";
 
 /// Pays satoshi to an address of a simulated chain, and says why it cannot.
 pub type PlayMoney = Arc<
@@ -146,112 +121,28 @@ pub fn router(site: Site) -> Router {
         knocks: Knocks::default(),
         site,
     });
-    let for_members =
-        for_members().route_layer(from_fn_with_state(Arc::clone(&shared), session::carry));
+    let member_routes = Router::new()
+        .route("/me", get(my_page::page).post(sign_form::sent))
+        .route("/desk", get(admin::page).post(sign_form::sent))
+        .merge(identity::member_routes())
+        .merge(vending::member_routes())
+        .merge(club::member_routes())
+        .merge(community::member_routes())
+        .merge(hosting::member_routes())
+        .merge(federation::member_routes())
+        .route_layer(from_fn_with_state(Arc::clone(&shared), session::carry));
     Router::new()
-        .route("/", get(shop::home))
-        .route("/m/{machine}", get(shop::machine))
-        .route("/m/{machine}/buy", post(buy::choose))
-        .route("/pay/{vend}", get(checkout::page))
-        .route("/pay/{vend}/live", get(live::changes))
-        .route("/pay/{vend}/cancel", post(buy::cancel))
-        .route("/pay/{vend}/play", post(buy::play))
-        .route("/me/knock", post(knock::knock))
-        .route("/me/seal", post(details::seal_for_script))
-        .route(opt_out::ROUTE, get(opt_out::page).post(opt_out::sent))
-        .route("/join/{code}", get(join::page).post(join::accept))
-        .route("/files/{site}/{name}", get(passed::file))
-        .route("/addons/{*rest}", any(passed::addon))
-        .merge(for_members)
-        .merge(sign_in::routes())
-        .merge(leases::routes())
-        .route("/api", get(reference::page))
-        .route(STYLE_PATH, get(style_file))
-        .route(SCRIPT_PATH, get(script))
-        .route(KEY_PATH, get(|| file("text/javascript", KEY)))
-        .route(LATER_PATH, get(|| file("text/javascript", LATER)))
-        .route(OFFLINE_PATH, get(|| file("text/javascript", OFFLINE)))
-        .route(ICON_PATH, get(|| file("image/svg+xml", ICON)))
-        .route(&format!("{}{{product}}", pictures::PATH), get(picture))
+        .route("/api", get(api_reference::page))
+        .merge(identity::public_routes())
+        .merge(vending::public_routes())
+        .merge(club::public_routes())
+        .merge(hosting::public_routes())
+        .merge(assets::routes())
+        .merge(member_routes)
         .fallback(missing)
         .with_state(Arc::clone(&shared))
         .merge(rest)
         .layer(map_response_with_state(shared, guarded))
-}
-
-fn for_members() -> Router<Arc<Shared>> {
-    Router::new()
-        .route("/me", get(me::page).post(sign::sent))
-        .route("/me/buy", get(me::buy).post(sign::sent))
-        .route("/me/buy/{machine}", get(me::buy).post(sign::sent))
-        .route("/desk", get(desk::page).post(sign::sent))
-        .route("/desk/people", get(desk::people::page).post(sign::sent))
-        .route("/desk/invite", get(desk::people::invite).post(sign::sent))
-        .route("/me/dues", get(me::membership::page).post(sign::sent))
-        .route("/me/details", get(details::page).post(sign::sent))
-        .route("/desk/members", get(desk::members::page))
-        .route(
-            "/desk/members/{member}",
-            get(desk::member::page).post(sign::sent),
-        )
-        .route("/desk/reports", get(desk::reports::page))
-        .route("/me/fobs", get(me::fobs::page).post(sign::sent))
-        .route("/desk/doors", get(desk::doors::page).post(sign::sent))
-        .route("/desk/stock", get(desk::pick_list::page).post(sign::sent))
-        .route(
-            "/desk/stock/{machine}",
-            get(desk::visit::page).post(sign::sent),
-        )
-        .route(desk::prices::HERE, get(desk::prices::page).post(sign::sent))
-        .route(
-            desk::webhooks::HERE,
-            get(desk::webhooks::page).post(sign::sent),
-        )
-        .route(
-            desk::programs::HERE,
-            get(desk::programs::page).post(sign::sent),
-        )
-        .route(desk::addons::HERE, get(desk::addons::page).post(sign::sent))
-        .route("/desk/addons/{site}/{id}", get(desk::addons::log))
-        .route(
-            "/desk/releases/{publisher}/{addon}/{number}",
-            get(desk::addons::build_log),
-        )
-        .route(desk::log::HERE, get(desk::log::page))
-        .route(
-            desk::partners::HERE,
-            get(desk::partners::page).post(sign::sent),
-        )
-        .route(me::visits::HERE, get(me::visits::page).post(sign::sent))
-        .merge(chain::routes())
-        .merge(together::routes())
-}
-
-async fn file(kind: &'static str, text: &'static str) -> Response {
-    ([("content-type", kind), ("cache-control", KEPT)], text).into_response()
-}
-
-/// Pages of other nodes ask for it to see whether this one is there.
-async fn script() -> Response {
-    let open = [("access-control-allow-origin", "*")];
-    (open, file("text/javascript", SCRIPT).await).into_response()
-}
-
-async fn style_file(State(shared): State<Arc<Shared>>) -> Response {
-    let headers = [("content-type", "text/css"), ("cache-control", KEPT)];
-    (headers, shared.style.clone()).into_response()
-}
-
-async fn picture(
-    State(shared): State<Arc<Shared>>,
-    Path(product): Path<String>,
-) -> Result<Response, Fault> {
-    let (kind, bytes) = shared.site.pictures.get(&product).ok_or_else(|| {
-        let message = "There is no such picture.";
-        Refusal::rule(RefusalCode::Notfound, "picture", message)
-    })?;
-    let headers = [("content-type", kind), ("cache-control", KEPT)];
-    Ok((headers, bytes.to_vec()).into_response())
 }
 
 /// Programs are told in their own way.

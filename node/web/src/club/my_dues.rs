@@ -1,0 +1,160 @@
+//! The page on which a member sees and pays their dues, or applies to a club.
+
+use axum::response::Response;
+use dctrl_proto::v1::{Club, DuesInvoice, DuesState, MembershipView, Refusal, TabReply};
+use dctrl_ui::{
+    components::{form, qr},
+    features::dues,
+    format::money,
+};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::membership;
+use crate::{
+    common::{confirm, current_user::Holder, error::Fault},
+    money::{tab::tab_of, top_up},
+};
+
+/// For the member's own page.
+pub(crate) async fn summary(holder: &Holder) -> Result<Markup, Refusal> {
+    let reply = holder.membership(&holder.member.id, false).await?;
+    let view = reply.view.unwrap_or_default();
+    let has_clubs = reply.club.is_some() || holder.sees_any("club").await?;
+    let open: u64 = view.payable().map(DuesInvoice::open_amount).sum();
+    Ok(html! {
+        @if has_clubs || !reply.keepers.is_empty() {
+            section {
+                h2 { "My membership" }
+                @if let Some(membership) = &view.membership { (membership::standing(membership)) }
+                div class="acts" {
+                    @if open > 0 {
+                        a class="act" id="dues" href="/me/dues" { "Pay " (dues::amount(&reply.club.unwrap_or_default(), open)) }
+                    } @else if has_clubs {
+                        a class="act second" id="dues" href="/me/dues" { @if view.membership.is_some() { "My dues" } @else { "Join a club" } }
+                    }
+                    a class="act third" id="my-details" href="/me/details" { "My details" }
+                }
+            }
+        }
+    })
+}
+
+/// `GET /me/dues`
+pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
+    let tab = tab_of(&holder).await?;
+    let reply = holder.membership(&holder.member.id, false).await?;
+    let (view, its) = (
+        reply.view.clone().unwrap_or_default(),
+        reply.club.clone().unwrap_or_default(),
+    );
+    let object = |one: &DuesInvoice| {
+        html! {
+            @if !one.was_disputed && one.stage() != DuesState::Locked {
+                (confirm::weighty("Object", "It then waits until the club has decided. Tell them why.", "dues.dispute", &json!({"invoice_id": one.id})))
+            }
+        }
+    };
+    let main = html! {
+        h1 { "My dues" }
+        @if let Some(membership) = &view.membership {
+            (membership::standing(membership))
+            (bill(&holder, &its, &view, &tab))
+            (membership::terms(&its, membership, &reply))
+            @if view.credit_sats > 0 {
+                (form::button("dues.pay", &json!({"sats": view.credit_sats, "back": true}), "Put the advance onto my tab"))
+            }
+            (membership::invoices(&reply, object))
+            @if !membership.standing().has_ended() && !membership.own_notice {
+                (confirm::weighty(
+                    "Give notice",
+                    "It ends with the period that runs, or the last that you have paid.",
+                    "membership.end",
+                    &json!({"member_id": holder.member.id}),
+                ))
+            } @else if membership.standing().runs() && membership.own_notice {
+                (form::button("membership.end", &json!({"member_id": holder.member.id, "withdraw": true}), "Take my notice back"))
+            }
+        }
+        @if view.membership.iter().all(|one| one.standing().has_ended()) { (offers(&holder).await?) }
+    };
+    Ok(holder.page("My dues", &main))
+}
+
+/// All that is open, with each way to pay it.
+fn bill(holder: &Holder, club: &Club, view: &MembershipView, tab: &TabReply) -> Markup {
+    let (Some(newest), Some(membership)) = (view.payable().last(), &view.membership) else {
+        return html! {};
+    };
+    let sats = view
+        .payable()
+        .map(DuesInvoice::open_sats)
+        .sum::<u64>()
+        .saturating_sub(membership.coming_sats);
+    let has = tab
+        .tab
+        .as_ref()
+        .filter(|it| it.debt_sats == 0)
+        .map_or(0, |it| it.balance_sats.max(0).unsigned_abs());
+    let offered = tab
+        .invoice
+        .as_ref()
+        .filter(|it| it.for_dues && it.sats == sats && !it.bolt11.is_empty());
+    let uri = money::uri(&newest.address, sats);
+    html! {
+        section id="bill" {
+            h2 { "To pay" }
+            p class="sum" { (dues::amount(club, view.payable().map(DuesInvoice::open_amount).sum())) }
+            @if membership.coming_sats > 0 { p id="coming" { (money::sats(membership.coming_sats)) " are on their way." } }
+            @if let Some(invoice) = offered {
+                (top_up::bill(invoice, &newest.address))
+                @if holder.session.is_some() { a class="act third" href="/me/dues" { "Look again" } }
+            } @else if sats > 0 {
+                @if !club.currency.is_empty() || membership.coming_sats > 0 { p { "In bitcoin, " (money::sats(sats)) " are open." } }
+                div class="acts" {
+                    @if has >= sats {
+                        (form::signed("dues.pay", &json!({"sats": sats}), &html! { button class="act" id="from-tab" { "Pay from my tab" } }))
+                    } @else if has > 0 {
+                        (form::button("dues.pay", &json!({"sats": has}), &format!("Pay {} from my tab", money::sats(has))))
+                    }
+                    @if tab.lightning_sats_max >= sats {
+                        (form::signed("lightning.top_up", &json!({"sats": sats, "for_dues": true}), &html! {
+                            button.act.second[has >= sats] id="by-lightning" { "Pay by Lightning" }
+                        }))
+                    }
+                }
+                details open[has.max(tab.lightning_sats_max) < sats] {
+                    summary { "Pay on the chain" }
+                    (qr::code(&money::scanned(&uri), "The dues as a QR code for a bitcoin wallet"))
+                    p { a class="act second" href=(uri) { "Open wallet" } }
+                    code class="code" id="address" { (newest.address) }
+                }
+            }
+            @if sats > 0 && !club.bank_account.is_empty() {
+                details {
+                    summary { "Pay at the bank" }
+                    dl { dt { "To" } dd { (club.bank_account) } dt { "Reference" } dd { (membership.reference()) } }
+                    p class="quiet" { "It counts when the club has read its statement." }
+                }
+            }
+        }
+    }
+}
+
+/// The clubs to which the member can apply.
+async fn offers(holder: &Holder) -> Result<Markup, Refusal> {
+    let facts = holder.facts_with_sites(&["club"]).await?;
+    Ok(html! {
+        @if facts.clubs.is_empty() { p { "No site takes dues." } }
+        @for one in facts.clubs.iter().filter(|one| !one.plans.is_empty()) {
+            section {
+                h2 { (facts.name_of(&one.site_id)) }
+                (form::signed("membership.apply", &json!({"site_id": one.site_id}), &html! {
+                    label { "Plan" select name="plan_id" { @for plan in &one.plans { option value=(plan.id) { (dues::plan(one, plan)) } } } }
+                    p class="quiet" { "Its staff can then read your details. Dues begin when they accept you." }
+                    div class="acts" { button class="act" id={"apply-" (one.site_id)} { "Apply" } }
+                }))
+            }
+        }
+    })
+}

@@ -1,0 +1,144 @@
+//! Reads the query string, including numbers and prices from GET forms.
+
+use std::convert::Infallible;
+
+use axum::{extract::FromRequestParts, http::request::Parts};
+use dctrl_proto::{
+    currency::{DECIMALS, decimals},
+    decimal::minor_units,
+    v1::{Cost, FiatPrice, Refusal, RefusalCode},
+};
+use dctrl_ui::format::number::decimal;
+
+/// Its fields.
+pub(crate) struct Asked(Vec<(String, String)>);
+
+impl<S: Sync> FromRequestParts<S> for Asked {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
+        Ok(Self(
+            form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes())
+                .into_owned()
+                .collect(),
+        ))
+    }
+}
+
+impl Asked {
+    /// Empty where there is no such field.
+    pub(crate) fn text(&self, name: &str) -> &str {
+        self.0
+            .iter()
+            .find(|(one, _)| one == name)
+            .map_or("", |(_, value)| value.trim())
+    }
+
+    /// The same as an id, which phones begin with a capital.
+    pub(crate) fn id(&self, name: &str) -> String {
+        self.text(name).to_lowercase()
+    }
+
+    /// In units of so many decimals; 0 for an empty field.
+    pub(crate) fn number<N: TryFrom<u64>>(&self, name: &str, decimals: u32) -> Result<N, Refusal> {
+        let text = self.text(name);
+        let fraction = text
+            .split_once('.')
+            .map_or("", |(_, fraction)| fraction.trim_end_matches('0'));
+        let units = match text.trim_matches(['0', '.']) {
+            "" => Some(0),
+            _ => u8::try_from(decimals)
+                .ok()
+                .and_then(|decimals| minor_units(text, decimals).ok()),
+        };
+        let number = units
+            .filter(|_| fraction.len() <= decimals as usize)
+            .and_then(|units| units.try_into().ok());
+        number.ok_or_else(|| {
+            let message = format!(
+                "“{text:.20}” does not fit here: write a number with {decimals} decimals at most."
+            );
+            Refusal::field(RefusalCode::Invalid, "form.number", name, message)
+        })
+    }
+
+    /// An amount in a currency, or in sats where that is empty; nothing for an empty field.
+    pub(crate) fn cost(&self, name: &str, currency: &str) -> Result<Option<Cost>, Refusal> {
+        let places = if currency.is_empty() {
+            0
+        } else {
+            decimals(currency)
+        };
+        let units = self.number(name, places)?;
+        let fiat = FiatPrice {
+            currency: currency.to_owned(),
+            minor_units: units,
+            decimals: (places != DECIMALS).then_some(places),
+        };
+        let cost = if currency.is_empty() {
+            Cost {
+                sats: units,
+                fiat: None,
+            }
+        } else {
+            Cost {
+                sats: 0,
+                fiat: Some(fiat),
+            }
+        };
+        Ok((!self.text(name).is_empty()).then_some(cost))
+    }
+}
+
+/// What [`Asked::cost`] reads: the amount and the currency.
+pub(crate) fn typed(cost: &Cost) -> (String, &str) {
+    cost.fiat.as_ref().map_or_else(
+        || (cost.sats.to_string(), ""),
+        |fiat| {
+            (
+                decimal(fiat.minor_units, dctrl_proto::currency::decimals_of(fiat)),
+                &fiat.currency,
+            )
+        },
+    )
+}
+
+/// What a form or a query says of a name.
+pub(crate) fn field(text: &[u8], name: &str) -> Option<String> {
+    let mut fields = form_urlencoded::parse(text);
+    let found = fields.find(|(key, _)| key == name);
+    found.map(|(_, value)| value.into_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_is_read_exactly_or_refused() {
+        let read = |text: &str, decimals| {
+            Asked(vec![("n".into(), text.into())])
+                .number::<u32>("n", decimals)
+                .ok()
+        };
+        assert_eq!(
+            [
+                read("12.5", 1),
+                read(" 2.50 ", 2),
+                read("", 0),
+                read("0.0", 1),
+                read("100", 0)
+            ],
+            [125, 250, 0, 0, 100].map(Some)
+        );
+        assert_eq!(
+            [
+                read("12.55", 1),
+                read("-1", 0),
+                read("x", 0),
+                read("9999999999", 0)
+            ],
+            [None; 4]
+        );
+    }
+}

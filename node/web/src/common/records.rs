@@ -1,0 +1,56 @@
+//! The records that a page has loaded, sorted by type.
+
+use dctrl_proto::v1::{
+    Addon, Club, FederationRules, IssuedInvitation, LightningInvoice, LightningNode, OpenDecision,
+    Partner, PartnerVisit, Program, Reciprocal, Release, SiteFile, SiteMember, bus_body::Event,
+};
+
+/// The records of some topics.
+#[derive(Default)]
+pub(crate) struct Facts {
+    pub(crate) open: Vec<OpenDecision>,
+    pub(crate) rules: FederationRules,
+    pub(crate) sites: Vec<dctrl_proto::v1::Site>,
+    pub(crate) roles: Vec<SiteMember>,
+    pub(crate) invitations: Vec<IssuedInvitation>,
+    pub(crate) lightning: Vec<LightningNode>,
+    pub(crate) invoices: Vec<LightningInvoice>,
+    pub(crate) clubs: Vec<Club>,
+    pub(crate) programs: Vec<Program>,
+    pub(crate) addons: Vec<Addon>,
+    pub(crate) releases: Vec<Release>,
+    pub(crate) files: Vec<SiteFile>,
+    pub(crate) partners: Vec<Partner>,
+    pub(crate) reciprocal: Vec<Reciprocal>,
+    pub(crate) visits: Vec<PartnerVisit>,
+}
+
+impl Facts {
+    pub(super) fn add(&mut self, event: Event) {
+        match event {
+            Event::Decision(it) => self.open.extend(it.decision),
+            Event::Rules(it) => self.rules = it.rules.unwrap_or_default(),
+            Event::Site(it) => self.sites.extend(it.site),
+            Event::Role(it) => self.roles.extend(it.member),
+            Event::Invitation(it) => self.invitations.extend(it.invitation),
+            Event::LightningNode(it) => self.lightning.extend(it.node),
+            Event::Invoice(it) => self.invoices.extend(it.invoice),
+            Event::Club(it) => self.clubs.push(it),
+            Event::Program(it) => self.programs.push(it),
+            Event::Addon(it) => self.addons.push(it),
+            Event::Release(it) => self.releases.push(it),
+            Event::File(it) => self.files.push(it),
+            Event::Partner(it) => self.partners.push(it),
+            Event::Reciprocal(it) => self.reciprocal.push(it),
+            Event::Visit(it) => self.visits.push(it),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn name_of<'f>(&'f self, site_id: &'f str) -> &'f str {
+        self.sites
+            .iter()
+            .find(|site| site.id == site_id)
+            .map_or(site_id, |site| &site.name)
+    }
+}

@@ -1,0 +1,20 @@
+//! Times relative to the present.
+
+use dctrl_host::clock::now_ms;
+use dctrl_ui::format::date;
+use maud::Markup;
+
+const HOUR_MS: u64 = 60 * 60 * 1000;
+const DAY_MS: u64 = 24 * HOUR_MS;
+
+/// In so many days, to the hour: a page that is looked at again stays the same.
+pub(crate) fn in_days(days: u64) -> u64 {
+    now_ms()
+        .next_multiple_of(HOUR_MS)
+        .saturating_add(days.saturating_mul(DAY_MS))
+}
+
+/// Relative by days, and exact.
+pub(crate) fn time(at_ms: u64) -> Markup {
+    date::relative(at_ms, now_ms())
+}

@@ -1,0 +1,98 @@
+//! The page of one contract, with its versions and what a party can do.
+
+use axum::{extract::Path, response::Response};
+use dctrl_proto::{
+    site::Permission,
+    v1::{Contract, ContractVersion, GetContractRequest, dctrl_server::Dctrl},
+};
+use dctrl_ui::{components::form, features::contract, format::money};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::draft;
+use crate::{
+    common::{confirm::weighty, current_user::Holder, error::Fault, query::Asked},
+    community::{contracts, navigation},
+};
+
+/// Each term with its name.
+pub(crate) fn terms(all: &[(String, String)]) -> Markup {
+    html! { dl { @for (name, words) in all { dt { (name) } dd { (words) } } } }
+}
+
+fn version(version: &ContractVersion) -> Markup {
+    html! {
+        p { strong { (version.says().title) } }
+        (terms(&contract::of_version(version)))
+        @if !version.says().text.is_empty() { p class="prose" { (version.says().text) } }
+        p class="quiet signing" { (contract::signing(version)) }
+        small { "Digest " code { (hex::encode(&version.digest)) } }
+    }
+}
+
+/// `GET /me/contracts/{id}`, with the versions up to `version`.
+pub(crate) async fn page(
+    holder: Holder,
+    Path(id): Path<String>,
+    asked: Asked,
+) -> Result<Response, Fault> {
+    let question = GetContractRequest {
+        id: id.clone(),
+        version: asked.number("version", 0)?,
+        fields: Vec::new(),
+    };
+    let reply = holder.ask(question, |to, it| to.get_contract(it)).await?;
+    let (it, own) = (reply.contract.unwrap_or_default(), &holder.member.id);
+    let is_party = it.member_ids.contains(own) || holder.has(Permission::Manage, &it.site_id);
+    let (stage, oldest) = (
+        contract::state(&it),
+        reply.versions.last().map_or(1, |one| one.number),
+    );
+    let earlier = reply
+        .versions
+        .iter()
+        .filter(|one| it.live().all(|live| live.number != one.number));
+    let main = html! {
+        h1 data-still { (it.title) }
+        (navigation(contracts::HERE))
+        div id="state" { (stage.mark()) p { (stage.sentence) } }
+        @if it.paid_sats > 0 { p class="quiet" { "Paid so far: " (money::sats(it.paid_sats)) "." } }
+        @if let Some(one) = &it.proposed {
+            section id="proposed" { h2 { "Version " (one.number) ", to be signed" } (version(one)) (answers(&holder, &it, one, is_party)) }
+        }
+        @for (one, when) in it.next.iter().map(|one| (one, ", for later")).chain(it.current.iter().map(|one| (one, ""))) {
+            section { h2 { "Version " (one.number) (when) } (version(one)) }
+        }
+        section {
+            @if (is_party || holder.is("operator")) && (it.binds() || it.proposed.is_some()) {
+                div class="acts" { a class="act third" id="amend" href={(draft::HERE) "?of=" (id)} { "Propose other terms" } }
+            }
+            @if is_party && it.binds() && it.notice_by.is_empty() && !it.agreed().all(ContractVersion::is_decided) {
+                (weighty("Give notice", "It ends as early as its terms allow. Only a new version that all sign undoes that.", "contract.notice", &json!({"contract_id": id})))
+            }
+            @for one in earlier { details { summary { "Version " (one.number) } (version(one)) } }
+            @if oldest > 1 { a class="act third" href={(contracts::HERE) "/" (id) "?version=" (oldest - 1)} { "Earlier versions" } }
+            p class="quiet" { "A copy that proves itself without any node: " code { "dctrl contracts export " (id) " FILE" } }
+        }
+    };
+    Ok(holder.page(&it.title, &main))
+}
+
+fn answers(holder: &Holder, it: &Contract, version: &ContractVersion, is_party: bool) -> Markup {
+    let body = json!({"contract_id": it.id, "version": version.number});
+    html! {
+        @if holder.caller.is_awaited(it) {
+            @let body = json!({"contract_id": it.id, "version": version.number, "digest": hex::encode(&version.digest)});
+            (form::signed("contract.sign", &body, &html! { div class="acts" { button class="act" id="sign" { "Sign this version" } } }))
+        }
+        @if is_party || version.proposed_by == holder.member.id {
+            details id="decline" {
+                summary { "Turn it down" }
+                (form::signed("contract.decline", &body, &html! {
+                    (form::note("Why", "reason"))
+                    div class="acts" { button class="act second" { "Turn it down" } }
+                }))
+            }
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! The page for lending equipment, and for goods in transit between sites.
+
+use axum::response::Response;
+use dctrl_proto::{
+    site::Permission,
+    v1::{Asset, GetInventoryRequest, MachineView, Shipment, dctrl_server::Dctrl},
+};
+use dctrl_ui::{components::form, features::inventory};
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+use super::navigation;
+use crate::common::{
+    confirm::weighty, current_user::Holder, error::Fault, query::Asked, records::Facts, time,
+};
+
+pub(crate) const HERE: &str = "/me/things";
+const SHOWN: u32 = 50;
+
+/// Ids of sites with their names.
+type Sites<'s> = [(&'s str, &'s str)];
+
+/// `GET /me/things`
+pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
+    let question = GetInventoryRequest {
+        limit: SHOWN,
+        after: asked.text("after").to_owned(),
+        ..GetInventoryRequest::default()
+    };
+    let mut all = holder.ask(question, |to, it| to.get_inventory(it)).await?;
+    all.assets.retain(|one| !one.retired);
+    // Only those who tend things are offered all sites to send them to.
+    let tends = holder.sites(Permission::Stock).next().is_some();
+    let facts = if tends {
+        holder.facts(&["site"]).await?
+    } else {
+        Facts::default()
+    };
+    let sites: Vec<(&str, &str)> = facts
+        .sites
+        .iter()
+        .map(|site| (site.id.as_str(), site.name.as_str()))
+        .collect();
+    let tended: Vec<(&str, &str)> = sites
+        .iter()
+        .copied()
+        .filter(|(id, _)| holder.has(Permission::Stock, id))
+        .collect();
+    let machines = holder.own_machines(&[Permission::Stock], false).await?;
+    let main = html! {
+        h1 data-still { "Things" }
+        (navigation(HERE))
+        section {
+            h2 { "To borrow" }
+            @if all.assets.is_empty() { p { "Your sites lend nothing yet." } }
+            ul class="rows" { @for one in &all.assets { (asset(&holder, &sites, one)) } }
+            @if !all.next.is_empty() { a class="act third" href={(HERE) "?after=" (all.next)} { "More" } }
+            @if !tended.is_empty() {
+                (deed("List a key or tool", "asset.set", &json!({}), &html! {
+                    (form::id("Its label, such as drill-1", "asset_id")) (form::text("Its name", "name"))
+                    (form::note("Where it lies, and what to know", "notes")) (form::choice("Site", "site_id", &tended))
+                }))
+            }
+        }
+        @if !machines.is_empty() {
+            section id="shipments" {
+                h2 { "Goods on their way" }
+                ul class="rows" { @for one in &all.shipments { (shipment(&machines, one)) } }
+                @for view in machines.iter().filter(|view| !view.slots.is_empty()) { (send(&sites, view)) }
+            }
+        }
+    };
+    Ok(holder.page("Things", &main))
+}
+
+/// A form behind its title.
+fn deed(title: &str, action: &str, body: &Value, fields: &Markup) -> Markup {
+    html! {
+        details class=(action.replace('.', "-")) {
+            summary { (title) }
+            (form::signed(action, body, &html! { (fields) div class="acts" { button class="act second" { (title) } } }))
+        }
+    }
+}
+
+fn asset(holder: &Holder, sites: &Sites<'_>, it: &Asset) -> Markup {
+    let (body, tends) = (json!({"asset_id": it.id}), |site_id: &str| {
+        holder.has(Permission::Stock, site_id)
+    });
+    html! {
+        li id={"asset-" (it.id)} {
+            span class="what" { strong { (it.name) } small { (it.id) @if !it.notes.is_empty() { " · " (it.notes) } } }
+            span class="where" { (inventory::whereabouts(it)) }
+            div class="below" {
+                @for one in &it.reservations {
+                    div class="acts" {
+                        span class="quiet" { (inventory::reservation(one)) }
+                        @if one.member_id == holder.member.id || tends(&it.site_id) {
+                            @let body = json!({"asset_id": it.id, "from_on": one.from_on, "cancel": true});
+                            (form::signed("asset.reserve", &body, &html! { button class="act third" { "Cancel" } }))
+                        }
+                    }
+                }
+                @if it.to_site_id.is_empty() && holder.has(Permission::Tab, &it.site_id) {
+                    (deed("Reserve it", "asset.reserve", &body, &html! {
+                        div class="choices" { (form::day("From", "from_on", "")) (form::day("To", "until_on", "")) }
+                    }))
+                }
+                @for site_id in [&it.to_site_id, &it.site_id].into_iter().filter(|id| !it.to_site_id.is_empty() && tends(id)) {
+                    @let body = json!({"asset_id": it.id, "site_id": site_id, "arrived": true});
+                    div class="acts" { (form::button("asset.move", &body, &format!("It is at {site_id}"))) }
+                }
+                @if it.to_site_id.is_empty() && tends(&it.site_id) { (tending(sites, it)) }
+            }
+        }
+    }
+}
+
+fn tending(sites: &Sites<'_>, it: &Asset) -> Markup {
+    let body = json!({"asset_id": it.id});
+    let others: Vec<(&str, &str)> = sites
+        .iter()
+        .copied()
+        .filter(|(id, _)| *id != it.site_id)
+        .collect();
+    let set = |retired: bool| json!({"asset_id": it.id, "site_id": it.site_id, "expected_version": it.version, "name": it.name, "retired": retired});
+    html! {
+        @if !it.holder_id.is_empty() { div class="acts back" { (form::button("asset.lend", &body, "It is back")) } }
+        (deed(if it.holder_id.is_empty() { "Lend it" } else { "Give more time" }, "asset.lend", &body, &html! {
+            label { "To this member" input name="member_id" value=(it.holder_id) autocapitalize="none" required; }
+            (form::day("Until, if it has a last day", "until_on", &it.until_on))
+        }))
+        details {
+            summary { "History and more" }
+            @for one in it.history.iter().rev() { small { (one.member_id) " " (one.what) ", " (time::time(one.time_ms)) } }
+            (deed("Change its words", "asset.set", &set(false), &html! {
+                (form::line("Its name", "name", &it.name)) (form::line("Where it lies, and what to know", "notes", &it.notes))
+            }))
+            @if !others.is_empty() { (deed("Send it to another site", "asset.move", &body, &form::choice("To", "site_id", &others))) }
+            (weighty("Retire it", "It is lost or worn out. Its loan and reservations end.", "asset.set", &set(true)))
+        }
+    }
+}
+
+fn shipment(machines: &[MachineView], it: &Shipment) -> Markup {
+    let slots = machines
+        .iter()
+        .flat_map(|view| &view.slots)
+        .filter(|slot| slot.product_id == it.product_id);
+    let coming: u32 = it.lots.iter().map(|lot| lot.units).sum();
+    html! {
+        li {
+            span class="what" { (inventory::shipment(it)) small { (it.sent_by) ", " (time::time(it.sent_at_ms)) } }
+            div class="below" {
+                @for slot in slots {
+                    @let body = json!({"shipment_id": it.id, "machine_id": slot.machine_id, "slot": slot.slot});
+                    @let fits = coming.min(slot.capacity - slot.stock - slot.held);
+                    @if fits > 0 {
+                        (deed(&format!("Put into {} of {}", slot.slot, slot.machine_id), "stock.receive", &body, &form::count("How many", "units", fits.into())))
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn send(sites: &Sites<'_>, view: &MachineView) -> Markup {
+    let id = view.machine.as_ref().map_or("", |one| &one.id);
+    deed(
+        &format!("Send goods from {id}"),
+        "stock.send",
+        &json!({"machine_id": id}),
+        &html! {
+            label {
+                "Slot"
+                select name="slot" { @for one in &view.slots { option value=(one.slot) { (one.slot) ": " (one.stock) " × " (one.product_id) } } }
+            }
+            (form::number("How many", "units")) (form::choice("To", "to_site_id", sites))
+        },
+    )
+}

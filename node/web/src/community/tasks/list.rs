@@ -1,0 +1,155 @@
+//! The page of one task list: open and finished tasks, the trash, and sharing.
+
+use axum::{extract::Path, response::Response};
+use dctrl_proto::{
+    promise::Replica,
+    site::Permission,
+    v1::{Promise, PromiseFields, PromiseList, dctrl_server::Dctrl},
+};
+use dctrl_ui::{components::form, features::task as words, format::money};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::task::{self, Seat};
+use crate::{
+    common::{current_user::Holder, error::Fault, query::Asked},
+    community::{navigation, stream, tasks},
+};
+
+/// Of each part, on one page.
+const SHOWN_MAX: usize = 50;
+
+/// `GET /me/lists/{list}`, of one `tag` and `from` a place on.
+pub(crate) async fn page(
+    holder: Holder,
+    Path(id): Path<String>,
+    asked: Asked,
+) -> Result<Response, Fault> {
+    let mut replica = Replica::default();
+    while replica.hear(
+        holder
+            .ask(replica.question(&id), |to, it| to.get_promises(it))
+            .await?,
+    ) {}
+    let (last, tag, from) = (
+        &replica.last,
+        asked.text("tag"),
+        asked.number::<usize>("from", 0)?,
+    );
+    let list = last.list.clone().unwrap_or_default();
+    let seat = Seat {
+        own: &holder.member.id,
+        keeps: list.owner_id == holder.member.id || holder.has(Permission::Read, &list.site_id),
+        pays: holder.has(Permission::Cash, &list.site_id),
+        today: &last.today,
+        list: &list,
+    };
+    let mut all = replica.by_urgency();
+    let tags = std::collections::BTreeSet::from_iter(
+        all.iter()
+            .filter(|one| one.is_open())
+            .flat_map(|one| one.says().tags.clone()),
+    );
+    all.retain(|one| tag.is_empty() || one.says().tags.iter().any(|one| one == tag));
+    let link = |tag: &str, from: usize| {
+        let query = form_urlencoded::Serializer::new(String::new())
+            .extend_pairs([("tag", tag), ("from", &from.to_string())])
+            .finish();
+        format!("{}/{id}?{query}", tasks::HERE)
+    };
+    let part = |is_meant: fn(&Promise) -> bool| {
+        let meant: Vec<&&Promise> = all.iter().filter(|one| is_meant(one)).skip(from).collect();
+        (!meant.is_empty()).then(|| html! {
+            ul class="rows" { @for one in meant.iter().take(SHOWN_MAX) { (task::row(&seat, one)) } }
+            @if meant.len() > SHOWN_MAX { a class="act third" href=(link(tag, from + SHOWN_MAX)) { "More" } }
+        })
+    };
+    let main = html! {
+        h1 data-still data-keep data-follow=(stream(&[format!("promise.{id}"), format!("list.{id}")], last.height)) { (list.name) }
+        (navigation(tasks::HERE))
+        @if !list.site_id.is_empty() { p class="quiet" id="budget" { "The budget has " (money::sats(last.budget_sats)) "." } }
+        @if !tags.is_empty() {
+            nav aria-label="Tags" {
+                a href=(link("", 0)) aria-current=[tag.is_empty().then_some("page")] { "All" }
+                @for one in tags.iter().take(SHOWN_MAX) { a href=(link(one, 0)) aria-current=[(one == tag).then_some("page")] { "#" (one) } }
+            }
+        }
+        section id="open" { (part(Promise::is_open).unwrap_or_else(|| html! { p { "Nothing is open." } })) }
+        section {
+            (new(&seat))
+            @if let Some(rows) = part(|one| !one.is_open() && !one.is_trashed()) { details id="ended" { summary { "Ended" } (rows) } }
+            @if let Some(rows) = part(Promise::is_trashed) { details id="trash" { summary { "Trash, for 30 days" } (rows) } }
+            @if !last.scores.is_empty() {
+                details id="scores" {
+                    summary { "Who has kept their word" }
+                    dl { @for one in &last.scores { dt { (one.member_id) } dd { (words::score(one)) } } }
+                }
+            }
+            (sharing(&seat, &list))
+        }
+    };
+    Ok(holder.page(&list.name, &main))
+}
+
+fn new(seat: &Seat<'_>) -> Markup {
+    let none = PromiseFields::default();
+    let one = |kind: &str, title: &str, more: Markup| {
+        let body = json!({"list_id": seat.list.id, "kind": kind, "fields": {"tags": []}});
+        html! {
+            details id={"new-" (kind)} {
+                summary { (title) }
+                (form::signed("promise.make", &body, &html! {
+                    (form::later(kind, &format!("New {kind}")))
+                    (task::binding("fields", &none)) (more) (task::loose("fields", &none))
+                    div class="acts" { button class="act" { "Add" } }
+                }))
+            }
+        }
+    };
+    html! {
+        (one("chore", "Add a chore", html! { @if seat.pays { (task::reward("fields", &none)) } }))
+        (one("pledge", "Pledge something", form::line("To whom, if to one member", "to_id", "")))
+        (one("settlement", "Promise to pay", html! {
+            (form::line("To whom; nobody, to bring my tab to zero", "to_id", ""))
+            (form::count("Sats for them", "fields.sats", 0))
+        }))
+    }
+}
+
+fn sharing(seat: &Seat<'_>, list: &PromiseList) -> Markup {
+    let with = |but: &str| {
+        let member_ids: Vec<&String> = list.member_ids.iter().filter(|id| *id != but).collect();
+        json!({"list_id": list.id, "expected_version": list.version, "name": list.name, "member_ids": member_ids})
+    };
+    let leave = |word: &str, remove: bool| {
+        let body = json!({"list_id": list.id, "remove": remove});
+        form::signed_then(
+            "list.leave",
+            &body,
+            tasks::HERE,
+            &html! { button class="act third" { (word) } },
+        )
+    };
+    html! {
+        details id="sharing" {
+            summary { "Who has this list" }
+            ul class="rows" {
+                li { @if list.site_id.is_empty() { (list.owner_id) } @else { "All members of " (list.site_id) } }
+                @for id in &list.member_ids {
+                    li { span { (id) } @if seat.keeps { (form::button("list.set", &with(id), "Stop sharing")) } }
+                }
+            }
+            p class="quiet" { "Those who run or audit the federation can read all lists." }
+            @if seat.keeps {
+                (form::signed("list.set", &with(""), &html! {
+                    (form::line("Its name", "name", &list.name))
+                    label { "Share it with this member, too" input name="member_ids" autocomplete="off" autocapitalize="none"; }
+                    div class="acts" { button class="act second" { "Change" } }
+                }))
+                details { summary { "Remove the list" } p { "All that has ended goes with it, for good." } (leave("Remove it", true)) }
+            } @else if list.member_ids.iter().any(|id| id == seat.own) {
+                (leave("Leave this list", false))
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! The overview of a member's task lists, and the budgets of their sites.
+//!
+//! The protocol calls a task a promise.
+
+pub(super) mod list;
+mod task;
+
+use axum::response::Response;
+use dctrl_proto::{
+    site::Permission,
+    v1::{Budget, ListPromiseListsRequest, dctrl_server::Dctrl},
+};
+use dctrl_ui::{components::form, format::money};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::navigation;
+use crate::common::{current_user::Holder, error::Fault, records::Facts};
+
+pub(crate) const HERE: &str = "/me/lists";
+
+/// `GET /me/lists`
+pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
+    let question = ListPromiseListsRequest {
+        member_id: holder.member.id.clone(),
+    };
+    let own = holder
+        .ask(question, |to, it| to.list_promise_lists(it))
+        .await?;
+    let named = own.lists.iter().map(|list| list.site_id.clone()).collect();
+    let facts = holder.own_sites(named).await?;
+    let kept = holder
+        .sites(Permission::Read)
+        .map(|id| (id, facts.name_of(id)));
+    let whose: Vec<(&str, &str)> = [("", "Me")].into_iter().chain(kept).collect();
+    let main = html! {
+        h1 data-still data-keep { "Lists" }
+        (navigation(HERE))
+        section {
+            @if own.lists.is_empty() { p { "You have none yet. A list holds chores, pledges and settlements." } }
+            ul class="rows" {
+                @for list in &own.lists {
+                    li {
+                        span class="what" { a href={(HERE) "/" (list.id)} id=(list.id) { (list.name) } }
+                        span class="quiet" { @if list.site_id.is_empty() { (list.owner_id) } @else { (facts.name_of(&list.site_id)) } }
+                    }
+                }
+            }
+            details id="new" {
+                summary { "Make a list" }
+                (form::signed("list.set", &json!({}), &html! {
+                    (form::text("Its name", "name"))
+                    @if whose.len() > 1 { (form::choice("For", "site_id", &whose)) }
+                    div class="acts" { button class="act" { "Make it" } }
+                }))
+            }
+        }
+        @for one in &own.budgets { (budget(&holder, &facts, one)) }
+    };
+    Ok(holder.page("Lists", &main))
+}
+
+fn budget(holder: &Holder, facts: &Facts, budget: &Budget) -> Markup {
+    let moved = |title: &str, word: &str, out: bool| {
+        html! {
+            details class=(if out { "out" } else { "in" }) {
+                summary { (title) }
+                (form::signed("budget.move", &json!({"site_id": budget.site_id, "out": out}), &html! {
+                    (form::number("How many sats", "sats"))
+                    div class="acts" { button class="act second" { (word) } }
+                }))
+            }
+        }
+    };
+    html! {
+        section id={"budget-" (budget.site_id)} {
+            h2 { "Budget of " (facts.name_of(&budget.site_id)) }
+            p class="sum" { (money::sats(budget.sats)) }
+            p class="quiet" { "It pays the rewards for chores. Only the site's operators take something out." }
+            (moved("Give some from my tab", "Give", false))
+            @if holder.has(Permission::Manage, &budget.site_id) { (moved("Take some onto my tab", "Take", true)) }
+        }
+    }
+}

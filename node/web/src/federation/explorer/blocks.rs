@@ -1,0 +1,108 @@
+//! The pages of blocks and their actions.
+
+use dctrl_proto::v1::{
+    BlockReply, GetActionRequest, GetBlockRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
+};
+use maud::html;
+use serde_json::json;
+
+use super::{Shown, Viewer, number, parameter};
+use crate::common::time;
+
+const BLOCKS: u64 = 20;
+const BLOCKS_MAX: u64 = 100;
+/// Of a block's actions a page links so many.
+const ACTIONS_MAX: usize = 200;
+
+async fn block(viewer: &Viewer, height: u64) -> Result<BlockReply, Refusal> {
+    viewer
+        .ask(GetBlockRequest { height }, |to, it| to.get_block(it))
+        .await
+}
+
+/// `count` blocks from `from` on; without it the last ones.
+pub(super) async fn list(viewer: &Viewer, query: Option<String>) -> Shown {
+    let count = parameter(query.as_ref(), "count")?
+        .unwrap_or(BLOCKS)
+        .clamp(1, BLOCKS_MAX);
+    let last = viewer.status().await?.height;
+    let from = parameter(query.as_ref(), "from")?
+        .unwrap_or((last + 1).saturating_sub(count))
+        .max(1);
+    let mut blocks = Vec::new();
+    for height in from..=last.min(from.saturating_add(count - 1)) {
+        match block(viewer, height).await {
+            Ok(block) => blocks.push(BlockReply {
+                action_ids: Vec::new(),
+                ..block
+            }),
+            Err(refusal) if refusal.rule == "block.pruned" => {}
+            Err(refusal) => return Err(refusal),
+        }
+    }
+    let main = html! {
+        @if blocks.is_empty() { p { "This node has none of these blocks." } }
+        ul class="rows" { @for one in blocks.iter().rev() {
+            li { a href={"/chain/block/" (one.height)} { "Block " (one.height) } span { (time::time(one.time_ms)) } }
+        } }
+        div class="acts" {
+            @if from > 1 { a class="act second" href={"/chain/blocks?from=" (from.saturating_sub(count))} { "Earlier" } }
+            @if from.saturating_add(count) <= last { a class="act second" href={"/chain/blocks?from=" (from + count)} { "Later" } }
+        }
+    };
+    Ok(viewer.show("Blocks", &json!({"height": last, "blocks": blocks}), &main))
+}
+
+pub(super) async fn one(viewer: &Viewer, height: &str) -> Shown {
+    let height = number("height", height)?;
+    let (block, last) = (block(viewer, height).await?, viewer.status().await?.height);
+    let main = html! {
+        dl {
+            dt { "Time" } dd { (time::time(block.time_ms)) }
+            dt { "Round" } dd { (block.round) }
+            dt { "Signed" } dd { @if block.signers.is_empty() { "not yet" } @else { "by " (block.signers.len()) " nodes" } }
+            @for (name, digest) in [("State", &block.state_digest), ("Actions", &block.payload_root), ("Before", &block.previous)] {
+                dt { (name) } dd { code { (hex::encode(digest)) } }
+            }
+        }
+        @if !block.action_ids.is_empty() {
+            h2 { "Its actions: " (block.action_ids.len()) }
+            ul class="rows" { @for id in block.action_ids.iter().take(ACTIONS_MAX).map(hex::encode) {
+                li { a class="action" href={"/chain/action/" (id)} { code { (id[..16]) } } }
+            } }
+        }
+        div class="acts" {
+            @if height > 1 { a class="act second" href={"/chain/block/" (height - 1)} { "Earlier" } }
+            @if height < last { a class="act second" href={"/chain/block/" (height + 1)} { "Later" } }
+        }
+    };
+    Ok(viewer.show(&format!("Block {height}"), &block, &main))
+}
+
+pub(super) async fn action(viewer: &Viewer, id: &str) -> Shown {
+    let unfit = |_| {
+        Refusal::field(
+            RefusalCode::Invalid,
+            "http.parameter",
+            "id",
+            "An action's id has 64 hexadecimal digits.",
+        )
+    };
+    let question = GetActionRequest {
+        action_id: hex::decode(id).map_err(unfit)?,
+        ..GetActionRequest::default()
+    };
+    let reply = viewer.ask(question, |to, it| to.get_action(it)).await?;
+    let main = html! {
+        dl {
+            dt { "Id" } dd { code { (id) } }
+            @if let Some(receipt) = &reply.receipt {
+                dt { "Name" } dd { (receipt.name) }
+                dt { "Ordered" } dd { "in " a href={"/chain/block/" (receipt.height)} { "block " (receipt.height) } ", " (time::time(receipt.time_ms)) }
+                @if let Some(refusal) = &receipt.refusal { dt { "Refused" } dd { (refusal.message) } }
+                @else { dt { "Carried out" } dd { @if receipt.subject.is_empty() { "yes" } @else { "for " (receipt.subject) } } }
+            } @else { dt { "Ordered" } dd { "not yet" } }
+        }
+    };
+    Ok(viewer.show("An action", &reply, &main))
+}

@@ -1,0 +1,105 @@
+//! Draws the latest consensus events, as a picture and as an equivalent table of links.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::v1::{DagEvent, DagReply};
+use maud::{Markup, html};
+
+/// Pixels between two nodes, and between two rows.
+const LANE: u32 = 68;
+const ROW: u32 = 52;
+
+/// Rows by event, counted from the oldest: each stands above all of its parents.
+type Rows<'d> = BTreeMap<&'d str, (u32, &'d DagEvent)>;
+
+pub(super) fn parents(event: &DagEvent) -> impl Iterator<Item = &str> {
+    let all = [&event.self_parent].into_iter().chain(&event.other_parents);
+    all.map(String::as_str).filter(|id| !id.is_empty())
+}
+
+/// A class and a word.
+pub(super) fn standing(event: &DagEvent) -> (&'static str, &'static str) {
+    match (event.twin, event.ordered) {
+        (true, _) => ("twin", "a fork"),
+        (_, true) => ("ordered", "ordered"),
+        _ => ("waits", "waits"),
+    }
+}
+
+pub(super) fn both(dag: &DagReply, names: &[&str]) -> Markup {
+    let mut rows = Rows::new();
+    for event in &dag.events {
+        let mut row = parents(event)
+            .filter_map(|id| Some(rows.get(id)?.0 + 1))
+            .max()
+            .unwrap_or(0);
+        while rows
+            .values()
+            .any(|(at, other)| *at == row && other.creator == event.creator)
+        {
+            row += 1;
+        }
+        rows.insert(&event.id, (row, event));
+    }
+    html! {
+        h2 { "The latest events" }
+        p {
+            "Each node signs events that name the last ones it has heard of. From that alone all "
+            "work out the same order. The newest are on top; filled ones are ordered. A famous one "
+            "was seen early by most nodes, and orders those before it."
+        }
+        div class="graph" {
+            div tabindex="0" role="group" aria-label="Picture" { (picture(&rows, dag.nodes, names)) }
+            div tabindex="0" role="group" aria-label="Table" { (table(dag, &rows)) }
+        }
+    }
+}
+
+fn picture(rows: &Rows<'_>, nodes: u32, names: &[&str]) -> Markup {
+    let top = rows.values().map(|(row, _)| *row).max().unwrap_or(0);
+    let place =
+        |(row, event): &(u32, &DagEvent)| (event.creator * LANE + LANE / 2, (top - row + 1) * ROW);
+    let lines = rows.values().flat_map(|child| {
+        let (x, y) = place(child);
+        let ends = parents(child.1).filter_map(|id| rows.get(id)).map(place);
+        ends.map(move |(to_x, to_y)| format!("M{x} {y}L{to_x} {to_y}"))
+    });
+    html! {
+        svg role="img" aria-label="The events of the table, a column for each node"
+            width=(nodes * LANE) height=((top + 1) * ROW + ROW / 2) {
+            @for (lane, name) in (0..).zip(names) { text x=(lane * LANE + LANE / 2) y="18" { (name) } }
+            path d=(lines.collect::<String>()) {}
+            @for one in rows.values() {
+                @let (x, y) = place(one);
+                g class=(standing(one.1).0) {
+                    rect x=(x - 27) y=(y - 12) width="54" height="24" rx="12" {}
+                    text x=(x) y=(y + 4) { (one.1.id) }
+                }
+            }
+        }
+    }
+}
+
+fn table(dag: &DagReply, rows: &Rows<'_>) -> Markup {
+    let level = if dag.layered { "Layer" } else { "Round" };
+    html! {
+        table id="events" {
+            thead { tr { @for name in ["Event", level, "Names", "State"] { th scope="col" { (name) } } } }
+            tbody {
+                @for event in dag.events.iter().rev() {
+                    tr id=(event.id) {
+                        th scope="row" { (event.id) }
+                        td { (event.level) }
+                        td {
+                            @for id in parents(event) {
+                                @if rows.contains_key(id) { a href={"#" (id)} { (id) } } @else { (id) }
+                                " "
+                            }
+                        }
+                        td { (standing(event).1) @if event.famous == Some(true) { ", famous" } }
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,283 @@
+//! The block explorer, which shows the nodes and what they have ordered.
+//!
+//! Every path answers with a page, or with JSON if the request asks for that.
+
+mod blocks;
+mod graph;
+mod peers;
+mod viewer;
+
+use std::sync::Arc;
+
+use axum::{
+    Json, Router,
+    extract::{FromRequestParts, Path, RawQuery, Request},
+    http::{StatusCode, header},
+    middleware::{Next, from_fn},
+    response::{IntoResponse, Redirect, Response},
+    routing::get,
+};
+use dctrl_proto::v1::{
+    DagReply, GetDagRequest, ListRequest, Refusal, RefusalCode, dctrl_server::Dctrl,
+};
+use dctrl_ui::components::page::{self, ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH};
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::{
+    Service,
+    common::{assets::file, query::field, time},
+    missing,
+};
+use viewer::{Officer, Viewer};
+
+/// Events that are shown unless `count` says otherwise, and at most.
+const EVENTS: u64 = 24;
+const EVENTS_MAX: u64 = 200;
+/// Among so many one is looked for.
+const EVENTS_SEARCHED: u32 = 2_000;
+
+type Shown = Result<Response, Refusal>;
+
+pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S>
+where
+    Viewer: FromRequestParts<S>,
+    Officer: FromRequestParts<S>,
+{
+    Router::new()
+        .route(
+            "/chain",
+            get(async |Officer(it), RawQuery(query)| it.end(overview(&it, query).await)),
+        )
+        .route(
+            "/chain/health",
+            get(async |it: Viewer| it.end(health(&it).await)),
+        )
+        .route("/chain/find", get(find))
+        .route(
+            "/chain/blocks",
+            get(async |it: Viewer, RawQuery(query)| it.end(blocks::list(&it, query).await)),
+        )
+        .route(
+            "/chain/block/{height}",
+            get(async |it: Viewer, Path::<String>(height)| it.end(blocks::one(&it, &height).await)),
+        )
+        .route(
+            "/chain/action/{id}",
+            get(async |it: Viewer, Path::<String>(id)| it.end(blocks::action(&it, &id).await)),
+        )
+        .route(
+            "/chain/rosters",
+            get(async |it: Viewer, RawQuery(query)| it.end(rosters(&it, query).await)),
+        )
+        .route(
+            "/chain/peers",
+            get(async |it: Viewer| it.end(peers::page(&it).await)),
+        )
+        .route(
+            "/chain/forks",
+            get(async |it: Viewer| it.end(peers::forks(&it).await)),
+        )
+        .route(
+            "/chain/graph",
+            get(async |Officer(it), RawQuery(query)| it.end(picture(&it, query).await)),
+        )
+        .route(
+            "/chain/event/{id}",
+            get(async |Officer(it), Path::<String>(id)| it.end(event(&it, &id).await)),
+        )
+}
+
+/// These pages alone, for a node that shows everything to whoever is at this computer.
+pub fn read_only(service: Arc<Service>) -> Router {
+    let home = get(async || Redirect::to("/chain"));
+    routes()
+        .route("/", home.clone())
+        .route("/me", home)
+        .route(STYLE_PATH, get(|| file("text/css", STYLE)))
+        .route(SCRIPT_PATH, get(|| file("text/javascript", SCRIPT)))
+        .route(ICON_PATH, get(|| file("image/svg+xml", ICON)))
+        .fallback(missing)
+        .with_state(service)
+        .layer(from_fn(from_here))
+}
+
+/// Another site can point its own name at this computer, and would then read as if it were here.
+async fn from_here(request: Request, next: Next) -> Response {
+    let host = request
+        .headers()
+        .get(header::HOST)
+        .and_then(|it| it.to_str().ok())
+        .unwrap_or_default();
+    if host.parse::<std::net::SocketAddr>().is_err() && host.split(':').next() != Some("localhost")
+    {
+        return (
+            StatusCode::MISDIRECTED_REQUEST,
+            "Open these pages by their address, or as localhost.",
+        )
+            .into_response();
+    }
+    (
+        [(header::CONTENT_SECURITY_POLICY, page::policy(&[]))],
+        next.run(request).await,
+    )
+        .into_response()
+}
+
+fn number(name: &str, text: &str) -> Result<u64, Refusal> {
+    let message = format!("`{name}` is a whole number, such as 12.");
+    text.trim()
+        .parse()
+        .map_err(|_| Refusal::field(RefusalCode::Invalid, "http.parameter", name, message))
+}
+
+fn parameter(query: Option<&String>, name: &str) -> Result<Option<u64>, Refusal> {
+    let text = query.and_then(|query| field(query.as_bytes(), name));
+    text.map(|text| number(name, &text)).transpose()
+}
+
+async fn dag(viewer: &Viewer, query: Option<String>) -> Result<DagReply, Refusal> {
+    let count = parameter(query.as_ref(), "count")?
+        .unwrap_or(EVENTS)
+        .clamp(1, EVENTS_MAX);
+    let events_max = count.try_into().unwrap_or_default();
+    viewer
+        .ask(GetDagRequest { events_max }, |to, it| to.get_dag(it))
+        .await
+}
+
+async fn drawn(viewer: &Viewer, dag: &DagReply) -> Result<Markup, Refusal> {
+    let status = viewer.status().await?;
+    let name = |index| {
+        status
+            .peers
+            .iter()
+            .find(|peer| peer.index == index)
+            .map_or(&*status.node, |peer| &peer.name)
+    };
+    Ok(html! {
+        (graph::both(dag, &(0..dag.nodes).map(name).collect::<Vec<_>>()))
+        div class="acts" { a class="act second" href={"/chain/graph?count=" (EVENTS_MAX)} { "More events" } }
+    })
+}
+
+async fn overview(viewer: &Viewer, query: Option<String>) -> Shown {
+    let status = viewer.status().await?;
+    let graph = match dag(viewer, query).await {
+        Ok(dag) => drawn(viewer, &dag).await?,
+        Err(refusal) if refusal.code() == RefusalCode::Unavailable => {
+            html! { p class="quiet" { (refusal.message) } }
+        }
+        Err(refusal) => return Err(refusal),
+    };
+    let main = html! {
+        section {
+            h2 { "This one: " (status.node) }
+            @if viewer.is_read_only() { @for alert in &status.alerts { p class="fault" { (alert) } } }
+            dl {
+                dt { "Final" } dd { a href={"/chain/block/" (status.final_height)} id="tip" { "block " (status.final_height) } ", " (time::time(status.time_ms)) }
+                dt { "Round" } dd { (status.round) }
+                dt { "Waiting" } dd { (status.pool) " actions, " (status.undecided_events) " events" }
+                dt { "Version" } dd { (status.version) ", by rules " (status.rules) " of " (status.rules_newest) }
+                @for backend in &status.chain_backends { dt { "Bitcoin" } dd { (backend) } }
+            }
+            form action="/chain/find" {
+                label { "A block's height, or the id of an action or event" input name="q" autocomplete="off" required; }
+                div class="acts" { button class="act second" id="find" { "Find" } }
+            }
+        }
+        @if !status.peers.is_empty() { section { h2 { "The others" } (peers::list(viewer, &status)) } }
+        (graph)
+    };
+    Ok(viewer.show("The nodes", &status, &main))
+}
+
+/// 200 while this node hears enough others to order, else 503. A read-only one is well while it has
+/// nothing to complain of.
+async fn health(viewer: &Viewer) -> Shown {
+    let status = viewer.status().await?;
+    let (heard, all) = (
+        1 + status.peers.iter().filter(|peer| peer.reachable).count(),
+        1 + status.peers.len(),
+    );
+    let ok = if viewer.is_read_only() {
+        status.alerts.is_empty()
+    } else {
+        3 * heard > 2 * all
+    };
+    let said = json!({"ok": ok, "node": status.node, "height": status.height, "final_height": status.final_height, "time_ms": status.time_ms});
+    Ok((
+        if ok {
+            StatusCode::OK
+        } else {
+            StatusCode::SERVICE_UNAVAILABLE
+        },
+        Json(said),
+    )
+        .into_response())
+}
+
+async fn find(RawQuery(query): RawQuery) -> Redirect {
+    let mut text = field(query.unwrap_or_default().as_bytes(), "q").unwrap_or_default();
+    text.retain(|sign| sign.is_ascii_alphanumeric() || sign == '\'');
+    Redirect::to(&match text.len() {
+        0 => "/chain".to_owned(),
+        64 => format!("/chain/action/{text}"),
+        _ if text.bytes().all(|byte| byte.is_ascii_digit()) => format!("/chain/block/{text}"),
+        _ => format!("/chain/event/{text}"),
+    })
+}
+
+async fn picture(viewer: &Viewer, query: Option<String>) -> Shown {
+    let dag = dag(viewer, query).await?;
+    Ok(viewer.show("The graph", &dag, &drawn(viewer, &dag).await?))
+}
+
+async fn event(viewer: &Viewer, id: &str) -> Shown {
+    let dag = viewer
+        .ask(
+            GetDagRequest {
+                events_max: EVENTS_SEARCHED,
+            },
+            |to, it| to.get_dag(it),
+        )
+        .await?;
+    let event = dag
+        .events
+        .iter()
+        .find(|one| one.id.eq_ignore_ascii_case(id))
+        .ok_or_else(|| {
+            Refusal::rule(
+                RefusalCode::Notfound,
+                "event",
+                format!("This is none of the last {EVENTS_SEARCHED} events of the epoch."),
+            )
+        })?;
+    let main = html! {
+        dl {
+            dt { "Made" } dd { (time::time(event.timestamp_ms)) ", by its node's clock" }
+            dt { @if dag.layered { "Layer" } @else { "Round" } } dd { (event.level) }
+            dt { "Names" } dd { @for id in graph::parents(event) { a href={"/chain/event/" (id)} { (id) } " " } }
+            dt { "State" } dd { (graph::standing(event).1) @if event.famous == Some(true) { ", famous" } }
+        }
+    };
+    Ok(viewer.show(&format!("Event {}", event.id), event, &main))
+}
+
+async fn rosters(viewer: &Viewer, query: Option<String>) -> Shown {
+    let question = ListRequest {
+        after: parameter(query.as_ref(), "after")?
+            .map(|it| it.to_string())
+            .unwrap_or_default(),
+        ..ListRequest::default()
+    };
+    let list = viewer.ask(question, |to, it| to.list_rosters(it)).await?;
+    let main = html! {
+        dl { @for roster in &list.rosters {
+            dt { "From " a href={"/chain/block/" (roster.since_height)} { "block " (roster.since_height) } }
+            dd { (roster.nodes.iter().filter_map(|one| Some(one.node.as_ref()?.name.as_str())).collect::<Vec<_>>().join(", ")) }
+        } }
+        @if !list.next.is_empty() { div class="acts" { a class="act second" href={"/chain/rosters?after=" (list.next)} { "Later" } } }
+    };
+    Ok(viewer.show("Who the nodes were", &list, &main))
+}

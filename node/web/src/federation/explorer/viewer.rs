@@ -1,0 +1,179 @@
+//! Identifies the explorer's visitor, and answers with HTML or JSON.
+
+use std::{convert::Infallible, future::Future, sync::Arc};
+
+use axum::{
+    Json,
+    extract::FromRequestParts,
+    http::{HeaderMap, header, request::Parts},
+    response::{Html, IntoResponse, Response},
+};
+use dctrl_http::problem;
+use dctrl_proto::v1::{GetStatusRequest, Refusal, Status as NodeStatus, dctrl_server::Dctrl};
+use dctrl_ui::components::page::Page;
+use maud::{Markup, html};
+use serde::Serialize;
+use tonic::{Request, Status, metadata::MetadataMap};
+
+use crate::{
+    Service, Shared,
+    admin::navigation,
+    common::{
+        current_user::Holder,
+        error::Fault,
+        service::{request, said},
+    },
+};
+
+const PAGES: [(&str, &str); 5] = [
+    ("/chain", "Overview"),
+    ("/chain/blocks", "Blocks"),
+    ("/chain/peers", "Peers"),
+    ("/chain/forks", "Forks"),
+    ("/chain/rosters", "Rosters"),
+];
+
+/// What is around a page.
+enum Frame {
+    Desk(Box<Holder>),
+    Site(Arc<Shared>),
+    ReadOnly,
+}
+
+/// Anybody. The service decides what they see.
+pub(crate) struct Viewer {
+    service: Arc<Service>,
+    shown: MetadataMap,
+    path: String,
+    wants_json: bool,
+    frame: Frame,
+}
+
+/// A browser is asked for its key first.
+pub(crate) struct Officer(pub(super) Viewer);
+
+impl FromRequestParts<Arc<Service>> for Viewer {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(
+        parts: &mut Parts,
+        service: &Arc<Service>,
+    ) -> Result<Self, Infallible> {
+        let accept = parts
+            .headers
+            .get(header::ACCEPT)
+            .and_then(|it| it.to_str().ok());
+        let token = parts
+            .headers
+            .get(header::AUTHORIZATION)
+            .map(|it| (header::AUTHORIZATION, it.clone()));
+        Ok(Self {
+            service: Arc::clone(service),
+            shown: MetadataMap::from_headers(HeaderMap::from_iter(token)),
+            path: parts.uri.path().to_owned(),
+            wants_json: accept
+                .is_some_and(|it| it.to_ascii_lowercase().contains("application/json")),
+            frame: Frame::ReadOnly,
+        })
+    }
+}
+
+impl FromRequestParts<Arc<Shared>> for Viewer {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(
+        parts: &mut Parts,
+        shared: &Arc<Shared>,
+    ) -> Result<Self, Infallible> {
+        Ok(Self {
+            frame: Frame::Site(Arc::clone(shared)),
+            ..Self::from_request_parts(parts, &shared.site.service).await?
+        })
+    }
+}
+
+impl FromRequestParts<Arc<Service>> for Officer {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(
+        parts: &mut Parts,
+        service: &Arc<Service>,
+    ) -> Result<Self, Infallible> {
+        Viewer::from_request_parts(parts, service).await.map(Self)
+    }
+}
+
+impl FromRequestParts<Arc<Shared>> for Officer {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<Shared>) -> Result<Self, Response> {
+        let Ok(mut viewer) = Viewer::from_request_parts(parts, shared).await;
+        if !viewer.wants_json {
+            viewer.frame = Frame::Desk(Box::new(Holder::from_request_parts(parts, shared).await?));
+        }
+        Ok(Self(viewer))
+    }
+}
+
+impl Viewer {
+    pub(super) fn is_read_only(&self) -> bool {
+        matches!(self.frame, Frame::ReadOnly)
+    }
+
+    pub(super) async fn ask<'a, Q, A, F>(
+        &'a self,
+        question: Q,
+        method: impl FnOnce(&'a Service, Request<Q>) -> F,
+    ) -> Result<A, Refusal>
+    where
+        F: Future<Output = Result<tonic::Response<A>, Status>>,
+    {
+        said(method(&self.service, request(question, &self.shown)).await)
+    }
+
+    pub(super) async fn status(&self) -> Result<NodeStatus, Refusal> {
+        self.ask(GetStatusRequest {}, |to, it| to.get_status(it))
+            .await
+    }
+
+    pub(super) fn show(&self, title: &str, value: &impl Serialize, main: &Markup) -> Response {
+        if self.wants_json {
+            return Json(value).into_response();
+        }
+        let main = html! {
+            h1 data-still { (title) }
+            @if let Frame::Desk(holder) = &self.frame { (navigation(holder, "/chain")) }
+            nav aria-label="The chain" {
+                @for (path, name) in PAGES { a href=(path) aria-current=[(path == self.path).then_some("page")] { (name) } }
+            }
+            (main)
+        };
+        match &self.frame {
+            Frame::Desk(holder) => holder.page(title, &main),
+            Frame::Site(shared) => shared.site.page(title, &main),
+            Frame::ReadOnly => {
+                let site = &self.service.gateway().facts.genesis.name;
+                Html(
+                    Page {
+                        title,
+                        site,
+                        ..Page::default()
+                    }
+                    .with(&main)
+                    .into_string(),
+                )
+                .into_response()
+            }
+        }
+    }
+
+    pub(super) fn end(&self, shown: super::Shown) -> Response {
+        shown.unwrap_or_else(|refusal| {
+            if self.wants_json {
+                problem::refused(&refusal)
+            } else {
+                Fault::from(refusal).into_response()
+            }
+        })
+    }
+}

@@ -1,0 +1,71 @@
+//! Serves what sites provide themselves: the contents of files and the pages of add-ons.
+
+use std::sync::Arc;
+
+use axum::{
+    extract::{Path, Request, State},
+    http::{HeaderMap, Method, StatusCode, Uri},
+    response::{IntoResponse, Response},
+};
+use dctrl_proto::v1::{FileName, Refusal, RefusalCode};
+use tonic::metadata::MetadataMap;
+
+use crate::{
+    Shared,
+    common::{error::Fault, query::field},
+};
+
+/// `GET /files/SITE/NAME`, with a ticket or a token, and `?side=` for a thumbnail.
+pub(crate) async fn file(
+    State(shared): State<Arc<Shared>>,
+    Path((site_id, name)): Path<(String, String)>,
+    method: Method,
+    uri: Uri,
+    headers: HeaderMap,
+) -> Result<Response, Fault> {
+    let (premises, file) = (&shared.site.premises, FileName { site_id, name });
+    let asked =
+        |name| field(uri.query().unwrap_or_default().as_bytes(), name).filter(|it| !it.is_empty());
+    let side = asked("side").map(|side| side.parse()).transpose();
+    let side = side.map_err(|_| {
+        Refusal::field(
+            RefusalCode::Invalid,
+            "file.side",
+            "side",
+            "`side` is a number of pixels.",
+        )
+    })?;
+    let who = match asked("ticket") {
+        Some(ticket) => premises.file_holder(&file, &ticket).await?,
+        None => {
+            shared
+                .site
+                .service
+                .who(&MetadataMap::from_headers(headers.clone()), "", "file")
+                .await?
+        }
+    };
+    Ok(premises
+        .serve_file(who, file, side, &method, &headers)
+        .await?)
+}
+
+/// `/addons/SITE/ID/TICKET/…`
+pub(crate) async fn addon(State(shared): State<Arc<Shared>>, request: Request) -> Response {
+    match shared.site.premises.forward(request).await {
+        Ok(response) => response,
+        Err(mut refusal) if refusal.rule == "addon.runtime" => {
+            let id = hex::encode(&dctrl_auth::fresh_request_id()[..6]);
+            tracing::warn!(
+                request_id = id,
+                why = refusal.message,
+                "an add-on does not answer"
+            );
+            refusal.message = format!(
+                "The add-on does not answer. Its operators find why in the log, under {id}."
+            );
+            (StatusCode::BAD_GATEWAY, Fault::from(refusal)).into_response()
+        }
+        Err(refusal) => Fault::from(refusal).into_response(),
+    }
+}

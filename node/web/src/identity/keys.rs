@@ -1,0 +1,168 @@
+//! The part of a member's page that lists their keys and password sessions, and adds a key.
+
+use dctrl_auth::key_code;
+use dctrl_proto::v1::MemberKey;
+use dctrl_ui::{components::form, format::money};
+use dctrl_vault::sign_in::Overview;
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{pairing::Knock, session::sign_out_button};
+use crate::common::{current_user::Holder, time};
+
+/// For how many days the key behind a password counts.
+const PASSWORD_DAYS: u64 = 365;
+
+pub(crate) fn devices(holder: &Holder) -> Markup {
+    let member = &holder.member;
+    let first = MemberKey {
+        key: member.key.clone(),
+        label: "first key".to_owned(),
+        ..MemberKey::default()
+    };
+    let can_go = |key: &MemberKey| match holder.is_limited() {
+        true => key.key == holder.key && holder.session.is_none(),
+        false => key.key != member.key || member.keys.iter().any(|one| one.limits.is_none()),
+    };
+    html! {
+        section {
+            h2 { "My keys" }
+            ul class="rows" id="devices" {
+                @for key in [&first].into_iter().chain(&member.keys) {
+                    li {
+                        span class="what" {
+                            @if key.label.is_empty() { "a key" } @else { (key.label) }
+                            @if key.key == holder.key { " (in use here)" }
+                            @if let Some(limits) = &key.limits {
+                                small {
+                                    "Up to " (money::sats(limits.day_sats_max)) " a day"
+                                    @if limits.desk { ", and the desk" }
+                                    @if limits.expires_at_ms > 0 { ". End: " (time::time(limits.expires_at_ms)) }
+                                }
+                            }
+                        }
+                        @if can_go(key) {
+                            (form::button("key.revoke", &json!({"key": hex::encode(&key.key)}), "Revoke"))
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Nothing where the node has no vault.
+pub(crate) async fn password(holder: &Holder) -> Markup {
+    if holder.site().keeper.is_none() {
+        return html! {};
+    }
+    let id = holder.member.id.clone();
+    let overview = holder.site().sign_in(move |it| Ok(it.overview(&id))).await;
+    html! {
+        section {
+            h2 { "My password" }
+            @match overview {
+                Err(refusal) => p class="quiet" { (refusal.message) },
+                Ok(Some(overview)) => (account(holder, &overview)),
+                Ok(None) => {
+                    p class="quiet" { "With one, any browser can sign in at this node." }
+                    div class="acts" { a class="act second" id="set-up" href="/sign-in/new" { "Set one up" } }
+                }
+            }
+        }
+    }
+}
+
+fn account(holder: &Holder, overview: &Overview) -> Markup {
+    html! {
+        @if overview.sessions.is_empty() { p { "Nobody is signed in with it." } }
+        ul class="rows" id="sessions" {
+            @for session in &overview.sessions {
+                @let is_here = holder.session.as_ref() == Some(&session.id);
+                li {
+                    span class="what" {
+                        (session.device) @if is_here { " (this browser)" }
+                        small { "Signed in " (time::time(session.since * 1000)) }
+                    }
+                    @if !is_here { (form::button("token.revoke", &json!({"id": session.id}), "Sign out")) }
+                }
+            }
+        }
+        details {
+            summary { "What has happened with it" }
+            ul class="rows" id="accesses" {
+                @for access in &overview.accesses {
+                    li { span class="what" { (access.what) small { (time::time(access.time * 1000)) } } }
+                }
+            }
+        }
+        p class="quiet" {
+            "Recovery codes left: " (overview.recovery_codes) ". For new ones, or another password, "
+            "app or address, " a href="/sign-in/new" { "set it up anew" } "."
+        }
+    }
+}
+
+/// Asks for the code that another browser shows.
+pub(crate) fn ask_code(was_wrong: bool) -> Markup {
+    html! {
+        section {
+            h2 { "Let another browser in" }
+            @if was_wrong {
+                p class="fault" role="status" {
+                    "No browser that wants to be yours shows this code. Look again: it is good "
+                    "for 15 minutes."
+                }
+            }
+            form method="get" action="/me" {
+                (form::text("The code that it shows", "code"))
+                div class="acts" { button class="act second" id="find" { "Go on" } }
+            }
+        }
+    }
+}
+
+/// Lets in the browser or password that shows a code, and leads to `then`.
+pub(crate) fn admit(holder: &Holder, knock: &Knock, then: &str) -> Markup {
+    let mut key = json!({"key": hex::encode(knock.key)});
+    if knock.is_password {
+        key["label"] = format!("password at {}", holder.site().service.gateway().facts.name).into();
+        key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
+    }
+    let fields = html! {
+        @if knock.is_password {
+            (form::number("How many sats it may spend a day", "key.limits.day_sats_max"))
+        } @else {
+            (form::text("What is it? Such as “phone”", "key.label"))
+            label {
+                "How many sats it may spend a day"
+                small { "Without any limit it can do all that you can, and revoke your other keys." }
+                input name="key.limits.day_sats_max" type="number" inputmode="numeric" min="0" value="20000";
+            }
+        }
+        @if holder.has_desk() {
+            label class="tick" {
+                input type="checkbox" name="key.limits.desk";
+                "It works at the desk, too."
+                @if knock.is_password { " Whoever runs this node could then approve in your name." }
+            }
+        }
+        div class="acts" {
+            button class="act" id="admit" { "Allow it" }
+            a class="act third" href="/me" { "Cancel" }
+        }
+    };
+    html! {
+        h1 { @if knock.is_password { "Allow a password" } @else { "Let a browser in" } }
+        p {
+            "It shows " strong { (key_code::of(&knock.key)) } ", and could spend from your tab. If "
+            "somebody else gave you this code or link, cancel."
+        }
+        @if holder.is_limited() {
+            p class="fault" { "This takes a key without limits, such as that with which you joined." }
+            (sign_out_button(holder))
+        } @else {
+            (form::signed_then("key.add", &json!({"key": key, "proof": hex::encode(&knock.proof)}), then, &fields))
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! The form for personal data, which the node encrypts before the action is signed.
+
+use axum::{body::Bytes, response::Response};
+use dctrl_auth::sealed;
+use dctrl_proto::v1::{MembershipReply, Refusal};
+use dctrl_ui::components::form;
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+use crate::common::{
+    confirm,
+    current_user::Holder,
+    error::Fault,
+    json::{self, Problem},
+};
+
+/// Where a form has what is to be sealed.
+pub(crate) const PLAIN: &str = "plain";
+
+/// `GET /me/details`
+pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
+    let reply = holder.membership(&holder.member.id, true).await?;
+    let main = html! { h1 { "My details" } (section(&reply, "/me/details?done")) };
+    Ok(holder.page("My details", &main))
+}
+
+fn input(name: &str, value: &str) -> Markup {
+    let (label, kind) = match name {
+        "number" => return form::hidden("plain.number", value),
+        "name" => ("Full name", "text"),
+        "mail" => ("Mail address", "email"),
+        "phone" => ("Telephone", "tel"),
+        "address" => ("Postal address", "text"),
+        "born_on" => ("Date of birth", "date"),
+        "iban" => ("IBAN from which dues are paid", "text"),
+        _ => ("Notes, for the member and the club", "text"),
+    };
+    html! { label { (label) input name={(PLAIN) "." (name)} type=(kind) value=(value); } }
+}
+
+/// It keeps its page still: each look at it is a line in the audit log.
+pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
+    let view = reply.view.clone().unwrap_or_default();
+    let (person, details) = (
+        view.person.unwrap_or_default(),
+        view.details.unwrap_or_default(),
+    );
+    let keepers: Vec<&str> = reply.keepers.iter().map(|one| one.node.as_str()).collect();
+    let (id, is_member) = (
+        &person.member_id,
+        view.membership.is_some_and(|one| one.standing().runs()),
+    );
+    html! {
+        section id="details" data-still {
+            h2 { "Personal data" }
+            @if !view.withheld.is_empty() { p role="status" { (view.withheld) } }
+            @else if keepers.is_empty() { p { "No node keeps personal data yet." } }
+            @else {
+                p class="quiet" {
+                    "All of it is optional, and kept sealed. The club's staff can read it, and whoever runs "
+                    (keepers.join(" or ")) "."
+                }
+                @if person.bounced { p class="fault" { "Mail to this address has come back. Check it, and save." } }
+                (form::signed_then("person.set", &json!({"member_id": id, PLAIN: {}}), then, &html! {
+                    @for (name, value) in details.fields() { (input(name, value)) }
+                    div class="acts" { button class="act" id="save" { "Save" } }
+                }))
+            }
+        }
+        @if person.details.is_some() {
+            section {
+                h2 { "Mail" }
+                p { "Invoices and warnings always come. News, reminders and receipts " @if person.only_essential { "do not." } @else { "do, too." } }
+                (form::button(
+                    "mail.choose",
+                    &json!({"member_id": id, "only_essential": !person.only_essential}),
+                    if person.only_essential { "Get all mail" } else { "Get only essential mail" },
+                ))
+            }
+            @if !is_member {
+                (confirm::weighty(
+                    "Erase personal data",
+                    "Nobody can bring it back, and a password goes with it. The id and the books stay.",
+                    "person.erase",
+                    &json!({"member_id": id}),
+                ))
+            }
+        }
+    }
+}
+
+/// The payload of `person.set`, of what its form says.
+pub(crate) async fn seal(holder: &Holder, body: &Value) -> Result<Value, Refusal> {
+    let member_id = body["member_id"].as_str().unwrap_or_default();
+    let details = json::read(body[PLAIN].to_string().as_bytes())?;
+    let keepers = holder.membership(member_id, false).await?.keepers;
+    Ok(json!({"member_id": member_id, "details": sealed::seal(member_id, details, &keepers)?}))
+}
+
+/// `POST /me/seal`, for a browser that signs itself.
+pub(crate) async fn seal_for_script(holder: Holder, body: Bytes) -> Result<Response, Problem> {
+    json::answer(seal(&holder, &json::read(&body)?).await)
+}

@@ -1,0 +1,42 @@
+//! The admin form that registers a new member by their pairing code.
+
+use dctrl_auth::key_code;
+use dctrl_ui::components::form;
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::Shared;
+
+/// Somebody new, by the code that their browser shows.
+pub(crate) fn register(shared: &Shared, code: Option<&str>) -> Markup {
+    let knock = code.and_then(|code| shared.knocks.find(code));
+    html! {
+        section {
+            h2 { "A new member" }
+            @if let Some(knock) = knock {
+                p { "Their browser shows " strong { (key_code::of(&knock.key)) } "." }
+                (form::signed_then(
+                    "member.set",
+                    &json!({"member": {
+                        "key": hex::encode(knock.key), "roles": ["member"], "status": "Active",
+                    }}),
+                    "/desk",
+                    &html! {
+                        (form::id("Id, such as bob: a-z, 0-9 and -", "member.id"))
+                        (form::text("Name", "member.name"))
+                        div class="acts" { button class="act" id="register" { "Make them a member" } }
+                    },
+                ))
+            } @else {
+                p class="quiet" { "They open " code { "/me" } " on their phone and ask for a code." }
+                @if code.is_some_and(|code| !code.is_empty()) {
+                    p class="fault" role="status" { "No browser shows this code. It is good for 15 minutes." }
+                }
+                form method="get" action="/desk" {
+                    (form::text("The code that it shows", "code"))
+                    div class="acts" { button class="act second" id="find" { "Go on" } }
+                }
+            }
+        }
+    }
+}

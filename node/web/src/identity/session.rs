@@ -1,0 +1,194 @@
+//! Keeps password sessions in cookies.
+//!
+//! Handlers see a session's token in the same header as the token of a browser's own key. A token
+//! that is about to expire is renewed on the way.
+
+use std::{sync::Arc, time::Duration};
+
+use axum::{
+    Extension,
+    extract::{Request, State},
+    http::{HeaderMap, HeaderValue, header},
+    middleware::Next,
+    response::{IntoResponse, Response},
+};
+use dctrl_auth::token;
+use dctrl_host::clock;
+use dctrl_http::Client;
+use dctrl_proto::v1::RefusalCode;
+use dctrl_vault::{
+    Secret,
+    sign_in::{SESSION_LIFE, Tokens},
+};
+use maud::{Markup, html};
+
+use crate::{
+    Shared, Site,
+    common::{current_user::Holder, error::Fault, posted_form::Sent, response::see},
+};
+
+const TOKEN: &str = "dctrl-token";
+const REFRESH: &str = "dctrl-refresh";
+/// A token with less time left is renewed.
+const LEFT_MIN: Duration = Duration::from_secs(3 * 60);
+
+/// Goes with a request that came with a session: its refresh token.
+#[derive(Clone)]
+pub(crate) struct Session(pub(crate) Secret);
+
+/// The cookies of one browser.
+#[derive(Clone, Copy)]
+pub(crate) struct Jar {
+    /// All but a browser on this computer come over TLS.
+    is_secure: bool,
+}
+
+impl Jar {
+    pub(crate) fn of(site: &Site, client: Client) -> Self {
+        let has_tls = site
+            .url
+            .as_ref()
+            .is_some_and(|url| url.starts_with("https:"));
+        Self {
+            is_secure: has_tls || client.0.is_some(),
+        }
+    }
+
+    /// With this prefix no other host of the domain can set it.
+    fn name(self, name: &str) -> String {
+        format!("{}{name}", if self.is_secure { "__Host-" } else { "" })
+    }
+
+    pub(crate) fn get(self, headers: &HeaderMap, name: &str) -> Option<Secret> {
+        let name = self.name(name) + "=";
+        let all = headers.get_all(header::COOKIE).iter();
+        let mut all = all.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
+        let value = all.find_map(|one| one.trim_ascii().strip_prefix(name.as_bytes()))?;
+        Some(String::from_utf8_lossy(value).into())
+    }
+
+    /// Sets one, or with nothing takes it away.
+    pub(crate) fn set(self, response: &mut Response, name: &str, value: Option<&Secret>) {
+        let (value, life) = value.map_or(("", 0), |value| (value.expose(), SESSION_LIFE));
+        let secure = if self.is_secure { "; Secure" } else { "" };
+        let line = format!(
+            "{}={value}; Path=/; Max-Age={life}; HttpOnly; SameSite=Lax{secure}",
+            self.name(name)
+        );
+        if let Ok(line) = HeaderValue::try_from(line) {
+            response.headers_mut().append(header::SET_COOKIE, line);
+        }
+    }
+
+    /// The browser has this session from now on, or none.
+    pub(crate) fn hand(self, mut response: Response, tokens: Option<&Tokens>) -> Response {
+        self.set(&mut response, TOKEN, tokens.map(|tokens| &tokens.token));
+        self.set(&mut response, REFRESH, tokens.map(|tokens| &tokens.refresh));
+        response
+    }
+}
+
+/// Stands before all pages for members.
+pub(crate) async fn carry(
+    State(shared): State<Arc<Shared>>,
+    Extension(client): Extension<Client>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let (site, headers) = (&shared.site, request.headers());
+    let jar = Jar::of(site, client);
+    let Some(refresh) = jar
+        .get(headers, REFRESH)
+        .filter(|_| !headers.contains_key(header::AUTHORIZATION))
+    else {
+        return next.run(request).await;
+    };
+    let lasts = |shown: &Secret| {
+        token::holder(shown.expose(), site.cluster(), clock::now() + LEFT_MIN).is_ok()
+    };
+    if let Some(token) = jar.get(headers, TOKEN).filter(lasts) {
+        return next.run(showing(request, &token, refresh)).await;
+    }
+    match site.sign_in(move |it| it.refresh(&refresh, true)).await {
+        Ok(tokens) => {
+            let request = showing(request, &tokens.token, tokens.refresh.clone());
+            jar.hand(next.run(request).await, Some(&tokens))
+        }
+        Err(refusal) if refusal.code() == RefusalCode::Unauth => {
+            jar.hand(next.run(request).await, None)
+        }
+        // The session goes on when the vault is back. A browser's own key works meanwhile.
+        Err(_) => next.run(request).await,
+    }
+}
+
+fn showing(mut request: Request, token: &Secret, refresh: Secret) -> Request {
+    if let Ok(token) = HeaderValue::from_str(token.expose()) {
+        request.headers_mut().insert(header::AUTHORIZATION, token);
+        request.extensions_mut().insert(Session(refresh));
+    }
+    request
+}
+
+/// `POST /sign-out`. The browser forgets the session, whatever the vault says.
+pub(crate) async fn sign_out(
+    State(shared): State<Arc<Shared>>,
+    Extension(client): Extension<Client>,
+    headers: HeaderMap,
+    _: Sent,
+) -> Response {
+    let jar = Jar::of(&shared.site, client);
+    let refresh = jar.get(&headers, REFRESH).unwrap_or_default();
+    let page = match shared.site.sign_in(move |it| it.sign_out(&refresh)).await {
+        Err(refusal) if refusal.code() != RefusalCode::Unauth => {
+            Fault::from(refusal).into_response()
+        }
+        _ => see("/sign-in"),
+    };
+    jar.hand(page, None)
+}
+
+/// What signs in, in words of ours: nothing that a stranger wrote is kept.
+pub(crate) fn device(headers: &HeaderMap) -> String {
+    let agent = headers
+        .get(header::USER_AGENT)
+        .and_then(|it| it.to_str().ok())
+        .unwrap_or_default();
+    let first = |names: &[&'static str]| names.iter().copied().find(|name| agent.contains(name));
+    let program = first(&["Firefox", "Chrome", "Safari"]).unwrap_or("a program");
+    match first(&["Android", "iPhone", "iPad", "Windows", "Mac", "Linux"]) {
+        Some(system) => format!("{program} on {system}"),
+        None => program.to_owned(),
+    }
+}
+
+pub(crate) fn sign_out_button(holder: &Holder) -> Markup {
+    html! {
+        @if holder.session.is_some() {
+            form class="acts" method="post" action="/sign-out" {
+                button class="act second" id="sign-out" { "Sign out" }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn over_tls_only_a_cookie_of_this_very_host_counts() {
+        let jar = Jar { is_secure: true };
+        let line =
+            HeaderValue::from_bytes("x=ü; dctrl-token=planted; __Host-dctrl-token=own".as_bytes());
+        let headers = HeaderMap::from_iter([(header::COOKIE, line.unwrap())]);
+        assert_eq!(jar.get(&headers, TOKEN).unwrap().expose(), "own");
+        let mut response = see("/");
+        jar.set(&mut response, TOKEN, Some(&"new".into()));
+        let set = response.headers()[header::SET_COOKIE].to_str().unwrap();
+        assert!(
+            set.starts_with("__Host-dctrl-token=new;")
+                && set.ends_with("HttpOnly; SameSite=Lax; Secure")
+        );
+    }
+}

@@ -1,0 +1,211 @@
+//! Signing in with a password and a one-time code. These pages need no scripts.
+
+mod api;
+mod reset;
+mod set_up;
+
+use std::sync::Arc;
+
+use axum::{
+    Extension, Router,
+    extract::State,
+    http::HeaderMap,
+    response::Response,
+    routing::{get, post},
+};
+use dctrl_http::{Client, problem};
+use dctrl_proto::v1::{Refusal, RefusalCode};
+use dctrl_ui::components::form;
+use dctrl_vault::{Keeper, sign_in::SignIn};
+use maud::{Markup, html};
+
+use super::session::{self, Jar};
+use crate::{
+    Shared, Site,
+    common::{error::Fault, posted_form::Sent, response::see},
+};
+
+/// Passwords that wait to be hashed, in all and of one address: those who are signed in ask the
+/// same thread.
+pub(crate) const HASHED_MAX: usize = 16;
+pub(crate) const HASHED_EACH_MAX: usize = 3;
+/// The rule that asks for a code, which is nobody's fault.
+pub(crate) const NEEDED: &str = "factor.needed";
+
+pub(crate) fn routes() -> Router<Arc<Shared>> {
+    Router::new()
+        .route("/sign-in", get(first).post(password))
+        .route("/sign-in/code", post(code).get(first))
+        .route("/sign-in/new", get(set_up::first).post(set_up::begin))
+        .route("/sign-in/set-up", get(set_up::step).post(set_up::confirm))
+        .route("/sign-in/forgot", get(reset::first).post(reset::forgot))
+        .route("/sign-in/reset", get(reset::linked).post(reset::reset))
+        .route("/sign-out", post(session::sign_out))
+        .route("/auth/{step}", post(api::step))
+}
+
+impl Site {
+    pub(crate) fn keeper(&self) -> Result<&Keeper, Refusal> {
+        let message = "This node has no vault, and so no passwords.";
+        self.keeper
+            .as_ref()
+            .ok_or_else(|| Refusal::rule(RefusalCode::Notfound, "vault.none", message))
+    }
+
+    /// Asks the vault's accounts.
+    pub(crate) async fn sign_in<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut SignIn<'_>) -> Result<T, Refusal> + Send + 'static,
+    ) -> Result<T, Refusal> {
+        self.keeper()?
+            .ask(move |kept, now| work(&mut kept.sign_in(now)?))
+            .await
+    }
+}
+
+impl Shared {
+    /// [`Site::sign_in`] for what a stranger can ask, and costs a hash.
+    async fn hashing<T: Send + 'static>(
+        &self,
+        client: Client,
+        work: impl FnOnce(&mut SignIn<'_>) -> Result<T, Refusal> + Send + 'static,
+    ) -> Result<T, Refusal> {
+        let ticket = self.hashed.enter(client.0).ok_or_else(|| {
+            Refusal::rule(
+                RefusalCode::Unavailable,
+                "vault.busy",
+                "Many sign in at this moment: try again.",
+            )
+        })?;
+        // Held until the work is done, also if the asker hangs up.
+        self.site.sign_in(move |it| (work(it), ticket).0).await
+    }
+}
+
+/// One step, with what was wrong with it the last time.
+pub(crate) fn page(site: &Site, title: &str, refusal: Option<&Refusal>, main: &Markup) -> Response {
+    let fault = refusal.filter(|refusal| refusal.rule != NEEDED);
+    let main = html! {
+        h1 { (title) }
+        @if let Some(fault) = fault { p class="fault" role="alert" { (fault.message) } }
+        (main)
+    };
+    let mut response = site.page(title, &main);
+    if let Some(refusal) = refusal {
+        *response.status_mut() = problem::status(refusal);
+    }
+    response
+}
+
+pub(crate) fn code_field(label: &str, name: &str) -> Markup {
+    html! { label { (label) input name=(name) autocomplete="one-time-code" spellcheck="false" required; } }
+}
+
+fn id_field(typed: &str) -> Markup {
+    html! {
+        label {
+            "Member id"
+            input name="member_id" value=(typed) autocomplete="username" autocapitalize="none"
+                spellcheck="false" required;
+        }
+    }
+}
+
+fn new_password_field() -> Markup {
+    html! {
+        label {
+            "New password, of 10 characters or more"
+            input name="password" type="password" autocomplete="new-password" minlength="10" required;
+        }
+    }
+}
+
+fn password_page(site: &Site, typed: &str, refusal: Option<&Refusal>) -> Response {
+    let main = html! {
+        form method="post" action="/sign-in" {
+            (id_field(typed))
+            label { "Password" input name="password" type="password" autocomplete="current-password" required; }
+            div class="acts" { button class="act" id="sign-in" { "Go on" } }
+        }
+        div class="acts" {
+            a class="act third" href="/sign-in/new" { "Set up a password" }
+            a class="act third" href="/sign-in/forgot" id="forgot" { "I forgot it" }
+        }
+    };
+    page(site, "Sign in", refusal, &main)
+}
+
+fn code_page(site: &Site, ticket: &str, by_mail: bool, refusal: Option<&Refusal>) -> Response {
+    let label = if by_mail {
+        "The code that was mailed to you"
+    } else {
+        "The code of your app"
+    };
+    let main = html! {
+        form method="post" action="/sign-in/code" {
+            (form::hidden("ticket", ticket))
+            @if by_mail { (form::hidden("by_mail", "yes")) }
+            (code_field(label, "code"))
+            p class="quiet" { "One of your recovery codes will do, too." }
+            div class="acts" { button class="act" id="confirm" { "Sign in" } }
+        }
+    };
+    page(site, "One more step", refusal, &main)
+}
+
+/// `GET /sign-in`
+async fn first(State(shared): State<Arc<Shared>>) -> Result<Response, Fault> {
+    shared.site.sign_in(|_| Ok(())).await?;
+    Ok(password_page(&shared.site, "", None))
+}
+
+/// `POST /sign-in`
+async fn password(
+    State(shared): State<Arc<Shared>>,
+    Extension(client): Extension<Client>,
+    sent: Sent,
+) -> Response {
+    let (id, password) = (sent.secret("member_id"), sent.secret("password"));
+    match shared
+        .hashing(client, move |it| {
+            it.password(id.expose(), &password, client.0)
+        })
+        .await
+    {
+        Ok(challenge) => code_page(
+            &shared.site,
+            challenge.ticket.expose(),
+            challenge.by_mail,
+            None,
+        ),
+        Err(refusal) => password_page(&shared.site, sent.text("member_id"), Some(&refusal)),
+    }
+}
+
+/// `POST /sign-in/code`
+async fn code(
+    State(shared): State<Arc<Shared>>,
+    Extension(client): Extension<Client>,
+    headers: HeaderMap,
+    sent: Sent,
+) -> Response {
+    let site = &shared.site;
+    let (ticket, code, device) = (
+        sent.secret("ticket"),
+        sent.secret("code"),
+        session::device(&headers),
+    );
+    match site
+        .sign_in(move |it| it.open(&ticket, code.expose(), &device))
+        .await
+    {
+        Ok(tokens) => Jar::of(site, client).hand(see("/me"), Some(&tokens)),
+        Err(refusal) if refusal.rule == "factor.wrong" => code_page(
+            site,
+            sent.text("ticket"),
+            !sent.text("by_mail").is_empty(),
+            Some(&refusal),
+        ),
+        Err(refusal) => password_page(site, "", Some(&refusal)),
+    }
+}

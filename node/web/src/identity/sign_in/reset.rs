@@ -1,0 +1,104 @@
+//! Resets a forgotten password with an emailed link and a code that is not emailed.
+
+use std::sync::Arc;
+
+use axum::{
+    Extension,
+    extract::{RawQuery, State},
+    response::Response,
+};
+use dctrl_http::Client;
+use dctrl_proto::v1::Refusal;
+use dctrl_ui::components::form;
+use maud::html;
+
+use super::{code_field, id_field, new_password_field, page};
+use crate::{
+    Shared, Site,
+    common::{posted_form::Sent, query::field},
+};
+
+/// `GET /sign-in/forgot`
+pub(super) async fn first(State(shared): State<Arc<Shared>>) -> Response {
+    let main = html! {
+        @if shared.site.has_mail {
+            form method="post" {
+                (id_field(""))
+                div class="acts" { button class="act" id="send" { "Mail me a link" } }
+            }
+        }
+        p {
+            "With your key file, or the browser with which you joined, you can always "
+            a href="/sign-in/new" { "set up a new password" } ". If you have lost those, ask two operators."
+        }
+    };
+    page(&shared.site, "A forgotten password", None, &main)
+}
+
+/// `POST /sign-in/forgot`. It waits for nothing, so that its time tells nothing of the account.
+pub(super) async fn forgot(
+    State(shared): State<Arc<Shared>>,
+    Extension(client): Extension<Client>,
+    sent: Sent,
+) -> Response {
+    let main = html! {
+        p id="sent" {
+            "If this id has a password and a mail address here, a link is on its way. It counts "
+            "for 30 minutes."
+        }
+    };
+    let response = page(&shared.site, "Look into your mail", None, &main);
+    let id = sent.secret("member_id");
+    tokio::spawn(async move {
+        if let Err(refusal) = shared
+            .hashing(client, move |it| it.forgot(id.expose()))
+            .await
+        {
+            tracing::debug!(%refusal, "no link was mailed");
+        }
+    });
+    response
+}
+
+fn choose(site: &Site, ticket: &str, refusal: Option<&Refusal>) -> Response {
+    let main = html! {
+        form method="post" action="/sign-in/reset" {
+            (form::hidden("ticket", ticket))
+            (new_password_field())
+            (code_field("The code of your app, or a recovery code", "code"))
+            div class="acts" { button class="act" id="confirm" { "Change it" } }
+        }
+    };
+    page(site, "A new password", refusal, &main)
+}
+
+/// `GET /sign-in/reset`. It uses nothing up: mail programs open links by themselves.
+pub(super) async fn linked(
+    State(shared): State<Arc<Shared>>,
+    RawQuery(query): RawQuery,
+) -> Response {
+    let ticket = field(query.unwrap_or_default().as_bytes(), "ticket");
+    choose(&shared.site, &ticket.unwrap_or_default(), None)
+}
+
+/// `POST /sign-in/reset`
+pub(super) async fn reset(
+    State(shared): State<Arc<Shared>>,
+    Extension(client): Extension<Client>,
+    sent: Sent,
+) -> Response {
+    let [ticket, code, password] = ["ticket", "code", "password"].map(|name| sent.secret(name));
+    if let Err(refusal) = shared
+        .hashing(client, move |it| {
+            it.reset(&ticket, code.expose(), &password)
+        })
+        .await
+    {
+        return choose(&shared.site, sent.text("ticket"), Some(&refusal));
+    }
+    let main = html! {
+        p id="changed" { "Whoever was signed in with the old one is signed out." }
+        div class="acts" { a class="act" href="/sign-in" { "Sign in" } }
+    };
+    page(&shared.site, "Your password is changed", None, &main)
+}

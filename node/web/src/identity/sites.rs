@@ -1,0 +1,271 @@
+//! The admin pages for sites: roles, invitations, suspensions and cash.
+
+use axum::{
+    extract::RawQuery,
+    http::{HeaderMap, header},
+    response::Response,
+};
+use dctrl_auth::{fresh_request_id, invitation};
+use dctrl_host::clock::now_ms;
+use dctrl_proto::{
+    action::Payload,
+    site::{Permission, ROLES, is_office, permits},
+    v1::{Invitation, InvitationMake, IssuedInvitation, Site, SiteGrant},
+};
+use dctrl_ui::components::{form, qr};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::join::gives;
+use crate::{
+    admin::{navigation, require_desk},
+    common::{
+        current_user::Holder, error::Fault, query::field, records::Facts, response::see,
+        service::said, time,
+    },
+};
+
+const HERE: &str = "/desk/people";
+const DONE: &str = "/desk/people?done";
+/// People of one site that are listed, those with an office first.
+const LISTED_MAX: usize = 100;
+
+/// `GET /desk/people`
+pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
+    require_desk(&holder)?;
+    let mut facts = holder.facts_with_sites(&["invitation"]).await?;
+    let listed = holder
+        .sites(InvitationMake::ACTION.permission)
+        .map(|id| format!("{id}/"))
+        .collect();
+    facts.roles = holder.records("role", listed).await?.roles;
+    let may_invite = |site_id: &str| holder.may(InvitationMake::ACTION, site_id, &facts);
+    let own: Vec<&Site> = facts
+        .sites
+        .iter()
+        .filter(|site| may_invite(&site.id))
+        .collect();
+    let has = |permission| {
+        holder.is("operator")
+            || holder
+                .caller
+                .sites
+                .iter()
+                .any(|row| permits(&row.roles, permission))
+    };
+    let main = html! {
+        h1 { "Sites and people" }
+        (navigation(&holder, HERE))
+        @if own.is_empty() { p { "You give roles at no site." } }
+        @for site in own { (of_site(&holder, site, &facts)) }
+        @if has(Permission::Cash) || holder.is("staff") { (cash()) }
+        @if has(Permission::People) { (suspensions()) }
+        @if may_invite("") {
+            section { h2 { "At no site" } (invitations("", &[], &facts)) }
+            details {
+                summary id="new-site" { "A new site" }
+                (form::signed("site.set", &json!({}), &html! {
+                    (form::id("Id, such as cellar: a-z, 0-9 and -", "site.id"))
+                    (form::text("Name", "site.name"))
+                    div class="acts" { button class="act second" id="make-site" { "Make it" } }
+                }))
+            }
+        }
+    };
+    Ok(holder.page("Sites and people", &main))
+}
+
+fn cash() -> Markup {
+    html! {
+        section id="cash" {
+            h2 { "Cash" }
+            @for (title, paid_out) in [("A member pays in", false), ("A member has asked for some", true)] {
+                details {
+                    summary { (title) }
+                    (form::signed_then("tab.cash", &json!({"paid_out": paid_out}), DONE, &html! {
+                        (form::id("Member id", "member_id"))
+                        (form::number("How many sats", "sats"))
+                        (form::text("What changed hands, such as 20 euros", "reason"))
+                        div class="acts" { button class="act second" { "Record it" } }
+                    }))
+                }
+            }
+        }
+    }
+}
+
+fn suspensions() -> Markup {
+    html! {
+        section id="suspensions" {
+            h2 { "Suspensions" }
+            @for (title, lift) in [("Suspend a member", false), ("End a suspension", true)] {
+                details {
+                    summary { (title) }
+                    (form::signed_then("member.suspend", &json!({"lift": lift}), DONE, &html! {
+                        (form::id("Member id", "member_id"))
+                        div class="acts" { button class="act second" { (title) } }
+                    }))
+                }
+            }
+        }
+    }
+}
+
+fn of_site(holder: &Holder, site: &Site, facts: &Facts) -> Markup {
+    let grants = holder.may(SiteGrant::ACTION, &site.id, facts);
+    let roles = ROLES
+        .iter()
+        .rev()
+        .filter(|(role, _)| grants || !is_office(role));
+    let mut roles: Vec<(&str, &str)> = roles.map(|(role, _)| (*role, *role)).collect();
+    roles.sort_by_key(|(role, _)| *role != "member");
+    let mut people: Vec<_> = facts
+        .roles
+        .iter()
+        .filter(|row| row.site_id == site.id)
+        .collect();
+    people.sort_by_key(|row| !row.roles.iter().any(|role| is_office(role)));
+    html! {
+        section id={"site-" (site.id)} {
+            h2 { (site.name) @if site.private { " (private)" } }
+            dl { @for row in people.iter().take(LISTED_MAX) { dt { (row.member_id) } dd { (row.roles.join(", ")) } } }
+            @if people.len() > LISTED_MAX {
+                p class="quiet" { "All " (people.len()) ": " code { "dctrl sites list" } }
+            }
+            (invitations(&site.id, &roles, facts))
+            @if grants {
+                details class="grant" {
+                    summary { "Change a role" }
+                    (form::signed("site.grant", &json!({"site_id": site.id, "roles": []}), &html! {
+                        (form::id("Member id", "member_id"))
+                        (form::choice("Is from now on", "roles", &[&roles[..], &[("", "nothing here")]].concat()))
+                        div class="acts" { button class="act second" { "Change it" } }
+                    }))
+                }
+            }
+        }
+    }
+}
+
+/// Those that are open, and a form for one more.
+fn invitations(site_id: &str, roles: &[(&str, &str)], facts: &Facts) -> Markup {
+    let open = |issued: &IssuedInvitation| {
+        let is_open = |it: &Invitation| {
+            !issued.cancelled && issued.used < it.uses && now_ms() < it.expires_at_ms
+        };
+        issued
+            .invitation
+            .clone()
+            .filter(|it| it.site_id == site_id && is_open(it))
+    };
+    html! {
+        ul class="rows" {
+            @for issued in &facts.invitations {
+                @if let Some(it) = open(issued) {
+                    li {
+                        span class="what" {
+                            "Invitation as " (gives(&it))
+                            small { (issued.used) " of " (it.uses) " used. End: " (time::time(it.expires_at_ms)) }
+                        }
+                        (form::button("invitation.cancel", &json!({"invitation_id": issued.id}), "Take back"))
+                    }
+                }
+            }
+        }
+        details class="invite" {
+            summary { "Invite somebody" }
+            form method="get" action="/desk/invite" {
+                (form::hidden("site", site_id))
+                @if !roles.is_empty() { (form::choice("As", "role", roles)) }
+                label { "How many people" input name="uses" type="number" min="1" max="1000" value="1" required; }
+                (form::choice("Good for", "days", &[("7", "a week"), ("1", "a day"), ("30", "a month"), ("365", "a year")]))
+                div class="acts" { button class="act" { "Go on" } }
+            }
+        }
+    }
+}
+
+/// `GET /desk/invite`: first what is to be signed, then the link. Its code follows from the node's
+/// key and from who asks, so that nobody can slip one of their own into the page's address.
+pub(crate) async fn invite(
+    holder: Holder,
+    RawQuery(query): RawQuery,
+    headers: HeaderMap,
+) -> Result<Response, Fault> {
+    require_desk(&holder)?;
+    let (site, query) = (holder.site(), query.unwrap_or_default());
+    let named = |name| field(query.as_bytes(), name);
+    let number = |name| {
+        named(name)
+            .and_then(|text| text.parse::<u32>().ok())
+            .unwrap_or(1)
+    };
+    let Some(occasion) = named("occasion") else {
+        return Ok(see(&format!(
+            "/desk/invite?{query}&occasion={}",
+            hex::encode(fresh_request_id())
+        )));
+    };
+    let code = invitation::code(
+        &site.identity,
+        format!("{} {occasion}", holder.member.id).as_bytes(),
+    );
+    let key = invitation::key(&code)?.public_key();
+    let main = match said(site.service.invitation(key, now_ms()).await) {
+        Ok(made) => {
+            let link = format!(
+                "{}/join/{code}",
+                site.url.clone().unwrap_or_else(|| origin(&headers))
+            );
+            html! {
+                (terms(&made))
+                (qr::code(&link, "The invitation as a QR code"))
+                code class="code" id="link" { (link) }
+                div class="acts" { a class="act second" href=(HERE) { "Done" } }
+            }
+        }
+        Err(refusal) if refusal.rule == "invitation" => {
+            let wanted = Invitation {
+                key: key.to_vec(),
+                site_id: named("site").unwrap_or_default(),
+                roles: named("role").into_iter().collect(),
+                member_id: named("member").unwrap_or_default(),
+                uses: number("uses"),
+                expires_at_ms: time::in_days(number("days").into()),
+                ..Invitation::default()
+            };
+            let button =
+                html! { div class="acts" { button class="act" id="invite" { "Make the link" } } };
+            let here = format!("/desk/invite?{query}");
+            html! { (terms(&wanted)) (form::signed_then("invitation.make", &json!({"invitation": wanted}), &here, &button)) }
+        }
+        Err(refusal) => html! {
+            p role="status" { (refusal.message) }
+            div class="acts" { a class="act" href=(HERE) { "Back" } }
+        },
+    };
+    Ok(holder.page("An invitation", &html! { h1 { "An invitation" } (main) }))
+}
+
+fn terms(invitation: &Invitation) -> Markup {
+    html! {
+        p {
+            @if !invitation.member_id.is_empty() { (invitation.member_id) }
+            @else if invitation.uses == 1 { "One person" } @else { (invitation.uses) " people" }
+            " can join with its link, as " strong { (gives(invitation)) } ". It ends "
+            (time::time(invitation.expires_at_ms)) "."
+        }
+    }
+}
+
+/// Where the browser has found these pages, if the settings do not say it.
+fn origin(headers: &HeaderMap) -> String {
+    let host = headers
+        .get(header::HOST)
+        .and_then(|host| host.to_str().ok())
+        .unwrap_or_default();
+    let is_here = ["127.", "localhost", "[::1]"]
+        .iter()
+        .any(|here| host.starts_with(here));
+    format!("{}://{host}", if is_here { "http" } else { "https" })
+}

@@ -1,0 +1,43 @@
+//! The admin section in which copayers approve or reject a payout.
+
+use dctrl_proto::v1::Payout;
+use dctrl_ui::{components::form, format::money};
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::common::current_user::Holder;
+
+pub(crate) fn payout_to_approve(payout: &Payout, holder: &Holder) -> Markup {
+    let txid = payout
+        .versions
+        .last()
+        .map(|version| hex::encode(&version.txid));
+    let decided = payout.approvals.iter().chain(&payout.rejections);
+    let decides =
+        holder.is("copayer") && !decided.clone().any(|one| one.member_id == holder.member.id);
+    html! {
+        section {
+            h2 { "Pay out " (money::sats(payout.amount_sats)) "?" }
+            p { (payout.creator) " proposes: " (payout.purpose) }
+            ul class="rows" {
+                @for one in &payout.recipients {
+                    li {
+                        span class="what" { code { (one.address) } }
+                        span { (money::sats(one.amount_sats)) }
+                    }
+                }
+            }
+            p class="quiet" { "It waits for " (payout.awaits) "." }
+            @if decides {
+                div class="acts" {
+                    (form::button("payout.approve", &json!({"payout_id": payout.id, "txid": txid}), "Approve"))
+                    (form::signed("payout.reject", &json!({"payout_id": payout.id}), &html! {
+                        (form::text("Or say why not", "reason"))
+                        button class="act third" { "Reject" }
+                    }))
+                }
+                p class="quiet" { "Then sign it: " code { "dctrl payout sign " (payout.id) } }
+            }
+        }
+    }
+}

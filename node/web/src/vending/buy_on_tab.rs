@@ -1,0 +1,83 @@
+//! The page on which a member buys from their balance.
+
+use axum::{extract::Path, response::Response};
+use dctrl_proto::{
+    site::Permission,
+    v1::{GetPricesRequest, MachineView, Refusal, Slot, dctrl_server::Dctrl},
+};
+use dctrl_ui::components::{
+    form,
+    goods::{self, Good},
+};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::shop;
+use crate::common::{current_user::Holder, error::Fault, service::product_ids};
+
+/// Puts what the member pays in the place of what everybody does.
+async fn own_prices(holder: &Holder, machines: &mut [MachineView]) -> Result<(), Refusal> {
+    for site_id in holder.sites(Permission::Buy) {
+        let is_there = |view: &MachineView| view.machine.iter().any(|one| one.site == site_id);
+        if !machines.iter().any(is_there) {
+            continue;
+        }
+        let question = GetPricesRequest {
+            site_id: site_id.to_owned(),
+            member_id: holder.member.id.clone(),
+        };
+        let own = holder
+            .ask(question, |to, it| to.get_prices(it))
+            .await?
+            .slots;
+        let there = machines.iter_mut().filter(|view| is_there(view));
+        for slot in there.flat_map(|view| &mut view.slots) {
+            if let Some(one) = own
+                .iter()
+                .find(|one| one.machine_id == slot.machine_id && one.slot == slot.slot)
+            {
+                slot.price.clone_from(&one.price);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// `GET /me/buy`, and of one machine.
+pub(crate) async fn buy(holder: Holder, machine: Option<Path<String>>) -> Result<Response, Fault> {
+    let (site, member) = (holder.site(), &holder.member);
+    let id = machine.map(|Path(id)| id).unwrap_or_default();
+    let mut machines = holder.machines(&id).await?;
+    let ids = product_ids(&machines);
+    let (status, products) = (site.status().await?, site.products(ids).await?);
+    own_prices(&holder, &mut machines).await?;
+    let main = html! {
+        h1 { "Buy on the tab" }
+        @for view in machines.iter().filter(|view| view.door.is_none()) {
+            h2 { "Machine " (view.machine.as_ref().map_or("", |one| one.id.as_str())) }
+            @if !view.not_sellable.is_empty() { p role="status" { (view.not_sellable) } }
+            ul class="goods" {
+                @for (slot, good) in shop::goods(site, view, &products, &status) {
+                    li { (on_tab(&slot, &good, &member.id)) }
+                }
+            }
+        }
+    };
+    Ok(holder.page("Buy on the tab", &main))
+}
+
+/// A good that a member buys with one touch.
+pub(crate) fn on_tab(slot: &Slot, good: &Good, member_id: &str) -> Markup {
+    if !good.missing.is_empty() {
+        return html! { div class="good none" { (goods::inside(good)) } };
+    }
+    let quote = json!({
+        "machine_id": slot.machine_id,
+        "slot": slot.slot,
+        "member_id": member_id,
+        "from_tab": true,
+    });
+    let id = format!("tab-{}-{}", slot.machine_id, slot.slot);
+    let button = html! { button class="good" id=(id) { (goods::inside(good)) } };
+    form::signed_then("vend.quote", &quote, "/me", &button)
+}

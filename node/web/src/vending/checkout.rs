@@ -1,0 +1,202 @@
+//! The page of one purchase, from the payment request to the product or the claim code.
+
+use std::sync::Arc;
+
+use axum::{
+    extract::{Path, RawQuery, State},
+    response::Response,
+};
+use dctrl_host::clock::now_ms;
+use dctrl_proto::{
+    claim::{CLAIM_SECRET_BYTES, ClaimKey},
+    v1::Vend,
+};
+use dctrl_ui::{
+    components::{
+        checkout::{self, Checkout},
+        page::Page,
+        stage::Step,
+    },
+    features::vend,
+    format::money,
+};
+use maud::{Markup, html};
+
+use super::{buy::purchase, live};
+use crate::{
+    Shared,
+    common::{error::Fault, query::field, response},
+};
+
+/// Seconds after which a browser without scripts looks again: while something happens, and
+/// when only money that comes late would be news.
+const AGAIN_S: u32 = 3;
+const AGAIN_LATE_S: u32 = 60;
+
+/// The claim code in a link, where it is this vend's.
+fn code_of(query: Option<&str>, vend: &Vend) -> Option<String> {
+    let code = field(query.unwrap_or_default().as_bytes(), "code")?;
+    let secret: [u8; CLAIM_SECRET_BYTES] = hex::decode(&code).ok()?.try_into().ok()?;
+    (ClaimKey::new(&secret)?.public() == vend.claim_key).then_some(code)
+}
+
+/// How the purchase stands.
+pub(crate) async fn page(
+    State(shared): State<Arc<Shared>>,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> Result<Response, Fault> {
+    let site = &shared.site;
+    let back = purchase(&id, query.as_deref());
+    let fault = |refusal| Fault::of_purchase(refusal, back.clone());
+    let vend = site
+        .with_invoice(|| site.vend(&id), Vend::awaits_invoice)
+        .await
+        .map_err(fault)?;
+    let products = site
+        .products([vend.product_id.clone()].into())
+        .await
+        .map_err(fault)?;
+    shared.tray.look(&id);
+    let machines = site.machines(&vend.machine_id).await.map_err(fault)?;
+    let slot = machines
+        .iter()
+        .flat_map(|view| &view.slots)
+        .find(|slot| slot.slot == vend.slot);
+    let posted = slot.and_then(|slot| slot.price.as_ref());
+    let product = products
+        .get(&vend.product_id)
+        .map(|product| product.at(posted))
+        .unwrap_or_default();
+    let stage = vend::stage(&vend);
+    let code = code_of(query.as_deref(), &vend);
+    let query = query.map(|query| format!("?{query}")).unwrap_or_default();
+    let others = site.others.iter();
+    let others = others.map(|other| format!("{}/pay/{id}{query}", other.trim_end_matches('/')));
+    let others: Vec<String> = others.collect();
+    let live = live::path(&vend);
+    let ended = stage.step.is_end();
+    let frame = Page {
+        title: stage.word,
+        site: site.name(),
+        live: &live,
+        others: &others,
+        again_s: if ended { AGAIN_LATE_S } else { AGAIN_S },
+        is_screen: false,
+        cluster: "",
+    };
+    let main = html! {
+        (stage.mark())
+        h1 { (product.name) }
+        p { (stage.sentence) }
+        @if stage.step == Step::Pay {
+            @let checkout = Checkout::new(&vend, &product, now_ms());
+            (checkout.render(&acts(&checkout, &vend, site.play_money.is_some(), &query)))
+            @if let Some(invoice) = &checkout.invoice { (checkout::invoice(invoice)) }
+        }
+        @if let Some((code, worth)) = code.as_ref().zip(vend::claim_code_note(&vend)) { (claim(code, worth)) }
+        @if ended {
+            div class="acts" {
+                a class="act" href={"/m/" (vend.machine_id)} { "Buy something else" }
+            }
+        }
+        (details(&vend))
+        @if !ended && !others.is_empty() { (elsewhere(&others)) }
+    };
+    Ok(response::page(&frame, &main))
+}
+
+/// One main action, and what else can be done.
+fn acts(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup {
+    let at = format!("/pay/{}", vend.id);
+    html! {
+        div class="acts" {
+            @if plays {
+                form method="post" action={(at) "/play" (query)} {
+                    button class="act" id="play" { "Pay with play money" }
+                }
+                a class="act second" id="wallet" href=(checkout.uri()) { "Open wallet" }
+            } @else {
+                a class="act" id="wallet" href=(checkout.uri()) { "Open wallet" }
+            }
+            @if vend.received_sats == 0 {
+                form method="post" action={(at) "/cancel" (query)} {
+                    button class="act third" id="cancel" { "Cancel" }
+                }
+            }
+        }
+    }
+}
+
+fn claim(code: &str, worth: &str) -> Markup {
+    html! {
+        h2 { "Your claim code" }
+        p {
+            (worth) " Keep it, and show it to nobody but whoever pays you back. Members put the "
+            "money on their tab with " code { "dctrl claim redeem" } "."
+        }
+        code class="code" id="claim" { (code) }
+    }
+}
+
+fn details(vend: &Vend) -> Markup {
+    html! {
+        dl {
+            dt { "Machine" } dd { (vend.machine_id) ", slot " (vend.slot) }
+            dt { "Purchase" } dd { code { (vend.id) } }
+            @if vend.received_sats > 0 {
+                dt { "Received" } dd { (money::sats(vend.received_sats)) }
+            }
+            @if vend.returned_sats > 0 {
+                dt { "Returned" } dd { (money::sats(vend.returned_sats)) }
+            }
+            @if vend.credited_sats > 0 {
+                dt { "Kept for you" } dd { (money::sats(vend.credited_sats)) }
+            }
+        }
+    }
+}
+
+fn elsewhere(others: &[String]) -> Markup {
+    html! {
+        p class="quiet" {
+            "If this page stops answering, it goes on at "
+            @for (at, other) in others.iter().enumerate() {
+                @if at > 0 { ", " }
+                a href=(other) rel="noopener" { (host(other)) }
+            }
+            "."
+        }
+    }
+}
+
+fn host(url: &str) -> &str {
+    let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
+    rest.split('/').next().unwrap_or(rest)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_code_is_shown_only_beside_its_own_purchase() {
+        let vend = Vend {
+            claim_key: ClaimKey::new(&[7; 16]).unwrap().public(),
+            ..Vend::default()
+        };
+        let code = hex::encode([7; 16]);
+        assert_eq!(
+            code_of(Some(&format!("a=b&code={code}")), &vend),
+            Some(code)
+        );
+        let other = format!("code={}", hex::encode([8; 16]));
+        for query in [Some(other.as_str()), Some("code=zz"), Some(""), None] {
+            assert_eq!(code_of(query, &vend), None, "{query:?}");
+        }
+        assert_eq!(
+            host("https://mate.example.org/pay/v1?code=2"),
+            "mate.example.org"
+        );
+    }
+}

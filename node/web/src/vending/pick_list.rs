@@ -1,0 +1,117 @@
+//! The admin page that lists what to take from the store to each machine.
+
+use axum::{extract::RawQuery, response::Response};
+use dctrl_proto::{
+    action::Payload,
+    v1::{
+        GetPickListRequest, PickList, PickSlot, PickStop, Refusal, SlotVisit, dctrl_server::Dctrl,
+    },
+};
+use dctrl_ui::components::form;
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::{
+    admin::{navigation, require_desk},
+    common::{current_user::Holder, error::Fault, query::field, records::Facts},
+};
+
+pub(crate) const HERE: &str = "/desk/stock";
+
+/// The stops that the holder fills, with their sites. Officers are told of all machines.
+pub(crate) async fn own(
+    holder: &Holder,
+    question: GetPickListRequest,
+) -> Result<(PickList, Facts), Refusal> {
+    let mut list = holder.ask(question, |to, it| to.get_pick_list(it)).await?;
+    let named = list.stops.iter().map(|stop| stop.site.clone()).collect();
+    let facts = holder.records("site", named).await?;
+    list.stops
+        .retain(|stop| holder.may(SlotVisit::ACTION, &stop.site, &facts));
+    Ok((list, facts))
+}
+
+fn units(stop: &PickStop, of: fn(&PickSlot) -> u32) -> u32 {
+    stop.slots.iter().map(of).sum()
+}
+
+/// For the desk's first page.
+pub(crate) async fn past_their_date(holder: &Holder) -> Result<Markup, Refusal> {
+    let (list, _) = own(holder, GetPickListRequest::default()).await?;
+    Ok(html! {
+        @for stop in list.stops.iter().filter(|stop| units(stop, |one| one.expired) > 0) {
+            section {
+                h2 { "Past their date in " (stop.machine_id) ": " (units(stop, |one| one.expired)) }
+                div class="acts" { a class="act second" href={(HERE) "/" (stop.machine_id)} { "Take them out" } }
+            }
+        }
+    })
+}
+
+/// `GET /desk/stock`
+pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
+    require_desk(&holder)?;
+    let route = field(query.unwrap_or_default().as_bytes(), "route").unwrap_or_default();
+    let (list, facts) = own(
+        &holder,
+        GetPickListRequest {
+            route_id: route.clone(),
+            machine_id: String::new(),
+        },
+    )
+    .await?;
+    let totals = list.totals();
+    let main = html! {
+        h1 data-still { "Pick list" }
+        (navigation(&holder, HERE))
+        @if !list.routes.is_empty() {
+            nav aria-label="Routes" {
+                a href=(HERE) aria-current=[route.is_empty().then_some("page")] { "All machines" }
+                @for one in &list.routes {
+                    a id={"route-" (one.id)} href={(HERE) "?route=" (one.id)} aria-current=[(one.id == route).then_some("page")] { (one.id) }
+                }
+            }
+        }
+        @if list.more { p class="fault" { "Not all machines fit on one list: choose a route." } }
+        section id="bring" {
+            h2 { "Take along" }
+            @if list.stops.is_empty() { p { "There is no machine that you fill." } }
+            @else if totals.is_empty() { p { "Nothing: all slots are full." } }
+            @for (name, units) in &totals { label class="tick" { input type="checkbox"; span { strong { (units) } " × " (name) } } }
+        }
+        @for stop in &list.stops {
+            section {
+                h2 { (stop.machine_id) " at " (facts.name_of(&stop.site)) }
+                p {
+                    (units(stop, |one| one.bring)) " to put in"
+                    @if let expired @ 1.. = units(stop, |one| one.expired) { ", " (expired) " past their date" } "."
+                }
+                div class="acts" {
+                    a class="act second" id={"fill-" (stop.machine_id)} href={(HERE) "/" (stop.machine_id) "?route=" (route)} { "Count and fill " (stop.machine_id) }
+                }
+            }
+        }
+        @if route.is_empty() && list.stops.len() > 1 { (new_route(&list.stops)) }
+    };
+    Ok(holder.page("Pick list", &main))
+}
+
+fn new_route(stops: &[PickStop]) -> Markup {
+    /// Longer routes take the command line.
+    const STOPS_MAX: usize = 20;
+    let machines = stops
+        .iter()
+        .map(|stop| (stop.machine_id.as_str(), stop.machine_id.as_str()));
+    let choices: Vec<_> = [("", "None")].into_iter().chain(machines).collect();
+    html! {
+        details id="route" {
+            summary { "Make or change a route" }
+            (form::signed("route.set", &json!({"machine_ids": []}), &html! {
+                (form::id("Its name, such as monday: a-z, 0-9 and -", "id"))
+                @for number in 1..=stops.len().min(STOPS_MAX) { (form::choice(&format!("Stop {number}"), "machine_ids", &choices)) }
+                p class="quiet" { "A route without stops is removed." }
+                div class="acts" { button class="act second" { "Keep" } }
+            }))
+        }
+    }
+}

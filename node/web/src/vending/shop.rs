@@ -1,0 +1,112 @@
+//! The public list of machines, and the products of each.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use axum::{
+    extract::{Path, State},
+    response::Response,
+};
+use dctrl_proto::v1::{MachineView, Product, Refusal, RefusalCode, Slot, Status};
+use dctrl_ui::components::goods::{self, Good};
+use maud::{Markup, html};
+
+use crate::{
+    Shared, Site,
+    common::{error::Fault, response::see, service::product_ids},
+};
+
+/// All machines.
+pub(crate) async fn home(State(shared): State<Arc<Shared>>) -> Result<Response, Fault> {
+    let site = &shared.site;
+    let mut machines = site.machines("").await?;
+    machines.retain(|view| view.door.is_none());
+    let main = html! {
+        h1 { "Machines" }
+        @if machines.is_empty() { p { "There are none yet." } }
+        ul class="goods" {
+            @for view in &machines { li { (machine_card(view)) } }
+        }
+        p class="quiet" { "For programs: " a href="/api" { "the API" } }
+    };
+    Ok(site.page("Machines", &main))
+}
+
+fn machine_card(view: &MachineView) -> Markup {
+    let machine = view.machine.clone().unwrap_or_default();
+    let sells = view.not_sellable.is_empty();
+    let full = view.slots.iter().filter(|slot| slot.stock > 0).count();
+    html! {
+        a class={"good" (if sells { "" } else { " none" })} href={"/m/" (machine.id)} {
+            span class="what" {
+                span class="name" { (machine.id) }
+                span class="note" {
+                    @if !machine.site.is_empty() { "At " (machine.site) ". " }
+                    @if sells { (full) " of " (view.slots.len()) " slots have something" }
+                    @else { "Not selling now" }
+                }
+            }
+        }
+    }
+}
+
+/// What is in a machine's slots, as it can be bought now.
+pub(crate) fn goods(
+    site: &Site,
+    view: &MachineView,
+    products: &BTreeMap<String, Product>,
+    status: &Status,
+) -> Vec<(Slot, Good)> {
+    let machine = view.machine.as_ref();
+    let served = machine.and_then(|machine| machine.served.as_ref());
+    let good = |slot: &Slot| {
+        let Some(product) = products.get(&slot.product_id) else {
+            return Good::empty(&slot.slot);
+        };
+        let is_served = served.is_none_or(|served| served.slots.contains(&slot.slot));
+        let missing = match (slot.stock, is_served, view.not_sellable.is_empty()) {
+            (0, _, _) => "Sold out",
+            (_, false, _) => "Out of order",
+            (_, _, false) => "Not now",
+            _ => "",
+        };
+        let has_picture = |id: &str| site.pictures.has(id);
+        Good::new(
+            &slot.slot,
+            &slot.offers(product),
+            &status.rates,
+            has_picture,
+        )
+        .but(missing)
+    };
+    let slots = view.slots.iter();
+    slots.map(|slot| (slot.clone(), good(slot))).collect()
+}
+
+/// What one machine sells.
+pub(crate) async fn machine(
+    State(shared): State<Arc<Shared>>,
+    Path(id): Path<String>,
+) -> Result<Response, Fault> {
+    let site = &shared.site;
+    let found = site.machines(&id).await?.into_iter().next();
+    let view = found.ok_or_else(|| {
+        let message = format!("There is no machine {id} for guests. Members buy under My page.");
+        Refusal::rule(RefusalCode::Notfound, "machine", message)
+    })?;
+    if view.door.is_some() {
+        return Ok(see("/me/fobs"));
+    }
+    let ids = product_ids(std::slice::from_ref(&view));
+    let (status, products) = (site.status().await?, site.products(ids).await?);
+    let goods = goods(site, &view, &products, &status).into_iter();
+    let goods: Vec<Good> = goods.map(|(_, good)| good).collect();
+    let main = html! {
+        h1 { "What would you like?" }
+        p class="quiet" { "From machine " (id) }
+        @if !view.not_sellable.is_empty() {
+            p role="status" { "This machine does not sell now. " (view.not_sellable) }
+        }
+        (goods::list(&goods, &format!("/m/{id}/buy"), None))
+    };
+    Ok(site.page(&id, &main))
+}
