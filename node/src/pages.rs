@@ -127,10 +127,10 @@ impl Pages {
         let site = Site {
             service,
             identity,
-            premises: hosting,
+            hosting,
             play_money: self.chain_url.map(play_money::payer),
             url: self.url,
-            keeper,
+            vault: keeper,
             has_mail: self.has_mail,
             others: self.others,
             accent: self.accent,

@@ -11,7 +11,7 @@ use maud::{Markup, html};
 
 use crate::{
     club::{admin_members, doors},
-    common::{current_user::Holder, error::Fault, query::field, service},
+    common::{current_user::CurrentUser, error::ErrorPage, query::field, service},
     community::contracts,
     federation::{decisions, partners},
     hosting::{addons, log, programs, webhooks},
@@ -22,8 +22,8 @@ use crate::{
 
 const TITLE: &str = "The desk";
 
-pub(crate) fn require_desk(holder: &Holder) -> Result<(), Refusal> {
-    if holder.has_desk() {
+pub(crate) fn require_admin(user: &CurrentUser) -> Result<(), Refusal> {
+    if user.has_admin_access() {
         return Ok(());
     }
     let message = "The desk is for operators, copayers and staff, with a key that they have \
@@ -31,26 +31,26 @@ pub(crate) fn require_desk(holder: &Holder) -> Result<(), Refusal> {
     Err(Refusal::rule(RefusalCode::Denied, "reader.role", message))
 }
 
-/// The pages of the desk, of which one is shown.
-pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
-    let nodes = holder
+/// The links to the admin pages that the user may open.
+pub(crate) fn navigation(user: &CurrentUser, current_path: &str) -> Markup {
+    let nodes = user
         .caller
         .is_officer()
-        .then_some([(partners::HERE, "Partners"), ("/chain", "Nodes")]);
-    let manages = holder.sites(Permission::Manage).next().map(|_| {
+        .then_some([(partners::PATH, "Partners"), ("/chain", "Nodes")]);
+    let manages = user.sites(Permission::Manage).next().map(|_| {
         [
-            (programs::HERE, "Programs"),
-            (addons::HERE, "Add-ons"),
-            (webhooks::HERE, "Webhooks"),
+            (programs::PATH, "Programs"),
+            (addons::PATH, "Add-ons"),
+            (webhooks::PATH, "Webhooks"),
         ]
     });
-    let log = holder.is("operator").then_some((log::HERE, "Log"));
+    let log = user.is("operator").then_some((log::PATH, "Log"));
     let pages = [
         ("/desk", "To do"),
-        (pick_list::HERE, "Stock"),
-        (price_lists::HERE, "Prices"),
-        (doors::HERE, "Doors"),
-        (admin_members::HERE, "Members"),
+        (pick_list::PATH, "Stock"),
+        (price_lists::PATH, "Prices"),
+        (doors::PATH, "Doors"),
+        (admin_members::PATH, "Members"),
         ("/desk/people", "Sites"),
         ("/desk/reports", "Reports"),
     ]
@@ -61,17 +61,20 @@ pub(crate) fn navigation(holder: &Holder, here: &str) -> Markup {
     html! {
         nav aria-label=(TITLE) {
             @for (path, name) in pages {
-                a href=(path) aria-current=[(path == here).then_some("page")] { (name) }
+                a href=(path) aria-current=[(path == current_path).then_some("page")] { (name) }
             }
         }
     }
 }
 
 /// `GET /desk`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let facts = holder
-        .facts_with_sites(&[
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let records = user
+        .records_with_sites(&[
             "decision",
             "rules",
             "lightning.",
@@ -81,44 +84,44 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             "addon",
         ])
         .await?;
-    let status = holder
-        .ask(GetStatusRequest {}, |to, it| to.get_status(it))
+    let status = user
+        .call(GetStatusRequest {}, |api, it| api.get_status(it))
         .await?;
     let mut payouts = Vec::new();
-    if holder.caller.is_officer() {
-        payouts = holder
-            .ask(service::rows(), |to, it| to.list_payouts(it))
+    if user.caller.is_officer() {
+        payouts = user
+            .call(service::list_request(), |api, it| api.list_payouts(it))
             .await?
             .payouts;
         payouts.retain(|one| one.state() == PayoutState::Proposed);
     }
-    let machines = machine_alerts::machines(&holder, &facts).await?;
-    let needs = html! {
+    let machines = machine_alerts::sections(&user, &records).await?;
+    let alerts = html! {
         @for alert in status.alerts.iter().map(|alert| html! { p class="fault alert" { (alert) } }) {
             @if !machines.0.contains(&alert.0) { (alert) }
         }
-        @for pause in &facts.rules.paused { (decisions::paused(pause, &holder, &facts.open)) }
-        @for payout in &payouts { (payouts::payout_to_approve(payout, &holder)) }
-        @for open in &facts.open { (decisions::decision(open, &holder, &facts.rules)) }
-        (contracts::to_sign(&holder).await?)
+        @for pause in &records.rules.paused { (decisions::paused(pause, &user, &records.open)) }
+        @for payout in &payouts { (payouts::payout_to_approve(payout, &user)) }
+        @for open in &records.open { (decisions::decision(open, &user, &records.rules)) }
+        (contracts::to_sign(&user).await?)
         (machines)
-        (pick_list::past_their_date(&holder).await?)
-        (admin_members::needs(&holder, &facts).await?)
-        (webhooks::needs(&holder).await?)
-        (partners::needs(&facts)) (programs::needs(&holder, &facts)) (addons::needs(&holder, &facts))
+        (pick_list::past_their_date(&user).await?)
+        (admin_members::alerts(&user, &records).await?)
+        (webhooks::alerts(&user).await?)
+        (partners::alerts(&records)) (programs::alerts(&user, &records)) (addons::alerts(&user, &records))
     };
     let code = field(query.unwrap_or_default().as_bytes(), "code");
     let main = html! {
         h1 { (TITLE) }
-        (navigation(&holder, "/desk"))
-        @if needs.0.is_empty() { p id="calm" { "Nothing needs you now." } }
-        (needs)
-        (lightning_debts::debts(&holder, &facts))
-        // By the first release's rules, an id that is taken would get the new key.
-        @if holder.is("operator") && status.rules > 0 {
-            (register::register(&holder.shared, code.as_deref()))
-            (decisions::stop(&facts.rules))
+        (navigation(&user, "/desk"))
+        @if alerts.0.is_empty() { p id="calm" { "Nothing needs you now." } }
+        (alerts)
+        (lightning_debts::debts(&user, &records))
+        // In protocol version 0, registering an id that is taken would replace that member's key.
+        @if user.is("operator") && status.rules > 0 {
+            (register::section(&user.app, code.as_deref()))
+            (decisions::stop(&records.rules))
         }
     };
-    Ok(holder.page(TITLE, &main))
+    Ok(user.page(TITLE, &main))
 }

@@ -7,13 +7,13 @@ use dctrl_api::rest::{ROOT, openapi::operations};
 use dctrl_ui::components::page::Page;
 use maud::html;
 
-use crate::{Shared, common::response};
+use crate::{AppState, common::response};
 
-/// All of them, with a word on how to ask.
-pub(crate) async fn page(State(shared): State<Arc<Shared>>) -> Response {
+/// `GET /api`
+pub(crate) async fn page(State(app): State<Arc<AppState>>) -> Response {
     let frame = Page {
         title: "API",
-        site: shared.site.name(),
+        site: app.site.name(),
         ..Page::default()
     };
     let main = html! {

@@ -53,84 +53,84 @@ use dctrl_ui::components::{
 use dctrl_vault::Keeper;
 use tokio::sync::watch;
 
-use common::{assets, error::Fault};
-use identity::{pairing::Knocks, session, sign_form, sign_in};
-use vending::open_quotes::Tray;
+use common::{assets, error::ErrorPage};
+use identity::{pairing::PairingRequests, session, sign_form, sign_in};
+use vending::open_quotes::OpenQuotes;
 
 pub use club::opt_out::opt_out_path;
 pub use federation::explorer::read_only;
 
-/// Pages that are told of changes at one time, in all and of one address.
+/// How many pages may receive live updates at once, in total and from one address.
 const LIVE_MAX: usize = 1_000;
-const LIVE_EACH_MAX: usize = 50;
+const LIVE_PER_ADDRESS_MAX: usize = 50;
 
-/// Pays satoshi to an address of a simulated chain, and says why it cannot.
+/// Pays satoshi to an address on the simulated bitcoin network, or says why it cannot.
 pub type PlayMoney = Arc<
     dyn Fn(String, u64) -> Pin<Box<dyn Future<Output = Result<(), String>> + Send>> + Send + Sync,
 >;
 
-/// What the pages are made of.
+/// The services and settings that the pages need.
 pub struct Site {
-    /// The node's one service, as strangers see it.
+    /// The node's API.
     pub service: Arc<Service>,
     /// Signs the quotes for guests.
     pub identity: Arc<Identity>,
     /// Files, add-ons and the log.
-    pub premises: Arc<Hosting>,
-    /// Where the chain is simulated.
+    pub hosting: Arc<Hosting>,
+    /// Present if the bitcoin network is simulated.
     pub play_money: Option<PlayMoney>,
-    /// Where people find these pages, for links.
+    /// The public URL of these pages, for links.
     pub url: Option<String>,
-    /// The node's vault, without which there are no passwords.
-    pub keeper: Option<Keeper>,
-    /// Whether the node sends mail.
+    /// The node's vault. Signing in with a password needs one.
+    pub vault: Option<Keeper>,
+    /// Whether the node sends email.
     pub has_mail: bool,
-    /// The same pages of other nodes, for when this one is away.
+    /// The URLs of other nodes' pages, for when this node is down.
     pub others: Vec<String>,
-    /// The site's own colour.
+    /// The accent colour.
     pub accent: Option<Accent>,
-    /// Of products.
+    /// The product pictures.
     pub pictures: Pictures,
-    /// Becomes true when the pages stop.
+    /// Becomes true when the server is stopping.
     pub stopped: watch::Receiver<bool>,
 }
 
-/// What all handlers share.
-struct Shared {
+/// The state that all handlers share.
+struct AppState {
     site: Site,
     style: String,
     policy: HeaderValue,
     live: Room,
-    hashed: Room,
-    tray: Tray,
-    knocks: Knocks,
+    hashing_slots: Room,
+    open_quotes: OpenQuotes,
+    pairings: PairingRequests,
 }
 
-/// All pages, and REST beside them.
+/// Builds the router for all pages and the REST API.
 pub fn router(site: Site) -> Router {
     let style = site.accent.map(Accent::style).unwrap_or_default();
     let policy = HeaderValue::from_str(&page::policy(&site.others));
     let rest = rest::router(Arc::clone(&site.service));
-    let shared = Arc::new(Shared {
+    let app = Arc::new(AppState {
         style: format!("{STYLE}{style}"),
-        // Without the others, if one of them cannot stand in a header.
+        // Falls back to a plain policy if another node's URL is not valid in a header.
         policy: policy.unwrap_or_else(|_| HeaderValue::from_static("default-src 'self'")),
-        live: Room::new(LIVE_MAX, LIVE_EACH_MAX),
-        hashed: Room::new(sign_in::HASHED_MAX, sign_in::HASHED_EACH_MAX),
-        tray: Tray::default(),
-        knocks: Knocks::default(),
+        live: Room::new(LIVE_MAX, LIVE_PER_ADDRESS_MAX),
+        hashing_slots: Room::new(sign_in::HASHING_MAX, sign_in::HASHING_PER_ADDRESS_MAX),
+        open_quotes: OpenQuotes::default(),
+        pairings: PairingRequests::default(),
         site,
     });
     let member_routes = Router::new()
-        .route("/me", get(my_page::page).post(sign_form::sent))
-        .route("/desk", get(admin::page).post(sign_form::sent))
+        .route("/me", get(my_page::page).post(sign_form::submit))
+        .route("/desk", get(admin::page).post(sign_form::submit))
         .merge(identity::member_routes())
         .merge(vending::member_routes())
         .merge(club::member_routes())
         .merge(community::member_routes())
         .merge(hosting::member_routes())
         .merge(federation::member_routes())
-        .route_layer(from_fn_with_state(Arc::clone(&shared), session::carry));
+        .route_layer(from_fn_with_state(Arc::clone(&app), session::authenticate));
     Router::new()
         .route("/api", get(api_reference::page))
         .merge(identity::public_routes())
@@ -139,29 +139,28 @@ pub fn router(site: Site) -> Router {
         .merge(hosting::public_routes())
         .merge(assets::routes())
         .merge(member_routes)
-        .fallback(missing)
-        .with_state(Arc::clone(&shared))
+        .fallback(not_found)
+        .with_state(Arc::clone(&app))
         .merge(rest)
-        .layer(map_response_with_state(shared, guarded))
+        .layer(map_response_with_state(app, security_headers))
 }
 
-/// Programs are told in their own way.
-async fn missing(uri: Uri) -> Response {
+/// Answers 404, as JSON for API paths and as a page otherwise.
+async fn not_found(uri: Uri) -> Response {
     if uri.path().starts_with("/api/") {
         return rest::unknown(&uri);
     }
     let message = format!("There is no page at {}.", uri.path());
-    Fault::from(Refusal::rule(RefusalCode::Notfound, "http.path", message)).into_response()
+    ErrorPage::from(Refusal::rule(RefusalCode::Notfound, "http.path", message)).into_response()
 }
 
-/// A page runs nothing of others, and tells others nothing: its address may hold a claim
-/// code.
-async fn guarded(State(shared): State<Arc<Shared>>, mut response: Response) -> Response {
+/// Forbids scripts from other sites, and sends no referrer because a URL may hold a claim code.
+async fn security_headers(State(app): State<Arc<AppState>>, mut response: Response) -> Response {
     let headers = response.headers_mut();
-    // Files and add-ons come with a sandbox.
+    // Files and add-ons bring their own, sandboxing policy.
     headers
         .entry(header::CONTENT_SECURITY_POLICY)
-        .or_insert_with(|| shared.policy.clone());
+        .or_insert_with(|| app.policy.clone());
     let fixed = [
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (header::REFERRER_POLICY, "no-referrer"),

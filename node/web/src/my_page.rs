@@ -6,7 +6,7 @@ use maud::{Markup, html};
 
 use crate::{
     club::{fobs, my_dues},
-    common::{current_user::Holder, error::Fault, query::field},
+    common::{current_user::CurrentUser, error::ErrorPage, query::field},
     community::{self, contracts},
     federation::visits,
     identity::{keys, recovery, session},
@@ -15,45 +15,44 @@ use crate::{
 };
 
 /// `GET /me`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    let (member, knocks, query) = (
-        &holder.member,
-        &holder.shared.knocks,
-        query.unwrap_or_default(),
-    );
-    knocks.forget(&holder.key);
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
+    let (member, pairings, query) = (&user.member, &user.app.pairings, query.unwrap_or_default());
+    pairings.forget(&user.key);
     let code = field(query.as_bytes(), "code");
-    let knock = code.as_ref().and_then(|code| knocks.find(code));
-    if let Some(knock) = knock.filter(|knock| knock.member_id == member.id) {
+    let pairing = code.as_ref().and_then(|code| pairings.find(code));
+    if let Some(pairing) = pairing.filter(|pairing| pairing.member_id == member.id) {
         let then = field(query.as_bytes(), "here").map_or("/me", |_| "/sign-in/set-up");
-        return Ok(holder.page("One more key", &keys::admit(&holder, &knock, then)));
+        return Ok(user.page("One more key", &keys::admit(&user, &pairing, then)));
     }
-    let guest = visits::of_guest(&holder).await?;
+    let guest = visits::of_guest(&user).await?;
     let main = html! {
         h1 { @if member.name.is_empty() { (member.id) } @else { (member.name) } }
         p class="quiet" id="who" {
             (member.id)
-            @for row in &holder.caller.sites { " · " (row.roles.join(", ")) " at " (row.site_id) }
+            @for row in &user.caller.sites { " · " (row.roles.join(", ")) " at " (row.site_id) }
         }
-                @if let Some(words) = &guest { (words) } @else { (community::navigation("")) }
-        (standing(member))
-        @if holder.has_desk() { div class="acts" { a class="act second" href="/desk" { "The desk" } } }
-        @for open in recovery::recoveries(&holder, &member.id).await? { (recovery::objection(&open)) }
-        (contracts::to_sign(&holder).await?)
-        (my_dues::summary(&holder).await?)
-                (tab::tab(&holder, guest.is_some()).await?)
-        @if guest.is_none() { (visits::summary(&holder).await?) }
-        (fobs::summary(&holder).await?)
-        (purchases::bought(&holder, member).await?)
-        (keys::devices(&holder))
-        (keys::password(&holder).await)
-        @if !holder.is_limited() { (keys::ask_code(code.is_some())) }
-        (session::sign_out_button(&holder))
+        @if let Some(notice) = &guest { (notice) } @else { (community::navigation("")) }
+        (status_notice(member))
+        @if user.has_admin_access() { div class="acts" { a class="act second" href="/desk" { "The desk" } } }
+        @for open in recovery::recoveries(&user, &member.id).await? { (recovery::objection(&open)) }
+        (contracts::to_sign(&user).await?)
+        (my_dues::summary(&user).await?)
+        (tab::section(&user, guest.is_some()).await?)
+        @if guest.is_none() { (visits::summary(&user).await?) }
+        (fobs::summary(&user).await?)
+        (purchases::section(&user, member).await?)
+        (keys::devices(&user))
+        (keys::password(&user).await)
+        @if !user.is_limited() { (keys::ask_code(code.is_some())) }
+        (session::sign_out_button(&user))
     };
-    Ok(holder.page("My page", &main))
+    Ok(user.page("My page", &main))
 }
 
-fn standing(member: &Member) -> Markup {
+fn status_notice(member: &Member) -> Markup {
     let word = match member.status() {
         MemberStatus::Active => return html! {},
         MemberStatus::Suspended => "Your membership is suspended. What is on your tab stays yours.",

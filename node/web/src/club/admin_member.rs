@@ -11,29 +11,31 @@ use serde_json::json;
 
 use super::{admin_members, membership};
 use crate::{
-    admin::{navigation, require_desk},
-    common::{confirm, current_user::Holder, error::Fault},
+    admin::{navigation, require_admin},
+    common::{confirm, current_user::CurrentUser, error::ErrorPage},
     identity::personal_data,
 };
 
 /// `GET /desk/members/{member}`
-pub(crate) async fn page(holder: Holder, Path(id): Path<String>) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let reply = holder.membership(&id, true).await?;
-    let (view, its) = (
+pub(crate) async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let reply = user.membership(&id, true).await?;
+    let (view, club) = (
         reply.view.clone().unwrap_or_default(),
         reply.club.clone().unwrap_or_default(),
     );
-    let facts = holder.records("site", [its.site_id.clone()].into()).await?;
-    let may = |action| holder.may(action, &its.site_id, &facts);
+    let records = user
+        .records_by_id("site", [club.site_id.clone()].into())
+        .await?;
+    let may = |action| user.may(action, &club.site_id, &records);
     let number = view.membership.as_ref().map_or(0, |one| one.number);
-    let deeds = |one: &DuesInvoice| {
+    let actions = |one: &DuesInvoice| {
         html! {
             details {
                 summary { "Settle it" }
                 div class="acts" {
                     @if may(DuesTransfer::ACTION) && view.payable().next().is_some_and(|first| first.id == one.id) {
-                        (cash(&its, number, one))
+                        (cash(&club, number, one))
                     }
                     @if may(DuesDecide::ACTION) {
                         (form::button("dues.decide", &json!({"invoice_id": one.id}), "Give more time"))
@@ -44,27 +46,28 @@ pub(crate) async fn page(holder: Holder, Path(id): Path<String>) -> Result<Respo
         }
     };
     let main = html! {
-        h1 data-still { (admin_members::called(&view, &id)) }
-        (navigation(&holder, admin_members::HERE))
+        h1 data-still { (admin_members::display_name(&view, &id)) }
+        (navigation(&user, admin_members::PATH))
         @if let Some(one) = &view.membership {
-            (membership::standing(one))
-            (membership::terms(&its, one, &reply))
-            @if may(MembershipSet::ACTION) { (terms(&its, one)) (endings(one)) }
-            (membership::invoices(&reply, deeds))
+            (membership::status(one))
+            (membership::terms(&club, one, &reply))
+            @if may(MembershipSet::ACTION) { (terms(&club, one)) (endings(one)) }
+            (membership::invoices(&reply, actions))
         }
         @if may(MembershipSet::ACTION) {
             @if !view.has_key {
-                p { a class="act second" id="first-key" href={"/desk/invite?role=member&days=30&site=" (its.site_id) "&member=" (id)} { "Invite them to sign in" } }
+                p { a class="act second" id="first-key" href={"/desk/invite?role=member&days=30&site=" (club.site_id) "&member=" (id)} { "Invite them to sign in" } }
             }
-            (personal_data::section(&reply, &format!("{}/{id}?done", admin_members::HERE)))
+            (personal_data::section(&reply, &format!("{}/{id}?done", admin_members::PATH)))
         } @else if let Some(details) = &view.details {
             dl { @for (name, value) in details.fields() { @if !value.is_empty() { dt { (name.replace('_', " ")) } dd { (value) } } } }
         }
     };
-    Ok(holder.page(&id, &main))
+    Ok(user.page(&id, &main))
 }
 
-/// Two who record it from the same page record it once.
+/// The button for a cash payment. Its id is derived from the invoice, so two people who press it on
+/// the same page record only one payment.
 fn cash(club: &Club, number: u32, invoice: &DuesInvoice) -> Markup {
     let count = invoice.id.rsplit('.').next().unwrap_or_default();
     let id = format!(
@@ -108,7 +111,7 @@ fn terms(club: &Club, one: &Membership) -> Markup {
 
 fn endings(one: &Membership) -> Markup {
     let end = |title, warning, ban, withdraw| {
-        confirm::weighty(
+        confirm::button_with_warning(
             title,
             warning,
             "membership.end",

@@ -12,74 +12,76 @@ use dctrl_ui::{components::form, features::dues};
 use maud::{Markup, html};
 
 use crate::{
-    admin::{navigation, require_desk},
-    common::{current_user::Holder, error::Fault, query::field, records::Facts},
+    admin::{navigation, require_admin},
+    common::{current_user::CurrentUser, error::ErrorPage, query::field, records::Records},
 };
 
-pub(crate) const HERE: &str = "/desk/members";
-/// Things of one kind that the desk lists at once.
-const NEEDS_MAX: usize = 10;
-/// A page of the list ends when it has so many.
+pub(crate) const PATH: &str = "/desk/members";
+/// How many alerts of one kind the admin start page lists.
+const ALERTS_MAX: usize = 10;
+/// A page of the list ends once it has this many rows.
 const LISTED_MIN: usize = 50;
 
-/// Whether the holder may read at a site, by a role there.
-pub(crate) fn reads(holder: &Holder, site_id: &str) -> bool {
-    holder
-        .caller
+/// Whether the user has a role at the site that allows reading.
+pub(crate) fn may_read(user: &CurrentUser, site_id: &str) -> bool {
+    user.caller
         .sites
         .iter()
         .any(|row| row.site_id == site_id && permits(&row.roles, Permission::Read))
 }
 
 async fn list(
-    holder: &Holder,
+    user: &CurrentUser,
     club: &Club,
     after: String,
     details: bool,
 ) -> Result<MembershipList, Refusal> {
-    let question = ListMembershipsRequest {
+    let request = ListMembershipsRequest {
         site_id: club.site_id.clone(),
         limit: 0,
         after,
         details,
     };
-    holder.ask(question, |to, it| to.list_memberships(it)).await
+    user.call(request, |api, it| api.list_memberships(it)).await
 }
 
-/// Applications, objections, what is paused, and mail that did not arrive.
-pub(crate) async fn needs(holder: &Holder, facts: &Facts) -> Result<Markup, Refusal> {
+/// Alerts about applications, disputes, paused billing and undelivered email.
+pub(crate) async fn alerts(user: &CurrentUser, records: &Records) -> Result<Markup, Refusal> {
     let mut sections = Vec::new();
-    for club in facts
+    for club in records
         .clubs
         .iter()
-        .filter(|club| reads(holder, &club.site_id))
+        .filter(|club| may_read(user, &club.site_id))
     {
-        let question = GetClubRequest {
+        let request = GetClubRequest {
             site_id: club.site_id.clone(),
             transfers: Vec::new(),
         };
-        let reply = holder.ask(question, |to, it| to.get_club(it)).await?;
+        let reply = user.call(request, |api, it| api.get_club(it)).await?;
         let mails = reply
             .mails_failed
             .iter()
             .map(|mail| (&mail.member_id, dues::unsent(mail)));
-        let needs = reply
+        let alerts = reply
             .needs
             .iter()
             .map(|need| (&need.member_id, need.what.clone()));
-        let shown: Vec<_> = needs.take(NEEDS_MAX).chain(mails.take(NEEDS_MAX)).collect();
+        let listed: Vec<_> = alerts
+            .take(ALERTS_MAX)
+            .chain(mails.take(ALERTS_MAX))
+            .collect();
         let troubles = dues::troubles(&reply);
         sections.push(html! {
-            @if !shown.is_empty() || !troubles.is_empty() {
+            @if !listed.is_empty() || !troubles.is_empty() {
                 section id={"club-" (club.site_id)} {
                     h2 { (reply.name) }
                     @for trouble in troubles { p class="fault" { (trouble) } }
                     ul class="rows" {
-                        @for (id, what) in &shown {
-                            li { span class="what" { (what) } a class="act third" href={(HERE) "/" (id)} { "Open " (id) } }
+                        @for (id, what) in &listed {
+                            li { span class="what" { (what) } a class="act third" href={(PATH) "/" (id)} { "Open " (id) } }
                         }
                     }
-                    @if shown.len() < reply.needs.len() + reply.mails_failed.len() {
+                    @if listed.len() < reply.needs.len() + reply.mails_failed.len() {
                         p class="quiet" { "There is more: " code { "dctrl club show " (club.site_id) } }
                     }
                 }
@@ -111,28 +113,31 @@ fn is_found(view: &MembershipView, wanted: &str) -> bool {
 }
 
 /// `GET /desk/members`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let (facts, query) = (
-        holder.facts_with_sites(&["club"]).await?,
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let (records, query) = (
+        user.records_with_sites(&["club"]).await?,
         query.unwrap_or_default(),
     );
     let [site, wanted, mut after] =
         ["site", "find", "after"].map(|name| field(query.as_bytes(), name).unwrap_or_default());
-    let mut own: Vec<&Club> = facts
+    let mut own: Vec<&Club> = records
         .clubs
         .iter()
-        .filter(|club| reads(&holder, &club.site_id))
+        .filter(|club| may_read(&user, &club.site_id))
         .collect();
     own.sort_by_key(|club| club.site_id != site);
-    let head = html! { h1 { "Members" } (navigation(&holder, HERE)) };
+    let head = html! { h1 { "Members" } (navigation(&user, PATH)) };
     let Some(club) = own.first() else {
         let main = html! { (head) p { "No site of yours takes dues. " code { "dctrl club set" } " makes one a club." } };
-        return Ok(holder.page("Members", &main));
+        return Ok(user.page("Members", &main));
     };
     let mut found = Vec::new();
     loop {
-        let page = list(&holder, club, after, true).await?;
+        let page = list(&user, club, after, true).await?;
         found.extend(
             page.views
                 .into_iter()
@@ -145,7 +150,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
     }
     let sites: Vec<_> = own
         .iter()
-        .map(|club| (club.site_id.as_str(), facts.name_of(&club.site_id)))
+        .map(|club| (club.site_id.as_str(), records.name_of(&club.site_id)))
         .collect();
     let main = html! {
         (head)
@@ -164,11 +169,11 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             }
         }
     };
-    Ok(holder.page("Members", &main))
+    Ok(user.page("Members", &main))
 }
 
-/// Their name where it is known.
-pub(crate) fn called<'v>(view: &'v MembershipView, id: &'v str) -> &'v str {
+/// The member's name if it is known, or else their id.
+pub(crate) fn display_name<'v>(view: &'v MembershipView, id: &'v str) -> &'v str {
     view.details
         .as_ref()
         .map(|one| one.name.as_str())
@@ -182,7 +187,7 @@ fn row(club: &Club, view: &MembershipView) -> Markup {
     html! {
         li {
             span class="what" {
-                a href={(HERE) "/" (one.member_id)} { (called(view, &one.member_id)) }
+                a href={(PATH) "/" (one.member_id)} { (display_name(view, &one.member_id)) }
                 small { (one.member_id) @if open > 0 { " · " (dues::amount(club, open)) " open" } }
             }
             (dues::status(&one).mark())

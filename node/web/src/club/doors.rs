@@ -20,126 +20,129 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_desk},
-    common::{current_user::Holder, error::Fault, query::field, time},
+    admin::{navigation, require_admin},
+    common::{current_user::CurrentUser, error::ErrorPage, query::field, time},
 };
 
-pub(crate) const HERE: &str = "/desk/doors";
-const DONE: &str = "/desk/doors?done";
-/// Of each reader.
-const PASSAGES: u32 = 12;
+pub(crate) const PATH: &str = "/desk/doors";
+const DONE_PATH: &str = "/desk/doors?done";
+/// How many access log entries are shown for each reader.
+const LOG_ENTRIES: u32 = 12;
 
 /// `GET /desk/doors`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let facts = holder.own_sites([].into()).await?;
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let records = user.own_sites([].into()).await?;
     let mut readers = Vec::new();
-    let machines = if holder.caller.is_officer() {
-        holder.machines("").await?
+    let machines = if user.caller.is_officer() {
+        user.machines("").await?
     } else {
-        holder.own_machines(&[Permission::Read], false).await?
+        user.own_machines(&[Permission::Read], false).await?
     };
-    // The condition is shown to who may read there.
+    // The API returns a machine's condition only to those who may read at its site.
     for view in machines.into_iter().filter(|view| view.condition.is_some()) {
         let machine = view.machine.clone().unwrap_or_default();
-        let question = ListPassagesRequest {
+        let request = ListPassagesRequest {
             machine_id: machine.id.clone(),
-            limit: PASSAGES,
+            limit: LOG_ENTRIES,
         };
-        let passages = holder
-            .ask(question, |to, it| to.list_passages(it))
+        let entries = user
+            .call(request, |api, it| api.list_passages(it))
             .await?
             .passages;
-        if view.door.is_some() || !passages.is_empty() {
-            readers.push((machine, view, passages));
+        if view.door.is_some() || !entries.is_empty() {
+            readers.push((machine, view, entries));
         }
     }
-    let mut given = BTreeMap::new();
-    for site in facts
+    let mut issued = BTreeMap::new();
+    for site in records
         .sites
         .iter()
-        .filter(|site| holder.may(FobAdd::ACTION, &site.id, &facts))
+        .filter(|site| user.may(FobAdd::ACTION, &site.id, &records))
     {
-        given.insert(&site.id, given_at(&holder, &site.id).await?);
+        issued.insert(&site.id, issued_at(&user, &site.id).await?);
     }
-    // The site, and those above it: a fob is for the one that gives it out, and for all below.
-    let givers = |id: &str| {
-        let find = |id: &str| facts.sites.iter().find(|site| site.id == id);
+    // A fob works at the site that issues it and at all sites below, so parents can issue too.
+    let issuers = |id: &str| {
+        let find = |id: &str| records.sites.iter().find(|site| site.id == id);
         let lineage = std::iter::successors(find(id), |site| find(&site.parent));
         let mut own: Vec<_> = lineage
-            .filter(|site| given.contains_key(&site.id))
+            .filter(|site| issued.contains_key(&site.id))
             .map(|site| (site.id.as_str(), site.name.as_str()))
             .collect();
         own.reverse();
         own
     };
-    let taken = given.values().flatten().map(|fob| &fob.id).collect();
+    let taken = issued.values().flatten().map(|fob| &fob.id).collect();
     let whose =
         field(query.unwrap_or_default().as_bytes(), "member").map(|id| id.trim().to_lowercase());
     let main = html! {
         h1 data-still { "Doors and fobs" }
-        (navigation(&holder, HERE))
+        (navigation(&user, PATH))
         @if readers.is_empty() { p { "There is no door that you look after. " code { "dctrl doors set" } " makes one." } }
         @if whose.is_none() {
-            @for (machine, view, passages) in &readers {
+            @for (machine, view, entries) in &readers {
                 section {
                     h2 { @if let Some(one) = &view.door { (one.name) } @else { "The reader of " (machine.id) } }
                     @if let Some(one) = &view.door { p class="quiet" { (door::policy(one)) } }
-                    @for words in view.condition.iter().flat_map(cash::needs) { p class="fault" { (words) } }
-                    (log(passages, &givers(&machine.site), &taken))
+                    @for alarm in view.condition.iter().flat_map(cash::needs) { p class="fault" { (alarm) } }
+                    (log(entries, &issuers(&machine.site), &taken))
                 }
             }
         }
-        @if !given.is_empty() { (of_member(whose.as_deref(), given.values().flatten())) }
+        @if !issued.is_empty() { (of_member(whose.as_deref(), issued.values().flatten())) }
     };
-    Ok(holder.page("Doors and fobs", &main))
+    Ok(user.page("Doors and fobs", &main))
 }
 
-/// Those that are not blocked.
-async fn given_at(holder: &Holder, site_id: &str) -> Result<Vec<Fob>, Refusal> {
-    let mut question = ListFobsRequest {
+/// The fobs that a site has issued and that are not blocked.
+async fn issued_at(user: &CurrentUser, site_id: &str) -> Result<Vec<Fob>, Refusal> {
+    let mut request = ListFobsRequest {
         site_id: site_id.to_owned(),
         ..ListFobsRequest::default()
     };
     let mut all = Vec::new();
     loop {
-        let page = holder
-            .ask(question.clone(), |to, it| to.list_fobs(it))
+        let page = user
+            .call(request.clone(), |api, it| api.list_fobs(it))
             .await?;
         all.extend(page.fobs.into_iter().filter(|fob| !fob.revoked));
         if page.next.is_empty() {
             return Ok(all);
         }
-        question.after = page.next;
+        request.after = page.next;
     }
 }
 
-/// `givers` are the sites in whose name the reader can give out a fob.
-fn log(passages: &[Passage], givers: &[(&str, &str)], taken: &BTreeSet<&Vec<u8>>) -> Markup {
+/// Renders an access log. `issuers` are the sites for which the user can issue a fob.
+fn log(entries: &[Passage], issuers: &[(&str, &str)], taken: &BTreeSet<&Vec<u8>>) -> Markup {
     let mut seen = BTreeSet::new();
     let mut is_free = |one: &Passage| {
         seen.insert(one.fob_id.clone())
             && matches!(one.verdict(), Verdict::Unknown | Verdict::Revoked)
-            && !givers.is_empty()
+            && !issuers.is_empty()
             && !taken.contains(&one.fob_id)
     };
     html! {
         ul class="rows" {
-            @for one in passages {
+            @for one in entries {
                 li {
                     span class="what" {
                         @if !one.member_id.is_empty() { strong { (one.member_id) } " · " }
                         (door::log_entry(one))
                         @if one.member_id.is_empty() && !one.fob_id.is_empty() { " " code { (short(&one.fob_id)) } }
                     }
-                    span class="quiet" { (time::time(one.time_ms)) }
+                    span class="quiet" { (time::relative(one.time_ms)) }
                     @if is_free(one) {
                         details class="below give" {
                             summary { "Give it to a member" }
-                            (form::signed_then("fob.add", &json!({"fob_id": hex::encode(&one.fob_id)}), DONE, &html! {
+                            (form::signed_then("fob.add", &json!({"fob_id": hex::encode(&one.fob_id)}), DONE_PATH, &html! {
                                 p class="quiet" { "Only if you have held it to the reader yourself, at that time." }
                                 (form::id("Their member id", "member_id"))
-                                (form::choice("For the site", "site_id", givers))
+                                (form::choice("For the site", "site_id", issuers))
                                 (form::note("How it looks, such as blue", "label"))
                                 div class="acts" { button class="act" { "Give" } }
                             }))
@@ -151,8 +154,8 @@ fn log(passages: &[Passage], givers: &[(&str, &str)], taken: &BTreeSet<&Vec<u8>>
     }
 }
 
-fn of_member<'f>(whose: Option<&str>, given: impl Iterator<Item = &'f Fob>) -> Markup {
-    let theirs: Vec<&Fob> = given.filter(|fob| whose == Some(&fob.member_id)).collect();
+fn of_member<'f>(whose: Option<&str>, issued: impl Iterator<Item = &'f Fob>) -> Markup {
+    let theirs: Vec<&Fob> = issued.filter(|fob| whose == Some(&fob.member_id)).collect();
     html! {
         section {
             h2 { "Fobs" @if let Some(id) = whose { " of " (id) } }
@@ -165,8 +168,8 @@ fn of_member<'f>(whose: Option<&str>, given: impl Iterator<Item = &'f Fob>) -> M
                     }
                 }
             }
-            p class="quiet" { "To give one out, hold it to a reader and " a href=(HERE) { "look again" } "." }
-            form method="get" action=(HERE) {
+            p class="quiet" { "To give one out, hold it to a reader and " a href=(PATH) { "look again" } "." }
+            form method="get" action=(PATH) {
                 (form::id("To block one: the member's id", "member"))
                 div class="acts" { button class="act second" id="find" { "Show their fobs" } }
             }

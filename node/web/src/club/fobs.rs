@@ -10,36 +10,36 @@ use dctrl_ui::{components::form, features::door};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::{confirm, current_user::Holder, error::Fault, time};
+use crate::common::{confirm, current_user::CurrentUser, error::ErrorPage, time};
 
-const HERE: &str = "/me/fobs";
-const DONE: &str = "/me/fobs?done";
+const PATH: &str = "/me/fobs";
+const DONE_PATH: &str = "/me/fobs?done";
 
-async fn own(holder: &Holder) -> Result<FobList, Refusal> {
-    let question = ListFobsRequest {
-        member_id: holder.member.id.clone(),
+async fn own(user: &CurrentUser) -> Result<FobList, Refusal> {
+    let request = ListFobsRequest {
+        member_id: user.member.id.clone(),
         ..ListFobsRequest::default()
     };
-    holder.ask(question, |to, it| to.list_fobs(it)).await
+    user.call(request, |api, it| api.list_fobs(it)).await
 }
 
-/// On the member's page.
-pub(crate) async fn summary(holder: &Holder) -> Result<Markup, Refusal> {
-    let list = own(holder).await?;
+/// The section on the member's own page.
+pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let list = own(user).await?;
     Ok(html! {
         @if !list.fobs.is_empty() || !list.doors.is_empty() {
             section {
                 h2 { "Doors and fobs" }
                 @if list.fobs.iter().any(|fob| !fob.confirmed && !fob.revoked) { p { "You were given a fob." } }
-                div class="acts" { a class="act second" id="fobs" href=(HERE) { "My doors and fobs" } }
+                div class="acts" { a class="act second" id="fobs" href=(PATH) { "My doors and fobs" } }
             }
         }
     })
 }
 
 /// `GET /me/fobs`
-pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
-    let list = own(&holder).await?;
+pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+    let list = own(&user).await?;
     let main = html! {
         h1 data-still { "Doors and fobs" }
         section {
@@ -50,7 +50,7 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
                     li {
                         span { (one.name) }
                         @if one.by_phone {
-                            (form::signed_then("door.open", &json!({"machine_id": one.machine_id}), DONE, &html! {
+                            (form::signed_then("door.open", &json!({"machine_id": one.machine_id}), DONE_PATH, &html! {
                                 button class="act" id={"open-" (one.machine_id)} aria-label={"Open " (one.name)} { "Open" }
                             }))
                         }
@@ -59,9 +59,9 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
             }
         }
         @if list.fobs.is_empty() { p { "You have no fob. The operator of your site gives them out." } }
-        @for fob in &list.fobs { (section(fob, holder.is_limited())) }
+        @for fob in &list.fobs { (section(fob, user.is_limited())) }
     };
-    Ok(holder.page("Doors and fobs", &main))
+    Ok(user.page("Doors and fobs", &main))
 }
 
 fn section(fob: &Fob, is_limited: bool) -> Markup {
@@ -72,7 +72,7 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
             h2 { "Fob " @if fob.label.is_empty() { (short(&fob.id)) } @else { "“" (fob.label) "”" } }
             p { (door::fob(fob)) }
             @if let Some(last) = &fob.last {
-                p class="quiet" { "At " (last.machine_id) ", " (time::time(last.time_ms)) ". " (door::log_entry(last)) "." }
+                p class="quiet" { "At " (last.machine_id) ", " (time::relative(last.time_ms)) ". " (door::log_entry(last)) "." }
             }
             @if !fob.revoked && is_limited {
                 p class="quiet" { "To confirm or change it, use a key without limits, such as that of your first phone." }
@@ -80,7 +80,7 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
                 @if chooses { p role="status" { "Buy something with it within the hour: the machine lets you choose the PIN." } }
                 details open[!fob.confirmed] {
                     summary { "What it may spend" }
-                    (form::signed_then("fob.set", &body, DONE, &html! {
+                    (form::signed_then("fob.set", &body, DONE_PATH, &html! {
                         p class="quiet" { "Whoever finds or copies the fob can spend the first sum. Go on only if you have it in your hand." }
                         (form::count("Sats a day", "day_sats", fob.day_sats))
                         (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats))
@@ -93,11 +93,11 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
                 }
                 @if fob.pin_day_sats > 0 && !chooses {
                     @let anew = json!({"fob_id": id, "day_sats": fob.day_sats, "pin_day_sats": fob.pin_day_sats, "everywhere": fob.everywhere, "new_pin": true});
-                    (confirm::weighty("Choose a new PIN", "You do that at a machine, with a purchase within the hour.", "fob.set", &anew))
+                    (confirm::button_with_warning("Choose a new PIN", "You do that at a machine, with a purchase within the hour.", "fob.set", &anew))
                 }
             }
             @if !fob.revoked {
-                (confirm::weighty("Block it", "It is lost, or not yours. Only an operator can give it out again.", "fob.revoke", &body))
+                (confirm::button_with_warning("Block it", "It is lost, or not yours. Only an operator can give it out again.", "fob.revoke", &body))
             }
         }
     }

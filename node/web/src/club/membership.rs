@@ -10,27 +10,27 @@ use dctrl_ui::{
 };
 use maud::{Markup, html};
 
-use crate::common::current_user::Holder;
+use crate::common::current_user::CurrentUser;
 
-/// Settled invoices that are shown without asking.
+/// How many settled invoices are shown before the rest is folded away.
 const SHOWN_MAX: usize = 6;
 
-impl Holder {
+impl CurrentUser {
     pub(crate) async fn membership(
         &self,
         member_id: &str,
         details: bool,
     ) -> Result<MembershipReply, Refusal> {
-        let question = GetMembershipRequest {
+        let request = GetMembershipRequest {
             member_id: member_id.to_owned(),
             details,
         };
-        self.ask(question, |to, it| to.get_membership(it)).await
+        self.call(request, |api, it| api.get_membership(it)).await
     }
 }
 
-/// The standing, and what it rests on.
-pub(crate) fn standing(membership: &Membership) -> Markup {
+/// The membership's status, with the reason.
+pub(crate) fn status(membership: &Membership) -> Markup {
     let stage = dues::status(membership);
     html! {
         div id="standing" class=(membership.standing().word()) {
@@ -61,8 +61,11 @@ pub(crate) fn terms(club: &Club, membership: &Membership, reply: &MembershipRepl
     }
 }
 
-/// All invoices, each open one with what the reader can do about it.
-pub(crate) fn invoices(reply: &MembershipReply, deeds: impl Fn(&DuesInvoice) -> Markup) -> Markup {
+/// Lists all invoices, and adds `actions` to each open one.
+pub(crate) fn invoices(
+    reply: &MembershipReply,
+    actions: impl Fn(&DuesInvoice) -> Markup,
+) -> Markup {
     let zone = reply.club.as_ref().map(Club::clocks).unwrap_or_default();
     let row = |one: &DuesInvoice| {
         html! {
@@ -75,7 +78,7 @@ pub(crate) fn invoices(reply: &MembershipReply, deeds: impl Fn(&DuesInvoice) -> 
                     }
                 }
                 (dues::state(one).mark())
-                @if one.open_sats() > 0 { div class="below" { (deeds(one)) } }
+                @if one.open_sats() > 0 { div class="below" { (actions(one)) } }
             }
         }
     };
@@ -84,14 +87,14 @@ pub(crate) fn invoices(reply: &MembershipReply, deeds: impl Fn(&DuesInvoice) -> 
         .iter()
         .rposition(|one| one.open_sats() > 0)
         .map_or(0, |at| at + 1);
-    let (shown, earlier) = reply
+    let (recent, earlier) = reply
         .invoices
         .split_at(reply.invoices.len().min(open + SHOWN_MAX));
     html! {
-        @if !shown.is_empty() {
+        @if !recent.is_empty() {
             section id="invoices" {
                 h2 { "Invoices" }
-                ul class="rows" { @for one in shown { (row(one)) } }
+                ul class="rows" { @for one in recent { (row(one)) } }
                 @if !earlier.is_empty() {
                     details { summary { "Earlier ones" } ul class="rows" { @for one in earlier { (row(one)) } } }
                 }

@@ -13,23 +13,23 @@ use std::sync::Arc;
 
 use axum::{Router, routing::get};
 
-use crate::{Shared, identity::sign_form};
+use crate::{AppState, identity::sign_form};
 
 /// The routes that need no sign-in.
-pub(crate) fn public_routes() -> Router<Arc<Shared>> {
-    Router::new().route(opt_out::ROUTE, get(opt_out::page).post(opt_out::sent))
+pub(crate) fn public_routes() -> Router<Arc<AppState>> {
+    Router::new().route(opt_out::ROUTE, get(opt_out::page).post(opt_out::submit))
 }
 
 /// The routes for members who are signed in.
-pub(crate) fn member_routes() -> Router<Arc<Shared>> {
+pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route("/me/dues", get(my_dues::page).post(sign_form::sent))
-        .route("/me/fobs", get(fobs::page).post(sign_form::sent))
+        .route("/me/dues", get(my_dues::page).post(sign_form::submit))
+        .route("/me/fobs", get(fobs::page).post(sign_form::submit))
         .route("/desk/members", get(admin_members::page))
         .route(
             "/desk/members/{member}",
-            get(admin_member::page).post(sign_form::sent),
+            get(admin_member::page).post(sign_form::submit),
         )
-        .route("/desk/doors", get(doors::page).post(sign_form::sent))
+        .route("/desk/doors", get(doors::page).post(sign_form::submit))
         .route("/desk/reports", get(reports::page))
 }

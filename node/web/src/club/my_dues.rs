@@ -12,21 +12,21 @@ use serde_json::json;
 
 use super::membership;
 use crate::{
-    common::{confirm, current_user::Holder, error::Fault},
+    common::{confirm, current_user::CurrentUser, error::ErrorPage},
     money::{tab::tab_of, top_up},
 };
 
-/// For the member's own page.
-pub(crate) async fn summary(holder: &Holder) -> Result<Markup, Refusal> {
-    let reply = holder.membership(&holder.member.id, false).await?;
+/// The section on the member's own page.
+pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let reply = user.membership(&user.member.id, false).await?;
     let view = reply.view.unwrap_or_default();
-    let has_clubs = reply.club.is_some() || holder.sees_any("club").await?;
+    let has_clubs = reply.club.is_some() || user.sees_any("club").await?;
     let open: u64 = view.payable().map(DuesInvoice::open_amount).sum();
     Ok(html! {
         @if has_clubs || !reply.keepers.is_empty() {
             section {
                 h2 { "My membership" }
-                @if let Some(membership) = &view.membership { (membership::standing(membership)) }
+                @if let Some(membership) = &view.membership { (membership::status(membership)) }
                 div class="acts" {
                     @if open > 0 {
                         a class="act" id="dues" href="/me/dues" { "Pay " (dues::amount(&reply.club.unwrap_or_default(), open)) }
@@ -41,9 +41,9 @@ pub(crate) async fn summary(holder: &Holder) -> Result<Markup, Refusal> {
 }
 
 /// `GET /me/dues`
-pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
-    let tab = tab_of(&holder).await?;
-    let reply = holder.membership(&holder.member.id, false).await?;
+pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+    let tab = tab_of(&user).await?;
+    let reply = user.membership(&user.member.id, false).await?;
     let (view, its) = (
         reply.view.clone().unwrap_or_default(),
         reply.club.clone().unwrap_or_default(),
@@ -51,38 +51,38 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     let object = |one: &DuesInvoice| {
         html! {
             @if !one.was_disputed && one.stage() != DuesState::Locked {
-                (confirm::weighty("Object", "It then waits until the club has decided. Tell them why.", "dues.dispute", &json!({"invoice_id": one.id})))
+                (confirm::button_with_warning("Object", "It then waits until the club has decided. Tell them why.", "dues.dispute", &json!({"invoice_id": one.id})))
             }
         }
     };
     let main = html! {
         h1 { "My dues" }
         @if let Some(membership) = &view.membership {
-            (membership::standing(membership))
-            (bill(&holder, &its, &view, &tab))
+            (membership::status(membership))
+            (bill(&user, &its, &view, &tab))
             (membership::terms(&its, membership, &reply))
             @if view.credit_sats > 0 {
                 (form::button("dues.pay", &json!({"sats": view.credit_sats, "back": true}), "Put the advance onto my tab"))
             }
             (membership::invoices(&reply, object))
             @if !membership.standing().has_ended() && !membership.own_notice {
-                (confirm::weighty(
+                (confirm::button_with_warning(
                     "Give notice",
                     "It ends with the period that runs, or the last that you have paid.",
                     "membership.end",
-                    &json!({"member_id": holder.member.id}),
+                    &json!({"member_id": user.member.id}),
                 ))
             } @else if membership.standing().runs() && membership.own_notice {
-                (form::button("membership.end", &json!({"member_id": holder.member.id, "withdraw": true}), "Take my notice back"))
+                (form::button("membership.end", &json!({"member_id": user.member.id, "withdraw": true}), "Take my notice back"))
             }
         }
-        @if view.membership.iter().all(|one| one.standing().has_ended()) { (offers(&holder).await?) }
+        @if view.membership.iter().all(|one| one.standing().has_ended()) { (offers(&user).await?) }
     };
-    Ok(holder.page("My dues", &main))
+    Ok(user.page("My dues", &main))
 }
 
-/// All that is open, with each way to pay it.
-fn bill(holder: &Holder, club: &Club, view: &MembershipView, tab: &TabReply) -> Markup {
+/// Shows the open amount and each way to pay it.
+fn bill(user: &CurrentUser, club: &Club, view: &MembershipView, tab: &TabReply) -> Markup {
     let (Some(newest), Some(membership)) = (view.payable().last(), &view.membership) else {
         return html! {};
     };
@@ -108,7 +108,7 @@ fn bill(holder: &Holder, club: &Club, view: &MembershipView, tab: &TabReply) -> 
             @if membership.coming_sats > 0 { p id="coming" { (money::sats(membership.coming_sats)) " are on their way." } }
             @if let Some(invoice) = offered {
                 (top_up::bill(invoice, &newest.address))
-                @if holder.session.is_some() { a class="act third" href="/me/dues" { "Look again" } }
+                @if user.session.is_some() { a class="act third" href="/me/dues" { "Look again" } }
             } @else if sats > 0 {
                 @if !club.currency.is_empty() || membership.coming_sats > 0 { p { "In bitcoin, " (money::sats(sats)) " are open." } }
                 div class="acts" {
@@ -119,7 +119,7 @@ fn bill(holder: &Holder, club: &Club, view: &MembershipView, tab: &TabReply) -> 
                     }
                     @if tab.lightning_sats_max >= sats {
                         (form::signed("lightning.top_up", &json!({"sats": sats, "for_dues": true}), &html! {
-                            button.act.second[has >= sats] id="by-lightning" { "Pay by Lightning" }
+                            button.submit_as_node.second[has >= sats] id="by-lightning" { "Pay by Lightning" }
                         }))
                     }
                 }
@@ -142,13 +142,13 @@ fn bill(holder: &Holder, club: &Club, view: &MembershipView, tab: &TabReply) -> 
 }
 
 /// The clubs to which the member can apply.
-async fn offers(holder: &Holder) -> Result<Markup, Refusal> {
-    let facts = holder.facts_with_sites(&["club"]).await?;
+async fn offers(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let records = user.records_with_sites(&["club"]).await?;
     Ok(html! {
-        @if facts.clubs.is_empty() { p { "No site takes dues." } }
-        @for one in facts.clubs.iter().filter(|one| !one.plans.is_empty()) {
+        @if records.clubs.is_empty() { p { "No site takes dues." } }
+        @for one in records.clubs.iter().filter(|one| !one.plans.is_empty()) {
             section {
-                h2 { (facts.name_of(&one.site_id)) }
+                h2 { (records.name_of(&one.site_id)) }
                 (form::signed("membership.apply", &json!({"site_id": one.site_id}), &html! {
                     label { "Plan" select name="plan_id" { @for plan in &one.plans { option value=(plan.id) { (dues::plan(one, plan)) } } } }
                     p class="quiet" { "Its staff can then read your details. Dues begin when they accept you." }

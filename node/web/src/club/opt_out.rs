@@ -12,7 +12,7 @@ use dctrl_proto::v1::{MailChoose, Refusal, RefusalCode};
 use dctrl_vault::Secret;
 use maud::html;
 
-use crate::{Shared, common::error::Fault};
+use crate::{AppState, common::error::ErrorPage};
 
 pub(crate) const ROUTE: &str = "/mail/off/{member}/{code}";
 
@@ -20,14 +20,14 @@ fn code(node: &Identity, member_id: &str) -> String {
     invitation::code(node, format!("/mail/off/{member_id}").as_bytes())
 }
 
-/// Where a member says that they want only essential mail.
+/// The path at which a member can unsubscribe from optional email.
 #[must_use]
 pub fn opt_out_path(node: &Identity, member_id: &str) -> String {
     format!("/mail/off/{member_id}/{}", code(node, member_id))
 }
 
-fn member(shared: &Shared, (id, shown): (String, String)) -> Result<String, Refusal> {
-    let fits = Secret::from(shown) == code(&shared.site.identity, &id).into();
+fn member(app: &AppState, (id, presented): (String, String)) -> Result<String, Refusal> {
+    let fits = Secret::from(presented) == code(&app.site.identity, &id).into();
     fits.then_some(id).ok_or_else(|| {
         Refusal::rule(
             RefusalCode::Notfound,
@@ -37,29 +37,28 @@ fn member(shared: &Shared, (id, shown): (String, String)) -> Result<String, Refu
     })
 }
 
-/// `GET` changes nothing: programs that scan mail follow its links.
+/// Only asks for confirmation, because email scanners follow links.
 pub(crate) async fn page(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(path): Path<(String, String)>,
-) -> Result<Response, Fault> {
-    member(&shared, path)?;
+) -> Result<Response, ErrorPage> {
+    member(&app, path)?;
     let main = html! {
         h1 { "Less mail?" }
         p { "You would get no news, reminders or receipts any more. Invoices and warnings still come." }
         form class="acts" method="post" { button class="act" id="opt-out" { "Get only essential mail" } }
     };
-    Ok(shared.site.page("Less mail?", &main))
+    Ok(app.site.page("Less mail?", &main))
 }
 
-/// `POST`, also by a mail program.
-pub(crate) async fn sent(
-    State(shared): State<Arc<Shared>>,
+/// Unsubscribes the member. An email program may post here directly.
+pub(crate) async fn submit(
+    State(app): State<Arc<AppState>>,
     Path(path): Path<(String, String)>,
-) -> Result<Response, Fault> {
-    shared
-        .site
-        .act(&MailChoose {
-            member_id: member(&shared, path)?,
+) -> Result<Response, ErrorPage> {
+    app.site
+        .submit_as_node(&MailChoose {
+            member_id: member(&app, path)?,
             only_essential: true,
         })
         .await?;
@@ -67,5 +66,5 @@ pub(crate) async fn sent(
         h1 id="done" { "You get only essential mail" }
         p { "To change that, open " a href="/me/details" { "your details" } " or tell the club." }
     };
-    Ok(shared.site.page("Less mail", &main))
+    Ok(app.site.page("Less mail", &main))
 }

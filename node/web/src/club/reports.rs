@@ -7,23 +7,23 @@ use maud::html;
 
 use super::admin_members;
 use crate::{
-    admin::{navigation, require_desk},
-    common::{current_user::Holder, error::Fault, query::field},
+    admin::{navigation, require_admin},
+    common::{current_user::CurrentUser, error::ErrorPage, query::field},
 };
 
 /// `GET /desk/reports`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let (facts, query) = (
-        holder.own_sites([].into()).await?,
-        query.unwrap_or_default(),
-    );
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let (records, query) = (user.own_sites([].into()).await?, query.unwrap_or_default());
     let named = |name| field(query.as_bytes(), name).map(|text| text.trim().to_lowercase());
-    let own = facts
+    let own = records
         .sites
         .iter()
-        .filter(|site| admin_members::reads(&holder, &site.id));
-    let whole = holder.caller.is_officer().then_some(("", "The federation"));
+        .filter(|site| admin_members::may_read(&user, &site.id));
+    let whole = user.caller.is_officer().then_some(("", "The federation"));
     let mut sites: Vec<(&str, &str)> = own
         .map(|site| (site.id.as_str(), site.name.as_str()))
         .chain(whole)
@@ -39,7 +39,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
     sites.sort_by_key(|(id, _)| site.as_deref() != Some(id));
     let [from, to, group] = ["from", "to", "group"].map(|name| named(name).unwrap_or_default());
     let site_id = sites.first().map_or("", |(id, _)| id).to_owned();
-    let asked = GetReportRequest {
+    let request = GetReportRequest {
         kind: kind.into(),
         site_id,
         from,
@@ -47,41 +47,43 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         group,
         height: 0,
     };
-    let made = holder.ask(asked.clone(), |to, it| to.get_report(it)).await;
-    let asked = made
+    let result = user
+        .call(request.clone(), |api, it| api.get_report(it))
+        .await;
+    let request = result
         .as_ref()
         .ok()
-        .and_then(|made| made.request.clone())
-        .unwrap_or(asked);
+        .and_then(|result| result.request.clone())
+        .unwrap_or(request);
     let main = html! {
         h1 { "Reports" }
-        (navigation(&holder, "/desk/reports"))
+        (navigation(&user, "/desk/reports"))
         form class="choices" method="get" data-still {
             (form::choice("Report", "kind", &kinds.map(|(_, name, _)| (name, name))))
             (form::choice("Of", "site", &sites))
-            label { "Group" input name="group" placeholder="all" value=(asked.group); }
-            label { "From" input name="from" placeholder="2027-01" value=(asked.from); }
-            label { "To" input name="to" placeholder="2027-12" value=(asked.to); }
+            label { "Group" input name="group" placeholder="all" value=(request.group); }
+            label { "From" input name="from" placeholder="2027-01" value=(request.from); }
+            label { "To" input name="to" placeholder="2027-12" value=(request.to); }
             button class="act second" { "Show" }
         }
-        @match &made {
+        @match &result {
             Err(refusal) => p class="fault" role="status" { (refusal.message) },
-            Ok(made) => {
-                p class="quiet" id="about" { (made.notes.join(" ")) " Months of " (made.zone) ", up to height " (asked.height) "." }
-                @if made.rows.is_empty() { p { "There is nothing to report." } } @else {
-                    (report::plot(made, columns))
-                    (report::table(made))
-                    div class="acts" { a class="act second" id="csv" download={(name) "-" (asked.to) ".csv"} href=(file(made)) { "Save as CSV" } }
+            Ok(result) => {
+                p class="quiet" id="about" { (result.notes.join(" ")) " Months of " (result.zone) ", up to height " (request.height) "." }
+                @if result.rows.is_empty() { p { "There is nothing to report." } } @else {
+                    (report::plot(result, columns))
+                    (report::table(result))
+                    div class="acts" { a class="act second" id="csv" download={(name) "-" (request.to) ".csv"} href=(data_url(result)) { "Save as CSV" } }
                 }
             }
         }
     };
-    Ok(holder.page("Reports", &main))
+    Ok(user.page("Reports", &main))
 }
 
-/// The file is in its link: a browser's own key is not shown when a link is followed.
-fn file(made: &Report) -> String {
+/// Puts the CSV file into a link, because a browser does not send its key when it follows a link.
+fn data_url(result: &Report) -> String {
     let text: String =
-        form_urlencoded::byte_serialize(report::spreadsheet(made).as_bytes()).collect();
+        form_urlencoded::byte_serialize(report::spreadsheet(result).as_bytes()).collect();
     format!("data:text/csv;charset=utf-8,{}", text.replace('+', "%20"))
 }

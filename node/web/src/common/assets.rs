@@ -17,41 +17,48 @@ use dctrl_ui::components::{
     pictures,
 };
 
-use super::error::Fault;
-use crate::Shared;
+use super::error::ErrorPage;
+use crate::AppState;
 
-/// How long a browser keeps style, script and pictures.
-const KEPT: &str = "max-age=300";
+/// How long a browser may cache the stylesheet, scripts and pictures.
+const CACHE_CONTROL: &str = "max-age=300";
 
 pub(crate) async fn file(kind: &'static str, text: &'static str) -> Response {
-    ([("content-type", kind), ("cache-control", KEPT)], text).into_response()
+    (
+        [("content-type", kind), ("cache-control", CACHE_CONTROL)],
+        text,
+    )
+        .into_response()
 }
 
-/// Pages of other nodes ask for it to see whether this one is there.
+/// Other nodes' pages fetch this script to check whether this node is up.
 async fn script() -> Response {
     let open = [("access-control-allow-origin", "*")];
     (open, file("text/javascript", SCRIPT).await).into_response()
 }
 
-async fn style_file(State(shared): State<Arc<Shared>>) -> Response {
-    let headers = [("content-type", "text/css"), ("cache-control", KEPT)];
-    (headers, shared.style.clone()).into_response()
+async fn style_file(State(app): State<Arc<AppState>>) -> Response {
+    let headers = [
+        ("content-type", "text/css"),
+        ("cache-control", CACHE_CONTROL),
+    ];
+    (headers, app.style.clone()).into_response()
 }
 
 async fn picture(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(product): Path<String>,
-) -> Result<Response, Fault> {
-    let (kind, bytes) = shared.site.pictures.get(&product).ok_or_else(|| {
+) -> Result<Response, ErrorPage> {
+    let (kind, bytes) = app.site.pictures.get(&product).ok_or_else(|| {
         let message = "There is no such picture.";
         Refusal::rule(RefusalCode::Notfound, "picture", message)
     })?;
-    let headers = [("content-type", kind), ("cache-control", KEPT)];
+    let headers = [("content-type", kind), ("cache-control", CACHE_CONTROL)];
     Ok((headers, bytes.to_vec()).into_response())
 }
 
 /// The routes of all static files.
-pub(crate) fn routes() -> Router<Arc<Shared>> {
+pub(crate) fn routes() -> Router<Arc<AppState>> {
     Router::new()
         .route(STYLE_PATH, get(style_file))
         .route(SCRIPT_PATH, get(script))

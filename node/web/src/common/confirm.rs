@@ -4,8 +4,13 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::Value;
 
-/// What is not done by a slip of the finger: its title opens a warning and the button.
-pub(crate) fn weighty(title: &str, warning: &str, action: &str, body: &Value) -> Markup {
+/// Hides an action's button behind its title and a warning, so that nobody presses it by accident.
+pub(crate) fn button_with_warning(
+    title: &str,
+    warning: &str,
+    action: &str,
+    body: &Value,
+) -> Markup {
     html! {
         details class=(action.replace('.', "-")) {
             summary { (title) }

@@ -23,96 +23,96 @@ use maud::{Markup, html};
 use tonic::{Request, Status, metadata::MetadataMap};
 
 use super::{
-    error::Fault,
-    records::Facts,
-    service::{request, said},
+    error::ErrorPage,
+    records::Records,
+    service::{reply_or_refusal, with_credentials},
 };
 use crate::{
-    Service, Shared, Site,
+    AppState, Service, Site,
     identity::{pairing, session::Session, sign_form},
 };
 
-/// Who asks for a page.
+/// The person who requests a page.
 pub(crate) enum Visitor {
-    /// They have shown nothing.
-    Nobody,
-    /// They hold this key, which is no member's.
-    Stranger([u8; 32]),
-    Member(Box<Holder>),
+    /// They sent no credentials.
+    Anonymous,
+    /// They have this key, which belongs to no member.
+    UnknownKey([u8; 32]),
+    Member(Box<CurrentUser>),
 }
 
-/// A page that takes one is shown to members only: the others are told how to get in.
-pub(crate) struct Holder {
-    pub(crate) shared: Arc<Shared>,
+/// The signed-in member. A handler that takes one is for members only; others see how to sign in.
+pub(crate) struct CurrentUser {
+    pub(crate) app: Arc<AppState>,
     pub(crate) key: [u8; 32],
     pub(crate) member: Member,
     /// The roles that this key can use.
     pub(crate) caller: CallerReply,
-    /// The id of the session, for who came with a password.
+    /// The session id, if they signed in with a password.
     pub(crate) session: Option<String>,
-    shown: MetadataMap,
-    /// A form has led here, whose effect the page may not show.
+    credentials: MetadataMap,
+    /// A form redirected here, so the page confirms that it worked.
     is_done: bool,
 }
 
-impl FromRequestParts<Arc<Shared>> for Visitor {
-    type Rejection = Fault;
+impl FromRequestParts<Arc<AppState>> for Visitor {
+    type Rejection = ErrorPage;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<Shared>) -> Result<Self, Fault> {
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, ErrorPage> {
         let Some(value) = parts.headers.get(header::AUTHORIZATION) else {
-            return Ok(Self::Nobody);
+            return Ok(Self::Anonymous);
         };
-        let shown = MetadataMap::from_headers(HeaderMap::from_iter([(
+        let credentials = MetadataMap::from_headers(HeaderMap::from_iter([(
             header::AUTHORIZATION,
             value.clone(),
         )]));
-        let text = dctrl_proto::bearer::token(&shown).unwrap_or_default();
+        let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
         let token::Holder { key, terms, .. } =
-            token::holder(text, shared.site.cluster(), clock::now())?;
+            token::holder(text, app.site.cluster(), clock::now())?;
         let session = parts.extensions.get::<Session>().map(|_| terms.session);
-        let question = request(GetCallerRequest::default(), &shown);
-        let mut caller = match said(shared.site.service.get_caller(question).await) {
+        let request = with_credentials(GetCallerRequest::default(), &credentials);
+        let mut caller = match reply_or_refusal(app.site.service.get_caller(request).await) {
             Err(refusal) if refusal.code() == RefusalCode::Unauth => CallerReply::default(),
             caller => caller?,
         };
         Ok(match caller.member.take() {
             Some(member) => {
-                let shared = Arc::clone(shared);
-                Self::Member(Box::new(Holder {
-                    shared,
+                let app = Arc::clone(app);
+                Self::Member(Box::new(CurrentUser {
+                    app,
                     key,
                     member,
                     caller,
                     session,
-                    shown,
+                    credentials,
                     is_done: parts.uri.query() == Some("done"),
                 }))
             }
-            None if session.is_some() => Self::Nobody,
-            None => Self::Stranger(key),
+            None if session.is_some() => Self::Anonymous,
+            None => Self::UnknownKey(key),
         })
     }
 }
 
-impl FromRequestParts<Arc<Shared>> for Holder {
+impl FromRequestParts<Arc<AppState>> for CurrentUser {
     type Rejection = Response;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<Shared>) -> Result<Self, Response> {
-        match Visitor::from_request_parts(parts, shared).await {
-            Ok(Visitor::Member(holder)) => Ok(*holder),
-            Ok(Visitor::Stranger(key)) => Err(pairing::stranger(shared, &key)),
-            Ok(Visitor::Nobody) => Err(pairing::nobody(shared)),
-            Err(fault) => Err(fault.into_response()),
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Response> {
+        match Visitor::from_request_parts(parts, app).await {
+            Ok(Visitor::Member(user)) => Ok(*user),
+            Ok(Visitor::UnknownKey(key)) => Err(pairing::unknown_key_page(app, &key)),
+            Ok(Visitor::Anonymous) => Err(pairing::anonymous_page(app)),
+            Err(error) => Err(error.into_response()),
         }
     }
 }
 
-impl Holder {
+impl CurrentUser {
     pub(crate) fn site(&self) -> &Site {
-        &self.shared.site
+        &self.app.site
     }
 
-    /// A page whose forms are signed by whoever has the key: the browser, or the node.
+    /// Renders a page whose forms are signed by the browser's key, or by the node for a session.
     pub(crate) fn page(&self, title: &str, main: &Markup) -> Response {
         let main = &html! {
             @if self.is_done { p class="mark take" role="status" id="done" { "That is done." } }
@@ -126,23 +126,23 @@ impl Holder {
         }
     }
 
-    /// Whether they can use a role of the federation.
+    /// Whether the user has this role in the federation.
     pub(crate) fn is(&self, role: &str) -> bool {
         self.caller.roles.iter().any(|one| one == role)
     }
 
-    /// What links to files and add-ons are made for.
-    pub(crate) fn for_links(&self) -> dctrl_hosting::Shown {
+    /// The key and session that links to files and add-ons are bound to.
+    pub(crate) fn link_subject(&self) -> dctrl_hosting::Shown {
         (self.key, self.session.clone().unwrap_or_default())
     }
 
-    /// Whether the desk is for them.
-    pub(crate) fn has_desk(&self) -> bool {
+    /// Whether the user may open the admin pages.
+    pub(crate) fn has_admin_access(&self) -> bool {
         let mut roles = self.caller.sites.iter().flat_map(|row| &row.roles);
         self.caller.is_officer() || roles.any(|role| is_office(role))
     }
 
-    /// Whether this key does less than the member may.
+    /// Whether this key may do less than the member may.
     pub(crate) fn is_limited(&self) -> bool {
         self.member
             .keys
@@ -150,12 +150,13 @@ impl Holder {
             .any(|one| one.key == self.key && one.limits.is_some())
     }
 
-    /// Whether to offer them an action at a place; `facts` has its record if it is a site.
-    pub(crate) fn may(&self, action: &Description, site_id: &str, facts: &Facts) -> bool {
-        self.caller.may(action, site_id, &facts.sites)
+    /// Whether to offer the user an action at a site. `records` must include the site, if it
+    /// exists.
+    pub(crate) fn may(&self, action: &Description, site_id: &str, records: &Records) -> bool {
+        self.caller.may(action, site_id, &records.sites)
     }
 
-    /// The sites at which they can use a permission.
+    /// The sites at which the user has a permission.
     pub(crate) fn sites(&self, permission: Permission) -> impl Iterator<Item = &str> {
         let rows = self
             .caller
@@ -165,42 +166,54 @@ impl Holder {
         rows.map(|row| row.site_id.as_str())
     }
 
-    /// Whether this is one.
+    /// Whether the user has a permission at a site.
     pub(crate) fn has(&self, permission: Permission, site_id: &str) -> bool {
         self.sites(permission).any(|id| id == site_id)
     }
 
-    /// Asks the service in the holder's name.
-    pub(crate) async fn ask<'a, Q, A, F>(
+    /// Calls the API with the user's credentials.
+    pub(crate) async fn call<'a, Q, A, F>(
         &'a self,
-        question: Q,
+        request: Q,
         method: impl FnOnce(&'a Service, Request<Q>) -> F,
     ) -> Result<A, Refusal>
     where
         F: Future<Output = Result<tonic::Response<A>, Status>>,
     {
-        said(method(&self.site().service, request(question, &self.shown)).await)
+        reply_or_refusal(
+            method(
+                &self.site().service,
+                with_credentials(request, &self.credentials),
+            )
+            .await,
+        )
     }
 
-    /// The same for what only this node has.
-    pub(crate) async fn ask_here<'a, Q, A, F>(
+    /// Calls this node's hosting service with the user's credentials.
+    pub(crate) async fn call_hosting<'a, Q, A, F>(
         &'a self,
-        question: Q,
+        request: Q,
         method: impl FnOnce(&'a Hosting, Request<Q>) -> F,
     ) -> Result<A, Refusal>
     where
         F: Future<Output = Result<tonic::Response<A>, Status>>,
     {
-        said(method(&self.site().premises, request(question, &self.shown)).await)
+        reply_or_refusal(
+            method(
+                &self.site().hosting,
+                with_credentials(request, &self.credentials),
+            )
+            .await,
+        )
     }
 
-    /// One machine or all, with those of the holder's private sites.
+    /// Loads one machine, or all if `id` is empty, including those at the user's private sites.
     pub(crate) async fn machines(&self, id: &str) -> Result<Vec<MachineView>, Refusal> {
-        self.site().machines_for(id, &self.shown).await
+        self.site().machines_for(id, &self.credentials).await
     }
 
-    /// The machines at the sites where the holder has one of these permissions. `with_unowned` adds
-    /// those whose place is not a site.
+    /// Loads the machines at the sites where the user has one of these permissions. `with_unowned`
+    /// adds the machines that belong to no site.
     pub(crate) async fn own_machines(
         &self,
         permissions: &[Permission],
@@ -209,56 +222,56 @@ impl Holder {
         let ids: Vec<String> = (permissions.iter().flat_map(|one| self.sites(*one)))
             .map(str::to_owned)
             .collect();
-        self.ask(ids, |to, it| to.machines_at(it, with_unowned))
+        self.call(ids, |api, it| api.machines_at(it, with_unowned))
             .await
     }
 
-    /// What the holder may see of the records of a topic that have these ids.
-    pub(crate) async fn records(
+    /// Loads the records of a topic that have these ids, as far as the user may see them.
+    pub(crate) async fn records_by_id(
         &self,
         topic: &'static str,
         ids: BTreeSet<String>,
-    ) -> Result<Facts, Refusal> {
-        let mut facts = Facts::default();
-        for event in self.ask(ids, |to, it| to.records(topic, it)).await? {
-            facts.add(event);
+    ) -> Result<Records, Refusal> {
+        let mut records = Records::default();
+        for event in self.call(ids, |api, it| api.records(topic, it)).await? {
+            records.add(event);
         }
-        Ok(facts)
+        Ok(records)
     }
 
-    /// The sites at which the holder has a role, and those with the ids in `more`.
-    pub(crate) async fn own_sites(&self, mut more: BTreeSet<String>) -> Result<Facts, Refusal> {
+    /// Loads the sites at which the user has a role, and those whose ids are in `more`.
+    pub(crate) async fn own_sites(&self, mut more: BTreeSet<String>) -> Result<Records, Refusal> {
         more.extend(self.caller.sites.iter().map(|row| row.site_id.clone()));
-        self.records("site", more).await
+        self.records_by_id("site", more).await
     }
 
-    /// [`Self::facts`], with the holder's own sites and those that the records belong to.
-    pub(crate) async fn facts_with_sites(&self, topics: &[&str]) -> Result<Facts, Refusal> {
-        let mut facts = match self.facts(topics).await {
+    /// Like [`Self::records`], but adds the user's own sites and the sites of the records.
+    pub(crate) async fn records_with_sites(&self, topics: &[&str]) -> Result<Records, Refusal> {
+        let mut records = match self.records(topics).await {
             // Whoever may see none of these topics gets an empty page.
-            Err(refusal) if refusal.rule == "reader.role" => Facts::default(),
-            facts => facts?,
+            Err(refusal) if refusal.rule == "reader.role" => Records::default(),
+            records => records?,
         };
-        let named: BTreeSet<String> = (facts.clubs.iter().map(|one| &one.site_id))
-            .chain(facts.programs.iter().map(|one| &one.site_id))
-            .chain(facts.addons.iter().map(|one| &one.site_id))
-            .chain(facts.files.iter().map(|one| &one.site_id))
+        let named: BTreeSet<String> = (records.clubs.iter().map(|one| &one.site_id))
+            .chain(records.programs.iter().map(|one| &one.site_id))
+            .chain(records.addons.iter().map(|one| &one.site_id))
+            .chain(records.files.iter().map(|one| &one.site_id))
             .cloned()
             .collect();
-        facts.sites = self.own_sites(named).await?.sites;
-        Ok(facts)
+        records.sites = self.own_sites(named).await?.sites;
+        Ok(records)
     }
 
-    /// Whether the holder may see any record of a topic.
+    /// Whether the user may see any record of a topic.
     pub(crate) async fn sees_any(&self, topic: &str) -> Result<bool, Refusal> {
         let mut cursor = Vec::new();
         loop {
-            let question = GetFacts {
+            let request = GetFacts {
                 topics: vec![topic.to_owned()],
                 cursor,
                 events_max: 1,
             };
-            let page = self.ask(question, |to, it| to.get_facts(it)).await?;
+            let page = self.call(request, |api, it| api.get_facts(it)).await?;
             if !page.events.is_empty() || !page.more {
                 return Ok(!page.events.is_empty());
             }
@@ -266,22 +279,22 @@ impl Holder {
         }
     }
 
-    /// What the holder may see of these topics. This walks their whole tables.
-    pub(crate) async fn facts(&self, topics: &[&str]) -> Result<Facts, Refusal> {
-        let (mut facts, mut cursor) = (Facts::default(), Vec::new());
+    /// Loads all records of these topics that the user may see. This scans their whole tables.
+    pub(crate) async fn records(&self, topics: &[&str]) -> Result<Records, Refusal> {
+        let (mut records, mut cursor) = (Records::default(), Vec::new());
         loop {
             let topics = topics.iter().map(ToString::to_string).collect();
-            let question = GetFacts {
+            let request = GetFacts {
                 topics,
                 cursor,
                 events_max: 0,
             };
-            let page = self.ask(question, |to, it| to.get_facts(it)).await?;
+            let page = self.call(request, |api, it| api.get_facts(it)).await?;
             for event in page.events.into_iter().filter_map(|body| body.event) {
-                facts.add(event);
+                records.add(event);
             }
             if !page.more {
-                return Ok(facts);
+                return Ok(records);
             }
             cursor = page.cursor;
         }

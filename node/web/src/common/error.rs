@@ -6,17 +6,17 @@ use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::components::page::Page;
 use maud::html;
 
-/// A refusal as a page.
-pub(crate) struct Fault {
+/// A refusal, shown as a page.
+pub(crate) struct ErrorPage {
     refusal: Refusal,
     back: String,
-    /// What has become of the reader's money.
+    /// Says what has happened to the visitor's money.
     money: &'static str,
 }
 
-impl Fault {
-    /// Before anything could be paid, with the place to go back to.
-    pub(crate) fn unpaid(refusal: Refusal, back: impl Into<String>) -> Self {
+impl ErrorPage {
+    /// An error that happened before anything could be paid. `back` is the page to return to.
+    pub(crate) fn before_payment(refusal: Refusal, back: impl Into<String>) -> Self {
         Self {
             refusal,
             back: back.into(),
@@ -24,18 +24,18 @@ impl Fault {
         }
     }
 
-    /// Of an action that was handed in.
-    pub(crate) fn of_action(refusal: Refusal, back: impl Into<String>) -> Self {
-        let mut fault = Self::unpaid(refusal, back);
-        if fault.refusal.code() == RefusalCode::Unavailable {
-            fault.money =
+    /// An error that happened after an action was submitted.
+    pub(crate) fn after_action(refusal: Refusal, back: impl Into<String>) -> Self {
+        let mut error = Self::before_payment(refusal, back);
+        if error.refusal.code() == RefusalCode::Unavailable {
+            error.money =
                 "It may still happen. If you reload this very page, it happens only once. ";
         }
-        fault
+        error
     }
 
-    /// Of a purchase that may have been paid.
-    pub(crate) fn of_purchase(refusal: Refusal, back: impl Into<String>) -> Self {
+    /// An error about a purchase that may have been paid.
+    pub(crate) fn after_purchase(refusal: Refusal, back: impl Into<String>) -> Self {
         Self {
             refusal,
             back: back.into(),
@@ -44,7 +44,7 @@ impl Fault {
     }
 }
 
-impl From<Refusal> for Fault {
+impl From<Refusal> for ErrorPage {
     fn from(refusal: Refusal) -> Self {
         Self {
             refusal,
@@ -54,7 +54,7 @@ impl From<Refusal> for Fault {
     }
 }
 
-impl IntoResponse for Fault {
+impl IntoResponse for ErrorPage {
     fn into_response(self) -> Response {
         let (title, advice) = match self.refusal.code() {
             RefusalCode::Notfound => ("There is nothing here", "The link may be old or mistyped."),

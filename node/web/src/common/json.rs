@@ -8,7 +8,7 @@ use dctrl_http::problem;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use serde::{Serialize, de::DeserializeOwned};
 
-/// A refusal as REST has it.
+/// A refusal in the format of the REST API.
 pub(crate) struct Problem(Refusal);
 
 impl From<Refusal> for Problem {

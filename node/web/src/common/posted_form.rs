@@ -7,19 +7,19 @@ use axum::{
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_vault::Secret;
 
-use super::error::Fault;
+use super::error::ErrorPage;
 
-/// More than any of our forms has.
+/// More fields than any of our forms has.
 const FIELDS_MAX: usize = 64;
 
-/// Its fields, any of which may be a password.
-pub(crate) struct Sent(Vec<(String, Secret)>);
+/// The fields of a posted form. Any of them may be a password.
+pub(crate) struct PostedForm(Vec<(String, Secret)>);
 
-impl<S: Sync> FromRequest<S> for Sent {
-    type Rejection = Fault;
+impl<S: Sync> FromRequest<S> for PostedForm {
+    type Rejection = ErrorPage;
 
-    async fn from_request(request: Request, _: &S) -> Result<Self, Fault> {
-        // Cookies go along with the forms of other hosts in the same domain, too.
+    async fn from_request(request: Request, _: &S) -> Result<Self, ErrorPage> {
+        // Browsers also send cookies with forms from other hosts in the same domain.
         if request
             .headers()
             .get("sec-fetch-site")
@@ -44,14 +44,14 @@ impl<S: Sync> FromRequest<S> for Sent {
     }
 }
 
-impl Sent {
+impl PostedForm {
     pub(crate) fn fields(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0
             .iter()
             .map(|(name, value)| (name.as_str(), value.expose()))
     }
 
-    /// Empty where there is no such field.
+    /// The value of a field, or empty if it is missing.
     pub(crate) fn text(&self, name: &str) -> &str {
         self.fields()
             .find(|(one, _)| *one == name)

@@ -10,10 +10,10 @@ use dctrl_proto::{
 };
 use dctrl_ui::format::number::decimal;
 
-/// Its fields.
-pub(crate) struct Asked(Vec<(String, String)>);
+/// The parameters of the query string.
+pub(crate) struct QueryParams(Vec<(String, String)>);
 
-impl<S: Sync> FromRequestParts<S> for Asked {
+impl<S: Sync> FromRequestParts<S> for QueryParams {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
@@ -25,8 +25,8 @@ impl<S: Sync> FromRequestParts<S> for Asked {
     }
 }
 
-impl Asked {
-    /// Empty where there is no such field.
+impl QueryParams {
+    /// The value of a field, or empty if it is missing.
     pub(crate) fn text(&self, name: &str) -> &str {
         self.0
             .iter()
@@ -34,12 +34,12 @@ impl Asked {
             .map_or("", |(_, value)| value.trim())
     }
 
-    /// The same as an id, which phones begin with a capital.
+    /// Reads a field as an id. It is lower-cased, because phones capitalise the first letter.
     pub(crate) fn id(&self, name: &str) -> String {
         self.text(name).to_lowercase()
     }
 
-    /// In units of so many decimals; 0 for an empty field.
+    /// Reads a number as minor units with the given decimals. An empty field is 0.
     pub(crate) fn number<N: TryFrom<u64>>(&self, name: &str, decimals: u32) -> Result<N, Refusal> {
         let text = self.text(name);
         let fraction = text
@@ -62,18 +62,18 @@ impl Asked {
         })
     }
 
-    /// An amount in a currency, or in sats where that is empty; nothing for an empty field.
+    /// Reads an amount in `currency`, or in sats if that is empty. An empty field is `None`.
     pub(crate) fn cost(&self, name: &str, currency: &str) -> Result<Option<Cost>, Refusal> {
-        let places = if currency.is_empty() {
+        let decimal_places = if currency.is_empty() {
             0
         } else {
             decimals(currency)
         };
-        let units = self.number(name, places)?;
+        let units = self.number(name, decimal_places)?;
         let fiat = FiatPrice {
             currency: currency.to_owned(),
             minor_units: units,
-            decimals: (places != DECIMALS).then_some(places),
+            decimals: (decimal_places != DECIMALS).then_some(decimal_places),
         };
         let cost = if currency.is_empty() {
             Cost {
@@ -90,7 +90,7 @@ impl Asked {
     }
 }
 
-/// What [`Asked::cost`] reads: the amount and the currency.
+/// The amount and the currency of a price, in the form that [`QueryParams::cost`] reads.
 pub(crate) fn typed(cost: &Cost) -> (String, &str) {
     cost.fiat.as_ref().map_or_else(
         || (cost.sats.to_string(), ""),
@@ -103,7 +103,7 @@ pub(crate) fn typed(cost: &Cost) -> (String, &str) {
     )
 }
 
-/// What a form or a query says of a name.
+/// Finds one field in a URL-encoded form or query string.
 pub(crate) fn field(text: &[u8], name: &str) -> Option<String> {
     let mut fields = form_urlencoded::parse(text);
     let found = fields.find(|(key, _)| key == name);
@@ -117,7 +117,7 @@ mod tests {
     #[test]
     fn a_number_is_read_exactly_or_refused() {
         let read = |text: &str, decimals| {
-            Asked(vec![("n".into(), text.into())])
+            QueryParams(vec![("n".into(), text.into())])
                 .number::<u32>("n", decimals)
                 .ok()
         };

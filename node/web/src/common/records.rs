@@ -7,7 +7,7 @@ use dctrl_proto::v1::{
 
 /// The records of some topics.
 #[derive(Default)]
-pub(crate) struct Facts {
+pub(crate) struct Records {
     pub(crate) open: Vec<OpenDecision>,
     pub(crate) rules: FederationRules,
     pub(crate) sites: Vec<dctrl_proto::v1::Site>,
@@ -25,7 +25,7 @@ pub(crate) struct Facts {
     pub(crate) visits: Vec<PartnerVisit>,
 }
 
-impl Facts {
+impl Records {
     pub(super) fn add(&mut self, event: Event) {
         match event {
             Event::Decision(it) => self.open.extend(it.decision),

@@ -15,7 +15,7 @@ pub(crate) fn page(page: &Page<'_>, main: &Markup) -> Response {
 }
 
 impl Site {
-    /// A page that stands still.
+    /// Renders a page without live updates.
     pub(crate) fn page(&self, title: &str, main: &Markup) -> Response {
         page(
             &Page {
@@ -27,7 +27,7 @@ impl Site {
         )
     }
 
-    /// One whose script shows the browser's own key, and signs with it.
+    /// Renders a page whose script sends the browser's own key and signs with it.
     pub(crate) fn page_with_key(&self, title: &str, main: &Markup) -> Response {
         let cluster = &hex::encode(self.cluster());
         page(
@@ -42,7 +42,7 @@ impl Site {
     }
 }
 
-pub(crate) fn see(place: &str) -> Response {
-    let place = [(header::LOCATION, place.to_owned())];
-    (StatusCode::SEE_OTHER, place).into_response()
+pub(crate) fn redirect(location: &str) -> Response {
+    let location = [(header::LOCATION, location.to_owned())];
+    (StatusCode::SEE_OTHER, location).into_response()
 }

@@ -21,14 +21,14 @@ use tonic::{Request, Response, Status, metadata::MetadataMap};
 
 use crate::Site;
 
-/// Rows of one page of a list.
+/// How many rows are requested for one page of a list.
 pub(crate) const PAGE_ROWS: u32 = 1_000;
-/// How long an action may wait for its order, milliseconds.
+/// How long a submitted action may wait to be ordered.
 const EXPIRY_MS: u64 = 60_000;
 /// How long a page waits for an invoice.
 const INVOICE_WAIT: Duration = Duration::from_secs(5);
 
-pub(crate) fn said<T>(answer: Result<Response<T>, Status>) -> Result<T, Refusal> {
+pub(crate) fn reply_or_refusal<T>(answer: Result<Response<T>, Status>) -> Result<T, Refusal> {
     answer.map(Response::into_inner).map_err(|status| {
         from_status(&status).unwrap_or_else(|| {
             let (code, rule) = (RefusalCode::Unavailable, "node.unavailable");
@@ -37,10 +37,10 @@ pub(crate) fn said<T>(answer: Result<Response<T>, Status>) -> Result<T, Refusal>
     })
 }
 
-/// A question of whoever has shown this.
-pub(crate) fn request<Q>(question: Q, shown: &MetadataMap) -> Request<Q> {
-    let mut request = Request::new(question);
-    request.metadata_mut().clone_from(shown);
+/// Wraps a message in a request that carries the visitor's credentials.
+pub(crate) fn with_credentials<Q>(request: Q, credentials: &MetadataMap) -> Request<Q> {
+    let mut request = Request::new(request);
+    request.metadata_mut().clone_from(credentials);
     request
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn product_ids(machines: &[MachineView]) -> BTreeSet<String> {
 }
 
 impl Site {
-    /// Identity of the federation.
+    /// The id of the federation.
     pub(crate) fn cluster(&self) -> &[u8; 32] {
         &self.service.gateway().facts.cluster
     }
@@ -62,33 +62,37 @@ impl Site {
     }
 
     pub(crate) async fn status(&self) -> Result<NodeStatus, Refusal> {
-        said(
+        reply_or_refusal(
             self.service
                 .get_status(Request::new(GetStatusRequest {}))
                 .await,
         )
     }
 
-    /// One machine, or all.
+    /// Loads one machine, or all if `id` is empty.
     pub(crate) async fn machines(&self, id: &str) -> Result<Vec<MachineView>, Refusal> {
         self.machines_for(id, &MetadataMap::new()).await
     }
 
-    /// The same for whoever has shown this.
+    /// Like [`Self::machines`], but with a visitor's credentials.
     pub(crate) async fn machines_for(
         &self,
         id: &str,
-        shown: &MetadataMap,
+        credentials: &MetadataMap,
     ) -> Result<Vec<MachineView>, Refusal> {
         let mut all = Vec::new();
         let mut after = String::new();
         loop {
-            let question = ListRequest {
+            let request = ListRequest {
                 limit: PAGE_ROWS,
                 machine_id: id.to_owned(),
                 after,
             };
-            let page = said(self.service.list_machines(request(question, shown)).await)?;
+            let page = reply_or_refusal(
+                self.service
+                    .list_machines(with_credentials(request, credentials))
+                    .await,
+            )?;
             all.extend(page.machines);
             if page.next.is_empty() {
                 return Ok(all);
@@ -97,12 +101,12 @@ impl Site {
         }
     }
 
-    /// The products with these ids.
+    /// Loads the products with these ids.
     pub(crate) async fn products(
         &self,
         ids: BTreeSet<String>,
     ) -> Result<BTreeMap<String, Product>, Refusal> {
-        let found = said(self.service.records("product", Request::new(ids)).await)?;
+        let found = reply_or_refusal(self.service.records("product", Request::new(ids)).await)?;
         let products = found.into_iter().filter_map(|event| match event {
             Event::Product(it) => it.product,
             _ => None,
@@ -112,15 +116,15 @@ impl Site {
 
     pub(crate) async fn vend(&self, id: &str) -> Result<Vend, Refusal> {
         let request = GetVendRequest { id: id.to_owned() };
-        let found = said(self.service.get_vend(Request::new(request)).await)?;
+        let found = reply_or_refusal(self.service.get_vend(Request::new(request)).await)?;
         Ok(found.vend.unwrap_or_default())
     }
 
-    /// Asks again with each block while a Lightning invoice is being made, so that a page is
-    /// whole when it is first seen.
+    /// Fetches again after each block while a Lightning invoice is being created, so that the first
+    /// version of a page already shows it.
     pub(crate) async fn with_invoice<T, F>(
         &self,
-        ask: impl Fn() -> F,
+        fetch: impl Fn() -> F,
         is_awaited: impl Fn(&T) -> bool,
     ) -> Result<T, Refusal>
     where
@@ -129,7 +133,7 @@ impl Site {
         let mut progress = self.service.gateway().progress.clone();
         let until = Instant::now() + INVOICE_WAIT;
         loop {
-            let answer = ask().await?;
+            let answer = fetch().await?;
             if !is_awaited(&answer)
                 || !matches!(timeout_at(until, progress.changed()).await, Ok(Ok(())))
             {
@@ -138,31 +142,31 @@ impl Site {
         }
     }
 
-    /// Has an action of the node's own carried out; the id of what it is about, once a
-    /// quorum has signed it.
-    pub(crate) async fn act<P: Payload>(&self, payload: &P) -> Result<String, Refusal> {
-        self.act_as(&self.identity, payload).await
+    /// Signs an action with the node's key and submits it. Returns the id of its subject once it is
+    /// final.
+    pub(crate) async fn submit_as_node<P: Payload>(&self, payload: &P) -> Result<String, Refusal> {
+        self.submit_as(&self.identity, payload).await
     }
 
-    /// The same with another key.
-    pub(crate) async fn act_as<P: Payload>(
+    /// Like [`Self::submit_as_node`], but signs with another key.
+    pub(crate) async fn submit_as<P: Payload>(
         &self,
         signer: &Identity,
         payload: &P,
     ) -> Result<String, Refusal> {
         let expiry = now_ms().saturating_add(EXPIRY_MS);
-        self.order(signer.sign_action(self.cluster(), fresh_request_id(), expiry, payload))
+        self.submit(signer.sign_action(self.cluster(), fresh_request_id(), expiry, payload))
             .await
     }
 
-    /// The same for what is signed already.
-    pub(crate) async fn order(&self, action: SignedAction) -> Result<String, Refusal> {
+    /// Submits a signed action. Returns the id of its subject once it is final.
+    pub(crate) async fn submit(&self, action: SignedAction) -> Result<String, Refusal> {
         let request = SubmitRequest {
             action: Some(action),
             wait_for: Stage::Final.into(),
             ..SubmitRequest::default()
         };
-        let receipt = said(self.service.submit(Request::new(request)).await)?.receipt;
+        let receipt = reply_or_refusal(self.service.submit(Request::new(request)).await)?.receipt;
         let receipt = receipt.ok_or_else(|| {
             let message = "The nodes did not get to it in time.";
             Refusal::rule(RefusalCode::Precond, "action.expired", message)
@@ -174,7 +178,7 @@ impl Site {
     }
 }
 
-pub(crate) fn rows() -> ListRequest {
+pub(crate) fn list_request() -> ListRequest {
     ListRequest {
         limit: PAGE_ROWS,
         ..ListRequest::default()

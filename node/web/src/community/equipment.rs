@@ -11,54 +11,55 @@ use serde_json::{Value, json};
 
 use super::navigation;
 use crate::common::{
-    confirm::weighty, current_user::Holder, error::Fault, query::Asked, records::Facts, time,
+    confirm::button_with_warning, current_user::CurrentUser, error::ErrorPage, query::QueryParams,
+    records::Records, time,
 };
 
-pub(crate) const HERE: &str = "/me/things";
-const SHOWN: u32 = 50;
+pub(crate) const PATH: &str = "/me/things";
+const PAGE_SIZE: u32 = 50;
 
-/// Ids of sites with their names.
+/// Pairs of site id and name.
 type Sites<'s> = [(&'s str, &'s str)];
 
 /// `GET /me/things`
-pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
-    let question = GetInventoryRequest {
-        limit: SHOWN,
-        after: asked.text("after").to_owned(),
+pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+    let request = GetInventoryRequest {
+        limit: PAGE_SIZE,
+        after: params.text("after").to_owned(),
         ..GetInventoryRequest::default()
     };
-    let mut all = holder.ask(question, |to, it| to.get_inventory(it)).await?;
+    let mut all = user.call(request, |api, it| api.get_inventory(it)).await?;
     all.assets.retain(|one| !one.retired);
-    // Only those who tend things are offered all sites to send them to.
-    let tends = holder.sites(Permission::Stock).next().is_some();
-    let facts = if tends {
-        holder.facts(&["site"]).await?
+    // Only those who manage equipment need the list of all sites, to send it there.
+    let manages = user.sites(Permission::Stock).next().is_some();
+    let records = if manages {
+        user.records(&["site"]).await?
     } else {
-        Facts::default()
+        Records::default()
     };
-    let sites: Vec<(&str, &str)> = facts
+    let sites: Vec<(&str, &str)> = records
         .sites
         .iter()
         .map(|site| (site.id.as_str(), site.name.as_str()))
         .collect();
-    let tended: Vec<(&str, &str)> = sites
+    let managed_sites: Vec<(&str, &str)> = sites
         .iter()
         .copied()
-        .filter(|(id, _)| holder.has(Permission::Stock, id))
+        .filter(|(id, _)| user.has(Permission::Stock, id))
         .collect();
-    let machines = holder.own_machines(&[Permission::Stock], false).await?;
+    let machines = user.own_machines(&[Permission::Stock], false).await?;
     let main = html! {
         h1 data-still { "Things" }
-        (navigation(HERE))
+        (navigation(PATH))
         section {
             h2 { "To borrow" }
             @if all.assets.is_empty() { p { "Your sites lend nothing yet." } }
-            ul class="rows" { @for one in &all.assets { (asset(&holder, &sites, one)) } }
-            @if !all.next.is_empty() { a class="act third" href={(HERE) "?after=" (all.next)} { "More" } }
-            @if !tended.is_empty() {
-                (deed("List a key or tool", "asset.set", &json!({}), &html! {
+            ul class="rows" { @for one in &all.assets { (asset(&user, &sites, one)) } }
+            @if !all.next.is_empty() { a class="act third" href={(PATH) "?after=" (all.next)} { "More" } }
+            @if !managed_sites.is_empty() {
+                (action_form("List a key or tool", "asset.set", &json!({}), &html! {
                     (form::id("Its label, such as drill-1", "asset_id")) (form::text("Its name", "name"))
-                    (form::note("Where it lies, and what to know", "notes")) (form::choice("Site", "site_id", &tended))
+                    (form::note("Where it lies, and what to know", "notes")) (form::choice("Site", "site_id", &managed_sites))
                 }))
             }
         }
@@ -70,11 +71,11 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
             }
         }
     };
-    Ok(holder.page("Things", &main))
+    Ok(user.page("Things", &main))
 }
 
-/// A form behind its title.
-fn deed(title: &str, action: &str, body: &Value, fields: &Markup) -> Markup {
+/// A form that is folded away behind its title.
+fn action_form(title: &str, action: &str, body: &Value, fields: &Markup) -> Markup {
     html! {
         details class=(action.replace('.', "-")) {
             summary { (title) }
@@ -83,9 +84,9 @@ fn deed(title: &str, action: &str, body: &Value, fields: &Markup) -> Markup {
     }
 }
 
-fn asset(holder: &Holder, sites: &Sites<'_>, it: &Asset) -> Markup {
-    let (body, tends) = (json!({"asset_id": it.id}), |site_id: &str| {
-        holder.has(Permission::Stock, site_id)
+fn asset(user: &CurrentUser, sites: &Sites<'_>, it: &Asset) -> Markup {
+    let (body, manages) = (json!({"asset_id": it.id}), |site_id: &str| {
+        user.has(Permission::Stock, site_id)
     });
     html! {
         li id={"asset-" (it.id)} {
@@ -95,28 +96,28 @@ fn asset(holder: &Holder, sites: &Sites<'_>, it: &Asset) -> Markup {
                 @for one in &it.reservations {
                     div class="acts" {
                         span class="quiet" { (inventory::reservation(one)) }
-                        @if one.member_id == holder.member.id || tends(&it.site_id) {
+                        @if one.member_id == user.member.id || manages(&it.site_id) {
                             @let body = json!({"asset_id": it.id, "from_on": one.from_on, "cancel": true});
                             (form::signed("asset.reserve", &body, &html! { button class="act third" { "Cancel" } }))
                         }
                     }
                 }
-                @if it.to_site_id.is_empty() && holder.has(Permission::Tab, &it.site_id) {
-                    (deed("Reserve it", "asset.reserve", &body, &html! {
+                @if it.to_site_id.is_empty() && user.has(Permission::Tab, &it.site_id) {
+                    (action_form("Reserve it", "asset.reserve", &body, &html! {
                         div class="choices" { (form::day("From", "from_on", "")) (form::day("To", "until_on", "")) }
                     }))
                 }
-                @for site_id in [&it.to_site_id, &it.site_id].into_iter().filter(|id| !it.to_site_id.is_empty() && tends(id)) {
+                @for site_id in [&it.to_site_id, &it.site_id].into_iter().filter(|id| !it.to_site_id.is_empty() && manages(id)) {
                     @let body = json!({"asset_id": it.id, "site_id": site_id, "arrived": true});
                     div class="acts" { (form::button("asset.move", &body, &format!("It is at {site_id}"))) }
                 }
-                @if it.to_site_id.is_empty() && tends(&it.site_id) { (tending(sites, it)) }
+                @if it.to_site_id.is_empty() && manages(&it.site_id) { (staff_actions(sites, it)) }
             }
         }
     }
 }
 
-fn tending(sites: &Sites<'_>, it: &Asset) -> Markup {
+fn staff_actions(sites: &Sites<'_>, it: &Asset) -> Markup {
     let body = json!({"asset_id": it.id});
     let others: Vec<(&str, &str)> = sites
         .iter()
@@ -126,18 +127,18 @@ fn tending(sites: &Sites<'_>, it: &Asset) -> Markup {
     let set = |retired: bool| json!({"asset_id": it.id, "site_id": it.site_id, "expected_version": it.version, "name": it.name, "retired": retired});
     html! {
         @if !it.holder_id.is_empty() { div class="acts back" { (form::button("asset.lend", &body, "It is back")) } }
-        (deed(if it.holder_id.is_empty() { "Lend it" } else { "Give more time" }, "asset.lend", &body, &html! {
+        (action_form(if it.holder_id.is_empty() { "Lend it" } else { "Give more time" }, "asset.lend", &body, &html! {
             label { "To this member" input name="member_id" value=(it.holder_id) autocapitalize="none" required; }
             (form::day("Until, if it has a last day", "until_on", &it.until_on))
         }))
         details {
             summary { "History and more" }
-            @for one in it.history.iter().rev() { small { (one.member_id) " " (one.what) ", " (time::time(one.time_ms)) } }
-            (deed("Change its words", "asset.set", &set(false), &html! {
+            @for one in it.history.iter().rev() { small { (one.member_id) " " (one.what) ", " (time::relative(one.time_ms)) } }
+            (action_form("Change its words", "asset.set", &set(false), &html! {
                 (form::line("Its name", "name", &it.name)) (form::line("Where it lies, and what to know", "notes", &it.notes))
             }))
-            @if !others.is_empty() { (deed("Send it to another site", "asset.move", &body, &form::choice("To", "site_id", &others))) }
-            (weighty("Retire it", "It is lost or worn out. Its loan and reservations end.", "asset.set", &set(true)))
+            @if !others.is_empty() { (action_form("Send it to another site", "asset.move", &body, &form::choice("To", "site_id", &others))) }
+            (button_with_warning("Retire it", "It is lost or worn out. Its loan and reservations end.", "asset.set", &set(true)))
         }
     }
 }
@@ -150,13 +151,13 @@ fn shipment(machines: &[MachineView], it: &Shipment) -> Markup {
     let coming: u32 = it.lots.iter().map(|lot| lot.units).sum();
     html! {
         li {
-            span class="what" { (inventory::shipment(it)) small { (it.sent_by) ", " (time::time(it.sent_at_ms)) } }
+            span class="what" { (inventory::shipment(it)) small { (it.sent_by) ", " (time::relative(it.sent_at_ms)) } }
             div class="below" {
                 @for slot in slots {
                     @let body = json!({"shipment_id": it.id, "machine_id": slot.machine_id, "slot": slot.slot});
                     @let fits = coming.min(slot.capacity - slot.stock - slot.held);
                     @if fits > 0 {
-                        (deed(&format!("Put into {} of {}", slot.slot, slot.machine_id), "stock.receive", &body, &form::count("How many", "units", fits.into())))
+                        (action_form(&format!("Put into {} of {}", slot.slot, slot.machine_id), "stock.receive", &body, &form::count("How many", "units", fits.into())))
                     }
                 }
             }
@@ -166,7 +167,7 @@ fn shipment(machines: &[MachineView], it: &Shipment) -> Markup {
 
 fn send(sites: &Sites<'_>, view: &MachineView) -> Markup {
     let id = view.machine.as_ref().map_or("", |one| &one.id);
-    deed(
+    action_form(
         &format!("Send goods from {id}"),
         "stock.send",
         &json!({"machine_id": id}),

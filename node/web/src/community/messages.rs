@@ -13,65 +13,64 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::{navigation, stream};
-use crate::common::{current_user::Holder, error::Fault, query::Asked, time};
+use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams, time};
 
-pub(crate) const HERE: &str = "/me/messages";
-const SHOWN: u32 = 30;
+pub(crate) const PATH: &str = "/me/messages";
+const PAGE_SIZE: u32 = 30;
 
-/// `GET /me/messages`, of a `site` and `before` a time.
-pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
-    let (facts, sites) = (
-        holder
-            .own_sites([asked.text("site").to_owned()].into())
+/// `GET /me/messages`. The query can name a `site`, and a time `before` which to list.
+pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+    let (records, sites) = (
+        user.own_sites([params.text("site").to_owned()].into())
             .await?,
-        holder.sites(Permission::Tab).collect::<Vec<_>>(),
+        user.sites(Permission::Tab).collect::<Vec<_>>(),
     );
-    let site_id = Some(asked.text("site"))
+    let site_id = Some(params.text("site"))
         .filter(|id| !id.is_empty())
         .or(sites.first().copied())
         .unwrap_or_default();
-    let question = ListMessagesRequest {
+    let request = ListMessagesRequest {
         site_id: site_id.to_owned(),
-        before_ms: asked.number("before", 0)?,
-        limit: SHOWN,
+        before_ms: params.number("before", 0)?,
+        limit: PAGE_SIZE,
     };
-    let (is_newest, writes) = (question.before_ms == 0, sites.contains(&site_id));
+    let (is_newest, writes) = (request.before_ms == 0, sites.contains(&site_id));
     let list = if site_id.is_empty() {
         MessageList::default()
     } else {
-        holder.ask(question, |to, it| to.list_messages(it)).await?
+        user.call(request, |api, it| api.list_messages(it)).await?
     };
     let mut present = None;
     if writes {
-        let question = ListPresentRequest {
+        let request = ListPresentRequest {
             site_id: site_id.to_owned(),
         };
-        present = Some(holder.ask(question, |to, it| to.list_present(it)).await?);
+        present = Some(user.call(request, |api, it| api.list_present(it)).await?);
     }
     let live = writes.then(|| stream(&[format!("message.{site_id}")], list.height));
     let main = html! {
         h1 data-still data-follow=[live] { "Messages" }
-        (navigation(HERE))
+        (navigation(PATH))
         @if site_id.is_empty() { p { "Messages are for the members of a site, and you are none yet." } }
         @if sites.len() > 1 {
             nav aria-label="Sites" {
-                @for id in &sites { a href={(HERE) "?site=" (id)} aria-current=[(*id == site_id).then_some("page")] { (facts.name_of(id)) } }
+                @for id in &sites { a href={(PATH) "?site=" (id)} aria-current=[(*id == site_id).then_some("page")] { (records.name_of(id)) } }
             }
         }
         @if writes && is_newest {
             (form::signed("message.post", &json!({"site_id": site_id}), &html! {
-                (form::lines(&format!("Your message at {}", facts.name_of(site_id)), "text", "", 3))
+                (form::lines(&format!("Your message at {}", records.name_of(site_id)), "text", "", 3))
                 (form::choice("For", "group", &[("", "All members"), ("staff", "The staff"), ("operator", "The operators")]))
                 div class="acts" { button class="act" id="post" { "Send" } }
             }))
         }
-        @if !list.messages.is_empty() { section { ul class="rows" { @for one in &list.messages { (row(&holder, one)) } } } }
+        @if !list.messages.is_empty() { section { ul class="rows" { @for one in &list.messages { (row(&user, one)) } } } }
         @if list.next_before_ms > 0 {
-            a class="act third" id="older" href={(HERE) "?site=" (site_id) "&before=" (list.next_before_ms)} { "Older ones" }
+            a class="act third" id="older" href={(PATH) "?site=" (site_id) "&before=" (list.next_before_ms)} { "Older ones" }
         }
         @if let Some(present) = &present { (presence(present)) }
     };
-    Ok(holder.page("Messages", &main))
+    Ok(user.page("Messages", &main))
 }
 
 fn presence(present: &PresentList) -> Markup {
@@ -90,22 +89,22 @@ fn presence(present: &PresentList) -> Markup {
     }
 }
 
-fn row(holder: &Holder, it: &SiteMessage) -> Markup {
+fn row(user: &CurrentUser, it: &SiteMessage) -> Markup {
     let body = |remove: bool| json!({"site_id": it.site_id, "time_ms": it.time_ms, "expected_version": it.version, "remove": remove});
-    let is_own = it.author_id == holder.member.id;
+    let is_own = it.author_id == user.member.id;
     html! {
         li id={"message-" (it.number)} {
             span class="what" { strong { (it.author_id) } (message::readers(it)) }
-            small { (time::time(it.time_ms)) }
+            small { (time::relative(it.time_ms)) }
             div class="below" {
                 @if it.removed_by.is_empty() { p class="prose" { (it.text) } } @else { p class="quiet" { "Removed by " (it.removed_by) "." } }
                 @if !it.earlier.is_empty() {
                     details {
                         summary { "Edited: version " (it.version) }
-                        @for one in it.earlier.iter().rev() { small { "Until " (time::time(one.until_ms)) } p class="prose quiet" { (one.text) } }
+                        @for one in it.earlier.iter().rev() { small { "Until " (time::relative(one.until_ms)) } p class="prose quiet" { (one.text) } }
                     }
                 }
-                @if it.removed_by.is_empty() && (is_own || holder.has(Permission::People, &it.site_id)) {
+                @if it.removed_by.is_empty() && (is_own || user.has(Permission::People, &it.site_id)) {
                     details class="edit" {
                         summary { @if is_own { "Change" } @else { "Remove" } }
                         @if is_own {

@@ -11,40 +11,43 @@ use std::sync::Arc;
 use axum::{Router, routing::get};
 use maud::{Markup, html};
 
-use crate::{Shared, hosting::files, identity::sign_form};
+use crate::{AppState, hosting::files, identity::sign_form};
 
 const PAGES: [(&str, &str); 6] = [
-    (tasks::HERE, "Lists"),
-    (messages::HERE, "Messages"),
-    (equipment::HERE, "Things"),
-    (contracts::HERE, "Contracts"),
-    (files::HERE, "Files"),
-    (search::HERE, "Search"),
+    (tasks::PATH, "Lists"),
+    (messages::PATH, "Messages"),
+    (equipment::PATH, "Things"),
+    (contracts::PATH, "Contracts"),
+    (files::PATH, "Files"),
+    (search::PATH, "Search"),
 ];
 
 /// The routes for members who are signed in.
-pub(crate) fn member_routes() -> Router<Arc<Shared>> {
+pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route(tasks::HERE, get(tasks::page).post(sign_form::sent))
+        .route(tasks::PATH, get(tasks::page).post(sign_form::submit))
         .route(
             "/me/lists/{list}",
-            get(tasks::list::page).post(sign_form::sent),
+            get(tasks::list::page).post(sign_form::submit),
         )
-        .route(contracts::HERE, get(contracts::page))
+        .route(contracts::PATH, get(contracts::page))
         .route(
-            contracts::draft::HERE,
-            get(contracts::draft::page).post(sign_form::sent),
+            contracts::draft::PATH,
+            get(contracts::draft::page).post(sign_form::submit),
         )
         .route(
             "/me/contracts/{id}",
-            get(contracts::detail::page).post(sign_form::sent),
+            get(contracts::detail::page).post(sign_form::submit),
         )
-        .route(messages::HERE, get(messages::page).post(sign_form::sent))
-        .route(equipment::HERE, get(equipment::page).post(sign_form::sent))
-        .route(search::HERE, get(search::page))
+        .route(messages::PATH, get(messages::page).post(sign_form::submit))
+        .route(
+            equipment::PATH,
+            get(equipment::page).post(sign_form::submit),
+        )
+        .route(search::PATH, get(search::page))
 }
 
-/// These pages, of which one may be shown.
+/// The links to the community pages. `here` is the path of the current one.
 pub(crate) fn navigation(here: &str) -> Markup {
     html! {
         nav aria-label="With others" {
@@ -55,7 +58,7 @@ pub(crate) fn navigation(here: &str) -> Markup {
     }
 }
 
-/// Where a page that was read at a height hears of what changes it.
+/// The URL that streams the changes to `topics` after the block at `height`.
 pub(crate) fn stream(topics: &[String], height: u64) -> String {
     let topics: String = topics
         .iter()

@@ -5,25 +5,25 @@ use dctrl_proto::v1::{SearchHit, SearchRequest, dctrl_server::Dctrl};
 use maud::{Markup, html};
 
 use super::{contracts, equipment, messages, navigation, tasks};
-use crate::common::{current_user::Holder, error::Fault, query::Asked, time};
+use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams, time};
 
-pub(crate) const HERE: &str = "/me/search";
-const SHOWN: u32 = 20;
+pub(crate) const PATH: &str = "/me/search";
+const PAGE_SIZE: u32 = 20;
 
-/// `GET /me/search`, for `q`, of a `kind` and `from` a hit on.
-pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
+/// `GET /me/search`. The query has the words in `q`, and optionally a `kind` and an offset `from`.
+pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let (query, kind, offset) = (
-        asked.text("q"),
-        asked.text("kind"),
-        asked.number("from", 0)?,
+        params.text("q"),
+        params.text("kind"),
+        params.number("from", 0)?,
     );
-    let question = SearchRequest {
+    let request = SearchRequest {
         query: query.to_owned(),
         kind: kind.to_owned(),
-        limit: SHOWN + 1,
+        limit: PAGE_SIZE + 1,
         offset,
     };
-    let found = holder.ask(question, |to, it| to.search(it)).await?;
+    let found = user.call(request, |api, it| api.search(it)).await?;
     let link = |kind: &str, from: u32| {
         let pairs = [
             ("q", found.words.join(" ")),
@@ -31,7 +31,7 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
             ("from", from.to_string()),
         ];
         format!(
-            "{HERE}?{}",
+            "{PATH}?{}",
             form_urlencoded::Serializer::new(String::new())
                 .extend_pairs(pairs)
                 .finish()
@@ -39,8 +39,8 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
     };
     let main = html! {
         h1 data-still { "Search" }
-        (navigation(HERE))
-        form method="get" action=(HERE) role="search" {
+        (navigation(PATH))
+        form method="get" action=(PATH) role="search" {
             label { "Words, or how they begin" input type="search" name="q" value=(query) maxlength="200"; }
             div class="acts" { button class="act" id="find" { "Search" } }
         }
@@ -54,37 +54,37 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
                 }
             }
         }
-        @if !found.hits.is_empty() { section id="hits" { ul class="rows" { @for one in found.hits.iter().take(SHOWN as usize) { (row(&holder, one)) } } } }
-        @if found.hits.len() > SHOWN as usize { a class="act third" href=(link(kind, offset.saturating_add(SHOWN))) { "More" } }
+        @if !found.hits.is_empty() { section id="hits" { ul class="rows" { @for one in found.hits.iter().take(PAGE_SIZE as usize) { (row(&user, one)) } } } }
+        @if found.hits.len() > PAGE_SIZE as usize { a class="act third" href=(link(kind, offset.saturating_add(PAGE_SIZE))) { "More" } }
     };
-    Ok(holder.page("Search", &main))
+    Ok(user.page("Search", &main))
 }
 
-/// The page that shows it, if there is one.
-fn place(holder: &Holder, hit: &SearchHit) -> Option<String> {
+/// The page that shows a hit, if there is one.
+fn url(user: &CurrentUser, hit: &SearchHit) -> Option<String> {
     let (id, (topic, of)) = (
         &hit.id,
         hit.topic.split_once('.').unwrap_or((&hit.topic, "")),
     );
     Some(match topic {
-        "contract" => format!("{}/{id}", contracts::HERE),
-        "promise" => format!("{}/{of}#promise-{id}", tasks::HERE),
-        "message" => format!("{}?site={of}&before={}", messages::HERE, hit.time_ms + 1),
-        "asset" => format!("{}#asset-{id}", equipment::HERE),
+        "contract" => format!("{}/{id}", contracts::PATH),
+        "promise" => format!("{}/{of}#promise-{id}", tasks::PATH),
+        "message" => format!("{}?site={of}&before={}", messages::PATH, hit.time_ms + 1),
+        "asset" => format!("{}#asset-{id}", equipment::PATH),
         "product" => "/me/buy".to_owned(),
-        "member" if holder.has_desk() => format!("/desk/members/{id}"),
+        "member" if user.has_admin_access() => format!("/desk/members/{id}"),
         _ => return None,
     })
 }
 
-fn row(holder: &Holder, hit: &SearchHit) -> Markup {
+fn row(user: &CurrentUser, hit: &SearchHit) -> Markup {
     html! {
         li {
             span class="what" {
-                @if let Some(place) = place(holder, hit) { a href=(place) { (hit.title) } } @else { strong { (hit.title) } }
+                @if let Some(url) = url(user, hit) { a href=(url) { (hit.title) } } @else { strong { (hit.title) } }
                 small { @for (at, part) in hit.snippet.iter().enumerate() { @if at % 2 == 1 { mark { (part) } } @else { (part) } } }
             }
-            small { (hit.kind) @if hit.time_ms > 0 { ", " (time::time(hit.time_ms)) } }
+            small { (hit.kind) @if hit.time_ms > 0 { ", " (time::relative(hit.time_ms)) } }
         }
     }
 }

@@ -7,12 +7,16 @@ use dctrl_ui::{components::form, features::decisions};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::{current_user::Holder, time};
+use crate::common::{current_user::CurrentUser, time};
 
-/// For how many days what is proposed here can be approved.
+/// For how many days a proposal from this page can be approved.
 const PROPOSAL_DAYS: u64 = 7;
 
-pub(crate) fn paused(pause: &FederationPaused, holder: &Holder, open: &[OpenDecision]) -> Markup {
+pub(crate) fn paused(
+    pause: &FederationPaused,
+    user: &CurrentUser,
+    open: &[OpenDecision],
+) -> Markup {
     let part = decisions::part(pause.part());
     let mut kinds = open
         .iter()
@@ -25,21 +29,21 @@ pub(crate) fn paused(pause: &FederationPaused, holder: &Holder, open: &[OpenDeci
             h2 { "All " (part) " are paused" }
             p { (pause.by) ": " (pause.reason) }
             p class="quiet" { "More than half of the operators let them go on." }
-            @if holder.is("operator") && !is_proposed {
+            @if user.is("operator") && !is_proposed {
                 (form::button("decision.propose", &json!({"decision": resume}), "Propose to go on"))
             }
         }
     }
 }
 
-pub(crate) fn decision(open: &OpenDecision, holder: &Holder, rules: &FederationRules) -> Markup {
+pub(crate) fn decision(open: &OpenDecision, user: &CurrentUser, rules: &FederationRules) -> Markup {
     let decision = open.decision.clone().unwrap_or_default();
-    let genesis = &holder.site().service.gateway().facts.genesis;
+    let genesis = &user.site().service.gateway().facts.genesis;
     let lines = decisions::lines(&decision, rules, genesis);
     let approved = open
         .approvals
         .iter()
-        .any(|one| one.member_id == holder.member.id);
+        .any(|one| one.member_id == user.member.id);
     let approved_by: Vec<&str> = open
         .approvals
         .iter()
@@ -54,7 +58,7 @@ pub(crate) fn decision(open: &OpenDecision, holder: &Holder, rules: &FederationR
                 @if !decision.reason.is_empty() { "“" (decision.reason) "” " }
                 "Approved by " (approved_by.join(", ")) "."
             }
-            @if holder.is("operator") && open.effective_at_ms == 0 {
+            @if user.is("operator") && open.effective_at_ms == 0 {
                 div class="acts" {
                     @if approved { (form::button("decision.withdraw", &body, "Take back")) }
                     @else { (form::button("decision.approve", &body, "Approve")) }

@@ -9,12 +9,12 @@ use std::sync::Arc;
 
 use axum::{Router, routing::get};
 
-use crate::{Shared, identity::sign_form};
+use crate::{AppState, identity::sign_form};
 
 /// The routes for members who are signed in.
-pub(crate) fn member_routes() -> Router<Arc<Shared>> {
+pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route(partners::HERE, get(partners::page).post(sign_form::sent))
-        .route(visits::HERE, get(visits::page).post(sign_form::sent))
+        .route(partners::PATH, get(partners::page).post(sign_form::submit))
+        .route(visits::PATH, get(visits::page).post(sign_form::submit))
         .merge(explorer::routes())
 }

@@ -7,81 +7,86 @@ use dctrl_ui::{components::form, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::{confirm, current_user::Holder, error::Fault, query::field, response::see};
+use crate::common::{
+    confirm, current_user::CurrentUser, error::ErrorPage, query::field, response::redirect,
+};
 
-pub(crate) const HERE: &str = "/me/visits";
-/// What is suggested.
-const PURSE_SATS: u64 = 5_000;
+pub(crate) const PATH: &str = "/me/visits";
+/// The amounts that the form suggests.
+const BALANCE_SATS: u64 = 5_000;
 const DAY_SATS: u64 = 15_000;
 
-/// What a guest is told on their page; nothing for a member of ours.
-pub(crate) async fn of_guest(holder: &Holder) -> Result<Option<Markup>, Refusal> {
-    let member_id = holder.member.id.clone();
-    let Some(guest) = holder.ask(member_id, |to, it| to.guest(it)).await? else {
+/// The notice on a guest's own page. `None` for a member of this federation.
+pub(crate) async fn of_guest(user: &CurrentUser) -> Result<Option<Markup>, Refusal> {
+    let member_id = user.member.id.clone();
+    let Some(guest) = user.call(member_id, |api, it| api.guest(it)).await? else {
         return Ok(None);
     };
-    let home = holder
-        .records("reciprocal", [guest.partner_id].into())
+    let home = user
+        .records_by_id("reciprocal", [guest.partner_id].into())
         .await?;
     Ok(Some(html! { p id="guest" {
         "You are a guest from " (home.reciprocal.first().map_or("", |it| &it.name)) ". Your tab here is filled from the one at home."
-        @if holder.caller.sites.is_empty() { " No site is open to you at the moment." }
+        @if user.caller.sites.is_empty() { " No site is open to you at the moment." }
     } }))
 }
 
-/// On the member's page.
-pub(crate) async fn summary(holder: &Holder) -> Result<Markup, Refusal> {
-    let facts = holder.facts(&["reciprocal"]).await?;
+/// The section on the member's own page.
+pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let records = user.records(&["reciprocal"]).await?;
     Ok(
-        html! { @if facts.reciprocal.iter().any(|one| one.in_force) {
+        html! { @if records.reciprocal.iter().any(|one| one.in_force) {
             section {
                 h2 { "Other federations" }
-                div class="acts" { a class="act second" id="visits" href=(HERE) { "Be a guest there" } }
+                div class="acts" { a class="act second" id="visits" href=(PATH) { "Be a guest there" } }
             }
         } },
     )
 }
 
-/// `GET /me/visits`. The address has what makes the code of the link, so that it is the same when
-/// the form has been sent.
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
+/// `GET /me/visits`. The invitation code is derived from a value in the URL, so that it is still
+/// the same after the form has been sent.
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
     let query = query.unwrap_or_default();
     let Some(occasion) = field(query.as_bytes(), "occasion")
         .filter(|it| it.bytes().all(|byte| byte.is_ascii_hexdigit()))
     else {
-        return Ok(see(&format!(
-            "{HERE}?occasion={}",
+        return Ok(redirect(&format!(
+            "{PATH}?occasion={}",
             hex::encode(fresh_request_id())
         )));
     };
-    let (facts, begun) = (
-        holder.facts(&["reciprocal"]).await?,
+    let (records, begun) = (
+        user.records(&["reciprocal"]).await?,
         field(query.as_bytes(), "begun"),
     );
-    let ids = (facts.reciprocal.iter())
-        .map(|one| format!("{}/{}", one.partner_id, holder.member.id))
+    let ids = (records.reciprocal.iter())
+        .map(|one| format!("{}/{}", one.partner_id, user.member.id))
         .collect();
-    let visits = holder.records("visit", ids).await?.visits;
+    let visits = user.records_by_id("visit", ids).await?.visits;
     let mut sections = Vec::new();
-    for partner in facts.reciprocal.iter().filter(|one| one.in_force) {
+    for partner in records.reciprocal.iter().filter(|one| one.in_force) {
         let id = &partner.partner_id;
         let code = invitation::code(
-            &holder.site().identity,
-            format!("{} {id} {occasion}", holder.member.id).as_bytes(),
+            &user.site().identity,
+            format!("{} {id} {occasion}", user.member.id).as_bytes(),
         );
-        let own = |one: &&PartnerVisit| one.partner_id == *id && one.member_id == holder.member.id;
+        let own = |one: &&PartnerVisit| one.partner_id == *id && one.member_id == user.member.id;
         let visit = visits
             .iter()
             .find(own)
-            .filter(|it| it.told.as_ref().is_some_and(|told| !told.ended));
+            .filter(|it| it.told.as_ref().is_some_and(|sent_terms| !sent_terms.ended));
         let body = json!({"partner_id": id, "invitation_key": hex::encode(invitation::key(&code)?.public_key())});
         sections.push(html! { section id={"visit-" (id)} {
             h2 { (partner.name) }
-            @if let Some(visit) = visit { (standing(visit)) }
+            @if let Some(visit) = visit { (totals(visit)) }
             @if visit.is_some() && begun.as_ref() == Some(id) { (link(partner, &code)) }
-            @else if holder.is_limited() { p class="quiet" { "To be a guest there, use a key without limits." } }
-            @else { (form::signed_then("visit.begin", &body, &format!("{HERE}?occasion={occasion}&begun={id}"), &sums(visit))) }
-            @if visit.is_some() { (confirm::weighty("End the visit", "What you have taken along comes back, and your devices are signed out there.", "visit.end", &json!({"partner_id": id}))) }
+            @else if user.is_limited() { p class="quiet" { "To be a guest there, use a key without limits." } }
+            @else { (form::signed_then("visit.begin", &body, &format!("{PATH}?occasion={occasion}&begun={id}"), &sums(visit))) }
+            @if visit.is_some() { (confirm::button_with_warning("End the visit", "What you have taken along comes back, and your devices are signed out there.", "visit.end", &json!({"partner_id": id}))) }
         } });
     }
     let main = html! {
@@ -89,10 +94,10 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         @if sections.is_empty() { p { "This federation has no contract with another one." } }
         @for section in sections { (section) }
     };
-    Ok(holder.page("Other federations", &main))
+    Ok(user.page("Other federations", &main))
 }
 
-fn standing(visit: &PartnerVisit) -> Markup {
+fn totals(visit: &PartnerVisit) -> Markup {
     html! { p {
         "You are a guest there. " (money::sats(visit.taken_sats)) " have left your tab for it, and "
         (money::sats(visit.returned_sats)) " came back."
@@ -108,12 +113,12 @@ fn link(partner: &Reciprocal, code: &str) -> Markup {
 }
 
 fn sums(visit: Option<&PartnerVisit>) -> Markup {
-    let purse = visit
+    let balance = visit
         .and_then(|it| it.told.as_ref())
-        .map_or(PURSE_SATS, |told| told.purse_sats);
+        .map_or(BALANCE_SATS, |sent_terms| sent_terms.purse_sats);
     html! {
         p class="quiet" { "You take some of your tab along, and it is filled up after each purchase. Their operators learn your id and name, and could take the sum for a day." }
-        (form::count("Sats to take along, or 0 for doors alone", "purse_sats", purse))
+        (form::count("Sats to take along, or 0 for doors alone", "purse_sats", balance))
         (form::count("Sats a day at most", "day_sats", visit.map_or(DAY_SATS, |it| it.day_sats)))
         div class="acts" { button class="act begin" { @if visit.is_some() { "Change, or let a device in" } @else { "Be a guest" } } }
     }

@@ -11,22 +11,22 @@ use dctrl_proto::v1::{FileName, Refusal, RefusalCode};
 use tonic::metadata::MetadataMap;
 
 use crate::{
-    Shared,
-    common::{error::Fault, query::field},
+    AppState,
+    common::{error::ErrorPage, query::field},
 };
 
 /// `GET /files/SITE/NAME`, with a ticket or a token, and `?side=` for a thumbnail.
 pub(crate) async fn file(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path((site_id, name)): Path<(String, String)>,
     method: Method,
     uri: Uri,
     headers: HeaderMap,
-) -> Result<Response, Fault> {
-    let (premises, file) = (&shared.site.premises, FileName { site_id, name });
-    let asked =
+) -> Result<Response, ErrorPage> {
+    let (hosting, file) = (&app.site.hosting, FileName { site_id, name });
+    let param =
         |name| field(uri.query().unwrap_or_default().as_bytes(), name).filter(|it| !it.is_empty());
-    let side = asked("side").map(|side| side.parse()).transpose();
+    let side = param("side").map(|side| side.parse()).transpose();
     let side = side.map_err(|_| {
         Refusal::field(
             RefusalCode::Invalid,
@@ -35,24 +35,23 @@ pub(crate) async fn file(
             "`side` is a number of pixels.",
         )
     })?;
-    let who = match asked("ticket") {
-        Some(ticket) => premises.file_holder(&file, &ticket).await?,
+    let who = match param("ticket") {
+        Some(ticket) => hosting.file_holder(&file, &ticket).await?,
         None => {
-            shared
-                .site
+            app.site
                 .service
                 .who(&MetadataMap::from_headers(headers.clone()), "", "file")
                 .await?
         }
     };
-    Ok(premises
+    Ok(hosting
         .serve_file(who, file, side, &method, &headers)
         .await?)
 }
 
 /// `/addons/SITE/ID/TICKET/…`
-pub(crate) async fn addon(State(shared): State<Arc<Shared>>, request: Request) -> Response {
-    match shared.site.premises.forward(request).await {
+pub(crate) async fn addon(State(app): State<Arc<AppState>>, request: Request) -> Response {
+    match app.site.hosting.forward(request).await {
         Ok(response) => response,
         Err(mut refusal) if refusal.rule == "addon.runtime" => {
             let id = hex::encode(&dctrl_auth::fresh_request_id()[..6]);
@@ -64,8 +63,8 @@ pub(crate) async fn addon(State(shared): State<Arc<Shared>>, request: Request) -
             refusal.message = format!(
                 "The add-on does not answer. Its operators find why in the log, under {id}."
             );
-            (StatusCode::BAD_GATEWAY, Fault::from(refusal)).into_response()
+            (StatusCode::BAD_GATEWAY, ErrorPage::from(refusal)).into_response()
         }
-        Err(refusal) => Fault::from(refusal).into_response(),
+        Err(refusal) => ErrorPage::from(refusal).into_response(),
     }
 }

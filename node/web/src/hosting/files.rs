@@ -10,66 +10,68 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    common::{current_user::Holder, error::Fault, query::field, records::Facts, time},
+    common::{current_user::CurrentUser, error::ErrorPage, query::field, records::Records, time},
     community::navigation,
 };
 
-pub(crate) const HERE: &str = "/me/files";
-/// On one page: each picture is a request.
+pub(crate) const PATH: &str = "/me/files";
+/// How many files fit on one page. Each thumbnail costs a request.
 const FILES_MAX: usize = 60;
 
 /// `GET /me/files`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    let mut facts = holder.facts_with_sites(&["file", "addon"]).await?;
-    facts
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
+    let mut records = user.records_with_sites(&["file", "addon"]).await?;
+    records
         .files
         .sort_by_key(|one| std::cmp::Reverse(one.time_ms));
     let from: usize = field(query.unwrap_or_default().as_bytes(), "from")
         .unwrap_or_default()
         .parse()
         .unwrap_or_default();
-    let rest = facts.files.get(from..).unwrap_or_default();
+    let rest = records.files.get(from..).unwrap_or_default();
     let mut pages = Vec::new();
-    for addon in facts.addons.iter().filter(|one| one.has_pages) {
+    for addon in records.addons.iter().filter(|one| one.has_pages) {
         pages.push((
             addon,
-            holder
-                .site()
-                .premises
-                .addon_link(&holder.for_links(), addon)
+            user.site()
+                .hosting
+                .addon_link(&user.link_subject(), addon)
                 .await,
         ));
     }
     let main = html! {
         h1 { "Files" }
-        (navigation(HERE))
+        (navigation(PATH))
         @if rest.is_empty() { p { "There are no files for you." } } @else {
-            ul class="rows" { @for file in rest.iter().take(FILES_MAX) { (shown(file, &holder, &facts)) } }
+            ul class="rows" { @for file in rest.iter().take(FILES_MAX) { (row(file, &user, &records)) } }
         }
-        @if rest.len() > FILES_MAX { p { a href={(HERE) "?from=" (from + FILES_MAX)} { "Older files" } } }
-        @if holder.has_desk() { p class="quiet" { code { "dctrl files put" } " brings one." } }
+        @if rest.len() > FILES_MAX { p { a href={(PATH) "?from=" (from + FILES_MAX)} { "Older files" } } }
+        @if user.has_admin_access() { p class="quiet" { code { "dctrl files put" } " brings one." } }
         @if !pages.is_empty() {
             h2 { "Add-ons" }
             ul class="rows" { @for (addon, link) in pages { li {
                 span class="what" {
                     @if let Some(link) = &link { a href=(link) id={"open-" (addon.id)} { (addon.id) } } @else { (addon.id) }
-                    small { (facts.name_of(&addon.site_id)) @if link.is_none() { " · on the pages of node " (addon.node) } }
+                    small { (records.name_of(&addon.site_id)) @if link.is_none() { " · on the pages of node " (addon.node) } }
                 }
             } } }
         }
     };
-    Ok(holder.page("Files", &main))
+    Ok(user.page("Files", &main))
 }
 
-fn shown(file: &SiteFile, holder: &Holder, facts: &Facts) -> Markup {
-    let link = holder.site().premises.file_link(&holder.for_links(), file);
+fn row(file: &SiteFile, user: &CurrentUser, records: &Records) -> Markup {
+    let link = user.site().hosting.file_link(&user.link_subject(), file);
     html! { li {
         @if file.media_type.starts_with("image/") { img class="thumbnail" src={(link) "&side=128"} alt="" loading="lazy"; }
         span class="what" {
             a href=(link) { (file.name) }
-            small { (facts.name_of(&file.site_id)) " · " (number::size(file.bytes)) " · for " (program::shown_to(file.shown_to())) " · " (time::time(file.time_ms)) }
+            small { (records.name_of(&file.site_id)) " · " (number::size(file.bytes)) " · for " (program::shown_to(file.shown_to())) " · " (time::relative(file.time_ms)) }
         }
-        @if holder.may(FileRemove::ACTION, &file.site_id, facts) {
+        @if user.may(FileRemove::ACTION, &file.site_id, records) {
             details class="below" {
                 summary { "Remove" }
                 (form::button("file.remove", &json!({"site_id": file.site_id, "name": file.name}), "Remove for good"))

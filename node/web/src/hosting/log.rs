@@ -7,16 +7,16 @@ use maud::{Markup, html};
 
 use crate::{
     admin::navigation,
-    common::{current_user::Holder, error::Fault, query::field},
+    common::{current_user::CurrentUser, error::ErrorPage, query::field},
 };
 
-pub(crate) const HERE: &str = "/desk/log";
+pub(crate) const PATH: &str = "/desk/log";
 const LINES: u32 = 50;
 
 fn link(filter: &str, before: u64) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
     format!(
-        "{HERE}?{}",
+        "{PATH}?{}",
         query
             .append_pair("filter", filter)
             .append_pair("before", &before.to_string())
@@ -25,10 +25,13 @@ fn link(filter: &str, before: u64) -> String {
 }
 
 /// `GET /desk/log`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
     let query = query.unwrap_or_default();
     let filter = field(query.as_bytes(), "filter").unwrap_or_default();
-    let asked = LogRequest {
+    let request = LogRequest {
         filter: filter.clone(),
         before: field(query.as_bytes(), "before")
             .unwrap_or_default()
@@ -36,7 +39,7 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
             .unwrap_or_default(),
         limit: LINES,
     };
-    let (found, wrong) = match holder.ask_here(asked, |to, it| to.get_log(it)).await {
+    let (found, wrong) = match user.call_hosting(request, |api, it| api.get_log(it)).await {
         Err(refusal) if refusal.code() == RefusalCode::Invalid => {
             (LogPage::default(), Some(refusal.message))
         }
@@ -44,21 +47,21 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
     };
     let main = html! {
         h1 { "Log" }
-        (navigation(&holder, HERE))
-        form method="get" action=(HERE) role="search" data-still {
+        (navigation(&user, PATH))
+        form method="get" action=(PATH) role="search" data-still {
             label { "Only lines with" input type="search" name="filter" value=(filter); }
             div class="acts" { button class="act" { "Show" } }
         }
         p class="quiet" { "Such as " code { "level:warn since:2h payout" } ". This is one node's log; " code { "dctrl logs" } " asks all." }
         @if let Some(wrong) = wrong { p class="fault" role="alert" { (wrong) } }
         @else if found.lines.is_empty() { p { "No such line" @if found.next > 0 { " so far" } "." } }
-        @else { ul class="rows" id="lines" { @for line in &found.lines { (shown(line)) } } }
+        @else { ul class="rows" id="lines" { @for line in &found.lines { (row(line)) } } }
         @if found.next > 0 { p { a href=(link(&filter, found.next)) { "Older lines" } } }
     };
-    Ok(holder.page("Log", &main))
+    Ok(user.page("Log", &main))
 }
 
-fn shown(line: &LogLine) -> Markup {
+fn row(line: &LogLine) -> Markup {
     html! { li {
         span class="what log" {
             span class=[["warn", "error"].contains(&line.level.as_str()).then_some("fault")] { (line.message) }

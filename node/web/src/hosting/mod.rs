@@ -14,26 +14,26 @@ use axum::{
     routing::{any, get},
 };
 
-use crate::{Shared, identity::sign_form};
+use crate::{AppState, identity::sign_form};
 
 /// The routes that need no sign-in.
-pub(crate) fn public_routes() -> Router<Arc<Shared>> {
+pub(crate) fn public_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route("/files/{site}/{name}", get(content::file))
         .route("/addons/{*rest}", any(content::addon))
 }
 
 /// The routes for members who are signed in.
-pub(crate) fn member_routes() -> Router<Arc<Shared>> {
+pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route(files::HERE, get(files::page).post(sign_form::sent))
-        .route(addons::HERE, get(addons::page).post(sign_form::sent))
+        .route(files::PATH, get(files::page).post(sign_form::submit))
+        .route(addons::PATH, get(addons::page).post(sign_form::submit))
         .route("/desk/addons/{site}/{id}", get(addons::log))
         .route(
             "/desk/releases/{publisher}/{addon}/{number}",
             get(addons::build_log),
         )
-        .route(programs::HERE, get(programs::page).post(sign_form::sent))
-        .route(webhooks::HERE, get(webhooks::page).post(sign_form::sent))
-        .route(log::HERE, get(log::page))
+        .route(programs::PATH, get(programs::page).post(sign_form::submit))
+        .route(webhooks::PATH, get(webhooks::page).post(sign_form::submit))
+        .route(log::PATH, get(log::page))
 }

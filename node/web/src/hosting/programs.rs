@@ -7,36 +7,36 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_desk},
-    common::{current_user::Holder, error::Fault, records::Facts, time},
+    admin::{navigation, require_admin},
+    common::{current_user::CurrentUser, error::ErrorPage, records::Records, time},
 };
 
-pub(crate) const HERE: &str = "/desk/programs";
+pub(crate) const PATH: &str = "/desk/programs";
 
 /// `GET /desk/programs`
-pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let facts = holder.facts_with_sites(&["program"]).await?;
+pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let records = user.records_with_sites(&["program"]).await?;
     let main = html! {
         h1 { "Programs" }
-        (navigation(&holder, HERE))
-        @if facts.programs.is_empty() { p { "Your sites have none. A program sets prices, gives members a promotion, or raises an alert." } }
-        @for it in &facts.programs { (shown(it, facts.name_of(&it.site_id), holder.has(Permission::Manage, &it.site_id))) }
+        (navigation(&user, PATH))
+        @if records.programs.is_empty() { p { "Your sites have none. A program sets prices, gives members a promotion, or raises an alert." } }
+        @for it in &records.programs { (section(it, records.name_of(&it.site_id), user.has(Permission::Manage, &it.site_id))) }
         p class="quiet" { code { "dctrl programs deploy" } " proposes one, or a new version." }
     };
-    Ok(holder.page("Programs", &main))
+    Ok(user.page("Programs", &main))
 }
 
-/// Those of the holder's that fail.
-pub(crate) fn needs(holder: &Holder, facts: &Facts) -> Markup {
+/// Alerts about the user's scripts that are failing.
+pub(crate) fn alerts(user: &CurrentUser, records: &Records) -> Markup {
     html! {
-        @for it in facts.programs.iter().filter(|it| holder.has(Permission::Manage, &it.site_id) && !program::trouble(it).is_empty()) {
-            p class="fault alert" { a href=(HERE) { "Program " (it.id) " of " (it.site_id) } ": " (program::trouble(it)) }
+        @for it in records.programs.iter().filter(|it| user.has(Permission::Manage, &it.site_id) && !program::trouble(it).is_empty()) {
+            p class="fault alert" { a href=(PATH) { "Program " (it.id) " of " (it.site_id) } ": " (program::trouble(it)) }
         }
     }
 }
 
-fn shown(it: &Program, site: &str, manages: bool) -> Markup {
+fn section(it: &Program, site: &str, manages: bool) -> Markup {
     let switch = |version: u32, word: &str| {
         form::button(
             "program.switch",
@@ -48,13 +48,13 @@ fn shown(it: &Program, site: &str, manages: bool) -> Markup {
         section id={"program-" (it.id)} {
             h2 { (it.id) " at " (site) }
             p { (program::state(it)) }
-            @if !it.fault.is_empty() { p class="fault" { (it.fault) " Since " (time::time(it.fault_ms)) ". Where it fails, the list price holds." } }
+            @if !it.fault.is_empty() { p class="fault" { (it.fault) " Since " (time::relative(it.fault_ms)) ". Where it fails, the list price holds." } }
             @if !it.trouble.is_empty() { p class="fault" { (it.trouble) } }
             @if !program::memos(it).is_empty() { p class="quiet" { (program::memos(it)) } }
             ul class="rows" { @for version in it.versions.iter().rev() { li {
                 span class="what" {
                     "Version " (version.number) " " code { (hex::encode(&version.digest[..6])) }
-                    small { "By " (version.proposed_by) ", " (time::time(version.time_ms)) "; " (program::terms(&version.terms.clone().unwrap_or_default())) }
+                    small { "By " (version.proposed_by) ", " (time::relative(version.time_ms)) "; " (program::terms(&version.terms.clone().unwrap_or_default())) }
                 }
                 @if manages && version.number != it.version { (switch(version.number, &format!("Run version {}", version.number))) }
             } } }

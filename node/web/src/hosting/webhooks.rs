@@ -10,61 +10,59 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_desk},
-    common::{current_user::Holder, error::Fault, time},
+    admin::{navigation, require_admin},
+    common::{current_user::CurrentUser, error::ErrorPage, time},
 };
 
-pub(crate) const HERE: &str = "/desk/webhooks";
+pub(crate) const PATH: &str = "/desk/webhooks";
 
-/// Those of the sites that the holder manages.
-async fn own(holder: &Holder) -> Result<Vec<Webhook>, Refusal> {
+/// Loads the webhooks of the sites that the user manages.
+async fn own(user: &CurrentUser) -> Result<Vec<Webhook>, Refusal> {
     let (mut all, sites) = (
         Vec::new(),
-        holder
-            .sites(Permission::Manage)
+        user.sites(Permission::Manage)
             .map(str::to_owned)
             .collect::<Vec<_>>(),
     );
     for site_id in sites {
         all.extend(
-            holder
-                .ask(ListWebhooksRequest { site_id }, |to, it| {
-                    to.list_webhooks(it)
-                })
-                .await?
-                .webhooks,
+            user.call(ListWebhooksRequest { site_id }, |to, it| {
+                to.list_webhooks(it)
+            })
+            .await?
+            .webhooks,
         );
     }
     Ok(all)
 }
 
 /// `GET /desk/webhooks`
-pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let all = own(&holder).await?;
+pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let all = own(&user).await?;
     let named = all.iter().map(|hook| hook.site_id.clone()).collect();
-    let facts = holder.own_sites(named).await?;
+    let records = user.own_sites(named).await?;
     let main = html! {
         h1 { "Webhooks" }
-        (navigation(&holder, HERE))
+        (navigation(&user, PATH))
         @if all.is_empty() { p { "Your sites have none. A webhook sends what happens at a site to a program of yours." } }
-        @for hook in &all { (shown(hook, facts.name_of(&hook.site_id))) }
+        @for hook in &all { (section(hook, records.name_of(&hook.site_id))) }
         p class="quiet" { code { "dctrl webhooks set" } " makes or changes one, and prints its secret." }
     };
-    Ok(holder.page("Webhooks", &main))
+    Ok(user.page("Webhooks", &main))
 }
 
-/// Those that have stopped by themselves.
-pub(crate) async fn needs(holder: &Holder) -> Result<Markup, Refusal> {
-    let all = own(holder).await?;
+/// Alerts about webhooks that have stopped by themselves.
+pub(crate) async fn alerts(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let all = own(user).await?;
     Ok(html! {
         @for hook in all.iter().filter(|hook| webhook::needs_a_person(hook)) {
-            p class="fault alert" { a href=(HERE) { "Webhook " (hook.id) " of " (hook.site_id) } ": " (webhook::state(hook)) }
+            p class="fault alert" { a href=(PATH) { "Webhook " (hook.id) " of " (hook.site_id) } ": " (webhook::state(hook)) }
         }
     })
 }
 
-fn shown(hook: &Webhook, site: &str) -> Markup {
+fn section(hook: &Webhook, site: &str) -> Markup {
     let step = |step: &str, word| {
         form::button(
             "webhook.switch",
@@ -79,9 +77,9 @@ fn shown(hook: &Webhook, site: &str) -> Markup {
             p class="prose" { code { (hook.url) } }
             p class=[is_failing.then_some("fault")] {
                 (webhook::state(hook))
-                @if hook.failures > 0 && !hook.paused && !hook.taken { " Next: " (time::time(hook.due_ms)) }
+                @if hook.failures > 0 && !hook.paused && !hook.taken { " Next: " (time::relative(hook.due_ms)) }
             }
-            p class="quiet" { (webhook::scope(hook)) @if hook.delivered > 0 { ", the last on " (time::time(hook.delivered_ms)) } }
+            p class="quiet" { (webhook::scope(hook)) @if hook.delivered > 0 { ", the last on " (time::relative(hook.delivered_ms)) } }
             div class="acts" {
                 @if hook.paused { (step("Resume", "Go on")) } @else {
                     @if is_failing { (step("Resume", "Try now")) }

@@ -14,17 +14,17 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 
 use crate::{
-    Shared,
+    AppState,
     common::{
         current_user::Visitor,
-        error::Fault,
+        error::ErrorPage,
         json::{self, Problem},
-        service::said,
+        service::reply_or_refusal,
     },
 };
 
-/// What an invitation makes of somebody.
-pub(crate) fn gives(invitation: &Invitation) -> String {
+/// The role that an invitation grants, such as `staff at lab`.
+pub(crate) fn granted_role(invitation: &Invitation) -> String {
     match invitation.site_id.as_str() {
         "" if invitation.operator => "operator".to_owned(),
         "" => "member".to_owned(),
@@ -34,33 +34,33 @@ pub(crate) fn gives(invitation: &Invitation) -> String {
 
 /// `GET /join/{code}`
 pub(crate) async fn page(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(code): Path<String>,
     visitor: Visitor,
-) -> Result<Response, Fault> {
-    let site = &shared.site;
+) -> Result<Response, ErrorPage> {
+    let site = &app.site;
     let key = invitation::key(&code)?.public_key();
-    let invitation = said(site.service.invitation(key, now_ms()).await)?;
+    let invitation = reply_or_refusal(site.service.invitation(key, now_ms()).await)?;
     let main = html! {
         h1 { "You are invited" }
-        p { "Join " (site.name()) " as " strong { (gives(&invitation)) } "." }
+        p { "Join " (site.name()) " as " strong { (granted_role(&invitation)) } "." }
         @match visitor {
-            Visitor::Nobody => noscript {
+            Visitor::Anonymous => noscript {
                 p {
                     "To join, your browser makes a key, and that takes scripts, this once. Or run this "
                     "on a computer:"
                 }
                 code class="code" { "dctrl invitations accept " (code) " --member YOUR-ID" }
             },
-            Visitor::Member(holder) if holder.is_limited() => p {
+            Visitor::Member(user) if user.is_limited() => p {
                 "This browser's key has limits. Open the link in the one with which you joined."
             },
-            Visitor::Member(holder) => (accepting(&key, &html! {
-                p { "You are signed in as " (holder.member.id) "." }
+            Visitor::Member(user) => (accepting(&key, &html! {
+                p { "You are signed in as " (user.member.id) "." }
                 p class="quiet" { "The first site that you join looks after you: its staff sees your tab." }
-                (form::hidden("member_id", &holder.member.id)) (form::hidden("name", &holder.member.id))
+                (form::hidden("member_id", &user.member.id)) (form::hidden("name", &user.member.id))
             })),
-            Visitor::Stranger(_) => (accepting(&key, &newcomer(&invitation))),
+            Visitor::UnknownKey(_) => (accepting(&key, &newcomer(&invitation))),
         }
     };
     Ok(site.page_with_key("You are invited", &main))
@@ -91,12 +91,12 @@ fn accepting(key: &[u8; 32], inside: &Markup) -> Markup {
     }
 }
 
-/// `POST /join/{code}`: signs with the invitation's key what the browser's has agreed to.
+/// `POST /join/{code}`. Signs the browser's acceptance with the invitation's key, and submits it.
 pub(crate) async fn accept(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(code): Path<String>,
     body: Bytes,
 ) -> Result<Response, Problem> {
     let accept: InvitationAccept = json::read(&body)?;
-    json::answer(shared.site.act_as(&invitation::key(&code)?, &accept).await)
+    json::answer(app.site.submit_as(&invitation::key(&code)?, &accept).await)
 }

@@ -7,21 +7,21 @@ use dctrl_vault::sign_in::Overview;
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::{pairing::Knock, session::sign_out_button};
-use crate::common::{current_user::Holder, time};
+use super::{pairing::PairingRequest, session::sign_out_button};
+use crate::common::{current_user::CurrentUser, time};
 
-/// For how many days the key behind a password counts.
+/// For how many days the key behind a password is valid.
 const PASSWORD_DAYS: u64 = 365;
 
-pub(crate) fn devices(holder: &Holder) -> Markup {
-    let member = &holder.member;
+pub(crate) fn devices(user: &CurrentUser) -> Markup {
+    let member = &user.member;
     let first = MemberKey {
         key: member.key.clone(),
         label: "first key".to_owned(),
         ..MemberKey::default()
     };
-    let can_go = |key: &MemberKey| match holder.is_limited() {
-        true => key.key == holder.key && holder.session.is_none(),
+    let can_go = |key: &MemberKey| match user.is_limited() {
+        true => key.key == user.key && user.session.is_none(),
         false => key.key != member.key || member.keys.iter().any(|one| one.limits.is_none()),
     };
     html! {
@@ -32,12 +32,12 @@ pub(crate) fn devices(holder: &Holder) -> Markup {
                     li {
                         span class="what" {
                             @if key.label.is_empty() { "a key" } @else { (key.label) }
-                            @if key.key == holder.key { " (in use here)" }
+                            @if key.key == user.key { " (in use here)" }
                             @if let Some(limits) = &key.limits {
                                 small {
                                     "Up to " (money::sats(limits.day_sats_max)) " a day"
                                     @if limits.desk { ", and the desk" }
-                                    @if limits.expires_at_ms > 0 { ". End: " (time::time(limits.expires_at_ms)) }
+                                    @if limits.expires_at_ms > 0 { ". End: " (time::relative(limits.expires_at_ms)) }
                                 }
                             }
                         }
@@ -51,19 +51,19 @@ pub(crate) fn devices(holder: &Holder) -> Markup {
     }
 }
 
-/// Nothing where the node has no vault.
-pub(crate) async fn password(holder: &Holder) -> Markup {
-    if holder.site().keeper.is_none() {
+/// The section about the member's password. It is empty if the node has no vault.
+pub(crate) async fn password(user: &CurrentUser) -> Markup {
+    if user.site().vault.is_none() {
         return html! {};
     }
-    let id = holder.member.id.clone();
-    let overview = holder.site().sign_in(move |it| Ok(it.overview(&id))).await;
+    let id = user.member.id.clone();
+    let overview = user.site().sign_in(move |it| Ok(it.overview(&id))).await;
     html! {
         section {
             h2 { "My password" }
             @match overview {
                 Err(refusal) => p class="quiet" { (refusal.message) },
-                Ok(Some(overview)) => (account(holder, &overview)),
+                Ok(Some(overview)) => (account(user, &overview)),
                 Ok(None) => {
                     p class="quiet" { "With one, any browser can sign in at this node." }
                     div class="acts" { a class="act second" id="set-up" href="/sign-in/new" { "Set one up" } }
@@ -73,16 +73,16 @@ pub(crate) async fn password(holder: &Holder) -> Markup {
     }
 }
 
-fn account(holder: &Holder, overview: &Overview) -> Markup {
+fn account(user: &CurrentUser, overview: &Overview) -> Markup {
     html! {
         @if overview.sessions.is_empty() { p { "Nobody is signed in with it." } }
         ul class="rows" id="sessions" {
             @for session in &overview.sessions {
-                @let is_here = holder.session.as_ref() == Some(&session.id);
+                @let is_here = user.session.as_ref() == Some(&session.id);
                 li {
                     span class="what" {
                         (session.device) @if is_here { " (this browser)" }
-                        small { "Signed in " (time::time(session.since * 1000)) }
+                        small { "Signed in " (time::relative(session.since * 1000)) }
                     }
                     @if !is_here { (form::button("token.revoke", &json!({"id": session.id}), "Sign out")) }
                 }
@@ -92,7 +92,7 @@ fn account(holder: &Holder, overview: &Overview) -> Markup {
             summary { "What has happened with it" }
             ul class="rows" id="accesses" {
                 @for access in &overview.accesses {
-                    li { span class="what" { (access.what) small { (time::time(access.time * 1000)) } } }
+                    li { span class="what" { (access.what) small { (time::relative(access.time * 1000)) } } }
                 }
             }
         }
@@ -122,15 +122,15 @@ pub(crate) fn ask_code(was_wrong: bool) -> Markup {
     }
 }
 
-/// Lets in the browser or password that shows a code, and leads to `then`.
-pub(crate) fn admit(holder: &Holder, knock: &Knock, then: &str) -> Markup {
-    let mut key = json!({"key": hex::encode(knock.key)});
-    if knock.is_password {
-        key["label"] = format!("password at {}", holder.site().service.gateway().facts.name).into();
+/// The form that adds the key of a pairing request, and then goes to the page `then`.
+pub(crate) fn admit(user: &CurrentUser, pairing: &PairingRequest, then: &str) -> Markup {
+    let mut key = json!({"key": hex::encode(pairing.key)});
+    if pairing.is_password {
+        key["label"] = format!("password at {}", user.site().service.gateway().facts.name).into();
         key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
     }
     let fields = html! {
-        @if knock.is_password {
+        @if pairing.is_password {
             (form::number("How many sats it may spend a day", "key.limits.day_sats_max"))
         } @else {
             (form::text("What is it? Such as “phone”", "key.label"))
@@ -140,11 +140,11 @@ pub(crate) fn admit(holder: &Holder, knock: &Knock, then: &str) -> Markup {
                 input name="key.limits.day_sats_max" type="number" inputmode="numeric" min="0" value="20000";
             }
         }
-        @if holder.has_desk() {
+        @if user.has_admin_access() {
             label class="tick" {
                 input type="checkbox" name="key.limits.desk";
                 "It works at the desk, too."
-                @if knock.is_password { " Whoever runs this node could then approve in your name." }
+                @if pairing.is_password { " Whoever runs this node could then approve in your name." }
             }
         }
         div class="acts" {
@@ -153,16 +153,16 @@ pub(crate) fn admit(holder: &Holder, knock: &Knock, then: &str) -> Markup {
         }
     };
     html! {
-        h1 { @if knock.is_password { "Allow a password" } @else { "Let a browser in" } }
+        h1 { @if pairing.is_password { "Allow a password" } @else { "Let a browser in" } }
         p {
-            "It shows " strong { (key_code::of(&knock.key)) } ", and could spend from your tab. If "
+            "It shows " strong { (key_code::of(&pairing.key)) } ", and could spend from your tab. If "
             "somebody else gave you this code or link, cancel."
         }
-        @if holder.is_limited() {
+        @if user.is_limited() {
             p class="fault" { "This takes a key without limits, such as that with which you joined." }
-            (sign_out_button(holder))
+            (sign_out_button(user))
         } @else {
-            (form::signed_then("key.add", &json!({"key": key, "proof": hex::encode(&knock.proof)}), then, &fields))
+            (form::signed_then("key.add", &json!({"key": key, "proof": hex::encode(&pairing.proof)}), then, &fields))
         }
     }
 }

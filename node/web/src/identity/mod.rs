@@ -19,12 +19,12 @@ use axum::{
     routing::{get, post},
 };
 
-use crate::Shared;
+use crate::AppState;
 
 /// The routes that need no sign-in.
-pub(crate) fn public_routes() -> Router<Arc<Shared>> {
+pub(crate) fn public_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route("/me/knock", post(pairing::knock))
+        .route("/me/knock", post(pairing::create))
         .route("/me/seal", post(personal_data::seal_for_script))
         .route("/join/{code}", get(join::page).post(join::accept))
         .merge(sign_in::routes())
@@ -32,12 +32,12 @@ pub(crate) fn public_routes() -> Router<Arc<Shared>> {
 }
 
 /// The routes for members who are signed in.
-pub(crate) fn member_routes() -> Router<Arc<Shared>> {
+pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route(
             "/me/details",
-            get(personal_data::page).post(sign_form::sent),
+            get(personal_data::page).post(sign_form::submit),
         )
-        .route("/desk/people", get(sites::page).post(sign_form::sent))
-        .route("/desk/invite", get(sites::invite).post(sign_form::sent))
+        .route("/desk/people", get(sites::page).post(sign_form::submit))
+        .route("/desk/invite", get(sites::invite).post(sign_form::submit))
 }

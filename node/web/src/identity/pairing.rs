@@ -16,57 +16,58 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde::Deserialize;
 
-use crate::Shared;
+use crate::AppState;
 
-/// How long a code is good.
-const KEPT: Duration = Duration::from_secs(15 * 60);
-/// Browsers that can wait at one time.
+/// How long a pairing code is valid.
+const CODE_LIFETIME: Duration = Duration::from_secs(15 * 60);
+/// How many pairing requests can wait at once.
 const WAITING_MAX: usize = 1_000;
-/// Longest id, bytes, as the ledger has it.
+/// The ledger's limit on the length of an id.
 const ID_BYTES_MAX: usize = 32;
 
-/// A browser that asks.
+/// A request to add a key to a member.
 #[derive(Clone, Debug)]
-pub(crate) struct Knock {
-    /// Empty for somebody who is no member yet.
+pub(crate) struct PairingRequest {
+    /// Empty for somebody who is not a member yet.
     pub(crate) member_id: String,
     pub(crate) key: [u8; 32],
-    /// That the key is to be the member's.
+    /// The key's signature, which says that it is meant for this member.
     pub(crate) proof: Vec<u8>,
     /// The key is in this node's vault, behind a password.
     pub(crate) is_password: bool,
     at: Instant,
 }
 
-/// Those that wait, by their codes.
+/// The waiting requests, by code.
 #[derive(Default)]
-pub(crate) struct Knocks(Mutex<HashMap<String, Knock>>);
+pub(crate) struct PairingRequests(Mutex<HashMap<String, PairingRequest>>);
 
-impl Knocks {
-    fn lock(&self) -> MutexGuard<'_, HashMap<String, Knock>> {
+impl PairingRequests {
+    fn lock(&self) -> MutexGuard<'_, HashMap<String, PairingRequest>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Who shows this code, however it was typed.
-    pub(crate) fn find(&self, typed: &str) -> Option<Knock> {
+    /// Finds a request by its code, in any spelling.
+    pub(crate) fn find(&self, typed: &str) -> Option<PairingRequest> {
         let all = self.lock();
-        let knock = all.get(&key_code::typed(typed))?;
-        (knock.at.elapsed() < KEPT).then(|| knock.clone())
+        let pairing = all.get(&key_code::typed(typed))?;
+        (pairing.at.elapsed() < CODE_LIFETIME).then(|| pairing.clone())
     }
 
-    /// Whether a browser with this key waits.
-    pub(crate) fn waits(&self, key: &[u8; 32]) -> Option<Knock> {
+    /// Finds the request for this key.
+    pub(crate) fn find_by_key(&self, key: &[u8; 32]) -> Option<PairingRequest> {
         self.find(&key_code::of(key))
     }
 
-    /// The browser with this key is in.
+    /// Removes the request for a key that has been added.
     pub(crate) fn forget(&self, key: &[u8; 32]) {
         self.lock().remove(&key_code::typed(&key_code::of(key)));
     }
 
-    /// Lets the key behind a new password wait. Where too many do, the command line adds it.
+    /// Adds a request for the key behind a new password. If too many are waiting, the member can
+    /// still add the key on the command line.
     pub(crate) fn add_password(&self, member_id: String, key: [u8; 32], proof: Vec<u8>) {
-        self.add(Knock {
+        self.add(PairingRequest {
             member_id,
             key,
             proof,
@@ -75,49 +76,49 @@ impl Knocks {
         });
     }
 
-    /// False where too many wait.
-    fn add(&self, knock: Knock) -> bool {
+    /// Returns false if too many requests are waiting.
+    fn add(&self, pairing: PairingRequest) -> bool {
         let mut all = self.lock();
-        all.retain(|_, one| one.at.elapsed() < KEPT);
-        let room = all.len() < WAITING_MAX;
-        if room {
-            all.insert(key_code::typed(&key_code::of(&knock.key)), knock);
+        all.retain(|_, one| one.at.elapsed() < CODE_LIFETIME);
+        let has_capacity = all.len() < WAITING_MAX;
+        if has_capacity {
+            all.insert(key_code::typed(&key_code::of(&pairing.key)), pairing);
         }
-        room
+        has_capacity
     }
 }
 
-/// What a browser says.
+/// The JSON that a browser posts.
 #[derive(Debug, Deserialize)]
-pub(crate) struct Asked {
+pub(crate) struct RequestBody {
     #[serde(default)]
     member_id: String,
     key: String,
     proof: String,
 }
 
-/// Lets a browser wait.
-pub(crate) async fn knock(
-    State(shared): State<Arc<Shared>>,
-    Json(asked): Json<Asked>,
+/// `POST /me/knock`
+pub(crate) async fn create(
+    State(app): State<Arc<AppState>>,
+    Json(body): Json<RequestBody>,
 ) -> (StatusCode, Json<serde_json::Value>) {
     let refused = |status, detail: &str| (status, Json(serde_json::json!({"detail": detail})));
     let mut key = [0; 32];
-    let proof = hex::decode(&asked.proof).unwrap_or_default();
-    let fits = hex::decode_to_slice(&asked.key, &mut key).is_ok()
+    let proof = hex::decode(&body.proof).unwrap_or_default();
+    let fits = hex::decode_to_slice(&body.key, &mut key).is_ok()
         && proof.len() == 64
-        && asked.member_id.len() <= ID_BYTES_MAX;
+        && body.member_id.len() <= ID_BYTES_MAX;
     if !fits {
         return refused(StatusCode::BAD_REQUEST, "This is no key with its proof.");
     }
-    let knock = Knock {
-        member_id: asked.member_id,
+    let pairing = PairingRequest {
+        member_id: body.member_id,
         key,
         proof,
         is_password: false,
         at: Instant::now(),
     };
-    if shared.knocks.add(knock) {
+    if app.pairings.add(pairing) {
         (StatusCode::OK, Json(serde_json::json!({})))
     } else {
         let message = "Too many browsers wait here. Try again in some minutes.";
@@ -125,33 +126,33 @@ pub(crate) async fn knock(
     }
 }
 
-/// For a browser that has shown nothing yet.
-pub(crate) fn nobody(shared: &Shared) -> Response {
+/// The page for a browser that has sent no credentials.
+pub(crate) fn anonymous_page(app: &AppState) -> Response {
     let main = html! {
         h1 { "Who are you?" }
         p class="quiet" { "A browser with scripts now shows its own key." }
-        (password(shared, "act"))
-        @if shared.site.keeper.is_none() {
+        (password(app, "act"))
+        @if app.site.vault.is_none() {
             noscript { p { "This node has no passwords. Use " code { "dctrl" } ", or buy as a guest." } }
         }
     };
-    shared.site.page_with_key("Who are you?", &main)
+    app.site.page_with_key("Who are you?", &main)
 }
 
-fn password(shared: &Shared, class: &str) -> Markup {
+fn password(app: &AppState, class: &str) -> Markup {
     html! {
-        @if shared.site.keeper.is_some() {
+        @if app.site.vault.is_some() {
             div class="acts" { a class=(class) id="password" href="/sign-in" { "Sign in with a password" } }
         }
     }
 }
 
-/// How a browser that nobody knows gets in.
-pub(crate) fn stranger(shared: &Shared, key: &[u8; 32]) -> Response {
+/// The page that helps a browser with an unknown key to pair.
+pub(crate) fn unknown_key_page(app: &AppState, key: &[u8; 32]) -> Response {
     let main = html! {
         h1 { "Let this browser in" }
-        @if let Some(knock) = shared.knocks.waits(key) {
-            (shown_code(key, &knock))
+        @if let Some(pairing) = app.pairings.find_by_key(key) {
+            (code_section(key, &pairing))
         } @else {
             p {
                 "This browser has a key of its own, which never leaves it. Once it is let in, it "
@@ -164,7 +165,7 @@ pub(crate) fn stranger(shared: &Shared, key: &[u8; 32]) -> Response {
                 (form::id("Your member id", "member_id"))
                 div class="acts" { button class="act" id="knock" { "Show a code" } }
             }
-            (password(shared, "act third"))
+            (password(app, "act third"))
         }
         section {
             h2 { "I want to become one" }
@@ -173,18 +174,18 @@ pub(crate) fn stranger(shared: &Shared, key: &[u8; 32]) -> Response {
             }
         }
     };
-    shared.site.page_with_key("Let this browser in", &main)
+    app.site.page_with_key("Let this browser in", &main)
 }
 
-fn shown_code(key: &[u8; 32], knock: &Knock) -> Markup {
+fn code_section(key: &[u8; 32], pairing: &PairingRequest) -> Markup {
     html! {
         p { "It shows this code:" }
         p class="sum" id="code" { (key_code::of(key)) }
-        @if knock.member_id.is_empty() {
+        @if pairing.member_id.is_empty() {
             p { "Tell it to an operator, who makes you a member. Then this page is yours." }
         } @else {
             p {
-                "Type it on " (knock.member_id) "'s page in a browser that is signed in, under "
+                "Type it on " (pairing.member_id) "'s page in a browser that is signed in, under "
                 em { "Let another browser in" } ". It is good for 15 minutes."
             }
             details {
@@ -192,7 +193,7 @@ fn shown_code(key: &[u8; 32], knock: &Knock) -> Markup {
                 p { "On the computer that has the key file:" }
                 code class="code" {
                     "dctrl key add --label phone "
-                    (hex::encode(key)) (hex::encode(&knock.proof))
+                    (hex::encode(key)) (hex::encode(&pairing.proof))
                 }
             }
         }
@@ -205,23 +206,23 @@ mod tests {
 
     #[test]
     fn a_browser_is_found_by_the_code_that_it_shows_however_that_is_typed() {
-        let knocks = Knocks::default();
-        let knock = |key| Knock {
+        let pairings = PairingRequests::default();
+        let pairing = |key| PairingRequest {
             member_id: "alice".to_owned(),
             key: [key; 32],
             proof: Vec::new(),
             is_password: false,
             at: Instant::now(),
         };
-        assert!(knocks.add(knock(1)) && knocks.add(knock(2)));
+        assert!(pairings.add(pairing(1)) && pairings.add(pairing(2)));
         let code = key_code::of(&[1; 32]);
         for typed in [code.clone(), code.to_lowercase(), code.replace('-', " ")] {
-            assert_eq!(knocks.find(&typed).unwrap().key, [1; 32], "{typed}");
+            assert_eq!(pairings.find(&typed).unwrap().key, [1; 32], "{typed}");
         }
-        assert!(knocks.find("").is_none() && knocks.waits(&[3; 32]).is_none());
+        assert!(pairings.find("").is_none() && pairings.find_by_key(&[3; 32]).is_none());
         for key in 0..u8::MAX {
-            knocks.add(knock(key));
+            pairings.add(pairing(key));
         }
-        assert!(knocks.waits(&[9; 32]).is_some());
+        assert!(pairings.find_by_key(&[9; 32]).is_some());
     }
 }

@@ -9,19 +9,19 @@ use serde_json::{Value, json};
 
 use crate::common::{
     confirm,
-    current_user::Holder,
-    error::Fault,
+    current_user::CurrentUser,
+    error::ErrorPage,
     json::{self, Problem},
 };
 
-/// Where a form has what is to be sealed.
+/// The form field that holds the data to encrypt.
 pub(crate) const PLAIN: &str = "plain";
 
 /// `GET /me/details`
-pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
-    let reply = holder.membership(&holder.member.id, true).await?;
+pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+    let reply = user.membership(&user.member.id, true).await?;
     let main = html! { h1 { "My details" } (section(&reply, "/me/details?done")) };
-    Ok(holder.page("My details", &main))
+    Ok(user.page("My details", &main))
 }
 
 fn input(name: &str, value: &str) -> Markup {
@@ -38,14 +38,14 @@ fn input(name: &str, value: &str) -> Markup {
     html! { label { (label) input name={(PLAIN) "." (name)} type=(kind) value=(value); } }
 }
 
-/// It keeps its page still: each look at it is a line in the audit log.
+/// The form for personal data. It turns off live updates, because every read is audited.
 pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
     let view = reply.view.clone().unwrap_or_default();
     let (person, details) = (
         view.person.unwrap_or_default(),
         view.details.unwrap_or_default(),
     );
-    let keepers: Vec<&str> = reply.keepers.iter().map(|one| one.node.as_str()).collect();
+    let custodians: Vec<&str> = reply.keepers.iter().map(|one| one.node.as_str()).collect();
     let (id, is_member) = (
         &person.member_id,
         view.membership.is_some_and(|one| one.standing().runs()),
@@ -54,11 +54,11 @@ pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
         section id="details" data-still {
             h2 { "Personal data" }
             @if !view.withheld.is_empty() { p role="status" { (view.withheld) } }
-            @else if keepers.is_empty() { p { "No node keeps personal data yet." } }
+            @else if custodians.is_empty() { p { "No node keeps personal data yet." } }
             @else {
                 p class="quiet" {
                     "All of it is optional, and kept sealed. The club's staff can read it, and whoever runs "
-                    (keepers.join(" or ")) "."
+                    (custodians.join(" or ")) "."
                 }
                 @if person.bounced { p class="fault" { "Mail to this address has come back. Check it, and save." } }
                 (form::signed_then("person.set", &json!({"member_id": id, PLAIN: {}}), then, &html! {
@@ -78,7 +78,7 @@ pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
                 ))
             }
             @if !is_member {
-                (confirm::weighty(
+                (confirm::button_with_warning(
                     "Erase personal data",
                     "Nobody can bring it back, and a password goes with it. The id and the books stay.",
                     "person.erase",
@@ -89,15 +89,15 @@ pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
     }
 }
 
-/// The payload of `person.set`, of what its form says.
-pub(crate) async fn seal(holder: &Holder, body: &Value) -> Result<Value, Refusal> {
+/// Encrypts the form's data, and returns the payload of `person.set`.
+pub(crate) async fn seal(user: &CurrentUser, body: &Value) -> Result<Value, Refusal> {
     let member_id = body["member_id"].as_str().unwrap_or_default();
     let details = json::read(body[PLAIN].to_string().as_bytes())?;
-    let keepers = holder.membership(member_id, false).await?.keepers;
-    Ok(json!({"member_id": member_id, "details": sealed::seal(member_id, details, &keepers)?}))
+    let custodians = user.membership(member_id, false).await?.keepers;
+    Ok(json!({"member_id": member_id, "details": sealed::seal(member_id, details, &custodians)?}))
 }
 
-/// `POST /me/seal`, for a browser that signs itself.
-pub(crate) async fn seal_for_script(holder: Holder, body: Bytes) -> Result<Response, Problem> {
-    json::answer(seal(&holder, &json::read(&body)?).await)
+/// `POST /me/seal`, for a browser that signs with its own key.
+pub(crate) async fn seal_for_script(user: CurrentUser, body: Bytes) -> Result<Response, Problem> {
+    json::answer(seal(&user, &json::read(&body)?).await)
 }

@@ -5,14 +5,14 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::{current_user::Holder, error::Fault};
+use crate::common::{current_user::CurrentUser, error::ErrorPage};
 
-/// Keys that are about to take the member's place.
+/// Loads the open decisions that would replace the member's keys.
 pub(crate) async fn recoveries(
-    holder: &Holder,
+    user: &CurrentUser,
     member_id: &str,
-) -> Result<Vec<OpenDecision>, Fault> {
-    let open = holder.facts(&["decision"]).await?.open;
+) -> Result<Vec<OpenDecision>, ErrorPage> {
+    let open = user.records(&["decision"]).await?.open;
     let of = |one: &OpenDecision| match one.decision.as_ref().and_then(|it| it.kind.as_ref()) {
         Some(Kind::Recovery(it)) => it.member_id == member_id,
         _ => false,

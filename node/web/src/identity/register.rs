@@ -5,20 +5,20 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::Shared;
+use crate::AppState;
 
-/// Somebody new, by the code that their browser shows.
-pub(crate) fn register(shared: &Shared, code: Option<&str>) -> Markup {
-    let knock = code.and_then(|code| shared.knocks.find(code));
+/// The form that finds a pairing request by its `code`, and then registers its key.
+pub(crate) fn section(app: &AppState, code: Option<&str>) -> Markup {
+    let pairing = code.and_then(|code| app.pairings.find(code));
     html! {
         section {
             h2 { "A new member" }
-            @if let Some(knock) = knock {
-                p { "Their browser shows " strong { (key_code::of(&knock.key)) } "." }
+            @if let Some(pairing) = pairing {
+                p { "Their browser shows " strong { (key_code::of(&pairing.key)) } "." }
                 (form::signed_then(
                     "member.set",
                     &json!({"member": {
-                        "key": hex::encode(knock.key), "roles": ["member"], "status": "Active",
+                        "key": hex::encode(pairing.key), "roles": ["member"], "status": "Active",
                     }}),
                     "/desk",
                     &html! {

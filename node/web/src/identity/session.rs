@@ -23,8 +23,10 @@ use dctrl_vault::{
 use maud::{Markup, html};
 
 use crate::{
-    Shared, Site,
-    common::{current_user::Holder, error::Fault, posted_form::Sent, response::see},
+    AppState, Site,
+    common::{
+        current_user::CurrentUser, error::ErrorPage, posted_form::PostedForm, response::redirect,
+    },
 };
 
 const TOKEN: &str = "dctrl-token";
@@ -32,18 +34,18 @@ const REFRESH: &str = "dctrl-refresh";
 /// A token with less time left is renewed.
 const LEFT_MIN: Duration = Duration::from_secs(3 * 60);
 
-/// Goes with a request that came with a session: its refresh token.
+/// The refresh token, attached to every request that belongs to a session.
 #[derive(Clone)]
 pub(crate) struct Session(pub(crate) Secret);
 
 /// The cookies of one browser.
 #[derive(Clone, Copy)]
-pub(crate) struct Jar {
-    /// All but a browser on this computer come over TLS.
+pub(crate) struct CookieJar {
+    /// True except for a browser on this computer, which may do without TLS.
     is_secure: bool,
 }
 
-impl Jar {
+impl CookieJar {
     pub(crate) fn of(site: &Site, client: Client) -> Self {
         let has_tls = site
             .url
@@ -54,7 +56,7 @@ impl Jar {
         }
     }
 
-    /// With this prefix no other host of the domain can set it.
+    /// Adds the prefix that keeps other hosts in the domain from setting the cookie.
     fn name(self, name: &str) -> String {
         format!("{}{name}", if self.is_secure { "__Host-" } else { "" })
     }
@@ -67,7 +69,7 @@ impl Jar {
         Some(String::from_utf8_lossy(value).into())
     }
 
-    /// Sets one, or with nothing takes it away.
+    /// Sets a cookie, or removes it if `value` is `None`.
     pub(crate) fn set(self, response: &mut Response, name: &str, value: Option<&Secret>) {
         let (value, life) = value.map_or(("", 0), |value| (value.expose(), SESSION_LIFE));
         let secure = if self.is_secure { "; Secure" } else { "" };
@@ -80,49 +82,49 @@ impl Jar {
         }
     }
 
-    /// The browser has this session from now on, or none.
-    pub(crate) fn hand(self, mut response: Response, tokens: Option<&Tokens>) -> Response {
+    /// Stores a session in the browser, or removes it if `tokens` is `None`.
+    pub(crate) fn set_session(self, mut response: Response, tokens: Option<&Tokens>) -> Response {
         self.set(&mut response, TOKEN, tokens.map(|tokens| &tokens.token));
         self.set(&mut response, REFRESH, tokens.map(|tokens| &tokens.refresh));
         response
     }
 }
 
-/// Stands before all pages for members.
-pub(crate) async fn carry(
-    State(shared): State<Arc<Shared>>,
+/// The middleware of all member routes. It turns session cookies into a bearer token.
+pub(crate) async fn authenticate(
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     request: Request,
     next: Next,
 ) -> Response {
-    let (site, headers) = (&shared.site, request.headers());
-    let jar = Jar::of(site, client);
+    let (site, headers) = (&app.site, request.headers());
+    let jar = CookieJar::of(site, client);
     let Some(refresh) = jar
         .get(headers, REFRESH)
         .filter(|_| !headers.contains_key(header::AUTHORIZATION))
     else {
         return next.run(request).await;
     };
-    let lasts = |shown: &Secret| {
-        token::holder(shown.expose(), site.cluster(), clock::now() + LEFT_MIN).is_ok()
+    let lasts = |presented: &Secret| {
+        token::holder(presented.expose(), site.cluster(), clock::now() + LEFT_MIN).is_ok()
     };
     if let Some(token) = jar.get(headers, TOKEN).filter(lasts) {
-        return next.run(showing(request, &token, refresh)).await;
+        return next.run(with_token(request, &token, refresh)).await;
     }
     match site.sign_in(move |it| it.refresh(&refresh, true)).await {
         Ok(tokens) => {
-            let request = showing(request, &tokens.token, tokens.refresh.clone());
-            jar.hand(next.run(request).await, Some(&tokens))
+            let request = with_token(request, &tokens.token, tokens.refresh.clone());
+            jar.set_session(next.run(request).await, Some(&tokens))
         }
         Err(refusal) if refusal.code() == RefusalCode::Unauth => {
-            jar.hand(next.run(request).await, None)
+            jar.set_session(next.run(request).await, None)
         }
-        // The session goes on when the vault is back. A browser's own key works meanwhile.
+        // The session resumes when the vault is back. A browser's own key works meanwhile.
         Err(_) => next.run(request).await,
     }
 }
 
-fn showing(mut request: Request, token: &Secret, refresh: Secret) -> Request {
+fn with_token(mut request: Request, token: &Secret, refresh: Secret) -> Request {
     if let Ok(token) = HeaderValue::from_str(token.expose()) {
         request.headers_mut().insert(header::AUTHORIZATION, token);
         request.extensions_mut().insert(Session(refresh));
@@ -130,25 +132,25 @@ fn showing(mut request: Request, token: &Secret, refresh: Secret) -> Request {
     request
 }
 
-/// `POST /sign-out`. The browser forgets the session, whatever the vault says.
+/// `POST /sign-out`. The cookies are removed even if the vault fails.
 pub(crate) async fn sign_out(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
-    _: Sent,
+    _: PostedForm,
 ) -> Response {
-    let jar = Jar::of(&shared.site, client);
+    let jar = CookieJar::of(&app.site, client);
     let refresh = jar.get(&headers, REFRESH).unwrap_or_default();
-    let page = match shared.site.sign_in(move |it| it.sign_out(&refresh)).await {
+    let page = match app.site.sign_in(move |it| it.sign_out(&refresh)).await {
         Err(refusal) if refusal.code() != RefusalCode::Unauth => {
-            Fault::from(refusal).into_response()
+            ErrorPage::from(refusal).into_response()
         }
-        _ => see("/sign-in"),
+        _ => redirect("/sign-in"),
     };
-    jar.hand(page, None)
+    jar.set_session(page, None)
 }
 
-/// What signs in, in words of ours: nothing that a stranger wrote is kept.
+/// Names the browser and its system from a fixed list, so that no untrusted text is stored.
 pub(crate) fn device(headers: &HeaderMap) -> String {
     let agent = headers
         .get(header::USER_AGENT)
@@ -162,9 +164,9 @@ pub(crate) fn device(headers: &HeaderMap) -> String {
     }
 }
 
-pub(crate) fn sign_out_button(holder: &Holder) -> Markup {
+pub(crate) fn sign_out_button(user: &CurrentUser) -> Markup {
     html! {
-        @if holder.session.is_some() {
+        @if user.session.is_some() {
             form class="acts" method="post" action="/sign-out" {
                 button class="act second" id="sign-out" { "Sign out" }
             }
@@ -178,12 +180,12 @@ mod tests {
 
     #[test]
     fn over_tls_only_a_cookie_of_this_very_host_counts() {
-        let jar = Jar { is_secure: true };
+        let jar = CookieJar { is_secure: true };
         let line =
             HeaderValue::from_bytes("x=ü; dctrl-token=planted; __Host-dctrl-token=own".as_bytes());
         let headers = HeaderMap::from_iter([(header::COOKIE, line.unwrap())]);
         assert_eq!(jar.get(&headers, TOKEN).unwrap().expose(), "own");
-        let mut response = see("/");
+        let mut response = redirect("/");
         jar.set(&mut response, TOKEN, Some(&"new".into()));
         let set = response.headers()[header::SET_COOKIE].to_str().unwrap();
         assert!(

@@ -19,16 +19,18 @@ use serde_json::Value;
 
 use super::{personal_data, session::Session, sign_in};
 use crate::{
-    Shared,
-    common::{current_user::Visitor, error::Fault, posted_form::Sent, response::see},
+    AppState,
+    common::{
+        current_user::Visitor, error::ErrorPage, posted_form::PostedForm, response::redirect,
+    },
 };
 
-/// For how long the forms of a page can be sent, milliseconds.
+/// For how long the forms of a page can be sent.
 const PAGE_LIFE_MS: u64 = 60 * 60 * 1000;
 const CODE: &str = "_code";
 
-/// Of one showing of a page. The same form with the same stamp is the same action, and takes
-/// effect once.
+/// Makes the stamp for one rendering of a page. A form that is sent twice with the same stamp takes
+/// effect only once.
 pub(crate) fn stamp() -> String {
     format!(
         "{}.{}",
@@ -37,7 +39,7 @@ pub(crate) fn stamp() -> String {
     )
 }
 
-async fn wanted(sent: &Sent, visitor: Visitor) -> Result<(Unsigned, Value), Refusal> {
+async fn unsigned(posted: &PostedForm, visitor: Visitor) -> Result<(Unsigned, Value), Refusal> {
     let old = || {
         Refusal::rule(
             RefusalCode::Invalid,
@@ -45,14 +47,14 @@ async fn wanted(sent: &Sent, visitor: Visitor) -> Result<(Unsigned, Value), Refu
             "That page was open for too long.",
         )
     };
-    let stamp = sent.text(form::STAMP);
+    let stamp = posted.text(form::STAMP);
     let end = stamp.split_once('.').and_then(|(end, _)| end.parse().ok());
     let expires_at_ms = end.filter(|end| now_ms() < *end).ok_or_else(old)?;
-    let body = form::payload(&sent.fields().collect::<Vec<_>>()).ok_or_else(old)?;
-    let action = action::find(sent.text(form::ACTION))?;
+    let body = form::payload(&posted.fields().collect::<Vec<_>>()).ok_or_else(old)?;
+    let action = action::find(posted.text(form::ACTION))?;
     let signed = match visitor {
-        Visitor::Member(holder) if body.get(personal_data::PLAIN).is_some() => {
-            personal_data::seal(&holder, &body).await?
+        Visitor::Member(user) if body.get(personal_data::PLAIN).is_some() => {
+            personal_data::seal(&user, &body).await?
         }
         _ => body.clone(),
     };
@@ -74,15 +76,15 @@ async fn wanted(sent: &Sent, visitor: Visitor) -> Result<(Unsigned, Value), Refu
     ))
 }
 
-/// `POST` to any page for members.
-pub(crate) async fn sent(
-    State(shared): State<Arc<Shared>>,
+/// Handles `POST` to any page for members.
+pub(crate) async fn submit(
+    State(app): State<Arc<AppState>>,
     session: Option<Extension<Session>>,
     uri: Uri,
     visitor: Visitor,
-    sent: Sent,
-) -> Result<Response, Fault> {
-    let site = &shared.site;
+    posted: PostedForm,
+) -> Result<Response, ErrorPage> {
+    let site = &app.site;
     let here = uri.path_and_query().map_or("/me", |here| here.as_str());
     let Some(Extension(Session(refresh))) = session else {
         let refusal = Refusal::rule(
@@ -90,46 +92,46 @@ pub(crate) async fn sent(
             "session.ended",
             "You are not signed in any more.",
         );
-        return Err(Fault::unpaid(refusal, "/sign-in"));
+        return Err(ErrorPage::before_payment(refusal, "/sign-in"));
     };
-    let (wanted, body) = wanted(&sent, visitor)
+    let (unsigned, body) = unsigned(&posted, visitor)
         .await
-        .map_err(|refusal| Fault::unpaid(refusal, here))?;
-    let (action, code) = (wanted.action, sent.secret(CODE));
+        .map_err(|refusal| ErrorPage::before_payment(refusal, here))?;
+    let (action, code) = (unsigned.action, posted.secret(CODE));
     let signed = match site
-        .sign_in(move |it| it.sign(&refresh, wanted, code.expose()))
+        .sign_in(move |it| it.sign(&refresh, unsigned, code.expose()))
         .await
     {
         Err(refusal) if refusal.rule.starts_with("factor.") => {
-            let main = step_up(action, &body, &sent, &refusal, here);
+            let main = step_up(action, &body, &posted, &refusal, here);
             return Ok(sign_in::page(site, "Is it you?", Some(&refusal), &main));
         }
-        signed => signed.map_err(|refusal| Fault::unpaid(refusal, here))?,
+        signed => signed.map_err(|refusal| ErrorPage::before_payment(refusal, here))?,
     };
-    site.order(signed)
+    site.submit(signed)
         .await
-        .map_err(|refusal| Fault::of_action(refusal, here))?;
-    let then = Some(sent.text(form::THEN))
+        .map_err(|refusal| ErrorPage::after_action(refusal, here))?;
+    let then = Some(posted.text(form::THEN))
         .filter(|then| ["/me", "/desk"].iter().any(|own| then.starts_with(own)));
-    Ok(see(then.unwrap_or(here)))
+    Ok(redirect(then.unwrap_or(here)))
 }
 
 fn step_up(
     action: &Description,
     body: &Value,
-    sent: &Sent,
+    posted: &PostedForm,
     refusal: &Refusal,
     back: &str,
 ) -> Markup {
     html! {
-        @if refusal.rule == sign_in::NEEDED { p { (refusal.message) } }
+        @if refusal.rule == sign_in::CODE_NEEDED { p { (refusal.message) } }
         section {
             h2 { "You sign" }
             p { (action.summary) }
             dl { (terms("", body)) }
         }
         form method="post" {
-            @for (name, value) in sent.fields().filter(|(name, _)| *name != CODE) {
+            @for (name, value) in posted.fields().filter(|(name, _)| *name != CODE) {
                 (form::hidden(name, value))
             }
             (sign_in::code_field("Code, or a recovery code", CODE))
@@ -141,7 +143,7 @@ fn step_up(
     }
 }
 
-/// Each value that an action carries.
+/// Lists every value in an action.
 fn terms(name: &str, value: &Value) -> Markup {
     html! {
         @match value {

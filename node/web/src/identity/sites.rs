@@ -16,38 +16,38 @@ use dctrl_ui::components::{form, qr};
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::join::gives;
+use super::join::granted_role;
 use crate::{
-    admin::{navigation, require_desk},
+    admin::{navigation, require_admin},
     common::{
-        current_user::Holder, error::Fault, query::field, records::Facts, response::see,
-        service::said, time,
+        current_user::CurrentUser, error::ErrorPage, query::field, records::Records,
+        response::redirect, service::reply_or_refusal, time,
     },
 };
 
-const HERE: &str = "/desk/people";
-const DONE: &str = "/desk/people?done";
-/// People of one site that are listed, those with an office first.
+const PATH: &str = "/desk/people";
+const DONE_PATH: &str = "/desk/people?done";
+/// How many people of one site are listed. Staff come first.
 const LISTED_MAX: usize = 100;
 
 /// `GET /desk/people`
-pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let mut facts = holder.facts_with_sites(&["invitation"]).await?;
-    let listed = holder
+pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let mut records = user.records_with_sites(&["invitation"]).await?;
+    let listed = user
         .sites(InvitationMake::ACTION.permission)
         .map(|id| format!("{id}/"))
         .collect();
-    facts.roles = holder.records("role", listed).await?.roles;
-    let may_invite = |site_id: &str| holder.may(InvitationMake::ACTION, site_id, &facts);
-    let own: Vec<&Site> = facts
+    records.roles = user.records_by_id("role", listed).await?.roles;
+    let may_invite = |site_id: &str| user.may(InvitationMake::ACTION, site_id, &records);
+    let own: Vec<&Site> = records
         .sites
         .iter()
         .filter(|site| may_invite(&site.id))
         .collect();
     let has = |permission| {
-        holder.is("operator")
-            || holder
+        user.is("operator")
+            || user
                 .caller
                 .sites
                 .iter()
@@ -55,13 +55,13 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
     };
     let main = html! {
         h1 { "Sites and people" }
-        (navigation(&holder, HERE))
+        (navigation(&user, PATH))
         @if own.is_empty() { p { "You give roles at no site." } }
-        @for site in own { (of_site(&holder, site, &facts)) }
-        @if has(Permission::Cash) || holder.is("staff") { (cash()) }
+        @for site in own { (of_site(&user, site, &records)) }
+        @if has(Permission::Cash) || user.is("staff") { (cash()) }
         @if has(Permission::People) { (suspensions()) }
         @if may_invite("") {
-            section { h2 { "At no site" } (invitations("", &[], &facts)) }
+            section { h2 { "At no site" } (invitations("", &[], &records)) }
             details {
                 summary id="new-site" { "A new site" }
                 (form::signed("site.set", &json!({}), &html! {
@@ -72,7 +72,7 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
             }
         }
     };
-    Ok(holder.page("Sites and people", &main))
+    Ok(user.page("Sites and people", &main))
 }
 
 fn cash() -> Markup {
@@ -82,7 +82,7 @@ fn cash() -> Markup {
             @for (title, paid_out) in [("A member pays in", false), ("A member has asked for some", true)] {
                 details {
                     summary { (title) }
-                    (form::signed_then("tab.cash", &json!({"paid_out": paid_out}), DONE, &html! {
+                    (form::signed_then("tab.cash", &json!({"paid_out": paid_out}), DONE_PATH, &html! {
                         (form::id("Member id", "member_id"))
                         (form::number("How many sats", "sats"))
                         (form::text("What changed hands, such as 20 euros", "reason"))
@@ -101,7 +101,7 @@ fn suspensions() -> Markup {
             @for (title, lift) in [("Suspend a member", false), ("End a suspension", true)] {
                 details {
                     summary { (title) }
-                    (form::signed_then("member.suspend", &json!({"lift": lift}), DONE, &html! {
+                    (form::signed_then("member.suspend", &json!({"lift": lift}), DONE_PATH, &html! {
                         (form::id("Member id", "member_id"))
                         div class="acts" { button class="act second" { (title) } }
                     }))
@@ -111,15 +111,15 @@ fn suspensions() -> Markup {
     }
 }
 
-fn of_site(holder: &Holder, site: &Site, facts: &Facts) -> Markup {
-    let grants = holder.may(SiteGrant::ACTION, &site.id, facts);
+fn of_site(user: &CurrentUser, site: &Site, records: &Records) -> Markup {
+    let grants = user.may(SiteGrant::ACTION, &site.id, records);
     let roles = ROLES
         .iter()
         .rev()
         .filter(|(role, _)| grants || !is_office(role));
     let mut roles: Vec<(&str, &str)> = roles.map(|(role, _)| (*role, *role)).collect();
     roles.sort_by_key(|(role, _)| *role != "member");
-    let mut people: Vec<_> = facts
+    let mut people: Vec<_> = records
         .roles
         .iter()
         .filter(|row| row.site_id == site.id)
@@ -132,7 +132,7 @@ fn of_site(holder: &Holder, site: &Site, facts: &Facts) -> Markup {
             @if people.len() > LISTED_MAX {
                 p class="quiet" { "All " (people.len()) ": " code { "dctrl sites list" } }
             }
-            (invitations(&site.id, &roles, facts))
+            (invitations(&site.id, &roles, records))
             @if grants {
                 details class="grant" {
                     summary { "Change a role" }
@@ -147,8 +147,8 @@ fn of_site(holder: &Holder, site: &Site, facts: &Facts) -> Markup {
     }
 }
 
-/// Those that are open, and a form for one more.
-fn invitations(site_id: &str, roles: &[(&str, &str)], facts: &Facts) -> Markup {
+/// Lists the open invitations, with a form for a new one.
+fn invitations(site_id: &str, roles: &[(&str, &str)], records: &Records) -> Markup {
     let open = |issued: &IssuedInvitation| {
         let is_open = |it: &Invitation| {
             !issued.cancelled && issued.used < it.uses && now_ms() < it.expires_at_ms
@@ -160,12 +160,12 @@ fn invitations(site_id: &str, roles: &[(&str, &str)], facts: &Facts) -> Markup {
     };
     html! {
         ul class="rows" {
-            @for issued in &facts.invitations {
+            @for issued in &records.invitations {
                 @if let Some(it) = open(issued) {
                     li {
                         span class="what" {
-                            "Invitation as " (gives(&it))
-                            small { (issued.used) " of " (it.uses) " used. End: " (time::time(it.expires_at_ms)) }
+                            "Invitation as " (granted_role(&it))
+                            small { (issued.used) " of " (it.uses) " used. End: " (time::relative(it.expires_at_ms)) }
                         }
                         (form::button("invitation.cancel", &json!({"invitation_id": issued.id}), "Take back"))
                     }
@@ -185,15 +185,15 @@ fn invitations(site_id: &str, roles: &[(&str, &str)], facts: &Facts) -> Markup {
     }
 }
 
-/// `GET /desk/invite`: first what is to be signed, then the link. Its code follows from the node's
-/// key and from who asks, so that nobody can slip one of their own into the page's address.
+/// `GET /desk/invite`. It shows the invitation to sign, and afterwards its link. The code is
+/// derived from the node's key and the user, so that nobody can plant their own code in the URL.
 pub(crate) async fn invite(
-    holder: Holder,
+    user: CurrentUser,
     RawQuery(query): RawQuery,
     headers: HeaderMap,
-) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let (site, query) = (holder.site(), query.unwrap_or_default());
+) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let (site, query) = (user.site(), query.unwrap_or_default());
     let named = |name| field(query.as_bytes(), name);
     let number = |name| {
         named(name)
@@ -201,17 +201,17 @@ pub(crate) async fn invite(
             .unwrap_or(1)
     };
     let Some(occasion) = named("occasion") else {
-        return Ok(see(&format!(
+        return Ok(redirect(&format!(
             "/desk/invite?{query}&occasion={}",
             hex::encode(fresh_request_id())
         )));
     };
     let code = invitation::code(
         &site.identity,
-        format!("{} {occasion}", holder.member.id).as_bytes(),
+        format!("{} {occasion}", user.member.id).as_bytes(),
     );
     let key = invitation::key(&code)?.public_key();
-    let main = match said(site.service.invitation(key, now_ms()).await) {
+    let main = match reply_or_refusal(site.service.invitation(key, now_ms()).await) {
         Ok(made) => {
             let link = format!(
                 "{}/join/{code}",
@@ -221,7 +221,7 @@ pub(crate) async fn invite(
                 (terms(&made))
                 (qr::code(&link, "The invitation as a QR code"))
                 code class="code" id="link" { (link) }
-                div class="acts" { a class="act second" href=(HERE) { "Done" } }
+                div class="acts" { a class="act second" href=(PATH) { "Done" } }
             }
         }
         Err(refusal) if refusal.rule == "invitation" => {
@@ -241,10 +241,10 @@ pub(crate) async fn invite(
         }
         Err(refusal) => html! {
             p role="status" { (refusal.message) }
-            div class="acts" { a class="act" href=(HERE) { "Back" } }
+            div class="acts" { a class="act" href=(PATH) { "Back" } }
         },
     };
-    Ok(holder.page("An invitation", &html! { h1 { "An invitation" } (main) }))
+    Ok(user.page("An invitation", &html! { h1 { "An invitation" } (main) }))
 }
 
 fn terms(invitation: &Invitation) -> Markup {
@@ -252,13 +252,13 @@ fn terms(invitation: &Invitation) -> Markup {
         p {
             @if !invitation.member_id.is_empty() { (invitation.member_id) }
             @else if invitation.uses == 1 { "One person" } @else { (invitation.uses) " people" }
-            " can join with its link, as " strong { (gives(invitation)) } ". It ends "
-            (time::time(invitation.expires_at_ms)) "."
+            " can join with its link, as " strong { (granted_role(invitation)) } ". It ends "
+            (time::relative(invitation.expires_at_ms)) "."
         }
     }
 }
 
-/// Where the browser has found these pages, if the settings do not say it.
+/// The origin that the browser used, for when the settings give no URL.
 fn origin(headers: &HeaderMap) -> String {
     let host = headers
         .get(header::HOST)

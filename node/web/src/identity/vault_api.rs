@@ -16,44 +16,45 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::{
-    Shared,
+    AppState,
     common::{
         json::{self, Problem},
         query::field,
     },
 };
 
-pub(crate) fn routes() -> Router<Arc<Shared>> {
+pub(crate) fn routes() -> Router<Arc<AppState>> {
     Router::new()
         .route("/vault/secrets/{*path}", get(read).put(write))
         .route("/vault/renew", post(renew))
         .route("/vault/leases", post(derive))
 }
 
-/// Whoever asks, with what they say is a lease.
-struct Lessee(Keeper, Secret);
+/// A caller, with the lease that they present. The vault has not checked it yet.
+struct LeaseClient(Keeper, Secret);
 
-impl FromRequestParts<Arc<Shared>> for Lessee {
+impl FromRequestParts<Arc<AppState>> for LeaseClient {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<Shared>) -> Result<Self, Problem> {
-        let shown = parts.headers.get(header::AUTHORIZATION);
-        let lease = shown.and_then(|shown| shown.to_str().ok()?.split_whitespace().next_back());
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
+        let header_value = parts.headers.get(header::AUTHORIZATION);
+        let lease = header_value
+            .and_then(|header_value| header_value.to_str().ok()?.split_whitespace().next_back());
         Ok(Self(
-            shared.site.keeper()?.clone(),
+            app.site.vault()?.clone(),
             lease.unwrap_or_default().into(),
         ))
     }
 }
 
-impl Lessee {
-    async fn ask<T: Serialize + Send + 'static>(
+impl LeaseClient {
+    async fn call<T: Serialize + Send + 'static>(
         self,
         work: impl FnOnce(&mut Unsealed, Secret, u64) -> Result<T, Refusal> + Send + 'static,
     ) -> Result<Response, Problem> {
-        let Self(keeper, lease) = self;
+        let Self(handle, lease) = self;
         json::answer(
-            keeper
+            handle
                 .ask(move |kept, now| work(kept.vault.unsealed()?, lease, now))
                 .await,
         )
@@ -61,7 +62,7 @@ impl Lessee {
 }
 
 async fn read(
-    lessee: Lessee,
+    client: LeaseClient,
     Path(path): Path<String>,
     RawQuery(query): RawQuery,
 ) -> Result<Response, Problem> {
@@ -75,8 +76,8 @@ async fn read(
             "A version is a number.",
         )
     })?;
-    lessee
-        .ask(move |vault, lease, now| vault.get(&Asker::Lease(lease), &path, version, now))
+    client
+        .call(move |vault, lease, now| vault.get(&Asker::Lease(lease), &path, version, now))
         .await
 }
 
@@ -86,25 +87,29 @@ struct Written {
     value: Secret,
 }
 
-async fn write(lessee: Lessee, Path(path): Path<String>, body: Bytes) -> Result<Response, Problem> {
+async fn write(
+    client: LeaseClient,
+    Path(path): Path<String>,
+    body: Bytes,
+) -> Result<Response, Problem> {
     let Written { value } = json::read(&body)?;
-    lessee
-        .ask(move |vault, lease, now| {
+    client
+        .call(move |vault, lease, now| {
             let version = vault.put(&Asker::Lease(lease), &path, value, now)?;
             Ok(json!({"version": version}))
         })
         .await
 }
 
-async fn renew(lessee: Lessee) -> Result<Response, Problem> {
-    lessee
-        .ask(|vault, lease, now| Ok(json!({"until": vault.renew(&lease, now)?})))
+async fn renew(client: LeaseClient) -> Result<Response, Problem> {
+    client
+        .call(|vault, lease, now| Ok(json!({"until": vault.renew(&lease, now)?})))
         .await
 }
 
-async fn derive(lessee: Lessee, body: Bytes) -> Result<Response, Problem> {
+async fn derive(client: LeaseClient, body: Bytes) -> Result<Response, Problem> {
     let terms = json::read(&body)?;
-    lessee
-        .ask(move |vault, lease, now| vault.lease(&Asker::Lease(lease), terms, now))
+    client
+        .call(move |vault, lease, now| vault.lease(&Asker::Lease(lease), terms, now))
         .await
 }

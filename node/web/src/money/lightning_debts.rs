@@ -4,13 +4,17 @@ use dctrl_ui::{components::form, features::lightning};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::{current_user::Holder, records::Facts};
+use crate::common::{current_user::CurrentUser, records::Records};
 
-/// Of the holder's own node, and of the machines that they look after.
-pub(crate) fn losses(holder: &Holder, facts: &Facts, tends: &dyn Fn(&str) -> bool) -> Markup {
-    let listed = facts.invoices.iter().filter(|one| one.needs_operator());
+/// Lists the unpaid vends of the user's own node and of the machines that they manage.
+pub(crate) fn losses(
+    user: &CurrentUser,
+    records: &Records,
+    manages: &dyn Fn(&str) -> bool,
+) -> Markup {
+    let listed = records.invoices.iter().filter(|one| one.needs_operator());
     html! {
-        @for one in listed.filter(|one| one.operator_id == holder.member.id || tends(&one.machine_id)) {
+        @for one in listed.filter(|one| one.operator_id == user.member.id || manages(&one.machine_id)) {
             section class="loss" {
                 h2 { "It came out unpaid" }
                 p { (lightning::loss(one)) }
@@ -20,16 +24,16 @@ pub(crate) fn losses(holder: &Holder, facts: &Facts, tends: &dyn Fn(&str) -> boo
     }
 }
 
-pub(crate) fn debts(holder: &Holder, facts: &Facts) -> Markup {
-    let owes = facts
+pub(crate) fn debts(user: &CurrentUser, records: &Records) -> Markup {
+    let owes = records
         .lightning
         .iter()
-        .any(|node| node.operator_id == holder.member.id && node.debt_sats > 0);
+        .any(|node| node.operator_id == user.member.id && node.debt_sats > 0);
     html! {
-        @if !facts.lightning.is_empty() {
+        @if !records.lightning.is_empty() {
             section id="lightning" {
                 h2 { "Lightning" }
-                @for node in &facts.lightning { p { (lightning::node(node)) } }
+                @for node in &records.lightning { p { (lightning::node(node)) } }
                 @if owes {
                     details {
                         summary { "Pay what you owe from your tab" }

@@ -5,16 +5,15 @@ use dctrl_ui::{components::form, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 
-use crate::common::current_user::Holder;
+use crate::common::current_user::CurrentUser;
 
-pub(crate) fn payout_to_approve(payout: &Payout, holder: &Holder) -> Markup {
+pub(crate) fn payout_to_approve(payout: &Payout, user: &CurrentUser) -> Markup {
     let txid = payout
         .versions
         .last()
         .map(|version| hex::encode(&version.txid));
     let decided = payout.approvals.iter().chain(&payout.rejections);
-    let decides =
-        holder.is("copayer") && !decided.clone().any(|one| one.member_id == holder.member.id);
+    let decides = user.is("copayer") && !decided.clone().any(|one| one.member_id == user.member.id);
     html! {
         section {
             h2 { "Pay out " (money::sats(payout.amount_sats)) "?" }

@@ -11,19 +11,19 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::top_up;
-use crate::common::{current_user::Holder, error::Fault};
+use crate::common::{current_user::CurrentUser, error::ErrorPage};
 
-pub(crate) async fn tab_of(holder: &Holder) -> Result<TabReply, Refusal> {
-    let question = GetTabRequest {
-        member_id: holder.member.id.clone(),
+pub(crate) async fn tab_of(user: &CurrentUser) -> Result<TabReply, Refusal> {
+    let request = GetTabRequest {
+        member_id: user.member.id.clone(),
     };
-    let ask = || holder.ask(question.clone(), |to, it| to.get_tab(it));
+    let call = || user.call(request.clone(), |api, it| api.get_tab(it));
     let is_awaited = |reply: &TabReply| reply.invoice.iter().any(LightningInvoice::is_awaited);
-    holder.site().with_invoice(ask, is_awaited).await
+    user.site().with_invoice(call, is_awaited).await
 }
 
-pub(crate) async fn tab(holder: &Holder, is_guest: bool) -> Result<Markup, Fault> {
-    let reply = tab_of(holder).await?;
+pub(crate) async fn section(user: &CurrentUser, is_guest: bool) -> Result<Markup, ErrorPage> {
+    let reply = tab_of(user).await?;
     let view = reply.tab.clone().unwrap_or_default();
     let address = view.tab.clone().unwrap_or_default();
     Ok(html! {
@@ -42,7 +42,7 @@ pub(crate) async fn tab(holder: &Holder, is_guest: bool) -> Result<Markup, Fault
                     (form::button("tab.top_up", &json!({}), "Top up"))
                 }
             }
-                        @if !is_guest { (top_up::top_up(&reply, holder.session.is_some())) }
+            @if !is_guest { (top_up::section(&reply, user.session.is_some())) }
             @if !address.address.is_empty() && !address.address_used {
                 details {
                     summary { "Top up on the chain" }
@@ -53,7 +53,7 @@ pub(crate) async fn tab(holder: &Holder, is_guest: bool) -> Result<Markup, Fault
                     p class="quiet" { "What is paid there is yours when it is deep enough in the chain." }
                 }
             }
-                        @if !is_guest {
+            @if !is_guest {
                 (to_somebody("Give some to a member", "tab.transfer", "to_member_id", "Give"))
                 (to_somebody("Ask staff for cash", "tab.request_cash", "from_member_id", "Ask"))
             }

@@ -12,8 +12,9 @@ use dctrl_ui::{
 use maud::{Markup, html};
 use serde_json::json;
 
-/// The last one, and how to get another. `stands_still` where no script renews the page.
-pub(crate) fn top_up(reply: &TabReply, stands_still: bool) -> Markup {
+/// Shows the latest top-up and a form for a new one. `is_static` is true if no script updates the
+/// page.
+pub(crate) fn section(reply: &TabReply, is_static: bool) -> Markup {
     let tab = reply.tab.as_ref().and_then(|view| view.tab.as_ref());
     html! {
         @if let Some(invoice) = reply.invoice.as_ref().filter(|it| !it.for_dues) {
@@ -22,7 +23,7 @@ pub(crate) fn top_up(reply: &TabReply, stands_still: bool) -> Markup {
                 (stage.mark())
                 p { (stage.sentence) }
                 @if stage.step == Step::Pay { (bill(invoice, tab.map_or("", |tab| &tab.address))) }
-                @if stands_still && !stage.step.is_end() { a class="act third" href="/me" { "Look again" } }
+                @if is_static && !stage.step.is_end() { a class="act third" href="/me" { "Look again" } }
             }
         }
         @if reply.lightning_sats_max > 0 {
@@ -73,7 +74,7 @@ fn stage(invoice: &LightningInvoice) -> Stage {
     }
 }
 
-/// With the member's address, for wallets without Lightning.
+/// Shows an invoice together with the member's address, for wallets without Lightning.
 pub(crate) fn bill(invoice: &LightningInvoice, address: &str) -> Markup {
     let uri = money::unified(address, invoice.sats, Some(&invoice.bolt11));
     html! {

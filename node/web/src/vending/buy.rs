@@ -16,17 +16,17 @@ use dctrl_proto::{
 use dctrl_ui::{components::stage::Step, features::vend};
 
 use crate::{
-    Shared,
-    common::{error::Fault, query, response},
+    AppState,
+    common::{error::ErrorPage, query, response},
 };
 
-/// The rule by which the ledger keeps one key from holding all units of a machine.
+/// The error code for a key that has reserved too many units of a machine.
 const FULL: &str = "vend.open_quotes";
-/// Longest form, bytes.
+/// The size limit of a posted form.
 const FORM_BYTES_MAX: usize = 4 * 1024;
 
-/// Another site's page cannot buy for its visitors.
-fn from_here(headers: &HeaderMap) -> Result<(), Refusal> {
+/// Keeps other sites from buying on behalf of their visitors.
+fn require_same_origin(headers: &HeaderMap) -> Result<(), Refusal> {
     if is_from_here(headers) {
         return Ok(());
     }
@@ -34,28 +34,28 @@ fn from_here(headers: &HeaderMap) -> Result<(), Refusal> {
     Err(Refusal::rule(RefusalCode::Denied, "http.origin", message))
 }
 
-/// Somebody has chosen: asks for a price, with a claim code that is theirs alone.
+/// Requests a quote for the chosen slot, with a new claim code, and redirects to the checkout.
 pub(crate) async fn choose(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(machine_id): Path<String>,
     headers: HeaderMap,
     body: Body,
-) -> Result<Response, Fault> {
+) -> Result<Response, ErrorPage> {
     let back = format!("/m/{machine_id}");
-    let fault = |refusal| Fault::unpaid(refusal, back.clone());
-    from_here(&headers).map_err(fault)?;
+    let error = |refusal| ErrorPage::before_payment(refusal, back.clone());
+    require_same_origin(&headers).map_err(error)?;
     let form = axum::body::to_bytes(body, FORM_BYTES_MAX).await;
     let slot = form.ok().and_then(|form| query::field(&form, "slot"));
     let slot = slot.ok_or_else(|| {
         let message = "Nothing was chosen.";
-        fault(Refusal::rule(RefusalCode::Invalid, "form.slot", message))
+        error(Refusal::rule(RefusalCode::Invalid, "form.slot", message))
     })?;
     let mut secret = [0; CLAIM_SECRET_BYTES];
     let filled = getrandom::fill(&mut secret);
     let key = filled.ok().and_then(|()| ClaimKey::new(&secret));
     let key = key.ok_or_else(|| {
         let (code, rule) = (RefusalCode::Unavailable, "node.random");
-        fault(Refusal::rule(code, rule, "No claim code can be made now."))
+        error(Refusal::rule(code, rule, "No claim code can be made now."))
     })?;
     let quote = VendQuote {
         machine_id: machine_id.clone(),
@@ -63,74 +63,75 @@ pub(crate) async fn choose(
         claim_key: key.public(),
         ..VendQuote::default()
     };
-    let mut asked = shared.site.act(&quote).await;
-    if asked.as_ref().is_err_and(|refusal| refusal.rule == FULL)
-        && let Some(vend_id) = shared.tray.forsaken(&machine_id, Instant::now())
+    let mut quoted = app.site.submit_as_node(&quote).await;
+    if quoted.as_ref().is_err_and(|refusal| refusal.rule == FULL)
+        && let Some(vend_id) = app.open_quotes.take_abandoned(&machine_id, Instant::now())
     {
-        // Whoever asked for it pays late, if at all, and then has the claim code.
-        let _ = shared.site.act(&VendCancel { vend_id }).await;
-        asked = shared.site.act(&quote).await;
+        // If that guest still pays, their claim code gets the money back.
+        let _ = app.site.submit_as_node(&VendCancel { vend_id }).await;
+        quoted = app.site.submit_as_node(&quote).await;
     }
-    let vend = asked.map_err(fault)?;
-    shared.tray.add(&vend, &machine_id);
-    Ok(response::see(&format!(
+    let vend = quoted.map_err(error)?;
+    app.open_quotes.add(&vend, &machine_id);
+    Ok(response::redirect(&format!(
         "/pay/{vend}?code={}",
         hex::encode(secret)
     )))
 }
 
-/// Somebody does not want it any more: others can have it at once. The page goes on, for
-/// whoever has paid a moment ago.
+/// Cancels a vend, so that others can buy the product at once. The checkout page stays available in
+/// case the guest has just paid.
 pub(crate) async fn cancel(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
     headers: HeaderMap,
-) -> Result<Response, Fault> {
+) -> Result<Response, ErrorPage> {
     let back = purchase(&id, query.as_deref());
-    from_here(&headers).map_err(|refusal| Fault::of_purchase(refusal, back.clone()))?;
+    require_same_origin(&headers)
+        .map_err(|refusal| ErrorPage::after_purchase(refusal, back.clone()))?;
     let cancel = VendCancel { vend_id: id };
-    match shared.site.act(&cancel).await {
+    match app.site.submit_as_node(&cancel).await {
         Err(refusal) if refusal.code() == RefusalCode::Unavailable => {
-            Err(Fault::of_purchase(refusal, back))
+            Err(ErrorPage::after_purchase(refusal, back))
         }
-        // Money is on its way, it is over, or another node has asked for the price: the page
-        // tells how it is.
-        _ => Ok(response::see(&back)),
+        // A payment is on its way, the vend has ended, or another node made the quote. The checkout
+        // page explains which.
+        _ => Ok(response::redirect(&back)),
     }
 }
 
-/// The page of a purchase, with what its address says.
+/// The URL of a checkout page, with its query string.
 pub(crate) fn purchase(id: &str, query: Option<&str>) -> String {
     let query = query.map(|query| format!("?{query}")).unwrap_or_default();
     format!("/pay/{id}{query}")
 }
 
-/// Pays where the chain is simulated.
+/// Pays for a vend on the simulated bitcoin network.
 pub(crate) async fn play(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
     headers: HeaderMap,
-) -> Result<Response, Fault> {
+) -> Result<Response, ErrorPage> {
     let back = purchase(&id, query.as_deref());
-    let fault = |refusal| Fault::of_purchase(refusal, back.clone());
-    from_here(&headers).map_err(fault)?;
-    let Some(pay) = &shared.site.play_money else {
+    let error = |refusal| ErrorPage::after_purchase(refusal, back.clone());
+    require_same_origin(&headers).map_err(error)?;
+    let Some(pay) = &app.site.play_money else {
         let message = "This federation takes real money only.";
-        return Err(fault(Refusal::rule(
+        return Err(error(Refusal::rule(
             RefusalCode::Denied,
             "chain.real",
             message,
         )));
     };
-    let vend = shared.site.vend(&id).await.map_err(fault)?;
+    let vend = app.site.vend(&id).await.map_err(error)?;
     let left = vend.price_sats.saturating_sub(vend.received_sats);
     if vend::stage(&vend).step == Step::Pay && left > 0 {
         pay(vend.address, left).await.map_err(|why| {
             let code = RefusalCode::Unavailable;
-            fault(Refusal::rule(code, "chain.simulated", why))
+            error(Refusal::rule(code, "chain.simulated", why))
         })?;
     }
-    Ok(response::see(&back))
+    Ok(response::redirect(&back))
 }

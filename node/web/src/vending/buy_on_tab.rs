@@ -13,21 +13,21 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::shop;
-use crate::common::{current_user::Holder, error::Fault, service::product_ids};
+use crate::common::{current_user::CurrentUser, error::ErrorPage, service::product_ids};
 
-/// Puts what the member pays in the place of what everybody does.
-async fn own_prices(holder: &Holder, machines: &mut [MachineView]) -> Result<(), Refusal> {
-    for site_id in holder.sites(Permission::Buy) {
+/// Replaces the public prices with the member's own.
+async fn own_prices(user: &CurrentUser, machines: &mut [MachineView]) -> Result<(), Refusal> {
+    for site_id in user.sites(Permission::Buy) {
         let is_there = |view: &MachineView| view.machine.iter().any(|one| one.site == site_id);
         if !machines.iter().any(is_there) {
             continue;
         }
-        let question = GetPricesRequest {
+        let request = GetPricesRequest {
             site_id: site_id.to_owned(),
-            member_id: holder.member.id.clone(),
+            member_id: user.member.id.clone(),
         };
-        let own = holder
-            .ask(question, |to, it| to.get_prices(it))
+        let own = user
+            .call(request, |api, it| api.get_prices(it))
             .await?
             .slots;
         let there = machines.iter_mut().filter(|view| is_there(view));
@@ -43,14 +43,17 @@ async fn own_prices(holder: &Holder, machines: &mut [MachineView]) -> Result<(),
     Ok(())
 }
 
-/// `GET /me/buy`, and of one machine.
-pub(crate) async fn buy(holder: Holder, machine: Option<Path<String>>) -> Result<Response, Fault> {
-    let (site, member) = (holder.site(), &holder.member);
+/// `GET /me/buy` and `GET /me/buy/{machine}`
+pub(crate) async fn page(
+    user: CurrentUser,
+    machine: Option<Path<String>>,
+) -> Result<Response, ErrorPage> {
+    let (site, member) = (user.site(), &user.member);
     let id = machine.map(|Path(id)| id).unwrap_or_default();
-    let mut machines = holder.machines(&id).await?;
+    let mut machines = user.machines(&id).await?;
     let ids = product_ids(&machines);
     let (status, products) = (site.status().await?, site.products(ids).await?);
-    own_prices(&holder, &mut machines).await?;
+    own_prices(&user, &mut machines).await?;
     let main = html! {
         h1 { "Buy on the tab" }
         @for view in machines.iter().filter(|view| view.door.is_none()) {
@@ -63,10 +66,10 @@ pub(crate) async fn buy(holder: Holder, machine: Option<Path<String>>) -> Result
             }
         }
     };
-    Ok(holder.page("Buy on the tab", &main))
+    Ok(user.page("Buy on the tab", &main))
 }
 
-/// A good that a member buys with one touch.
+/// A product that a member buys with one tap.
 pub(crate) fn on_tab(slot: &Slot, good: &Good, member_id: &str) -> Markup {
     if !good.missing.is_empty() {
         return html! { div class="good none" { (goods::inside(good)) } };

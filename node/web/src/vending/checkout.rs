@@ -24,41 +24,41 @@ use maud::{Markup, html};
 
 use super::{buy::purchase, live};
 use crate::{
-    Shared,
-    common::{error::Fault, query::field, response},
+    AppState,
+    common::{error::ErrorPage, query::field, response},
 };
 
-/// Seconds after which a browser without scripts looks again: while something happens, and
-/// when only money that comes late would be news.
+/// The seconds after which a browser without scripts reloads: during a purchase, and afterwards,
+/// when only a late payment could change anything.
 const AGAIN_S: u32 = 3;
 const AGAIN_LATE_S: u32 = 60;
 
-/// The claim code in a link, where it is this vend's.
+/// The claim code in the query string, if it belongs to this vend.
 fn code_of(query: Option<&str>, vend: &Vend) -> Option<String> {
     let code = field(query.unwrap_or_default().as_bytes(), "code")?;
     let secret: [u8; CLAIM_SECRET_BYTES] = hex::decode(&code).ok()?.try_into().ok()?;
     (ClaimKey::new(&secret)?.public() == vend.claim_key).then_some(code)
 }
 
-/// How the purchase stands.
+/// `GET /pay/{vend}`
 pub(crate) async fn page(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
-) -> Result<Response, Fault> {
-    let site = &shared.site;
+) -> Result<Response, ErrorPage> {
+    let site = &app.site;
     let back = purchase(&id, query.as_deref());
-    let fault = |refusal| Fault::of_purchase(refusal, back.clone());
+    let error = |refusal| ErrorPage::after_purchase(refusal, back.clone());
     let vend = site
         .with_invoice(|| site.vend(&id), Vend::awaits_invoice)
         .await
-        .map_err(fault)?;
+        .map_err(error)?;
     let products = site
         .products([vend.product_id.clone()].into())
         .await
-        .map_err(fault)?;
-    shared.tray.look(&id);
-    let machines = site.machines(&vend.machine_id).await.map_err(fault)?;
+        .map_err(error)?;
+    app.open_quotes.mark_viewed(&id);
+    let machines = site.machines(&vend.machine_id).await.map_err(error)?;
     let slot = machines
         .iter()
         .flat_map(|view| &view.slots)
@@ -91,7 +91,7 @@ pub(crate) async fn page(
         p { (stage.sentence) }
         @if stage.step == Step::Pay {
             @let checkout = Checkout::new(&vend, &product, now_ms());
-            (checkout.render(&acts(&checkout, &vend, site.play_money.is_some(), &query)))
+            (checkout.render(&actions(&checkout, &vend, site.play_money.is_some(), &query)))
             @if let Some(invoice) = &checkout.invoice { (checkout::invoice(invoice)) }
         }
         @if let Some((code, worth)) = code.as_ref().zip(vend::claim_code_note(&vend)) { (claim(code, worth)) }
@@ -106,8 +106,8 @@ pub(crate) async fn page(
     Ok(response::page(&frame, &main))
 }
 
-/// One main action, and what else can be done.
-fn acts(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup {
+/// The buttons next to the QR code.
+fn actions(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup {
     let at = format!("/pay/{}", vend.id);
     html! {
         div class="acts" {
@@ -180,7 +180,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_code_is_shown_only_beside_its_own_purchase() {
+    fn a_code_is_shown_only_with_its_own_purchase() {
         let vend = Vend {
             claim_key: ClaimKey::new(&[7; 16]).unwrap().public(),
             ..Vend::default()

@@ -10,46 +10,46 @@ use axum::{
 use dctrl_http::{Client, live};
 use dctrl_proto::v1::{Refusal, RefusalCode, Vend};
 
-use crate::{Shared, common::error::Fault};
+use crate::{AppState, common::error::ErrorPage};
 
-/// What of a vend is shown.
-fn shown(vend: &Vend) -> String {
+/// A string that changes whenever the vend's page would.
+fn version(vend: &Vend) -> String {
     let (received, credited) = (vend.received_sats, vend.credited_sats);
     let has_invoice = vend.bolt11().is_some();
     format!("{}-{received}-{credited}-{has_invoice}", vend.state)
 }
 
-/// Where the page of a vend that is shown like this hears of changes.
+/// The URL at which the page of this version of a vend listens for changes.
 pub(crate) fn path(vend: &Vend) -> String {
-    format!("/pay/{}/live?{}", vend.id, shown(vend))
+    format!("/pay/{}/live?{}", vend.id, version(vend))
 }
 
-/// An event each time the page would look otherwise; the query says how it looks.
+/// Sends an event whenever the page would change. The query is the version that the page shows.
 pub(crate) async fn changes(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     RawQuery(seen): RawQuery,
     client: Option<Extension<Client>>,
-) -> Result<Response, Fault> {
-    shared.site.vend(&id).await?;
+) -> Result<Response, ErrorPage> {
+    app.site.vend(&id).await?;
     let client = client.map(|Extension(client)| client).unwrap_or_default();
-    let ticket = shared.live.enter(client.0).ok_or_else(|| {
+    let ticket = app.live.enter(client.0).ok_or_else(|| {
         let message = "Too many pages are open; load this one anew.";
         Refusal::rule(RefusalCode::Exhausted, "web.live", message)
     })?;
-    let held = (ticket, shared.tray.watch(&id));
-    let progress = shared.site.service.gateway().progress.clone();
-    let stopped = shared.site.stopped.clone();
-    let look = move || {
-        // Held as long as anybody looks.
+    let held = (ticket, app.open_quotes.watch(&id));
+    let progress = app.site.service.gateway().progress.clone();
+    let stopped = app.site.stopped.clone();
+    let poll = move || {
+        // Held for as long as the page is open.
         let _held = &held;
-        let (shared, id) = (Arc::clone(&shared), id.clone());
-        async move { shared.site.vend(&id).await.ok().as_ref().map(shown) }
+        let (app, id) = (Arc::clone(&app), id.clone());
+        async move { app.site.vend(&id).await.ok().as_ref().map(version) }
     };
     Ok(live::changes(
         progress,
         stopped,
         seen.unwrap_or_default(),
-        look,
+        poll,
     ))
 }

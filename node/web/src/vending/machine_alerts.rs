@@ -9,25 +9,25 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    common::{current_user::Holder, records::Facts, service},
+    common::{current_user::CurrentUser, records::Records, service},
     money::lightning_debts,
 };
 
-/// What needs the holder at the machines that they look after.
-pub(crate) async fn machines(holder: &Holder, facts: &Facts) -> Result<Markup, Refusal> {
-    let uncertain = holder
-        .ask(service::rows(), |to, it| to.list_uncertain(it))
+/// Renders what needs attention at the machines that the user manages.
+pub(crate) async fn sections(user: &CurrentUser, records: &Records) -> Result<Markup, Refusal> {
+    let uncertain = user
+        .call(service::list_request(), |api, it| api.list_uncertain(it))
         .await?
         .vends;
     let permissions = [SlotRestock::ACTION, VendResolve::ACTION].map(|action| action.permission);
-    let views = holder
-        .own_machines(&permissions, holder.caller.is_officer())
+    let views = user
+        .own_machines(&permissions, user.caller.is_officer())
         .await?;
     let own = |action| {
         let all = views
             .iter()
             .filter_map(|view| Some((view.machine.as_ref()?, view)));
-        all.filter(move |(machine, _)| holder.may(action, &machine.site, facts))
+        all.filter(move |(machine, _)| user.may(action, &machine.site, records))
     };
     let slots = own(SlotRestock::ACTION).flat_map(|(_, view)| &view.slots);
     let empty: Vec<&Slot> = slots.filter(|slot| slot.stock + slot.held == 0).collect();
@@ -35,7 +35,7 @@ pub(crate) async fn machines(holder: &Holder, facts: &Facts) -> Result<Markup, R
         @for (machine, _) in own(VendResolve::ACTION) {
             @for vend in uncertain.iter().filter(|vend| vend.machine_id == machine.id) { (uncertain_vend(vend)) }
         }
-        (lightning_debts::losses(holder, facts, &|id| own(VendResolve::ACTION).any(|(machine, _)| machine.id == id)))
+        (lightning_debts::losses(user, records, &|id| own(VendResolve::ACTION).any(|(machine, _)| machine.id == id)))
         @for (machine, view) in own(SlotRestock::ACTION) {
             @if !view.not_sellable.is_empty() {
                 section {
@@ -43,7 +43,7 @@ pub(crate) async fn machines(holder: &Holder, facts: &Facts) -> Result<Markup, R
                     p { (view.not_sellable) }
                 }
             }
-            @for words in view.condition.iter().flat_map(cash::needs) { p class="fault alert" { (machine.id) ": " (words) } }
+            @for alarm in view.condition.iter().flat_map(cash::needs) { p class="fault alert" { (machine.id) ": " (alarm) } }
         }
         @if !empty.is_empty() { (to_fill(&empty)) }
     })

@@ -19,10 +19,10 @@ use axum::{
     routing::{get, post},
 };
 
-use crate::{Shared, identity::sign_form};
+use crate::{AppState, identity::sign_form};
 
 /// The routes that need no sign-in.
-pub(crate) fn public_routes() -> Router<Arc<Shared>> {
+pub(crate) fn public_routes() -> Router<Arc<AppState>> {
     Router::new()
         .route("/", get(shop::home))
         .route("/m/{machine}", get(shop::machine))
@@ -34,20 +34,20 @@ pub(crate) fn public_routes() -> Router<Arc<Shared>> {
 }
 
 /// The routes for members who are signed in.
-pub(crate) fn member_routes() -> Router<Arc<Shared>> {
+pub(crate) fn member_routes() -> Router<Arc<AppState>> {
     Router::new()
-        .route("/me/buy", get(buy_on_tab::buy).post(sign_form::sent))
+        .route("/me/buy", get(buy_on_tab::page).post(sign_form::submit))
         .route(
             "/me/buy/{machine}",
-            get(buy_on_tab::buy).post(sign_form::sent),
+            get(buy_on_tab::page).post(sign_form::submit),
         )
-        .route("/desk/stock", get(pick_list::page).post(sign_form::sent))
+        .route("/desk/stock", get(pick_list::page).post(sign_form::submit))
         .route(
             "/desk/stock/{machine}",
-            get(restock::page).post(sign_form::sent),
+            get(restock::page).post(sign_form::submit),
         )
         .route(
-            price_lists::HERE,
-            get(price_lists::page).post(sign_form::sent),
+            price_lists::PATH,
+            get(price_lists::page).post(sign_form::submit),
         )
 }

@@ -9,85 +9,85 @@ use std::{
     time::{Duration, Instant},
 };
 
-/// A price that nobody has looked at for so long is given up for somebody else. Whoever is in
-/// their wallet does not look, either.
-const FORSAKEN: Duration = Duration::from_secs(120);
-/// Longer than any price is good for.
-const FORGOTTEN: Duration = Duration::from_secs(60 * 60);
+/// A quote that nobody has viewed for this long may be cancelled. It allows for a guest who has
+/// switched to their wallet.
+const ABANDONED_AFTER: Duration = Duration::from_secs(120);
+/// Longer than any quote is valid.
+const FORGOTTEN_AFTER: Duration = Duration::from_secs(60 * 60);
 
-/// Prices by vend.
+/// The open quotes, by vend id.
 #[derive(Clone, Default)]
-pub(crate) struct Tray(Arc<Mutex<HashMap<String, Price>>>);
+pub(crate) struct OpenQuotes(Arc<Mutex<HashMap<String, Quote>>>);
 
-struct Price {
+struct Quote {
     machine: String,
-    looked: Instant,
-    /// Pages that are open.
+    viewed_at: Instant,
+    /// How many pages are showing it.
     open: usize,
 }
 
 /// An open page.
-pub(crate) struct Looking {
-    tray: Tray,
+pub(crate) struct OpenPage {
+    open_quotes: OpenQuotes,
     vend: String,
 }
 
-impl Tray {
-    fn lock(&self) -> MutexGuard<'_, HashMap<String, Price>> {
+impl OpenQuotes {
+    fn lock(&self) -> MutexGuard<'_, HashMap<String, Quote>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Somebody has just got a price.
+    /// Starts tracking a new quote.
     pub(crate) fn add(&self, vend: &str, machine: &str) {
         let (mut all, now) = (self.lock(), Instant::now());
-        all.retain(|_, price| price.open > 0 || now - price.looked < FORGOTTEN);
-        let price = Price {
+        all.retain(|_, quote| quote.open > 0 || now - quote.viewed_at < FORGOTTEN_AFTER);
+        let quote = Quote {
             machine: machine.to_owned(),
-            looked: now,
+            viewed_at: now,
             open: 0,
         };
-        all.insert(vend.to_owned(), price);
+        all.insert(vend.to_owned(), quote);
     }
 
-    /// Somebody looks at a vend, once.
-    pub(crate) fn look(&self, vend: &str) {
-        if let Some(price) = self.lock().get_mut(vend) {
-            price.looked = Instant::now();
+    /// Notes that somebody has loaded the page of a vend.
+    pub(crate) fn mark_viewed(&self, vend: &str) {
+        if let Some(quote) = self.lock().get_mut(vend) {
+            quote.viewed_at = Instant::now();
         }
     }
 
-    /// Somebody looks at a vend until this is dropped.
-    pub(crate) fn watch(&self, vend: &str) -> Looking {
-        if let Some(price) = self.lock().get_mut(vend) {
-            price.open += 1;
+    /// Counts a vend as being viewed until the result is dropped.
+    pub(crate) fn watch(&self, vend: &str) -> OpenPage {
+        if let Some(quote) = self.lock().get_mut(vend) {
+            quote.open += 1;
         }
-        Looking {
-            tray: self.clone(),
+        OpenPage {
+            open_quotes: self.clone(),
             vend: vend.to_owned(),
         }
     }
 
-    /// Takes out the price of a machine at which nobody has looked for longest.
-    pub(crate) fn forsaken(&self, machine: &str, now: Instant) -> Option<String> {
+    /// Removes and returns the machine's abandoned quote that was viewed longest ago.
+    pub(crate) fn take_abandoned(&self, machine: &str, now: Instant) -> Option<String> {
         let mut all = self.lock();
-        let left = |price: &Price| {
-            let forsaken =
-                price.open == 0 && now.saturating_duration_since(price.looked) >= FORSAKEN;
-            price.machine == machine && forsaken
+        let left = |quote: &Quote| {
+            let is_abandoned = quote.open == 0
+                && now.saturating_duration_since(quote.viewed_at) >= ABANDONED_AFTER;
+            quote.machine == machine && is_abandoned
         };
-        let oldest = all.iter().filter(|(_, price)| left(price));
-        let oldest = oldest.min_by_key(|(_, price)| price.looked);
+        let oldest = all.iter().filter(|(_, quote)| left(quote));
+        let oldest = oldest.min_by_key(|(_, quote)| quote.viewed_at);
         let vend = oldest.map(|(vend, _)| vend.clone())?;
         all.remove(&vend);
         Some(vend)
     }
 }
 
-impl Drop for Looking {
+impl Drop for OpenPage {
     fn drop(&mut self) {
-        if let Some(price) = self.tray.lock().get_mut(&self.vend) {
-            price.open -= 1;
-            price.looked = Instant::now();
+        if let Some(quote) = self.open_quotes.lock().get_mut(&self.vend) {
+            quote.open -= 1;
+            quote.viewed_at = Instant::now();
         }
     }
 }
@@ -97,16 +97,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_price_that_nobody_looks_at_is_given_up() {
-        let (tray, later) = (Tray::default(), Instant::now() + 2 * FORSAKEN);
-        tray.add("v1", "m1");
-        tray.add("v2", "m1");
-        tray.add("v3", "m2");
-        assert_eq!(tray.forsaken("m1", Instant::now()), None);
-        let looking = tray.watch("v1");
-        assert_eq!(tray.forsaken("m1", later).as_deref(), Some("v2"));
-        assert_eq!(tray.forsaken("m1", later), None);
-        drop(looking);
-        assert_eq!(tray.forsaken("m1", later).as_deref(), Some("v1"));
+    fn only_a_quote_that_nobody_is_viewing_counts_as_abandoned() {
+        let (open_quotes, later) = (OpenQuotes::default(), Instant::now() + 2 * ABANDONED_AFTER);
+        open_quotes.add("v1", "m1");
+        open_quotes.add("v2", "m1");
+        open_quotes.add("v3", "m2");
+        assert_eq!(open_quotes.take_abandoned("m1", Instant::now()), None);
+        let page = open_quotes.watch("v1");
+        assert_eq!(
+            open_quotes.take_abandoned("m1", later).as_deref(),
+            Some("v2")
+        );
+        assert_eq!(open_quotes.take_abandoned("m1", later), None);
+        drop(page);
+        assert_eq!(
+            open_quotes.take_abandoned("m1", later).as_deref(),
+            Some("v1")
+        );
     }
 }

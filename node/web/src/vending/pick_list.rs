@@ -12,48 +12,51 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_desk},
-    common::{current_user::Holder, error::Fault, query::field, records::Facts},
+    admin::{navigation, require_admin},
+    common::{current_user::CurrentUser, error::ErrorPage, query::field, records::Records},
 };
 
-pub(crate) const HERE: &str = "/desk/stock";
+pub(crate) const PATH: &str = "/desk/stock";
 
-/// The stops that the holder fills, with their sites. Officers are told of all machines.
+/// Loads the stops that the user may restock, with their sites. The API may return more.
 pub(crate) async fn own(
-    holder: &Holder,
-    question: GetPickListRequest,
-) -> Result<(PickList, Facts), Refusal> {
-    let mut list = holder.ask(question, |to, it| to.get_pick_list(it)).await?;
+    user: &CurrentUser,
+    request: GetPickListRequest,
+) -> Result<(PickList, Records), Refusal> {
+    let mut list = user.call(request, |api, it| api.get_pick_list(it)).await?;
     let named = list.stops.iter().map(|stop| stop.site.clone()).collect();
-    let facts = holder.records("site", named).await?;
+    let records = user.records_by_id("site", named).await?;
     list.stops
-        .retain(|stop| holder.may(SlotVisit::ACTION, &stop.site, &facts));
-    Ok((list, facts))
+        .retain(|stop| user.may(SlotVisit::ACTION, &stop.site, &records));
+    Ok((list, records))
 }
 
 fn units(stop: &PickStop, of: fn(&PickSlot) -> u32) -> u32 {
     stop.slots.iter().map(of).sum()
 }
 
-/// For the desk's first page.
-pub(crate) async fn past_their_date(holder: &Holder) -> Result<Markup, Refusal> {
-    let (list, _) = own(holder, GetPickListRequest::default()).await?;
+/// The alerts about expired goods, for the admin start page.
+pub(crate) async fn past_their_date(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let (list, _) = own(user, GetPickListRequest::default()).await?;
     Ok(html! {
         @for stop in list.stops.iter().filter(|stop| units(stop, |one| one.expired) > 0) {
             section {
                 h2 { "Past their date in " (stop.machine_id) ": " (units(stop, |one| one.expired)) }
-                div class="acts" { a class="act second" href={(HERE) "/" (stop.machine_id)} { "Take them out" } }
+                div class="acts" { a class="act second" href={(PATH) "/" (stop.machine_id)} { "Take them out" } }
             }
         }
     })
 }
 
 /// `GET /desk/stock`
-pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Response, Fault> {
-    require_desk(&holder)?;
+pub(crate) async fn page(
+    user: CurrentUser,
+    RawQuery(query): RawQuery,
+) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
     let route = field(query.unwrap_or_default().as_bytes(), "route").unwrap_or_default();
-    let (list, facts) = own(
-        &holder,
+    let (list, records) = own(
+        &user,
         GetPickListRequest {
             route_id: route.clone(),
             machine_id: String::new(),
@@ -63,12 +66,12 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
     let totals = list.totals();
     let main = html! {
         h1 data-still { "Pick list" }
-        (navigation(&holder, HERE))
+        (navigation(&user, PATH))
         @if !list.routes.is_empty() {
             nav aria-label="Routes" {
-                a href=(HERE) aria-current=[route.is_empty().then_some("page")] { "All machines" }
+                a href=(PATH) aria-current=[route.is_empty().then_some("page")] { "All machines" }
                 @for one in &list.routes {
-                    a id={"route-" (one.id)} href={(HERE) "?route=" (one.id)} aria-current=[(one.id == route).then_some("page")] { (one.id) }
+                    a id={"route-" (one.id)} href={(PATH) "?route=" (one.id)} aria-current=[(one.id == route).then_some("page")] { (one.id) }
                 }
             }
         }
@@ -81,23 +84,23 @@ pub(crate) async fn page(holder: Holder, RawQuery(query): RawQuery) -> Result<Re
         }
         @for stop in &list.stops {
             section {
-                h2 { (stop.machine_id) " at " (facts.name_of(&stop.site)) }
+                h2 { (stop.machine_id) " at " (records.name_of(&stop.site)) }
                 p {
                     (units(stop, |one| one.bring)) " to put in"
                     @if let expired @ 1.. = units(stop, |one| one.expired) { ", " (expired) " past their date" } "."
                 }
                 div class="acts" {
-                    a class="act second" id={"fill-" (stop.machine_id)} href={(HERE) "/" (stop.machine_id) "?route=" (route)} { "Count and fill " (stop.machine_id) }
+                    a class="act second" id={"fill-" (stop.machine_id)} href={(PATH) "/" (stop.machine_id) "?route=" (route)} { "Count and fill " (stop.machine_id) }
                 }
             }
         }
         @if route.is_empty() && list.stops.len() > 1 { (new_route(&list.stops)) }
     };
-    Ok(holder.page("Pick list", &main))
+    Ok(user.page("Pick list", &main))
 }
 
 fn new_route(stops: &[PickStop]) -> Markup {
-    /// Longer routes take the command line.
+    /// Longer routes need the command line.
     const STOPS_MAX: usize = 20;
     let machines = stops
         .iter()

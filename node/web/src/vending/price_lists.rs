@@ -12,63 +12,65 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    admin::{navigation, require_desk},
+    admin::{navigation, require_admin},
     common::{
-        confirm::weighty,
-        current_user::Holder,
-        error::Fault,
-        query::{Asked, typed},
+        confirm::button_with_warning,
+        current_user::CurrentUser,
+        error::ErrorPage,
+        query::{QueryParams, typed},
         service::product_ids,
     },
 };
 
-pub(crate) const HERE: &str = "/desk/prices";
+pub(crate) const PATH: &str = "/desk/prices";
 
 type Products = BTreeMap<String, Product>;
 
-/// `GET /desk/prices`, of a `site`; with the list `id` as it was typed, or the one to `edit`.
-pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
-    require_desk(&holder)?;
-    let (facts, sites) = (
-        holder.own_sites([].into()).await?,
-        holder.sites(Permission::Prices).collect::<Vec<_>>(),
+/// `GET /desk/prices`. The query names a `site`, and either has a typed list to review (`id` and
+/// its fields) or names a list to `edit`.
+pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
+    let (records, sites) = (
+        user.own_sites([].into()).await?,
+        user.sites(Permission::Prices).collect::<Vec<_>>(),
     );
     let site_id = sites
         .iter()
-        .find(|id| **id == asked.text("site"))
+        .find(|id| **id == params.text("site"))
         .or(sites.first())
         .copied()
         .unwrap_or_default();
-    let question = GetPricesRequest {
+    let request = GetPricesRequest {
         site_id: site_id.to_owned(),
         member_id: String::new(),
     };
-    let prices = holder.ask(question, |to, it| to.get_prices(it)).await?;
-    let products = offered(&holder, &prices.lists).await?;
+    let prices = user.call(request, |api, it| api.get_prices(it)).await?;
+    let products = offered(&user, &prices.lists).await?;
     let edited = prices
         .lists
         .iter()
-        .find(|list| list.id == asked.text("edit"));
+        .find(|list| list.id == params.text("edit"));
     let mut list = edited.cloned().unwrap_or_else(|| PriceList {
         site_id: site_id.to_owned(),
         ..PriceList::default()
     });
-    let is_typed = !asked.text("id").is_empty();
+    let is_typed = !params.text("id").is_empty();
     if is_typed {
-        read(&asked, &products, &mut list).map_err(|refusal| Fault::unpaid(refusal, HERE))?;
+        read(&params, &products, &mut list)
+            .map_err(|refusal| ErrorPage::before_payment(refusal, PATH))?;
     }
-    let here = format!("{HERE}?site={site_id}");
+    let here = format!("{PATH}?site={site_id}");
     let main = html! {
         h1 data-still { "Prices" }
-        (navigation(&holder, HERE))
+        (navigation(&user, PATH))
         @if sites.len() > 1 {
             nav aria-label="Sites" {
-                @for id in &sites { a href={(HERE) "?site=" (id)} aria-current=[(*id == site_id).then_some("page")] { (facts.name_of(id)) } }
+                @for id in &sites { a href={(PATH) "?site=" (id)} aria-current=[(*id == site_id).then_some("page")] { (records.name_of(id)) } }
             }
         }
         @if site_id.is_empty() { p { "You set prices at no site." } } @else if is_typed {
             section id="review" {
-                (shown(&list, &products))
+                (summary(&list, &products))
                 @let body = json!({"list": list, "expected_version": list.version});
                 (form::signed_then("prices.set", &body, &here, &html! { div class="acts" { button class="act" id="set" { "Set these prices" } } }))
                 details { summary { "Change them" } (fields(&list, &products)) }
@@ -76,28 +78,29 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
         } @else {
             @for one in prices.lists.iter().filter(|_| edited.is_none()) {
                 section id={"list-" (one.id)} {
-                    (shown(one, &products))
+                    (summary(one, &products))
                     a class="act third" href={(here) "&edit=" (one.id)} { "Change" }
                     @let body = json!({"list": {"site_id": site_id, "id": one.id, "removed": true}, "expected_version": one.version});
-                    (weighty("Remove it", "Quotes that are open keep their price.", "prices.set", &body))
+                    (button_with_warning("Remove it", "Quotes that are open keep their price.", "prices.set", &body))
                 }
             }
             section { h2 { @if edited.is_some() { (list.id) } @else { "A new price list" } } (fields(&list, &products)) }
         }
     };
-    Ok(holder.page("Prices", &main))
+    Ok(user.page("Prices", &main))
 }
 
-/// The products that the machines of the holder's sites sell, or that a list names.
-async fn offered(holder: &Holder, lists: &[PriceList]) -> Result<Products, Fault> {
-    let mut ids = product_ids(&holder.own_machines(&[Permission::Prices], false).await?);
+/// Loads the products that the user's machines sell or that a list names.
+async fn offered(user: &CurrentUser, lists: &[PriceList]) -> Result<Products, ErrorPage> {
+    let mut ids = product_ids(&user.own_machines(&[Permission::Prices], false).await?);
     for list in lists {
         ids.extend(list.prices.iter().map(|one| one.product_id.clone()));
     }
-    Ok(holder.site().products(ids).await?)
+    Ok(user.site().products(ids).await?)
 }
 
-/// What a list says of a product, and in which currency that is typed: its own, or the catalogue's.
+/// A product's amount and currency in the form. The currency is the list's, or else the
+/// catalogue's.
 fn typed_for(list: &PriceList, product: &Product) -> (String, String) {
     let listed = list
         .prices
@@ -115,10 +118,10 @@ fn typed_for(list: &PriceList, product: &Product) -> (String, String) {
     )
 }
 
-fn read(asked: &Asked, products: &Products, list: &mut PriceList) -> Result<(), Refusal> {
+fn read(params: &QueryParams, products: &Products, list: &mut PriceList) -> Result<(), Refusal> {
     let mut prices = Vec::new();
     for (id, product) in products {
-        let price = asked.cost(&format!("of-{id}"), &typed_for(list, product).1)?;
+        let price = params.cost(&format!("of-{id}"), &typed_for(list, product).1)?;
         prices.extend(price.map(|price| ListedPrice {
             product_id: id.clone(),
             price: Some(price),
@@ -126,13 +129,15 @@ fn read(asked: &Asked, products: &Products, list: &mut PriceList) -> Result<(), 
     }
     list.prices = prices;
     [list.id, list.class, list.from_on, list.until_on] =
-        ["id", "class", "from_on", "until_on"].map(|name| asked.id(name));
-    (list.percent_off, list.version) =
-        (asked.number("percent_off", 0)?, asked.number("version", 0)?);
+        ["id", "class", "from_on", "until_on"].map(|name| params.id(name));
+    (list.percent_off, list.version) = (
+        params.number("percent_off", 0)?,
+        params.number("version", 0)?,
+    );
     Ok(())
 }
 
-fn shown(list: &PriceList, products: &Products) -> Markup {
+fn summary(list: &PriceList, products: &Products) -> Markup {
     html! {
         h2 { (list.id) }
         p class="quiet" { (inventory::price_list(list)) "." }
@@ -146,7 +151,7 @@ fn shown(list: &PriceList, products: &Products) -> Markup {
 
 fn fields(list: &PriceList, products: &Products) -> Markup {
     html! {
-        form method="get" action=(HERE) {
+        form method="get" action=(PATH) {
             (form::hidden("site", &list.site_id)) (form::hidden("version", &list.version.to_string()))
             @if list.version > 0 { (form::hidden("edit", &list.id)) (form::hidden("id", &list.id)) }
             @else { label { "Its name, such as summer" input name="id" value=(list.id) autocomplete="off" autocapitalize="none" required; } }

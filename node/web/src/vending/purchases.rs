@@ -4,26 +4,26 @@ use dctrl_proto::v1::{ListRequest, Member, Vend, dctrl_server::Dctrl};
 use dctrl_ui::{features::vend, format::money};
 use maud::{Markup, html};
 
-use crate::common::{current_user::Holder, error::Fault};
+use crate::common::{current_user::CurrentUser, error::ErrorPage};
 
-/// Purchases that are shown.
+/// How many purchases are shown.
 const BOUGHT_MAX: usize = 6;
 
-/// Who sees the vends of others finds the own ones among so many.
-const LOOKED_AT: u32 = 200;
+/// Staff see other people's vends too, so their own are searched for among this many.
+const SEARCHED_MAX: u32 = 200;
 
-pub(crate) async fn bought(holder: &Holder, member: &Member) -> Result<Markup, Fault> {
-    let own_alone = u32::try_from(BOUGHT_MAX).unwrap_or(LOOKED_AT);
-    let question = ListRequest {
-        limit: if holder.has_desk() {
-            LOOKED_AT
+pub(crate) async fn section(user: &CurrentUser, member: &Member) -> Result<Markup, ErrorPage> {
+    let own_alone = u32::try_from(BOUGHT_MAX).unwrap_or(SEARCHED_MAX);
+    let request = ListRequest {
+        limit: if user.has_admin_access() {
+            SEARCHED_MAX
         } else {
             own_alone
         },
         ..ListRequest::default()
     };
-    let vends = holder
-        .ask(question, |to, it| to.list_vends(it))
+    let vends = user
+        .call(request, |api, it| api.list_vends(it))
         .await?
         .vends;
     let own = vends.into_iter().filter(|vend| vend.member_id == member.id);
@@ -32,7 +32,7 @@ pub(crate) async fn bought(holder: &Holder, member: &Member) -> Result<Markup, F
         return Ok(html! {});
     }
     let ids = own.iter().map(|vend| vend.product_id.clone()).collect();
-    let products = holder.site().products(ids).await?;
+    let products = user.site().products(ids).await?;
     let name = |vend: &Vend| {
         let product = products.get(&vend.product_id);
         product.map_or_else(|| vend.product_id.clone(), |one| one.name.clone())
@@ -48,8 +48,8 @@ pub(crate) async fn bought(holder: &Holder, member: &Member) -> Result<Markup, F
                     }
                 }
             }
-            // No script renews the page of a session.
-            @if holder.session.is_some() { a class="act third" href="/me" { "Look again" } }
+            // No script updates the page during a password session.
+            @if user.session.is_some() { a class="act third" href="/me" { "Look again" } }
         }
     })
 }

@@ -12,10 +12,10 @@ use dctrl_ui::{
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::pick_list::{self, HERE};
+use super::pick_list::{self, PATH};
 use crate::{
-    admin::require_desk,
-    common::{current_user::Holder, error::Fault, query::field, time},
+    admin::require_admin,
+    common::{current_user::CurrentUser, error::ErrorPage, query::field, time},
 };
 
 const VISITS: usize = 20;
@@ -24,19 +24,19 @@ fn name(one: &PickSlot) -> &str {
     one.slot.as_ref().map_or("", |slot| &slot.slot)
 }
 
-/// `GET /desk/stock/{machine}`; with an empty `slot` all are done.
+/// `GET /desk/stock/{machine}`. An empty `slot` means that all slots are done.
 pub(crate) async fn page(
-    holder: Holder,
+    user: CurrentUser,
     Path(id): Path<String>,
     RawQuery(query): RawQuery,
-) -> Result<Response, Fault> {
-    require_desk(&holder)?;
+) -> Result<Response, ErrorPage> {
+    require_admin(&user)?;
     let query = query.unwrap_or_default();
-    let question = GetPickListRequest {
+    let request = GetPickListRequest {
         machine_id: id.clone(),
         route_id: String::new(),
     };
-    let (mut list, _) = pick_list::own(&holder, question).await?;
+    let (mut list, _) = pick_list::own(&user, request).await?;
     let mut stop = list.stops.pop().ok_or_else(|| {
         Refusal::rule(
             RefusalCode::Notfound,
@@ -59,8 +59,8 @@ pub(crate) async fn page(
     let at = field(query.as_bytes(), "slot").map_or(Some(0), |slot| {
         stop.slots.iter().position(|one| name(one) == slot)
     });
-    let link = |slot: &str| format!("{HERE}/{id}?route={route}&slot={slot}");
-    let condition = holder
+    let link = |slot: &str| format!("{PATH}/{id}?route={route}&slot={slot}");
+    let condition = user
         .machines(&id)
         .await?
         .pop()
@@ -70,7 +70,7 @@ pub(crate) async fn page(
         h1 data-still { "Fill " (id) }
         @if let Some(at) = at { (visit(&stop.slots[at], &link(stop.slots.get(at + 1).map_or("", name)))) }
         @else { p class="mark take" role="status" id="done" { "That was the last slot." } }
-        div class="acts" { a class={"act" @if at.is_some() { " third" }} id="back" href={(HERE) "?route=" (route)} { "Back to the pick list" } }
+        div class="acts" { a class={"act" @if at.is_some() { " third" }} id="back" href={(PATH) "?route=" (route)} { "Back to the pick list" } }
         section {
             h2 { "In the machine" }
             ul class="rows" {
@@ -84,7 +84,7 @@ pub(crate) async fn page(
         }
         @if !stop.visits.is_empty() { (history(&stop.visits)) }
     };
-    Ok(holder.page(&format!("Fill {id}"), &main))
+    Ok(user.page(&format!("Fill {id}"), &main))
 }
 
 fn visit(one: &PickSlot, next: &str) -> Markup {
@@ -128,10 +128,10 @@ fn history(visits: &[Visit]) -> Markup {
             h2 { "Last counts" }
             ul class="rows" {
                 @for one in visits.iter().take(VISITS) {
-                    @let said = one.said.clone().unwrap_or_default();
+                    @let recorded = one.said.clone().unwrap_or_default();
                     li {
-                        span class="what" { (said.slot) ": " (stock::visit(&said)) }
-                        span class="quiet" { (one.member_id) ", " (time::time(one.time_ms)) }
+                        span class="what" { (recorded.slot) ": " (stock::visit(&recorded)) }
+                        span class="quiet" { (one.member_id) ", " (time::relative(one.time_ms)) }
                     }
                 }
             }

@@ -11,13 +11,13 @@ use dctrl_ui::components::goods::{self, Good};
 use maud::{Markup, html};
 
 use crate::{
-    Shared, Site,
-    common::{error::Fault, response::see, service::product_ids},
+    AppState, Site,
+    common::{error::ErrorPage, response::redirect, service::product_ids},
 };
 
-/// All machines.
-pub(crate) async fn home(State(shared): State<Arc<Shared>>) -> Result<Response, Fault> {
-    let site = &shared.site;
+/// `GET /`
+pub(crate) async fn home(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
+    let site = &app.site;
     let mut machines = site.machines("").await?;
     machines.retain(|view| view.door.is_none());
     let main = html! {
@@ -49,7 +49,7 @@ fn machine_card(view: &MachineView) -> Markup {
     }
 }
 
-/// What is in a machine's slots, as it can be bought now.
+/// Describes what each slot of a machine offers now.
 pub(crate) fn goods(
     site: &Site,
     view: &MachineView,
@@ -82,19 +82,19 @@ pub(crate) fn goods(
     slots.map(|slot| (slot.clone(), good(slot))).collect()
 }
 
-/// What one machine sells.
+/// `GET /m/{machine}`
 pub(crate) async fn machine(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
-) -> Result<Response, Fault> {
-    let site = &shared.site;
+) -> Result<Response, ErrorPage> {
+    let site = &app.site;
     let found = site.machines(&id).await?.into_iter().next();
     let view = found.ok_or_else(|| {
         let message = format!("There is no machine {id} for guests. Members buy under My page.");
         Refusal::rule(RefusalCode::Notfound, "machine", message)
     })?;
     if view.door.is_some() {
-        return Ok(see("/me/fobs"));
+        return Ok(redirect("/me/fobs"));
     }
     let ids = product_ids(std::slice::from_ref(&view));
     let (status, products) = (site.status().await?, site.products(ids).await?);

@@ -11,11 +11,14 @@ use serde_json::json;
 
 use super::draft;
 use crate::{
-    common::{confirm::weighty, current_user::Holder, error::Fault, query::Asked},
+    common::{
+        confirm::button_with_warning, current_user::CurrentUser, error::ErrorPage,
+        query::QueryParams,
+    },
     community::{contracts, navigation},
 };
 
-/// Each term with its name.
+/// Lists each term with its name.
 pub(crate) fn terms(all: &[(String, String)]) -> Markup {
     html! { dl { @for (name, words) in all { dt { (name) } dd { (words) } } } }
 }
@@ -32,18 +35,18 @@ fn version(version: &ContractVersion) -> Markup {
 
 /// `GET /me/contracts/{id}`, with the versions up to `version`.
 pub(crate) async fn page(
-    holder: Holder,
+    user: CurrentUser,
     Path(id): Path<String>,
-    asked: Asked,
-) -> Result<Response, Fault> {
-    let question = GetContractRequest {
+    params: QueryParams,
+) -> Result<Response, ErrorPage> {
+    let request = GetContractRequest {
         id: id.clone(),
-        version: asked.number("version", 0)?,
+        version: params.number("version", 0)?,
         fields: Vec::new(),
     };
-    let reply = holder.ask(question, |to, it| to.get_contract(it)).await?;
-    let (it, own) = (reply.contract.unwrap_or_default(), &holder.member.id);
-    let is_party = it.member_ids.contains(own) || holder.has(Permission::Manage, &it.site_id);
+    let reply = user.call(request, |api, it| api.get_contract(it)).await?;
+    let (it, own) = (reply.contract.unwrap_or_default(), &user.member.id);
+    let is_party = it.member_ids.contains(own) || user.has(Permission::Manage, &it.site_id);
     let (stage, oldest) = (
         contract::state(&it),
         reply.versions.last().map_or(1, |one| one.number),
@@ -54,38 +57,38 @@ pub(crate) async fn page(
         .filter(|one| it.live().all(|live| live.number != one.number));
     let main = html! {
         h1 data-still { (it.title) }
-        (navigation(contracts::HERE))
+        (navigation(contracts::PATH))
         div id="state" { (stage.mark()) p { (stage.sentence) } }
         @if it.paid_sats > 0 { p class="quiet" { "Paid so far: " (money::sats(it.paid_sats)) "." } }
         @if let Some(one) = &it.proposed {
-            section id="proposed" { h2 { "Version " (one.number) ", to be signed" } (version(one)) (answers(&holder, &it, one, is_party)) }
+            section id="proposed" { h2 { "Version " (one.number) ", to be signed" } (version(one)) (answers(&user, &it, one, is_party)) }
         }
         @for (one, when) in it.next.iter().map(|one| (one, ", for later")).chain(it.current.iter().map(|one| (one, ""))) {
             section { h2 { "Version " (one.number) (when) } (version(one)) }
         }
         section {
-            @if (is_party || holder.is("operator")) && (it.binds() || it.proposed.is_some()) {
-                div class="acts" { a class="act third" id="amend" href={(draft::HERE) "?of=" (id)} { "Propose other terms" } }
+            @if (is_party || user.is("operator")) && (it.binds() || it.proposed.is_some()) {
+                div class="acts" { a class="act third" id="amend" href={(draft::PATH) "?of=" (id)} { "Propose other terms" } }
             }
             @if is_party && it.binds() && it.notice_by.is_empty() && !it.agreed().all(ContractVersion::is_decided) {
-                (weighty("Give notice", "It ends as early as its terms allow. Only a new version that all sign undoes that.", "contract.notice", &json!({"contract_id": id})))
+                (button_with_warning("Give notice", "It ends as early as its terms allow. Only a new version that all sign undoes that.", "contract.notice", &json!({"contract_id": id})))
             }
             @for one in earlier { details { summary { "Version " (one.number) } (version(one)) } }
-            @if oldest > 1 { a class="act third" href={(contracts::HERE) "/" (id) "?version=" (oldest - 1)} { "Earlier versions" } }
+            @if oldest > 1 { a class="act third" href={(contracts::PATH) "/" (id) "?version=" (oldest - 1)} { "Earlier versions" } }
             p class="quiet" { "A copy that proves itself without any node: " code { "dctrl contracts export " (id) " FILE" } }
         }
     };
-    Ok(holder.page(&it.title, &main))
+    Ok(user.page(&it.title, &main))
 }
 
-fn answers(holder: &Holder, it: &Contract, version: &ContractVersion, is_party: bool) -> Markup {
+fn answers(user: &CurrentUser, it: &Contract, version: &ContractVersion, is_party: bool) -> Markup {
     let body = json!({"contract_id": it.id, "version": version.number});
     html! {
-        @if holder.caller.is_awaited(it) {
+        @if user.caller.is_awaited(it) {
             @let body = json!({"contract_id": it.id, "version": version.number, "digest": hex::encode(&version.digest)});
             (form::signed("contract.sign", &body, &html! { div class="acts" { button class="act" id="sign" { "Sign this version" } } }))
         }
-        @if is_party || version.proposed_by == holder.member.id {
+        @if is_party || version.proposed_by == user.member.id {
             details id="decline" {
                 summary { "Turn it down" }
                 (form::signed("contract.decline", &body, &html! {

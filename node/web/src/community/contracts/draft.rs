@@ -16,34 +16,35 @@ use serde_json::json;
 use super::detail;
 use crate::{
     common::{
-        current_user::Holder,
-        error::Fault,
-        query::{Asked, typed},
-        records::Facts,
+        current_user::CurrentUser,
+        error::ErrorPage,
+        query::{QueryParams, typed},
+        records::Records,
     },
     community::{contracts, navigation},
 };
 
-pub(crate) const HERE: &str = "/me/contracts/new";
+pub(crate) const PATH: &str = "/me/contracts/new";
 pub(crate) const KINDS: [(ContractKind, &str); 3] = [
     (ContractKind::Membership, "membership"),
     (ContractKind::Hosting, "hosting"),
     (ContractKind::RevenueShare, "shares"),
 ];
 const SHARES_MAX: usize = 20;
-/// Empty rows of the form.
+/// How many empty rows the form offers.
 const SHARES_MORE: usize = 2;
 
-/// `GET /me/contracts/new`, of a `kind` or `of` a contract.
-pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
+/// `GET /me/contracts/new`. The query gives the `kind` of a new contract, or the contract that this
+/// is a version `of`.
+pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let mut before = Contract::default();
-    if !asked.text("of").is_empty() {
-        let question = GetContractRequest {
-            id: asked.id("of"),
+    if !params.text("of").is_empty() {
+        let request = GetContractRequest {
+            id: params.id("of"),
             ..GetContractRequest::default()
         };
-        before = holder
-            .ask(question, |to, it| to.get_contract(it))
+        before = user
+            .call(request, |api, it| api.get_contract(it))
             .await?
             .contract
             .unwrap_or_default();
@@ -52,7 +53,7 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
         || ContractTerms {
             kind: KINDS
                 .into_iter()
-                .find(|(_, name)| *name == asked.text("kind"))
+                .find(|(_, name)| *name == params.text("kind"))
                 .unwrap_or(KINDS[0])
                 .0
                 .into(),
@@ -64,49 +65,49 @@ pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault
             ..one.says().clone()
         },
     );
-    let has_terms = !asked.text("title").is_empty();
+    let has_terms = !params.text("title").is_empty();
     if has_terms {
-        read(&asked, before.id.is_empty(), &mut terms)
-            .map_err(|refusal| Fault::unpaid(refusal, contracts::HERE))?;
+        read(&params, before.id.is_empty(), &mut terms)
+            .map_err(|refusal| ErrorPage::before_payment(refusal, contracts::PATH))?;
     }
     let title = format!("A contract for {}", terms.kind().words());
-    let facts = holder.facts(&["site", "club"]).await?;
+    let records = user.records(&["site", "club"]).await?;
     let main = html! {
         h1 data-still { (title) }
-        (navigation(contracts::HERE))
+        (navigation(contracts::PATH))
         @if has_terms {
             (review(&before, &terms))
-            section { details { summary { "Change the terms" } (fields(&holder, &facts, &before, &terms)) } }
+            section { details { summary { "Change the terms" } (fields(&user, &records, &before, &terms)) } }
         } @else {
-            section { (fields(&holder, &facts, &before, &terms)) }
+            section { (fields(&user, &records, &before, &terms)) }
         }
     };
-    Ok(holder.page(&title, &main))
+    Ok(user.page(&title, &main))
 }
 
-fn read(asked: &Asked, is_new: bool, terms: &mut ContractTerms) -> Result<(), Refusal> {
+fn read(params: &QueryParams, is_new: bool, terms: &mut ContractTerms) -> Result<(), Refusal> {
     if is_new {
         [terms.site_id, terms.member_id, terms.machine_id] =
-            ["site", "member", "machine"].map(|name| asked.id(name));
+            ["site", "member", "machine"].map(|name| params.id(name));
     }
     [terms.title, terms.starts_on, terms.ends_on] =
-        ["title", "starts_on", "ends_on"].map(|name| asked.text(name).to_owned());
+        ["title", "starts_on", "ends_on"].map(|name| params.text(name).to_owned());
     (terms.term_months, terms.notice_days) = (
-        asked.number("term_months", 0)?,
-        asked.number("notice_days", 0)?,
+        params.number("term_months", 0)?,
+        params.number("notice_days", 0)?,
     );
-    terms.price = asked.cost(
+    terms.price = params.cost(
         "price",
-        &asked.text("currency").to_uppercase().replace("SATS", ""),
+        &params.text("currency").to_uppercase().replace("SATS", ""),
     )?;
-    terms.plan_id = asked.id("plan");
-    terms.budget_per_mille = asked.number("budget", 1)?;
+    terms.plan_id = params.id("plan");
+    terms.budget_per_mille = params.number("budget", 1)?;
     terms.shares.clear();
-    for at in (0..SHARES_MAX).filter(|at| !asked.text(&format!("who{at}")).is_empty()) {
+    for at in (0..SHARES_MAX).filter(|at| !params.text(&format!("who{at}")).is_empty()) {
         terms.shares.push(Share {
-            member_id: asked.id(&format!("who{at}")),
-            address: asked.text(&format!("address{at}")).to_owned(),
-            per_mille: asked.number(&format!("percent{at}"), 1)?,
+            member_id: params.id(&format!("who{at}")),
+            address: params.text(&format!("address{at}")).to_owned(),
+            per_mille: params.number(&format!("percent{at}"), 1)?,
         });
     }
     if terms.kind() == ContractKind::RevenueShare {
@@ -135,9 +136,14 @@ fn review(before: &Contract, terms: &ContractTerms) -> Markup {
     }
 }
 
-fn fields(holder: &Holder, facts: &Facts, before: &Contract, terms: &ContractTerms) -> Markup {
+fn fields(
+    user: &CurrentUser,
+    records: &Records,
+    before: &Contract,
+    terms: &ContractTerms,
+) -> Markup {
     let (kind, is_new) = (terms.kind(), before.id.is_empty());
-    let mut sites: Vec<(&str, &str)> = facts
+    let mut sites: Vec<(&str, &str)> = records
         .sites
         .iter()
         .map(|site| (site.id.as_str(), site.name.as_str()))
@@ -145,23 +151,23 @@ fn fields(holder: &Holder, facts: &Facts, before: &Contract, terms: &ContractTer
     sites.sort_by_key(|(id, _)| {
         (
             *id != terms.site_id,
-            !holder.caller.sites.iter().any(|row| row.site_id == *id),
+            !user.caller.sites.iter().any(|row| row.site_id == *id),
         )
     });
     let (price, currency) = terms.price.as_ref().map(typed).unwrap_or_default();
     let member = if terms.member_id.is_empty() {
-        &holder.member.id
+        &user.member.id
     } else {
         &terms.member_id
     };
-    let plans: Vec<String> = facts
+    let plans: Vec<String> = records
         .clubs
         .iter()
         .flat_map(|club| &club.plans)
         .map(|plan| plan.id.clone())
         .collect();
     html! {
-        form method="get" action=(HERE) {
+        form method="get" action=(PATH) {
             (form::hidden("of", &before.id))
             (form::hidden("kind", KINDS.into_iter().find(|(one, _)| *one == kind).unwrap_or(KINDS[0]).1))
             label { "Title" input name="title" value=(terms.title) autocomplete="off" required; }

@@ -9,15 +9,15 @@ use dctrl_ui::features::contract;
 use maud::{Markup, html};
 
 use super::navigation;
-use crate::common::{current_user::Holder, error::Fault, query::Asked};
+use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams};
 
-pub(crate) const HERE: &str = "/me/contracts";
+pub(crate) const PATH: &str = "/me/contracts";
 
 fn row(one: &Contract) -> Markup {
     html! {
         li {
             span class="what" {
-                a href={(HERE) "/" (one.id)} { (one.title) }
+                a href={(PATH) "/" (one.id)} { (one.title) }
                 small { (one.kind().words()) @for part in [&one.site_id].into_iter().chain(&one.member_ids).filter(|it| !it.is_empty()) { " · " (part) } }
             }
             (contract::state(one).mark())
@@ -25,23 +25,23 @@ fn row(one: &Contract) -> Markup {
     }
 }
 
-/// On the member's page, and on the desk.
-pub(crate) async fn to_sign(holder: &Holder) -> Result<Markup, Refusal> {
-    let member_id = if holder.has_desk() {
+/// The contracts that the user has yet to sign, for their own page and the admin start page.
+pub(crate) async fn to_sign(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let member_id = if user.has_admin_access() {
         String::new()
     } else {
-        holder.member.id.clone()
+        user.member.id.clone()
     };
-    let question = ListContractsRequest {
+    let request = ListContractsRequest {
         member_id,
         proposed: true,
         ..ListContractsRequest::default()
     };
-    let mut open = holder
-        .ask(question, |to, it| to.list_contracts(it))
+    let mut open = user
+        .call(request, |api, it| api.list_contracts(it))
         .await?
         .contracts;
-    open.retain(|one| holder.caller.is_awaited(one));
+    open.retain(|one| user.caller.is_awaited(one));
     Ok(html! {
         @if !open.is_empty() {
             section id="to-sign" { h2 { "For you to sign" } ul class="rows" { @for one in &open { (row(one)) } } }
@@ -50,34 +50,34 @@ pub(crate) async fn to_sign(holder: &Holder) -> Result<Markup, Refusal> {
 }
 
 /// `GET /me/contracts`
-pub(crate) async fn page(holder: Holder, asked: Asked) -> Result<Response, Fault> {
-    let member_id = if holder.has_desk() {
+pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+    let member_id = if user.has_admin_access() {
         String::new()
     } else {
-        holder.member.id.clone()
+        user.member.id.clone()
     };
-    let question = ListContractsRequest {
+    let request = ListContractsRequest {
         member_id,
-        after: asked.text("after").to_owned(),
+        after: params.text("after").to_owned(),
         ..ListContractsRequest::default()
     };
-    let list = holder.ask(question, |to, it| to.list_contracts(it)).await?;
+    let list = user.call(request, |api, it| api.list_contracts(it)).await?;
     let main = html! {
         h1 data-still { "Contracts" }
-        (navigation(HERE))
-        (to_sign(&holder).await?)
+        (navigation(PATH))
+        (to_sign(&user).await?)
         section {
             h2 { "All" }
             @if list.contracts.is_empty() { p { "There are none yet." } }
             ul class="rows" { @for one in &list.contracts { (row(one)) } }
-            @if !list.next.is_empty() { a class="act third" href={(HERE) "?after=" (list.next)} { "More" } }
+            @if !list.next.is_empty() { a class="act third" href={(PATH) "?after=" (list.next)} { "More" } }
         }
         section {
             h2 { "Propose one" }
             div class="acts" {
-                @for (kind, name) in draft::KINDS { a class="act second" id=(name) href={(draft::HERE) "?kind=" (name)} { "For " (kind.words()) } }
+                @for (kind, name) in draft::KINDS { a class="act second" id=(name) href={(draft::PATH) "?kind=" (name)} { "For " (kind.words()) } }
             }
         }
     };
-    Ok(holder.page("Contracts", &main))
+    Ok(user.page("Contracts", &main))
 }

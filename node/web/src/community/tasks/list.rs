@@ -10,37 +10,36 @@ use dctrl_ui::{components::form, features::task as words, format::money};
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::task::{self, Seat};
+use super::task::{self, ListAccess};
 use crate::{
-    common::{current_user::Holder, error::Fault, query::Asked},
+    common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams},
     community::{navigation, stream, tasks},
 };
 
-/// Of each part, on one page.
+/// How many tasks of each section fit on one page.
 const SHOWN_MAX: usize = 50;
 
-/// `GET /me/lists/{list}`, of one `tag` and `from` a place on.
+/// `GET /me/lists/{list}`. The query can name a `tag`, and an offset `from`.
 pub(crate) async fn page(
-    holder: Holder,
+    user: CurrentUser,
     Path(id): Path<String>,
-    asked: Asked,
-) -> Result<Response, Fault> {
+    params: QueryParams,
+) -> Result<Response, ErrorPage> {
     let mut replica = Replica::default();
     while replica.hear(
-        holder
-            .ask(replica.question(&id), |to, it| to.get_promises(it))
+        user.call(replica.question(&id), |api, it| api.get_promises(it))
             .await?,
     ) {}
     let (last, tag, from) = (
         &replica.last,
-        asked.text("tag"),
-        asked.number::<usize>("from", 0)?,
+        params.text("tag"),
+        params.number::<usize>("from", 0)?,
     );
     let list = last.list.clone().unwrap_or_default();
-    let seat = Seat {
-        own: &holder.member.id,
-        keeps: list.owner_id == holder.member.id || holder.has(Permission::Read, &list.site_id),
-        pays: holder.has(Permission::Cash, &list.site_id),
+    let access = ListAccess {
+        own: &user.member.id,
+        manages: list.owner_id == user.member.id || user.has(Permission::Read, &list.site_id),
+        pays: user.has(Permission::Cash, &list.site_id),
         today: &last.today,
         list: &list,
     };
@@ -55,18 +54,18 @@ pub(crate) async fn page(
         let query = form_urlencoded::Serializer::new(String::new())
             .extend_pairs([("tag", tag), ("from", &from.to_string())])
             .finish();
-        format!("{}/{id}?{query}", tasks::HERE)
+        format!("{}/{id}?{query}", tasks::PATH)
     };
     let part = |is_meant: fn(&Promise) -> bool| {
         let meant: Vec<&&Promise> = all.iter().filter(|one| is_meant(one)).skip(from).collect();
         (!meant.is_empty()).then(|| html! {
-            ul class="rows" { @for one in meant.iter().take(SHOWN_MAX) { (task::row(&seat, one)) } }
+            ul class="rows" { @for one in meant.iter().take(SHOWN_MAX) { (task::row(&access, one)) } }
             @if meant.len() > SHOWN_MAX { a class="act third" href=(link(tag, from + SHOWN_MAX)) { "More" } }
         })
     };
     let main = html! {
         h1 data-still data-keep data-follow=(stream(&[format!("promise.{id}"), format!("list.{id}")], last.height)) { (list.name) }
-        (navigation(tasks::HERE))
+        (navigation(tasks::PATH))
         @if !list.site_id.is_empty() { p class="quiet" id="budget" { "The budget has " (money::sats(last.budget_sats)) "." } }
         @if !tags.is_empty() {
             nav aria-label="Tags" {
@@ -76,7 +75,7 @@ pub(crate) async fn page(
         }
         section id="open" { (part(Promise::is_open).unwrap_or_else(|| html! { p { "Nothing is open." } })) }
         section {
-            (new(&seat))
+            (new(&access))
             @if let Some(rows) = part(|one| !one.is_open() && !one.is_trashed()) { details id="ended" { summary { "Ended" } (rows) } }
             @if let Some(rows) = part(Promise::is_trashed) { details id="trash" { summary { "Trash, for 30 days" } (rows) } }
             @if !last.scores.is_empty() {
@@ -85,16 +84,16 @@ pub(crate) async fn page(
                     dl { @for one in &last.scores { dt { (one.member_id) } dd { (words::score(one)) } } }
                 }
             }
-            (sharing(&seat, &list))
+            (sharing(&access, &list))
         }
     };
-    Ok(holder.page(&list.name, &main))
+    Ok(user.page(&list.name, &main))
 }
 
-fn new(seat: &Seat<'_>) -> Markup {
+fn new(access: &ListAccess<'_>) -> Markup {
     let none = PromiseFields::default();
     let one = |kind: &str, title: &str, more: Markup| {
-        let body = json!({"list_id": seat.list.id, "kind": kind, "fields": {"tags": []}});
+        let body = json!({"list_id": access.list.id, "kind": kind, "fields": {"tags": []}});
         html! {
             details id={"new-" (kind)} {
                 summary { (title) }
@@ -107,7 +106,7 @@ fn new(seat: &Seat<'_>) -> Markup {
         }
     };
     html! {
-        (one("chore", "Add a chore", html! { @if seat.pays { (task::reward("fields", &none)) } }))
+        (one("chore", "Add a chore", html! { @if access.pays { (task::reward("fields", &none)) } }))
         (one("pledge", "Pledge something", form::line("To whom, if to one member", "to_id", "")))
         (one("settlement", "Promise to pay", html! {
             (form::line("To whom; nobody, to bring my tab to zero", "to_id", ""))
@@ -116,7 +115,7 @@ fn new(seat: &Seat<'_>) -> Markup {
     }
 }
 
-fn sharing(seat: &Seat<'_>, list: &PromiseList) -> Markup {
+fn sharing(access: &ListAccess<'_>, list: &PromiseList) -> Markup {
     let with = |but: &str| {
         let member_ids: Vec<&String> = list.member_ids.iter().filter(|id| *id != but).collect();
         json!({"list_id": list.id, "expected_version": list.version, "name": list.name, "member_ids": member_ids})
@@ -126,7 +125,7 @@ fn sharing(seat: &Seat<'_>, list: &PromiseList) -> Markup {
         form::signed_then(
             "list.leave",
             &body,
-            tasks::HERE,
+            tasks::PATH,
             &html! { button class="act third" { (word) } },
         )
     };
@@ -136,18 +135,18 @@ fn sharing(seat: &Seat<'_>, list: &PromiseList) -> Markup {
             ul class="rows" {
                 li { @if list.site_id.is_empty() { (list.owner_id) } @else { "All members of " (list.site_id) } }
                 @for id in &list.member_ids {
-                    li { span { (id) } @if seat.keeps { (form::button("list.set", &with(id), "Stop sharing")) } }
+                    li { span { (id) } @if access.manages { (form::button("list.set", &with(id), "Stop sharing")) } }
                 }
             }
             p class="quiet" { "Those who run or audit the federation can read all lists." }
-            @if seat.keeps {
+            @if access.manages {
                 (form::signed("list.set", &with(""), &html! {
                     (form::line("Its name", "name", &list.name))
                     label { "Share it with this member, too" input name="member_ids" autocomplete="off" autocapitalize="none"; }
                     div class="acts" { button class="act second" { "Change" } }
                 }))
                 details { summary { "Remove the list" } p { "All that has ended goes with it, for good." } (leave("Remove it", true)) }
-            } @else if list.member_ids.iter().any(|id| id == seat.own) {
+            } @else if list.member_ids.iter().any(|id| id == access.own) {
                 (leave("Leave this list", false))
             }
         }

@@ -15,34 +15,34 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::navigation;
-use crate::common::{current_user::Holder, error::Fault, records::Facts};
+use crate::common::{current_user::CurrentUser, error::ErrorPage, records::Records};
 
-pub(crate) const HERE: &str = "/me/lists";
+pub(crate) const PATH: &str = "/me/lists";
 
 /// `GET /me/lists`
-pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
-    let question = ListPromiseListsRequest {
-        member_id: holder.member.id.clone(),
+pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
+    let request = ListPromiseListsRequest {
+        member_id: user.member.id.clone(),
     };
-    let own = holder
-        .ask(question, |to, it| to.list_promise_lists(it))
+    let own = user
+        .call(request, |api, it| api.list_promise_lists(it))
         .await?;
     let named = own.lists.iter().map(|list| list.site_id.clone()).collect();
-    let facts = holder.own_sites(named).await?;
-    let kept = holder
+    let records = user.own_sites(named).await?;
+    let kept = user
         .sites(Permission::Read)
-        .map(|id| (id, facts.name_of(id)));
+        .map(|id| (id, records.name_of(id)));
     let whose: Vec<(&str, &str)> = [("", "Me")].into_iter().chain(kept).collect();
     let main = html! {
         h1 data-still data-keep { "Lists" }
-        (navigation(HERE))
+        (navigation(PATH))
         section {
             @if own.lists.is_empty() { p { "You have none yet. A list holds chores, pledges and settlements." } }
             ul class="rows" {
                 @for list in &own.lists {
                     li {
-                        span class="what" { a href={(HERE) "/" (list.id)} id=(list.id) { (list.name) } }
-                        span class="quiet" { @if list.site_id.is_empty() { (list.owner_id) } @else { (facts.name_of(&list.site_id)) } }
+                        span class="what" { a href={(PATH) "/" (list.id)} id=(list.id) { (list.name) } }
+                        span class="quiet" { @if list.site_id.is_empty() { (list.owner_id) } @else { (records.name_of(&list.site_id)) } }
                     }
                 }
             }
@@ -55,12 +55,12 @@ pub(crate) async fn page(holder: Holder) -> Result<Response, Fault> {
                 }))
             }
         }
-        @for one in &own.budgets { (budget(&holder, &facts, one)) }
+        @for one in &own.budgets { (budget(&user, &records, one)) }
     };
-    Ok(holder.page("Lists", &main))
+    Ok(user.page("Lists", &main))
 }
 
-fn budget(holder: &Holder, facts: &Facts, budget: &Budget) -> Markup {
+fn budget(user: &CurrentUser, records: &Records, budget: &Budget) -> Markup {
     let moved = |title: &str, word: &str, out: bool| {
         html! {
             details class=(if out { "out" } else { "in" }) {
@@ -74,11 +74,11 @@ fn budget(holder: &Holder, facts: &Facts, budget: &Budget) -> Markup {
     };
     html! {
         section id={"budget-" (budget.site_id)} {
-            h2 { "Budget of " (facts.name_of(&budget.site_id)) }
+            h2 { "Budget of " (records.name_of(&budget.site_id)) }
             p class="sum" { (money::sats(budget.sats)) }
             p class="quiet" { "It pays the rewards for chores. Only the site's operators take something out." }
             (moved("Give some from my tab", "Give", false))
-            @if holder.has(Permission::Manage, &budget.site_id) { (moved("Take some onto my tab", "Take", true)) }
+            @if user.has(Permission::Manage, &budget.site_id) { (moved("Take some onto my tab", "Take", true)) }
         }
     }
 }

@@ -11,48 +11,48 @@ use serde_json::json;
 
 const REPEATS: [&str; 7] = ["", "P1D", "P1W", "P2W", "P1M", "P3M", "P1Y"];
 
-/// The reader's place in a list.
-pub(crate) struct Seat<'s> {
+/// What the user may do in a list.
+pub(crate) struct ListAccess<'s> {
     pub(super) own: &'s str,
     pub(super) list: &'s PromiseList,
     pub(super) today: &'s str,
-    /// They look after it.
-    pub(super) keeps: bool,
-    /// They have a say over the budget.
+    /// They manage the list.
+    pub(super) manages: bool,
+    /// They may spend its budget.
     pub(super) pays: bool,
 }
 
-impl Seat<'_> {
-    fn binds(&self, promise: &Promise) -> bool {
-        match promise.kind() {
-            PromiseKind::Chore => self.pays || !(promise.says().pays() || promise.reward_sats > 0),
-            _ => promise.by_id == self.own,
+impl ListAccess<'_> {
+    fn binds(&self, task: &Promise) -> bool {
+        match task.kind() {
+            PromiseKind::Chore => self.pays || !(task.says().pays() || task.reward_sats > 0),
+            _ => task.by_id == self.own,
         }
     }
 
-    fn has_made(&self, promise: &Promise) -> bool {
-        self.binds(promise)
-            && (self.keeps || self.list.site_id.is_empty() || promise.made_by == self.own)
+    fn has_made(&self, task: &Promise) -> bool {
+        self.binds(task)
+            && (self.manages || self.list.site_id.is_empty() || task.made_by == self.own)
     }
 
-    fn confirms(&self, promise: &Promise) -> bool {
-        !["", self.own].contains(&promise.by_id.as_str())
-            && ["", self.own].contains(&promise.to_id.as_str())
-            && (self.pays || promise.reward_sats == 0)
+    fn confirms(&self, task: &Promise) -> bool {
+        !["", self.own].contains(&task.by_id.as_str())
+            && ["", self.own].contains(&task.to_id.as_str())
+            && (self.pays || task.reward_sats == 0)
     }
 
-    /// The steps that are at hand, the main one first.
-    fn steps(&self, promise: &Promise) -> Vec<(&'static str, &'static str)> {
+    /// The steps that the user can take now, with the main one first.
+    fn steps(&self, task: &Promise) -> Vec<(&'static str, &'static str)> {
         let (is_chore, is_done) = (
-            promise.kind() == PromiseKind::Chore,
-            promise.state() == PromiseState::Done,
+            task.kind() == PromiseKind::Chore,
+            task.state() == PromiseState::Done,
         );
         let (is_free, is_own, confirms) = (
-            promise.by_id.is_empty(),
-            promise.by_id == self.own,
-            self.confirms(promise),
+            task.by_id.is_empty(),
+            task.by_id == self.own,
+            self.confirms(task),
         );
-        let pays = promise.kind() == PromiseKind::Settlement && !promise.to_id.is_empty();
+        let pays = task.kind() == PromiseKind::Settlement && !task.to_id.is_empty();
         let all = [
             ("claim", "I do it", is_free),
             (
@@ -69,46 +69,46 @@ impl Seat<'_> {
             ),
         ];
         all.into_iter()
-            .filter(|(.., is_there)| *is_there && promise.is_open())
+            .filter(|(.., is_there)| *is_there && task.is_open())
             .map(|(step, word, _)| (step, word))
             .collect()
     }
 }
 
-fn step(promise: &Promise, step: &str, word: &str, class: &str) -> Markup {
-    let sats = if promise.by_id.is_empty() {
+fn step(task: &Promise, step: &str, word: &str, class: &str) -> Markup {
+    let sats = if task.by_id.is_empty() {
         0
     } else {
-        promise.worth_sats(0)
+        task.worth_sats(0)
     };
-    let body = json!({"list_id": promise.list_id, "promise_id": promise.id, "round": promise.round, "step": step, "sats": sats});
-    let said = format!("{word}: {}", promise.says().title);
+    let body = json!({"list_id": task.list_id, "promise_id": task.id, "round": task.round, "step": step, "sats": sats});
+    let label = format!("{word}: {}", task.says().title);
     form::signed(
         "promise.step",
         &body,
         &html! {
-            (form::later(&format!("{step} {}", promise.id), &said))
-            button class={"act " (class) " " (step)} aria-label=(said) { (word) }
+            (form::later(&format!("{step} {}", task.id), &label))
+            button class={"act " (class) " " (step)} aria-label=(label) { (word) }
         },
     )
 }
 
-pub(crate) fn row(seat: &Seat<'_>, promise: &Promise) -> Markup {
-    let (fields, stage) = (promise.says(), words::state(promise, seat.today, now_ms()));
-    let deletes = seat.has_made(promise) || (seat.keeps && promise.reward_sats == 0);
+pub(crate) fn row(access: &ListAccess<'_>, task: &Promise) -> Markup {
+    let (fields, stage) = (task.says(), words::state(task, access.today, now_ms()));
+    let deletes = access.has_made(task) || (access.manages && task.reward_sats == 0);
     html! {
-        li id={"promise-" (promise.id)} {
+        li id={"promise-" (task.id)} {
             span class="what" { strong { (fields.title) } small { (stage.sentence) } }
             (stage.mark())
             div class="below" {
                 @if !fields.notes.is_empty() { p class="prose" { (fields.notes) } }
-                @for (at, one) in promise.conflicts.iter().enumerate() {
+                @for (at, one) in task.conflicts.iter().enumerate() {
                     div class="conflict" {
-                        p { (words::conflict(promise, one)) }
+                        p { (words::conflict(task, one)) }
                         div class="acts" {
                             @for (word, class, as_wanted) in [("Keep it", "keep", false), ("Take the other", "take", true)] {
-                                (form::signed("promise.edit", &json!(promise.settle(one, as_wanted)), &html! {
-                                    (form::later(&format!("{class} {at} {}", promise.id), &format!("{word}: {}", fields.title)))
+                                (form::signed("promise.edit", &json!(task.settle(one, as_wanted)), &html! {
+                                    (form::later(&format!("{class} {at} {}", task.id), &format!("{word}: {}", fields.title)))
                                     button class={"act third " (class)} { (word) }
                                 }))
                             }
@@ -116,22 +116,22 @@ pub(crate) fn row(seat: &Seat<'_>, promise: &Promise) -> Markup {
                     }
                 }
                 div class="acts" {
-                    @for (at, (name, word)) in seat.steps(promise).into_iter().enumerate() {
-                        (step(promise, name, word, if at == 0 { "second" } else { "third" }))
+                    @for (at, (name, word)) in access.steps(task).into_iter().enumerate() {
+                        (step(task, name, word, if at == 0 { "second" } else { "third" }))
                     }
-                    @if promise.is_trashed() && deletes {
-                        (step(promise, "restore", "Restore", "second")) (step(promise, "purge", "Delete for good", "third"))
-                    } @else if !promise.is_open() && deletes {
-                        (step(promise, "trash", "Delete", "third"))
+                    @if task.is_trashed() && deletes {
+                        (step(task, "restore", "Restore", "second")) (step(task, "purge", "Delete for good", "third"))
+                    } @else if !task.is_open() && deletes {
+                        (step(task, "trash", "Delete", "third"))
                     }
                 }
-                @if promise.is_open() {
+                @if task.is_open() {
                     details class="edit" {
                         summary aria-label={"Change " (fields.title)} { "Change" }
-                        (edit(seat, promise))
+                        (edit(access, task))
                         div class="acts" {
-                            @if seat.has_made(promise) { (step(promise, "withdraw", "Withdraw", "third")) }
-                            @if deletes { (step(promise, "trash", "Delete", "third")) }
+                            @if access.has_made(task) { (step(task, "withdraw", "Withdraw", "third")) }
+                            @if deletes { (step(task, "trash", "Delete", "third")) }
                         }
                     }
                 }
@@ -140,11 +140,11 @@ pub(crate) fn row(seat: &Seat<'_>, promise: &Promise) -> Markup {
     }
 }
 
-/// It says what was shown in its fields, and nothing of the others.
-fn edit(seat: &Seat<'_>, promise: &Promise) -> Markup {
-    let (fields, binds) = (promise.says(), seat.binds(promise));
-    let rewards = promise.kind() == PromiseKind::Chore && seat.pays;
-    let owes = binds && promise.kind() == PromiseKind::Settlement && !promise.to_id.is_empty();
+/// The form for editing a task. It changes only the fields that it shows.
+fn edit(access: &ListAccess<'_>, task: &Promise) -> Markup {
+    let (fields, binds) = (task.says(), access.binds(task));
+    let rewards = task.kind() == PromiseKind::Chore && access.pays;
+    let owes = binds && task.kind() == PromiseKind::Settlement && !task.to_id.is_empty();
     let mut before = PromiseFields {
         tags: fields.tags.clone(),
         ..PromiseFields::default()
@@ -156,12 +156,12 @@ fn edit(seat: &Seat<'_>, promise: &Promise) -> Markup {
     {
         (field.copy)(&mut before, fields);
     }
-    let body = json!({"list_id": promise.list_id, "promise_id": promise.id, "before": before, "after": {"tags": []}});
+    let body = json!({"list_id": task.list_id, "promise_id": task.id, "before": before, "after": {"tags": []}});
     form::signed(
         "promise.edit",
         &body,
         &html! {
-            (form::later(&format!("edit {}", promise.id), &format!("Change: {}", fields.title)))
+            (form::later(&format!("edit {}", task.id), &format!("Change: {}", fields.title)))
             @if binds { (binding("after", fields)) }
             @if rewards { (reward("after", fields)) }
             @if owes { (form::count("Sats for them", "after.sats", fields.sats)) }
@@ -171,7 +171,7 @@ fn edit(seat: &Seat<'_>, promise: &Promise) -> Markup {
     )
 }
 
-/// What is promised, and for when.
+/// The fields that say what is to be done, and when.
 pub(crate) fn binding(at: &str, fields: &PromiseFields) -> Markup {
     let others = REPEATS.into_iter().filter(|one| *one != fields.repeat);
     html! {
@@ -198,7 +198,7 @@ pub(crate) fn reward(at: &str, fields: &PromiseFields) -> Markup {
     }
 }
 
-/// What everybody may change.
+/// The fields that everybody may change.
 pub(crate) fn loose(at: &str, fields: &PromiseFields) -> Markup {
     html! {
         (form::lines("Notes", &format!("{at}.notes"), &fields.notes, 2))

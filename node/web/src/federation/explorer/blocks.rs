@@ -6,22 +6,22 @@ use dctrl_proto::v1::{
 use maud::html;
 use serde_json::json;
 
-use super::{Shown, Viewer, number, parameter};
+use super::{PageResult, Viewer, number, parameter};
 use crate::common::time;
 
 const BLOCKS: u64 = 20;
 const BLOCKS_MAX: u64 = 100;
-/// Of a block's actions a page links so many.
+/// How many of a block's actions its page links to.
 const ACTIONS_MAX: usize = 200;
 
 async fn block(viewer: &Viewer, height: u64) -> Result<BlockReply, Refusal> {
     viewer
-        .ask(GetBlockRequest { height }, |to, it| to.get_block(it))
+        .call(GetBlockRequest { height }, |api, it| api.get_block(it))
         .await
 }
 
-/// `count` blocks from `from` on; without it the last ones.
-pub(super) async fn list(viewer: &Viewer, query: Option<String>) -> Shown {
+/// Lists `count` blocks starting at `from`, or the latest ones.
+pub(super) async fn list(viewer: &Viewer, query: Option<String>) -> PageResult {
     let count = parameter(query.as_ref(), "count")?
         .unwrap_or(BLOCKS)
         .clamp(1, BLOCKS_MAX);
@@ -43,7 +43,7 @@ pub(super) async fn list(viewer: &Viewer, query: Option<String>) -> Shown {
     let main = html! {
         @if blocks.is_empty() { p { "This node has none of these blocks." } }
         ul class="rows" { @for one in blocks.iter().rev() {
-            li { a href={"/chain/block/" (one.height)} { "Block " (one.height) } span { (time::time(one.time_ms)) } }
+            li { a href={"/chain/block/" (one.height)} { "Block " (one.height) } span { (time::relative(one.time_ms)) } }
         } }
         div class="acts" {
             @if from > 1 { a class="act second" href={"/chain/blocks?from=" (from.saturating_sub(count))} { "Earlier" } }
@@ -53,12 +53,12 @@ pub(super) async fn list(viewer: &Viewer, query: Option<String>) -> Shown {
     Ok(viewer.show("Blocks", &json!({"height": last, "blocks": blocks}), &main))
 }
 
-pub(super) async fn one(viewer: &Viewer, height: &str) -> Shown {
+pub(super) async fn one(viewer: &Viewer, height: &str) -> PageResult {
     let height = number("height", height)?;
     let (block, last) = (block(viewer, height).await?, viewer.status().await?.height);
     let main = html! {
         dl {
-            dt { "Time" } dd { (time::time(block.time_ms)) }
+            dt { "Time" } dd { (time::relative(block.time_ms)) }
             dt { "Round" } dd { (block.round) }
             dt { "Signed" } dd { @if block.signers.is_empty() { "not yet" } @else { "by " (block.signers.len()) " nodes" } }
             @for (name, digest) in [("State", &block.state_digest), ("Actions", &block.payload_root), ("Before", &block.previous)] {
@@ -79,7 +79,7 @@ pub(super) async fn one(viewer: &Viewer, height: &str) -> Shown {
     Ok(viewer.show(&format!("Block {height}"), &block, &main))
 }
 
-pub(super) async fn action(viewer: &Viewer, id: &str) -> Shown {
+pub(super) async fn action(viewer: &Viewer, id: &str) -> PageResult {
     let unfit = |_| {
         Refusal::field(
             RefusalCode::Invalid,
@@ -88,17 +88,17 @@ pub(super) async fn action(viewer: &Viewer, id: &str) -> Shown {
             "An action's id has 64 hexadecimal digits.",
         )
     };
-    let question = GetActionRequest {
+    let request = GetActionRequest {
         action_id: hex::decode(id).map_err(unfit)?,
         ..GetActionRequest::default()
     };
-    let reply = viewer.ask(question, |to, it| to.get_action(it)).await?;
+    let reply = viewer.call(request, |api, it| api.get_action(it)).await?;
     let main = html! {
         dl {
             dt { "Id" } dd { code { (id) } }
             @if let Some(receipt) = &reply.receipt {
                 dt { "Name" } dd { (receipt.name) }
-                dt { "Ordered" } dd { "in " a href={"/chain/block/" (receipt.height)} { "block " (receipt.height) } ", " (time::time(receipt.time_ms)) }
+                dt { "Ordered" } dd { "in " a href={"/chain/block/" (receipt.height)} { "block " (receipt.height) } ", " (time::relative(receipt.time_ms)) }
                 @if let Some(refusal) = &receipt.refusal { dt { "Refused" } dd { (refusal.message) } }
                 @else { dt { "Carried out" } dd { @if receipt.subject.is_empty() { "yes" } @else { "for " (receipt.subject) } } }
             } @else { dt { "Ordered" } dd { "not yet" } }

@@ -6,10 +6,10 @@ use dctrl_proto::v1::{DagEvent, DagReply};
 use maud::{Markup, html};
 
 /// Pixels between two nodes, and between two rows.
-const LANE: u32 = 68;
+const COLUMN: u32 = 68;
 const ROW: u32 = 52;
 
-/// Rows by event, counted from the oldest: each stands above all of its parents.
+/// The row of each event, counted from the oldest. An event is drawn above all its parents.
 type Rows<'d> = BTreeMap<&'d str, (u32, &'d DagEvent)>;
 
 pub(super) fn parents(event: &DagEvent) -> impl Iterator<Item = &str> {
@@ -17,8 +17,8 @@ pub(super) fn parents(event: &DagEvent) -> impl Iterator<Item = &str> {
     all.map(String::as_str).filter(|id| !id.is_empty())
 }
 
-/// A class and a word.
-pub(super) fn standing(event: &DagEvent) -> (&'static str, &'static str) {
+/// The CSS class and the word for an event's state.
+pub(super) fn status(event: &DagEvent) -> (&'static str, &'static str) {
     match (event.twin, event.ordered) {
         (true, _) => ("twin", "a fork"),
         (_, true) => ("ordered", "ordered"),
@@ -57,21 +57,22 @@ pub(super) fn both(dag: &DagReply, names: &[&str]) -> Markup {
 
 fn picture(rows: &Rows<'_>, nodes: u32, names: &[&str]) -> Markup {
     let top = rows.values().map(|(row, _)| *row).max().unwrap_or(0);
-    let place =
-        |(row, event): &(u32, &DagEvent)| (event.creator * LANE + LANE / 2, (top - row + 1) * ROW);
+    let position = |(row, event): &(u32, &DagEvent)| {
+        (event.creator * COLUMN + COLUMN / 2, (top - row + 1) * ROW)
+    };
     let lines = rows.values().flat_map(|child| {
-        let (x, y) = place(child);
-        let ends = parents(child.1).filter_map(|id| rows.get(id)).map(place);
+        let (x, y) = position(child);
+        let ends = parents(child.1).filter_map(|id| rows.get(id)).map(position);
         ends.map(move |(to_x, to_y)| format!("M{x} {y}L{to_x} {to_y}"))
     });
     html! {
         svg role="img" aria-label="The events of the table, a column for each node"
-            width=(nodes * LANE) height=((top + 1) * ROW + ROW / 2) {
-            @for (lane, name) in (0..).zip(names) { text x=(lane * LANE + LANE / 2) y="18" { (name) } }
+            width=(nodes * COLUMN) height=((top + 1) * ROW + ROW / 2) {
+            @for (column, name) in (0..).zip(names) { text x=(column * COLUMN + COLUMN / 2) y="18" { (name) } }
             path d=(lines.collect::<String>()) {}
             @for one in rows.values() {
-                @let (x, y) = place(one);
-                g class=(standing(one.1).0) {
+                @let (x, y) = position(one);
+                g class=(status(one.1).0) {
                     rect x=(x - 27) y=(y - 12) width="54" height="24" rx="12" {}
                     text x=(x) y=(y + 4) { (one.1.id) }
                 }
@@ -96,7 +97,7 @@ fn table(dag: &DagReply, rows: &Rows<'_>) -> Markup {
                                 " "
                             }
                         }
-                        td { (standing(event).1) @if event.famous == Some(true) { ", famous" } }
+                        td { (status(event).1) @if event.famous == Some(true) { ", famous" } }
                     }
                 }
             }

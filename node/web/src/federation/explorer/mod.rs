@@ -27,17 +27,17 @@ use serde_json::json;
 use crate::{
     Service,
     common::{assets::file, query::field, time},
-    missing,
+    not_found,
 };
 use viewer::{Officer, Viewer};
 
-/// Events that are shown unless `count` says otherwise, and at most.
+/// How many events are shown by default, and at most.
 const EVENTS: u64 = 24;
 const EVENTS_MAX: u64 = 200;
-/// Among so many one is looked for.
+/// How many of the latest events are searched for an id.
 const EVENTS_SEARCHED: u32 = 2_000;
 
-type Shown = Result<Response, Refusal>;
+type PageResult = Result<Response, Refusal>;
 
 pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S>
 where
@@ -88,7 +88,7 @@ where
         )
 }
 
-/// These pages alone, for a node that shows everything to whoever is at this computer.
+/// The explorer alone, for a read-only node that shows everything to users of this computer.
 pub fn read_only(service: Arc<Service>) -> Router {
     let home = get(async || Redirect::to("/chain"));
     routes()
@@ -97,13 +97,13 @@ pub fn read_only(service: Arc<Service>) -> Router {
         .route(STYLE_PATH, get(|| file("text/css", STYLE)))
         .route(SCRIPT_PATH, get(|| file("text/javascript", SCRIPT)))
         .route(ICON_PATH, get(|| file("image/svg+xml", ICON)))
-        .fallback(missing)
+        .fallback(not_found)
         .with_state(service)
-        .layer(from_fn(from_here))
+        .layer(from_fn(require_local_host))
 }
 
-/// Another site can point its own name at this computer, and would then read as if it were here.
-async fn from_here(request: Request, next: Next) -> Response {
+/// Guards against DNS rebinding, in which another site points its own name at this computer.
+async fn require_local_host(request: Request, next: Next) -> Response {
     let host = request
         .headers()
         .get(header::HOST)
@@ -142,7 +142,7 @@ async fn dag(viewer: &Viewer, query: Option<String>) -> Result<DagReply, Refusal
         .clamp(1, EVENTS_MAX);
     let events_max = count.try_into().unwrap_or_default();
     viewer
-        .ask(GetDagRequest { events_max }, |to, it| to.get_dag(it))
+        .call(GetDagRequest { events_max }, |api, it| api.get_dag(it))
         .await
 }
 
@@ -161,7 +161,7 @@ async fn drawn(viewer: &Viewer, dag: &DagReply) -> Result<Markup, Refusal> {
     })
 }
 
-async fn overview(viewer: &Viewer, query: Option<String>) -> Shown {
+async fn overview(viewer: &Viewer, query: Option<String>) -> PageResult {
     let status = viewer.status().await?;
     let graph = match dag(viewer, query).await {
         Ok(dag) => drawn(viewer, &dag).await?,
@@ -175,7 +175,7 @@ async fn overview(viewer: &Viewer, query: Option<String>) -> Shown {
             h2 { "This one: " (status.node) }
             @if viewer.is_read_only() { @for alert in &status.alerts { p class="fault" { (alert) } } }
             dl {
-                dt { "Final" } dd { a href={"/chain/block/" (status.final_height)} id="tip" { "block " (status.final_height) } ", " (time::time(status.time_ms)) }
+                dt { "Final" } dd { a href={"/chain/block/" (status.final_height)} id="tip" { "block " (status.final_height) } ", " (time::relative(status.time_ms)) }
                 dt { "Round" } dd { (status.round) }
                 dt { "Waiting" } dd { (status.pool) " actions, " (status.undecided_events) " events" }
                 dt { "Version" } dd { (status.version) ", by rules " (status.rules) " of " (status.rules_newest) }
@@ -192,9 +192,9 @@ async fn overview(viewer: &Viewer, query: Option<String>) -> Shown {
     Ok(viewer.show("The nodes", &status, &main))
 }
 
-/// 200 while this node hears enough others to order, else 503. A read-only one is well while it has
-/// nothing to complain of.
-async fn health(viewer: &Viewer) -> Shown {
+/// Answers 200 while this node reaches enough others to order blocks, and 503 otherwise. A
+/// read-only node is healthy while it has no alerts.
+async fn health(viewer: &Viewer) -> PageResult {
     let status = viewer.status().await?;
     let (heard, all) = (
         1 + status.peers.iter().filter(|peer| peer.reachable).count(),
@@ -205,14 +205,14 @@ async fn health(viewer: &Viewer) -> Shown {
     } else {
         3 * heard > 2 * all
     };
-    let said = json!({"ok": ok, "node": status.node, "height": status.height, "final_height": status.final_height, "time_ms": status.time_ms});
+    let body = json!({"ok": ok, "node": status.node, "height": status.height, "final_height": status.final_height, "time_ms": status.time_ms});
     Ok((
         if ok {
             StatusCode::OK
         } else {
             StatusCode::SERVICE_UNAVAILABLE
         },
-        Json(said),
+        Json(body),
     )
         .into_response())
 }
@@ -228,18 +228,18 @@ async fn find(RawQuery(query): RawQuery) -> Redirect {
     })
 }
 
-async fn picture(viewer: &Viewer, query: Option<String>) -> Shown {
+async fn picture(viewer: &Viewer, query: Option<String>) -> PageResult {
     let dag = dag(viewer, query).await?;
     Ok(viewer.show("The graph", &dag, &drawn(viewer, &dag).await?))
 }
 
-async fn event(viewer: &Viewer, id: &str) -> Shown {
+async fn event(viewer: &Viewer, id: &str) -> PageResult {
     let dag = viewer
-        .ask(
+        .call(
             GetDagRequest {
                 events_max: EVENTS_SEARCHED,
             },
-            |to, it| to.get_dag(it),
+            |api, it| api.get_dag(it),
         )
         .await?;
     let event = dag
@@ -255,23 +255,23 @@ async fn event(viewer: &Viewer, id: &str) -> Shown {
         })?;
     let main = html! {
         dl {
-            dt { "Made" } dd { (time::time(event.timestamp_ms)) ", by its node's clock" }
+            dt { "Made" } dd { (time::relative(event.timestamp_ms)) ", by its node's clock" }
             dt { @if dag.layered { "Layer" } @else { "Round" } } dd { (event.level) }
             dt { "Names" } dd { @for id in graph::parents(event) { a href={"/chain/event/" (id)} { (id) } " " } }
-            dt { "State" } dd { (graph::standing(event).1) @if event.famous == Some(true) { ", famous" } }
+            dt { "State" } dd { (graph::status(event).1) @if event.famous == Some(true) { ", famous" } }
         }
     };
     Ok(viewer.show(&format!("Event {}", event.id), event, &main))
 }
 
-async fn rosters(viewer: &Viewer, query: Option<String>) -> Shown {
-    let question = ListRequest {
+async fn rosters(viewer: &Viewer, query: Option<String>) -> PageResult {
+    let request = ListRequest {
         after: parameter(query.as_ref(), "after")?
             .map(|it| it.to_string())
             .unwrap_or_default(),
         ..ListRequest::default()
     };
-    let list = viewer.ask(question, |to, it| to.list_rosters(it)).await?;
+    let list = viewer.call(request, |api, it| api.list_rosters(it)).await?;
     let main = html! {
         dl { @for roster in &list.rosters {
             dt { "From " a href={"/chain/block/" (roster.since_height)} { "block " (roster.since_height) } }

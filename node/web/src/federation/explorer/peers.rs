@@ -7,9 +7,9 @@ use dctrl_proto::{
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::{Shown, Viewer};
+use super::{PageResult, Viewer};
 
-/// By its own word; nothing where it has not spoken.
+/// How far a peer is behind, by its own report. `None` if it has not reported.
 fn lag(status: &Status, peer: &PeerStatus) -> Option<u64> {
     (peer.last_heard_ms_ago != u64::MAX).then(|| status.height.saturating_sub(peer.height))
 }
@@ -34,7 +34,7 @@ pub(super) fn list(viewer: &Viewer, status: &Status) -> Markup {
     }
 }
 
-pub(super) async fn page(viewer: &Viewer) -> Shown {
+pub(super) async fn page(viewer: &Viewer) -> PageResult {
     let status = viewer.status().await?;
     let row = |peer: &PeerStatus| {
         let mut row = json!(peer);
@@ -50,7 +50,7 @@ pub(super) async fn page(viewer: &Viewer) -> Shown {
     ))
 }
 
-pub(super) async fn forks(viewer: &Viewer) -> Shown {
+pub(super) async fn forks(viewer: &Viewer) -> PageResult {
     let status = viewer.status().await?;
     let forked: Vec<_> = status.peers.iter().filter(|peer| peer.forked).collect();
     let digest = |peer: &PeerStatus| {

@@ -16,12 +16,12 @@ use serde::Serialize;
 use tonic::{Request, Status, metadata::MetadataMap};
 
 use crate::{
-    Service, Shared,
+    AppState, Service,
     admin::navigation,
     common::{
-        current_user::Holder,
-        error::Fault,
-        service::{request, said},
+        current_user::CurrentUser,
+        error::ErrorPage,
+        service::{reply_or_refusal, with_credentials},
     },
 };
 
@@ -33,23 +33,23 @@ const PAGES: [(&str, &str); 5] = [
     ("/chain/rosters", "Rosters"),
 ];
 
-/// What is around a page.
+/// The layout around a page.
 enum Frame {
-    Desk(Box<Holder>),
-    Site(Arc<Shared>),
+    Admin(Box<CurrentUser>),
+    Site(Arc<AppState>),
     ReadOnly,
 }
 
-/// Anybody. The service decides what they see.
+/// Any visitor. The API decides what they may see.
 pub(crate) struct Viewer {
     service: Arc<Service>,
-    shown: MetadataMap,
+    credentials: MetadataMap,
     path: String,
     wants_json: bool,
     frame: Frame,
 }
 
-/// A browser is asked for its key first.
+/// A viewer of the pages for operators. A browser has to sign in first.
 pub(crate) struct Officer(pub(super) Viewer);
 
 impl FromRequestParts<Arc<Service>> for Viewer {
@@ -69,7 +69,7 @@ impl FromRequestParts<Arc<Service>> for Viewer {
             .map(|it| (header::AUTHORIZATION, it.clone()));
         Ok(Self {
             service: Arc::clone(service),
-            shown: MetadataMap::from_headers(HeaderMap::from_iter(token)),
+            credentials: MetadataMap::from_headers(HeaderMap::from_iter(token)),
             path: parts.uri.path().to_owned(),
             wants_json: accept
                 .is_some_and(|it| it.to_ascii_lowercase().contains("application/json")),
@@ -78,16 +78,16 @@ impl FromRequestParts<Arc<Service>> for Viewer {
     }
 }
 
-impl FromRequestParts<Arc<Shared>> for Viewer {
+impl FromRequestParts<Arc<AppState>> for Viewer {
     type Rejection = Infallible;
 
     async fn from_request_parts(
         parts: &mut Parts,
-        shared: &Arc<Shared>,
+        app: &Arc<AppState>,
     ) -> Result<Self, Infallible> {
         Ok(Self {
-            frame: Frame::Site(Arc::clone(shared)),
-            ..Self::from_request_parts(parts, &shared.site.service).await?
+            frame: Frame::Site(Arc::clone(app)),
+            ..Self::from_request_parts(parts, &app.site.service).await?
         })
     }
 }
@@ -103,13 +103,14 @@ impl FromRequestParts<Arc<Service>> for Officer {
     }
 }
 
-impl FromRequestParts<Arc<Shared>> for Officer {
+impl FromRequestParts<Arc<AppState>> for Officer {
     type Rejection = Response;
 
-    async fn from_request_parts(parts: &mut Parts, shared: &Arc<Shared>) -> Result<Self, Response> {
-        let Ok(mut viewer) = Viewer::from_request_parts(parts, shared).await;
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Response> {
+        let Ok(mut viewer) = Viewer::from_request_parts(parts, app).await;
         if !viewer.wants_json {
-            viewer.frame = Frame::Desk(Box::new(Holder::from_request_parts(parts, shared).await?));
+            viewer.frame =
+                Frame::Admin(Box::new(CurrentUser::from_request_parts(parts, app).await?));
         }
         Ok(Self(viewer))
     }
@@ -120,19 +121,19 @@ impl Viewer {
         matches!(self.frame, Frame::ReadOnly)
     }
 
-    pub(super) async fn ask<'a, Q, A, F>(
+    pub(super) async fn call<'a, Q, A, F>(
         &'a self,
-        question: Q,
+        request: Q,
         method: impl FnOnce(&'a Service, Request<Q>) -> F,
     ) -> Result<A, Refusal>
     where
         F: Future<Output = Result<tonic::Response<A>, Status>>,
     {
-        said(method(&self.service, request(question, &self.shown)).await)
+        reply_or_refusal(method(&self.service, with_credentials(request, &self.credentials)).await)
     }
 
     pub(super) async fn status(&self) -> Result<NodeStatus, Refusal> {
-        self.ask(GetStatusRequest {}, |to, it| to.get_status(it))
+        self.call(GetStatusRequest {}, |api, it| api.get_status(it))
             .await
     }
 
@@ -142,15 +143,15 @@ impl Viewer {
         }
         let main = html! {
             h1 data-still { (title) }
-            @if let Frame::Desk(holder) = &self.frame { (navigation(holder, "/chain")) }
+            @if let Frame::Admin(user) = &self.frame { (navigation(user, "/chain")) }
             nav aria-label="The chain" {
                 @for (path, name) in PAGES { a href=(path) aria-current=[(path == self.path).then_some("page")] { (name) } }
             }
             (main)
         };
         match &self.frame {
-            Frame::Desk(holder) => holder.page(title, &main),
-            Frame::Site(shared) => shared.site.page(title, &main),
+            Frame::Admin(user) => user.page(title, &main),
+            Frame::Site(app) => app.site.page(title, &main),
             Frame::ReadOnly => {
                 let site = &self.service.gateway().facts.genesis.name;
                 Html(
@@ -167,12 +168,12 @@ impl Viewer {
         }
     }
 
-    pub(super) fn end(&self, shown: super::Shown) -> Response {
-        shown.unwrap_or_else(|refusal| {
+    pub(super) fn end(&self, result: super::PageResult) -> Response {
+        result.unwrap_or_else(|refusal| {
             if self.wants_json {
                 problem::refused(&refusal)
             } else {
-                Fault::from(refusal).into_response()
+                ErrorPage::from(refusal).into_response()
             }
         })
     }

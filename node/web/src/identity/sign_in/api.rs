@@ -14,11 +14,11 @@ use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_vault::Secret;
 use serde::Deserialize;
 
-use crate::{Shared, common::json, identity::session};
+use crate::{AppState, common::json, identity::session};
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-struct Shown {
+struct Credentials {
     member_id: String,
     password: Secret,
     ticket: Secret,
@@ -28,27 +28,26 @@ struct Shown {
 
 /// `POST /auth/{step}`
 pub(super) async fn step(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     Path(step): Path<String>,
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Response, json::Problem> {
-    let Shown {
+    let Credentials {
         member_id,
         password,
         ticket,
         code,
         refresh,
     } = json::read(&body)?;
-    let (site, device) = (&shared.site, session::device(&headers));
+    let (site, device) = (&app.site, session::device(&headers));
     match step.as_str() {
         "password" => json::answer(
-            shared
-                .hashing(client, move |it| {
-                    it.password(&member_id, &password, client.0)
-                })
-                .await,
+            app.hashing(client, move |it| {
+                it.password(&member_id, &password, client.0)
+            })
+            .await,
         ),
         "code" => json::answer(
             site.sign_in(move |it| it.open(&ticket, code.expose(), &device))

@@ -19,20 +19,20 @@ use dctrl_ui::components::form;
 use dctrl_vault::{Keeper, sign_in::SignIn};
 use maud::{Markup, html};
 
-use super::session::{self, Jar};
+use super::session::{self, CookieJar};
 use crate::{
-    Shared, Site,
-    common::{error::Fault, posted_form::Sent, response::see},
+    AppState, Site,
+    common::{error::ErrorPage, posted_form::PostedForm, response::redirect},
 };
 
-/// Passwords that wait to be hashed, in all and of one address: those who are signed in ask the
-/// same thread.
-pub(crate) const HASHED_MAX: usize = 16;
-pub(crate) const HASHED_EACH_MAX: usize = 3;
-/// The rule that asks for a code, which is nobody's fault.
-pub(crate) const NEEDED: &str = "factor.needed";
+/// How many passwords may wait to be hashed, in total and from one address. The limit is low
+/// because signed-in members need the same thread.
+pub(crate) const HASHING_MAX: usize = 16;
+pub(crate) const HASHING_PER_ADDRESS_MAX: usize = 3;
+/// The error code that asks for a one-time code. It is not shown as an error.
+pub(crate) const CODE_NEEDED: &str = "factor.needed";
 
-pub(crate) fn routes() -> Router<Arc<Shared>> {
+pub(crate) fn routes() -> Router<Arc<AppState>> {
     Router::new()
         .route("/sign-in", get(first).post(password))
         .route("/sign-in/code", post(code).get(first))
@@ -45,49 +45,49 @@ pub(crate) fn routes() -> Router<Arc<Shared>> {
 }
 
 impl Site {
-    pub(crate) fn keeper(&self) -> Result<&Keeper, Refusal> {
+    pub(crate) fn vault(&self) -> Result<&Keeper, Refusal> {
         let message = "This node has no vault, and so no passwords.";
-        self.keeper
+        self.vault
             .as_ref()
             .ok_or_else(|| Refusal::rule(RefusalCode::Notfound, "vault.none", message))
     }
 
-    /// Asks the vault's accounts.
+    /// Runs `work` on the vault's accounts.
     pub(crate) async fn sign_in<T: Send + 'static>(
         &self,
         work: impl FnOnce(&mut SignIn<'_>) -> Result<T, Refusal> + Send + 'static,
     ) -> Result<T, Refusal> {
-        self.keeper()?
+        self.vault()?
             .ask(move |kept, now| work(&mut kept.sign_in(now)?))
             .await
     }
 }
 
-impl Shared {
-    /// [`Site::sign_in`] for what a stranger can ask, and costs a hash.
+impl AppState {
+    /// Like [`Site::sign_in`], but rate-limited, for anonymous requests that hash a password.
     async fn hashing<T: Send + 'static>(
         &self,
         client: Client,
         work: impl FnOnce(&mut SignIn<'_>) -> Result<T, Refusal> + Send + 'static,
     ) -> Result<T, Refusal> {
-        let ticket = self.hashed.enter(client.0).ok_or_else(|| {
+        let ticket = self.hashing_slots.enter(client.0).ok_or_else(|| {
             Refusal::rule(
                 RefusalCode::Unavailable,
                 "vault.busy",
                 "Many sign in at this moment: try again.",
             )
         })?;
-        // Held until the work is done, also if the asker hangs up.
+        // The slot is held until the work is done, even if the client disconnects.
         self.site.sign_in(move |it| (work(it), ticket).0).await
     }
 }
 
-/// One step, with what was wrong with it the last time.
+/// Renders one step of signing in, with the error from the previous attempt.
 pub(crate) fn page(site: &Site, title: &str, refusal: Option<&Refusal>, main: &Markup) -> Response {
-    let fault = refusal.filter(|refusal| refusal.rule != NEEDED);
+    let error = refusal.filter(|refusal| refusal.rule != CODE_NEEDED);
     let main = html! {
         h1 { (title) }
-        @if let Some(fault) = fault { p class="fault" role="alert" { (fault.message) } }
+        @if let Some(error) = error { p class="fault" role="alert" { (error.message) } }
         (main)
     };
     let mut response = site.page(title, &main);
@@ -154,56 +154,56 @@ fn code_page(site: &Site, ticket: &str, by_mail: bool, refusal: Option<&Refusal>
 }
 
 /// `GET /sign-in`
-async fn first(State(shared): State<Arc<Shared>>) -> Result<Response, Fault> {
-    shared.site.sign_in(|_| Ok(())).await?;
-    Ok(password_page(&shared.site, "", None))
+async fn first(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
+    app.site.sign_in(|_| Ok(())).await?;
+    Ok(password_page(&app.site, "", None))
 }
 
 /// `POST /sign-in`
 async fn password(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
-    sent: Sent,
+    posted: PostedForm,
 ) -> Response {
-    let (id, password) = (sent.secret("member_id"), sent.secret("password"));
-    match shared
+    let (id, password) = (posted.secret("member_id"), posted.secret("password"));
+    match app
         .hashing(client, move |it| {
             it.password(id.expose(), &password, client.0)
         })
         .await
     {
         Ok(challenge) => code_page(
-            &shared.site,
+            &app.site,
             challenge.ticket.expose(),
             challenge.by_mail,
             None,
         ),
-        Err(refusal) => password_page(&shared.site, sent.text("member_id"), Some(&refusal)),
+        Err(refusal) => password_page(&app.site, posted.text("member_id"), Some(&refusal)),
     }
 }
 
 /// `POST /sign-in/code`
 async fn code(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
-    sent: Sent,
+    posted: PostedForm,
 ) -> Response {
-    let site = &shared.site;
+    let site = &app.site;
     let (ticket, code, device) = (
-        sent.secret("ticket"),
-        sent.secret("code"),
+        posted.secret("ticket"),
+        posted.secret("code"),
         session::device(&headers),
     );
     match site
         .sign_in(move |it| it.open(&ticket, code.expose(), &device))
         .await
     {
-        Ok(tokens) => Jar::of(site, client).hand(see("/me"), Some(&tokens)),
+        Ok(tokens) => CookieJar::of(site, client).set_session(redirect("/me"), Some(&tokens)),
         Err(refusal) if refusal.rule == "factor.wrong" => code_page(
             site,
-            sent.text("ticket"),
-            !sent.text("by_mail").is_empty(),
+            posted.text("ticket"),
+            !posted.text("by_mail").is_empty(),
             Some(&refusal),
         ),
         Err(refusal) => password_page(site, "", Some(&refusal)),

@@ -14,14 +14,14 @@ use maud::html;
 
 use super::{code_field, id_field, new_password_field, page};
 use crate::{
-    Shared, Site,
-    common::{posted_form::Sent, query::field},
+    AppState, Site,
+    common::{posted_form::PostedForm, query::field},
 };
 
 /// `GET /sign-in/forgot`
-pub(super) async fn first(State(shared): State<Arc<Shared>>) -> Response {
+pub(super) async fn first(State(app): State<Arc<AppState>>) -> Response {
     let main = html! {
-        @if shared.site.has_mail {
+        @if app.site.has_mail {
             form method="post" {
                 (id_field(""))
                 div class="acts" { button class="act" id="send" { "Mail me a link" } }
@@ -32,14 +32,15 @@ pub(super) async fn first(State(shared): State<Arc<Shared>>) -> Response {
             a href="/sign-in/new" { "set up a new password" } ". If you have lost those, ask two operators."
         }
     };
-    page(&shared.site, "A forgotten password", None, &main)
+    page(&app.site, "A forgotten password", None, &main)
 }
 
-/// `POST /sign-in/forgot`. It waits for nothing, so that its time tells nothing of the account.
+/// `POST /sign-in/forgot`. It answers at once, so that its timing reveals nothing about the
+/// account.
 pub(super) async fn forgot(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
-    sent: Sent,
+    posted: PostedForm,
 ) -> Response {
     let main = html! {
         p id="sent" {
@@ -47,13 +48,10 @@ pub(super) async fn forgot(
             "for 30 minutes."
         }
     };
-    let response = page(&shared.site, "Look into your mail", None, &main);
-    let id = sent.secret("member_id");
+    let response = page(&app.site, "Look into your mail", None, &main);
+    let id = posted.secret("member_id");
     tokio::spawn(async move {
-        if let Err(refusal) = shared
-            .hashing(client, move |it| it.forgot(id.expose()))
-            .await
-        {
+        if let Err(refusal) = app.hashing(client, move |it| it.forgot(id.expose())).await {
             tracing::debug!(%refusal, "no link was mailed");
         }
     });
@@ -72,33 +70,34 @@ fn choose(site: &Site, ticket: &str, refusal: Option<&Refusal>) -> Response {
     page(site, "A new password", refusal, &main)
 }
 
-/// `GET /sign-in/reset`. It uses nothing up: mail programs open links by themselves.
+/// `GET /sign-in/reset`. It does not use up the ticket, because email programs open links by
+/// themselves.
 pub(super) async fn linked(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     RawQuery(query): RawQuery,
 ) -> Response {
     let ticket = field(query.unwrap_or_default().as_bytes(), "ticket");
-    choose(&shared.site, &ticket.unwrap_or_default(), None)
+    choose(&app.site, &ticket.unwrap_or_default(), None)
 }
 
 /// `POST /sign-in/reset`
 pub(super) async fn reset(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
-    sent: Sent,
+    posted: PostedForm,
 ) -> Response {
-    let [ticket, code, password] = ["ticket", "code", "password"].map(|name| sent.secret(name));
-    if let Err(refusal) = shared
+    let [ticket, code, password] = ["ticket", "code", "password"].map(|name| posted.secret(name));
+    if let Err(refusal) = app
         .hashing(client, move |it| {
             it.reset(&ticket, code.expose(), &password)
         })
         .await
     {
-        return choose(&shared.site, sent.text("ticket"), Some(&refusal));
+        return choose(&app.site, posted.text("ticket"), Some(&refusal));
     }
     let main = html! {
         p id="changed" { "Whoever was signed in with the old one is signed out." }
         div class="acts" { a class="act" href="/sign-in" { "Sign in" } }
     };
-    page(&shared.site, "Your password is changed", None, &main)
+    page(&app.site, "Your password is changed", None, &main)
 }

@@ -16,16 +16,16 @@ use maud::{Markup, html};
 
 use super::{code_field, id_field, new_password_field, page};
 use crate::{
-    Shared, Site,
-    common::{error::Fault, posted_form::Sent, response::see},
-    identity::session::Jar,
+    AppState, Site,
+    common::{error::ErrorPage, posted_form::PostedForm, response::redirect},
+    identity::session::CookieJar,
 };
 
 const TICKET: &str = "dctrl-set-up";
-const HERE: &str = "/sign-in/set-up";
+const PATH: &str = "/sign-in/set-up";
 
-fn choose(site: &Site, sent: Option<&Sent>, refusal: Option<&Refusal>) -> Response {
-    let typed = |name| sent.map_or("", |sent| sent.text(name));
+fn choose(site: &Site, posted: Option<&PostedForm>, refusal: Option<&Refusal>) -> Response {
+    let typed = |name| posted.map_or("", |posted| posted.text(name));
     let mut factors = [("app", "an authenticator app"), ("mail", "a mail")];
     factors.sort_by_key(|(value, _)| *value != typed("factor"));
     let main = html! {
@@ -50,49 +50,46 @@ fn choose(site: &Site, sent: Option<&Sent>, refusal: Option<&Refusal>) -> Respon
 }
 
 /// `GET /sign-in/new`
-pub(super) async fn first(State(shared): State<Arc<Shared>>) -> Result<Response, Fault> {
-    shared.site.sign_in(|_| Ok(())).await?;
-    Ok(choose(&shared.site, None, None))
+pub(super) async fn first(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {
+    app.site.sign_in(|_| Ok(())).await?;
+    Ok(choose(&app.site, None, None))
 }
 
 /// `POST /sign-in/new`
 pub(super) async fn begin(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
-    sent: Sent,
+    posted: PostedForm,
 ) -> Response {
     let application = Application {
-        member_id: sent.text("member_id").to_owned(),
-        password: sent.secret("password"),
-        address: sent.text("address").to_owned(),
-        by_mail: sent.text("factor") == "mail",
+        member_id: posted.text("member_id").to_owned(),
+        password: posted.secret("password"),
+        address: posted.text("address").to_owned(),
+        by_mail: posted.text("factor") == "mail",
         from: client.0,
     };
-    match shared
-        .hashing(client, move |it| it.enrol(&application))
-        .await
-    {
+    match app.hashing(client, move |it| it.enrol(&application)).await {
         Ok(ticket) => {
-            let mut response = see(HERE);
-            Jar::of(&shared.site, client).set(&mut response, TICKET, Some(&ticket));
+            let mut response = redirect(PATH);
+            CookieJar::of(&app.site, client).set(&mut response, TICKET, Some(&ticket));
             response
         }
-        Err(refusal) => choose(&shared.site, Some(&sent), Some(&refusal)),
+        Err(refusal) => choose(&app.site, Some(&posted), Some(&refusal)),
     }
 }
 
 /// `GET /sign-in/set-up`
 pub(super) async fn step(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
 ) -> Response {
-    let ticket = Jar::of(&shared.site, client).get(&headers, TICKET);
-    next(&shared, ticket.unwrap_or_default(), None).await
+    let ticket = CookieJar::of(&app.site, client).get(&headers, TICKET);
+    next(&app, ticket.unwrap_or_default(), None).await
 }
 
-async fn next(shared: &Shared, ticket: Secret, refusal: Option<&Refusal>) -> Response {
-    let site = &shared.site;
+async fn next(app: &AppState, ticket: Secret, refusal: Option<&Refusal>) -> Response {
+    let site = &app.site;
     let (title, main) = match site.sign_in(move |it| it.step(&ticket)).await {
         Err(refusal) => return choose(site, None, Some(&refusal)),
         Ok(Step::Admit {
@@ -101,12 +98,13 @@ async fn next(shared: &Shared, ticket: Secret, refusal: Option<&Refusal>) -> Res
             proof,
         }) => {
             let main = admit(&member_id, &key, &proof);
-            shared.knocks.add_password(member_id, key, proof);
+            app.pairings.add_password(member_id, key, proof);
             ("Allow the password", main)
         }
-        Ok(Step::App { member_id, secret }) => {
-            ("Connect your app", app(site.name(), &member_id, &secret))
-        }
+        Ok(Step::App { member_id, secret }) => (
+            "Connect your app",
+            authenticator(site.name(), &member_id, &secret),
+        ),
         Ok(Step::Mail) => (
             "Look into your mail",
             first_code("The code that was mailed to you"),
@@ -124,7 +122,7 @@ fn admit(member_id: &str, key: &[u8; 32], proof: &[u8]) -> Markup {
         }
         p class="sum" id="code" { (code) }
         div class="acts" {
-            a class="act" id="allowed" href=(HERE) { "I have done that" }
+            a class="act" id="allowed" href=(PATH) { "I have done that" }
             a class="act second" id="here" href={"/me?here=yes&code=" (code)} { "That is this browser" }
         }
         details {
@@ -140,7 +138,7 @@ fn admit(member_id: &str, key: &[u8; 32], proof: &[u8]) -> Markup {
     }
 }
 
-fn app(federation: &str, member_id: &str, secret: &Secret) -> Markup {
+fn authenticator(federation: &str, member_id: &str, secret: &Secret) -> Markup {
     let issuer = form_urlencoded::byte_serialize(federation.as_bytes())
         .collect::<String>()
         .replace('+', "%20");
@@ -158,7 +156,7 @@ fn app(federation: &str, member_id: &str, secret: &Secret) -> Markup {
 
 fn first_code(label: &str) -> Markup {
     html! {
-        form method="post" action=(HERE) {
+        form method="post" action=(PATH) {
             (code_field(label, "code"))
             div class="acts" { button class="act" id="confirm" { "Finish" } }
         }
@@ -167,21 +165,21 @@ fn first_code(label: &str) -> Markup {
 
 /// `POST /sign-in/set-up`
 pub(super) async fn confirm(
-    State(shared): State<Arc<Shared>>,
+    State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     headers: HeaderMap,
-    sent: Sent,
+    posted: PostedForm,
 ) -> Response {
-    let jar = Jar::of(&shared.site, client);
+    let jar = CookieJar::of(&app.site, client);
     let ticket = jar.get(&headers, TICKET).unwrap_or_default();
-    let (shown, code) = (ticket.clone(), sent.secret("code"));
-    let codes = match shared
+    let (presented, code) = (ticket.clone(), posted.secret("code"));
+    let codes = match app
         .site
-        .sign_in(move |it| it.confirm(&shown, code.expose()))
+        .sign_in(move |it| it.confirm(&presented, code.expose()))
         .await
     {
         Ok(codes) => codes,
-        Err(refusal) => return next(&shared, ticket, Some(&refusal)).await,
+        Err(refusal) => return next(&app, ticket, Some(&refusal)).await,
     };
     let main = html! {
         p {
@@ -191,7 +189,7 @@ pub(super) async fn confirm(
         section { ul class="rows" id="recovery" { @for code in &codes { li { code { (code.expose()) } } } } }
         div class="acts" { a class="act" href="/me" { "I have them" } }
     };
-    let mut response = page(&shared.site, "Your password is ready", None, &main);
+    let mut response = page(&app.site, "Your password is ready", None, &main);
     jar.set(&mut response, TICKET, None);
     response
 }
