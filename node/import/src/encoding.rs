@@ -7,7 +7,7 @@ use crate::{BYTES_MAX, SheetError};
 
 pub(crate) const SAVE_AS_CSV: &str = "open it and save the sheet as CSV (UTF-8)";
 
-/// How much of a file is looked at to tell its kind.
+/// How much of a file is inspected to detect its kind.
 const START_BYTES: usize = 4096;
 
 /// Decodes UTF-8, UTF-16 or Windows-1252 into composed text (NFC) with `\n` line ends.

@@ -10,7 +10,6 @@ use crate::{
         action::ActionArgs,
         actions::ActionsArgs,
         addons::AddonsCommand,
-        assets::AssetsCommand,
         audit::AuditArgs,
         authproxy::AuthproxyCommand,
         balance::BalanceArgs,
@@ -25,9 +24,9 @@ use crate::{
         decisions::DecisionsCommand,
         doors::DoorsCommand,
         dues::DuesCommand,
+        equipment::EquipmentCommand,
         events::EventsArgs,
         export::ExportCommand,
-        facts::FactsArgs,
         federation::FederationCommand,
         files::FilesCommand,
         fobs::FobsCommand,
@@ -49,8 +48,8 @@ use crate::{
         prices::PricesCommand,
         products::ProductsCommand,
         programs::ProgramsCommand,
-        promises::PromisesCommand,
         prove::ProveArgs,
+        records::RecordsArgs,
         releases::ReleasesCommand,
         report::ReportArgs,
         search::SearchArgs,
@@ -59,6 +58,7 @@ use crate::{
         stock::StockCommand,
         submit::AnyArgs,
         tab::TabCommand,
+        tasks::TasksCommand,
         vend::VendCommand,
         vends::VendsCommand,
         visits::VisitsCommand,
@@ -176,10 +176,10 @@ pub enum Command {
     Lists(ListsCommand),
     /// Add, claim and confirm tasks such as chores and pledges
     #[command(subcommand)]
-    Promises(PromisesCommand),
+    Promises(TasksCommand),
     /// Lend and reserve equipment, or send it to another site
     #[command(subcommand)]
-    Assets(AssetsCommand),
+    Assets(EquipmentCommand),
     /// Read and write messages to the members of a site
     #[command(subcommand)]
     Messages(MessagesCommand),
@@ -230,7 +230,7 @@ pub enum Command {
     /// Show events, checking the signatures of each
     Events(EventsArgs),
     /// List the current records of a topic, as one node has them
-    Facts(FactsArgs),
+    Facts(RecordsArgs),
     /// Explain and draw how the nodes reached consensus
     #[command(subcommand)]
     Dag(DagCommand),

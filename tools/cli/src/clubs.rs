@@ -12,7 +12,7 @@ use tonic::Response;
 use crate::context::Context;
 use crate::failure::Failure;
 
-const KEEPERS_WAIT: Duration = Duration::from_secs(5);
+const CUSTODIANS_TIMEOUT: Duration = Duration::from_secs(5);
 
 pub(crate) async fn club(
     context: &Context,
@@ -31,13 +31,13 @@ pub(crate) async fn club(
     Ok((reply.club.clone().unwrap_or_default(), reply))
 }
 
-/// The same for who will seal: keepers take a moment for their keys when a club is new, and after
-/// an erasure.
-pub(crate) async fn with_keepers(
+/// Loads a club in order to encrypt personal data. It waits for the data custodians, who need a
+/// moment to publish their keys when a club is new or after an erasure.
+pub(crate) async fn with_custodians(
     context: &Context,
     site_id: &str,
 ) -> Result<(Club, ClubReply), Failure> {
-    let until = Instant::now() + KEEPERS_WAIT;
+    let until = Instant::now() + CUSTODIANS_TIMEOUT;
     loop {
         let (club, reply) = club(context, site_id, &[]).await?;
         let is_ready =
@@ -45,7 +45,7 @@ pub(crate) async fn with_keepers(
         if is_ready || Instant::now() > until {
             return Ok((club, reply));
         }
-        tokio::time::sleep(KEEPERS_WAIT / 20).await;
+        tokio::time::sleep(CUSTODIANS_TIMEOUT / 20).await;
     }
 }
 
@@ -63,7 +63,7 @@ fn opened<T>(
     }
 }
 
-/// The id that is named, or that of the key's holder.
+/// The given member id, or else that of the member who owns the key.
 pub(crate) async fn id_or_own(context: &Context, named: Option<String>) -> Result<String, Failure> {
     if let Some(id) = named {
         return Ok(id);

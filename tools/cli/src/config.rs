@@ -28,8 +28,7 @@ pub struct Config {
     pub key: Option<PathBuf>,
     /// The genesis file, against which everything is verified.
     pub genesis: Option<PathBuf>,
-    /// Where changes of membership are remembered; beside the genesis file
-    /// where it is not named.
+    /// The file that remembers changes of membership. By default it is next to the genesis file.
     pub rosters: Option<PathBuf>,
     /// URL of the simulated chain.
     pub chain_url: Option<String>,

@@ -109,15 +109,15 @@ pub(crate) fn genesis_of(config: &Config) -> Result<Option<Genesis>, Failure> {
 
 /// A verifier with the rosters that were learnt under these settings.
 pub(crate) fn verifier_of(config: &Config, genesis: &Genesis) -> Result<Verifier, Failure> {
-    let beside = config
+    let default_path = config
         .genesis
         .as_ref()
         .map(|file| file.with_extension("rosters"));
-    Verifier::new(genesis, config.rosters.clone().or(beside).as_deref())
+    Verifier::new(genesis, config.rosters.clone().or(default_path).as_deref())
 }
 
-/// Shows nodes who asks, where a key and a federation are named. Whoever cannot reads
-/// as a stranger, and is told why where the key was named for this command.
+/// The token that identifies the user to nodes, if a key and a federation are configured. Without
+/// one, queries are anonymous; a note says why if the key was given on the command line.
 fn bearer(config: &Config, genesis: Option<&Genesis>, key_is_named: bool) -> Bearer {
     let Some(file) = config.key.as_deref() else {
         return Bearer::default();

@@ -40,7 +40,7 @@ pub fn capture(arguments: &[OsString]) -> Captured {
 
 /// One line on standard error; for programs also an object on standard output.
 fn report(failure: &Failure, json: bool) -> u8 {
-    if !matches!(failure, Failure::PipeClosed | Failure::Told) {
+    if !matches!(failure, Failure::PipeClosed | Failure::AlreadyPrinted) {
         eprintln!("error: {failure}");
         if json {
             // A reader that went away must not turn a refusal into a panic.

@@ -52,7 +52,7 @@ pub enum Failure {
     },
     /// What is wrong stands in the output already, for people and for programs.
     #[error("see what was printed")]
-    Told,
+    AlreadyPrinted,
     /// The reader of the output went away, such as `head`: no failure to report.
     #[error("the reader closed the pipe")]
     PipeClosed,
@@ -113,7 +113,7 @@ impl Failure {
             },
             Self::Deadline(_) | Self::Unreachable(_) => 5,
             Self::Usage { .. } => 2,
-            Self::Unverified { .. } | Self::Other(_) | Self::Told => 1,
+            Self::Unverified { .. } | Self::Other(_) | Self::AlreadyPrinted => 1,
         }
     }
 
@@ -131,7 +131,7 @@ impl Failure {
             Self::Unreachable(message) => ("UNAVAILABLE", "node.reachable", "", message.clone()),
             Self::Unverified { rule, message } => ("UNVERIFIED", *rule, "", message.clone()),
             Self::Usage { rule, message } => ("USAGE", *rule, "", message.clone()),
-            Self::PipeClosed | Self::Told => ("OTHER", "output", "", self.to_string()),
+            Self::PipeClosed | Self::AlreadyPrinted => ("OTHER", "output", "", self.to_string()),
             Self::Other(error) => ("OTHER", "command", "", format!("{error:#}")),
         };
         let report = Report {

@@ -12,7 +12,7 @@ use crate::{context::Context, failure::Failure, nodes::channel};
 /// not end every replay.
 const ANSWER_BYTES_MAX: usize = u32::MAX as usize;
 /// For one answer, or one part of it.
-const PATIENCE: std::time::Duration = std::time::Duration::from_secs(60);
+const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(60);
 
 /// Of one node.
 pub(crate) type History = HistoryClient<InterceptedService<Channel, Bearer>>;
@@ -33,7 +33,7 @@ fn clients(context: &Context) -> Result<Vec<(String, History)>, Failure> {
 pub(crate) async fn in_time<T>(
     call: impl Future<Output = Result<T, Status>>,
 ) -> Result<T, Failure> {
-    let answer = tokio::time::timeout(PATIENCE, call).await;
+    let answer = tokio::time::timeout(TIMEOUT, call).await;
     Ok(answer.map_err(|_| Failure::Unreachable("no answer in time".to_owned()))??)
 }
 

@@ -43,11 +43,10 @@ pub mod verify;
 use args::{Cli, Command};
 use clap::CommandFactory;
 use commands::{
-    action, actions, assets, authproxy, balance, block, chain, club, contracts, dag, db, decisions,
-    doctor, doors, dues, events, export, facts, federation, fobs, inbox, invitations, key,
-    lightning, lists, machines, mail, members, messages, payments, payout, present, prices,
-    products, promises, report, search, sites, slots, status, stock, tab, vend, vends, wallet,
-    webhooks,
+    action, actions, authproxy, balance, block, chain, club, contracts, dag, db, decisions, doctor,
+    doors, dues, equipment, events, export, federation, fobs, inbox, invitations, key, lightning,
+    lists, machines, mail, members, messages, payments, payout, present, prices, products, records,
+    report, search, sites, slots, status, stock, tab, tasks, vend, vends, wallet, webhooks,
 };
 use context::Context;
 use failure::Failure;
@@ -96,8 +95,8 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Mail(command) => mail::run(context, command).await,
         Command::Report(args) => report::run(context, args).await,
         Command::Lists(command) => lists::run(context, command).await,
-        Command::Promises(command) => promises::run(context, command).await,
-        Command::Assets(command) => assets::run(context, command).await,
+        Command::Promises(command) => tasks::run(context, command).await,
+        Command::Assets(command) => equipment::run(context, command).await,
         Command::Messages(command) => messages::run(context, command).await,
         Command::Inbox(args) => inbox::run(context, args).await,
         Command::Present(command) => present::run(context, command).await,
@@ -132,7 +131,7 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Claim(command) => commands::claim::run(context, command).await,
         Command::Export(command) => export::run(context, command).await,
         Command::Events(args) => events::run(context, args).await,
-        Command::Facts(args) => facts::run(context, args).await,
+        Command::Facts(args) => records::run(context, args).await,
         Command::Balance(args) => balance::run(context, args).await,
         Command::Block(args) => block::run(context, args).await,
         Command::Action(args) => action::run(context, args).await,

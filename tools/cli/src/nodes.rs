@@ -88,12 +88,12 @@ impl Nodes {
     /// The refusal, or what each node suffered from where none answered.
     pub async fn ask<T>(
         &self,
-        patience: Duration,
+        timeout: Duration,
         call: impl AsyncFn(Client) -> Result<Response<T>, Status>,
     ) -> Result<Answered<T>, Failure> {
         let mut troubles = Vec::new();
         for (url, client) in self.iter() {
-            let answered = tokio::time::timeout(patience, call(client)).await;
+            let answered = tokio::time::timeout(timeout, call(client)).await;
             let failure = match answered {
                 Ok(Ok(response)) => {
                     return Ok(Answered {
@@ -102,7 +102,7 @@ impl Nodes {
                     });
                 }
                 Ok(Err(status)) => Failure::from(status),
-                Err(_) => Failure::Unreachable(format!("no answer in {patience:?}")),
+                Err(_) => Failure::Unreachable(format!("no answer in {timeout:?}")),
             };
             if !failure.is_unavailable() {
                 return Err(failure);
@@ -112,7 +112,7 @@ impl Nodes {
         Err(none_answered(troubles, self.named_in.as_deref()))
     }
 
-    /// Asks for state, with the patience of a question.
+    /// Asks for state, with the timeout of a query.
     ///
     /// # Errors
     /// As [`Nodes::ask`].

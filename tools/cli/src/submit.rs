@@ -200,11 +200,11 @@ pub(crate) async fn submit_as(
         timeout_ms: args.timeout * 1000,
         prove: true,
     };
-    let patience = Duration::from_secs(args.timeout.into()) + TRANSIT;
+    let timeout = Duration::from_secs(args.timeout.into()) + TRANSIT;
     let sent = Cell::new(0);
     let answered = context
         .nodes
-        .ask(patience, async |mut client| {
+        .ask(timeout, async |mut client| {
             sent.set(sent.get() + 1);
             client.submit(message.clone()).await
         })

@@ -98,7 +98,7 @@ impl Sheet<'_> {
     fn transfer(&self, row: &Record) -> Result<Transfer, Fault> {
         let table = self.table;
         let booked_on = self.calendar.day(table.cell(row, BOOKED_ON))?;
-        let (mut amount, beside) = self.amount(row)?;
+        let (mut amount, amount_currency) = self.amount(row)?;
         let mut currency = table.cell(row, CURRENCY);
         if amount > 0
             && let Some((received, _)) = self.money(row, RECEIVED)?
@@ -108,7 +108,7 @@ impl Sheet<'_> {
         let currencies = [
             money::currency(currency),
             code(currency),
-            beside,
+            amount_currency,
             self.currency.clone(),
         ];
         // With only one of the two columns, it names the other party in both directions.

@@ -83,7 +83,8 @@ pub(super) fn read(table: &Table, record: &Record, calendar: &Calendar, today: D
     Row { faults, ..row }
 }
 
-/// "Name" is the last name beside "Vorname", and "Nombre" the first beside "Apellidos".
+/// "Name" means the last name if there is also "Vorname", and "Nombre" the first name if there is
+/// also "Apellidos".
 fn name(table: &Table, record: &Record) -> String {
     let [whole, first, middle, last] =
         [NAME, FIRST_NAME, MIDDLE_NAME, LAST_NAME].map(|field| table.cell(record, field));

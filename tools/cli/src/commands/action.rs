@@ -21,8 +21,8 @@ pub struct ActionArgs {
     /// Its id, as it was printed: 64 hexadecimal digits
     #[arg(value_name = "ID", value_parser = parse_id)]
     id: ActionId,
-    /// The request id that was printed with it. It tells when the action
-    /// expires, so that a node which never saw it can say that it has
+    /// The request id that was printed with it. It includes the expiry time, so that even a node
+    /// that never saw the action can say that it has expired
     #[arg(long, value_name = "HEX", value_parser = parse_request_id)]
     request_id: Option<RequestId>,
     /// When it expires, milliseconds since 1970, where no request id is at hand
@@ -79,10 +79,10 @@ pub async fn run(context: &mut Context, args: ActionArgs) -> Result<(), Failure>
         name: args.kind,
         prove: true,
     };
-    let patience = Duration::from_secs(args.timeout.into()) + TRANSIT;
+    let timeout = Duration::from_secs(args.timeout.into()) + TRANSIT;
     let answer = context
         .nodes
-        .ask(patience, async |mut client| {
+        .ask(timeout, async |mut client| {
             client.get_action(request.clone()).await
         })
         .await?;

@@ -11,7 +11,7 @@ use serde_json::json;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 
-use super::facts;
+use super::records;
 use crate::{
     context::Context,
     failure::Failure,
@@ -144,7 +144,7 @@ pub async fn run(context: &mut Context, command: AddonsCommand) -> Result<(), Fa
 }
 
 pub(super) async fn all(context: &Context) -> Result<Vec<Addon>, Failure> {
-    let events = facts::all(context, &["addon"]).await?.into_iter();
+    let events = records::all(context, &["addon"]).await?.into_iter();
     Ok(events
         .filter_map(|event| {
             if let Event::Addon(it) = event {
@@ -239,7 +239,7 @@ async fn exec(context: &mut Context, which: &Which, command: Vec<String>) -> Res
         return Ok(());
     }
     eprintln!("the command has ended with {}", done.code);
-    Err(Failure::Told)
+    Err(Failure::AlreadyPrinted)
 }
 
 async fn list(context: &mut Context) -> Result<(), Failure> {

@@ -89,7 +89,7 @@ fn tab(state: &MemoryState, member_id: &str) -> Result<Tab, Failure> {
 /// Runs `dctrl audit`.
 ///
 /// # Errors
-/// [`Failure::Unverified`] for a log that is wrong, and [`Failure::Told`] for other findings.
+/// [`Failure::Unverified`] for a log that is wrong, and [`Failure::AlreadyPrinted`] for other findings.
 pub async fn run(context: &mut Context, args: AuditArgs) -> Result<(), Failure> {
     let (state, log) = match &args.from {
         Some(file) => log::of_file(context, file)?,
@@ -118,7 +118,7 @@ pub async fn run(context: &mut Context, args: AuditArgs) -> Result<(), Failure> 
     if report.ok {
         Ok(())
     } else {
-        Err(Failure::Told)
+        Err(Failure::AlreadyPrinted)
     }
 }
 

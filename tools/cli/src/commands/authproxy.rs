@@ -1,4 +1,4 @@
-//! `dctrl authproxy`: stands beside a program that speaks HTTP and knows nothing of DCTRL.
+//! `dctrl authproxy`: a proxy for a program that speaks HTTP and knows nothing about DCTRL.
 
 mod inward;
 mod outward;

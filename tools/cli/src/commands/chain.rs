@@ -19,11 +19,11 @@ pub struct ChainCommand {
     #[arg(long, value_name = "URL")]
     chain_url: Option<String>,
     #[command(subcommand)]
-    deed: Deed,
+    operation: Operation,
 }
 
 #[derive(Debug, Subcommand)]
-enum Deed {
+enum Operation {
     /// Pay an address: the transaction enters the mempool
     Pay {
         /// The address, or a URI
@@ -77,8 +77,8 @@ pub async fn run(global: &Global, command: ChainCommand) -> Result<(), Failure> 
     })?;
     let mut chain = SimulatedChainClient::new(channel(&url, None)?);
     let mut out = Output::stdout(global.json);
-    match command.deed {
-        Deed::Pay { address, amount } => {
+    match command.operation {
+        Operation::Pay { address, amount } => {
             let (address, amount_sats) = address.payment(amount)?;
             let request = SimPayRequest {
                 address,
@@ -87,7 +87,7 @@ pub async fn run(global: &Global, command: ChainCommand) -> Result<(), Failure> 
             let paid = chain.pay(request).await?.into_inner();
             out.show(&paid, |paid| describe_transaction("pays", paid))
         }
-        Deed::Replace {
+        Operation::Replace {
             txid,
             address,
             amount,
@@ -102,11 +102,11 @@ pub async fn run(global: &Global, command: ChainCommand) -> Result<(), Failure> 
             let paid = chain.replace(request).await?.into_inner();
             out.show(&paid, |paid| describe_transaction("pays instead", paid))
         }
-        Deed::Mine { blocks } => {
+        Operation::Mine { blocks } => {
             let tip = chain.mine(SimMineRequest { blocks }).await?.into_inner();
             out.show(&tip, describe_tip)
         }
-        Deed::Reorg { depth, drop } => {
+        Operation::Reorg { depth, drop } => {
             let request = SimReorganiseRequest {
                 depth,
                 drop_transactions: drop,
@@ -114,7 +114,7 @@ pub async fn run(global: &Global, command: ChainCommand) -> Result<(), Failure> 
             let tip = chain.reorganise(request).await?.into_inner();
             out.show(&tip, describe_tip)
         }
-        Deed::Tip => {
+        Operation::Tip => {
             let tip = chain.get_tip(GetTipRequest {}).await?.into_inner();
             out.show(&tip, describe_tip)
         }

@@ -17,7 +17,7 @@ use dctrl_ui::terminal::{
 use prost::Message;
 use serde_json::json;
 
-use super::{facts, prove};
+use super::{prove, records};
 use crate::{
     context::Context,
     failure::Failure,
@@ -32,7 +32,7 @@ pub enum ChainsCommand {
     List,
     /// Found one; its nodes start it by themselves
     Create(CreateArgs),
-    /// What a machine has told one, the newest first
+    /// List a machine's readings, newest first
     Readings(ReadingsArgs),
     /// End one; its nodes keep its folder
     Close {
@@ -101,7 +101,7 @@ pub async fn run(context: &mut Context, command: ChainsCommand) -> Result<(), Fa
                     None
                 }
             };
-            let all: Vec<_> = facts::all(context, &["chains"])
+            let all: Vec<_> = records::all(context, &["chains"])
                 .await?
                 .into_iter()
                 .filter_map(own)

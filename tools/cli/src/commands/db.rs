@@ -1,8 +1,7 @@
-//! Look at a stopped node's data: the program `dctrl-node` does it.
+//! `dctrl db` and `dctrl log`, which run `dctrl-node` to inspect a node's data.
 //!
-//! The command line asks nodes and opens no database of its own, so that it
-//! stays small; it becomes the node's program, which must stand beside it or in
-//! the search path, and answers with that one's exit code.
+//! The CLI opens no database itself, so that it stays small. It replaces its own process with
+//! `dctrl-node`, which must be in the same folder or in the search path.
 
 use std::{
     os::unix::process::CommandExt,
@@ -89,14 +88,14 @@ fn become_node(node: &mut Command) -> Result<(), Failure> {
     Err(anyhow!("cannot run {PROGRAM}, which looks at a node's data: {error}").into())
 }
 
-/// The one beside this program, or else the one in the search path.
+/// The node program in this program's folder, or else the one in the search path.
 pub(super) fn program() -> PathBuf {
     let own = std::env::current_exe().ok();
-    let beside = own
+    let sibling = own
         .as_deref()
         .and_then(Path::parent)
         .map(|folder| folder.join(PROGRAM));
-    beside
+    sibling
         .filter(|program| program.exists())
         .unwrap_or_else(|| PathBuf::from(PROGRAM))
 }

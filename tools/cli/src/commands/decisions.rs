@@ -389,7 +389,7 @@ pub(super) async fn propose(
 /// Asks for all pages of them.
 pub(crate) async fn known(context: &Context) -> Result<Known, Failure> {
     let mut known = Known::default();
-    for event in super::facts::all(context, &["decision", "rules"]).await? {
+    for event in super::records::all(context, &["decision", "rules"]).await? {
         match event {
             Event::Decision(one) => known.open.extend(one.decision),
             Event::Rules(one) => known.rules = one.rules.unwrap_or_default(),

@@ -1,5 +1,5 @@
-//! `dctrl doctor`: what needs a person now, and with which command. The desk, a node's page,
-//! is the same for who has a browser.
+//! `dctrl doctor`: lists what needs attention, and the command for each. The admin start page does
+//! the same in a browser.
 
 use dctrl_proto::{
     action::Payload,

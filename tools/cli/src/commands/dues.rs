@@ -26,7 +26,7 @@ use crate::{clubs, sheets};
 /// Invoices of a club's members.
 #[derive(Debug, Subcommand)]
 pub enum DuesCommand {
-    /// A member's standing and invoices, and how to pay, by the word of one node
+    /// Show a member's status and invoices, and how to pay, as one node has them
     Show {
         /// The member's id [default: your own]
         member_id: Option<String>,

@@ -56,7 +56,7 @@ pub async fn run(context: &mut Context, args: EventsArgs) -> Result<(), Failure>
         patient: args.follow,
         ..Wanted::default()
     };
-    // The last frame of each block tells where the replay is done.
+    // The last frame of each block shows where the replay ends.
     if end.is_some() && !wanted.topics.is_empty() {
         wanted.topics.push(BLOCK_TOPIC.to_owned());
     }

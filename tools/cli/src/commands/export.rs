@@ -30,7 +30,7 @@ use crate::{
 use tables::{table, timed};
 
 /// How long one node may take to show all its books.
-const PATIENCE: Duration = Duration::from_secs(600);
+const TIMEOUT: Duration = Duration::from_secs(600);
 /// Pages of one list at most: all of them are in memory at once.
 const PAGES_MAX: usize = 10_000;
 /// Rows of a page.
@@ -166,7 +166,7 @@ async fn read(context: &mut Context) -> Result<Books, Failure> {
         (books.height, books.accounts) = (after.height, after.accounts);
         Ok(tonic::Response::new((moved, books)))
     };
-    let (moved, books) = context.nodes.ask(PATIENCE, read).await?.reply;
+    let (moved, books) = context.nodes.ask(TIMEOUT, read).await?.reply;
     if moved {
         return Err(Failure::Deadline(
             "the books moved while they were read; ask again".to_owned(),
@@ -229,7 +229,7 @@ async fn all<T>(
     Err(to_status(&refusal))
 }
 
-/// One answer, with the patience of a question: a silent node is passed over.
+/// Waits for one answer with the timeout of a query, so that a silent node is skipped.
 async fn in_time<T>(
     what: &str,
     answer: impl Future<Output = Result<T, Status>>,

@@ -14,7 +14,7 @@ use dctrl_ui::{
 };
 use serde_json::json;
 
-use super::facts;
+use super::records;
 use crate::{
     context::Context,
     failure::Failure,
@@ -152,7 +152,7 @@ fn differs() -> Failure {
 }
 
 async fn all(context: &Context) -> Result<Vec<SiteFile>, Failure> {
-    let events = facts::all(context, &["file"]).await?.into_iter();
+    let events = records::all(context, &["file"]).await?.into_iter();
     Ok(events
         .filter_map(|event| {
             if let Event::File(it) = event {

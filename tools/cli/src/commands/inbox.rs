@@ -218,9 +218,9 @@ impl Reading {
                 .show(&item, |it| format!("that is all, up to {}\n", it.cursor))?;
         }
         if let Some(file) = &self.file {
-            let beside = file.with_added_extension("new");
-            fs::write(&beside, format!("{}\n", item.cursor))
-                .and_then(|()| fs::rename(&beside, file))
+            let temporary = file.with_added_extension("new");
+            fs::write(&temporary, format!("{}\n", item.cursor))
+                .and_then(|()| fs::rename(&temporary, file))
                 .with_context(|| format!("cannot write {}", file.display()))?;
         }
         self.asked.after = item.cursor;

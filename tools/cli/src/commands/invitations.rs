@@ -22,7 +22,7 @@ use dctrl_ui::{
 use prost::Message;
 use serde_json::json;
 
-use super::{decisions::DAY_MS, facts, sites};
+use super::{decisions::DAY_MS, records, sites};
 use crate::{
     context::Context,
     failure::Failure,
@@ -102,7 +102,7 @@ pub async fn run(context: &mut Context, command: InvitationsCommand) -> Result<(
                 Event::Invitation(it) => it.invitation,
                 _ => None,
             };
-            let all: Vec<_> = facts::all(context, &["invitation"])
+            let all: Vec<_> = records::all(context, &["invitation"])
                 .await?
                 .into_iter()
                 .filter_map(issued)

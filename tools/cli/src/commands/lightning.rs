@@ -102,7 +102,7 @@ pub async fn run(global: &Global, command: LightningCommand) -> Result<(), Failu
 
 pub(super) async fn known(context: &Context) -> Result<Known, Failure> {
     let mut known = Known::default();
-    for event in super::facts::all(context, &["lightning."]).await? {
+    for event in super::records::all(context, &["lightning."]).await? {
         match event {
             Event::LightningNode(it) => known.nodes.extend(it.node),
             Event::Invoice(it) => known.invoices.extend(it.invoice),

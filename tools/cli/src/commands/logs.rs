@@ -10,7 +10,7 @@ use serde_json::json;
 use crate::{context::Context, failure::Failure, local};
 
 /// For all pages of one node.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Which lines.
 #[derive(Args, Debug)]
@@ -58,7 +58,7 @@ pub async fn run(context: &mut Context, args: LogsArgs) -> Result<(), Failure> {
     let (mut lines, mut silent) = (Vec::new(), Vec::new());
     for (url, _) in context.nodes.iter() {
         let found = tokio::time::timeout(
-            PATIENCE,
+            TIMEOUT,
             of_node(
                 local::client(context, url, "")?,
                 &filter,

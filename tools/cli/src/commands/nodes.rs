@@ -20,7 +20,7 @@ use dctrl_proto::{
 
 pub(crate) use self::show::{proposal_event, roster_event};
 
-use self::change::{IdentityArgs, PlaceArgs, UpdateArgs};
+use self::change::{EndpointArgs, IdentityArgs, UpdateArgs};
 use crate::{
     commands::key::KeyArg,
     context::Context,
@@ -49,7 +49,7 @@ pub enum NodesCommand {
         identity: IdentityArgs,
         /// Where it is reached.
         #[command(flatten)]
-        place: PlaceArgs,
+        endpoints: EndpointArgs,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
@@ -79,7 +79,7 @@ pub enum NodesCommand {
         identity: IdentityArgs,
         /// Where it is reached.
         #[command(flatten)]
-        place: PlaceArgs,
+        endpoints: EndpointArgs,
         /// Digest of the proof that the old one forked: its key never comes back
         #[arg(long, value_name = "HEX", value_parser = change::parse_digest)]
         evidence: Option<[u8; 32]>,
@@ -237,9 +237,9 @@ async fn propose(context: &mut Context, command: NodesCommand) -> Result<(), Fai
         NodesCommand::ProposeAdd {
             name,
             identity,
-            place,
+            endpoints,
             propose,
-        } => (change::add(identity.node(name, place)?), propose),
+        } => (change::add(identity.node(name, endpoints)?), propose),
         NodesCommand::ProposeRemove {
             target,
             evidence,
@@ -252,13 +252,13 @@ async fn propose(context: &mut Context, command: NodesCommand) -> Result<(), Fai
             target,
             name,
             identity,
-            place,
+            endpoints,
             evidence,
             propose,
         } => {
             let old = find(context, &target).await?;
             let name = name.unwrap_or_else(|| change::row(&old).name);
-            let new = identity.node(name, place)?;
+            let new = identity.node(name, endpoints)?;
             (change::replace(&old, new, evidence), propose)
         }
         NodesCommand::ProposeUpdate {

@@ -21,7 +21,7 @@ use serde_json::json;
 
 use super::{
     decisions::{ProposeArgs, propose},
-    facts,
+    records,
 };
 use crate::{
     context::Context,
@@ -190,7 +190,7 @@ pub(super) async fn all(context: &Context) -> Result<Vec<Partner>, Failure> {
             None
         }
     };
-    Ok(facts::all(context, &["partner"])
+    Ok(records::all(context, &["partner"])
         .await?
         .into_iter()
         .filter_map(own)

@@ -15,7 +15,7 @@ use serde_json::json;
 
 use super::{
     decisions::{ProposeArgs, propose},
-    facts,
+    records,
 };
 use crate::{
     context::Context,
@@ -80,7 +80,7 @@ pub struct DeployArgs {
     propose: ProposeArgs,
 }
 
-/// What the module is told.
+/// The input for the module.
 #[derive(Args, Debug)]
 pub struct TryArgs {
     /// The .wasm file
@@ -205,7 +205,7 @@ pub async fn run(global: &Global, command: ProgramsCommand) -> Result<(), Failur
 }
 
 pub(super) async fn all(context: &Context) -> Result<Vec<Program>, Failure> {
-    let events = facts::all(context, &["program"]).await?.into_iter();
+    let events = records::all(context, &["program"]).await?.into_iter();
     Ok(events
         .filter_map(|event| {
             if let Event::Program(it) = event {

@@ -15,7 +15,7 @@ use dctrl_ui::{
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{facts, files};
+use super::{files, records};
 use crate::{
     context::Context,
     failure::Failure,
@@ -116,7 +116,7 @@ struct WrittenVm {
 pub async fn run(context: &mut Context, command: ReleasesCommand) -> Result<(), Failure> {
     match command {
         ReleasesCommand::List => {
-            let events = facts::all(context, &["release"]).await?.into_iter();
+            let events = records::all(context, &["release"]).await?.into_iter();
             let all: Vec<_> = events
                 .filter_map(|event| {
                     if let Event::Release(it) = event {

@@ -17,7 +17,7 @@ use crate::context::Context;
 use crate::failure::Failure;
 
 /// A node reads its whole journal for one.
-const PATIENCE: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Which report.
 #[derive(Args, Debug)]
@@ -74,7 +74,7 @@ pub(crate) async fn run(context: &mut Context, args: ReportArgs) -> Result<(), F
     };
     let answer = context
         .nodes
-        .ask(PATIENCE, async |mut client| {
+        .ask(TIMEOUT, async |mut client| {
             client.get_report(request.clone()).await
         })
         .await?;

@@ -8,7 +8,7 @@ use dctrl_proto::{
 use dctrl_ui::terminal::{table::Table, text::or_dash};
 use serde::Serialize;
 
-use super::{facts, status::yes};
+use super::{records, status::yes};
 use crate::{
     context::Context,
     failure::Failure,
@@ -81,7 +81,7 @@ pub(super) struct Known {
 
 pub(super) async fn known(context: &Context) -> Result<Known, Failure> {
     let mut known = Known::default();
-    for event in facts::all(context, &["site", "role"]).await? {
+    for event in records::all(context, &["site", "role"]).await? {
         match event {
             Event::Site(it) => known.sites.extend(it.site),
             Event::Role(it) => known.roles.extend(it.member),

@@ -111,8 +111,8 @@ async fn find(context: &Context, id: &str) -> Option<Machine> {
     views(context, id).await.ok()?.pop()?.machine
 }
 
-/// What to tell who has set up a slot that the machine's agent cannot serve. That is
-/// no fault: a slot may be filled before the machine is wired.
+/// The note for a slot that the machine's agent cannot serve. It is not an error, because a slot
+/// may be filled before the machine is wired.
 fn unserved(machine: &Machine, slot: &str) -> Option<String> {
     if serves(machine, slot)? {
         return None;

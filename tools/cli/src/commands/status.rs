@@ -79,7 +79,7 @@ fn human(status: &Status) -> String {
     text
 }
 
-/// A node that was never heard of is told as the greatest number.
+/// A node that has never been heard from is reported with the largest number.
 fn heard(ms_ago: u64) -> String {
     match ms_ago {
         u64::MAX => "never".to_owned(),

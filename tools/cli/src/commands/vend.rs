@@ -212,8 +212,8 @@ struct Change<'a> {
     signatures: Signatures,
 }
 
-/// Prints each change from the vend's first step on: the frames tell the
-/// whole story, so nothing can be missed between a look and the stream.
+/// Prints each change from the vend's first step on. The frames hold its whole history, so nothing
+/// can be missed between a query and the stream.
 async fn watch(context: &mut Context, id: String) -> Result<(), Failure> {
     let vend = get(context, id).await?.reply.vend.unwrap_or_default();
     let first = vend.history.first().map_or(1, |step| step.height);

@@ -11,7 +11,7 @@ use dctrl_ui::{
 };
 use serde_json::json;
 
-use super::{facts, partners::id};
+use super::{partners::id, records};
 use crate::{
     context::Context,
     failure::Failure,
@@ -56,7 +56,7 @@ pub enum VisitsCommand {
 pub async fn run(context: &mut Context, command: VisitsCommand) -> Result<(), Failure> {
     match command {
         VisitsCommand::List => {
-            let all = facts::all(context, &["reciprocal", "visit", "guest"]).await?;
+            let all = records::all(context, &["reciprocal", "visit", "guest"]).await?;
             context.out.show(&json!({"records": all}), |_| {
                 if all.is_empty() {
                     "no partners\n".to_owned()
@@ -94,7 +94,7 @@ pub async fn run(context: &mut Context, command: VisitsCommand) -> Result<(), Fa
 }
 
 fn line(event: &Event) -> String {
-    let standing = |told: &Option<dctrl_proto::v1::Projection>| match told {
+    let status = |told: &Option<dctrl_proto::v1::Projection>| match told {
         Some(it) if it.ended => "ended",
         Some(it) if it.in_good_standing => "goes on",
         _ => "suspended at home",
@@ -115,7 +115,7 @@ fn line(event: &Event) -> String {
             "{} at {}: {}; {} taken along, {} came back",
             it.member_id,
             it.partner_id,
-            standing(&it.told),
+            status(&it.told),
             sats(it.taken_sats),
             sats(it.returned_sats)
         ),
@@ -123,7 +123,7 @@ fn line(event: &Event) -> String {
             "{} from {}: {}, by their block {} of {}",
             it.member_id,
             it.partner_id,
-            standing(&it.projection),
+            status(&it.projection),
             it.source_height,
             time(it.source_time_ms)
         ),

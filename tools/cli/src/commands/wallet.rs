@@ -131,7 +131,7 @@ struct Checked {
     same: bool,
     threshold: usize,
     fingerprints: Vec<String>,
-    /// Of the keys whose fingerprint or path the file does not tell.
+    /// The keys whose fingerprint or path the file does not give.
     without_origin: Vec<String>,
     /// Descriptors of single keys that the file has besides the wallet's.
     besides: usize,

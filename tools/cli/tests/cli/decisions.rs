@@ -44,7 +44,7 @@ fn open(id: &str, decision: Decision) -> Script {
         detail: String::new(),
     });
     Script {
-        facts: vec![BusBody {
+        records: vec![BusBody {
             event: Some(event),
             ..BusBody::default()
         }],

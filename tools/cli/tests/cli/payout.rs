@@ -213,7 +213,7 @@ fn of_what_a_signer_answers_its_signatures_alone_are_handed_in() {
     let exported = dctrl(settings.path(), &["payout", "export", "p1"]);
     let mut signed: Psbt = text(&exported.stdout).trim().parse().unwrap();
     signed.sign(&master(2), &Secp256k1::new()).unwrap();
-    // As bitcoind tells whose an address of its own is.
+    // This is how bitcoind reports the origin of one of its addresses.
     let derivation = signed.inputs[0].bip32_derivation.clone();
     signed.outputs[0].bip32_derivation = derivation;
     let answer = json!({"psbt": signed.to_string(), "complete": false});

@@ -156,8 +156,8 @@ pub fn amount(label: &str, name: &str, value: &str) -> Markup {
     html! { label { (label) input name=(name) type="number" inputmode="decimal" min="0" step="any" value=(value); } }
 }
 
-/// Lets the script in [`page::LATER`](crate::components::page::LATER) keep the form until there is a network.
-/// `key` tells it from the others of its page, and `words` say what waits.
+/// Lets the script in [`page::LATER`](super::page::LATER) queue the form until there is a network.
+/// `key` identifies the form on its page, and `words` describe it while it waits.
 #[must_use]
 pub fn later(key: &str, words: &str) -> Markup {
     html! { (hidden("_later", key)) (hidden("_words", words)) }

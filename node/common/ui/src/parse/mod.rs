@@ -65,7 +65,7 @@ fn bitcoin_unit(name: &str) -> Option<Denomination> {
     }
 }
 
-/// The number and the letters before or behind it, `:` between them.
+/// Splits the text into a number and the unit before or after it. A `:` may separate them.
 fn unit_of(text: &str) -> (&str, &str) {
     let is_letter = char::is_alphabetic;
     let (unit, number) = if text.starts_with(is_letter) {

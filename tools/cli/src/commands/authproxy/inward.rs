@@ -1,4 +1,4 @@
-//! What comes in is checked, and the program is told in headers who sends it.
+//! Checks incoming requests, and passes the sender on to the program in headers.
 
 use std::sync::{
     Arc,

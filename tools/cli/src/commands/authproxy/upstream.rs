@@ -139,7 +139,7 @@ impl Upstream {
         body: &[u8],
         allowed: impl Fn() -> bool + Send + 'static,
     ) -> Result<Response, Refusal> {
-        let judged = Instant::now();
+        let checked_at = Instant::now();
         head.uri = format!("{}{}", self.base, path(&head))
             .parse()
             .map_err(unreachable)?;
@@ -157,7 +157,7 @@ impl Upstream {
         let (pieces, coming) = mpsc::channel(4);
         // Not of the runtime, whose end would wait for a stream that says nothing.
         let copy = move || {
-            if let Err(error) = copy(body.into_reader(), &pieces, judged, allowed) {
+            if let Err(error) = copy(body.into_reader(), &pieces, checked_at, allowed) {
                 let _ = pieces.blocking_send(Err(error));
             }
         };
@@ -176,17 +176,17 @@ impl Upstream {
 fn copy(
     mut from: impl Read,
     to: &mpsc::Sender<io::Result<Bytes>>,
-    mut judged: Instant,
+    mut checked_at: Instant,
     allowed: impl Fn() -> bool,
 ) -> io::Result<()> {
     let mut piece = vec![0; 16 << 10];
     loop {
         let length = from.read(&mut piece)?;
-        if judged.elapsed() > VERDICT_AGE_MAX {
+        if checked_at.elapsed() > VERDICT_AGE_MAX {
             if !allowed() {
                 return Err(io::ErrorKind::PermissionDenied.into());
             }
-            judged = Instant::now();
+            checked_at = Instant::now();
         }
         if length == 0
             || to

@@ -1,7 +1,7 @@
-//! One version of a contract as a file that proves itself.
+//! Exports one version of a contract as a file that can be verified on its own.
 //!
-//! The parties' signatures prove the text. Whose the keys were is proven by the frame in which a
-//! quorum of nodes has told of the last one.
+//! The parties' signatures prove the text. A frame that a quorum of nodes has signed proves whose
+//! keys they were.
 
 use std::ops::ControlFlow;
 use std::path::Path;
@@ -52,13 +52,13 @@ pub(super) fn check(cluster: &[u8], id: &str, version: &ContractVersion) -> Resu
     dctrl_ledger::verify_contract(cluster, id, version).map_err(|refusal| wrong(refusal.message))
 }
 
-/// Whether it tells of this very version as agreed.
+/// Whether an event says that exactly this version was agreed.
 fn attests(body: &BusBody, id: &str, version: &ContractVersion) -> bool {
-    let told = ContractVersion {
+    let certified = ContractVersion {
         document: Vec::new(),
         ..version.clone()
     };
-    matches!(&body.event, Some(Event::Contract(it)) if it.id == id && it.agreed().any(|one| *one == told))
+    matches!(&body.event, Some(Event::Contract(it)) if it.id == id && it.agreed().any(|one| *one == certified))
 }
 
 pub(super) async fn export(
@@ -88,10 +88,10 @@ pub(super) async fn export(
         patient: false,
     };
     let mut frame = None;
-    let found = follow(context, &wanted, |_, told| {
-        frame = attests(&told.body, id, &version).then(|| told.frame.clone());
+    let found = follow(context, &wanted, |_, certified| {
+        frame = attests(&certified.body, id, &version).then(|| certified.frame.clone());
         Ok(
-            if frame.is_some() || told.body.height > version.agreed_height {
+            if frame.is_some() || certified.body.height > version.agreed_height {
                 ControlFlow::Break(())
             } else {
                 ControlFlow::Continue(())
@@ -142,13 +142,13 @@ pub(super) fn verify(global: &Global, file: &Path) -> Result<(), Failure> {
         return Err(wrong("it is of another federation than your genesis file"));
     }
     if let Some((genesis, frame)) = genesis.zip(copy.frame) {
-        let told = verifier_of(&config, &genesis)?.frame(&frame)?;
-        if !attests(&told.body, &copy.contract_id, &copy.version) {
+        let certified = verifier_of(&config, &genesis)?.frame(&frame)?;
+        if !attests(&certified.body, &copy.contract_id, &copy.version) {
             return Err(wrong(
                 "the federation has told of another version, or of other signers",
             ));
         }
-        attested = Some(told.signatures);
+        attested = Some(certified.signatures);
     } else if copy.version.signatures.is_empty() {
         return Err(wrong(
             "nobody has signed it, and without the federation's block and its genesis file nothing else speaks for it",

@@ -17,7 +17,7 @@ use crate::submit::SubmitArgs;
 pub enum Kind {
     /// A member belongs to the site's club, for a fixed price
     Membership,
-    /// A member pays the site for room, from the tab into its budget
+    /// A member pays the site for space, from their tab into the site's budget
     Hosting,
     /// What the site earns is shared; more than half of the operators sign, too
     Shares,

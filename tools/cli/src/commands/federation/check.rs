@@ -1,9 +1,8 @@
-//! `dctrl federation check`: is it one federation, and does everybody reach
-//! everybody?
+//! `dctrl federation check`: checks that all nodes belong to one federation and can be reached.
 //!
-//! The own files are looked at, the own node is asked by its API, and each other
-//! node at its ports: the holder of the right key must answer. At the door it
-//! also says which genesis it has and what its clock shows.
+//! It reads the operator's own files, asks their node through its API, and connects to the ports of
+//! every other node, which must answer with the right key. On its RPC socket a node also reports
+//! its genesis and its clock.
 
 mod clocks;
 mod others;
@@ -27,7 +26,7 @@ use dctrl_ui::terminal::table::Table;
 /// Options of `dctrl federation check`.
 #[derive(Args, Clone, Debug)]
 pub struct CheckArgs {
-    /// The node's key file [default: node.key beside the genesis]
+    /// The node's key file [default: node.key in the folder of the genesis]
     #[arg(long, value_name = "FILE")]
     node_key: Option<PathBuf>,
     /// Where an endpoint is reached from here instead, as `net.dial` has it; may be repeated
@@ -72,7 +71,7 @@ struct Checked {
 /// Runs `dctrl federation check`.
 ///
 /// # Errors
-/// [`Failure::Told`] where something is wrong, which it prints.
+/// [`Failure::AlreadyPrinted`] where something is wrong, which it prints.
 pub(super) async fn check(
     global: &Global,
     out: &mut Output,
@@ -97,7 +96,7 @@ pub(super) async fn check(
         .into_iter()
         .filter(|one| Some(&one.name) != node.as_ref());
     let who = keys.node.map(Arc::new);
-    let others = others::look(others.collect(), who.as_ref(), &detours, &mut faults).await;
+    let others = others::probe_all(others.collect(), who.as_ref(), &detours, &mut faults).await;
     others::compare(&others, &cluster, &mut faults);
     clocks::compare(&others, &mut faults);
     let checked = Checked {
@@ -115,7 +114,7 @@ pub(super) async fn check(
     if checked.ok {
         Ok(())
     } else {
-        Err(Failure::Told)
+        Err(Failure::AlreadyPrinted)
     }
 }
 

@@ -1,4 +1,4 @@
-//! `dctrl federation faults`: what nodes have done wrong with errands.
+//! `dctrl federation faults`: lists the jobs that nodes got wrong.
 
 use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{ExecutorFaults, bus_body::Event};
@@ -8,7 +8,7 @@ use dctrl_ui::{
 };
 use serde_json::json;
 
-use crate::{commands::facts, context::Context, failure::Failure};
+use crate::{commands::records, context::Context, failure::Failure};
 
 pub(in crate::commands) async fn all(context: &Context) -> Result<Vec<ExecutorFaults>, Failure> {
     let own = |event| {
@@ -18,7 +18,7 @@ pub(in crate::commands) async fn all(context: &Context) -> Result<Vec<ExecutorFa
             None
         }
     };
-    Ok(facts::all(context, &["faults"])
+    Ok(records::all(context, &["faults"])
         .await?
         .into_iter()
         .filter_map(own)

@@ -68,7 +68,7 @@ struct Made {
 /// Runs `dctrl federation gather`.
 ///
 /// # Errors
-/// [`Failure::Told`] where cards, wallet or rules have faults, which it prints.
+/// [`Failure::AlreadyPrinted`] where cards, wallet or rules have faults, which it prints.
 pub(super) fn gather(out: &mut Output, args: &GatherArgs) -> Result<(), Failure> {
     let mut faults = Vec::new();
     let cards = read(&args.cards, &mut faults);
@@ -89,7 +89,7 @@ pub(super) fn gather(out: &mut Output, args: &GatherArgs) -> Result<(), Failure>
     if gathered.ok {
         Ok(())
     } else {
-        Err(Failure::Told)
+        Err(Failure::AlreadyPrinted)
     }
 }
 

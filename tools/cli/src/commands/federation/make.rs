@@ -12,7 +12,7 @@ use super::{
     faults::elsewhere,
     files,
     network::Network,
-    settings::{PORTS, Place},
+    settings::{NodeSetup, PORTS},
 };
 use crate::{commands::wallet, failure::Failure, output::Output};
 
@@ -75,7 +75,7 @@ struct Made {
 /// # Errors
 /// An option does not fit, a key file is not ours, or the disk refuses.
 pub(super) fn card(out: &mut Output, args: &CardArgs) -> Result<(), Failure> {
-    let place = Place {
+    let setup = NodeSetup {
         port: args.port,
         network: args.network,
         chain_url: args.chain_url.as_deref(),
@@ -102,7 +102,7 @@ pub(super) fn card(out: &mut Output, args: &CardArgs) -> Result<(), Failure> {
         },
         node: host
             .zip(keys.node.as_ref())
-            .map(|(host, key)| node(&args.name, key, place.endpoints(host))),
+            .map(|(host, key)| node(&args.name, key, setup.endpoints(host))),
         machines: args
             .machines
             .iter()
@@ -128,7 +128,7 @@ pub(super) fn card(out: &mut Output, args: &CardArgs) -> Result<(), Failure> {
     files::write(&file, &card.to_text())?;
     let made = Made {
         card: file,
-        settings: settings(args, &place)?,
+        settings: settings(args, &setup)?,
         replaced,
         content: card.card,
     };
@@ -183,12 +183,12 @@ fn of_machine(args: &CardArgs, machine: &str, name: &str) -> PathBuf {
 }
 
 /// Writes the settings that are missing, and says which.
-fn settings(args: &CardArgs, place: &Place<'_>) -> Result<Vec<PathBuf>, Failure> {
+fn settings(args: &CardArgs, setup: &NodeSetup<'_>) -> Result<Vec<PathBuf>, Failure> {
     let has_node = args.host.is_some();
-    let node = has_node.then(|| (args.file("node.toml"), place.node()));
-    let client = (args.file("dctrl.toml"), place.client(&args.name, has_node));
+    let node = has_node.then(|| (args.file("node.toml"), setup.node()));
+    let client = (args.file("dctrl.toml"), setup.client(&args.name, has_node));
     let machines = args.machines.iter();
-    let agents = machines.map(|id| (of_machine(args, id, "agent.toml"), place.agent(id)));
+    let agents = machines.map(|id| (of_machine(args, id, "agent.toml"), setup.agent(id)));
     let mut written = Vec::new();
     for (file, text) in node.into_iter().chain([client]).chain(agents) {
         if files::write_first(&file, &text)? {

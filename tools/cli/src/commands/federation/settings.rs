@@ -1,5 +1,4 @@
-//! The settings beside an operator's keys: enough to start with. What people
-//! have to look at says so.
+//! Writes the first settings files next to an operator's keys. Comments mark what to review.
 
 use std::path::Path;
 
@@ -18,7 +17,7 @@ const SERVICE_FOLDER: &str = "/var/lib/bitcoind";
 
 /// Where a node is and what it follows.
 #[derive(Debug)]
-pub(super) struct Place<'a> {
+pub(super) struct NodeSetup<'a> {
     /// The first port.
     pub(super) port: u16,
     pub(super) network: Network,
@@ -26,7 +25,7 @@ pub(super) struct Place<'a> {
     pub(super) chain_url: Option<&'a str>,
 }
 
-impl Place<'_> {
+impl NodeSetup<'_> {
     /// The endpoints that `host` makes of the ports: gossip, bus and door.
     pub(super) fn endpoints(&self, host: &str) -> [String; 3] {
         [0, BUS, DOOR].map(|port| format!("tcp://{host}:{}", self.port + port))
@@ -124,7 +123,7 @@ impl Place<'_> {
         text
     }
 
-    /// `agent.toml` of a machine, in a folder beside the genesis.
+    /// A machine's `agent.toml`, in a folder next to the genesis.
     pub(super) fn agent(&self, machine: &str) -> String {
         let actuator = if self.network.is_real() {
             "# How the motors are wired: see the manual, and run `dctrl-agent --check` before they\n\

@@ -47,7 +47,7 @@ pub struct AddArgs {
     /// The only actions that it may sign, such as vend.quote; may be repeated
     #[arg(long = "only", value_name = "ACTION", value_parser = known)]
     actions: Vec<String>,
-    /// In spite of its limits it reads and signs what your roles allow, as at the desk
+    /// Despite its limits, the key can read and sign what your roles allow, as on the admin pages
     #[arg(long)]
     desk: bool,
     /// How to submit.

@@ -46,7 +46,7 @@ pub struct ImportArgs {
 
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
     let mut list = args.sheet.read(dctrl_import::members::read)?;
-    let (club, reply) = clubs::with_keepers(context, &args.site_id).await?;
+    let (club, reply) = clubs::with_custodians(context, &args.site_id).await?;
     let present = clubs::everybody(context, &args.site_id, true).await?;
     if present.iter().any(|view| !view.withheld.is_empty()) {
         let message = "these would be added twice: ask another keeper, or use `dctrl members details --replace`";

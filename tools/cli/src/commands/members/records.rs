@@ -197,7 +197,7 @@ pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Resul
 }
 
 async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
-    // A site's staff is not told whether an id of others is there.
+    // A site's staff cannot find out whether an id exists at another site.
     let known = match clubs::membership(context, &args.member_id, false).await {
         Err(Failure::Refused(refusal)) if refusal.rule == "reader.role" => None,
         found => clubs::if_any(found)?.and_then(|reply| reply.view),
@@ -220,7 +220,7 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
                 .view
                 .and_then(|view| view.details);
         }
-        let (_, club) = clubs::with_keepers(context, &args.site_id).await?;
+        let (_, club) = clubs::with_custodians(context, &args.site_id).await?;
         details = Some(args.fields.sealed(
             &args.member_id,
             kept.unwrap_or_default(),

@@ -21,7 +21,7 @@ pub struct IdentityArgs {
 
 /// Where a node is reached.
 #[derive(Args, Clone, Debug)]
-pub struct PlaceArgs {
+pub struct EndpointArgs {
     /// ZeroMQ endpoint of its gossip, such as tcp://192.0.2.7:7001
     #[arg(long, value_name = "ENDPOINT")]
     gossip: String,
@@ -67,7 +67,7 @@ fn curve(public: Option<KeyArg>, curve: Option<KeyArg>) -> Option<[u8; 32]> {
 
 impl IdentityArgs {
     /// The row of the node that joins.
-    pub(super) fn node(self, name: String, place: PlaceArgs) -> Result<Node, Failure> {
+    pub(super) fn node(self, name: String, endpoints: EndpointArgs) -> Result<Node, Failure> {
         let curve_key = curve(Some(self.public_key), self.curve_key).ok_or_else(|| {
             Failure::usage(
                 "node.curve_key",
@@ -78,9 +78,9 @@ impl IdentityArgs {
             name,
             key: self.public_key.public.to_vec(),
             curve_key: curve_key.to_vec(),
-            gossip_endpoint: place.gossip,
-            bus_endpoint: place.bus,
-            door_endpoint: place.door,
+            gossip_endpoint: endpoints.gossip,
+            bus_endpoint: endpoints.bus,
+            door_endpoint: endpoints.door,
         })
     }
 }

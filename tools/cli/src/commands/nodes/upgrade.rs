@@ -30,7 +30,7 @@ use crate::{
 /// for more than a day.
 const VALID_MS: u64 = 23 * 60 * 60 * 1000;
 /// How long the node may take until the approval is ordered, milliseconds.
-const PATIENCE_MS: u32 = 20_000;
+const TIMEOUT_MS: u32 = 20_000;
 
 /// How the approvals stand.
 #[derive(Debug, Serialize)]
@@ -70,7 +70,7 @@ pub(super) async fn run(context: &mut Context, rules: Option<u32>) -> Result<(),
     }
     let listed = ask(context).await?.reply;
     let answer = Answered {
-        reply: standing(&listed, rules),
+        reply: approvals_of(&listed, rules),
         answered_by: url,
     };
     context.out.answer(&answer, words)
@@ -112,13 +112,13 @@ async fn approve(
     let request = SubmitRequest {
         action: Some(action),
         wait_for: Stage::Final.into(),
-        timeout_ms: PATIENCE_MS,
+        timeout_ms: TIMEOUT_MS,
         prove: false,
     };
-    let patience = Duration::from_millis(PATIENCE_MS.into()) + TRANSIT;
-    let answered = tokio::time::timeout(patience, client.submit(request)).await;
+    let timeout = Duration::from_millis(TIMEOUT_MS.into()) + TRANSIT;
+    let answered = tokio::time::timeout(timeout, client.submit(request)).await;
     let failure = match answered {
-        Err(_) => Failure::Unreachable(format!("no answer in {patience:?}")),
+        Err(_) => Failure::Unreachable(format!("no answer in {timeout:?}")),
         Ok(Err(status)) => Failure::from(status),
         Ok(Ok(reply)) => match reply.into_inner().receipt.and_then(|one| one.refusal) {
             None => return Ok(()),
@@ -136,7 +136,7 @@ async fn approve(
     }
 }
 
-fn standing(list: &NodeList, rules: u32) -> Approved {
+fn approvals_of(list: &NodeList, rules: u32) -> Approved {
     let upgrade = list.upgrades.iter().find(|one| one.rules == rules);
     let seats = upgrade.map_or(&[][..], |one| &one.approved_by);
     let by = nodes(list).filter(|node| seats.contains(&node.seat));
@@ -198,11 +198,11 @@ mod tests {
             }],
             ..NodeList::default()
         };
-        let said = words(&standing(&list, 1));
+        let said = words(&approvals_of(&list, 1));
         assert!(said.contains("alpha, echo; 1 more have to"), "{said}");
         (list.rules, list.upgrades) = (1, Vec::new());
         assert_eq!(
-            words(&standing(&list, 1)),
+            words(&approvals_of(&list, 1)),
             "the federation works by rules 1\n"
         );
     }

@@ -101,18 +101,18 @@ fn is_left_open(text: &str) -> bool {
     text.is_empty() || text.to_lowercase().starts_with("unknown")
 }
 
-/// Whether a file tells the fingerprint of this key's master. Otherwise it has
-/// zeros there, or the one that stands in the key: that of the key above it.
-pub(super) fn tells_fingerprint(key: &Key) -> bool {
+/// Whether a file gives this key's master fingerprint. If not, it has zeros there, or the
+/// fingerprint of the parent key.
+pub(super) fn has_fingerprint(key: &Key) -> bool {
     let is_parents = key.fingerprint == key.xpub.parent_fingerprint && key.xpub.depth > 1;
     key.fingerprint != Fingerprint::default() && !is_parents
 }
 
-/// Whether a file tells the path of this key. Otherwise it has none there, one
-/// of zeros, or the usual one behind a fingerprint that it does not know.
-pub(super) fn tells_path(key: &Key) -> bool {
+/// Whether a file gives this key's path. If not, it has no path, a path of zeros, or the usual path
+/// after an unknown fingerprint.
+pub(super) fn has_path(key: &Key) -> bool {
     let zero = ChildNumber::Normal { index: 0 };
-    tells_fingerprint(key) && key.path.into_iter().any(|step| *step != zero)
+    has_fingerprint(key) && key.path.into_iter().any(|step| *step != zero)
 }
 
 #[cfg(test)]
@@ -158,7 +158,7 @@ mod tests {
     #[test]
     fn an_origin_that_a_program_does_not_know_is_told_from_one_that_it_knows() {
         let parent = xpub().parent_fingerprint.to_string();
-        for (fingerprint, path, fingerprint_is_told, path_is_told) in [
+        for (fingerprint, path, with_fingerprint, with_path) in [
             ("05EC7C5F", "m/48H/1h/0'/2'", true, true),
             ("05ec7c5f", "unknown", true, false),
             ("05ec7c5f", "Unknown (write it down!)", true, false),
@@ -169,8 +169,8 @@ mod tests {
             (&parent, "m/0", false, false),
         ] {
             let key = key(fingerprint, path, xpub()).unwrap();
-            assert_eq!(tells_fingerprint(&key), fingerprint_is_told, "{key}");
-            assert_eq!(tells_path(&key), path_is_told, "{key}");
+            assert_eq!(has_fingerprint(&key), with_fingerprint, "{key}");
+            assert_eq!(has_path(&key), with_path, "{key}");
         }
         for (fingerprint, path) in [("5ec7c5f", "m"), ("05ec7c5f", "48/x")] {
             assert!(key(fingerprint, path, xpub()).is_err());

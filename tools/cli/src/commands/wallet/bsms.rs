@@ -15,7 +15,7 @@ use dctrl_wallet::{Chain, Key, Wallet};
 
 pub(super) use self::seal::Token;
 use super::{
-    account::{extended, key, tells_fingerprint},
+    account::{extended, has_fingerprint, key},
     descriptors,
     formats::{Format, Found, wrong},
 };
@@ -138,7 +138,7 @@ fn account(text: &str) -> Result<Key, Failure> {
         .ok_or_else(none)?;
     let (fingerprint, path) = origin.split_once('/').unwrap_or((origin, ""));
     let key = key(fingerprint, path, extended(xpub)?.0)?;
-    if tells_fingerprint(&key) {
+    if has_fingerprint(&key) {
         return Ok(key);
     }
     Err(none())

@@ -5,7 +5,7 @@
 use dctrl_wallet::{Chain, Key, Wallet};
 
 use super::{
-    account::{tells_fingerprint, tells_path},
+    account::{has_fingerprint, has_path},
     formats::Found,
 };
 
@@ -80,24 +80,24 @@ fn of_key(key: &Key, theirs: &[Key]) -> Option<String> {
             None => format!("the key of {name} is missing there"),
         });
     };
-    if !same_name(same, key) && tells_fingerprint(same) {
+    if !same_name(same, key) && has_fingerprint(same) {
         return Some(format!(
             "{name} has the fingerprint {} there",
             same.fingerprint
         ));
     }
-    (same.path != key.path && tells_path(same))
+    (same.path != key.path && has_path(same))
         .then(|| format!("{name} has the path {} there, not {}", same.path, key.path))
 }
 
-/// Our keys whose fingerprint or path a file of the same wallet does not tell.
+/// Our keys whose fingerprint or path is missing from a file of the same wallet.
 pub(super) fn without_origin<'k>(ours: &'k Wallet, found: &Found) -> Vec<&'k Key> {
     let theirs = found.wallet.keys();
-    let is_told = |key: &Key| {
+    let has_origin = |key: &Key| {
         let mut same = theirs.iter().filter(|one| same_key(one, key));
         same.any(|one| same_name(one, key) && one.path == key.path)
     };
-    ours.keys().iter().filter(|key| !is_told(key)).collect()
+    ours.keys().iter().filter(|key| !has_origin(key)).collect()
 }
 
 fn of_addresses(ours: &Wallet, theirs: &Wallet) -> Option<String> {

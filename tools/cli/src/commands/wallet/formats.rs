@@ -39,8 +39,7 @@ pub(super) enum Format {
 pub(super) struct Found {
     /// Written for which program.
     pub(super) format: Format,
-    /// What it describes. Origins that the file does not tell are as
-    /// [`super::account`] makes them.
+    /// The wallet that it describes. [`super::account`] fills in missing origins.
     pub(super) wallet: Wallet,
     /// Where the file names one.
     pub(super) first_address: Option<String>,

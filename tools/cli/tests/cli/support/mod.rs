@@ -229,7 +229,7 @@ pub(crate) struct Script {
     /// Changes of membership.
     pub(crate) steps: Vec<Vec<u8>>,
     /// All records that there are.
-    pub(crate) facts: Vec<BusBody>,
+    pub(crate) records: Vec<BusBody>,
     /// Instead of any answer to Submit.
     pub(crate) refusal: Option<Refusal>,
     /// The present nodes, and proposals.

@@ -226,7 +226,7 @@ impl dctrl_server::Dctrl for Script {
     }
     async fn get_facts(&self, _: Request<GetFacts>) -> Answer<FactsReply> {
         Ok(Response::new(FactsReply {
-            events: self.facts.clone(),
+            events: self.records.clone(),
             ..FactsReply::default()
         }))
     }

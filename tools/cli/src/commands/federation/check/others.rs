@@ -28,14 +28,14 @@ pub(super) struct Seen {
 }
 
 /// Looks at all of them at once.
-pub(super) async fn look(
+pub(super) async fn probe_all(
     nodes: Vec<Node>,
     who: Option<&Arc<Identity>>,
     detours: &Detours,
     faults: &mut Vec<Fault>,
 ) -> Vec<Seen> {
-    let mut looks = JoinSet::new();
-    for (place, mut node) in nodes.into_iter().enumerate() {
+    let mut probes = JoinSet::new();
+    for (index, mut node) in nodes.into_iter().enumerate() {
         for endpoint in [
             &mut node.gossip_endpoint,
             &mut node.bus_endpoint,
@@ -44,10 +44,10 @@ pub(super) async fn look(
             *endpoint = detours.lead(endpoint).to_owned();
         }
         let who = who.cloned();
-        looks.spawn(async move { (place, look_at(&node, who.as_deref()).await) });
+        probes.spawn(async move { (index, probe(&node, who.as_deref()).await) });
     }
-    let mut all = looks.join_all().await;
-    all.sort_by_key(|(place, _)| *place);
+    let mut all = probes.join_all().await;
+    all.sort_by_key(|(index, _)| *index);
     let all = all.into_iter().map(|(_, (seen, found))| {
         faults.extend(found);
         seen
@@ -55,7 +55,7 @@ pub(super) async fn look(
     all.collect()
 }
 
-async fn look_at(node: &Node, who: Option<&Identity>) -> (Seen, Vec<Fault>) {
+async fn probe(node: &Node, who: Option<&Identity>) -> (Seen, Vec<Fault>) {
     let Ok(key) = <[u8; 32]>::try_from(node.curve_key.as_slice()) else {
         return (Seen::default(), Vec::new());
     };
@@ -82,11 +82,11 @@ async fn look_at(node: &Node, who: Option<&Identity>) -> (Seen, Vec<Fault>) {
             door.map(|hello| seen.hear(hello)).err(),
         ),
     ];
-    (seen, told(&node.name, &silent))
+    (seen, faults_of(&node.name, &silent))
 }
 
 /// The same reason at several endpoints is said once.
-fn told(name: &str, silent: &[(&String, Option<Silence>); 3]) -> Vec<Fault> {
+fn faults_of(name: &str, silent: &[(&String, Option<Silence>); 3]) -> Vec<Fault> {
     let mut said: Vec<(String, Vec<&str>)> = Vec::new();
     for (endpoint, silence) in silent {
         let Some(why) = silence.as_ref().map(ToString::to_string) else {

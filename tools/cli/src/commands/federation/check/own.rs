@@ -23,7 +23,7 @@ pub(super) struct Keys {
     machines: Vec<(PathBuf, Identity)>,
 }
 
-/// Reads the keys that the settings name and that lie beside the genesis.
+/// Reads the keys that the settings name, and those in the folder of the genesis.
 pub(super) fn keys(
     config: &Config,
     genesis: &Path,
@@ -31,7 +31,7 @@ pub(super) fn keys(
     faults: &mut Vec<Fault>,
 ) -> Keys {
     let folder = genesis.parent().unwrap_or(Path::new(""));
-    let beside = folder.join("node.key");
+    let default_path = folder.join("node.key");
     let mut read = |file: &Path| match load_identity(file) {
         Ok(identity) => Some(identity),
         Err(failure) => {
@@ -39,7 +39,7 @@ pub(super) fn keys(
             None
         }
     };
-    let node_file = node_key.map_or(beside, Path::to_owned);
+    let node_file = node_key.map_or(default_path, Path::to_owned);
     let has_node = node_key.is_some() || node_file.exists();
     let machines = agents(folder).into_iter();
     let machines = machines.filter_map(|file| read(&file).map(|key| (file, key)));
@@ -124,7 +124,7 @@ pub(super) async fn ask(
     let url = config.nodes.first()?.clone();
     match answers(global).await {
         Ok((status, nodes)) => {
-            judge(&url, &status, cluster, faults);
+            check_status(&url, &status, cluster, faults);
             // Those of another federation are not ours.
             (status.cluster == cluster && !nodes.is_empty()).then_some(nodes)
         }
@@ -147,7 +147,7 @@ async fn answers(global: &Global) -> Result<(Status, Vec<Node>), Failure> {
     Ok((status, nodes.collect()))
 }
 
-fn judge(url: &str, status: &Status, cluster: &[u8; 32], faults: &mut Vec<Fault>) {
+fn check_status(url: &str, status: &Status, cluster: &[u8; 32], faults: &mut Vec<Fault>) {
     if status.cluster != cluster {
         let fault = "your node runs with another genesis than the one here: stop it, see that \
                      `genesis` in node.toml names the right file, and remove the data folder that it \

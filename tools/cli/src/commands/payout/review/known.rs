@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use crate::verify::{Signatures, Verified};
 
-/// The block whose frame tells of the payout, and who signed it.
+/// The block whose frame contains the payout, and who signed it.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub(in crate::commands::payout) struct AsOf {
     pub(in crate::commands::payout) height: u64,

@@ -332,7 +332,7 @@ fn known(usable_from_ms: Option<u64>, paid_before: bool) -> Payout {
 }
 
 /// What stands below the amount, and what is unusual in it.
-fn told(payout: Payout) -> (String, Vec<String>) {
+fn described(payout: Payout) -> (String, Vec<String>) {
     let address = payout.recipients[0].address.clone();
     let review = checked(|one| *one = payout).unwrap();
     let words = review.words();
@@ -344,7 +344,7 @@ fn told(payout: Payout) -> (String, Vec<String>) {
 
 #[test]
 fn a_recipient_on_the_list_that_was_paid_before_is_nothing_unusual() {
-    let (below, unusual) = told(known(Some(NOW_MS), true));
+    let (below, unusual) = described(known(Some(NOW_MS), true));
     let since = "since 2000-02-28T23:59:00.000Z";
     assert!(
         below.starts_with("on the allow-list as Hackers") && below.contains(since),
@@ -361,13 +361,13 @@ fn a_recipient_on_the_list_that_was_paid_before_is_nothing_unusual() {
 #[test]
 fn a_recipient_that_is_not_listed_or_still_waits_or_is_new_is_named_as_unusual() {
     let never = "X has never been paid by this federation";
-    let (below, unusual) = told(known(None, false));
+    let (below, unusual) = described(known(None, false));
     assert_eq!(
         below,
         "not on the allow-list; has never been paid by this federation"
     );
     assert_eq!(unusual, ["X is not on the allow-list", never]);
-    let (below, unusual) = told(known(Some(NOW_MS + 1), false));
+    let (below, unusual) = described(known(Some(NOW_MS + 1), false));
     let usable = ", usable from 2000-02-29T00:00:00.001Z";
     assert!(below.contains(usable), "{below}");
     assert!(
@@ -381,17 +381,21 @@ fn a_recipient_that_is_not_listed_or_still_waits_or_is_new_is_named_as_unusual()
 fn whom_the_ledger_names_itself_need_not_be_on_the_list() {
     let mut refund = known(None, false);
     refund.accounts = vec!["liability:refund:r1".into()];
-    let (below, unusual) = told(refund);
+    let (below, unusual) = described(refund);
     assert!(below.starts_with("not on the allow-list"), "{below}");
     assert_eq!(unusual, [""; 0]);
     let mut waits = known(Some(NOW_MS + 1), true);
     waits.accounts = vec!["liability:share:carol".into()];
-    assert_eq!(told(waits).1.len(), 1, "a waiting time is said in any case");
+    assert_eq!(
+        described(waits).1.len(),
+        1,
+        "a waiting time is said in any case"
+    );
 }
 
 #[test]
 fn what_the_nodes_did_not_sign_is_said_to_be_unknown() {
-    let (below, unusual) = told(honest());
+    let (below, unusual) = described(honest());
     assert_eq!(
         below,
         "the nodes did not sign what they know of this address"
@@ -399,7 +403,7 @@ fn what_the_nodes_did_not_sign_is_said_to_be_unknown() {
     assert_eq!(unusual, [format!("X: {below}")]);
     let mut short = known(Some(NOW_MS), true);
     short.standings.clear();
-    assert_eq!(told(short).0, below);
+    assert_eq!(described(short).0, below);
 }
 
 #[test]

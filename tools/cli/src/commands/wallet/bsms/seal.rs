@@ -64,10 +64,7 @@ impl Token {
         hex::encode(mac) + &hex::encode(bytes)
     }
 
-    /// The record.
-    ///
-    /// # Errors
-    /// It was not sealed with this token, or was changed.
+    /// Despite its limits, the key can read and sign what your roles allow, as on the admin pages
     pub(crate) fn open(&self, text: &str) -> Result<String, Failure> {
         if self.0.is_empty() {
             return Ok(text.to_owned());

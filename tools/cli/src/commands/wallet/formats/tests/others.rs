@@ -26,7 +26,7 @@ fn vpub(key: &Key) -> String {
     base58::encode_check(&bytes)
 }
 
-/// Checks that a file is of our wallet, and gives what it does not tell.
+/// Checks that a file describes our wallet, and returns what was found in it.
 fn is_ours(text: &str) -> Found {
     let found = found(text).unwrap_or_else(|error| panic!("{text}\n{error}"));
     assert_eq!(differences(&ours(), &found), Vec::<String>::new(), "{text}");
@@ -152,8 +152,8 @@ fn a_wallet_whose_paths_a_program_does_not_know_is_the_same() {
     let without = body("/0/*").replacen(&keys[0].to_string(), &keys[0].xpub.to_string(), 1);
     for text in [unknown, neither, coldcard, without] {
         let found = is_ours(&text);
-        let untold = crate::commands::wallet::compare::without_origin(&ours, &found);
-        assert_eq!(untold, [&keys[0]], "{text}");
+        let missing = crate::commands::wallet::compare::without_origin(&ours, &found);
+        assert_eq!(missing, [&keys[0]], "{text}");
     }
     let found = is_ours(&caravan);
     assert!(crate::commands::wallet::compare::without_origin(&ours, &found).is_empty());

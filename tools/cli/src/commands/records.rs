@@ -1,4 +1,4 @@
-//! `dctrl facts`: every record there is, by topic.
+//! `dctrl facts`: lists the current records of some topics.
 
 use clap::Args;
 use dctrl_proto::v1::{GetFacts, bus_body::Event};
@@ -11,7 +11,7 @@ use super::events::what;
 
 /// Which records.
 #[derive(Args, Debug)]
-pub struct FactsArgs {
+pub struct RecordsArgs {
     /// Only this topic, or these where it ends in `.`, such as `tab` or `vend.m1`
     topic: Vec<String>,
 }
@@ -28,7 +28,7 @@ struct Fact {
 ///
 /// # Errors
 /// A refusal, or no node.
-pub async fn run(context: &mut Context, args: FactsArgs) -> Result<(), Failure> {
+pub async fn run(context: &mut Context, args: RecordsArgs) -> Result<(), Failure> {
     let mut cursor = Vec::new();
     loop {
         let request = GetFacts {

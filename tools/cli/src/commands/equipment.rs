@@ -1,4 +1,4 @@
-//! `dctrl assets`
+//! `dctrl assets`: equipment that sites lend to members.
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
@@ -19,7 +19,7 @@ use crate::submit::{SubmitArgs, submit_and_show};
 
 /// Keys and tools that sites lend.
 #[derive(Debug, Subcommand)]
-pub enum AssetsCommand {
+pub enum EquipmentCommand {
     /// Who has which, and what is on its way
     List {
         /// Only this site's
@@ -110,21 +110,21 @@ pub struct SetArgs {
 ///
 /// # Errors
 /// A refusal, or no node.
-pub async fn run(context: &mut Context, command: AssetsCommand) -> Result<(), Failure> {
+pub async fn run(context: &mut Context, command: EquipmentCommand) -> Result<(), Failure> {
     match command {
-        AssetsCommand::List { site, member } => {
+        EquipmentCommand::List { site, member } => {
             let [site_id, member_id] = [site, member].map(Option::unwrap_or_default);
             let all = all(context, site_id, member_id).await?;
             context.out.show(&all, table)
         }
-        AssetsCommand::Show { id } => {
+        EquipmentCommand::Show { id } => {
             let found = find(context, &id)
                 .await?
                 .ok_or_else(|| Failure::not_found("asset", "your sites have no such asset"))?;
             context.out.show(&found, history)
         }
-        AssetsCommand::Set(args) => set(context, args).await,
-        AssetsCommand::Lend {
+        EquipmentCommand::Set(args) => set(context, args).await,
+        EquipmentCommand::Lend {
             which,
             member,
             until,
@@ -136,14 +136,14 @@ pub async fn run(context: &mut Context, command: AssetsCommand) -> Result<(), Fa
             };
             submit_and_show(context, &which.submit, &lend).await
         }
-        AssetsCommand::Back(which) => {
+        EquipmentCommand::Back(which) => {
             let back = AssetLend {
                 asset_id: which.id,
                 ..AssetLend::default()
             };
             submit_and_show(context, &which.submit, &back).await
         }
-        AssetsCommand::Reserve {
+        EquipmentCommand::Reserve {
             which,
             from,
             until,
@@ -157,7 +157,7 @@ pub async fn run(context: &mut Context, command: AssetsCommand) -> Result<(), Fa
             };
             submit_and_show(context, &which.submit, &reserve).await
         }
-        AssetsCommand::Move {
+        EquipmentCommand::Move {
             which,
             site,
             arrived,

@@ -1,4 +1,4 @@
-//! `dctrl promises`
+//! `dctrl promises`: tasks, such as chores and pledges.
 
 use clap::{Args, Subcommand, ValueEnum};
 use dctrl_proto::promise::Repeat;
@@ -15,7 +15,7 @@ use crate::submit::{SubmitArgs, submit_and_show};
 
 /// One chore, pledge or settlement; `dctrl lists show` has them all.
 #[derive(Debug, Subcommand)]
-pub enum PromisesCommand {
+pub enum TasksCommand {
     /// Put one on a list
     Add {
         /// The list's id or name
@@ -186,9 +186,9 @@ impl FieldArgs {
 ///
 /// # Errors
 /// A refusal, or no node.
-pub async fn run(context: &mut Context, command: PromisesCommand) -> Result<(), Failure> {
+pub async fn run(context: &mut Context, command: TasksCommand) -> Result<(), Failure> {
     let (which, step) = match command {
-        PromisesCommand::Add {
+        TasksCommand::Add {
             list,
             what,
             kind,
@@ -207,7 +207,7 @@ pub async fn run(context: &mut Context, command: PromisesCommand) -> Result<(), 
             };
             return submit_and_show(context, &fields.submit, &make).await;
         }
-        PromisesCommand::Edit {
+        TasksCommand::Edit {
             list,
             promise,
             title,
@@ -229,7 +229,7 @@ pub async fn run(context: &mut Context, command: PromisesCommand) -> Result<(), 
             };
             return submit_and_show(context, &fields.submit, &edit).await;
         }
-        PromisesCommand::Settle { which, take } => {
+        TasksCommand::Settle { which, take } => {
             let it = find(context, &which.list, &which.promise).await?;
             let first = it
                 .conflicts
@@ -237,15 +237,15 @@ pub async fn run(context: &mut Context, command: PromisesCommand) -> Result<(), 
                 .ok_or_else(|| Failure::not_found("promise.conflict", "it has no conflict"))?;
             return submit_and_show(context, &which.submit, &it.settle(first, take)).await;
         }
-        PromisesCommand::Claim(which) => (which, PromiseMove::Claim),
-        PromisesCommand::Release(which) => (which, PromiseMove::Release),
-        PromisesCommand::Done(which) => (which, PromiseMove::Done),
-        PromisesCommand::Confirm(which) => (which, PromiseMove::Confirm),
-        PromisesCommand::Refuse(which) => (which, PromiseMove::Refuse),
-        PromisesCommand::Withdraw(which) => (which, PromiseMove::Withdraw),
-        PromisesCommand::Delete(which) => (which, PromiseMove::Trash),
-        PromisesCommand::Restore(which) => (which, PromiseMove::Restore),
-        PromisesCommand::Purge(which) => (which, PromiseMove::Purge),
+        TasksCommand::Claim(which) => (which, PromiseMove::Claim),
+        TasksCommand::Release(which) => (which, PromiseMove::Release),
+        TasksCommand::Done(which) => (which, PromiseMove::Done),
+        TasksCommand::Confirm(which) => (which, PromiseMove::Confirm),
+        TasksCommand::Refuse(which) => (which, PromiseMove::Refuse),
+        TasksCommand::Withdraw(which) => (which, PromiseMove::Withdraw),
+        TasksCommand::Delete(which) => (which, PromiseMove::Trash),
+        TasksCommand::Restore(which) => (which, PromiseMove::Restore),
+        TasksCommand::Purge(which) => (which, PromiseMove::Purge),
     };
     take_step(context, which, step).await
 }
