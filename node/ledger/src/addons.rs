@@ -21,7 +21,7 @@ use dctrl_proto::v1::{
 
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
@@ -56,6 +56,9 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     deadlines: &[&rollout::PATIENCE],
     realign: lose_nodes,
+    blocks_site_removal: &[SiteBlocker::any(11, "add-ons", |state, id| {
+        !at(state, id).is_empty()
+    })],
     ..Feature::NONE
 };
 

@@ -18,14 +18,14 @@ use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::caller::Caller;
 use crate::core::deadlines::Queue;
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::{StateRead, clubs, mail};
+use crate::{StateRead, club_records, mail, visibility};
 
 const ASSETS: &[u8] = b"asset/";
 const LOANS: &[u8] = b"asset-due/";
@@ -55,6 +55,13 @@ pub(crate) static FEATURE: Feature = Feature {
     }],
     deadlines: &[&OVERDUE],
     derived: &[Derived::Index(&BY_SITE)],
+    blocks_site_removal: &[
+        SiteBlocker::each(1, |state, id| {
+            let all = at(state, id).into_iter();
+            all.map(|one| format!("asset {}", one.id)).collect()
+        }),
+        SiteBlocker::any(4, "retired assets", retired_at),
+    ],
     ..Feature::NONE
 };
 
@@ -115,13 +122,13 @@ pub(crate) fn retired_at(state: &dyn StateRead, site_id: &str) -> bool {
 /// at its site.
 fn known(view: &View<'_>, caller: &Caller, id: &str) -> Result<(Asset, Day), Refusal> {
     let own = caller.member_id()?;
-    let found = find(view.state, id).filter(|one| circle(one).has(view.state, own));
+    let found = find(view.state, id).filter(|one| visibility::is_in(view.state, &circle(one), own));
     let mut asset =
         found.ok_or_else(|| not_found("asset", format!("Your sites have no asset {id}.")))?;
     ensure(!asset.retired, || {
         precond("asset.retired", "It is retired.")
     })?;
-    let today = clubs::zone(view.state, &asset.site_id).day(view.time_ms);
+    let today = club_records::zone(view.state, &asset.site_id).day(view.time_ms);
     asset
         .reservations
         .retain(|one| one.until_on >= today.to_string());
@@ -159,7 +166,7 @@ fn save(scope: &mut Scope<'_>, caller: &Caller, mut asset: Asset, what: String) 
         .history
         .drain(..asset.history.len().saturating_sub(HISTORY_MAX));
     let overdue_ms = Day::parse(&asset.until_on)
-        .map(|day| clubs::zone(scope, &asset.site_id).at_ms(day.plus(1), REMINDING_HOUR));
+        .map(|day| club_records::zone(scope, &asset.site_id).at_ms(day.plus(1), REMINDING_HOUR));
     OVERDUE.set(scope, &id, overdue_ms.filter(|at_ms| *at_ms > time_ms));
     scope.put(text(ASSETS, &id), &asset);
     scope.tell(fact(asset));

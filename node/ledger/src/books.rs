@@ -11,11 +11,10 @@ pub(crate) mod query;
 use dctrl_proto::v1::{Account, JournalEntry, Posting, Vend};
 
 use crate::StateRead;
-use crate::core::feature::Feature;
-use crate::core::tree::Provable;
-
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::core::tree::Provable;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "books",
@@ -26,6 +25,9 @@ pub(crate) static FEATURE: Feature = Feature {
         table: keys::ACCOUNTS,
         shown: query::require_account,
     }],
+    blocks_site_removal: &[SiteBlocker::any(2, "a budget", |state, id| {
+        budget_sats(state, id) > 0
+    })],
     ..Feature::NONE
 };
 
@@ -60,6 +62,8 @@ pub(crate) const BUDGETS: &str = "liability:budget:";
 pub(crate) const REWARD: &str = "reward for a chore";
 /// All that is owed begins so.
 pub(crate) const LIABILITIES: &str = "liability:";
+/// The common prefix of all liabilities to partner federations.
+pub(crate) const PARTNER_LIABILITIES: &str = "liability:partner";
 /// Earned by dispensing.
 pub(crate) const SALES: &str = "income:sales";
 /// Billed as dues, less what was waived.

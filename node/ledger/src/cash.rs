@@ -4,16 +4,14 @@
 mod count;
 
 use dctrl_proto::currency::cash_price;
-use dctrl_proto::v1::VendState::{Credited, Dispensed, Failed, Reserved, Uncertain};
+use dctrl_proto::v1::VendState::{self, Credited, Dispensed, Failed, Reserved, Uncertain};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    CashBox, CashCount, CashMoved, ChangeOrder, Condition, Vend, VendCash, VendState,
-};
+use dctrl_proto::v1::{CashBox, CashCount, CashMoved, ChangeOrder, Condition, Vend, VendCash};
 
 use crate::core::feature::Feature;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
-use crate::{StateRead, catalogue, conditions, vends};
+use crate::{StateRead, catalogue, conditions, vend_records, vends};
 
 const CURRENCIES_MAX: usize = 4;
 /// Who put a coin in longer ago has gone: neither goods nor change come out for it.
@@ -68,7 +66,7 @@ fn owe(scope: &mut Scope<'_>, machine_id: &str, currency: &str, amount: u64, is_
 
 /// The vend that this cash counts for, with what it has got so far.
 fn taker(state: &dyn StateRead, machine_id: &str, moved: &CashMoved) -> Option<(Vend, VendCash)> {
-    let vend = vends::find(state, &moved.vend_id).ok()?;
+    let vend = vend_records::find(state, &moved.vend_id).ok()?;
     let cash = vend.cash.clone().or_else(|| {
         let price = cash_price(&catalogue::offered(state, &vend)?, &moved.currency)?;
         Some(VendCash {

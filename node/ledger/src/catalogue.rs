@@ -26,7 +26,7 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use actions::set_product::check_product;
-pub(crate) use actions::set_product::{check_price, next_version, save_product};
+pub(crate) use actions::set_product::{next_version, save_product};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "catalogue",

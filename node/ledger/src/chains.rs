@@ -15,7 +15,7 @@ use dctrl_proto::v1::{ChainsAnchor, ChainsClose, ChainsCreate, Refusal, SideChai
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
@@ -45,6 +45,9 @@ pub(crate) static FEATURE: Feature = Feature {
         fact: |_, key, value| Some(fact(tables::decode(key, value))),
     }],
     provable: &[Provable::for_officers(ANCHORS)],
+    blocks_site_removal: &[SiteBlocker::any(13, "a chain", |state, id| {
+        running(state).any(|one| one.site_id == id)
+    })],
     ..Feature::NONE
 };
 

@@ -5,12 +5,12 @@ use dctrl_proto::v1::{Condition, Machine, MachineReport, Reading};
 
 use crate::core::audience::Audience;
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{self, Feature};
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{StateRead, mail, reports};
+use crate::{StateRead, mail};
 
 pub(crate) const CONDITIONS: &[u8] = b"condition/";
 const READINGS_MAX: usize = 128;
@@ -47,7 +47,9 @@ pub(crate) fn of(state: &dyn StateRead, machine_id: &str) -> Condition {
 pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
     let before = of(scope, &condition.machine_id);
     if condition != before {
-        reports::log::cash(scope, &before, &condition);
+        for feature in feature::all() {
+            (feature.condition_changed)(scope, &before, &condition);
+        }
         scope.put(text(CONDITIONS, &condition.machine_id), &condition);
         scope.tell(fact(condition));
     }

@@ -23,13 +23,14 @@ pub(crate) mod verify;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Contract, ContractDecline, ContractKind, ContractNotice, ContractPropose, ContractSign,
-    ContractState, ContractVersion, MailKind,
+    ContractState, ContractVersion, MailKind, Refusal,
 };
 
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
+use crate::core::refuse::precond;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -48,6 +49,8 @@ pub(crate) static FEATURE: Feature = Feature {
     deadlines: &[&review::REVIEWS],
     conclude: decided::adopt,
     derived: &[Derived::Index(&LIVE)],
+    blocks_member_leaving: require_unbound,
+    blocks_site_removal: &[SiteBlocker::any(3, "contracts", exist_at)],
     ..Feature::NONE
 };
 
@@ -139,11 +142,17 @@ pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
     !state.scan(&keys::of_site(site_id), None, 1).is_empty()
 }
 
-/// One that binds a member, or for which they owe.
-pub(crate) fn binding(state: &dyn StateRead, member_id: &str) -> Option<Contract> {
+/// Refuses while a contract binds the member, or they owe for one.
+fn require_unbound(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
     let names = |one: &ContractVersion| one.says().member_ids().any(|id| id == member_id);
     let mut all = of_member(state, member_id).into_iter();
-    all.find(|one| (one.binds() || one.owed_sats > 0) && one.agreed().any(names))
+    match all.find(|one| (one.binds() || one.owed_sats > 0) && one.agreed().any(names)) {
+        Some(contract) => Err(precond(
+            "member.contract",
+            format!("Contract {} has to end first, with all paid.", contract.id),
+        )),
+        None => Ok(()),
+    }
 }
 
 /// Keeps a version beside its contract, with the document that it was proposed in.

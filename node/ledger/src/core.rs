@@ -5,23 +5,22 @@
 
 pub(crate) mod address;
 pub(crate) mod admit;
-pub mod audience;
+pub(crate) mod audience;
 pub mod audit;
+pub(crate) mod block;
 pub(crate) mod budget;
 pub(crate) mod cache;
 pub(crate) mod caller;
-pub mod circles;
 pub(crate) mod deadlines;
 pub(crate) mod decided;
 pub(crate) mod digest;
 pub(crate) mod envelope;
 pub(crate) mod execute;
-pub mod facts;
+pub(crate) mod facts;
 pub(crate) mod feature;
 pub(crate) mod founded;
 pub(crate) mod genesis;
 pub(crate) mod ids;
-pub mod inbox;
 pub(crate) mod index;
 pub(crate) mod key_kinds;
 pub(crate) mod keys;
@@ -30,7 +29,6 @@ pub(crate) mod money;
 pub(crate) mod page;
 pub(crate) mod public_key;
 pub(crate) mod query;
-pub(crate) mod reader;
 pub mod receipts;
 pub(crate) mod refuse;
 pub(crate) mod registry;
@@ -47,6 +45,3 @@ pub mod void;
 pub(crate) mod votes;
 pub mod wire;
 pub(crate) mod wording;
-
-#[cfg(test)]
-mod tests;

@@ -18,6 +18,7 @@ mod actions {
 }
 mod effect;
 mod facts;
+mod handover;
 pub(crate) mod keys;
 mod open;
 pub(crate) mod operators;

@@ -16,20 +16,17 @@ use dctrl_proto::v1::{
 };
 
 use crate::core::feature::Feature;
-use crate::core::keys::text;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::sites::rights;
-use crate::{StateRead, clubs, fobs, machines, members};
-
-pub(crate) const DOORS: &[u8] = b"door/";
+use crate::{StateRead, club_records, fobs, machine_records, members};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "doors",
     tables: &[
-        &[DOORS, passages::LOG.table],
+        &[machine_records::DOORS, passages::LOG.table],
         lists::TABLES,
         reviews::TABLES,
     ],
@@ -46,6 +43,8 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     conclude: lists::conclude,
     audit: lists::audit,
+    access_reported: passages::reported,
+    watched: &[machine_records::DOORS],
     ..Feature::NONE
 };
 
@@ -55,32 +54,19 @@ pub(crate) struct Entrance {
     machine: Machine,
 }
 
-pub(crate) fn find(state: &dyn StateRead, machine_id: &str) -> Option<Door> {
-    tables::read(state, &text(DOORS, machine_id))
-}
-
 pub(crate) fn entrance(state: &dyn StateRead, machine_id: &str) -> Result<Entrance, Refusal> {
-    let door = find(state, machine_id)
+    let door = machine_records::door(state, machine_id)
         .ok_or_else(|| not_found("door", format!("{machine_id} is no door.")))?;
     Ok(Entrance {
         door,
-        machine: machines::find(state, machine_id)?,
+        machine: machine_records::find(state, machine_id)?,
     })
 }
 
 pub(crate) fn all(state: &dyn StateRead) -> Vec<Entrance> {
-    tables::rows(state, DOORS)
+    tables::rows(state, machine_records::DOORS)
         .map(|door: Door| tables::must(entrance(state, &door.machine_id)))
         .collect()
-}
-
-/// What anybody may know of it.
-pub(crate) fn outside(door: Door) -> Door {
-    Door {
-        machine_id: door.machine_id,
-        name: door.name,
-        ..Door::default()
-    }
 }
 
 fn order(scope: &mut Scope<'_>, machine_id: &str, nonce: u64, verdict: Verdict) {
@@ -106,7 +92,7 @@ impl Entrance {
         {
             Verdict::Suspended
         } else if !roles.iter().any(|role| is_office(role))
-            && clubs::require_unlocked(state, member_id).is_err()
+            && club_records::require_unlocked(state, member_id).is_err()
         {
             Verdict::Locked
         } else {

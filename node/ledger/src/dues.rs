@@ -26,12 +26,13 @@ use dctrl_proto::v1::{
     Membership,
 };
 
-use crate::clubs;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::{club_records, clubs};
+
 pub(crate) use actions::transfer::recorded_transfer;
 
 /// Of a plan or a transfer, in a currency's smallest unit.
@@ -52,6 +53,10 @@ pub(crate) static FEATURE: Feature = Feature {
     facts: &[invoices::FACTS],
     deadlines: &[&REVIEWS],
     audit: audit::full,
+    member_status_changed: review,
+    tip_moved: chain::tip_moved,
+    dues_payment_changed: chain::follow,
+    dues_received: money::receive,
     ..Feature::NONE
 };
 
@@ -80,7 +85,7 @@ pub(crate) struct File {
 
 impl File {
     pub(crate) fn open(scope: &Scope<'_>, membership: Membership) -> Self {
-        let club = tables::must(clubs::require(scope, &membership.site_id));
+        let club = tables::must(club_records::require(scope, &membership.site_id));
         let zone = club.clocks();
         Self {
             today: zone.day(scope.time_ms()),
@@ -94,7 +99,10 @@ impl File {
 
     /// That of a member who has one.
     fn of(scope: &Scope<'_>, member_id: &str) -> Self {
-        Self::open(scope, tables::must(clubs::membership(scope, member_id)))
+        Self::open(
+            scope,
+            tables::must(club_records::membership(scope, member_id)),
+        )
     }
 
     /// Whether a day has come. If not, the file is opened again then.
@@ -154,7 +162,7 @@ fn schedule(scope: &mut Scope<'_>, membership: &Membership, at_ms: Option<u64>) 
 
 /// Draws all conclusions for a member, if they are in a club.
 pub(crate) fn review(scope: &mut Scope<'_>, member_id: &str) {
-    if let Ok(membership) = clubs::membership(scope, member_id) {
+    if let Ok(membership) = club_records::membership(scope, member_id) {
         File::open(scope, membership).close(scope);
     }
 }

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{FilePut, FileRemove, Refusal, ShownTo, SiteFile};
 
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};
@@ -42,6 +42,7 @@ pub(crate) static FEATURE: Feature = Feature {
         fact: |_, key, value| Some(fact(tables::decode(key, value))),
     }],
     derived: &[Derived::Index(&BY_DIGEST)],
+    blocks_site_removal: &[SiteBlocker::any(12, "files", exist_at)],
     ..Feature::NONE
 };
 

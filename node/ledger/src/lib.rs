@@ -22,6 +22,7 @@ mod books;
 mod cash;
 mod catalogue;
 mod chains;
+mod club_records;
 mod clubs;
 mod conditions;
 mod contracts;
@@ -31,8 +32,10 @@ mod dues;
 mod executors;
 mod files;
 mod fobs;
+mod foreign_members;
 mod invitations;
 mod lightning;
+mod machine_records;
 mod machines;
 mod mail;
 mod members;
@@ -52,15 +55,25 @@ mod restocking;
 mod sites;
 mod tabs;
 mod tokens;
+mod vend_records;
 mod vends;
+mod visibility;
 mod webhooks;
 
+pub mod audience;
+pub mod circles;
+pub mod facts;
+pub mod inbox;
 pub mod query;
 pub mod replay;
 
+#[cfg(test)]
+mod tests;
+
 pub use chains::side;
 pub use contracts::verify::verify_contract;
-pub use core::admit::{Allowance, admit, admit_all, admit_within};
+pub use core::admit::{Admitted, Allowance, admit, admit_all, admit_within};
+pub use core::block::{Applied, BlockInput};
 pub use core::cache::Cache;
 pub use core::digest::StateDigest;
 pub use core::envelope::EXPIRY_AHEAD_MS_MAX;
@@ -68,9 +81,7 @@ pub use core::execute::{apply, apply_with};
 pub use core::genesis::genesis;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
-pub use core::{audience, audit, circles, facts, inbox, receipts, void, wire};
-
-use dctrl_proto::v1::{NodeRoster, Receipt, Refusal};
+pub use core::{audit, receipts, void, wire};
 
 /// All features, one row each, in the order in which the core asks them: one may count
 /// votes anew on what another has agreed on, and two may have something due at once.
@@ -114,58 +125,3 @@ static FEATURES: [&core::feature::Feature; 38] = [
     &executors::FEATURE,
     &chains::FEATURE,
 ];
-
-/// What all keys begin with.
-fn tables() -> impl Iterator<Item = &'static [u8]> {
-    let theirs = FEATURES.iter().flat_map(|feature| feature.tables);
-    theirs.copied().flatten().chain(core::keys::TABLES).copied()
-}
-
-/// What a block, or the genesis, made of the state.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Applied {
-    /// To be carried out in one batch.
-    pub changes: ChangeSet,
-    /// Encoded `BusBody` messages; the position is the sub-index.
-    pub outputs: Vec<Vec<u8>>,
-    /// Receipts of actions that came to their end in this block, in order.
-    pub receipts: Vec<Receipt>,
-    /// Positions of the transactions that the block had no room for. They have left no trace,
-    /// and whoever submitted them has to submit them again.
-    pub deferred: Vec<usize>,
-    /// Units of work that the block took.
-    pub work: u64,
-    /// The nodes from the next block on, exactly where this block changes
-    /// them: the block is the last of its epoch. All changes of the block are
-    /// in it, remaining nodes keep their order, and its number is one more
-    /// than that of the roster before.
-    pub next_roster: Option<NodeRoster>,
-    /// Digest of the state with the changes carried out.
-    pub state_digest: [u8; 32],
-    /// When consensus time alone changes something next.
-    pub next_deadline_ms: Option<u64>,
-}
-
-/// One ordered block.
-#[derive(Clone, Copy, Debug)]
-pub struct BlockInput<'a> {
-    /// 1 for the first.
-    pub height: u64,
-    /// Consensus time.
-    pub time_ms: u64,
-    /// Encoded `SignedAction` messages, in order.
-    pub transactions: &'a [&'a [u8]],
-}
-
-/// An action that may be handed to consensus.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Admitted {
-    /// The action's id.
-    pub id: [u8; 32],
-    /// Its receipt, where it was applied before: there is nothing to submit.
-    pub already: Option<Receipt>,
-    /// The member, machine or invitation that signed it, such as `member/alice`. `None` for a node.
-    pub signer: Option<String>,
-    /// Units of work that it is expected to take. Only large actions are measured in full.
-    pub work: u64,
-}

@@ -61,5 +61,6 @@ pub(crate) static FEATURE: Feature = Feature {
     deadlines: &[&deadline::QUEUE],
     realign: takers::realign,
     audit: audit::full,
+    share_accrued: debt::set_off,
     ..Feature::NONE
 };

@@ -19,15 +19,14 @@ use dctrl_proto::v1::{
     MachineSet, Refusal,
 };
 
-use crate::StateRead;
 use crate::core::caller::{Principal, hold_key};
 use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
-use crate::core::index::{Derived, Index};
-use crate::core::refuse::{ensure, not_found, precond};
+use crate::core::index::Derived;
+use crate::core::refuse::{ensure, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
-use crate::core::tables;
+use crate::machine_records;
 use actions::set::check_machine;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -44,46 +43,20 @@ pub(crate) static FEATURE: Feature = Feature {
     facts: &[facts::MACHINES],
     check,
     found,
-    derived: &[Derived::Index(&BY_SITE), Derived::Index(&BY_CURVE_KEY)],
+    derived: &[
+        Derived::Index(&machine_records::BY_SITE),
+        Derived::Index(&machine_records::BY_CURVE_KEY),
+    ],
+    watched: &[machine_records::MACHINES],
     ..Feature::NONE
-};
-
-/// Machines by the place where they stand, which need not be a site.
-pub(crate) static BY_SITE: Index = Index {
-    name: "machines-by-site",
-    table: keys::MACHINES,
-    groups: |key, value| {
-        let row: Machine = tables::decode(key, value);
-        vec![row.site]
-    },
-};
-
-/// Machines by their CURVE key, in hexadecimal.
-pub(crate) static BY_CURVE_KEY: Index = Index {
-    name: "machines-by-curve-key",
-    table: keys::MACHINES,
-    groups: |key, value| {
-        let row: Machine = tables::decode(key, value);
-        vec![hex::encode(row.curve_key)]
-    },
 };
 
 /// Incarnation of a machine that never lost its journal.
 pub(crate) const FIRST_INCARNATION: u32 = 1;
 
-/// The machine with this id.
-pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Machine, Refusal> {
-    tables::read(state, &keys::machine(id)).ok_or_else(|| unknown(id))
-}
-
-/// What is said of a machine that is not there, or hidden.
-pub(crate) fn unknown(id: &str) -> Refusal {
-    not_found("machine", format!("There is no machine {id}."))
-}
-
 /// Keeps the machine and tells.
 pub(crate) fn save(scope: &mut Scope<'_>, machine: Machine) {
-    scope.put(keys::machine(&machine.id), &machine);
+    scope.put(machine_records::key(&machine.id), &machine);
     scope.tell(facts::machine(machine));
 }
 
@@ -110,7 +83,7 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
     for machine in &genesis.machines {
         let who = Principal::Machine(machine.id.clone());
         hold_key(scope, &who, &[], &machine.key);
-        scope.put(keys::machine(&machine.id), &fresh(machine));
+        scope.put(machine_records::key(&machine.id), &fresh(machine));
     }
 }
 

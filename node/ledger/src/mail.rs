@@ -53,7 +53,7 @@ static ENDS: Queue = Queue {
     fire: expire,
 };
 
-fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal> {
+pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal> {
     tables::read(state, &keys::mail(id)).ok_or_else(|| {
         not_found(
             "mail",

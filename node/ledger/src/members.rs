@@ -18,20 +18,20 @@ pub(crate) use holding::{KEYS_MAX, all_keys, save};
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
     Genesis, KeyAdd, KeyRevoke, Member, MemberLeave, MemberSet, MemberStatus, MemberSuspend,
-    Refusal,
+    Refusal, TabView,
 };
 
 use crate::StateRead;
 use crate::core::caller::{Principal, has_role, hold_key};
-use crate::core::feature::Feature;
-use crate::core::index::{Derived, Index};
-use crate::core::tree::Provable;
-
+use crate::core::feature::{self, Feature};
 use crate::core::genesis::{Problems, Unique};
+use crate::core::index::{Derived, Index};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::core::tree::Provable;
+
 pub(crate) use actions::set::check_member;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -106,4 +106,10 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
         hold_key(scope, &who, &[], &member.key);
         scope.put(keys::member(&member.id), member);
     }
+}
+
+/// A member's balance and debt.
+pub(crate) fn tab(state: &dyn StateRead, member_id: &str) -> TabView {
+    let read = feature::all().find_map(|feature| feature.member_tab);
+    read.expect("one feature keeps the tabs")(state, member_id)
 }

@@ -17,7 +17,7 @@ use crate::StateRead;
 use crate::core::audience::{Among, Audience, Circle, Whose};
 use crate::core::caller::Caller;
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::refuse::{ensure, exhausted, invalid};
@@ -51,6 +51,9 @@ pub(crate) static FEATURE: Feature = Feature {
         table: MESSAGES,
         fact: |_, key, value| Some(fact(tables::decode(key, value))),
     }],
+    blocks_site_removal: &[SiteBlocker::any(8, "messages", |state, id| {
+        newest(state, id).is_some()
+    })],
     ..Feature::NONE
 };
 

@@ -27,9 +27,10 @@ mod actions {
     pub(super) mod upgrade;
     pub(super) mod withdraw;
 }
-mod audit;
+pub(crate) mod audit;
 mod change;
 mod check;
+pub(crate) mod consensus;
 pub(crate) mod facts;
 mod heard;
 pub(crate) mod keys;

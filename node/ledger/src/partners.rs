@@ -29,7 +29,7 @@ use dctrl_proto::v1::{
 };
 
 use crate::StateRead;
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
@@ -59,6 +59,17 @@ pub(crate) static FEATURE: Feature = Feature {
     provable: &[Provable::for_officers(keys::DISPATCHES)],
     conclude: watch::conclude,
     audit: money::audit,
+    owed_to_partners_sats: money::owed_sats,
+    blocks_action: guests::require_allowed,
+    blocks_member_leaving: visits::require_home,
+    blocks_site_removal: &[SiteBlocker::any(
+        14,
+        "partners to which it is open",
+        |state, id| {
+            let mut open = all(state).into_iter().flat_map(|one| one.site_ids);
+            open.any(|site| site == id)
+        },
+    )],
     ..Feature::NONE
 };
 

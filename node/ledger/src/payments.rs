@@ -11,12 +11,11 @@ mod actions {
 }
 mod audit;
 mod belief;
-mod booking;
+pub(crate) mod booking;
 pub(crate) mod facts;
 pub(crate) mod keys;
 pub(crate) mod query;
 mod recount;
-mod risk;
 mod tip;
 
 pub(crate) use booking::account;
@@ -26,12 +25,11 @@ use dctrl_proto::v1::{
     ChainObserve, ChainTip, Outpoint, Payment, PaymentObserve, PaymentState, PaymentVote, Vend,
 };
 
-use crate::core::feature::Feature;
+use crate::core::feature::{self, Feature};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::vends::{self, is_open, reconsider, reschedule, save};
-use crate::{StateRead, payouts, tabs};
+use crate::{StateRead, payouts, tabs, vend_records};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "payments",
@@ -124,28 +122,13 @@ fn conclude(scope: &mut Scope<'_>, mut payment: Payment) {
         keep(scope, &before, payment);
         return;
     }
-    let mut vend = tables::must(vends::find(scope, &payment.vend_id));
-    let vend_before = vend.clone();
-    booking::follow(scope, &mut vend, &before, &mut payment);
-    keep(scope, &before, payment);
-    if is_open(vend.state()) {
-        reconsider(scope, &mut vend);
-    }
-    if is_open(vend.state()) {
-        vend.recheck_at_ms = risk::recheck_at_ms(scope, &vend);
-        if vend.recheck_at_ms != vend_before.recheck_at_ms {
-            reschedule(scope, &vend);
-        }
-        if vend.state() == vend_before.state() && vend != vend_before {
-            save(scope, &vend);
-        } else {
-            scope.put(vends::keys::vend(&vend.id), &vend);
-        }
+    for feature in feature::all() {
+        (feature.vend_payment_changed)(scope, &before, &payment);
     }
 }
 
 /// Keeps the payment, and tells where more than its votes has changed.
-fn keep(scope: &mut Scope<'_>, before: &Payment, payment: Payment) {
+pub(crate) fn keep(scope: &mut Scope<'_>, before: &Payment, payment: Payment) {
     scope.put(payment_key(&payment), &payment);
     payouts::payment_changed(scope, &payment);
     if is_changed(before, &payment) {
@@ -225,7 +208,7 @@ fn attach(scope: &mut Scope<'_>, payment: &mut Payment) {
         .clone()
         .expect("a payment has its outpoint");
     let index = payment.address_index;
-    if let Some(vend_id) = vends::at_address(scope, index) {
+    if let Some(vend_id) = vend_records::at_address(scope, index) {
         scope.put(keys::payment_of_vend(&vend_id, &outpoint), &outpoint);
         payment.vend_id = vend_id;
     } else {

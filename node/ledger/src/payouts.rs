@@ -49,6 +49,7 @@ mod settle;
 pub(crate) mod shares;
 mod sign;
 mod source;
+pub(crate) mod splits;
 mod standing;
 
 pub(crate) use actions::propose::Proposed;
@@ -117,6 +118,7 @@ pub(crate) static FEATURE: Feature = Feature {
     audit: audit::full,
     provable: &[Provable::for_officers(keys::PAYOUTS)],
     derived: &[Derived::Total(&cover::OWED)],
+    tip_moved,
     ..Feature::NONE
 };
 

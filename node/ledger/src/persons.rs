@@ -19,7 +19,8 @@ use crate::core::refuse::{denied, ensure};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{StateRead, clubs, members};
+use crate::{StateRead, club_records, members};
+
 pub(crate) use actions::set::{keep_sealed, require_sealed};
 
 pub(crate) const PERSONS: &[u8] = b"person/";
@@ -36,6 +37,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<PersonSet>(),
         action::<PersonShare>(),
     ],
+    watched: &[PERSONS],
     ..Feature::NONE
 };
 
@@ -67,7 +69,7 @@ pub(crate) fn require_care(
     if caller.member_id()? == member_id {
         return Ok(());
     }
-    clubs::require_staff(state, caller, member_id)?;
+    club_records::require_staff(state, caller, member_id)?;
     require_no_peer(state, caller, member_id)
 }
 

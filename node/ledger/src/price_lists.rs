@@ -5,6 +5,7 @@
 
 pub(crate) mod member;
 pub(crate) mod query;
+pub(crate) mod quote;
 mod set;
 
 use dctrl_proto::calendar::Day;
@@ -14,16 +15,14 @@ use dctrl_proto::v1::{Cost, Machine, PriceList, PriceListSet};
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::deadlines::Queue;
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::programs::{
-    due,
-    rule::{self, Rule},
-};
-use crate::{StateRead, catalogue, clubs, machines, sites};
+use crate::programs::due;
+use crate::programs::rule::{self, Rule};
+use crate::{StateRead, catalogue, club_records, machine_records, sites};
 
 const LISTS: &[u8] = b"price-list/";
 const TURNS: &[u8] = b"price-list-turn/";
@@ -45,6 +44,9 @@ pub(crate) static FEATURE: Feature = Feature {
     }],
     deadlines: &[&DAYS],
     conclude: follow_machines,
+    blocks_site_removal: &[SiteBlocker::any(7, "price lists", |state, id| {
+        !of(state, id).is_empty()
+    })],
     ..Feature::NONE
 };
 
@@ -81,7 +83,7 @@ fn holding(state: &dyn StateRead, site_id: &str, time_ms: u64) -> Vec<PriceList>
         if own.is_empty() {
             continue;
         }
-        let today = clubs::zone(state, &site.id).day(time_ms).to_string();
+        let today = club_records::zone(state, &site.id).day(time_ms).to_string();
         own.retain(|one| {
             one.from_on <= today && (one.until_on.is_empty() || today <= one.until_on)
         });
@@ -152,7 +154,7 @@ pub(crate) fn post(scope: &mut Scope<'_>, site_id: &str) {
     for machine in sites::machines_below(scope, site_id) {
         post_at(scope, &machine);
     }
-    let (zone, lists) = (clubs::zone(scope, site_id), of(scope, site_id));
+    let (zone, lists) = (club_records::zone(scope, site_id), of(scope, site_id));
     let turns = lists.iter().flat_map(|one| {
         [
             Day::parse(&one.from_on),
@@ -178,7 +180,7 @@ pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &str) {
 
 /// A machine that has moved has the prices of its new site.
 fn follow_machines(scope: &mut Scope<'_>) {
-    for key in scope.changed(machines::keys::MACHINES) {
+    for key in scope.changed(machine_records::MACHINES) {
         let before = tables::read::<Machine>(scope.overlay().base(), &key).map(|one| one.site);
         if let Some(now) =
             tables::read(scope, &key).filter(|now: &Machine| before.as_ref() != Some(&now.site))

@@ -9,10 +9,13 @@ pub(crate) mod keys;
 pub(crate) mod query;
 pub(crate) mod rates;
 
-use dctrl_proto::v1::PriceObserve;
+use dctrl_proto::v1::{PriceObserve, PriceVotes};
 
+use crate::core::audit::Findings;
 use crate::core::feature::Feature;
 use crate::core::registry::action;
+use crate::core::tables;
+use crate::{StateRead, nodes};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "prices",
@@ -20,5 +23,11 @@ pub(crate) static FEATURE: Feature = Feature {
     actions: &[action::<PriceObserve>()],
     facts: &[facts::RATES],
     realign: rates::realign,
+    audit,
     ..Feature::NONE
 };
+
+fn audit(state: &dyn StateRead, found: &mut Findings) {
+    let votes = tables::rows(state, keys::PRICE_VOTES).flat_map(|row: PriceVotes| row.votes);
+    nodes::audit::votes(state, &votes.map(|vote| vote.node).collect(), found);
+}

@@ -21,14 +21,14 @@ use dctrl_proto::v1::{Program, ProgramReport, ProgramSwitch, Refusal};
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::deadlines::Queue;
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
-use crate::{StateRead, clubs, sites};
+use crate::{StateRead, club_records, sites};
 
 const PROGRAMS: &[u8] = b"program/";
 const MODULES: &[u8] = b"program-module/";
@@ -55,6 +55,9 @@ pub(crate) static FEATURE: Feature = Feature {
     }],
     deadlines: &[&HOURS, &due::NEXT_BLOCK, &due::MACHINES],
     conclude: due::work,
+    blocks_site_removal: &[SiteBlocker::any(10, "programs", |state, id| {
+        !at(state, id).is_empty()
+    })],
     ..Feature::NONE
 };
 
@@ -142,7 +145,7 @@ fn run_site(scope: &mut Scope<'_>, site_id: &str) {
 /// The next full hour, or the end of memos before it.
 fn plan(scope: &mut Scope<'_>, site_id: &str) {
     let now_ms = scope.time_ms();
-    let zone = clubs::zone(scope, site_id);
+    let zone = club_records::zone(scope, site_id);
     // Some zones are a half or a quarter of an hour off.
     let next_ms =
         now_ms + HOUR_MS - (now_ms - zone.at_ms(zone.day(now_ms), 0).min(now_ms)) % HOUR_MS;

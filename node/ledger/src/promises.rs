@@ -29,7 +29,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::audience::Audience;
 use crate::core::facts::{Fact, Source};
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
@@ -48,6 +48,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     facts: &[lists::LISTS, PROMISES],
     deadlines: &[&time::DUE],
+    blocks_site_removal: &[SiteBlocker::any(6, "lists", lists::exist_at)],
     ..Feature::NONE
 };
 

@@ -2,14 +2,15 @@
 
 pub use crate::core::page::{PAGE_ROWS_DEFAULT, PAGE_ROWS_MAX, Page};
 pub use crate::core::query::*;
-pub use crate::core::reader::caller;
 pub use crate::core::tree::prove;
+pub use crate::visibility::reader::caller;
 
 pub use crate::addons::query::*;
 pub use crate::assets::query::*;
 pub use crate::books::query::*;
 pub use crate::catalogue::query::*;
 pub use crate::chains::query::*;
+pub use crate::clubs::email::*;
 pub use crate::clubs::query::*;
 pub use crate::contracts::query::*;
 pub use crate::decisions::query::*;

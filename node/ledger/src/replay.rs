@@ -1,9 +1,11 @@
 //! Carry out another node's final blocks, believing nothing but the genesis.
 
-use dctrl_consensus::{Certificate, ClusterId, Digest, PublicKey, Roster, RosterMember, merkle};
-use dctrl_proto::v1::{FinalBlock, RosterNode};
+use dctrl_consensus::{Certificate, Digest, merkle};
+use dctrl_proto::v1::FinalBlock;
 
 use crate::{Applied, BlockInput, StateRead, apply, nodes, query};
+
+pub use crate::nodes::consensus::{cluster, roster};
 
 /// Why a block is not the next one.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -13,26 +15,6 @@ pub struct Wrong {
     pub height: u64,
     /// For people.
     pub problem: String,
-}
-
-/// Nodes as consensus counts them; nothing where they are no roster.
-#[must_use]
-pub fn roster(number: u64, nodes: &[RosterNode]) -> Option<Roster> {
-    let member = |row: &RosterNode| {
-        let node = row.node.as_ref()?;
-        Some(RosterMember {
-            name: node.name.clone(),
-            key: PublicKey(node.key.as_slice().try_into().ok()?),
-            instance: row.instance,
-        })
-    };
-    Roster::new(number, nodes.iter().map(member).collect::<Option<_>>()?).ok()
-}
-
-/// The identity in these bytes; one that nobody has where they are none.
-#[must_use]
-pub fn cluster(bytes: &[u8]) -> ClusterId {
-    ClusterId(bytes.try_into().map_or(Digest::ZERO, Digest))
 }
 
 /// Carries out the block behind `state`; `previous` is the hash of the header before it.

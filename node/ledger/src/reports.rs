@@ -21,7 +21,7 @@ use crate::core::refuse::invalid;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::sites::rights;
-use crate::{StateRead, clubs, dues, mail, members};
+use crate::{StateRead, club_records, dues, mail, members};
 use past::Past;
 
 const MONTHS: &[u8] = b"report-month/";
@@ -34,6 +34,7 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[log::TABLES, &[MONTHS, MONTH_TIMES, UNMAILED]],
     deadlines: &[&MONTH_ENDS],
     conclude: log::conclude,
+    condition_changed: log::cash,
     ..Feature::NONE
 };
 
@@ -50,7 +51,7 @@ pub(crate) fn club_changed(scope: &mut Scope<'_>, before: &Club, club: &Club) {
 
 /// Mails the reports of each month that has ended, once and in order.
 fn mail_months(scope: &mut Scope<'_>, site_id: &str) {
-    let club = tables::must(clubs::require(scope, site_id));
+    let club = tables::must(club_records::require(scope, site_id));
     let (zone, key) = (club.clocks(), text(UNMAILED, site_id));
     let present = zone.day(scope.time_ms()).first(0);
     let mut month = tables::read(scope, &key).map_or(present, |day: String| dues::day(&day));

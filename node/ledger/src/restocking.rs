@@ -12,11 +12,11 @@ pub(crate) mod shipments;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{RouteSet, SlotVisit, StockReceive, StockSend};
 
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::Derived;
 use crate::core::registry::action;
 use crate::core::ring::Ring;
-use crate::{StateRead, clubs};
+use crate::{StateRead, club_records};
 
 const ROUTES: &[u8] = b"route/";
 const VISITS: Ring = Ring {
@@ -35,9 +35,14 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     facts: &[shipments::SHIPMENTS],
     derived: &[Derived::Index(&shipments::BY_SITE)],
+    blocks_site_removal: &[SiteBlocker::any(
+        5,
+        "goods on their way",
+        shipments::exist_at,
+    )],
     ..Feature::NONE
 };
 
 fn today(state: &dyn StateRead, site_id: &str, time_ms: u64) -> Day {
-    clubs::zone(state, site_id).day(time_ms)
+    club_records::zone(state, site_id).day(time_ms)
 }

@@ -12,13 +12,14 @@ mod actions {
 }
 mod facts;
 pub(crate) mod groups;
-pub(crate) mod handover;
 pub(crate) mod keys;
 pub(crate) mod people;
 pub(crate) mod query;
 pub(crate) mod rights;
 
-use dctrl_proto::v1::{Genesis, Machine, Site, SiteGrant, SiteLeave, SiteRemove, SiteSet};
+use dctrl_proto::v1::{
+    Genesis, Machine, Site, SiteGrant, SiteLeave, SiteOwner, SiteRemove, SiteSet,
+};
 
 use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
@@ -26,7 +27,7 @@ use crate::core::index::{Derived, Index};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
-use crate::{StateRead, machines};
+use crate::{StateRead, machine_records};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "sites",
@@ -42,6 +43,8 @@ pub(crate) static FEATURE: Feature = Feature {
     found,
     audit: people::audit,
     derived: &[Derived::Index(&BY_PARENT), Derived::Index(&people::BY_ROLE)],
+    grants_permission: rights::has_somewhere,
+    watched: &[keys::SITES, keys::MEMBERSHIPS],
     ..Feature::NONE
 };
 
@@ -80,11 +83,11 @@ pub(crate) fn lineage<'s>(
 
 /// The ids of the machines that stand at a site.
 pub(crate) fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
-    let all = machines::BY_SITE.rows(state, id).into_iter();
+    let all = machine_records::BY_SITE.rows(state, id).into_iter();
     all.map(|one: Machine| one.id).collect()
 }
 
-fn save(scope: &mut Scope<'_>, site: Site) {
+pub(crate) fn save(scope: &mut Scope<'_>, site: Site) {
     scope.put(keys::site(&site.id), &site);
     scope.tell(facts::site(site, false));
 }
@@ -119,7 +122,7 @@ fn check(genesis: &Genesis, problems: &mut Problems) {
 
 fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
     for owner in &genesis.sites {
-        scope.put(keys::site(&owner.site_id), &handover::fresh(owner));
+        scope.put(keys::site(&owner.site_id), &fresh(owner));
         let row = people::with(
             scope,
             &owner.site_id,
@@ -147,13 +150,22 @@ pub(crate) fn subtree(state: &dyn StateRead, id: &str) -> Vec<Site> {
 
 /// The machines at a site and below it, by id.
 pub(crate) fn machines_below(state: &dyn StateRead, id: &str) -> Vec<Machine> {
-    if !machines::BY_SITE.is_complete(state) {
+    if !machine_records::BY_SITE.is_complete(state) {
         let is_there = |one: &Machine| lineage(state, &one.site).any(|site| site.id == id);
-        let all = tables::rows(state, machines::keys::MACHINES);
+        let all = tables::rows(state, machine_records::MACHINES);
         return all.filter(is_there).collect();
     }
-    let at = |site: Site| machines::BY_SITE.rows::<Machine>(state, &site.id);
+    let at = |site: Site| machine_records::BY_SITE.rows::<Machine>(state, &site.id);
     let mut found: Vec<Machine> = subtree(state, id).into_iter().flat_map(at).collect();
     found.sort_by(|one, other| one.id.cmp(&other.id));
     found
+}
+
+/// A new site for its first operator.
+pub(crate) fn fresh(owner: &SiteOwner) -> Site {
+    Site {
+        id: owner.site_id.clone(),
+        name: owner.site_id.clone(),
+        ..Site::default()
+    }
 }

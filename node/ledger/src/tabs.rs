@@ -3,7 +3,6 @@
 mod actions {
     pub(super) mod cash;
     pub(super) mod limit;
-    pub(super) mod redeem;
     pub(super) mod request_cash;
     pub(super) mod request_refund;
     pub(super) mod top_up;
@@ -19,27 +18,25 @@ pub(crate) mod query;
 pub(crate) mod refunds;
 
 use dctrl_proto::v1::{
-    ClaimRedeem, RefundRequest, RefundWithdraw, Refusal, Tab, TabCash, TabLimit, TabRequestCash,
-    TabTopUp, TabTransfer, TabView, TopUp,
+    RefundRequest, RefundWithdraw, Refusal, Tab, TabCash, TabLimit, TabRequestCash, TabTopUp,
+    TabTransfer, TabView, TopUp,
 };
 use dctrl_wallet::Chain;
 
 use crate::StateRead;
 use crate::core::feature::Feature;
-use crate::core::tree::Provable;
-
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::core::tree::Provable;
 use crate::tabs::purse::Purse;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "tabs",
     tables: &[keys::TABLES],
     actions: &[
-        action::<ClaimRedeem>(),
         action::<RefundRequest>(),
         action::<RefundWithdraw>(),
         action::<TabCash>(),
@@ -54,6 +51,7 @@ pub(crate) static FEATURE: Feature = Feature {
         table: keys::TABS,
         shown: query::require_tab,
     }],
+    member_tab: Some(view),
     ..Feature::NONE
 };
 

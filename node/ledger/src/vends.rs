@@ -15,6 +15,7 @@
 mod actions {
     pub(super) mod cancel;
     pub(super) mod quote;
+    pub(super) mod redeem_claim;
     pub(super) mod resolve;
 }
 mod audit;
@@ -23,9 +24,11 @@ mod end;
 pub(crate) mod facts;
 pub(crate) mod keys;
 mod open;
+mod payment;
 pub(crate) mod query;
 pub(crate) mod quotes;
 pub(crate) mod recent;
+mod risk;
 mod window;
 
 pub(crate) use deadline::schedule as reschedule;
@@ -40,17 +43,16 @@ use dctrl_proto::v1::VendState::{
     PaymentSeen, Quoted, Reserved, Uncertain, Underpaid,
 };
 use dctrl_proto::v1::{
-    HeldReason, Machine, Refusal, Vend, VendCancel, VendQuote, VendResolve, VendStep,
+    ClaimRedeem, HeldReason, Machine, Refusal, Vend, VendCancel, VendQuote, VendResolve, VendStep,
 };
 
 use crate::core::feature::Feature;
-use crate::core::tree::Provable;
-
-use crate::core::refuse::{not_found, precond};
+use crate::core::refuse::precond;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{StateRead, cash, lightning};
+use crate::core::tree::Provable;
+use crate::{StateRead, cash, lightning, vend_records};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "vends",
@@ -59,15 +61,18 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<VendQuote>(),
         action::<VendCancel>(),
         action::<VendResolve>(),
+        action::<ClaimRedeem>(),
     ],
     facts: &[facts::VENDS],
     deadlines: &[&deadline::QUEUE],
     look: audit::look,
     audit: audit::full,
     provable: &[Provable {
-        table: keys::VENDS,
+        table: vend_records::VENDS,
         shown: query::require_proof,
     }],
+    vend_payment_changed: payment::payment_changed,
+    watched: &[vend_records::VENDS],
     ..Feature::NONE
 };
 
@@ -80,15 +85,6 @@ pub(crate) const SEEN_WAIT_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// How long a paid vend waits for its machine before the payer is credited: 10 min.
 pub(crate) const QUEUE_WAIT_MS: u64 = 10 * 60 * 1000;
-
-/// The vend with this id.
-pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Vend, Refusal> {
-    tables::read(state, &keys::vend(id)).ok_or_else(|| no_vend(id))
-}
-
-fn no_vend(id: &str) -> Refusal {
-    not_found("vend", format!("There is no vend {id}."))
-}
 
 /// The vend that an order of the machine's present incarnation was for.
 pub(crate) fn ordered(
@@ -103,13 +99,7 @@ pub(crate) fn ordered(
         precond("machine.sequence", message)
     })?;
     let vend_id = String::from_utf8(vend_id).expect("a vend's id is text");
-    Ok(tables::must(find(state, &vend_id)))
-}
-
-/// The vend to which an address was given.
-pub(crate) fn at_address(state: &dyn StateRead, address_index: u32) -> Option<String> {
-    let id = state.get(&keys::vend_newest(address_index))?;
-    Some(String::from_utf8(id).expect("a vend's id is text"))
+    Ok(tables::must(vend_records::find(state, &vend_id)))
 }
 
 /// Whether the vend waits for money.
@@ -191,6 +181,6 @@ pub(crate) fn note(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) {
 
 /// Keeps the vend and tells, without a step.
 pub(crate) fn save(scope: &mut Scope<'_>, vend: &Vend) {
-    scope.put(keys::vend(&vend.id), vend);
+    scope.put(vend_records::key(&vend.id), vend);
     scope.tell(facts::vend(vend.clone()));
 }

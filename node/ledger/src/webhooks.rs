@@ -13,7 +13,7 @@ pub(crate) mod query;
 
 use dctrl_proto::v1::{Refusal, Webhook, WebhookReport, WebhookSet, WebhookSwitch, WebhookTake};
 
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
@@ -32,6 +32,9 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<WebhookSwitch>(),
         action::<WebhookTake>(),
     ],
+    blocks_site_removal: &[SiteBlocker::any(9, "webhooks", |state, id| {
+        !at(state, id).is_empty()
+    })],
     ..Feature::NONE
 };
 

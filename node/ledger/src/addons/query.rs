@@ -6,11 +6,11 @@ use dctrl_proto::v1::manifest::Cage;
 use dctrl_proto::v1::{Addon, Refusal, Release, ReleaseName};
 
 use super::{ADDONS, check_ids, find, releases, unknown};
-use crate::StateRead;
-use crate::core::audience::{self, Reader};
+use crate::core::audience::Reader;
 use crate::core::refuse::not_found;
 use crate::core::tables;
 use crate::files::query::opens;
+use crate::{StateRead, visibility};
 
 /// Those that a node is to run, each with its release.
 #[must_use]
@@ -46,7 +46,7 @@ pub fn build_log(
 ) -> Result<String, Refusal> {
     let release = releases::find(state, &name.publisher_id, &name.addon_id, name.number);
     let release =
-        release.filter(|it| audience::shows(state, reader, || releases::fact(it.clone())));
+        release.filter(|it| visibility::shows(state, reader, || releases::fact(it.clone())));
     Ok(releases::log(
         state,
         &release.ok_or_else(|| not_found("release", "There is no such release for you."))?,

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Asset, GetInventoryRequest, Inventory, Refusal};
 use crate::assets::{self, ASSETS};
 use crate::core::audience::{self, Reader};
 use crate::core::{page, tables};
-use crate::{StateRead, restocking};
+use crate::{StateRead, restocking, visibility};
 
 /// What the reader may see of a site's or a member's.
 ///
@@ -28,7 +28,7 @@ pub fn inventory(
             && (member_id.is_empty()
                 || one.holder_id == *member_id
                 || one.reservations.iter().any(|it| it.member_id == *member_id))
-            && audience::shows(state, reader, || assets::fact(one.clone()))
+            && visibility::shows(state, reader, || assets::fact(one.clone()))
     };
     let id = |one: &Asset| one.id.clone();
     let page =

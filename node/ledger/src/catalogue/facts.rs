@@ -7,7 +7,7 @@ use crate::catalogue::keys;
 use crate::core::audience::Audience;
 use crate::core::facts::{Fact, Source};
 use crate::core::tables;
-use crate::machines;
+use crate::machine_records;
 use crate::sites::rights;
 
 pub(crate) const PRODUCTS: Source = Source {
@@ -22,8 +22,10 @@ pub(crate) const SLOTS: Source = Source {
     number: 8,
     topic: "slot.",
     audience: Audience::Visitors(|state, member_id, event| match event {
-        Event::Slot(SlotChanged { slot: Some(slot) }) => machines::find(state, &slot.machine_id)
-            .is_ok_and(|machine| rights::is_shown(state, member_id, &machine.site)),
+        Event::Slot(SlotChanged { slot: Some(slot) }) => {
+            machine_records::find(state, &slot.machine_id)
+                .is_ok_and(|machine| rights::is_shown(state, member_id, &machine.site))
+        }
         _ => false,
     }),
     table: keys::SLOTS,

@@ -11,7 +11,7 @@ use crate::core::audit::{Change, Findings, Sums};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::programs::promotion;
-use crate::{StateRead, vends};
+use crate::{StateRead, vend_records};
 
 /// Whether the slot's numbers add up.
 pub(crate) fn adds_up(slot: &Slot) -> bool {
@@ -85,7 +85,7 @@ pub(super) fn look(change: &Change<'_>, _: &mut Sums) {
 /// Whether each slot holds what vends say that it holds.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     let mut held: BTreeMap<(String, String), u32> = BTreeMap::new();
-    for vend in tables::rows::<Vend>(state, vends::keys::VENDS) {
+    for vend in tables::rows::<Vend>(state, vend_records::VENDS) {
         if vend.holds_stock {
             *held.entry((vend.machine_id, vend.slot)).or_default() += 1;
         }

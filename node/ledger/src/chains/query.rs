@@ -13,7 +13,7 @@ use crate::core::refuse::ensure;
 use crate::core::tables;
 use crate::executors::{self, First};
 use crate::sites::{self, rights};
-use crate::{StateRead, machines};
+use crate::{StateRead, machine_records};
 
 /// How much later than the one before it a successor anchors.
 const TURN_MS: u64 = 3_000;
@@ -82,7 +82,7 @@ pub fn require_readings(
         Reader::Machine(id) => id == machine_id,
         Reader::Staff(id) => {
             reads(id, &chain.site_id)
-                || machines::find(state, machine_id).is_ok_and(|it| reads(id, &it.site))
+                || machine_records::find(state, machine_id).is_ok_and(|it| reads(id, &it.site))
         }
         Reader::Member(_) | Reader::Anybody => false,
     };

@@ -8,8 +8,8 @@ use crate::clubs::{self, terms};
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::Scope;
 use crate::dues::{self, File};
-use crate::members;
 use crate::sites::people;
+use crate::{club_records, members};
 
 /// Lets it begin if it has not, with the contract's plan and until its last day.
 pub(crate) fn hold(
@@ -18,7 +18,7 @@ pub(crate) fn hold(
     last: Option<Day>,
 ) -> Result<(), Refusal> {
     let (id, site_id) = (&agreed.member_id, &agreed.site_id);
-    let club = clubs::require(scope, site_id)?;
+    let club = club_records::require(scope, site_id)?;
     ensure(
         members::require(scope, id)?.status() != MemberStatus::Left,
         || precond("member.status", "They have left the federation."),

@@ -3,6 +3,7 @@
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Club, Membership};
 
+use crate::club_records;
 use crate::core::audience::{Audience, Whose};
 use crate::core::facts::{Fact, Source};
 use crate::core::tables;
@@ -14,7 +15,7 @@ pub(super) const CLUBS: Source = Source {
     audience: Audience::Visitors(
         |state, member_id, event| matches!(event, Event::Club(it) if member_id.is_some() && rights::is_shown(state, member_id, &it.site_id)),
     ),
-    table: super::CLUBS,
+    table: club_records::CLUBS,
     fact: |_, key, value| Some(club(tables::decode(key, value))),
 };
 
@@ -28,7 +29,7 @@ pub(super) const MEMBERSHIPS: Source = Source {
         },
         _ => Whose::Members(Vec::new()),
     }),
-    table: super::MEMBERSHIPS,
+    table: club_records::MEMBERSHIPS,
     fact: |_, key, value| Some(membership(tables::decode(key, value))),
 };
 

@@ -8,14 +8,13 @@ use dctrl_proto::v1::{
 };
 
 use super::facts;
-use crate::core::audience::Reader;
+use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::tables;
-use crate::core::{audience, page};
-use crate::persons::keepers;
-use crate::sites::rights;
-use crate::{StateRead, clubs, dues, mail, members, persons, sites};
+use crate::core::{page, tables};
+use crate::persons::{self, keepers};
+use crate::sites::{self, rights};
+use crate::{StateRead, club_records, dues, mail, members, visibility};
 
 /// Members of one page: each may have a dozen invoices and 4 KiB of personal data.
 const PAGE_MAX: u32 = 100;
@@ -45,7 +44,7 @@ pub fn require_details(
     caller: &CallerReply,
     member_id: &str,
 ) -> Result<(), Refusal> {
-    let site_id = clubs::site_of(state, member_id);
+    let site_id = club_records::site_of(state, member_id);
     let reads = |row: &SiteMember| {
         row.site_id == site_id && dctrl_proto::site::permits(&row.roles, Permission::Read)
     };
@@ -75,10 +74,10 @@ pub fn club(
         invalid("club.transfers", "transfers", "Ask about 1000 at most.")
     })?;
     audience::require_known(reader)?;
-    let club = clubs::require(state, site_id)?;
+    let club = club_records::require(state, site_id)?;
     ensure(
-        audience::shows(state, reader, || facts::club(club.clone())),
-        || clubs::unknown(site_id),
+        visibility::shows(state, reader, || facts::club(club.clone())),
+        || club_records::unknown(site_id),
     )?;
     let mut reply = ClubReply {
         height: tables::meta(state).height,
@@ -100,7 +99,7 @@ pub fn club(
 
 fn needs(state: &dyn StateRead, site_id: &str) -> Vec<ClubNeed> {
     let mut all = Vec::new();
-    for one in clubs::memberships(state, site_id) {
+    for one in club_records::memberships(state, site_id) {
         let id = &one.member_id;
         let mut add = |rank: u8, what| {
             all.push((
@@ -144,7 +143,7 @@ fn needs(state: &dyn StateRead, site_id: &str) -> Vec<ClubNeed> {
 }
 
 pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> MembershipView {
-    let membership = clubs::membership(state, member_id).ok();
+    let membership = club_records::membership(state, member_id).ok();
     let open = membership
         .iter()
         .flat_map(|one| dues::invoices::open(state, one));
@@ -177,19 +176,19 @@ pub fn membership(
     reader: &Reader,
     member_id: &str,
 ) -> Result<MembershipReply, Refusal> {
-    let site_id = clubs::site_of(state, member_id);
+    let site_id = club_records::site_of(state, member_id);
     if reader.member_id() != Some(member_id) {
         require_site_reader(state, reader, &site_id)?;
     }
     members::require(state, member_id)?;
-    let (view, club) = (view(state, member_id), clubs::find(state, &site_id));
+    let (view, club) = (view(state, member_id), club_records::find(state, &site_id));
     let all = view
         .membership
         .iter()
         .flat_map(|one| dues::invoices::newest(state, one));
     let shown = all
         .take(INVOICES_MAX)
-        .filter(|one| audience::shows(state, reader, || dues::invoices::fact(one.clone())));
+        .filter(|one| visibility::shows(state, reader, || dues::invoices::fact(one.clone())));
     Ok(MembershipReply {
         height: tables::meta(state).height,
         keepers: keepers::of_club(state, club.as_ref()),
@@ -213,9 +212,9 @@ pub fn memberships(
     request: &ListMembershipsRequest,
 ) -> Result<MembershipList, Refusal> {
     require_site_reader(state, reader, &request.site_id)?;
-    clubs::require(state, &request.site_id)?;
+    club_records::require(state, &request.site_id)?;
     let (list, limit) = (
-        clubs::listed(&request.site_id, ""),
+        club_records::listed(&request.site_id, ""),
         request.limit.min(PAGE_MAX) as usize,
     );
     let page = page::by_id(state, &list, limit, &request.after, String::clone);

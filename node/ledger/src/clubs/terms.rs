@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Club, Membership, MembershipTerms, Refusal};
 use crate::core::ids;
 use crate::core::refuse::{ensure, exhausted, invalid, not_found, precond};
 use crate::core::scope::Scope;
-use crate::{StateRead, clubs};
+use crate::{StateRead, club_records, clubs};
 
 const GROUPS_MAX: usize = 8;
 /// Those for whom one member pays.
@@ -64,7 +64,7 @@ pub(super) fn require(
             )
         });
     }
-    let payer = clubs::membership(state, &terms.payer_id).unwrap_or_default();
+    let payer = club_records::membership(state, &terms.payer_id).unwrap_or_default();
     let can_pay =
         payer.site_id == club.site_id && payer.standing().runs() && payer.payer_id().is_empty();
     ensure(
@@ -99,11 +99,11 @@ pub(super) fn follow_family(scope: &mut Scope<'_>, before: &Membership, now: &Me
     if left == joined {
         return;
     }
-    if let Ok(mut payer) = clubs::membership(scope, left) {
+    if let Ok(mut payer) = club_records::membership(scope, left) {
         payer.family.retain(|id| *id != now.member_id);
         clubs::keep(scope, &payer);
     }
-    if let Ok(mut payer) = clubs::membership(scope, joined) {
+    if let Ok(mut payer) = club_records::membership(scope, joined) {
         payer.family.push(now.member_id.clone());
         clubs::keep(scope, &payer);
     }

@@ -17,17 +17,15 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::core::wording::quoted;
-use crate::payouts::shares;
-use crate::{StateRead, clubs};
-
-/// Whether contracts alone say how earnings are shared.
-pub(crate) fn are_adopted(state: &dyn StateRead) -> bool {
-    state.get(keys::DECIDED).is_some()
-}
+use crate::payouts::{shares, splits};
+use crate::{StateRead, club_records};
 
 /// Once, with the first block whose rules know contracts.
 pub(super) fn adopt(scope: &mut Scope<'_>) {
-    if scope.rules() > 0 && !shares::rows(scope.view().genesis).is_empty() && !are_adopted(scope) {
+    if scope.rules() > 0
+        && !shares::rows(scope.view().genesis).is_empty()
+        && !splits::are_adopted(scope)
+    {
         let rows = shares::rows(scope.view().genesis).to_vec();
         take(scope, &rows);
     }
@@ -36,7 +34,7 @@ pub(super) fn adopt(scope: &mut Scope<'_>) {
 /// The sites whose shares differ from those that were taken last, with their new ones: first
 /// those that have some, so that who only moves to another site keeps what has accrued.
 fn changes(state: &dyn StateRead, rows: &[SiteShares]) -> Vec<(String, Option<Vec<Share>>)> {
-    let before = tables::read::<PayoutRules>(state, keys::DECIDED)
+    let before = tables::read::<PayoutRules>(state, splits::DECIDED)
         .unwrap_or_default()
         .shares;
     let of = |rows: &[SiteShares], site: &str| {
@@ -89,7 +87,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, rules: &PayoutRules) {
 fn take(scope: &mut Scope<'_>, rows: &[SiteShares]) {
     let changes = changes(scope, rows);
     scope.put(
-        keys::DECIDED.to_vec(),
+        splits::DECIDED.to_vec(),
         &PayoutRules {
             shares: rows.to_vec(),
             ..PayoutRules::default()
@@ -100,7 +98,9 @@ fn take(scope: &mut Scope<'_>, rows: &[SiteShares]) {
         if present.iter().any(is_signed) {
             continue;
         }
-        let today = clubs::zone(scope, &site).day(scope.time_ms()).to_string();
+        let today = club_records::zone(scope, &site)
+            .day(scope.time_ms())
+            .to_string();
         let mut contract = present.pop().unwrap_or_else(|| fresh(scope, site, &today));
         let why = "The operators have decided on other shares.";
         if let Some(shares) = shares {

@@ -3,27 +3,25 @@
 use dctrl_proto::v1::{Contract, ContractKind, ContractTerms};
 
 use crate::core::keys::text;
+use crate::payouts::splits;
 
 pub(super) const CONTRACTS: &[u8] = b"contract/";
 const VERSIONS: &[u8] = b"contract-version/";
 const INDEXES: &[u8] = b"contract-by/";
-pub(super) const SPLITS: &[u8] = b"contract-split/";
 pub(super) const REVIEWS: &[u8] = b"contract-review/";
 pub(super) const REVIEW_TIMES: &[u8] = b"contract-review-at/";
 pub(super) const PROPOSALS: &[u8] = b"contract-proposals/";
-/// `PayoutRules` with the shares that contracts were made of last.
-pub(super) const DECIDED: &[u8] = b"contract-decided";
 
 /// Where all of its rows are.
 pub(super) const TABLES: &[&[u8]] = &[
     CONTRACTS,
     VERSIONS,
     INDEXES,
-    SPLITS,
+    splits::SPLITS,
     REVIEWS,
     REVIEW_TIMES,
     PROPOSALS,
-    DECIDED,
+    splits::DECIDED,
 ];
 
 pub(super) fn contract(id: &str) -> Vec<u8> {
@@ -32,10 +30,6 @@ pub(super) fn contract(id: &str) -> Vec<u8> {
 
 pub(super) fn version(id: &str, number: u32) -> Vec<u8> {
     [VERSIONS, id.as_bytes(), b"/", &number.to_be_bytes()].concat()
-}
-
-pub(super) fn split(site_id: &str) -> Vec<u8> {
-    text(SPLITS, site_id)
 }
 
 /// In hexadecimal: the place that a genesis names may be any text.

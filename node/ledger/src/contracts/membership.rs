@@ -14,7 +14,7 @@ use crate::core::refuse::precond;
 use crate::core::scope::Scope;
 use crate::dues::invoices;
 use crate::prices::costs;
-use crate::{StateRead, clubs};
+use crate::{StateRead, club_records, clubs};
 
 /// In the smallest unit of the club's currency, if it is a whole number of those.
 fn amount(club: &Club, price: &Cost) -> Option<u64> {
@@ -33,7 +33,7 @@ fn amount(club: &Club, price: &Cost) -> Option<u64> {
 
 /// Refuses terms that the site's club cannot bill.
 pub(super) fn require(state: &dyn StateRead, terms: &ContractTerms) -> Result<(), Refusal> {
-    let club = clubs::find(state, &terms.site_id).unwrap_or_default();
+    let club = club_records::find(state, &terms.site_id).unwrap_or_default();
     rule(
         !club.site_id.is_empty(),
         "site_id",
@@ -74,7 +74,7 @@ pub(super) fn require(state: &dyn StateRead, terms: &ContractTerms) -> Result<()
 
 /// The last day for which a membership's dues are paid, also in part.
 pub(super) fn paid_until(state: &dyn StateRead, terms: &ContractTerms) -> Option<Day> {
-    let membership = clubs::membership(state, &terms.member_id).ok()?;
+    let membership = club_records::membership(state, &terms.member_id).ok()?;
     let is_meant = terms.kind() == ContractKind::Membership && membership.standing().runs();
     invoices::newest(state, &membership)
         .take_while(|one| is_meant && one.site_id == terms.site_id)
@@ -84,7 +84,7 @@ pub(super) fn paid_until(state: &dyn StateRead, terms: &ContractTerms) -> Option
 
 /// The last day of the period that a day lies in: a plan's, or else a month.
 pub(super) fn period_end(state: &dyn StateRead, terms: &ContractTerms, day: Day) -> Day {
-    let club = clubs::find(state, &terms.site_id).unwrap_or_default();
+    let club = club_records::find(state, &terms.site_id).unwrap_or_default();
     club.plan(&terms.plan_id)
         .map_or(day.first(1), |plan| plan.period(day).end)
         .plus(-1)

@@ -13,9 +13,9 @@ use dctrl_proto::v1::{Contract, ContractKind, ContractVersion, Refusal};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, not_found};
 use crate::core::scope::View;
-use crate::decisions::operators::majority;
-use crate::sites::rights;
-use crate::{StateRead, contracts, members, sites};
+use crate::core::votes::majority;
+use crate::sites::{self, rights};
+use crate::{StateRead, contracts, members};
 
 fn manages(state: &dyn StateRead, member_id: &str, contract: &Contract) -> bool {
     rights::has(state, member_id, &contract.site_id, Permission::Manage)

@@ -4,17 +4,17 @@ use dctrl_proto::v1::{
     Contract, ContractList, ContractReply, GetContractRequest, ListContractsRequest, Refusal,
 };
 
-use crate::StateRead;
 use crate::contracts::{self, keys};
 use crate::core::audience::{self, Reader};
 use crate::core::refuse::not_found;
 use crate::core::{page, tables};
+use crate::{StateRead, visibility};
 
 /// Of one answer: each may have 128 KiB.
 const VERSIONS_MAX: usize = 5;
 
 fn shows(state: &dyn StateRead, reader: &Reader, contract: &Contract) -> bool {
-    audience::shows(state, reader, || contracts::fact(contract.clone()))
+    visibility::shows(state, reader, || contracts::fact(contract.clone()))
 }
 
 /// One contract with its last versions.

@@ -7,7 +7,7 @@ use crate::contracts::{self, keys, membership, rent, splits};
 use crate::core::deadlines::Queue;
 use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::scope::Scope;
-use crate::{clubs, dues};
+use crate::{club_records, dues};
 
 /// For how long a version can be signed.
 const OPEN_MS: u64 = 60 * DAY_MS;
@@ -23,7 +23,10 @@ pub(super) static REVIEWS: Queue = Queue {
 
 /// Draws all conclusions, and keeps it.
 pub(super) fn review(scope: &mut Scope<'_>, mut contract: Contract) {
-    let (zone, now_ms) = (clubs::zone(scope, &contract.site_id), scope.time_ms());
+    let (zone, now_ms) = (
+        club_records::zone(scope, &contract.site_id),
+        scope.time_ms(),
+    );
     let today = zone.day(now_ms);
     if contract
         .proposed

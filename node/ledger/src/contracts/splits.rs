@@ -1,29 +1,15 @@
-//! How each site's earnings are shared now: what a sale reads, without the contract's text.
+//! Writes the shares of a revenue contract to the records that each sale reads.
 
-use dctrl_proto::v1::{Contract, ContractSplit, Share};
+use dctrl_proto::v1::{Contract, ContractSplit};
 
-use crate::StateRead;
-use crate::contracts::keys;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::payouts::shares;
-
-/// A site's own, or else that of all sites.
-pub(crate) fn of(state: &dyn StateRead, site_id: &str) -> Option<ContractSplit> {
-    tables::read(state, &keys::split(site_id)).or_else(|| tables::read(state, &keys::split("")))
-}
-
-/// All shares, those that began last at the end.
-pub(crate) fn shares(state: &dyn StateRead) -> Vec<Share> {
-    let mut all: Vec<ContractSplit> = tables::rows(state, keys::SPLITS).collect();
-    all.sort_by_key(|one| one.since_height);
-    all.into_iter().flat_map(|one| one.shares).collect()
-}
+use crate::payouts::{shares, splits};
 
 /// Its present version holds from now on.
 pub(super) fn begin(scope: &mut Scope<'_>, contract: &Contract) {
     let (key, terms) = (
-        keys::split(&contract.site_id),
+        splits::key(&contract.site_id),
         contract
             .current
             .clone()
@@ -44,7 +30,7 @@ pub(super) fn begin(scope: &mut Scope<'_>, contract: &Contract) {
 
 /// It holds no more, if it did.
 pub(super) fn end(scope: &mut Scope<'_>, contract: &Contract) {
-    let key = keys::split(&contract.site_id);
+    let key = splits::key(&contract.site_id);
     if let Some(split) =
         tables::read(scope, &key).filter(|it: &ContractSplit| it.contract_id == contract.id)
     {

@@ -11,7 +11,7 @@ use crate::core::scope::View;
 use crate::core::{address, ids};
 use crate::payouts::shares::SHARES_MAX;
 use crate::prices::costs;
-use crate::{machines, members};
+use crate::{machine_records, members};
 
 const TEXT_BYTES_MAX: usize = 24 << 10;
 
@@ -147,8 +147,9 @@ pub(super) fn require(
         party(&terms.member_id, "terms.member_id".to_owned())?;
         costs::require_known(state, "terms.price", price)?;
     }
-    let stands_there =
-        || machines::find(state, &terms.machine_id).is_ok_and(|one| one.site == terms.site_id);
+    let stands_there = || {
+        machine_records::find(state, &terms.machine_id).is_ok_and(|one| one.site == terms.site_id)
+    };
     rule(
         terms.machine_id.is_empty() || stands_there(),
         "machine_id",

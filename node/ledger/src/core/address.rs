@@ -8,7 +8,9 @@ use bitcoin::{Network, ScriptBuf};
 use dctrl_proto::v1::{Genesis, Refusal};
 use dctrl_wallet::{PlanError, Wallet, parse_address};
 
-use crate::core::refuse::invalid;
+use crate::core::refuse::{ensure, exhausted, invalid};
+use crate::core::scope::View;
+use crate::core::tables;
 use crate::core::wording::quoted;
 
 /// The chain that the genesis names.
@@ -62,4 +64,15 @@ pub(crate) fn check(genesis: &Genesis) -> Result<Wallet, Vec<Refusal>> {
 /// The wallet of a genesis that was checked.
 pub(crate) fn wallet(genesis: &Genesis) -> Wallet {
     check(genesis).expect("a genesis was checked for its descriptor")
+}
+
+/// Address indexes of a descriptor: unhardened steps are below 2^31 (BIP-32).
+const ADDRESS_INDEX_END: u32 = 1 << 31;
+
+/// Refuses when the descriptor has no address left.
+pub(crate) fn require_unused(view: &View<'_>) -> Result<(), Refusal> {
+    let index = tables::meta(view.state).next_address_index;
+    ensure(index < ADDRESS_INDEX_END, || {
+        exhausted("vend.address", "The descriptor has no more addresses.")
+    })
 }

@@ -7,16 +7,16 @@
 use std::rc::Rc;
 
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::{Refusal, SignedAction};
+use dctrl_proto::v1::{Receipt, Refusal, SignedAction};
 
 use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::Envelope;
 use crate::core::execute::{fresh, open};
 use crate::core::meter::{Exceeded, Limits};
-use crate::core::registry::ActionKind;
+use crate::core::registry::{self, ActionKind};
 use crate::core::scope::Scope;
-use crate::core::{budget, keys, receipts, registry, rules};
-use crate::{Admitted, OneByOne, Signatures, StateRead};
+use crate::core::{budget, keys, receipts, rules};
+use crate::{OneByOne, Signatures, StateRead};
 
 /// An action is tried out in full if its guard takes more work than this, or if its payload is
 /// longer than this. Trying every action would double the cost of the ordinary ones.
@@ -149,4 +149,17 @@ fn measure(
     let start = scope.work();
     let tried = scope.dry_run(limits, |scope| kind.run(scope, caller, payload).map(drop));
     (tried, scope.work() - start)
+}
+
+/// An action that may be handed to consensus.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Admitted {
+    /// The action's id.
+    pub id: [u8; 32],
+    /// Its receipt, where it was applied before: there is nothing to submit.
+    pub already: Option<Receipt>,
+    /// The member, machine or invitation that signed it, such as `member/alice`. `None` for a node.
+    pub signer: Option<String>,
+    /// Units of work that it is expected to take. Only large actions are measured in full.
+    pub work: u64,
 }

@@ -1,18 +1,39 @@
 //! Who may see what is told. Each kind of record says it once, beside its table, and
 //! queries, streams and the bus obey that.
 
-use dctrl_proto::site::Permission;
 use dctrl_proto::topic::matches;
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::bus_body::Event;
 
+use crate::StateRead;
 use crate::core::caller::Principal;
-pub(crate) use crate::core::circles::{Among, Circle};
-use crate::core::facts::{Fact, sources};
-pub use crate::core::reader::{Reader, reader};
+use crate::core::facts::sources;
 use crate::core::refuse::{denied, unauth};
-use crate::sites::{people, rights};
-use crate::{StateRead, machines};
+
+/// Who reads.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reader {
+    /// Who answers for the federation: a node, and active members who are its operators,
+    /// copayers, staff or auditors. They see everything.
+    Officer,
+    /// The agent of the machine with this id.
+    Machine(String),
+    /// The member with this id, who may read the records of some sites, too.
+    Staff(String),
+    /// The member with this id.
+    Member(String),
+    /// Somebody whom the federation does not know.
+    Anybody,
+}
+
+impl Reader {
+    pub(crate) fn member_id(&self) -> Option<&str> {
+        match self {
+            Self::Staff(id) | Self::Member(id) => Some(id),
+            _ => None,
+        }
+    }
+}
 
 /// Who may see what has a topic, beside officers.
 #[derive(Clone, Copy)]
@@ -46,37 +67,6 @@ pub(crate) enum Whose {
 }
 
 impl Whose {
-    pub(super) fn includes(&self, state: &dyn StateRead, id: &String) -> bool {
-        match self {
-            Self::Members(ids) => ids.contains(id),
-            Self::AtSite { member_id, .. } => member_id == id,
-            Self::Circle(circle) => circle.has(state, id),
-            Self::Guests => false,
-        }
-    }
-
-    /// All who have it; `with_homes` the staff who look after its members, too.
-    pub(super) fn circle(self, state: &dyn StateRead, with_homes: bool) -> Circle {
-        let (members, staff_of) = match self {
-            Self::Members(ids) => {
-                let homes = ids
-                    .iter()
-                    .filter(|_| with_homes)
-                    .map(|id| people::home(state, id))
-                    .collect();
-                (ids, homes)
-            }
-            Self::AtSite { member_id, site_id } => (vec![member_id], vec![site_id]),
-            Self::Circle(circle) => return circle,
-            Self::Guests => (Vec::new(), Vec::new()),
-        };
-        Circle {
-            members,
-            staff_of,
-            ..Circle::default()
-        }
-    }
-
     /// Those that are named, and who signed, if a member did.
     pub(crate) fn of<'a>(ids: impl IntoIterator<Item = &'a String>, signer: &str) -> Self {
         let signer = match Principal::decode(signer.as_bytes()) {
@@ -88,13 +78,51 @@ impl Whose {
     }
 }
 
+/// Some members, and some of those at some sites.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Circle {
+    pub(crate) members: Vec<String>,
+    /// Who may read there.
+    pub(crate) staff_of: Vec<String>,
+    /// Who is an active member there.
+    pub(crate) people_of: Vec<String>,
+    pub(crate) among: Option<Among>,
+}
+
+/// Some of a site's members, for as long as they are that.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Among {
+    pub(crate) site_id: String,
+    /// May be empty.
+    pub(crate) group: String,
+    pub(crate) member_ids: Vec<String>,
+}
+
+impl Circle {
+    /// The members of one site.
+    pub(crate) fn people(site_id: &str) -> Self {
+        Self {
+            people_of: vec![site_id.to_owned()],
+            ..Self::default()
+        }
+    }
+
+    /// Those who may read at one site.
+    pub(crate) fn staff(site_id: &str) -> Self {
+        Self {
+            staff_of: vec![site_id.to_owned()],
+            ..Self::default()
+        }
+    }
+}
+
 /// What happens and leaves no row, but for that of machines.
 const HAPPENINGS: [(&str, Audience); 2] = [
     ("block", Audience::Everybody),
     ("evidence", Audience::Everybody),
 ];
 
-pub(super) fn audiences() -> impl Iterator<Item = (&'static str, Audience)> {
+pub(crate) fn audiences() -> impl Iterator<Item = (&'static str, Audience)> {
     let told = sources().map(|source| (source.topic, source.audience));
     told.chain(HAPPENINGS)
 }
@@ -116,7 +144,7 @@ pub fn described() -> Vec<(&'static str, &'static str)> {
 }
 
 /// Who may see what has a topic.
-pub(super) fn audience_of(topic: &str) -> Audience {
+pub(crate) fn audience_of(topic: &str) -> Audience {
     let found = audiences().find(|(of, _)| matches(of, topic));
     found.map_or(Audience::Officers, |(_, audience)| audience)
 }
@@ -129,60 +157,6 @@ pub(crate) fn may(reader: &Reader, audience: Audience) -> bool {
         Reader::Member(_) => !matches!(audience, Audience::Machine | Audience::Officers),
         Reader::Staff(_) => !matches!(audience, Audience::Officers),
         Reader::Anybody => matches!(audience, Audience::Everybody | Audience::Visitors(_)),
-    }
-}
-
-/// Whether a reader may see what is told under a topic.
-#[must_use]
-pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
-    let machine_id = topic.split('.').nth(1).unwrap_or_default();
-    let reads = |id: &str, site: &str| rights::has(state, id, site, Permission::Read);
-    let tends =
-        |id| machines::find(state, machine_id).is_ok_and(|machine| reads(id, &machine.site));
-    match (reader, audience_of(topic)) {
-        (Reader::Officer, _) | (_, Audience::Everybody) => true,
-        (Reader::Machine(id), Audience::Machine | Audience::Sale(_) | Audience::Visitors(_))
-            if id == machine_id =>
-        {
-            true
-        }
-        (_, Audience::Visitors(is_shown)) => is_shown(state, reader.member_id(), event),
-        (Reader::Member(id), Audience::Member(whose) | Audience::Sale(whose)) => {
-            whose(state, event).includes(state, id)
-        }
-        (Reader::Staff(id), Audience::Machine) => tends(id),
-        (Reader::Staff(id), Audience::Sale(whose)) => {
-            whose(state, event).includes(state, id) || tends(id)
-        }
-        (Reader::Staff(id), Audience::Member(whose)) => {
-            let whose = whose(state, event);
-            whose.includes(state, id)
-                || whose
-                    .circle(state, true)
-                    .staff_of
-                    .iter()
-                    .any(|site| reads(id, site))
-        }
-        _ => false,
-    }
-}
-
-/// [`sees`] for whoever names the record by its id, which nobody can guess: a guest has
-/// nothing else to show.
-#[must_use]
-pub fn finds(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
-    let guests = match audience_of(topic) {
-        Audience::Member(whose) | Audience::Sale(whose) => whose(state, event) == Whose::Guests,
-        _ => false,
-    };
-    guests || sees(state, reader, topic, event)
-}
-
-/// Whether a reader may see the row of a list that is told so.
-pub(crate) fn shows(state: &dyn StateRead, reader: &Reader, told: impl FnOnce() -> Fact) -> bool {
-    *reader == Reader::Officer || {
-        let fact = told();
-        sees(state, reader, &fact.topic, &fact.event)
     }
 }
 
@@ -260,10 +234,8 @@ pub fn require_known(reader: &Reader) -> Result<(), Refusal> {
 #[cfg(test)]
 mod tests {
     use dctrl_proto::topic::matches_any;
-    use dctrl_proto::v1::{Tab, TabChanged, TabView, Vend, VendChanged};
 
     use super::*;
-    use crate::MemoryState;
 
     #[test]
     fn a_machine_sees_itself_and_what_is_everybodys() {
@@ -289,53 +261,6 @@ mod tests {
             assert!(!matches_any(&granted, topic), "{topic}");
         }
         assert!(matches_any(&topics(&Reader::Officer), "tab"));
-    }
-
-    #[test]
-    fn a_tab_is_shown_to_its_member_and_a_sale_to_buyer_and_machine() {
-        let member = |id: &str| Reader::Member(id.to_owned());
-        let machine = |id: &str| Reader::Machine(id.to_owned());
-        let tab = Tab {
-            member_id: "alice".to_owned(),
-            ..Tab::default()
-        };
-        let tab = Some(TabView {
-            tab: Some(tab),
-            ..TabView::default()
-        });
-        let tab = Event::Tab(TabChanged { tab });
-        let state = MemoryState::default();
-        let sees = |reader: &Reader, topic, event| sees(&state, reader, topic, event);
-        assert!(sees(&member("alice"), "tab", &tab) && sees(&Reader::Officer, "tab", &tab));
-        for other in [member("bob"), machine("m1"), Reader::Anybody] {
-            assert!(!sees(&other, "tab", &tab), "{other:?}");
-        }
-        let sale = |member: &str, quoted_by: &str| {
-            let vend = Some(Vend {
-                member_id: member.to_owned(),
-                quoted_by: quoted_by.to_owned(),
-                ..Vend::default()
-            });
-            Event::Vend(VendChanged { vend })
-        };
-        let hers = sale("alice", "node/1");
-        assert!(sees(&member("alice"), "vend.m1", &hers) && sees(&machine("m1"), "vend.m1", &hers));
-        assert!(!sees(&member("bob"), "vend.m1", &hers) && !sees(&machine("m"), "vend.m1", &hers));
-        let by_alice = sale("", "member/alice");
-        assert!(
-            sees(&member("alice"), "vend.m1", &by_alice),
-            "who asked for the price"
-        );
-        let guests = sale("", "machine/m1");
-        for (reader, event) in [
-            (Reader::Anybody, &by_alice),
-            (Reader::Anybody, &guests),
-            (member("alice"), &guests),
-        ] {
-            assert!(!sees(&reader, "vend.m1", event), "{reader:?}");
-        }
-        let found = |event| finds(&state, &Reader::Anybody, "vend.m1", event);
-        assert!(found(&guests) && !found(&by_alice) && !found(&hers));
     }
 
     #[test]

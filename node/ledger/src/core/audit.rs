@@ -8,10 +8,9 @@ use std::collections::BTreeMap;
 
 use prost::Message;
 
-use crate::FEATURES;
 use crate::StateRead;
 use crate::core::scope::Scope;
-use crate::core::{digest, index, tables, tree};
+use crate::core::{digest, feature, index, tables, tree};
 
 /// Sums to which several features contribute and that must come out as 0, such as
 /// money on the chain less what the books have of it.
@@ -69,7 +68,7 @@ pub(crate) fn block(scope: &Scope<'_>) {
             key,
             value: value.as_deref(),
         };
-        for feature in FEATURES {
+        for feature in feature::all() {
             (feature.look)(&change, &mut sums);
         }
     }
@@ -106,7 +105,7 @@ impl Findings {
 /// All that does not add up.
 pub fn full(state: &dyn StateRead) -> Result<(), AuditFailure> {
     let mut found = Findings::default();
-    for feature in FEATURES {
+    for feature in feature::all() {
         (feature.audit)(state, &mut found);
     }
     every_row_has_a_home(state, &mut found);
@@ -125,7 +124,7 @@ pub fn full(state: &dyn StateRead) -> Result<(), AuditFailure> {
 }
 
 fn every_row_has_a_home(state: &dyn StateRead, found: &mut Findings) {
-    let known: Vec<&[u8]> = crate::tables().collect();
+    let known: Vec<&[u8]> = feature::tables().collect();
     for (key, _) in tables::walk(state, b"") {
         found.expect(known.iter().any(|table| key.starts_with(table)), || {
             format!("No feature has the table of {}.", key.escape_ascii())

@@ -11,36 +11,39 @@
 mod changes;
 mod groups;
 
+use std::any::Any;
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use crate::vends::recent::RecentVends;
-use crate::{ChangeSet, StateRead, clubs, doors, machines, persons, sites, vends};
+use crate::core::feature;
+use crate::{ChangeSet, StateRead};
 use changes::Changes;
-pub(crate) use groups::{Doors, MachinesBySite, SitesByParent};
+
+pub(crate) use groups::{Grouped, Groups};
 
 /// The tables whose changes are noted.
-const WATCHED: [&[u8]; 7] = [
-    sites::keys::SITES,
-    sites::keys::MEMBERSHIPS,
-    machines::keys::MACHINES,
-    doors::DOORS,
-    vends::keys::VENDS,
-    persons::PERSONS,
-    clubs::MEMBERSHIPS,
-];
+fn watched() -> impl Iterator<Item = &'static [u8]> {
+    feature::all().flat_map(|feature| feature.watched).copied()
+}
 
 /// The indexes over one node's state, and the recent changes that keep them up to date.
-#[derive(Default)]
 pub struct Cache {
     changes: Mutex<Changes>,
-    sites: Slot<SitesByParent>,
-    machines: Slot<MachinesBySite>,
-    doors: Slot<Doors>,
-    pub(crate) vends: Slot<RecentVends>,
+    /// By watched table, of which each has at most one index.
+    slots: BTreeMap<&'static [u8], Slot>,
 }
 
 /// An index, with the height of the state that it describes.
-pub(crate) type Slot<I> = Mutex<Option<(u64, Arc<I>)>>;
+type Slot = Mutex<Option<(u64, Arc<dyn Any + Send + Sync>)>>;
+
+impl Default for Cache {
+    fn default() -> Self {
+        Self {
+            changes: Mutex::default(),
+            slots: watched().map(|table| (table, Slot::default())).collect(),
+        }
+    }
+}
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
@@ -49,7 +52,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl Cache {
     /// The keys among these changes that [`Cache::note`] needs.
     pub fn watched(changes: &ChangeSet) -> impl Iterator<Item = Vec<u8>> {
-        WATCHED.into_iter().flat_map(|table| {
+        watched().flat_map(|table| {
             let keys = changes.range(table.to_vec()..).map(|(key, _)| key);
             keys.take_while(move |key| key.starts_with(table)).cloned()
         })
@@ -62,25 +65,22 @@ impl Cache {
             lock(&self.changes).note(from, to, keys);
         } else if !keys.is_empty() {
             // The genesis changes the state without a new height.
-            *lock(&self.sites) = None;
-            *lock(&self.machines) = None;
-            *lock(&self.doors) = None;
-            *lock(&self.vends) = None;
+            for slot in self.slots.values() {
+                *lock(slot) = None;
+            }
         }
     }
 
     /// The keys of a watched table whose rows may differ between two heights, if that is known.
     pub(crate) fn changed(&self, table: &[u8], one: u64, other: u64) -> Option<Vec<Vec<u8>>> {
-        debug_assert!(WATCHED.contains(&table));
+        debug_assert!(self.slots.contains_key(table));
         lock(&self.changes).between(table, one.min(other), one.max(other))
     }
 }
 
 /// Something that is derived from one watched table.
-pub(crate) trait Cached: Clone {
+pub(crate) trait Cached: Clone + Send + Sync + 'static {
     const TABLE: &'static [u8];
-
-    fn slot(cache: &Cache) -> &Slot<Self>;
 
     fn build(state: &dyn StateRead) -> Self;
 
@@ -92,15 +92,16 @@ pub(crate) trait Cached: Clone {
         let Some((cache, height)) = state.cache() else {
             return Arc::new(Self::build(state));
         };
-        let mut slot = lock(Self::slot(cache));
-        let updated = slot.take().and_then(|(before, mut index)| {
+        let mut slot = lock(&cache.slots[Self::TABLE]);
+        let updated = slot.take().and_then(|(before, index)| {
+            let mut index = index.downcast().expect("a table has one index");
             for key in cache.changed(Self::TABLE, before, height)? {
                 Self::update(&mut index, state, &key);
             }
             Some(index)
         });
         let index = updated.unwrap_or_else(|| Arc::new(Self::build(state)));
-        *slot = Some((height, Arc::clone(&index)));
+        *slot = Some((height, index.clone()));
         index
     }
 }

@@ -5,14 +5,11 @@ use std::rc::Rc;
 use dctrl_proto::action::{Description, Role};
 use dctrl_proto::v1::{KeyLimits, Member, MemberStatus, Refusal, SignedAction};
 
+use crate::StateRead;
 use crate::core::envelope::Envelope;
 use crate::core::refuse::{denied, ensure, unauth};
 use crate::core::scope::{Scope, View};
-use crate::core::wording;
-use crate::core::{keys, tables};
-use crate::partners::guests;
-use crate::sites::rights;
-use crate::{StateRead, members};
+use crate::core::{feature, keys, tables, wording};
 
 /// The names of roles that a member record may carry.
 pub(crate) const MEMBER_ROLES: [(&str, Role); 5] = [
@@ -127,8 +124,8 @@ impl Caller {
     pub(crate) fn identify(state: &dyn StateRead, envelope: &Envelope) -> Result<Self, Refusal> {
         let principal = Principal::find(state, &envelope.key)
             .ok_or_else(|| unauth("action.key", "Nobody of the federation holds this key."))?;
-        let member = match &principal {
-            Principal::Member(id) => members::find(state, id),
+        let member: Option<Member> = match &principal {
+            Principal::Member(id) => tables::read(state, &keys::member(id)),
             _ => None,
         };
         let limits = member.as_ref().and_then(|one| limits(one, &envelope.key));
@@ -157,7 +154,9 @@ impl Caller {
     /// Refuses whoever may sign such an action nowhere. At which site, its guard asks.
     pub(crate) fn may(&self, action: &Description, view: &View<'_>) -> Result<(), Refusal> {
         if let Err(refusal) = self.require(action.signers) {
-            let at_a_site = |id| rights::has_somewhere(view.state, id, action.permission);
+            let at_a_site = |id| {
+                feature::all().any(|it| (it.grants_permission)(view.state, id, action.permission))
+            };
             ensure(self.member_id().is_ok_and(at_a_site), || refusal)?;
             self.require(&[Role::Member])?;
         }
@@ -182,8 +181,10 @@ impl Caller {
         state: &dyn StateRead,
         action: &Description,
     ) -> Result<(), Refusal> {
-        let require = |member: &Member| guests::require_allowed(state, &member.id, action.name);
-        self.member.as_ref().map_or(Ok(()), require)
+        let Some(member) = &self.member else {
+            return Ok(());
+        };
+        feature::all().try_for_each(|it| (it.blocks_action)(state, &member.id, action.name))
     }
 
     /// Refuses whoever holds none of `roles`, and members who are not active.

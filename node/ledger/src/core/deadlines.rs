@@ -6,11 +6,10 @@
 //! A deadline cannot be refused. One that passes a limit or is voided is *suspended* instead: its row
 //! stays, with a mark, and does not fire. The thing can still get a new deadline.
 
-use crate::FEATURES;
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
-use crate::core::{budget, tables, void};
+use crate::core::{budget, feature, tables, void};
 
 /// Deadlines of one queue that fire in one block; the rest fires in the next.
 const FIRED_PER_BLOCK_MAX: usize = 10_000;
@@ -158,7 +157,7 @@ impl Queue {
 }
 
 fn queues() -> impl Iterator<Item = &'static Queue> {
-    let queues = FEATURES.iter().flat_map(|feature| feature.deadlines);
+    let queues = feature::all().flat_map(|feature| feature.deadlines);
     queues.copied()
 }
 

@@ -5,11 +5,10 @@ use std::rc::Rc;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BlockApplied, Receipt, Refusal, RefusalCode, SignedAction};
 
-use crate::FEATURES;
 use crate::core::budget::{self, Account, Budget};
 use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::{self, Envelope, Unverified};
-use crate::core::feature::Feature;
+use crate::core::feature::{self, Feature};
 use crate::core::refuse::ensure;
 use crate::core::scope::Scope;
 use crate::core::void::{self, Steps};
@@ -145,7 +144,7 @@ pub(super) fn apply_steps(
 }
 
 fn call_features(scope: &mut Scope<'_>, hook: fn(&Feature) -> fn(&mut Scope<'_>)) {
-    for feature in FEATURES {
+    for feature in feature::all() {
         if scope.is_voided(|| void::feature_step(feature)) {
             let subject = format!("the feature {} in this block", feature.name);
             void::report(scope, subject, void::VOIDED);
@@ -251,7 +250,7 @@ fn carry_out(scope: &mut Scope<'_>, envelope: &Envelope, caller: &Caller) -> Rec
     let unused = scope.get(&request).is_none();
     let result = run(scope, envelope, caller, unused);
     if let (Ok(_), Principal::Node(seat)) = (&result, &caller.principal) {
-        for feature in FEATURES {
+        for feature in feature::all() {
             (feature.heard)(scope, *seat);
         }
     }

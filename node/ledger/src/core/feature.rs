@@ -1,6 +1,11 @@
-//! What a feature gives to the core: one row, in which it says only what it has.
+//! What a feature registers with the core: its tables, actions, events, deadlines and hooks.
+//!
+//! A layer imports only from the layers below it. If it needs a feature above it, it calls a hook
+//! on [`all`] features. They are called in the order of `FEATURES` in `lib.rs`. That order, and the
+//! point at which a hook is called, are part of the protocol.
 
-use dctrl_proto::v1::Genesis;
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Condition, Genesis, Passage, Payment, Refusal, TabView};
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
@@ -8,6 +13,7 @@ use crate::core::deadlines::Queue;
 use crate::core::facts::Source;
 use crate::core::genesis::Problems;
 use crate::core::index::Derived;
+use crate::core::keys;
 use crate::core::registry::ActionKind;
 use crate::core::scope::Scope;
 use crate::core::tree::Provable;
@@ -44,6 +50,83 @@ pub(crate) struct Feature {
     pub(crate) look: fn(&Change<'_>, &mut Sums),
     /// Says what is wrong with all of its rows.
     pub(crate) audit: fn(&dyn StateRead, &mut Findings),
+    /// Its tables whose changes the node's [cache](super::cache) follows, for queries.
+    pub(crate) watched: &'static [&'static [u8]],
+
+    // Hooks that answer a question for a guard. They change nothing.
+    /// Refuses an action, by name, to a member. Asked before anything else about the signer.
+    pub(crate) blocks_action: fn(&dyn StateRead, &str, &str) -> Result<(), Refusal>,
+    /// Whether a member has a permission at any site. Asked if they lack the action's role.
+    pub(crate) grants_permission: fn(&dyn StateRead, &str, Permission) -> bool,
+    /// Refuses `member.leave`. Asked after the club membership, and before the tab.
+    pub(crate) blocks_member_leaving: fn(&dyn StateRead, &str) -> Result<(), Refusal>,
+    /// Its kinds of record that make `site.remove` fail.
+    pub(crate) blocks_site_removal: &'static [SiteBlocker],
+    /// Reads a member's tab, before they leave or are erased. Exactly one feature has this.
+    pub(crate) member_tab: Option<fn(&dyn StateRead, &str) -> TabView>,
+    /// What the federation owes its partners. Asked when a payout must leave all debts covered.
+    pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> i64,
+
+    // Hooks that react to a change, within the action or deadline that made it.
+    /// A member, by id, was saved with another status. The id is empty for a new member.
+    pub(crate) member_status_changed: fn(&mut Scope<'_>, &str),
+    /// The nodes agree on another bitcoin block. Called after the recount of payments has started.
+    pub(crate) tip_moved: fn(&mut Scope<'_>),
+    /// The votes on a payment to a vend were counted. Takes the payment before and after. Exactly
+    /// one feature has this, and it has to book and save the payment.
+    pub(crate) vend_payment_changed: fn(&mut Scope<'_>, &Payment, &Payment),
+    /// The same for a payment of dues. The caller saves that afterwards.
+    pub(crate) dues_payment_changed: fn(&mut Scope<'_>, &Payment, &Payment),
+    /// Dues were paid by Lightning. Takes the journal reference, the account that holds the money,
+    /// the member's id and the sats.
+    pub(crate) dues_received: fn(&mut Scope<'_>, &str, &str, &str, u64),
+    /// A share of earnings was booked. Takes the journal reference, the member's id and the sats.
+    pub(crate) share_accrued: fn(&mut Scope<'_>, &str, &str, u64),
+    /// A machine's readings or cash are about to be saved. Takes the condition before and after.
+    pub(crate) condition_changed: fn(&mut Scope<'_>, &Condition, &Condition),
+    /// A machine, by id, reports that somebody asked for access at a time. Called after the report's
+    /// reading is saved, and before its cash.
+    pub(crate) access_reported: fn(&mut Scope<'_>, &str, &Passage, u64),
+}
+
+/// A kind of record that keeps a site from being removed.
+pub(crate) struct SiteBlocker {
+    /// Where the refusal lists it. Its text is frozen, so a new kind takes the next free number.
+    pub(crate) position: u8,
+    records: Records,
+}
+
+enum Records {
+    Any(&'static str, fn(&dyn StateRead, &str) -> bool),
+    Each(fn(&dyn StateRead, &str) -> Vec<String>),
+}
+
+impl SiteBlocker {
+    /// Records that the refusal mentions with one name, if a site has any.
+    pub(crate) const fn any(
+        position: u8,
+        name: &'static str,
+        exist_at: fn(&dyn StateRead, &str) -> bool,
+    ) -> Self {
+        let records = Records::Any(name, exist_at);
+        Self { position, records }
+    }
+
+    /// Records that the refusal names one by one.
+    pub(crate) const fn each(position: u8, names: fn(&dyn StateRead, &str) -> Vec<String>) -> Self {
+        let records = Records::Each(names);
+        Self { position, records }
+    }
+
+    /// What the refusal says of a site's records; nothing if it has none.
+    pub(crate) fn names(&self, state: &dyn StateRead, site_id: &str) -> Vec<String> {
+        match self.records {
+            Records::Any(name, exist_at) => {
+                Vec::from_iter(exist_at(state, site_id).then(|| name.to_owned()))
+            }
+            Records::Each(names) => names(state, site_id),
+        }
+    }
 }
 
 impl Feature {
@@ -63,5 +146,31 @@ impl Feature {
         conclude: |_| {},
         look: |_, _| {},
         audit: |_, _| {},
+        watched: &[],
+        blocks_action: |_, _, _| Ok(()),
+        grants_permission: |_, _, _| false,
+        blocks_member_leaving: |_, _| Ok(()),
+        blocks_site_removal: &[],
+        member_tab: None,
+        owed_to_partners_sats: |_| 0,
+        member_status_changed: |_, _| {},
+        tip_moved: |_| {},
+        vend_payment_changed: |_, _, _| {},
+        dues_payment_changed: |_, _, _| {},
+        dues_received: |_, _, _, _, _| {},
+        share_accrued: |_, _, _, _| {},
+        condition_changed: |_, _, _| {},
+        access_reported: |_, _, _, _| {},
     };
+}
+
+/// All features, in the order in which their hooks are called.
+pub(crate) fn all() -> impl Iterator<Item = &'static Feature> {
+    crate::FEATURES.iter().copied()
+}
+
+/// The prefixes of all keys.
+pub(crate) fn tables() -> impl Iterator<Item = &'static [u8]> {
+    let theirs = all().flat_map(|feature| feature.tables);
+    theirs.copied().flatten().chain(keys::TABLES).copied()
 }

@@ -7,10 +7,9 @@ pub(crate) use check::{Problems, Unique, policy as check_policy};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{Genesis, LedgerMeta, Refusal};
 
-use crate::FEATURES;
 use crate::core::founded::Founded;
 use crate::core::scope::Scope;
-use crate::core::{audit, digest, index, keys, tree};
+use crate::core::{audit, digest, feature, index, keys, tree};
 use crate::{Applied, MemoryState};
 
 /// Checks `genesis` and makes the state at height 0. It has no outputs: no
@@ -42,7 +41,7 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
     if scope.is_bounded() {
         index::build(&mut scope);
     }
-    for feature in FEATURES {
+    for feature in feature::all() {
         (feature.found)(&mut scope, genesis);
     }
     audit::block(&scope);

@@ -7,11 +7,11 @@
 
 use prost::Message;
 
+use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::keys::{INDEX_PROGRESS, INDEXED, TOTALS, text};
 use crate::core::scope::Scope;
-use crate::core::{budget, tables};
-use crate::{FEATURES, StateRead};
+use crate::core::{budget, feature, tables};
 
 /// Rows that are read at once while an index is built.
 const BUILD_ROWS: usize = 64;
@@ -152,7 +152,7 @@ impl Derived {
 }
 
 pub(crate) fn all() -> impl Iterator<Item = Derived> {
-    FEATURES.iter().flat_map(|feature| feature.derived).copied()
+    feature::all().flat_map(|feature| feature.derived).copied()
 }
 
 /// Follows a row that is about to get this value, or to be deleted.

@@ -8,13 +8,13 @@ use bitcoin::secp256k1::Secp256k1;
 use bitcoin::sign_message::{MessageSignature, signed_msg_hash};
 use bitcoin::{Address, AddressType};
 use dctrl_proto::member_key::{fingerprint, wallet_message};
-use dctrl_proto::v1::{KeyKind, MemberKey, Refusal};
+use dctrl_proto::v1::{KeyKind, Member, MemberKey, Refusal};
 use ring::signature::{RSA_PSS_2048_8192_SHA256, UnparsedPublicKey};
 
+use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::refuse::{ensure, invalid, unauth};
-use crate::core::{public_key, signatures};
-use crate::{StateRead, members};
+use crate::core::{keys, public_key, signatures, tables};
 
 /// An `RSAPublicKey` of 2048 to 8192 bits in DER, bytes.
 const RSA_BYTES: std::ops::RangeInclusive<usize> = 268..=1040;
@@ -51,7 +51,8 @@ pub(crate) fn find(state: &dyn StateRead, fingerprint: &[u8]) -> Option<MemberKe
     let Principal::Member(id) = Principal::find(state, fingerprint)? else {
         return None;
     };
-    let mut keys = members::find(state, &id)?.keys.into_iter();
+    let member: Member = tables::read(state, &keys::member(&id))?;
+    let mut keys = member.keys.into_iter();
     keys.find(|one| one.key == fingerprint && one.kind() != KeyKind::Ed25519)
 }
 

@@ -26,6 +26,8 @@ pub(crate) const GENESIS: &[u8] = b"genesis";
 /// `FederationRules`: what was decided since.
 pub(crate) const DECIDED: &[u8] = b"decided";
 pub(crate) const PRINCIPALS: &[u8] = b"principal/";
+/// `Member`. The core reads it to identify a signer; `identity::members` lists and writes it.
+pub(crate) const MEMBERS: &[u8] = b"member/";
 pub(crate) const FORGOTTEN: &[u8] = b"forgotten/";
 /// The entries of indexes, the values of totals, and how far each has been built.
 pub(crate) const INDEXED: &[u8] = b"index/";
@@ -112,4 +114,8 @@ pub(crate) fn rules(number: u32) -> Vec<u8> {
 /// The last frame of a topic.
 pub(crate) fn cursor(topic: &str) -> Vec<u8> {
     text(CURSORS, topic)
+}
+
+pub(crate) fn member(id: &str) -> Vec<u8> {
+    text(MEMBERS, id)
 }

@@ -7,12 +7,11 @@ use std::sync::LazyLock;
 use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::v1::Refusal;
 
-use crate::FEATURES;
 use crate::core::caller::Caller;
 use crate::core::refuse::{invalid, not_found};
 use crate::core::scope::{Scope, View};
-use crate::core::wire;
 use crate::core::wording::{nearest_action, quoted};
+use crate::core::{feature, wire};
 
 /// What one action is: checks that need no state, checks against the state,
 /// and what it does. An action without a guard does not build.
@@ -66,7 +65,7 @@ pub(crate) fn find(name: &str, rules: u32) -> Result<&'static ActionKind, Refusa
 
 pub(crate) fn known(name: &str, rules: u32) -> Option<&'static ActionKind> {
     static BY_NAME: LazyLock<BTreeMap<&str, &ActionKind>> = LazyLock::new(|| {
-        let all = FEATURES.iter().flat_map(|feature| feature.actions);
+        let all = feature::all().flat_map(|feature| feature.actions);
         all.map(|kind| (kind.description.name, kind)).collect()
     });
     let kind = *BY_NAME.get(name)?;
@@ -138,7 +137,7 @@ mod tests {
 
     #[test]
     fn every_action_of_the_contract_is_carried_out_by_one_feature() {
-        let ours = FEATURES.iter().flat_map(|feature| feature.actions);
+        let ours = feature::all().flat_map(|feature| feature.actions);
         let mut ours: Vec<&str> = ours.map(|kind| kind.description.name).collect();
         ours.sort_unstable();
         let all: Vec<&str> = ACTIONS.iter().map(|one| one.name).collect();

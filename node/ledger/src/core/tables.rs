@@ -3,11 +3,11 @@
 //! Values are encoded messages that this crate wrote. One that does not
 //! decode means a damaged disk, and the process stops rather than guess.
 
-use dctrl_proto::v1::{Genesis, LedgerMeta};
+use dctrl_proto::v1::{Genesis, LedgerMeta, Refusal};
 use prost::Message;
 
+use crate::StateRead;
 use crate::core::keys;
-use crate::{Refusal, StateRead};
 
 /// Rows per step of a walk over a whole table.
 const WALK_ROWS: usize = 256;

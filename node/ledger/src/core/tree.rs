@@ -12,13 +12,13 @@ use dctrl_proto::proof::{
 };
 use dctrl_proto::v1::{Refusal, RowProof};
 
+use crate::StateRead;
 use crate::core::audience::{self, Reader};
 use crate::core::audit::Findings;
 use crate::core::keys::{CELLS, GROWING, ROOT};
 use crate::core::refuse::{invalid, unavailable};
 use crate::core::scope::Scope;
-use crate::core::{digest, tables};
-use crate::{FEATURES, StateRead};
+use crate::core::{digest, feature, tables};
 
 /// Rows of an older state that one block takes into the tree.
 const GROWN_PER_BLOCK: usize = 2_000;
@@ -43,7 +43,7 @@ impl Provable {
 type Leaves = BTreeMap<[u8; 32], Option<Vec<u8>>>;
 
 fn provables() -> impl Iterator<Item = &'static Provable> {
-    FEATURES.iter().flat_map(|feature| feature.provable)
+    feature::all().flat_map(|feature| feature.provable)
 }
 
 fn provable_tables() -> Vec<&'static [u8]> {

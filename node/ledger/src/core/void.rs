@@ -19,11 +19,11 @@ use dctrl_proto::v1::{ActionBody, Evidence, Receipt, SignedAction};
 use prost::Message;
 
 use crate::core::envelope::EXPIRY_AHEAD_MS_MAX;
-use crate::core::feature::Feature;
+use crate::core::feature::{self, Feature};
 use crate::core::refuse::aborted;
 use crate::core::scope::Scope;
 use crate::core::{execute, receipts};
-use crate::{BlockInput, FEATURES, Signatures, StateRead};
+use crate::{BlockInput, Signatures, StateRead};
 
 /// What step names begin with.
 pub const KINDS: [&str; 3] = ["action", "deadline", "block"];
@@ -181,7 +181,7 @@ pub fn search(
     // The audit at the end of a block finds a fault long after the step that made it. So the search
     // is for the shortest run of steps that panics. The features' own work comes first in it, since
     // it is to blame only if it panics without any action or deadline.
-    let hooks = FEATURES.map(feature_step);
+    let hooks: Vec<String> = feature::all().map(feature_step).collect();
     let Some(mut others) = panics(None) else {
         return Finding::Applies;
     };

@@ -44,6 +44,11 @@ pub(crate) fn quorum_of(nodes: usize) -> usize {
     2 * nodes / 3 + 1
 }
 
+/// Of so many operators, how many must approve: more than half.
+pub(crate) fn majority(operators: usize) -> usize {
+    operators / 2 + 1
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -7,7 +7,6 @@ use dctrl_proto::v1::{
     PayoutRules, Refusal,
 };
 
-use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::founded::overruled;
 use crate::core::genesis::check_policy;
@@ -15,11 +14,12 @@ use crate::core::refuse::{aborted, denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, decided, ids, public_key};
+use crate::decisions::handover;
 use crate::invitations::issue;
 use crate::lightning::takers;
 use crate::members::{self, check_member, is_operator};
-use crate::sites::{handover, rights};
-use crate::{catalogue, contracts, partners, payouts, programs};
+use crate::sites::rights;
+use crate::{StateRead, catalogue, contracts, partners, payouts, programs};
 
 /// Refuses what could not be carried out now.
 pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal> {

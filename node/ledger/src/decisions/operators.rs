@@ -3,16 +3,11 @@
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{Decision, OpenDecision};
 
-use crate::StateRead;
-use crate::members;
+use crate::core::votes;
+use crate::{StateRead, members};
 
 /// Operators who must approve that somebody gets their place back.
 const FOR_RECOVERY: usize = 2;
-
-/// Of so many operators, how many must approve: more than half.
-pub(crate) fn majority(operators: usize) -> usize {
-    operators / 2 + 1
-}
 
 /// The operators who may act, as they are now.
 #[derive(Clone, PartialEq, Eq)]
@@ -26,7 +21,7 @@ impl Operators {
 
     /// How many must approve this.
     pub(super) fn needed(&self, decision: &Decision) -> usize {
-        let majority = majority(self.0.len());
+        let majority = votes::majority(self.0.len());
         match decision.kind {
             Some(Kind::Recovery(_)) => majority.min(FOR_RECOVERY),
             _ => majority,

@@ -1,23 +1,24 @@
 //! The lists by which doors open without a network. They follow whatever a block has changed, so
 //! that no action can forget them.
 
-use dctrl_proto::door::LISTED_BYTES;
-use prost::Message;
 use std::collections::BTreeSet;
 
+use dctrl_proto::door::LISTED_BYTES;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Door, DoorList, Fob, Machine, Member, Membership, Site, SiteMember, Standing, Verdict,
 };
+use prost::Message;
 
-use super::{DOORS, Entrance, reviews};
+use super::{Entrance, reviews};
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{StateRead, clubs, doors, fobs, machines, members, sites};
+use crate::machine_records::{self, DOORS};
+use crate::{StateRead, club_records, doors, fobs, members, sites};
 
 /// By door and fob: what stands on the list.
 const PASSES: &[u8] = b"door-pass/";
@@ -130,7 +131,7 @@ pub(super) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
     );
     let is_locked = |one: &Membership| one.standing() == Standing::Locked;
     whose.extend(
-        changed(scope, clubs::MEMBERSHIPS, is_locked)
+        changed(scope, club_records::MEMBERSHIPS, is_locked)
             .into_iter()
             .map(|one| one.member_id),
     );
@@ -148,7 +149,7 @@ pub(super) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
 /// The machines whose lists are made anew, if they are doors.
 pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
     let place = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
-    let mut ids: BTreeSet<String> = changed(scope, machines::keys::MACHINES, place)
+    let mut ids: BTreeSet<String> = changed(scope, machine_records::MACHINES, place)
         .into_iter()
         .map(|one| one.id)
         .collect();
@@ -173,13 +174,15 @@ pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
 
 /// The doors that were heard from in this block, and whose lists have become old.
 pub(super) fn due_for_renewal(scope: &Scope<'_>) -> Vec<Door> {
-    let heard = changed(scope, machines::keys::MACHINES, |one: &Machine| {
+    let heard = changed(scope, machine_records::MACHINES, |one: &Machine| {
         one.heartbeat_at_ms
     });
     let is_due = |door: &Door| {
         door.offline_hours > 0 && scope.time_ms() >= door.listed_ms + life_ms(door) / RENEWALS
     };
-    let doors = heard.iter().filter_map(|one| doors::find(scope, &one.id));
+    let doors = heard
+        .iter()
+        .filter_map(|one| machine_records::door(scope, &one.id));
     doors.filter(is_due).collect()
 }
 

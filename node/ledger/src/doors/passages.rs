@@ -7,7 +7,7 @@ use crate::core::ring::Ring;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::sites::rights;
-use crate::{StateRead, clubs, doors, fobs, machines};
+use crate::{StateRead, clubs, doors, fobs, machine_records};
 
 pub(super) const LOG: Ring = Ring {
     table: b"passage/",
@@ -68,7 +68,7 @@ pub fn passages(
     reader: &Reader,
     request: &ListPassagesRequest,
 ) -> Result<PassageList, Refusal> {
-    let machine = machines::find(state, &request.machine_id);
+    let machine = machine_records::find(state, &request.machine_id);
     clubs::query::require_site_reader(state, reader, machine.as_ref().map_or("", |one| &one.site))?;
     let count = if request.limit == 0 {
         usize::MAX

@@ -10,7 +10,7 @@ use super::lists::{self, judge};
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
-use crate::{StateRead, doors, fobs, sites};
+use crate::{StateRead, doors, fobs, machine_records, sites};
 
 const fn queue(
     table: &'static [u8],
@@ -46,7 +46,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
         FOBS.enqueue(scope, &hex::encode(fob.id));
     }
     for id in lists::doors_in_doubt(scope) {
-        if doors::find(scope, &id).is_some() {
+        if machine_records::door(scope, &id).is_some() {
             sweep::rewind(scope, &DOORS, &id);
             DOORS.enqueue(scope, &id);
         }

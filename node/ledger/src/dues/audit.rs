@@ -7,10 +7,10 @@ use dctrl_proto::v1::{DuesState, Membership};
 use super::{invoices, money};
 use crate::core::audit::Findings;
 use crate::core::tables;
-use crate::{StateRead, books, clubs};
+use crate::{StateRead, books, club_records};
 
 pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
-    for membership in tables::rows::<Membership>(state, clubs::MEMBERSHIPS) {
+    for membership in tables::rows::<Membership>(state, club_records::MEMBERSHIPS) {
         let (id, mut open, mut owed) = (&membership.member_id, BTreeSet::new(), 0);
         for one in invoices::newest(state, &membership) {
             let is_over = matches!(one.state(), DuesState::Paid | DuesState::Waived);
@@ -35,7 +35,7 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
             format!("What {id} owes does not follow from their invoices.")
         });
         for other in &membership.family {
-            let names = clubs::membership(state, other)
+            let names = club_records::membership(state, other)
                 .is_ok_and(|one| one.payer_id() == id && one.standing().runs());
             found.expect(names, || format!("{other} is not of the family of {id}."));
         }

@@ -34,7 +34,8 @@ pub(super) fn is_healthy(scope: &Scope<'_>) -> bool {
 }
 
 /// Brings books and invoices in line with a payment, which was as `before`.
-pub(crate) fn follow(scope: &mut Scope<'_>, reference: &str, before: &Payment, payment: &Payment) {
+pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment) {
+    let reference = &payments::booking::reference(payment);
     let (id, sats) = (&payment.member_id, payment.amount_sats);
     let [from, to] =
         [before, payment].map(|one| payments::account(one.state()).filter(|_| one.booked));

@@ -11,7 +11,7 @@ use crate::core::keys::text;
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{StateRead, clubs, mail};
+use crate::{StateRead, club_records, mail};
 
 const STEPS_MAX: usize = 24;
 
@@ -87,7 +87,7 @@ pub fn invoice_to_bill(state: &dyn StateRead, node: &str, id: &str) -> Option<Du
     let invoice = state
         .get(&text(keys::ASKED, id))
         .and_then(|_| find(state, id).ok())?;
-    (clubs::find(state, &invoice.site_id)?.biller == node).then_some(invoice)
+    (club_records::find(state, &invoice.site_id)?.biller == node).then_some(invoice)
 }
 
 /// Keeps it, and tells if it has changed.

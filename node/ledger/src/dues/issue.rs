@@ -5,9 +5,9 @@ use dctrl_proto::v1::{Club, DuesInvoice, DuesState, FiatPrice, MailKind, Members
 
 use super::{File, day, invoices, money};
 use crate::core::scope::{Scope, View};
-use crate::core::tables;
+use crate::core::{address, tables};
 use crate::prices::rates;
-use crate::{StateRead, books, clubs, contracts, tabs, vends};
+use crate::{StateRead, books, club_records, clubs, contracts, tabs};
 
 /// Of one invoice: a bitcoin. So no club can make the books overflow.
 const SATS_MAX: u64 = 100_000_000;
@@ -40,7 +40,7 @@ pub(crate) fn upcoming(
     let family = membership
         .family
         .iter()
-        .map(|id| tables::must(clubs::membership(state, id)));
+        .map(|id| tables::must(club_records::membership(state, id)));
     let days = |from: Day| {
         if plan.whole_periods { begins } else { from }
             .until(ends)
@@ -88,7 +88,7 @@ pub(super) fn rate(view: &View<'_>, currency: &str) -> Result<Option<u64>, Strin
 }
 
 fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<u64, String> {
-    vends::quotes::require_address(view).map_err(|refusal| refusal.message)?;
+    address::require_unused(view).map_err(|refusal| refusal.message)?;
     let price = FiatPrice {
         currency: invoice.currency.clone(),
         minor_units: invoice.amount,
@@ -155,7 +155,7 @@ pub(crate) fn follow_payer(
     meant: impl Fn(&str) -> bool,
 ) {
     for id in &payer.family {
-        let one = tables::must(clubs::membership(scope, id));
+        let one = tables::must(club_records::membership(scope, id));
         if meant(&one.next_on) {
             clubs::keep(
                 scope,

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{DuesState, MemberStatus, Membership, Standing};
 use super::{File, day, invoices};
 use crate::core::scope::Scope;
 use crate::sites::people;
-use crate::{clubs, members};
+use crate::{club_records, members};
 
 pub(crate) fn enter(
     scope: &Scope<'_>,
@@ -23,7 +23,7 @@ pub(crate) fn enter(
 /// It ends after its last day, and with that of who pays for it. The role `member` goes with it.
 pub(super) fn end_in_time(scope: &mut Scope<'_>, file: &mut File) {
     if file.membership.standing().runs() {
-        let payer = clubs::membership(scope, file.membership.payer_id());
+        let payer = club_records::membership(scope, file.membership.payer_id());
         let payer = payer.ok().filter(|payer| payer.standing().has_ended());
         if let Some(payer) = &payer {
             file.membership.last_on.clone_from(&payer.last_on);
@@ -42,7 +42,7 @@ pub(super) fn end_in_time(scope: &mut Scope<'_>, file: &mut File) {
         member_id, site_id, ..
     } = &file.membership;
     if file.membership.standing().has_ended()
-        && clubs::membership(scope, member_id).is_ok_and(|before| before.standing().runs())
+        && club_records::membership(scope, member_id).is_ok_and(|before| before.standing().runs())
     {
         people::make_guest(scope, site_id, member_id);
     }
@@ -53,7 +53,7 @@ pub(super) fn conclude(scope: &Scope<'_>, file: &mut File) {
     if own.standing().has_ended() || own.standing() == Standing::Applied {
         return;
     }
-    let payer = clubs::membership(scope, own.payer_id()).ok();
+    let payer = club_records::membership(scope, own.payer_id()).ok();
     let theirs = payer
         .as_ref()
         .map(|payer| invoices::open(scope, payer))

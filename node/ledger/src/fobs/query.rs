@@ -3,15 +3,15 @@
 use dctrl_proto::v1::{Door, FobList, ListFobsRequest, Refusal, Verdict};
 
 use crate::clubs::query::require_site_reader;
-use crate::core::audience::Reader;
-use crate::core::cache::{Cached, Doors};
+use crate::core::audience::{self, Reader};
+use crate::core::cache::{Cached, Grouped, Groups};
 use crate::core::page::PAGE_ROWS_MAX;
 use crate::core::refuse::{ensure, invalid};
-use crate::core::{audience, ids, tables};
-use crate::doors::Entrance;
-use crate::fobs::keys;
+use crate::core::{ids, tables};
+use crate::doors::{self, Entrance};
+use crate::fobs::{self, keys};
 use crate::sites::{self, people};
-use crate::{StateRead, doors, fobs, machines};
+use crate::{StateRead, machine_records};
 
 /// Those of a member or a site. Where one was last used is for its member, and for who may read
 /// at that door.
@@ -35,7 +35,7 @@ pub fn fobs(
     let is_own = reader.member_id() == Some(member_id);
     let shows = |machine_id: &str| {
         is_own
-            || machines::find(state, machine_id)
+            || machine_records::find(state, machine_id)
                 .is_ok_and(|one| require_site_reader(state, reader, &one.site).is_ok())
     };
     let mut list = FobList {
@@ -56,7 +56,7 @@ pub fn fobs(
         list.doors = open
             .map(|one| Door {
                 by_phone: one.door.by_phone,
-                ..doors::outside(one.door)
+                ..machine_records::public_door(one.door)
             })
             .filter(|door| shows(&door.machine_id))
             .collect();
@@ -97,4 +97,15 @@ fn doors_near(state: &dyn StateRead, member_id: &str) -> Vec<Entrance> {
     let own = ids.iter().filter(|id| all.contains(id));
     own.map(|id| tables::must(doors::entrance(state, id)))
         .collect()
+}
+
+/// All doors are in one group.
+type Doors = Groups<Door>;
+
+impl Grouped for Door {
+    const TABLE: &'static [u8] = machine_records::DOORS;
+
+    fn group(self) -> String {
+        String::new()
+    }
 }

@@ -9,9 +9,8 @@ use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
-use crate::partners::guests;
 use crate::sites::{people, rights};
-use crate::{StateRead, invitations, members};
+use crate::{StateRead, foreign_members, invitations, members};
 
 /// People whom one invitation lets in.
 const USES_MAX: u32 = 1000;
@@ -83,7 +82,7 @@ pub(super) fn permission(invitation: &Invitation) -> Permission {
 
 /// Whether it is the one by which a partner's member lets a device in here.
 pub(super) fn is_of_guest(state: &dyn StateRead, made_by: &str, invitation: &Invitation) -> bool {
-    invitation.member_id == made_by && guests::of_member(state, made_by).is_some()
+    invitation.member_id == made_by && foreign_members::guest(state, made_by).is_some()
 }
 
 /// Makes it, and says its id.

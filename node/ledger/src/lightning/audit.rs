@@ -8,7 +8,7 @@ use dctrl_proto::v1::{LightningInvoice, Vend, VendState};
 use super::{debt, invoices, keys, takers};
 use crate::core::audit::Findings;
 use crate::core::tables;
-use crate::{StateRead, books, vends};
+use crate::{StateRead, books, vend_records};
 
 pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
     let mut held = BTreeMap::<String, i64>::new();
@@ -33,7 +33,7 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
             format!("Node {} shows another debt than the books.", node.id)
         });
     }
-    for vend in tables::rows::<Vend>(state, vends::keys::VENDS) {
+    for vend in tables::rows::<Vend>(state, vend_records::VENDS) {
         let Some(invoice) = &vend.lightning else {
             continue;
         };

@@ -10,7 +10,7 @@ use super::keys;
 use crate::core::audience::{Audience, Whose};
 use crate::core::facts::{Fact, Source};
 use crate::core::tables;
-use crate::{StateRead, machines};
+use crate::{StateRead, machine_records};
 
 pub(super) const NODES: Source = Source {
     number: 19,
@@ -37,7 +37,7 @@ fn whose(state: &dyn StateRead, event: &Event) -> Whose {
     else {
         return Whose::Members(Vec::new());
     };
-    match machines::find(state, &invoice.machine_id) {
+    match machine_records::find(state, &invoice.machine_id) {
         Ok(machine) => Whose::AtSite {
             member_id: invoice.operator_id.clone(),
             site_id: machine.site,

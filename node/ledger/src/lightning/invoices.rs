@@ -8,7 +8,7 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, exists, not_found, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{StateRead, payments, vends};
+use crate::{StateRead, payments, vend_records, vends};
 
 /// Blocks of bitcoin that must be left to claim in. With one, any block would be too late.
 const ROOM_BLOCKS: u32 = 2;
@@ -78,7 +78,7 @@ pub(super) fn keep(scope: &mut Scope<'_>, invoice: &mut LightningInvoice) {
 pub(super) fn save(scope: &mut Scope<'_>, mut invoice: LightningInvoice) {
     keep(scope, &mut invoice);
     if !invoice.is_top_up() {
-        let mut vend = tables::must(vends::find(scope, &invoice.id));
+        let mut vend = tables::must(vend_records::find(scope, &invoice.id));
         vend.lightning = Some(invoice);
         vends::save(scope, &vend);
     }

@@ -12,7 +12,7 @@ use crate::core::scope::Scope;
 use crate::core::spent::Cap;
 use crate::core::{money, tables};
 use crate::payouts::shares;
-use crate::{StateRead, books, machines, vends};
+use crate::{StateRead, books, machine_records, vend_records, vends};
 
 /// What may go back at one machine in a day although the goods may have come out. Without it,
 /// whoever pulls the plug at the right moment could empty the machine.
@@ -26,7 +26,7 @@ fn doubts(scope: &Scope<'_>) -> Cap {
 
 /// A price was quoted: asks the machine for a hash, if a node can take the payment.
 pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
-    let site = tables::must(machines::find(scope, &vend.machine_id)).site;
+    let site = tables::must(machine_records::find(scope, &vend.machine_id)).site;
     let sats = vend.price_sats;
     let serving = takers::all(scope).filter(|node| takers::serves(scope, node, &site));
     let Some(node) = serving.min_by_key(|node| takers::hindrance(node, sats).is_some()) else {
@@ -74,7 +74,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, vend: &mut Vend) {
 
 /// The node holds the price: the vend waits for its machine.
 pub(super) fn hold(scope: &mut Scope<'_>, mut invoice: LightningInvoice) {
-    let mut vend = tables::must(vends::find(scope, &invoice.id));
+    let mut vend = tables::must(vend_records::find(scope, &invoice.id));
     debt::hold(scope, &invoice, &books::vend(&vend));
     invoice.set_state(Held);
     invoices::keep(scope, &mut invoice);
@@ -148,7 +148,7 @@ pub(crate) fn doubt(scope: &mut Scope<'_>, vend: &mut Vend, has_receipt: bool, w
 
 /// A payment is held no longer, unless its order is out: that has its own end.
 pub(super) fn let_go(scope: &mut Scope<'_>, id: &str, why: &str) {
-    let mut vend = tables::must(vends::find(scope, id));
+    let mut vend = tables::must(vend_records::find(scope, id));
     match vend.state() {
         Authorised => {
             vends::leave_queue(scope, &vend);

@@ -4,9 +4,10 @@ use dctrl_proto::v1::InvoiceState::Claiming;
 use dctrl_proto::v1::LightningInvoice;
 
 use super::{debt, invoices, keys, takers};
+use crate::core::feature;
 use crate::core::scope::Scope;
 use crate::tabs::purse::{self, Purse};
-use crate::{StateRead, books, dues};
+use crate::{StateRead, books};
 
 /// The largest top-up that a node takes now.
 #[must_use]
@@ -33,13 +34,11 @@ pub(super) fn end(scope: &mut Scope<'_>, invoice: &LightningInvoice, claimed: bo
     if claimed {
         debt::take(scope, invoice);
         if invoice.for_dues {
-            return dues::money::receive(
-                scope,
-                &invoice.id,
-                books::TOP_UPS,
-                &invoice.member_id,
-                invoice.sats,
-            );
+            let (id, member_id) = (&invoice.id, &invoice.member_id);
+            for feature in feature::all() {
+                (feature.dues_received)(scope, id, books::TOP_UPS, member_id, invoice.sats);
+            }
+            return;
         }
         let tab = Purse::tab(&invoice.member_id);
         purse::give(

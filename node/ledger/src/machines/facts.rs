@@ -6,13 +6,13 @@ use dctrl_proto::v1::{Machine, MachineChanged};
 use crate::core::audience::Audience;
 use crate::core::facts::{Fact, Source};
 use crate::core::tables;
-use crate::machines::keys;
+use crate::machine_records;
 
 pub(crate) const MACHINES: Source = Source {
     number: 7,
     topic: "machine.",
     audience: Audience::Machine,
-    table: keys::MACHINES,
+    table: machine_records::MACHINES,
     fact: |_, key, value| Some(machine(tables::decode(key, value))),
 };
 

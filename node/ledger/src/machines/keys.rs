@@ -1,16 +1,11 @@
 //! Keys of machines.
 
-use crate::core::keys::text;
+use crate::machine_records;
 
-pub(crate) const MACHINES: &[u8] = b"machine/";
 const MACHINE_RECEIPTS: &[u8] = b"machine-receipt/";
 
 /// Where all of its rows are.
-pub(crate) const TABLES: &[&[u8]] = &[MACHINES, MACHINE_RECEIPTS];
-
-pub(crate) fn machine(id: &str) -> Vec<u8> {
-    text(MACHINES, id)
-}
+pub(crate) const TABLES: &[&[u8]] = &[machine_records::MACHINES, MACHINE_RECEIPTS];
 
 /// The machine's own receipt for an order.
 pub(crate) fn machine_receipt(machine_id: &str, incarnation: u32, sequence: u64) -> Vec<u8> {

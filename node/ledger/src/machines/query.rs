@@ -3,13 +3,13 @@
 use dctrl_proto::v1::{Machine, MachineView, Refusal};
 
 use crate::catalogue::query::slots;
-use crate::core::audience::{self, Reader};
+use crate::core::audience::Reader;
 use crate::core::page::{Page, kept_by_id};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::machines::{facts, keys, sellable};
+use crate::machines::{facts, sellable};
 use crate::sites::{self, rights};
-use crate::{StateRead, conditions, doors};
+use crate::{StateRead, conditions, machine_records, visibility};
 
 /// Machines by id, each with its slots and why it cannot be sold from; only `machine_id`
 /// unless it is empty. What a machine is busy with is shown to whoever may follow it.
@@ -27,14 +27,14 @@ pub fn machines(
     let page = match machine_id {
         "" => kept_by_id(
             state,
-            keys::MACHINES,
+            machine_records::MACHINES,
             limit,
             after,
             is_known,
             |one: &Machine| one.id.clone(),
         ),
         id => Page {
-            rows: super::find(state, id)
+            rows: machine_records::find(state, id)
                 .into_iter()
                 .filter(is_known)
                 .collect(),
@@ -61,7 +61,9 @@ pub fn machines_at(
         site_ids.extend(sites::query::unowned_places(state));
     }
     let ids = sites::query::machine_ids(state, &site_ids);
-    let found = ids.iter().map(|id| tables::must(super::find(state, id)));
+    let found = ids
+        .iter()
+        .map(|id| tables::must(machine_records::find(state, id)));
     let known = found.filter(|machine| is_known(state, reader, machine));
     views(state, reader, known.collect(), now_ms)
 }
@@ -69,8 +71,9 @@ pub fn machines_at(
 /// The machines that may follow the bus. A door that is switched off has to hear of that, or it
 /// would go on opening by its list.
 pub fn listening_machines(state: &dyn StateRead) -> impl Iterator<Item = Machine> {
-    let listens = move |one: &Machine| one.enabled || doors::find(state, &one.id).is_some();
-    tables::rows(state, keys::MACHINES).filter(listens)
+    let listens =
+        move |one: &Machine| one.enabled || machine_records::door(state, &one.id).is_some();
+    tables::rows(state, machine_records::MACHINES).filter(listens)
 }
 
 fn is_known(state: &dyn StateRead, reader: &Reader, machine: &Machine) -> bool {
@@ -90,7 +93,7 @@ fn views(
     let scope = Scope::open(state, 0, now_ms);
     let view = scope.view();
     let show = |mut machine: Machine| {
-        let door = doors::find(state, &machine.id);
+        let door = machine_records::door(state, &machine.id);
         let works = match door {
             Some(_) => sellable::require_alive(&view, &machine),
             None => sellable::require(&view, &machine),
@@ -99,7 +102,7 @@ fn views(
             Ok(()) => String::new(),
             Err(refusal) => refusal.message,
         };
-        let follows = audience::shows(state, reader, || facts::machine(machine.clone()));
+        let follows = visibility::shows(state, reader, || facts::machine(machine.clone()));
         if !follows {
             machine.outstanding_vend.clear();
             machine.queue.clear();
@@ -107,7 +110,13 @@ fn views(
         MachineView {
             slots: slots(state, &machine.id),
             not_sellable,
-            door: door.map(|door| if follows { door } else { doors::outside(door) }),
+            door: door.map(|door| {
+                if follows {
+                    door
+                } else {
+                    machine_records::public_door(door)
+                }
+            }),
             condition: follows.then(|| conditions::of(state, &machine.id)),
             machine: Some(machine),
         }
@@ -120,5 +129,5 @@ fn views(
 /// # Errors
 /// NOTFOUND.
 pub fn machine(state: &dyn StateRead, id: &str) -> Result<Machine, Refusal> {
-    super::find(state, id)
+    machine_records::find(state, id)
 }

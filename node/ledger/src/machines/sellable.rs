@@ -5,7 +5,7 @@ use dctrl_proto::v1::{FederationPart, Machine, Refusal};
 use crate::core::decided;
 use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::scope::View;
-use crate::vends;
+use crate::vend_records;
 
 /// Slots that a refusal names at most: it is kept in a receipt.
 const NAMED_MAX: usize = 12;
@@ -83,6 +83,6 @@ fn named(slots: &[String]) -> String {
 
 /// Whether the order that is out has passed its time without a receipt.
 fn waits_for_a_lost_receipt(view: &View<'_>, machine: &Machine) -> bool {
-    let vend = vends::find(view.state, &machine.outstanding_vend);
+    let vend = vend_records::find(view.state, &machine.outstanding_vend);
     vend.is_ok_and(|vend| !crate::vends::is_ordered(vend.state()))
 }

@@ -6,8 +6,8 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Addon, Machine, MailKind, Payout, PayoutState, Release, Vend, Webhook};
 
 use crate::core::scope::Scope;
-use crate::sites::rights;
-use crate::{machines, mail, members, sites};
+use crate::sites::{self, rights};
+use crate::{machine_records, mail, members};
 
 /// The copayers whom a payout awaits, whenever it awaits something else of them.
 pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, payout: &Payout) {
@@ -27,7 +27,7 @@ pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, pay
 
 /// Those who can decide an uncertain vend.
 pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
-    let site_id = machines::find(scope, &vend.machine_id)
+    let site_id = machine_records::find(scope, &vend.machine_id)
         .unwrap_or_default()
         .site;
     for id in in_charge(scope, &site_id, Permission::Resolve) {

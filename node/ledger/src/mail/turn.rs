@@ -8,8 +8,8 @@ use dctrl_proto::mail::Lane;
 use dctrl_proto::v1::{DataKeeper, MemberMail};
 
 use crate::executors::{self, First};
-use crate::persons::keepers;
-use crate::{StateRead, clubs, persons};
+use crate::persons::{self, keepers};
+use crate::{StateRead, club_records};
 
 /// How much later than the one before it a successor may take a mail.
 const TURN_MS: u64 = 15_000;
@@ -43,7 +43,7 @@ pub(super) fn from_ms(
 /// `at_ms`, or the end of the club's quiet hours in which that lies.
 pub(super) fn after_quiet(state: &dyn StateRead, mail: &MemberMail, at_ms: u64) -> u64 {
     let Some(club) =
-        clubs::find(state, &mail.site_id).filter(|_| mail.kind().lane() != Lane::Urgent)
+        club_records::find(state, &mail.site_id).filter(|_| mail.kind().lane() != Lane::Urgent)
     else {
         return at_ms;
     };

@@ -2,12 +2,12 @@
 
 use dctrl_proto::v1::Member;
 
+use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::scope::Scope;
-use crate::core::tables;
+use crate::core::{feature, tables};
 use crate::members::{facts, find, keys};
-use crate::{StateRead, dues};
 
 /// Most keys of one member.
 pub(crate) const KEYS_MAX: usize = 16;
@@ -42,7 +42,9 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
     let is_same = before.status == member.status;
     scope.tell(facts::member(member));
     if !is_same {
-        dues::review(scope, &before.id);
+        for feature in feature::all() {
+            (feature.member_status_changed)(scope, &before.id);
+        }
     }
 }
 

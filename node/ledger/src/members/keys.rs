@@ -1,17 +1,13 @@
 //! Keys of members.
 
 use crate::core::keys::text;
+pub(crate) use crate::core::keys::{MEMBERS, member};
 
-pub(crate) const MEMBERS: &[u8] = b"member/";
 const SPENT: &[u8] = b"key-spent/";
 const RECOVERING: &[u8] = b"recovering/";
 
 /// Where all of its rows are.
 pub(crate) const TABLES: &[&[u8]] = &[MEMBERS, SPENT, RECOVERING];
-
-pub(crate) fn member(id: &str) -> Vec<u8> {
-    text(MEMBERS, id)
-}
 
 /// What a key with limits has taken from the tab lately.
 pub(crate) fn spent(key: &[u8]) -> Vec<u8> {

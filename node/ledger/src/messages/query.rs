@@ -7,7 +7,7 @@ use dctrl_proto::v1::{ListMessagesRequest, MessageList, Refusal, SiteMessage};
 use crate::core::audience::{self, Reader};
 use crate::core::refuse::denied;
 use crate::core::{page, tables};
-use crate::{StateRead, messages};
+use crate::{StateRead, messages, visibility};
 
 /// Those of a site before a time, the newest first.
 ///
@@ -26,7 +26,7 @@ pub fn messages(
             ..SiteMessage::default()
         })
     };
-    if !audience::shows(state, reader, any) {
+    if !visibility::shows(state, reader, any) {
         return Err(denied(
             "reader.role",
             "Messages are for the members of their site.",
@@ -43,7 +43,7 @@ pub fn messages(
         tables::decode,
         |one| {
             looked_at.set(one.time_ms);
-            audience::shows(state, reader, || messages::fact(one.clone()))
+            visibility::shows(state, reader, || messages::fact(one.clone()))
         },
         time,
     )

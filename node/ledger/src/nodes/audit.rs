@@ -3,17 +3,14 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::proposal::proposal_digest;
-use dctrl_proto::v1::{
-    ChainVote, LedgerMeta, NodeProposal, NodeRoster, Payment, PaymentState, PriceVotes,
-    RosterChange,
-};
+use dctrl_proto::v1::{LedgerMeta, NodeProposal, NodeRoster, RosterChange};
 
+use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
 use crate::core::caller::{Principal, keys_of_nodes};
 use crate::core::tables;
 use crate::core::votes::quorum_of;
 use crate::nodes::{self, keys};
-use crate::{StateRead, payments, prices};
 
 /// Looks at a roster that a block makes.
 pub(super) fn look(change: &Change<'_>, _: &mut Sums) {
@@ -30,9 +27,6 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
     history_is_approved(state, &meta, found);
     keys_are_the_present_nodes(state, found);
     proposals_are_what_was_approved(state, &meta, found);
-    if meta.votes_roster_number == meta.roster_number {
-        votes_are_of_present_nodes(state, &meta.seats, found);
-    }
     for table in [keys::NODES_LEAVING, keys::NODES_RENEWING] {
         found.expect(state.scan(table, None, 1).is_empty(), || {
             "A node goes on leaving or changing its disk after its block.".to_owned()
@@ -154,31 +148,12 @@ fn proposals_are_what_was_approved(state: &dyn StateRead, meta: &LedgerMeta, fou
     }
 }
 
-/// Payments that can still change; the others are not looked at any more.
-fn is_open(payment: &Payment) -> bool {
-    use PaymentState::{Confirmed, Reported, Seen};
-    matches!(payment.state(), Reported | Seen | Confirmed)
-}
-
-fn votes_are_of_present_nodes(state: &dyn StateRead, seats: &[u32], found: &mut Findings) {
-    let mut voted: BTreeSet<u32> = BTreeSet::new();
-    voted.extend(
-        payments::tip(state)
-            .votes
-            .iter()
-            .map(|vote: &ChainVote| vote.node),
-    );
-    for votes in tables::rows::<PriceVotes>(state, prices::keys::PRICE_VOTES) {
-        voted.extend(votes.votes.iter().map(|vote| vote.node));
-    }
-    for payment in tables::rows::<Payment>(state, payments::keys::PAYMENTS).filter(is_open) {
-        voted.extend(payment.votes.iter().map(|vote| vote.node));
-    }
-    for (key, _) in tables::walk(state, payments::keys::REPORTED) {
-        voted.insert(payments::keys::parse_reported(&key));
-    }
-    let gone: Vec<&u32> = voted.iter().filter(|seat| !seats.contains(seat)).collect();
-    found.expect(gone.is_empty(), || {
+/// Checks that the votes which a feature counts are from present nodes, unless a recount is pending.
+pub(crate) fn votes(state: &dyn StateRead, voted: &BTreeSet<u32>, found: &mut Findings) {
+    let meta = tables::meta(state);
+    let is_recounted = meta.votes_roster_number == meta.roster_number;
+    let gone: Vec<&u32> = voted.iter().filter(|it| !meta.seats.contains(it)).collect();
+    found.expect(!is_recounted || gone.is_empty(), || {
         format!("Votes of the seats {gone:?} count, which nobody holds.")
     });
 }

@@ -10,7 +10,7 @@ use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::wording::quoted;
 use crate::core::{ids, public_key};
 use crate::nodes::{NODES_MAX, keys};
-use crate::{StateRead, machines};
+use crate::{StateRead, machine_records};
 
 /// Longest endpoint, bytes.
 const ENDPOINT_BYTES_MAX: usize = 128;
@@ -178,7 +178,8 @@ pub(crate) fn require_free(state: &dyn StateRead, change: &NodeChange) -> Result
     if curve_key.is_empty() {
         return Ok(());
     }
-    let holder: Vec<Machine> = machines::BY_CURVE_KEY.first(state, &hex::encode(curve_key), 1);
+    let holder: Vec<Machine> =
+        machine_records::BY_CURVE_KEY.first(state, &hex::encode(curve_key), 1);
     holder.first().map_or(Ok(()), |machine| {
         let message = format!("Machine {} has this CURVE key.", machine.id);
         Err(exists("node.curve_key", message))

@@ -3,12 +3,12 @@
 use dctrl_consensus::Roster;
 use dctrl_proto::v1::{Member, MemberStatus, Partner, PartnerAgree, PartnerCard, Refusal};
 
-use super::{all, find, keys, money, save};
+use super::{all, find, money, save};
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::members;
+use crate::{foreign_members, members};
 
 /// Each block looks at all of them.
 const PARTNERS_MAX: usize = 16;
@@ -140,7 +140,7 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, agree: &PartnerAgree) {
         Some(known) if known.roster == card.roster => {}
         Some(_) => partner.roster_after = 0,
         None => {
-            scope.put_bytes(keys::foreign(&agree.id), &[]);
+            scope.put_bytes(foreign_members::key(&agree.id), &[]);
             let member = Member {
                 id: agree.id.clone(),
                 name: card.name.clone(),

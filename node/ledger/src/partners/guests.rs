@@ -4,7 +4,7 @@
 
 use dctrl_consensus::BlockHeader;
 use dctrl_proto::partner::guest_id;
-use dctrl_proto::site::{Permission, is_office};
+use dctrl_proto::site::is_office;
 use dctrl_proto::v1::{
     Guest, Invitation, Member, MemberStatus, Partner, PartnerCall, Projection, Refusal,
 };
@@ -17,9 +17,9 @@ use crate::core::refuse::{denied, ensure};
 use crate::core::scope::Scope;
 use crate::core::{ids, public_key, tables};
 use crate::invitations::{self, issue};
-use crate::sites::{self, people, rights};
+use crate::sites::{self, people};
 use crate::tabs::purse::{self, Purse};
-use crate::{StateRead, members};
+use crate::{StateRead, foreign_members, members};
 
 /// Of one partner, with those who are guests no more.
 const GUESTS_MAX: u32 = 2_000;
@@ -44,7 +44,7 @@ pub(super) static RESTS: Queue = Queue {
     table: keys::RESTS,
     times: Some(keys::REST_TIMES),
     fire: |scope, member_id| {
-        let guest = of_member(scope, member_id).expect("a guest stays");
+        let guest = foreign_members::guest(scope, member_id).expect("a guest stays");
         change(scope, &guest.partner_id.clone(), |scope, partner| {
             review(scope, partner, guest)
         });
@@ -55,34 +55,8 @@ pub(super) fn find(state: &dyn StateRead, partner_id: &str, home_id: &str) -> Op
     tables::read(state, &keys::guest(partner_id, home_id))
 }
 
-pub(crate) fn of_member(state: &dyn StateRead, member_id: &str) -> Option<Guest> {
-    tables::read(
-        state,
-        &state
-            .get(&keys::foreign(member_id))
-            .filter(|key| !key.is_empty())?,
-    )
-}
-
 pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<Guest> {
     tables::rows(state, &keys::guest(partner_id, "")).collect()
-}
-
-/// Whether a member is a guest, or stands for a partner.
-pub(crate) fn is_foreign(state: &dyn StateRead, member_id: &str) -> bool {
-    state.get(&keys::foreign(member_id)).is_some()
-}
-
-/// Refuses to give such a one what only our members have.
-pub(crate) fn require_ours(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
-    ensure(!is_foreign(state, member_id), || {
-        denied(
-            "guest.foreign",
-            format!(
-                "{member_id} is of another federation, and gets money and roles by its contract only."
-            ),
-        )
-    })
 }
 
 /// Refuses what a guest does not sign, and all to the member that stands for a partner.
@@ -92,28 +66,12 @@ pub(crate) fn require_allowed(
     action: &str,
 ) -> Result<(), Refusal> {
     let may = state
-        .get(&keys::foreign(member_id))
+        .get(&foreign_members::key(member_id))
         .is_none_or(|guest| !guest.is_empty() && ALLOWED.contains(&action));
     ensure(may, || {
         denied(
             "guest.action",
             "A guest buys and opens doors here. Do everything else at home.",
-        )
-    })
-}
-
-/// Refuses a guest's purse where they are not welcome.
-pub(crate) fn require_welcome(
-    state: &dyn StateRead,
-    member_id: &str,
-    site_id: &str,
-) -> Result<(), Refusal> {
-    let may =
-        !is_foreign(state, member_id) || rights::has(state, member_id, site_id, Permission::Tab);
-    ensure(may, || {
-        denied(
-            "guest.welcome",
-            "This site is not open to your federation now, or it does not vouch for you.",
         )
     })
 }
@@ -152,7 +110,7 @@ fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, told: &Projection) -> 
         .filter(|_| partner.guests_ever < GUESTS_MAX)?;
     partner.guests_ever += 1;
     scope.put_bytes(
-        keys::foreign(&id),
+        foreign_members::key(&id),
         &keys::guest(&partner.id, &told.member_id),
     );
     let member = Member {
@@ -207,7 +165,10 @@ fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, told: &Projection) {
     let member_id = &guest.member_id;
     if !told.key.is_empty() && Principal::find(scope, &told.key).is_none() {
         let member = tables::must(members::require(scope, member_id));
-        members::save(scope, with_key(member, &told.key, scope.time_ms()));
+        members::save(
+            scope,
+            foreign_members::with_key(member, &told.key, scope.time_ms()),
+        );
     }
     let invitation = Invitation {
         key: told.invitation_key.clone(),
@@ -223,21 +184,6 @@ fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, told: &Projection) {
         );
         issue::carry_out(scope, invitation, member_id);
     }
-}
-
-/// A guest with one more device. Where there is no room, it takes the place of the first one.
-pub(crate) fn with_key(mut member: Member, key: &[u8], time_ms: u64) -> Member {
-    if member.key.is_empty() || member.keys.len() + 1 >= members::KEYS_MAX {
-        member.key = key.to_vec();
-    } else {
-        member.keys.push(dctrl_proto::v1::MemberKey {
-            key: key.to_vec(),
-            label: "from home".to_owned(),
-            since_ms: time_ms,
-            ..Default::default()
-        });
-    }
-    member
 }
 
 /// Who has lost a key at home must not stay in here.

@@ -1,6 +1,7 @@
 //! Keys of partners.
 
 use crate::core::keys::text;
+use crate::foreign_members;
 
 pub(super) const PARTNERS: &[u8] = b"partner/";
 pub(super) const DISPATCHES: &[u8] = b"dispatch/";
@@ -8,7 +9,6 @@ pub(super) const CALLS: &[u8] = b"partner-call/";
 pub(super) const VISITS: &[u8] = b"partner-visit/";
 pub(super) const GUESTS: &[u8] = b"partner-guest/";
 const LETTERS: &[u8] = b"partner-letter/";
-const FOREIGN: &[u8] = b"partner-member/";
 const SPENT: &[u8] = b"partner-spent/";
 pub(super) const CALL_DEADLINES: &[u8] = b"partner-deadline/";
 pub(super) const CALL_TIMES: &[u8] = b"partner-deadline-at/";
@@ -26,7 +26,7 @@ pub(super) const TABLES: &[&[u8]] = &[
     VISITS,
     GUESTS,
     LETTERS,
-    FOREIGN,
+    foreign_members::FOREIGN,
     SPENT,
     CALL_DEADLINES,
     CALL_TIMES,
@@ -62,11 +62,6 @@ pub(super) fn visit(partner_id: &str, member_id: &str) -> Vec<u8> {
 /// By their id at home.
 pub(super) fn guest(partner_id: &str, home_id: &str) -> Vec<u8> {
     text(GUESTS, &format!("{partner_id}/{home_id}"))
-}
-
-/// Of a member who is none of ours: the key of the guest, or nothing for a partner itself.
-pub(super) fn foreign(member_id: &str) -> Vec<u8> {
-    text(FOREIGN, member_id)
 }
 
 pub(super) fn spent(partner_id: &str, member_id: &str) -> Vec<u8> {

@@ -16,9 +16,8 @@ use crate::core::money::SATS_MAX;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::tabs::purse::{self, Purse};
-use crate::{StateRead, payouts};
+use crate::{StateRead, foreign_members, payouts};
 
-pub(crate) const LIABILITIES: &str = "liability:partner";
 /// Sent, and received, since the last statement.
 const SENT: &str = "liability:partner:";
 const RECEIVED: &str = "asset:partner:";
@@ -68,7 +67,7 @@ fn net_sats(state: &dyn StateRead, partner: &Partner) -> i64 {
         .sum()
 }
 
-/// What is owed to partners, in the place of the accounts that begin with [`LIABILITIES`]: these are
+/// What is owed to partners, in the place of the accounts that begin with [`books::PARTNER_LIABILITIES`]: these are
 /// not set off, and a partner can fill some of them by its word alone.
 pub(crate) fn owed_sats(state: &dyn StateRead) -> i64 {
     let owed = |partner: Partner| (signed(partner.held_sats) - net_sats(state, &partner)).max(0);
@@ -93,7 +92,7 @@ pub(super) fn send(
     home_id: &str,
     sats: u64,
 ) {
-    let homeward = guests::of_member(scope, member_id).is_some();
+    let homeward = foreign_members::guest(scope, member_id).is_some();
     let text = format!(
         "{} {}",
         if homeward {

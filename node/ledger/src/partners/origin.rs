@@ -5,9 +5,10 @@ use dctrl_consensus::{BlockHeader, Certificate, Roster, RosterChain, RosterStep}
 use dctrl_proto::partner::dispatch_key;
 use dctrl_proto::v1::{Dispatch, Partner, PartnerDeliver, Refusal, RowProof};
 
+use crate::StateRead;
 use crate::core::refuse::{ensure, not_found, unauth};
 use crate::core::{tables, wire};
-use crate::{StateRead, replay};
+use crate::nodes::consensus;
 
 /// What was proven.
 pub(crate) struct Proven {
@@ -67,7 +68,7 @@ fn said(
     let dispatch: Dispatch = wire::decode("Dispatch", &proof.value, rules).map_err(forged)?;
     let is_ours = proof.key == dispatch_key(own)
         && dispatch.destination == own
-        && replay::cluster(&dispatch.origin) == chain.cluster();
+        && consensus::cluster(&dispatch.origin) == chain.cluster();
     ensure(is_ours, || {
         unauth(
             "origin.destination",
@@ -91,7 +92,7 @@ pub(super) fn prove(
     rules: u32,
 ) -> Result<Proven, Refusal> {
     let mut partner = find(state, &deliver.origin)?;
-    let mut chain = RosterChain::new(replay::cluster(&deliver.origin), roster(&partner));
+    let mut chain = RosterChain::new(consensus::cluster(&deliver.origin), roster(&partner));
     let has_moved = advance(&mut chain, &mut partner, &deliver.steps)?;
     let proof = deliver
         .proof

@@ -3,9 +3,10 @@
 use dctrl_consensus::{Roster, RosterChain};
 use dctrl_proto::v1::{Guest, Partner, Refusal};
 
-use super::{all, guests, letters, origin};
+use super::{all, letters, origin};
 use crate::core::audience::{self, Reader};
-use crate::{StateRead, executors, replay};
+use crate::nodes::consensus;
+use crate::{StateRead, executors, foreign_members};
 
 /// How much later than the one before it a successor carries letters.
 const TURN_MS: u64 = 2_000;
@@ -32,7 +33,7 @@ pub fn origin(
     steps: &[Vec<u8>],
 ) -> Result<(Partner, Roster), Refusal> {
     let mut partner = origin::find(state, cluster)?;
-    let mut chain = RosterChain::new(replay::cluster(cluster), origin::roster(&partner));
+    let mut chain = RosterChain::new(consensus::cluster(cluster), origin::roster(&partner));
     origin::advance(&mut chain, &mut partner, steps)?;
     let roster = chain.newest().clone();
     Ok((partner, roster))
@@ -48,5 +49,5 @@ pub fn guest(
     member_id: &str,
 ) -> Result<Option<Guest>, Refusal> {
     audience::require_self(reader, member_id)?;
-    Ok(guests::of_member(state, member_id))
+    Ok(foreign_members::guest(state, member_id))
 }

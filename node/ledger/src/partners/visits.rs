@@ -7,8 +7,8 @@ use super::{facts, keys, letters, money};
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::members::limits;
-use crate::{StateRead, clubs, members, tabs};
+use crate::members::{self, limits};
+use crate::{StateRead, club_records, tabs};
 
 pub(super) fn find(
     state: &dyn StateRead,
@@ -29,7 +29,7 @@ pub(super) fn save(scope: &mut Scope<'_>, visit: PartnerVisit) {
 
 pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &str) -> bool {
     members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
-        && clubs::require_unlocked(state, member_id).is_ok()
+        && club_records::require_unlocked(state, member_id).is_ok()
 }
 
 /// Tells the partner. An invitation is told once.

@@ -10,7 +10,7 @@ use super::{all, calls, guests, keys, letters, money, save, visits};
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{books, clubs, members, tabs};
+use crate::{books, club_records, foreign_members, members, tabs};
 
 /// A partner is asked to vouch so often within the silence that is borne.
 const PROBES: u64 = 3;
@@ -27,7 +27,7 @@ fn touched(scope: &Scope<'_>) -> BTreeSet<String> {
     let balances = books::keys::account(books::TABS);
     let tables = [
         members::keys::MEMBERS,
-        clubs::MEMBERSHIPS,
+        club_records::MEMBERSHIPS,
         tabs::keys::TABS,
         &balances,
     ];
@@ -57,7 +57,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
             if let Some(visit) = visits::find(scope, &partner.id, &id) {
                 visits::review(scope, &mut partner, visit);
             } else if let Some(guest) =
-                guests::of_member(scope, &id).filter(|it| it.partner_id == partner.id)
+                foreign_members::guest(scope, &id).filter(|it| it.partner_id == partner.id)
             {
                 guests::review(scope, &mut partner, guest);
             }

@@ -1,12 +1,15 @@
 //! Whether the books have what the counted payments say.
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::v1::Payment;
+use dctrl_proto::v1::PaymentState::{Confirmed, Reported, Seen};
 
 use super::account;
 use crate::core::audit::{Change, Findings, Sums};
 use crate::core::tables;
 use crate::payments::keys;
-use crate::{StateRead, books};
+use crate::{StateRead, books, nodes};
 
 /// Looks at a payment that a block has changed.
 pub(super) fn look(change: &Change<'_>, sums: &mut Sums) {
@@ -20,11 +23,17 @@ pub(super) fn look(change: &Change<'_>, sums: &mut Sums) {
     }
 }
 
-/// Counts every payment.
+/// Counts every payment, and checks the votes that still matter.
 pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
+    let mut voted: BTreeSet<u32> = super::tip(state).votes.iter().map(|it| it.node).collect();
     for payment in tables::rows::<Payment>(state, keys::PAYMENTS) {
         count(&payment, 1, &mut found.sums);
+        if matches!(payment.state(), Reported | Seen | Confirmed) {
+            voted.extend(payment.votes.iter().map(|vote| vote.node));
+        }
     }
+    voted.extend(tables::walk(state, keys::REPORTED).map(|(key, _)| keys::parse_reported(&key)));
+    nodes::audit::votes(state, &voted, found);
 }
 
 /// The money that a counted payment has brought to the chain's accounts.

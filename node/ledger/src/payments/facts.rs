@@ -7,7 +7,7 @@ use crate::core::audience::{Audience, Whose};
 use crate::core::facts::{Fact, Source};
 use crate::core::tables;
 use crate::payments::keys;
-use crate::{StateRead, vends};
+use crate::{StateRead, vend_records};
 
 pub(crate) const TIP: Source = Source {
     number: 0,
@@ -37,8 +37,8 @@ fn whose(state: &dyn StateRead, event: &Event) -> Whose {
         Event::Payment(changed) => changed.payment.as_ref(),
         _ => None,
     };
-    match payment.map(|one| vends::find(state, &one.vend_id)) {
-        Some(Ok(vend)) => vends::facts::whose(&vend),
+    match payment.map(|one| vend_records::find(state, &one.vend_id)) {
+        Some(Ok(vend)) => vend_records::whose(&vend),
         _ => Whose::of(payment.map(|one| &one.member_id), ""),
     }
 }

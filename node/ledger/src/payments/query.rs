@@ -2,11 +2,11 @@
 
 use dctrl_proto::v1::{ChainTip, Outpoint, Payment, Refusal, Vend};
 
-use crate::core::audience::{self, Reader};
+use crate::core::audience::Reader;
 use crate::core::page::{Page, bad_cursor, between, filtered};
 use crate::core::tables;
 use crate::payments::{facts, keys};
-use crate::{StateRead, vends};
+use crate::{StateRead, vend_records, visibility};
 
 /// The agreed best block; height 0 without hash where there is none yet.
 #[must_use]
@@ -41,8 +41,8 @@ pub fn payments(
     let keep = |payment: &Payment| {
         let of = |vend: Vend| vend.machine_id == machine_id;
         let of_machine =
-            machine_id.is_empty() || vends::find(state, &payment.vend_id).is_ok_and(of);
-        of_machine && audience::shows(state, reader, || facts::payment(payment.clone()))
+            machine_id.is_empty() || vend_records::find(state, &payment.vend_id).is_ok_and(of);
+        of_machine && visibility::shows(state, reader, || facts::payment(payment.clone()))
     };
     let cursor = |payment: &Payment| {
         let outpoint = payment.outpoint.clone().unwrap_or_default();

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use dctrl_proto::v1::{ChainTip, ChainVote};
 
 use super::recount;
+use crate::core::feature;
 use crate::core::scope::Scope;
 use crate::core::votes::Federation;
 use crate::payments::{self, facts, keys};
-use crate::{dues, payouts};
 
 /// Takes in a node's best block.
 pub(crate) fn observe_tip(scope: &mut Scope<'_>, vote: ChainVote) {
@@ -55,8 +55,9 @@ fn agree(votes: &[ChainVote], federation: &Federation) -> Option<(u32, Vec<u8>)>
 fn tell(scope: &mut Scope<'_>, tip: &ChainTip) {
     scope.tell(facts::tip(tip.clone()));
     recount::all(scope, keys::CONFIRMING);
-    payouts::tip_moved(scope);
-    dues::chain::tip_moved(scope);
+    for feature in feature::all() {
+        (feature.tip_moved)(scope);
+    }
 }
 
 #[cfg(test)]

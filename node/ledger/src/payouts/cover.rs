@@ -15,8 +15,8 @@ use super::source::Source;
 use crate::core::index::Total;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::View;
-use crate::core::tables;
-use crate::{StateRead, books, partners};
+use crate::core::{feature, tables};
+use crate::{StateRead, books};
 
 /// The credits in all liability accounts, but for those of payouts and partners.
 pub(super) static OWED: Total = Total {
@@ -26,7 +26,7 @@ pub(super) static OWED: Total = Total {
         let name = books::keys::parse_account(key);
         let counts = name.starts_with(books::LIABILITIES)
             && !name.starts_with(books::RESERVED)
-            && !name.starts_with(partners::money::LIABILITIES);
+            && !name.starts_with(books::PARTNER_LIABILITIES);
         if counts {
             credit(&tables::decode(key, value))
         } else {
@@ -42,8 +42,11 @@ fn credit(account: &Account) -> i64 {
 /// Credits in all liability accounts: owed to people, and reserved for payouts.
 fn owed(state: &dyn StateRead) -> (i64, i64) {
     let reserved = books::query::balances(state, books::RESERVED);
+    let to_partners: i64 = feature::all()
+        .map(|it| (it.owed_to_partners_sats)(state))
+        .sum();
     let mut sums = (
-        partners::money::owed_sats(state) + OWED.sum(state),
+        to_partners + OWED.sum(state),
         reserved.iter().map(credit).sum(),
     );
     // What Lightning only holds is still its payers' own.

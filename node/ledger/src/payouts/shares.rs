@@ -16,12 +16,12 @@ use std::collections::BTreeMap;
 use dctrl_proto::v1::{ContractSplit, Genesis, Payout, Refusal, Share, SiteShares, Vend};
 use dctrl_wallet::parse_address;
 
-use crate::contracts::{decided, splits};
-use crate::core::address;
+use super::splits;
 use crate::core::refuse::invalid;
 use crate::core::scope::{Scope, View};
+use crate::core::{address, feature};
 use crate::tabs::purse::{self, Purse};
-use crate::{books, lightning, machines};
+use crate::{books, machine_records};
 
 /// The whole of a sale, in thousandths.
 const WHOLE: u64 = 1_000;
@@ -36,7 +36,7 @@ pub(crate) fn rows(genesis: &Genesis) -> &[SiteShares] {
 /// Those of the genesis, for as long as no contracts stand in their place.
 fn founded<'v>(view: &View<'v>) -> &'v [SiteShares] {
     let rows = rows(view.genesis);
-    if rows.is_empty() || decided::are_adopted(view.state) {
+    if rows.is_empty() || splits::are_adopted(view.state) {
         &[]
     } else {
         rows
@@ -81,7 +81,7 @@ fn cut(shares: &[Share], sats: u64) -> Vec<u64> {
 
 /// A sale is shared.
 pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: u64) {
-    let site = machines::find(scope, &vend.machine_id).map_or(String::new(), |one| one.site);
+    let site = machine_records::find(scope, &vend.machine_id).map_or(String::new(), |one| one.site);
     accrue_at(scope, &site, &vend.id, "shares of a sale", sats);
 }
 
@@ -112,7 +112,9 @@ pub(crate) fn accrue_at(scope: &mut Scope<'_>, site: &str, reference: &str, text
     );
     books::post(scope, reference, text, &postings);
     for (member_id, sats) in members.iter().zip(parts) {
-        lightning::debt::set_off(scope, reference, member_id, sats);
+        for feature in feature::all() {
+            (feature.share_accrued)(scope, reference, member_id, sats);
+        }
     }
 }
 

@@ -10,7 +10,7 @@ use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::sites::people;
-use crate::{StateRead, clubs, nodes, persons};
+use crate::{StateRead, club_records, nodes, persons};
 
 const WRAPPED_BYTES: usize = 80;
 
@@ -39,7 +39,7 @@ pub(crate) fn of_club(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKee
 pub(crate) fn of_member(state: &dyn StateRead, member_id: &str) -> Vec<DataKeeper> {
     of_club(
         state,
-        clubs::find(state, &clubs::site_of(state, member_id)).as_ref(),
+        club_records::find(state, &club_records::site_of(state, member_id)).as_ref(),
     )
 }
 
@@ -128,9 +128,9 @@ pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &str) {
     let at_home = people::at(scope, site_id)
         .into_iter()
         .map(|row| row.member_id);
-    let listed = clubs::memberships(scope, site_id).into_iter();
+    let listed = club_records::memberships(scope, site_id).into_iter();
     let mut ids: BTreeSet<String> = listed.map(|one| one.member_id).chain(at_home).collect();
-    ids.retain(|id| clubs::site_of(scope, id) == site_id);
+    ids.retain(|id| club_records::site_of(scope, id) == site_id);
     for id in ids {
         let person = persons::person(scope, &id);
         settle(scope, person);

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use dctrl_proto::v1::{DataKeeper, Person};
 
 use super::{CHANGED, PERSONS, keepers};
-pub use super::{keepers::keeper, person};
 use crate::core::keys::text;
 use crate::core::tables;
-use crate::{StateRead, clubs, sites};
+use crate::{StateRead, club_records, sites};
+
+pub use super::{keepers::keeper, person};
 
 /// The height of the last block that gave keepers something to do.
 #[must_use]
@@ -77,7 +78,7 @@ pub fn person_changes(state: &dyn StateRead, before: Option<PersonsSeen>) -> Per
 fn changed_members(state: &dyn StateRead, since: u64) -> Option<BTreeSet<String>> {
     let (cache, height) = state.cache()?;
     let mut ids = BTreeSet::new();
-    for table in [PERSONS, clubs::MEMBERSHIPS, sites::keys::MEMBERSHIPS] {
+    for table in [PERSONS, club_records::MEMBERSHIPS, sites::keys::MEMBERSHIPS] {
         for key in cache.changed(table, since, height)? {
             let id = key[table.len()..].split(|byte| *byte == b'/').next()?;
             ids.insert(String::from_utf8_lossy(id).into_owned());
@@ -93,7 +94,7 @@ fn with_lacking(
     let mut by_site = BTreeMap::new();
     let with_lacking = |person: Person| {
         let named = by_site
-            .entry(clubs::site_of(state, &person.member_id))
+            .entry(club_records::site_of(state, &person.member_id))
             .or_insert_with(|| keepers::of_member(state, &person.member_id));
         let lacking = keepers::lacking(named, &person);
         (person, lacking)

@@ -9,7 +9,7 @@ use crate::price_lists::{exist, holding, listed};
 use crate::prices::costs;
 use crate::programs::promotion::{Promoted, Promotion};
 use crate::sites::rights;
-use crate::{StateRead, clubs};
+use crate::{StateRead, club_records};
 
 /// The class of all who are members of a site.
 const MEMBERS: &str = "member";
@@ -54,7 +54,7 @@ fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &str) -> bool {
     match list.class.as_str() {
         "" => false,
         MEMBERS => rights::has_while_active(state, member_id, &list.site_id, Permission::Tab),
-        group => clubs::membership(state, member_id).is_ok_and(|one| {
+        group => club_records::membership(state, member_id).is_ok_and(|one| {
             let is_here =
                 crate::sites::lineage(state, &list.site_id).any(|site| site.id == one.site_id);
             is_here && one.standing().runs() && one.groups().iter().any(|one| one == group)
@@ -64,7 +64,7 @@ fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &str) -> bool {
 
 /// The lists that count for a member at a site. Who is locked for their dues has none.
 fn lists(view: &View<'_>, site_id: &str, member_id: &str) -> Vec<PriceList> {
-    if !exist(view.state) || clubs::require_unlocked(view.state, member_id).is_err() {
+    if !exist(view.state) || club_records::require_unlocked(view.state, member_id).is_err() {
         return Vec::new();
     }
     let mut lists = holding(view.state, site_id, view.time_ms);

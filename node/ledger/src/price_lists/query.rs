@@ -6,9 +6,10 @@ use dctrl_proto::v1::{GetPricesRequest, ListedPrice, PriceList, Prices, Refusal,
 
 use crate::core::audience::{self, Reader};
 use crate::core::scope::Scope;
+use crate::core::tables;
 use crate::price_lists::{self, member};
 use crate::prices::costs;
-use crate::{StateRead, catalogue, clubs, sites};
+use crate::{StateRead, catalogue, club_records, sites, visibility};
 
 /// The lists of a site that the reader may see, and what a member pays there at `now_ms`.
 ///
@@ -55,9 +56,9 @@ pub fn prices(
         }
     }
     let shows =
-        |list: &PriceList| audience::shows(state, reader, || price_lists::fact(list.clone()));
+        |list: &PriceList| visibility::shows(state, reader, || price_lists::fact(list.clone()));
     Ok(Prices {
-        height: crate::query::meta(state).height,
+        height: tables::meta(state).height,
         lists: price_lists::of(state, site_id)
             .into_iter()
             .filter(shows)
@@ -70,6 +71,8 @@ pub fn prices(
             })
             .collect(),
         slots,
-        today: clubs::zone(state, site_id).day(view.time_ms).to_string(),
+        today: club_records::zone(state, site_id)
+            .day(view.time_ms)
+            .to_string(),
     })
 }

@@ -10,7 +10,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::prices::costs;
 use crate::sites::rights;
-use crate::{StateRead, catalogue, clubs, price_lists};
+use crate::{StateRead, catalogue, club_records, price_lists};
 
 /// Of one site: a member's purchase reads them all.
 const LISTS_MAX: usize = 20;
@@ -112,7 +112,7 @@ impl Action for PriceListSet {
                 format!("A site has {LISTS_MAX} price lists at most: remove an old one."),
             )
         })?;
-        let today = clubs::zone(state, &list.site_id)
+        let today = club_records::zone(state, &list.site_id)
             .day(view.time_ms)
             .to_string();
         if list.from_on.is_empty() {

@@ -1,10 +1,12 @@
 //! Prices in satoshi or in a currency, wherever they stand.
 
+use dctrl_proto::currency::{DECIMALS_MAX, decimals_of};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{Cost, Refusal};
 
 use crate::StateRead;
-use crate::catalogue::check_price;
+use crate::core::ids;
+use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, invalid, precond, unavailable};
 use crate::core::scope::View;
 use crate::prices::{keys, rates};
@@ -55,4 +57,29 @@ pub(crate) fn in_sats(view: &View<'_>, price: &Price) -> Result<u64, Refusal> {
     })?;
     rates::in_sats(fiat, rate, view.policy().price_spread_bps)
         .ok_or_else(|| precond("product.price", "The price is more than there is."))
+}
+
+/// Checks a price in itself. Its fields begin with `at`, and those of its forms with `form` then.
+pub(crate) fn check_price(at: &str, form: &str, price: Option<&Price>) -> Result<(), Refusal> {
+    let positive = |field: &str, holds: bool| {
+        ensure(holds, || {
+            let message = "A price is more than nothing and at most what there is.";
+            invalid("product.price", format!("{at}{field}"), message)
+        })
+    };
+    match price {
+        Some(Price::PriceSats(sats)) => {
+            positive(&format!("{form}sats"), (1..=SATS_MAX).contains(sats))
+        }
+        Some(Price::PriceFiat(fiat)) => {
+            ids::currency(&format!("{at}{form}fiat.currency"), &fiat.currency)?;
+            ensure(decimals_of(fiat) <= DECIMALS_MAX, || {
+                let field = format!("{at}{form}fiat.decimals");
+                let message = format!("A price has at most {DECIMALS_MAX} decimals.");
+                invalid("product.price", field, message)
+            })?;
+            positive(&format!("{form}fiat.minor_units"), fiat.minor_units > 0)
+        }
+        None => positive("price", false),
+    }
 }

@@ -12,7 +12,7 @@ use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::{budget, tables};
-use crate::{StateRead, catalogue, conditions, machines, price_lists, sites};
+use crate::{StateRead, catalogue, conditions, machine_records, price_lists, sites};
 
 /// By machine: the height since which it waits. Protocol version 2 has [`MACHINES`] instead.
 const DUE: &[u8] = b"program-due/";
@@ -90,7 +90,7 @@ fn mark_changed(scope: &mut Scope<'_>) {
         conditions::CONDITIONS,
         |it: dctrl_proto::v1::Condition| it.readings,
     ));
-    ids.extend(changed(scope, machines::keys::MACHINES, |it: Machine| {
+    ids.extend(changed(scope, machine_records::MACHINES, |it: Machine| {
         it.site
     }));
     let products = changed(
@@ -133,7 +133,7 @@ pub(super) fn work(scope: &mut Scope<'_>) {
 
 /// Posts a machine's prices and runs its alert rules. Returns how many runs that counts for.
 fn run(scope: &mut Scope<'_>, machine_id: &str) -> usize {
-    let Ok(machine) = machines::find(scope, machine_id) else {
+    let Ok(machine) = machine_records::find(scope, machine_id) else {
         return 0;
     };
     let rule = Rule::for_prices(scope, &machine, scope.time_ms());

@@ -10,7 +10,7 @@ use crate::core::keys::text;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::prices::costs;
-use crate::{StateRead, clubs, machines, vends};
+use crate::{StateRead, club_records, machine_records, vend_records};
 
 /// The promotion that counts for a member at a site.
 pub(crate) struct Promotion {
@@ -46,14 +46,14 @@ impl Promotion {
         let state = view.state;
         if !exist(state)
             || member_id.is_empty()
-            || clubs::require_unlocked(state, member_id).is_err()
+            || club_records::require_unlocked(state, member_id).is_err()
         {
             return None;
         }
         let program = having(state, site_id, Entry::Promotion).next()?;
         let key = key(&program, site_id, member_id);
         let Regular { bought, vend_id } = regular(state, &key);
-        if vends::find(state, &vend_id).is_ok_and(|vend| vend.holds_stock) {
+        if vend_records::find(state, &vend_id).is_ok_and(|vend| vend.holds_stock) {
             return None;
         }
         let mut rule = Rule::new(state, program, Entry::Promotion, view.time_ms);
@@ -109,7 +109,7 @@ pub(crate) fn count(scope: &mut Scope<'_>, vend: &Vend) {
     if vend.member_id.is_empty() || !exist(scope) {
         return;
     }
-    let site_id = machines::find(scope, &vend.machine_id)
+    let site_id = machine_records::find(scope, &vend.machine_id)
         .unwrap_or_default()
         .site;
     let program = having(scope, &site_id, Entry::Promotion).next();

@@ -5,10 +5,9 @@ use dctrl_proto::v1::{Cost, Machine, Program, Slot};
 use dctrl_wasm::{Entry, Module, Number, Outcome, Text, World};
 
 use super::{alerts, at, find, module_key, save};
-use crate::catalogue::{self, check_price};
 use crate::core::scope::Scope;
-use crate::prices::costs;
-use crate::{StateRead, clubs, conditions, sites};
+use crate::prices::costs::{self, check_price};
+use crate::{StateRead, catalogue, club_records, conditions, sites};
 
 pub(crate) struct Rule {
     pub(super) program: Program,
@@ -37,7 +36,7 @@ pub(crate) fn sets_prices(state: &dyn StateRead, machine: &Machine) -> bool {
 
 /// What each entry is told.
 pub(super) fn world(state: &dyn StateRead, program: &Program, time_ms: u64) -> World {
-    let (day, hour) = clubs::zone(state, &program.site_id).clock(time_ms);
+    let (day, hour) = club_records::zone(state, &program.site_id).clock(time_ms);
     let date = day.to_string().replace('-', "").parse().unwrap_or_default();
     World {
         numbers: [

@@ -13,7 +13,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::promises::keys;
 use crate::sites::rights;
-use crate::{StateRead, clubs};
+use crate::{StateRead, club_records, visibility};
 
 pub(super) const LISTS: Source = Source {
     number: 25,
@@ -58,7 +58,7 @@ pub(super) fn whose(state: &dyn StateRead, id: &str) -> Whose {
 }
 
 pub(super) fn has(state: &dyn StateRead, list: &PromiseList, member_id: &str) -> bool {
-    circle(list).has(state, member_id)
+    visibility::is_in(state, &circle(list), member_id)
 }
 
 pub(super) fn unknown() -> Refusal {
@@ -127,8 +127,8 @@ pub(super) fn require_treasurer(
 
 pub(super) fn zone(state: &dyn StateRead, list: &PromiseList) -> Zone {
     match list.site_id.as_str() {
-        "" => clubs::zone(state, &clubs::site_of(state, &list.owner_id)),
-        site_id => clubs::zone(state, site_id),
+        "" => club_records::zone(state, &club_records::site_of(state, &list.owner_id)),
+        site_id => club_records::zone(state, site_id),
     }
 }
 

@@ -13,8 +13,8 @@ use crate::core::page::{self, Page};
 use crate::core::refuse::{invalid, unavailable};
 use crate::core::tables;
 use crate::promises::{self, keys, lists};
-use crate::sites::rights;
-use crate::{StateRead, books, sites};
+use crate::sites::{self, rights};
+use crate::{StateRead, books, visibility};
 
 const LISTS_MAX: usize = 500;
 const CHANGES_MAX: u32 = 500;
@@ -93,7 +93,7 @@ pub fn promises(
 ) -> Result<PromiseChanges, Refusal> {
     audience::require_known(reader)?;
     let list = lists::find(state, &asked.list_id)
-        .filter(|list| audience::shows(state, reader, || lists::fact(list.clone())));
+        .filter(|list| visibility::shows(state, reader, || lists::fact(list.clone())));
     let (list, clock) = (
         list.ok_or_else(lists::unknown)?,
         promises::clock(state, &asked.list_id),

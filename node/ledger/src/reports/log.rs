@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::{StateRead, catalogue, machines};
+use crate::{StateRead, catalogue, machine_records};
 
 const LOG: &[u8] = b"report-log/";
 /// The number of the last row.
@@ -136,7 +136,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     }
     follow(
         scope,
-        machines::keys::MACHINES,
+        machine_records::MACHINES,
         last.is_none(),
         |one: &Machine| {
             let machine = Machine {

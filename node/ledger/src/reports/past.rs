@@ -11,7 +11,7 @@ use dctrl_proto::v1::{
 use super::log;
 use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::tables;
-use crate::{StateRead, books, dues, sites, vends};
+use crate::{StateRead, books, dues, sites, vend_records};
 
 /// Of one report: a hundred years.
 const MONTHS_MAX: i64 = 1_200;
@@ -170,7 +170,7 @@ impl<'s> Past<'s> {
         } else if let Ok(invoice) = dues::invoices::find(self.state, &entry.reference) {
             (site_id.is_empty() || *site_id == invoice.site_id) && in_group(&invoice.member_id)
         } else {
-            vends::find(self.state, &entry.reference).is_ok_and(|vend| {
+            vend_records::find(self.state, &entry.reference).is_ok_and(|vend| {
                 self.has_machine(&vend.machine_id, entry.height) && in_group(&vend.member_id)
             })
         }

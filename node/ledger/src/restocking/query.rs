@@ -9,10 +9,10 @@ use dctrl_proto::v1::{
 
 use super::lots::{Lots, is_past};
 use super::{ROUTES, VISITS, today};
-use crate::core::audience::Reader;
+use crate::core::audience::{self, Reader};
 use crate::core::refuse::not_found;
-use crate::core::{audience, tables};
-use crate::{StateRead, catalogue, machines, members, sites};
+use crate::core::tables;
+use crate::{StateRead, catalogue, machine_records, members, sites};
 
 const SLOTS_MAX: usize = 5_000;
 
@@ -58,12 +58,12 @@ pub fn pick_list(
         .and_then(|id| members::find(state, id))
         .filter(|one| one.status() == MemberStatus::Active);
     let own: Vec<Machine> = match member {
-        _ if *reader == Reader::Officer => tables::rows(state, machines::keys::MACHINES).collect(),
+        _ if *reader == Reader::Officer => tables::rows(state, machine_records::MACHINES).collect(),
         Some(member) => {
             let site_ids = sites::query::permitting(state, &member.id, Permission::Stock);
             let ids = sites::query::machine_ids(state, &site_ids);
             ids.iter()
-                .map(|id| tables::must(machines::find(state, id)))
+                .map(|id| tables::must(machine_records::find(state, id)))
                 .collect()
         }
         None => Vec::new(),

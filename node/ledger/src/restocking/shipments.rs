@@ -4,13 +4,13 @@
 use dctrl_proto::v1::Shipment;
 use dctrl_proto::v1::bus_body::Event;
 
-use crate::StateRead;
-use crate::core::audience::{self, Audience, Circle, Reader, Whose};
+use crate::core::audience::{Audience, Circle, Reader, Whose};
 use crate::core::facts::{Fact, Source};
 use crate::core::index::Index;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::{StateRead, visibility};
 
 /// Shipments by the sites from which and to which they go.
 pub(super) static BY_SITE: Index = Index {
@@ -61,7 +61,7 @@ pub(crate) fn shown(state: &dyn StateRead, reader: &Reader, site_id: &str) -> Ve
         site_id.is_empty() || one.from_site_id == site_id || one.to_site_id == site_id
     };
     let all = tables::rows(state, TABLE).filter(is_meant);
-    all.filter(|one| audience::shows(state, reader, || fact(one.clone())))
+    all.filter(|one| visibility::shows(state, reader, || fact(one.clone())))
         .take(SHOWN_MAX)
         .collect()
 }

@@ -5,7 +5,7 @@ use dctrl_proto::v1::SiteMember;
 
 use crate::core::tables;
 use crate::sites::{self, keys, people, rights};
-use crate::{StateRead, clubs};
+use crate::{StateRead, club_records};
 
 pub(crate) fn is_role(group: &str) -> bool {
     ROLES.iter().any(|(role, _)| *role == group)
@@ -17,7 +17,7 @@ pub(crate) fn of(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<S
         return Vec::new();
     }
     let mut all = rights::roles(state, member_id, site_id);
-    if let Ok(own) = clubs::membership(state, member_id)
+    if let Ok(own) = club_records::membership(state, member_id)
         && own.site_id == site_id
         && own.standing().runs()
     {

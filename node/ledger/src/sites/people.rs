@@ -26,7 +26,7 @@ pub(super) static BY_ROLE: Index = Index {
 const SITES_PER_MEMBER_MAX: usize = 256;
 
 /// The roles of who runs a site.
-pub(super) fn operator() -> Vec<String> {
+pub(crate) fn operator() -> Vec<String> {
     vec![OPERATOR.to_owned()]
 }
 

@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::site::{Permission, permits};
+use dctrl_proto::v1::{Machine, Site};
 
-use crate::StateRead;
-use crate::core::cache::{Cached, MachinesBySite, SitesByParent};
-use crate::sites::people;
+use crate::core::cache::{Cached, Grouped, Groups};
+use crate::sites::{keys, people};
+use crate::{StateRead, machine_records};
 
 /// A member's roles at each site where they have any, including those inherited from above.
 pub(crate) fn roles_by_site(
@@ -57,4 +58,24 @@ pub(crate) fn unowned_places(state: &dyn StateRead) -> Vec<String> {
         .filter(|place| !sites.contains(place))
         .cloned()
         .collect()
+}
+
+type SitesByParent = Groups<Site>;
+
+impl Grouped for Site {
+    const TABLE: &'static [u8] = keys::SITES;
+
+    fn group(self) -> String {
+        self.parent
+    }
+}
+
+type MachinesBySite = Groups<Machine>;
+
+impl Grouped for Machine {
+    const TABLE: &'static [u8] = machine_records::MACHINES;
+
+    fn group(self) -> String {
+        self.site
+    }
 }

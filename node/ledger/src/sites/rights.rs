@@ -9,9 +9,8 @@ use dctrl_proto::v1::{Machine, MemberStatus, Refusal, Site};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, not_found};
 use crate::core::scope::View;
-use crate::partners::guests;
 use crate::sites::{self, lineage, people};
-use crate::{StateRead, machines, members};
+use crate::{StateRead, foreign_members, machine_records, members};
 
 /// Members in one role at one site who get an email about an alarm or a contract.
 const NOTIFIED_MAX: usize = 100;
@@ -47,7 +46,7 @@ pub(crate) fn has_while_active(
 /// Whether somebody is shown what is for a site's members. A partner's guest only buys and enters.
 pub(crate) fn belongs(state: &dyn StateRead, member_id: &str, site_id: &str) -> bool {
     has_while_active(state, member_id, site_id, Permission::Tab)
-        && !guests::is_foreign(state, member_id)
+        && !foreign_members::is_foreign(state, member_id)
 }
 
 /// The members who are notified of what takes a permission at a site.
@@ -192,9 +191,9 @@ pub(crate) fn known_machine(
     caller: &Caller,
     id: &str,
 ) -> Result<Machine, Refusal> {
-    let machine = machines::find(state, id)?;
+    let machine = machine_records::find(state, id)?;
     ensure(knows(state, caller, &machine.site), || {
-        machines::unknown(id)
+        machine_records::unknown(id)
     })?;
     Ok(machine)
 }

@@ -6,17 +6,16 @@ use dctrl_proto::v1::{HeldReason, Machine, Vend};
 
 use crate::core::audit::{Change, Findings, Sums};
 use crate::core::tables;
-use crate::vends::{self, keys};
-use crate::{StateRead, books, machines, payments};
+use crate::{StateRead, books, machine_records, payments, vend_records, vends};
 
 /// Looks at a vend that a block has changed: a machine has at most one order out,
 /// the vend it names.
 pub(super) fn look(change: &Change<'_>, _: &mut Sums) {
-    if change.is_of(keys::VENDS)
+    if change.is_of(vend_records::VENDS)
         && let Some(vend) = change.now::<Vend>()
         && vends::is_ordered(vend.state())
     {
-        let machine = tables::must(machines::find(change.state(), &vend.machine_id));
+        let machine = tables::must(machine_records::find(change.state(), &vend.machine_id));
         assert_eq!(machine.outstanding_vend, vend.id, "a second order is out");
     }
 }
@@ -29,7 +28,7 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
 
 fn vends_are_where_their_money_is(state: &dyn StateRead, found: &mut Findings) {
     let balance = |name: &str| -books::balance_sats(state, name);
-    for vend in tables::rows::<Vend>(state, keys::VENDS) {
+    for vend in tables::rows::<Vend>(state, vend_records::VENDS) {
         let id = &vend.id;
         let received: u64 = tables::walk(state, &payments::keys::payments_of_vend(id))
             .filter_map(|(key, value)| payments::find(state, &tables::decode(&key, &value)))
@@ -74,16 +73,16 @@ fn vends_are_where_their_money_is(state: &dyn StateRead, found: &mut Findings) {
 
 fn machines_do_one_thing_at_a_time(state: &dyn StateRead, found: &mut Findings) {
     let mut queued: Vec<String> = Vec::new();
-    for machine in tables::rows::<Machine>(state, machines::keys::MACHINES) {
+    for machine in tables::rows::<Machine>(state, machine_records::MACHINES) {
         queued.extend(machine.queue);
     }
     queued.sort();
     let mut authorised: Vec<String> = Vec::new();
-    for vend in tables::rows::<Vend>(state, keys::VENDS) {
+    for vend in tables::rows::<Vend>(state, vend_records::VENDS) {
         if vend.state() == Authorised {
             authorised.push(vend.id);
         } else if vends::is_ordered(vend.state()) {
-            let machine = machines::find(state, &vend.machine_id);
+            let machine = machine_records::find(state, &vend.machine_id);
             let own = machine.is_ok_and(|machine| machine.outstanding_vend == vend.id);
             found.expect(own, || {
                 format!("Vend {} is not its machine's order.", vend.id)

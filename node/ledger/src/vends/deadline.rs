@@ -13,14 +13,14 @@ use super::{
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
 use crate::core::{money, tables};
-use crate::payments;
-use crate::vends::{self, keys};
+use crate::vends::keys;
+use crate::{payments, vend_records};
 
 pub(super) static QUEUE: Queue = Queue {
     table: keys::DEADLINES,
     times: Some(keys::DUE),
     fire: |scope, vend_id| {
-        let mut vend = tables::must(vends::find(scope, vend_id));
+        let mut vend = tables::must(vend_records::find(scope, vend_id));
         fire(scope, &mut vend);
     },
 };

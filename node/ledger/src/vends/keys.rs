@@ -2,19 +2,9 @@
 
 use crate::core::keys::text;
 use crate::machines::keys::order_number;
+use crate::vend_records;
 
-pub(crate) const VENDS: &[u8] = b"vend/";
-pub(crate) const VENDS_NEWEST: &[u8] = b"vend-newest/";
 pub(crate) const DEADLINES: &[u8] = b"deadline/";
-
-pub(crate) fn vend(id: &str) -> Vec<u8> {
-    text(VENDS, id)
-}
-
-/// Finds a vend by its address; sorts the newest first.
-pub(crate) fn vend_newest(address_index: u32) -> Vec<u8> {
-    [VENDS_NEWEST, &(u32::MAX - address_index).to_be_bytes()].concat()
-}
 
 /// Id of the vend that an order was for.
 pub(crate) fn order(machine_id: &str, incarnation: u32, sequence: u64) -> Vec<u8> {
@@ -44,8 +34,8 @@ const QUOTES: &[u8] = b"open-quote/";
 
 /// Where all of its rows are.
 pub(crate) const TABLES: &[&[u8]] = &[
-    VENDS,
-    VENDS_NEWEST,
+    vend_records::VENDS,
+    vend_records::VENDS_NEWEST,
     DEADLINES,
     UNCERTAIN,
     ORDERS,

@@ -5,20 +5,20 @@ use std::collections::BTreeSet;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Refusal, Vend};
 
-use crate::core::audience::{self, Reader};
+use crate::core::audience::Reader;
 use crate::core::cache::Cached;
 use crate::core::page::{Page, bad_cursor, between, cursor_between, filtered, from_id, page_rows};
 use crate::core::tables;
 use crate::vends::recent::RecentVends;
 use crate::vends::{facts, keys};
-use crate::{StateRead, sites};
+use crate::{StateRead, sites, vend_records, visibility};
 
 /// One vend.
 ///
 /// # Errors
 /// NOTFOUND.
 pub fn vend(state: &dyn StateRead, id: &str) -> Result<Vend, Refusal> {
-    super::find(state, id)
+    vend_records::find(state, id)
 }
 
 /// One vend as `reader` may find it; a hidden one is answered like one that is not there.
@@ -26,11 +26,11 @@ pub fn vend(state: &dyn StateRead, id: &str) -> Result<Vend, Refusal> {
 /// # Errors
 /// NOTFOUND.
 pub fn found_vend(state: &dyn StateRead, reader: &Reader, id: &str) -> Result<Vend, Refusal> {
-    let vend = super::find(state, id)?;
+    let vend = vend_records::find(state, id)?;
     let fact = facts::vend(vend.clone());
-    match audience::finds(state, reader, &fact.topic, &fact.event) {
+    match visibility::finds(state, reader, &fact.topic, &fact.event) {
         true => Ok(vend),
-        false => Err(super::no_vend(id)),
+        false => Err(vend_records::no_vend(id)),
     }
 }
 
@@ -49,23 +49,23 @@ pub fn vends(
     if let ("", Some(member_id)) = (after, reader.member_id()) {
         return Ok(first_page(state, reader, member_id, limit, machine_id));
     }
-    let after = match (after, between(keys::VENDS_NEWEST, after)) {
+    let after = match (after, between(vend_records::VENDS_NEWEST, after)) {
         ("", _) => None,
         (_, Some(place)) => Some(place),
         (id, None) => {
-            let vend = super::find(state, id).map_err(|_| bad_cursor())?;
-            Some(keys::vend_newest(vend.address_index))
+            let vend = vend_records::find(state, id).map_err(|_| bad_cursor())?;
+            Some(vend_records::newest_key(vend.address_index))
         }
     };
     let row = |_: &[u8], id: &[u8]| {
         let id = String::from_utf8_lossy(id);
-        tables::must(super::find(state, &id))
+        tables::must(vend_records::find(state, &id))
     };
     let keep = |vend: &Vend| is_wanted(state, reader, machine_id, vend);
     let cursor = |vend: &Vend| vend.id.clone();
     Ok(filtered(
         state,
-        keys::VENDS_NEWEST,
+        vend_records::VENDS_NEWEST,
         after,
         limit,
         row,
@@ -95,7 +95,7 @@ fn first_page(
         .filter(|one| {
             one.member_ids.iter().any(|id| id == member_id) || tended.contains(&one.machine_id)
         })
-        .filter_map(|one| super::find(state, &one.id).ok())
+        .filter_map(|one| vend_records::find(state, &one.id).ok())
         .filter(|vend| is_wanted(state, reader, machine_id, vend))
         .take(limit)
         .collect();
@@ -104,10 +104,14 @@ fn first_page(
         Some(last) if last.address_index == oldest && !recent.has_older => String::new(),
         Some(last) if last.address_index == oldest || rows.len() == limit => last.id.clone(),
         last if recent.has_older => {
-            let shown = last.map_or(keys::VENDS_NEWEST.to_vec(), |last| {
-                keys::vend_newest(last.address_index)
+            let shown = last.map_or(vend_records::VENDS_NEWEST.to_vec(), |last| {
+                vend_records::newest_key(last.address_index)
             });
-            cursor_between(keys::VENDS_NEWEST, &keys::vend_newest(oldest), &shown)
+            cursor_between(
+                vend_records::VENDS_NEWEST,
+                &vend_records::newest_key(oldest),
+                &shown,
+            )
         }
         _ => String::new(),
     };
@@ -116,7 +120,7 @@ fn first_page(
 
 fn is_wanted(state: &dyn StateRead, reader: &Reader, machine_id: &str, vend: &Vend) -> bool {
     let of_machine = machine_id.is_empty() || vend.machine_id == machine_id;
-    of_machine && audience::shows(state, reader, || facts::vend(vend.clone()))
+    of_machine && visibility::shows(state, reader, || facts::vend(vend.clone()))
 }
 
 /// Vends whose end nobody knows and that `reader` may see, by id; only those of
@@ -132,7 +136,7 @@ pub fn uncertain(
     let after = from_id(keys::UNCERTAIN, after);
     let row = |key: &[u8], _: &[u8]| {
         let id = String::from_utf8_lossy(&key[keys::UNCERTAIN.len()..]).into_owned();
-        tables::must(super::find(state, &id))
+        tables::must(vend_records::find(state, &id))
     };
     let keep = |vend: &Vend| is_wanted(state, reader, machine_id, vend);
     let cursor = |vend: &Vend| vend.id.clone();
@@ -145,5 +149,5 @@ pub(super) fn require_proof(
     reader: &Reader,
     id: &str,
 ) -> Result<(), Refusal> {
-    super::find(state, id).map_or(Ok(()), |_| found_vend(state, reader, id).map(drop))
+    vend_records::find(state, id).map_or(Ok(()), |_| found_vend(state, reader, id).map(drop))
 }

@@ -10,15 +10,11 @@ use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exhausted};
 use crate::core::scope::{Scope, View};
-use crate::core::tables;
 use crate::vends::keys;
 
 /// Quotes of one machine that one caller may leave unpaid. A machine that asks
 /// for its guests needs a few: people change their minds.
 pub(crate) const OPEN_PER_CALLER_MAX: usize = 8;
-
-/// Address indexes of a descriptor: unhardened steps are below 2^31 (BIP-32).
-const ADDRESS_INDEX_END: u32 = 1 << 31;
 
 /// Refuses a caller who holds as many units of the machine as one may.
 pub(crate) fn require_room(
@@ -31,14 +27,6 @@ pub(crate) fn require_room(
     ensure(open < OPEN_PER_CALLER_MAX, || {
         let message = format!("You have {open} unpaid quotes of {machine_id}. Pay or wait.");
         exhausted("vend.open_quotes", message)
-    })
-}
-
-/// Refuses when the descriptor has no address left.
-pub(crate) fn require_address(view: &View<'_>) -> Result<(), Refusal> {
-    let index = tables::meta(view.state).next_address_index;
-    ensure(index < ADDRESS_INDEX_END, || {
-        exhausted("vend.address", "The descriptor has no more addresses.")
     })
 }
 

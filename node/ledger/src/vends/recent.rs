@@ -5,12 +5,11 @@ use std::sync::Arc;
 
 use dctrl_proto::v1::Vend;
 
-use crate::StateRead;
 use crate::core::audience::Whose;
-use crate::core::cache::{Cache, Cached, Slot};
+use crate::core::cache::Cached;
 use crate::core::page::FILTERED_ROWS_MAX;
 use crate::core::tables;
-use crate::vends::{self, facts, keys};
+use crate::{StateRead, vend_records};
 
 /// As many vends as one page of a list would look at.
 #[derive(Clone, Default)]
@@ -30,7 +29,7 @@ pub(super) struct RecentVend {
 
 impl From<Vend> for RecentVend {
     fn from(vend: Vend) -> Self {
-        let member_ids = match facts::whose(&vend) {
+        let member_ids = match vend_records::whose(&vend) {
             Whose::Members(ids) => ids,
             _ => Vec::new(),
         };
@@ -53,16 +52,12 @@ impl RecentVends {
 }
 
 impl Cached for RecentVends {
-    const TABLE: &'static [u8] = keys::VENDS;
-
-    fn slot(cache: &Cache) -> &Slot<Self> {
-        &cache.vends
-    }
+    const TABLE: &'static [u8] = vend_records::VENDS;
 
     fn build(state: &dyn StateRead) -> Self {
         let mut index = Self::default();
-        for (_, id) in tables::walk(state, keys::VENDS_NEWEST).take(FILTERED_ROWS_MAX + 1) {
-            let vend = tables::must(vends::find(state, &String::from_utf8_lossy(&id)));
+        for (_, id) in tables::walk(state, vend_records::VENDS_NEWEST).take(FILTERED_ROWS_MAX + 1) {
+            let vend = tables::must(vend_records::find(state, &String::from_utf8_lossy(&id)));
             index.insert(vend.address_index, vend.into());
         }
         index

@@ -11,8 +11,8 @@ use super::step;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::lightning::sale;
-use crate::machines;
 use crate::vends::{self, keys};
+use crate::{machine_records, machines, vend_records};
 
 /// Most a machine's clock may drift, parts per million.
 const CLOCK_DRIFT_PPM_MAX: u64 = 500;
@@ -35,7 +35,7 @@ pub(crate) fn order_timeout_ms(vend: &Vend) -> u64 {
 
 /// Puts a paid vend at the end of its machine's queue.
 pub(super) fn enqueue(scope: &mut Scope<'_>, vend: &mut Vend) {
-    let mut machine = tables::must(machines::find(scope, &vend.machine_id));
+    let mut machine = tables::must(machine_records::find(scope, &vend.machine_id));
     // Quotes that were open when the queue filled up can still be paid.
     if scope.is_bounded() && machine.queue.len() >= 2 * machines::sellable::QUEUE_MAX {
         return vends::failed(
@@ -54,15 +54,15 @@ pub(super) fn enqueue(scope: &mut Scope<'_>, vend: &mut Vend) {
 
 /// Takes a vend out of its machine's queue.
 pub(crate) fn leave_queue(scope: &mut Scope<'_>, vend: &Vend) {
-    let mut machine = tables::must(machines::find(scope, &vend.machine_id));
+    let mut machine = tables::must(machine_records::find(scope, &vend.machine_id));
     machine.queue.retain(|waiting| *waiting != vend.id);
     machines::save(scope, machine);
 }
 
 /// Issues the order of the oldest paid vend where the machine is free.
 pub(crate) fn dispatch_next(scope: &mut Scope<'_>, machine_id: &str) {
-    for oldest in tables::must(machines::find(scope, machine_id)).queue {
-        let mut vend = tables::must(vends::find(scope, &oldest));
+    for oldest in tables::must(machine_records::find(scope, machine_id)).queue {
+        let mut vend = tables::must(vend_records::find(scope, &oldest));
         let Some(why) = sale::hindrance(scope, &vend) else {
             return dispatch(scope, &mut vend);
         };
@@ -87,7 +87,7 @@ fn is_free(scope: &Scope<'_>, machine: &Machine) -> bool {
 /// Issues the order for `vend`, which is the first of its queue, where the
 /// machine is free.
 fn dispatch(scope: &mut Scope<'_>, vend: &mut Vend) {
-    let mut machine = tables::must(machines::find(scope, &vend.machine_id));
+    let mut machine = tables::must(machine_records::find(scope, &vend.machine_id));
     if !is_free(scope, &machine) {
         return;
     }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use dctrl_proto::v1::manifest::Cage;
 use dctrl_proto::v1::{Refusal, Release, ReleasePublish, ReleaseStage, ReleaseState, SiteFile};
 
+use crate::StateRead;
 use crate::addons::{self, manifest, releases, rollout};
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -12,7 +13,7 @@ use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::files::{self, query::opens};
-use crate::{StateRead, audience};
+use crate::visibility::reader::reader;
 
 const STAGES_MAX: usize = 10;
 const LOG_BYTES_MAX: usize = 32 << 10;
@@ -134,7 +135,7 @@ impl Action for ReleasePublish {
 /// A console would show what the signer may not open.
 fn require_file(state: &dyn StateRead, caller: &Caller, digest: &[u8]) -> Result<(), Refusal> {
     let key = caller.member.as_ref().map(|member| member.key.as_slice());
-    let reader = audience::reader(state, key.unwrap_or_default());
+    let reader = reader(state, key.unwrap_or_default());
     let same: Vec<SiteFile> = files::BY_DIGEST.rows(state, &hex::encode(digest));
     ensure(
         same.iter()

@@ -1,50 +1,23 @@
 //! `product.set`: add a product or change its name or price.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::currency::{DECIMALS_MAX, decimals_of};
-use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{EarlierProduct, Product, ProductSet, Refusal, Slot};
 
 use crate::catalogue::{self, facts, keys, owner};
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::money::SATS_MAX;
 use crate::core::refuse::{aborted, denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::prices::costs;
 use crate::sites::{self, rights};
-use crate::{StateRead, machines};
+use crate::{StateRead, machine_records};
 
 /// Checks a product's record in itself.
 pub(crate) fn check_product(at: &str, product: &Product) -> Result<(), Refusal> {
     ids::id(&format!("{at}.id"), &product.id)?;
     ids::text(&format!("{at}.name"), &product.name)?;
-    check_price(&format!("{at}."), "price_", product.price.as_ref())
-}
-
-/// Checks a price in itself. Its fields begin with `at`, and those of its forms with `form` then.
-pub(crate) fn check_price(at: &str, form: &str, price: Option<&Price>) -> Result<(), Refusal> {
-    let positive = |field: &str, holds: bool| {
-        ensure(holds, || {
-            let message = "A price is more than nothing and at most what there is.";
-            invalid("product.price", format!("{at}{field}"), message)
-        })
-    };
-    match price {
-        Some(Price::PriceSats(sats)) => {
-            positive(&format!("{form}sats"), (1..=SATS_MAX).contains(sats))
-        }
-        Some(Price::PriceFiat(fiat)) => {
-            ids::currency(&format!("{at}{form}fiat.currency"), &fiat.currency)?;
-            ensure(decimals_of(fiat) <= DECIMALS_MAX, || {
-                let field = format!("{at}{form}fiat.decimals");
-                let message = format!("A price has at most {DECIMALS_MAX} decimals.");
-                invalid("product.price", field, message)
-            })?;
-            positive(&format!("{form}fiat.minor_units"), fiat.minor_units > 0)
-        }
-        None => positive("price", false),
-    }
+    costs::check_price(&format!("{at}."), "price_", product.price.as_ref())
 }
 
 impl Action for ProductSet {
@@ -80,7 +53,7 @@ impl Action for ProductSet {
 /// A product has one price, so that whoever changes it does so wherever it is sold.
 fn require_all_sellers(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<(), Refusal> {
     for slot in catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(state, id) {
-        let site = machines::find(state, &slot.machine_id)?.site;
+        let site = machine_records::find(state, &slot.machine_id)?.site;
         rights::require(state, caller, ProductSet::ACTION, &site).map_err(|_| {
             let message = "This takes the permission `prices` at each site that sells it. Make \
                            a product of your own, or have the operators decide.";

@@ -4,12 +4,13 @@ use dctrl_consensus::Certificate;
 use dctrl_proto::side::anchor_key;
 use dctrl_proto::v1::{Anchor, ChainsAnchor, Refusal, SideChain};
 
+use crate::chains;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{aborted, ensure, unauth};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::{chains, replay};
+use crate::nodes::consensus;
 
 impl Action for ChainsAnchor {
     type Plan = (SideChain, Anchor);
@@ -20,7 +21,10 @@ impl Action for ChainsAnchor {
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Self::Plan, Refusal> {
         let chain = chains::find(view.state, &self.name)?;
-        let (roster, id) = (replay::roster(0, &chain.nodes), replay::cluster(&chain.id));
+        let (roster, id) = (
+            consensus::roster(0, &chain.nodes),
+            consensus::cluster(&chain.id),
+        );
         let holds = |it: &Certificate| roster.is_some_and(|roster| it.verify(&roster, &id).is_ok());
         let certificate = Certificate::decode(&self.certificate).ok().filter(holds);
         let header = certificate

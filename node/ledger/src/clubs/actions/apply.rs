@@ -8,7 +8,7 @@ use crate::core::refuse::{denied, ensure, exists};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::rights;
-use crate::{clubs, dues};
+use crate::{club_records, clubs, dues};
 
 impl Action for MembershipApply {
     type Plan = Membership;
@@ -21,9 +21,9 @@ impl Action for MembershipApply {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Membership, Refusal> {
         let (state, id) = (view.state, caller.member_id()?);
         ensure(rights::is_shown(state, Some(id), &self.site_id), || {
-            clubs::unknown(&self.site_id)
+            club_records::unknown(&self.site_id)
         })?;
-        let club = clubs::require(state, &self.site_id)?;
+        let club = club_records::require(state, &self.site_id)?;
         let mut membership = clubs::at(state, id, &self.site_id)?;
         ensure(!membership.standing().runs(), || {
             exists("membership", "You are a member there already.")

@@ -8,12 +8,12 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::dues::{File, invoices, money, standing};
-use crate::{StateRead, clubs, contracts, dues};
+use crate::dues::{self, File, invoices, money, standing};
+use crate::{StateRead, club_records, contracts};
 
 /// The last day: that of the period that runs, or of the last one for which something was paid.
 fn last_day(state: &dyn StateRead, file: &File) -> Day {
-    let payer = clubs::membership(state, file.membership.payer_id()).ok();
+    let payer = club_records::membership(state, file.membership.payer_id()).ok();
     let stands = |one: &DuesInvoice| {
         dues::day(&one.from_on) <= file.today || one.paid_sats + one.transferred_amount > 0
     };
@@ -63,9 +63,9 @@ impl Action for MembershipEnd {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Membership, Refusal> {
         if self.ban || caller.member_id()? != self.member_id {
-            clubs::require_staff(view.state, caller, &self.member_id)?;
+            club_records::require_staff(view.state, caller, &self.member_id)?;
         }
-        let mut membership = clubs::membership(view.state, &self.member_id)?;
+        let mut membership = club_records::membership(view.state, &self.member_id)?;
         ensure(self.ban || !membership.standing().has_ended(), || {
             precond("membership.ended", "It has ended already.")
         })?;

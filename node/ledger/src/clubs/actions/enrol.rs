@@ -7,14 +7,14 @@ use dctrl_proto::v1::{
     SiteMember, Standing,
 };
 
-use crate::clubs::terms;
+use crate::clubs::{self, terms};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::{people, rights};
-use crate::{StateRead, clubs, contracts, dues, members, persons};
+use crate::{StateRead, club_records, contracts, dues, members, persons};
 
 /// What is to be kept.
 pub(crate) struct Plan {
@@ -41,7 +41,7 @@ fn require_own(state: &dyn StateRead, caller: &Caller, set: &MembershipSet) -> R
     ensure(member.status() != MemberStatus::Left, || {
         precond("member.status", "They have left the federation.")
     })?;
-    let before = clubs::membership(state, id).ok();
+    let before = club_records::membership(state, id).ok();
     if before
         .as_ref()
         .is_some_and(|one| one.site_id == set.site_id && !one.standing().has_ended())
@@ -55,8 +55,8 @@ fn require_own(state: &dyn StateRead, caller: &Caller, set: &MembershipSet) -> R
         )
     })?;
     rights::require_at_home(state, caller, MembershipSet::ACTION, id)?;
-    let reads_anew =
-        persons::person(state, id).details.is_some() && clubs::site_of(state, id) != set.site_id;
+    let reads_anew = persons::person(state, id).details.is_some()
+        && club_records::site_of(state, id) != set.site_id;
     ensure(!reads_anew || caller.member_id()? == id, || {
         denied(
             "membership.site",
@@ -128,7 +128,7 @@ impl Action for MembershipSet {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
         let (state, id) = (view.state, &self.member_id);
         rights::site(state, caller, Self::ACTION, &self.site_id)?;
-        let club = clubs::require(state, &self.site_id)?;
+        let club = club_records::require(state, &self.site_id)?;
         require_own(state, caller, self)?;
         let mut membership = clubs::at(state, id, &self.site_id)?;
         let joined = &membership.joined_on;

@@ -14,7 +14,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::prices::rates;
 use crate::sites::rights;
-use crate::{clubs, contracts, dues, nodes, persons, price_lists, reports};
+use crate::{club_records, clubs, contracts, dues, nodes, persons, price_lists, reports};
 
 /// Plans, keepers, and readers of reports.
 const NAMED_MAX: usize = 32;
@@ -134,7 +134,7 @@ impl Action for ClubSet {
                 )
             })?;
         }
-        let before = clubs::find(state, &club.site_id).unwrap_or_default();
+        let before = club_records::find(state, &club.site_id).unwrap_or_default();
         for id in club
             .report_to
             .iter()
@@ -145,7 +145,7 @@ impl Action for ClubSet {
                 || precond("club.report_to", format!("{id} may not read at this site.")),
             )?;
         }
-        let all = clubs::memberships(state, &club.site_id);
+        let all = club_records::memberships(state, &club.site_id);
         if (&before.currency, before.decimals) != (&club.currency, club.decimals) {
             ensure(all.is_empty(), || {
                 precond(
@@ -185,9 +185,9 @@ impl Action for ClubSet {
     }
 
     fn execute(self, club: Club, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let before = clubs::find(scope, &club.site_id).unwrap_or_default();
+        let before = club_records::find(scope, &club.site_id).unwrap_or_default();
         clubs::save(scope, club.clone());
-        for one in clubs::memberships(scope, &club.site_id) {
+        for one in club_records::memberships(scope, &club.site_id) {
             dues::review_soon(scope, &one);
         }
         if before.keepers != club.keepers {

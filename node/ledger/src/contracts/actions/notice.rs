@@ -8,7 +8,7 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::{clubs, dues};
+use crate::{club_records, dues};
 
 impl Action for ContractNotice {
     type Plan = Contract;
@@ -43,7 +43,7 @@ impl Action for ContractNotice {
                 "The operators have decided on these shares: propose a new version, or another decision.",
             )
         })?;
-        let today = clubs::zone(state, &contract.site_id).day(view.time_ms);
+        let today = club_records::zone(state, &contract.site_id).day(view.time_ms);
         let earliest = |one: &ContractVersion| {
             let (terms, from) = (one.says(), dues::day(&one.from_on));
             let least =

@@ -7,7 +7,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
-use crate::clubs;
+use crate::club_records;
 use crate::contracts::terms::{self, rule};
 use crate::contracts::{self, keys, parties, review};
 use crate::core::caller::Caller;
@@ -165,7 +165,7 @@ impl Action for ContractPropose {
                 format!("You propose {sats_max} versions a day at most."),
             )
         })?;
-        let today = clubs::zone(view.state, &terms.site_id).day(view.time_ms);
+        let today = club_records::zone(view.state, &terms.site_id).day(view.time_ms);
         ensure(
             terms.starts_on.is_empty() || terms.starts_on >= today.to_string(),
             || {

@@ -7,7 +7,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
-use crate::clubs;
+use crate::club_records;
 use crate::contracts::{self, parties, review, terms};
 use crate::core::caller::Caller;
 use crate::core::refuse::{aborted, ensure, exhausted, exists, invalid};
@@ -109,7 +109,7 @@ impl Action for ContractSign {
         version.awaits = parties::awaited(view.state, &contract, &version);
         let from = terms::first_day(
             version.says(),
-            clubs::zone(view.state, &contract.site_id).day(view.time_ms),
+            club_records::zone(view.state, &contract.site_id).day(view.time_ms),
         );
         terms::require(view, &contract, version.says(), from)?;
         if version.awaits.is_empty() {

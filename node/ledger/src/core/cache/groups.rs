@@ -4,61 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-use dctrl_proto::v1::{Door, Machine, Site};
 use prost::Message;
 
-use super::{Cache, Cached, Slot};
+use super::Cached;
+use crate::StateRead;
 use crate::core::tables;
-use crate::{StateRead, doors, machines, sites};
-
-pub(crate) type SitesByParent = Groups<Site>;
-pub(crate) type MachinesBySite = Groups<Machine>;
-/// All doors are in one group.
-pub(crate) type Doors = Groups<Door>;
 
 /// A record whose key is its table and its id.
-pub(crate) trait Grouped: Message + Default + Clone {
+pub(crate) trait Grouped: Message + Default + Clone + 'static {
     const TABLE: &'static [u8];
 
-    fn slot(cache: &Cache) -> &Slot<Groups<Self>>;
-
     fn group(self) -> String;
-}
-
-impl Grouped for Site {
-    const TABLE: &'static [u8] = sites::keys::SITES;
-
-    fn slot(cache: &Cache) -> &Slot<SitesByParent> {
-        &cache.sites
-    }
-
-    fn group(self) -> String {
-        self.parent
-    }
-}
-
-impl Grouped for Machine {
-    const TABLE: &'static [u8] = machines::keys::MACHINES;
-
-    fn slot(cache: &Cache) -> &Slot<MachinesBySite> {
-        &cache.machines
-    }
-
-    fn group(self) -> String {
-        self.site
-    }
-}
-
-impl Grouped for Door {
-    const TABLE: &'static [u8] = doors::DOORS;
-
-    fn slot(cache: &Cache) -> &Slot<Doors> {
-        &cache.doors
-    }
-
-    fn group(self) -> String {
-        String::new()
-    }
 }
 
 #[derive(Clone, Default)]
@@ -104,10 +60,6 @@ impl<R: Grouped> Groups<R> {
 
 impl<R: Grouped> Cached for Groups<R> {
     const TABLE: &'static [u8] = R::TABLE;
-
-    fn slot(cache: &Cache) -> &Slot<Self> {
-        R::slot(cache)
-    }
 
     fn build(state: &dyn StateRead) -> Self {
         let mut index = Self::default();

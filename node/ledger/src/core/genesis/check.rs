@@ -5,11 +5,9 @@ use std::collections::BTreeMap;
 use dctrl_proto::rules::NEWEST;
 use dctrl_proto::v1::{Consensus, Genesis, Policy, Refusal};
 
-use crate::FEATURES;
-use crate::core::money::SATS_MAX;
-use crate::core::money::UNDERPAID_BPS_MAX;
+use crate::core::money::{SATS_MAX, UNDERPAID_BPS_MAX};
 use crate::core::refuse::invalid;
-use crate::core::{address, ids};
+use crate::core::{address, feature, ids};
 
 /// Most rows of one kind that a genesis may bring.
 const ROWS_MAX: usize = 10_000;
@@ -65,7 +63,7 @@ pub(super) fn check(genesis: &Genesis) -> Result<(), Vec<Refusal>> {
     ));
     problems.take(address::network(genesis).map(drop));
     problems.extend(address::check(genesis).err().unwrap_or_default());
-    for feature in FEATURES {
+    for feature in feature::all() {
         (feature.check)(genesis, &mut problems);
     }
     keys(genesis, &mut problems);

@@ -9,8 +9,8 @@ use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::sites::{people, rights};
-use crate::{catalogue, doors, sites};
+use crate::sites::{self, people, rights};
+use crate::{catalogue, doors, machine_records};
 
 const OFFLINE_HOURS_MAX: u32 = 720;
 /// One block may put every fob on every list, and has to fit into one batch of the store.
@@ -44,7 +44,7 @@ impl Action for DoorSet {
                 "A door stands at a site that somebody runs: its roles say who enters.",
             )
         })?;
-        if let Some(before) = doors::find(state, &machine.id) {
+        if let Some(before) = machine_records::door(state, &machine.id) {
             return Ok(before);
         }
         ensure(
@@ -57,7 +57,7 @@ impl Action for DoorSet {
             },
         )?;
         ensure(
-            state.scan(doors::DOORS, None, DOORS_MAX).len() < DOORS_MAX,
+            state.scan(machine_records::DOORS, None, DOORS_MAX).len() < DOORS_MAX,
             || {
                 exhausted(
                     "door.count",
@@ -88,7 +88,7 @@ impl Action for DoorSet {
         if remove {
             doors::lists::remove(scope, &door);
         } else {
-            scope.put(text(doors::DOORS, &door.machine_id), &door);
+            scope.put(text(machine_records::DOORS, &door.machine_id), &door);
         }
         door.machine_id
     }

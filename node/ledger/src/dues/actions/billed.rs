@@ -9,7 +9,7 @@ use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::dues::{File, invoices, money};
-use crate::{clubs, nodes};
+use crate::{club_records, nodes};
 
 impl Action for DuesBilled {
     type Plan = DuesInvoice;
@@ -20,10 +20,10 @@ impl Action for DuesBilled {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let invoice = invoices::find(view.state, &self.invoice_id)?;
-        let is_named =
-            clubs::require(view.state, &invoice.site_id)?.biller == nodes::name(view.state, caller);
+        let is_named = club_records::require(view.state, &invoice.site_id)?.biller
+            == nodes::name(view.state, caller);
         ensure(
-            is_named && clubs::site_of(view.state, &invoice.member_id) == invoice.site_id,
+            is_named && club_records::site_of(view.state, &invoice.member_id) == invoice.site_id,
             || denied("club.biller", "This node does not bill that member."),
         )?;
         // Money counts also where the club has stopped waiting for it.

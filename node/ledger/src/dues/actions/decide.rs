@@ -4,14 +4,14 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesDecide, DuesInvoice, MailKind, Refusal};
 
+use crate::club_records;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::dues::{invoices, money};
+use crate::dues::{self, invoices, money};
 use crate::sites::rights;
-use crate::{clubs, dues};
 
 impl Action for DuesDecide {
     type Plan = (DuesInvoice, Day, Day);
@@ -22,10 +22,10 @@ impl Action for DuesDecide {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
-        let site_id = clubs::site_of(view.state, invoices::member_in(&self.invoice_id));
+        let site_id = club_records::site_of(view.state, invoices::member_in(&self.invoice_id));
         rights::require(view.state, caller, Self::ACTION, &site_id)?;
         let invoice = invoices::require_open(view.state, &self.invoice_id)?;
-        let club = clubs::require(view.state, &site_id)?;
+        let club = club_records::require(view.state, &site_id)?;
         let today = club.clocks().day(view.time_ms);
         let earliest = today.max(dues::day(&invoice.pay_by));
         let pay_by = Day::parse(&self.pay_by).unwrap_or(today.plus(club.notice_days).max(earliest));

@@ -6,10 +6,9 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::dues::money;
-use crate::tabs::purse;
-use crate::tabs::purse::Purse;
-use crate::{clubs, dues, members, tabs};
+use crate::dues::{self, money};
+use crate::tabs::purse::{self, Purse};
+use crate::{club_records, members, tabs};
 
 impl Action for DuesPay {
     type Plan = String;
@@ -19,14 +18,14 @@ impl Action for DuesPay {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
-        let id = clubs::membership(view.state, caller.member_id()?)?.member_id;
+        let id = club_records::membership(view.state, caller.member_id()?)?.member_id;
         if self.back {
             let has = money::credit_sats(view.state, &id);
             ensure(self.sats <= has, || {
                 precond("dues.credit", format!("{has} sats are paid in advance."))
             })?;
         } else {
-            clubs::require_billed(view.state, &id)?;
+            club_records::require_billed(view.state, &id)?;
             members::limits::require(view, caller, self.sats)?;
             tabs::owns(view.state, &Purse::tab(&id), self.sats)?;
         }

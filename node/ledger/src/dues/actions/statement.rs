@@ -9,7 +9,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::rights;
-use crate::{clubs, dues};
+use crate::{club_records, clubs, dues};
 
 impl Action for DuesStatement {
     type Plan = Club;
@@ -21,7 +21,7 @@ impl Action for DuesStatement {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
-        let club = clubs::require(view.state, &self.site_id)?;
+        let club = club_records::require(view.state, &self.site_id)?;
         ensure(
             dues::day(&self.until) <= club.clocks().day(view.time_ms),
             || precond("dues.until", "That day has not come yet."),

@@ -9,12 +9,10 @@ use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::dues::{
-    keys,
-    money::{self, Way},
-};
+use crate::dues::money::{self, Way};
+use crate::dues::{self, keys};
 use crate::sites::rights;
-use crate::{StateRead, clubs, dues};
+use crate::{StateRead, club_records};
 
 fn key(site_id: &str, id: &str) -> Vec<u8> {
     text(keys::TRANSFERS, &format!("{site_id}/{id}"))
@@ -41,9 +39,12 @@ impl Action for DuesTransfer {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
-        let (state, site_id) = (view.state, clubs::site_of(view.state, &self.member_id));
+        let (state, site_id) = (
+            view.state,
+            club_records::site_of(view.state, &self.member_id),
+        );
         rights::require(state, caller, Self::ACTION, &site_id)?;
-        let membership = clubs::membership(state, &self.member_id)?;
+        let membership = club_records::membership(state, &self.member_id)?;
         if let Some(whose) = recorded_transfer(state, &site_id, &self.id) {
             return Err(exists(
                 "dues.transfer",
@@ -60,7 +61,7 @@ impl Action for DuesTransfer {
                 precond("dues.returned", "They have not paid so much to the club.")
             })?;
         } else {
-            clubs::require_billed(state, &self.member_id)?;
+            club_records::require_billed(state, &self.member_id)?;
             ensure(credit <= dues::AMOUNT_MAX, || {
                 exhausted("dues.amount", "That is more than dues can be.")
             })?;

@@ -10,19 +10,21 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::signatures::holds;
 use crate::core::{ids, public_key, tables};
-use crate::fobs::keys;
-use crate::partners::guests;
+use crate::fobs::{self, keys};
 use crate::programs::promotion::Promoted;
 use crate::sites::rights;
-use crate::{StateRead, catalogue, clubs, fobs, machines, members, price_lists, tabs, vends};
+use crate::{
+    StateRead, catalogue, club_records, foreign_members, machine_records, machines, members,
+    price_lists, tabs, vend_records, vends,
+};
 
 fn may_buy(view: &View<'_>, member_id: &str, site_id: &str, sats: u64) -> bool {
     let state = view.state;
     members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
         && (!rights::is_private(state, site_id)
             || rights::has(state, member_id, site_id, Permission::Tab))
-        && guests::require_welcome(state, member_id, site_id).is_ok()
-        && clubs::require_unlocked(state, member_id).is_ok()
+        && foreign_members::require_welcome(state, member_id, site_id).is_ok()
+        && club_records::require_unlocked(state, member_id).is_ok()
         && members::limits::require_undisputed(view, member_id).is_ok()
         && tabs::can_spend(state, member_id, sats).is_ok()
 }
@@ -66,13 +68,13 @@ impl Action for FobPay {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let state = view.state;
-        let mut vend = vends::find(state, &self.vend_id)?;
+        let mut vend = vend_records::find(state, &self.vend_id)?;
         caller.require_own(&vend.machine_id)?;
         ensure(
             vend.state() == VendState::Reserved && vends::is_on_screen(&vend, &vend.machine_id),
             || precond("vend.state", "This purchase does not wait for a fob."),
         )?;
-        let machine = machines::find(state, &vend.machine_id)?;
+        let machine = machine_records::find(state, &vend.machine_id)?;
         machines::sellable::require(view, &machine)?;
         let bytes = pay_bytes(&tables::meta(state).cluster, &vend.id);
         let has_pin = !self.pin_key.is_empty();

@@ -6,7 +6,6 @@ use dctrl_proto::v1::{
     FederationPart, InvitationAccept, Member, MemberStatus, Refusal, SiteMember,
 };
 
-use crate::clubs;
 use crate::core::caller::{Caller, Principal, limits};
 use crate::core::keys::text;
 use crate::core::refuse::{denied, ensure, exists, unauth};
@@ -15,8 +14,8 @@ use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids, public_key, signatures, tables};
 use crate::invitations::{self, ACCEPTED, issue};
 use crate::members::{self, all_keys};
-use crate::partners::guests;
 use crate::sites::{people, rights};
+use crate::{club_records, foreign_members};
 
 /// Who somebody is afterwards.
 pub(crate) struct Joined {
@@ -35,7 +34,7 @@ fn accepted(caller: &Caller, member_id: &str) -> Vec<u8> {
 /// and is of somebody who looks after that club's people.
 fn is_first_key(view: &View<'_>, caller: &Caller, member: &Member) -> bool {
     let issued = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
-    let site_id = clubs::site_of(view.state, &member.id);
+    let site_id = club_records::site_of(view.state, &member.id);
     member.key.is_empty()
         && member.status() == MemberStatus::Active
         && member.roles == ["member"]
@@ -76,7 +75,7 @@ fn newcomer(
         )
     })?;
     if let Some(guest) = listed.filter(|_| is_guest) {
-        return Ok(guests::with_key(guest, &accept.key, view.time_ms));
+        return Ok(foreign_members::with_key(guest, &accept.key, view.time_ms));
     }
     Ok(Member {
         id: accept.member_id.clone(),
@@ -137,7 +136,7 @@ impl Action for InvitationAccept {
         )?;
 
         if invitation.operator || !invitation.site_id.is_empty() {
-            guests::require_ours(state, id)?;
+            foreign_members::require_ours(state, id)?;
         }
         let mut member = known.map_or_else(|| newcomer(view, caller, self), Ok)?;
         if invitation.operator && !member.roles.iter().any(|role| role == "operator") {

@@ -8,7 +8,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::lightning::{invoices, sale};
-use crate::vends;
+use crate::vend_records;
 
 impl Action for LightningEnd {
     type Plan = LightningInvoice;
@@ -28,7 +28,7 @@ impl Action for LightningEnd {
         invoices::require(&invoice, states)?;
         if invoice.state() == Held {
             // Else a node could take back its word while the can falls, and owe nothing.
-            let vend = vends::find(view.state, &invoice.id)?;
+            let vend = vend_records::find(view.state, &invoice.id)?;
             ensure(vend.sequence == 0, || {
                 precond("lightning.ordered", "The order is out: wait for its end.")
             })?;

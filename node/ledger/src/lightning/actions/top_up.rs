@@ -9,7 +9,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::lightning::{invoices, keys, takers, top_up};
 use crate::sites::people;
-use crate::{clubs, tabs};
+use crate::{club_records, tabs};
 
 /// Invoices, not satoshi, of one member within an hour: each is kept for ever.
 const ASKED: Cap = Cap {
@@ -28,7 +28,7 @@ impl Action for LightningTopUp {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let (state, member_id) = (view.state, caller.member_id()?);
         if self.for_dues {
-            clubs::require_billed(state, member_id)?;
+            club_records::require_billed(state, member_id)?;
         }
         tabs::has_room(state, member_id, self.sats)?;
         ensure(

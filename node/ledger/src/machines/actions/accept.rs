@@ -8,8 +8,8 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::machines::{self, same_incarnation};
-use crate::vends;
+use crate::machines::same_incarnation;
+use crate::{machine_records, vends};
 
 impl Action for MachineAccept {
     type Plan = Vend;
@@ -21,7 +21,7 @@ impl Action for MachineAccept {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Vend, Refusal> {
         caller.require_own(&self.machine_id)?;
-        let machine = machines::find(view.state, &self.machine_id)?;
+        let machine = machine_records::find(view.state, &self.machine_id)?;
         same_incarnation(&machine, self.incarnation)?;
         let vend = vends::ordered(view.state, &machine, self.sequence)?;
         ensure(vend.order_hash == self.order_hash, || {

@@ -15,8 +15,8 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::machines::{self, keys, same_incarnation};
-use crate::vends;
+use crate::machines::{self, same_incarnation};
+use crate::{machine_records, vends};
 
 /// Shortest nonce, bytes: nobody guesses 64 bits in time.
 const NONCE_BYTES_MIN: usize = 8;
@@ -39,7 +39,7 @@ impl Action for MachineHeartbeat {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
         caller.require_own(&self.machine_id)?;
-        let machine = machines::find(view.state, &self.machine_id)?;
+        let machine = machine_records::find(view.state, &self.machine_id)?;
         same_incarnation(&machine, self.incarnation)?;
         Ok(machine)
     }
@@ -58,7 +58,7 @@ impl Action for MachineHeartbeat {
         if first || !told {
             machines::save(scope, machine);
         } else {
-            scope.put(keys::machine(&machine.id), &machine);
+            scope.put(machine_records::key(&machine.id), &machine);
         }
         let beacon = Beacon {
             machine_id: self.machine_id.clone(),

@@ -14,7 +14,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::machines::{self, keys, same_incarnation};
-use crate::{lightning, vends};
+use crate::{lightning, machine_records, vends};
 
 /// What a receipt means, by what came before it.
 pub(crate) enum Plan {
@@ -41,7 +41,7 @@ impl Action for MachineReceipt {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
         caller.require_own(&self.machine_id)?;
-        let machine = machines::find(view.state, &self.machine_id)?;
+        let machine = machine_records::find(view.state, &self.machine_id)?;
         same_incarnation(&machine, self.incarnation)?;
         let vend = vends::ordered(view.state, &machine, self.sequence)?;
         let key = keys::machine_receipt(&machine.id, self.incarnation, self.sequence);

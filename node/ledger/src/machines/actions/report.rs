@@ -4,12 +4,12 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Machine, MachineReport, MachineReported, Refusal};
 
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::machines::{self, keys, same_incarnation};
-use crate::{cash, conditions, doors};
+use crate::core::{feature, ids};
+use crate::machines::same_incarnation;
+use crate::{cash, conditions, machine_records};
 
 impl Action for MachineReport {
     type Plan = Machine;
@@ -29,7 +29,7 @@ impl Action for MachineReport {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
         caller.require_own(&self.machine_id)?;
-        let machine = machines::find(view.state, &self.machine_id)?;
+        let machine = machine_records::find(view.state, &self.machine_id)?;
         same_incarnation(&machine, self.incarnation)?;
         let last = machine.last_report_number;
         ensure(self.number > last, || {
@@ -45,12 +45,14 @@ impl Action for MachineReport {
 
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
         machine.last_report_number = self.number;
-        scope.put(keys::machine(&machine.id), &machine);
+        scope.put(machine_records::key(&machine.id), &machine);
         if !self.words.is_empty() {
             conditions::read(scope, &machine, &self);
         }
         if let Some(passage) = &self.passage {
-            doors::passages::reported(scope, &machine.id, passage, self.observed_at_ms);
+            for feature in feature::all() {
+                (feature.access_reported)(scope, &machine.id, passage, self.observed_at_ms);
+            }
         }
         if let Some(moved) = &self.cash {
             cash::moved(scope, &machine.id, moved, self.observed_at_ms);

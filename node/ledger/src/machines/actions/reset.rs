@@ -10,7 +10,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
 use crate::sites::rights;
-use crate::{conditions, machines, vends};
+use crate::{conditions, machines, vend_records, vends};
 
 impl Action for MachineReset {
     type Plan = Machine;
@@ -40,7 +40,7 @@ impl Action for MachineReset {
     }
 
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
-        if let Ok(mut vend) = vends::find(scope, &machine.outstanding_vend)
+        if let Ok(mut vend) = vend_records::find(scope, &machine.outstanding_vend)
             && vends::is_ordered(vend.state())
         {
             let reason = "The machine lost its journal while the order was out.";

@@ -9,6 +9,7 @@ use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
+use crate::machine_records;
 use crate::machines::{self, FIRST_INCARNATION};
 use crate::sites::{self, rights};
 
@@ -34,7 +35,7 @@ impl Action for MachineSet {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
         let wanted = self.machine.clone().unwrap_or_default();
         rights::require(view.state, caller, Self::ACTION, &wanted.site)?;
-        if let Ok(before) = machines::find(view.state, &wanted.id) {
+        if let Ok(before) = machine_records::find(view.state, &wanted.id) {
             rights::require(view.state, caller, Self::ACTION, &before.site)?;
             let is_owned = |site| sites::find(view.state, site).is_some();
             ensure(is_owned(&before.site) || !is_owned(&wanted.site), || {
@@ -57,7 +58,7 @@ impl Action for MachineSet {
     /// Takes over what people decide; the ledger's own fields stay.
     fn execute(self, wanted: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
         let id = wanted.id.clone();
-        let mut machine = machines::find(scope, &id).unwrap_or_else(|_| Machine {
+        let mut machine = machine_records::find(scope, &id).unwrap_or_else(|_| Machine {
             id: id.clone(),
             incarnation: FIRST_INCARNATION,
             last_receipt_hash: NO_RECEIPT.to_vec(),

@@ -3,6 +3,7 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{MailKind, MailNews, MailTemplate, Membership, Refusal};
 
+use crate::club_records;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::keys::text;
@@ -11,9 +12,8 @@ use crate::core::refuse::{ensure, exhausted, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
-use crate::mail::keys;
+use crate::mail::{self, keys};
 use crate::sites::rights;
-use crate::{clubs, mail};
 
 /// News, not satoshi, of one club.
 const SENT: Cap = Cap {
@@ -55,7 +55,7 @@ impl Action for MailNews {
                 )
             },
         )?;
-        let mut readers = clubs::memberships(view.state, &self.site_id);
+        let mut readers = club_records::memberships(view.state, &self.site_id);
         readers.retain(|one| {
             one.standing().runs() && (self.group.is_empty() || one.groups().contains(&self.group))
         });

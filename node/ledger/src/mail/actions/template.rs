@@ -9,7 +9,7 @@ use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::rights;
-use crate::{clubs, mail};
+use crate::{club_records, mail};
 
 impl Action for MailTemplateSet {
     type Plan = MailTemplate;
@@ -32,7 +32,7 @@ impl Action for MailTemplateSet {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
-        clubs::require(view.state, &self.site_id)?;
+        club_records::require(view.state, &self.site_id)?;
         Ok(self.template.clone().unwrap_or_default())
     }
 

@@ -4,11 +4,12 @@ use dctrl_proto::action::Role;
 use dctrl_proto::v1::{MemberLeave, MemberStatus, Membership, Refusal, SiteMember};
 
 use crate::core::caller::Caller;
+use crate::core::feature;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::people;
-use crate::{clubs, contracts, members, tabs};
+use crate::{club_records, members};
 
 impl Action for MemberLeave {
     /// The member at their sites, without roles.
@@ -32,7 +33,9 @@ impl Action for MemberLeave {
         let id = caller.member_id()?;
         let is_free = |one: Membership| one.standing().has_ended() && one.open.is_empty();
         ensure(
-            clubs::membership(view.state, id).ok().is_none_or(is_free),
+            club_records::membership(view.state, id)
+                .ok()
+                .is_none_or(is_free),
             || {
                 precond(
                     "member.club",
@@ -40,14 +43,8 @@ impl Action for MemberLeave {
                 )
             },
         )?;
-        if let Some(contract) = contracts::binding(view.state, id) {
-            return Err(precond(
-                "member.contract",
-                format!("Contract {} has to end first, with all paid.", contract.id),
-            ));
-        }
-        crate::partners::visits::require_home(view.state, id)?;
-        let tab = tabs::view(view.state, id);
+        feature::all().try_for_each(|it| (it.blocks_member_leaving)(view.state, id))?;
+        let tab = members::tab(view.state, id);
         ensure(tab.balance_sats == 0 && tab.debt_sats == 0, || {
             let message = "Your tab is not at zero: pay what you owe, and have the rest paid \
                            out or give it to somebody.";

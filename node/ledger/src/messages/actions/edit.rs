@@ -8,8 +8,8 @@ use crate::core::refuse::{aborted, denied, ensure, exhausted, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::messages;
 use crate::sites::rights;
+use crate::{messages, visibility};
 
 const EDITS_MAX: usize = 10;
 
@@ -32,7 +32,7 @@ impl Action for MessageEdit {
             .filter(|one: &SiteMessage| one.removed_by.is_empty())
             // Of one that is for others, not even the author is told.
             .filter(|one| {
-                messages::readers(one).has(state, own)
+                visibility::is_in(state, &messages::readers(one), own)
                     || rights::has(state, own, &self.site_id, Permission::People)
             });
         let mut message = found

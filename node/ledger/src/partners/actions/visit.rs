@@ -9,7 +9,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
 use crate::partners::{self, letters, visits};
-use crate::{clubs, members};
+use crate::{club_records, members};
 
 impl Action for VisitBegin {
     type Plan = (PartnerVisit, Projection);
@@ -42,7 +42,7 @@ impl Action for VisitBegin {
             )
         })?;
         letters::require_room(&partner)?;
-        clubs::require_unlocked(view.state, &member.id)?;
+        club_records::require_unlocked(view.state, &member.id)?;
         members::limits::require_undisputed(view, &member.id)?;
         let signs_there = self.invitation_key.is_empty();
         let is_plain = member

@@ -9,7 +9,7 @@ use crate::core::refuse::{ensure, exhausted, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::payments::{self, keys};
-use crate::{tabs, vends};
+use crate::{tabs, vend_records};
 
 impl Action for PaymentObserve {
     type Plan = ();
@@ -44,7 +44,7 @@ impl Action for PaymentObserve {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let index = self.address_index;
-        let issued = vends::at_address(view.state, index).is_some()
+        let issued = vend_records::at_address(view.state, index).is_some()
             || tabs::top_up(view.state, index).is_some();
         ensure(issued, || {
             let message = format!("Address {index} has not been issued.");
@@ -70,7 +70,7 @@ impl Action for PaymentObserve {
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
         let index = self.address_index;
         payments::observe(scope, caller.node(), self);
-        vends::at_address(scope, index)
+        vend_records::at_address(scope, index)
             .or_else(|| tabs::top_up(scope, index).map(|top_up| top_up.member_id))
             .unwrap_or_default()
     }

@@ -8,13 +8,13 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::persons::keepers;
+use crate::persons::{self, keepers};
 use crate::sites::people;
-use crate::{StateRead, clubs, members, persons, tabs};
+use crate::{StateRead, club_records, members};
 
 /// A club that is not their home has no say about name and password.
 fn is_whole(state: &dyn StateRead, caller: &Caller, id: &str) -> bool {
-    caller.member_id() == Ok(id) || clubs::site_of(state, id) == people::home(state, id)
+    caller.member_id() == Ok(id) || club_records::site_of(state, id) == people::home(state, id)
 }
 
 /// Whether a password may be all that opens money or an office.
@@ -24,7 +24,7 @@ fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
         .flat_map(|row| row.roles)
         .chain(member.roles.clone());
     !member.keys.is_empty()
-        && (tabs::view(state, &member.id).balance_sats > 0 || roles.any(|role| is_office(&role)))
+        && (members::tab(state, &member.id).balance_sats > 0 || roles.any(|role| is_office(&role)))
 }
 
 impl Action for PersonErase {
@@ -36,7 +36,7 @@ impl Action for PersonErase {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
         persons::require_care(view.state, caller, &self.member_id)?;
-        let membership = clubs::membership(view.state, &self.member_id).unwrap_or_default();
+        let membership = club_records::membership(view.state, &self.member_id).unwrap_or_default();
         ensure(
             !membership.standing().runs() && membership.open.is_empty(),
             || {

@@ -7,8 +7,8 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::members;
 use crate::sites::people;
-use crate::tabs;
 
 impl Action for SiteLeave {
     type Plan = SiteMember;
@@ -24,7 +24,7 @@ impl Action for SiteLeave {
             not_found("site.own", "You have no role at such a site.")
         })?;
         ensure(
-            !row.home || tabs::view(view.state, &row.member_id).balance_sats >= 0,
+            !row.home || members::tab(view.state, &row.member_id).balance_sats >= 0,
             || precond("member.tab", "Pay what you owe before you leave your home."),
         )?;
         row.roles.clear();

@@ -3,50 +3,16 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Refusal, Site, SiteRemove};
 
+use crate::StateRead;
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::restocking::shipments;
+use crate::core::{feature, ids};
 use crate::sites::{self, facts, keys, people, rights};
-use crate::{
-    StateRead, addons, assets, books, chains, clubs, contracts, files, messages, partners,
-    price_lists, programs, promises, webhooks,
-};
 
 /// Things that a refusal names.
 const NAMED_MAX: usize = 10;
-
-/// What the next site of this name would come into.
-fn records(state: &dyn StateRead, id: &str) -> impl Iterator<Item = String> + use<> {
-    let all = [
-        (books::budget_sats(state, id) > 0, "a budget"),
-        (contracts::exist_at(state, id), "contracts"),
-        (assets::retired_at(state, id), "retired assets"),
-        (shipments::exist_at(state, id), "goods on their way"),
-        (promises::lists::exist_at(state, id), "lists"),
-        (!price_lists::of(state, id).is_empty(), "price lists"),
-        (messages::newest(state, id).is_some(), "messages"),
-        (!webhooks::at(state, id).is_empty(), "webhooks"),
-        (!programs::at(state, id).is_empty(), "programs"),
-        (!addons::at(state, id).is_empty(), "add-ons"),
-        (files::exist_at(state, id), "files"),
-        (
-            chains::running(state).any(|one| one.site_id == id),
-            "a chain",
-        ),
-        (
-            partners::all(state)
-                .iter()
-                .any(|one| one.site_ids.iter().any(|site| site == id)),
-            "partners to which it is open",
-        ),
-    ];
-    all.into_iter()
-        .filter(|(has, _)| *has)
-        .map(|(_, what)| what.to_owned())
-}
 
 impl Action for SiteRemove {
     type Plan = Site;
@@ -65,12 +31,6 @@ impl Action for SiteRemove {
             .filter(|row| row.member_id != own);
         let left: Vec<String> = machines
             .map(|id| format!("machine {id}"))
-            .chain(clubs::find(state, &site.id).map(|_| "the records of its club".to_owned()))
-            .chain(
-                assets::at(state, &site.id)
-                    .into_iter()
-                    .map(|one| format!("asset {}", one.id)),
-            )
             .chain(records(state, &site.id))
             .chain(below.map(|one| format!("site {}", one.id)))
             .chain(others.map(|row| format!("member {}", row.member_id)))
@@ -94,4 +54,13 @@ impl Action for SiteRemove {
         scope.tell(facts::site(site, true));
         self.site_id
     }
+}
+
+/// What other features still keep at a site, which the next site of this name would inherit.
+fn records(state: &dyn StateRead, site_id: &str) -> Vec<String> {
+    let mut all: Vec<_> = feature::all()
+        .flat_map(|it| it.blocks_site_removal)
+        .collect();
+    all.sort_by_key(|blocker| blocker.position);
+    all.iter().flat_map(|it| it.names(state, site_id)).collect()
 }

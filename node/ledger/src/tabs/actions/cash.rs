@@ -13,11 +13,10 @@ use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
-use crate::partners::guests;
 use crate::sites::rights;
 use crate::tabs::purse::{self, Purse};
 use crate::tabs::{self, keys, payable};
-use crate::{StateRead, books, members};
+use crate::{StateRead, books, foreign_members, members};
 
 fn cap(policy: &dctrl_proto::v1::Policy) -> Cap {
     Cap {
@@ -69,7 +68,7 @@ impl Action for TabCash {
             denied("tab.own", "Nobody records cash for themselves.")
         })?;
         members::require(view.state, &self.member_id)?;
-        guests::require_ours(view.state, &self.member_id)?;
+        foreign_members::require_ours(view.state, &self.member_id)?;
         let most = money::cash_sats_max(view.policy());
         ensure(self.sats <= most, || {
             exhausted("tab.cash_max", format!("One entry is at most {most} sats."))

@@ -11,7 +11,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{address, ids, tables};
 use crate::tabs::purse::{self, Purse};
 use crate::tabs::{self, claims, keys, refunds};
-use crate::{books, members, payouts, vends};
+use crate::{books, members, payouts, vend_records};
 
 /// Less is dust for some kind of address, and is not relayed, satoshi.
 const REFUND_SATS_MIN: u64 = 546;
@@ -48,7 +48,7 @@ impl Action for RefundRequest {
             members::limits::require(view, caller, self.sats)?;
             Purse::tab(caller.member_id()?)
         } else {
-            let vend = vends::find(view.state, &self.vend_id)?;
+            let vend = vend_records::find(view.state, &self.vend_id)?;
             claims::is_claim(&vend)?;
             let cluster = tables::meta(view.state).cluster;
             let bytes = refund_bytes(&cluster, &vend.id, self.sats, &self.address);

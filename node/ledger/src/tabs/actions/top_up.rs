@@ -2,11 +2,11 @@
 
 use dctrl_proto::v1::{Refusal, TabTopUp};
 
+use crate::core::address;
 use crate::core::caller::Caller;
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::tabs;
-use crate::vends::quotes;
 
 impl Action for TabTopUp {
     /// The member, and whether a fresh address is needed.
@@ -23,7 +23,7 @@ impl Action for TabTopUp {
         let tab = tabs::tab(view.state, &member_id);
         let fresh = tab.address.is_empty() || tab.address_used;
         if fresh {
-            quotes::require_address(view)?;
+            address::require_unused(view)?;
         }
         Ok((member_id, fresh))
     }

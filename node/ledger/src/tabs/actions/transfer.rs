@@ -7,10 +7,8 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::members;
-use crate::partners::guests;
-use crate::tabs;
 use crate::tabs::purse::{self, Purse};
+use crate::{foreign_members, members, tabs};
 
 impl Action for TabTransfer {
     /// Who gives.
@@ -35,7 +33,7 @@ impl Action for TabTransfer {
         ensure(to.status() == MemberStatus::Active, || {
             denied("member.status", "The other membership is not active.")
         })?;
-        guests::require_ours(view.state, &self.to_member_id)?;
+        foreign_members::require_ours(view.state, &self.to_member_id)?;
         members::limits::require(view, caller, self.sats)?;
         tabs::owns(view.state, &Purse::tab(&from), self.sats)?;
         tabs::has_room(view.state, &self.to_member_id, self.sats)?;

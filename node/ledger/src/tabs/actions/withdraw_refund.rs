@@ -9,7 +9,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::tabs::purse::{self, Purse};
 use crate::tabs::{keys, refunds};
-use crate::{books, vends};
+use crate::{books, vend_records};
 
 impl Action for RefundWithdraw {
     type Plan = Refund;
@@ -37,7 +37,7 @@ impl Action for RefundWithdraw {
 
     fn execute(self, mut refund: Refund, scope: &mut Scope<'_>, _: &Caller) -> String {
         // A claim may have been redeemed since: its credit is on a tab now.
-        let purse = match vends::find(scope, &refund.vend_id) {
+        let purse = match vend_records::find(scope, &refund.vend_id) {
             Ok(vend) => Purse::of(&vend),
             Err(_) => Purse::tab(&refund.member_id),
         };

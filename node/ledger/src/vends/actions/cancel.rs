@@ -7,7 +7,7 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::vends;
+use crate::{vend_records, vends};
 
 impl Action for VendCancel {
     type Plan = Vend;
@@ -17,7 +17,7 @@ impl Action for VendCancel {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Vend, Refusal> {
-        let vend = vends::find(view.state, &self.vend_id)?;
+        let vend = vend_records::find(view.state, &self.vend_id)?;
         ensure(vend.quoted_by == caller.principal.encode(), || {
             let message = "Only who asked for the price can give it up.";
             denied("vend.quoted_by", message)

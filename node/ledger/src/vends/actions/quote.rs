@@ -8,7 +8,7 @@ use dctrl_proto::action::Role;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::VendState::{Quoted, Reserved};
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{MemberStatus, Product, Refusal, Vend, VendQuote};
+use dctrl_proto::v1::{MemberStatus, Refusal, Vend, VendQuote};
 use dctrl_wallet::Chain;
 
 use crate::catalogue::{self, stock};
@@ -16,21 +16,13 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, public_key};
+use crate::core::{address, ids, public_key};
 use crate::machines::sellable;
-use crate::partners::guests;
-use crate::prices::{costs, rates};
-use crate::programs::promotion::Promoted;
+use crate::price_lists::quote::{Priced, priced};
+use crate::prices::rates;
 use crate::sites::rights;
-use crate::vends::{self, keys, quotes};
-use crate::{clubs, lightning, members, price_lists, tabs};
-
-/// What was found out about the sale.
-pub(crate) struct Plan {
-    product: Product,
-    price_sats: u64,
-    promoted: Promoted,
-}
+use crate::vends::{self, quotes};
+use crate::{club_records, foreign_members, lightning, members, tabs, vend_records};
 
 /// A vend's id, from the id of the action that asked for it.
 fn vend_id(caller: &Caller) -> String {
@@ -38,7 +30,7 @@ fn vend_id(caller: &Caller) -> String {
 }
 
 impl Action for VendQuote {
-    type Plan = Plan;
+    type Plan = Priced;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
@@ -60,7 +52,7 @@ impl Action for VendQuote {
         ids::id("member_id", &self.member_id)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Priced, Refusal> {
         caller.require_own(&self.machine_id)?;
         let machine = rights::known_machine(view.state, caller, &self.machine_id)?;
         if caller.member.is_some() && rights::is_private(view.state, &machine.site) {
@@ -92,20 +84,20 @@ impl Action for VendQuote {
         let price_sats = plan.price_sats;
         if self.from_tab {
             own_tab(caller, &self.member_id)?;
-            guests::require_welcome(view.state, &self.member_id, &machine.site)?;
-            clubs::require_unlocked(view.state, &self.member_id)?;
+            foreign_members::require_welcome(view.state, &self.member_id, &machine.site)?;
+            club_records::require_unlocked(view.state, &self.member_id)?;
             members::limits::require(view, caller, price_sats)?;
             tabs::can_spend(view.state, &self.member_id, price_sats)?;
         }
-        let free = vends::find(view.state, &vend_id(caller)).is_err();
+        let free = vend_records::find(view.state, &vend_id(caller)).is_err();
         ensure(free, || {
             precond("vend.id", "Ask again with another request id.")
         })?;
-        quotes::require_address(view)?;
+        address::require_unused(view)?;
         Ok(plan)
     }
 
-    fn execute(self, plan: Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, plan: Priced, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let rate = match &plan.product.price {
             Some(Price::PriceFiat(fiat)) => rates::agree(scope, &fiat.currency),
             _ => None,
@@ -140,7 +132,7 @@ impl Action for VendQuote {
                 .map(Into::into),
             ..Vend::default()
         };
-        scope.put_bytes(keys::vend_newest(address_index), vend.id.as_bytes());
+        scope.put_bytes(vend_records::newest_key(address_index), vend.id.as_bytes());
         vends::step(scope, &mut vend, Quoted, "A price was quoted.");
         stock::hold(scope, &mut vend);
         plan.promoted.note(scope, &vend);
@@ -187,35 +179,5 @@ fn own_tab(caller: &Caller, member_id: &str) -> Result<(), Refusal> {
     let own = caller.member.as_ref().map(|own| own.id.as_str());
     ensure(own == Some(member_id), || {
         denied("vend.tab", "You can buy on your own tab only.")
-    })
-}
-
-/// What everybody pays, or less for a member who asks themselves: whoever may name another one
-/// does not get their price.
-fn priced(
-    view: &View<'_>,
-    caller: &Caller,
-    site_id: &str,
-    member_id: &str,
-    mut product: Product,
-) -> Result<Plan, Refusal> {
-    let price = product
-        .price
-        .as_ref()
-        .ok_or_else(|| precond("product.price", "The product has no price."))?;
-    let mut price_sats = costs::in_sats(view, price)?;
-    let mut promoted = Promoted::No;
-    if caller.member_id().is_ok_and(|own| own == member_id) {
-        let own = price_lists::member::Own::new(view, site_id, member_id)
-            .price(view, &product, price_sats);
-        promoted = own.1;
-        if let Some((price, sats)) = own.0 {
-            (product.price, price_sats) = (Some(price), sats);
-        }
-    }
-    Ok(Plan {
-        product,
-        price_sats,
-        promoted,
     })
 }

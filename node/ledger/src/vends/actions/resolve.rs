@@ -9,7 +9,7 @@ use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::sites::rights;
-use crate::vends;
+use crate::{vend_records, vends};
 
 impl Action for VendResolve {
     type Plan = Vend;
@@ -29,7 +29,7 @@ impl Action for VendResolve {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Vend, Refusal> {
-        let vend = vends::find(view.state, &self.vend_id)?;
+        let vend = vend_records::find(view.state, &self.vend_id)?;
         rights::machine(view.state, caller, Self::ACTION, &vend.machine_id)?;
         let ended = matches!(vend.state(), VendState::Dispensed | VendState::Credited);
         ensure(!ended, || {

@@ -12,7 +12,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::tabs::purse::{self, Purse};
 use crate::tabs::{self, claims};
-use crate::vends;
+use crate::{vend_records, vends};
 
 /// The vend, and who redeems.
 pub(crate) struct Plan {
@@ -29,7 +29,7 @@ impl Action for ClaimRedeem {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
         let member_id = caller.member_id()?.to_owned();
-        let vend = vends::find(view.state, &self.vend_id)?;
+        let vend = vend_records::find(view.state, &self.vend_id)?;
         claims::is_claim(&vend)?;
         let cluster = tables::meta(view.state).cluster;
         let bytes = redeem_bytes(&cluster, &vend.id, &member_id);

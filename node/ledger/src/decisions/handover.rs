@@ -7,21 +7,13 @@ use crate::core::refuse::{ensure, invalid};
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::sites::{self, people, rights};
-use crate::{StateRead, machines, members};
+use crate::{StateRead, machine_records, machines, members};
 
 /// Machines that one decision moves.
 const MOVED_MAX: usize = 100;
 
-pub(super) fn fresh(owner: &SiteOwner) -> Site {
-    Site {
-        id: owner.site_id.clone(),
-        name: owner.site_id.clone(),
-        ..Site::default()
-    }
-}
-
 /// Refuses what could not be carried out now.
-pub(crate) fn check(state: &dyn StateRead, owner: &SiteOwner) -> Result<(), Refusal> {
+pub(super) fn check(state: &dyn StateRead, owner: &SiteOwner) -> Result<(), Refusal> {
     ids::id("decision.kind.site.site_id", &owner.site_id)?;
     ids::id("decision.kind.site.operator_id", &owner.operator_id)?;
     members::require(state, &owner.operator_id)?;
@@ -35,7 +27,7 @@ pub(crate) fn check(state: &dyn StateRead, owner: &SiteOwner) -> Result<(), Refu
     })?;
     for id in &owner.machine_ids {
         ids::id(field, id)?;
-        machines::find(state, id)?;
+        machine_records::find(state, id)?;
     }
     let row = people::with(
         state,
@@ -47,9 +39,9 @@ pub(crate) fn check(state: &dyn StateRead, owner: &SiteOwner) -> Result<(), Refu
 }
 
 /// Carries out what [`check`] let pass.
-pub(crate) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
+pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
     // Whoever has made the site meanwhile, or has run it, keeps no way in.
-    let site = sites::find(scope, &owner.site_id).unwrap_or_else(|| fresh(owner));
+    let site = sites::find(scope, &owner.site_id).unwrap_or_else(|| sites::fresh(owner));
     let private = rights::is_private(scope, &site.id);
     sites::save(
         scope,
@@ -78,7 +70,7 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
     );
     people::save(scope, row);
     for id in &owner.machine_ids {
-        let machine = tables::must(machines::find(scope, id));
+        let machine = tables::must(machine_records::find(scope, id));
         let site = owner.site_id.clone();
         machines::save(scope, Machine { site, ..machine });
     }

@@ -3,36 +3,11 @@
 use dctrl_proto::site::{Permission, is_office};
 use dctrl_proto::v1::{CallerReply, Member, MemberStatus, Refusal, SiteMember};
 
-use crate::core::audience::require_known;
+use crate::core::audience::{Reader, require_known};
 use crate::core::caller::{Principal, is_over, limits};
 use crate::core::tables;
 use crate::sites::{self, rights};
-use crate::{StateRead, machines, members};
-
-/// Who reads.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reader {
-    /// Who answers for the federation: a node, and active members who are its operators,
-    /// copayers, staff or auditors. They see everything.
-    Officer,
-    /// The agent of the machine with this id.
-    Machine(String),
-    /// The member with this id, who may read the records of some sites, too.
-    Staff(String),
-    /// The member with this id.
-    Member(String),
-    /// Somebody whom the federation does not know.
-    Anybody,
-}
-
-impl Reader {
-    pub(crate) fn member_id(&self) -> Option<&str> {
-        match self {
-            Self::Staff(id) | Self::Member(id) => Some(id),
-            _ => None,
-        }
-    }
-}
+use crate::{StateRead, machine_records, members};
 
 /// Whether the member can use their offices with this key.
 fn holds_office(member: &Member, key: &[u8]) -> bool {
@@ -44,7 +19,7 @@ fn holds_office(member: &Member, key: &[u8]) -> bool {
 pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
     match Principal::find(state, key) {
         Some(Principal::Node(_)) => Reader::Officer,
-        Some(Principal::Machine(id)) => match machines::find(state, &id) {
+        Some(Principal::Machine(id)) => match machine_records::find(state, &id) {
             Ok(machine) if machine.enabled => Reader::Machine(id),
             _ => Reader::Anybody,
         },

@@ -1,80 +1,21 @@
 //! An audience as names that an index can look up: a record is filed under its circles, and a
-//! reader looks only into their own. Who shares one with a record [`sees`](super::audience::sees)
+//! reader looks only into their own. Who shares one with a record [`sees`](crate::audience::sees)
 //! it, and nobody else does.
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
 
 use crate::core::audience::{Audience, Reader, Whose, audience_of};
-use crate::sites::{groups, rights};
-use crate::{StateRead, promises, sites};
+use crate::sites::{self, groups, rights};
+use crate::{StateRead, promises, visibility};
 
 const EVERYBODY: &str = "all";
 const OFFICERS: &str = "officers";
-
-/// Some members, and some of those at some sites.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Circle {
-    pub(crate) members: Vec<String>,
-    /// Who may read there.
-    pub(crate) staff_of: Vec<String>,
-    /// Who is an active member there.
-    pub(crate) people_of: Vec<String>,
-    pub(crate) among: Option<Among>,
-}
-
-/// Some of a site's members, for as long as they are that.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Among {
-    pub(crate) site_id: String,
-    /// May be empty.
-    pub(crate) group: String,
-    pub(crate) member_ids: Vec<String>,
-}
-
-impl Among {
-    fn has(&self, state: &dyn StateRead, id: &str) -> bool {
-        let is_named = self.member_ids.iter().any(|one| one == id);
-        (is_named && rights::belongs(state, id, &self.site_id))
-            || groups::of(state, id, &self.site_id).contains(&self.group)
-    }
-}
 
 /// The circles of some groups and members at a site.
 fn among(site_id: &str, groups: Vec<String>, member_ids: Vec<String>) -> Vec<String> {
     let all = named('g', groups).chain(named('n', member_ids));
     all.map(|circle| format!("{circle}_{site_id}")).collect()
-}
-
-impl Circle {
-    /// The members of one site.
-    pub(crate) fn people(site_id: &str) -> Self {
-        Self {
-            people_of: vec![site_id.to_owned()],
-            ..Self::default()
-        }
-    }
-
-    /// Those who may read at one site.
-    pub(crate) fn staff(site_id: &str) -> Self {
-        Self {
-            staff_of: vec![site_id.to_owned()],
-            ..Self::default()
-        }
-    }
-
-    /// Whether a member belongs to it without any office.
-    pub(crate) fn has(&self, state: &dyn StateRead, id: &str) -> bool {
-        self.members.iter().any(|one| one == id)
-            || self
-                .people_of
-                .iter()
-                .any(|site| rights::belongs(state, id, site))
-            || self
-                .among
-                .as_ref()
-                .is_some_and(|among| among.has(state, id))
-    }
 }
 
 fn named(kind: char, ids: impl IntoIterator<Item = String>) -> impl Iterator<Item = String> {
@@ -100,7 +41,7 @@ pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<Strin
         Audience::Machine => (Whose::Guests, machine),
         Audience::Visitors(_) | Audience::Officers => (Whose::Guests, None),
     };
-    let mut circle = whose.circle(state, machine.is_none());
+    let mut circle = visibility::circle(state, whose, machine.is_none());
     circle
         .staff_of
         .retain(|id| sites::find(state, id).is_some());

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{InboxRequest, Refusal};
 use crate::core::audience::{Audience, Reader, audience_of, audiences, require_known};
 use crate::core::refuse::{denied, ensure, invalid, not_found};
 use crate::sites::{self, rights};
-use crate::{StateRead, machines};
+use crate::{StateRead, machine_records, visibility};
 
 /// Whose inbox it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +60,7 @@ pub fn owner(
             Ok(Owner::Site(id.to_owned()))
         }
         ("", "", id) => {
-            let machine = machines::find(state, id);
+            let machine = machine_records::find(state, id);
             let may = matches!(reader, Reader::Machine(own) if own == id)
                 || reads(machine.as_ref().map_or("", |one| &one.site));
             ensure(
@@ -135,7 +135,7 @@ impl Owner {
         });
         match (self, audience) {
             (Self::Member(id), Audience::Member(whose) | Audience::Sale(whose)) => {
-                !is_written_by(event, id) && whose(state, event).includes(state, id)
+                !is_written_by(event, id) && visibility::includes(state, &whose(state, event), id)
             }
             (Self::Member(_), _) => false,
             (Self::Machine(id), _) => machine_id == Some(id),
@@ -143,12 +143,12 @@ impl Owner {
                 let places = match (event, audience, machine_id) {
                     (Event::Site(it), ..) => it.site.iter().map(|site| site.id.clone()).collect(),
                     (Event::Club(it), ..) => vec![it.site_id.clone()],
-                    (_, _, Some(id)) => machines::find(state, id)
+                    (_, _, Some(id)) => machine_records::find(state, id)
                         .into_iter()
                         .map(|one| one.site)
                         .collect(),
                     (_, Audience::Member(whose), _) => {
-                        let circle = whose(state, event).circle(state, true);
+                        let circle = visibility::circle(state, whose(state, event), true);
                         [circle.staff_of, circle.people_of].concat()
                     }
                     _ => Vec::new(),

@@ -8,16 +8,14 @@
 use dctrl_proto::v1::PaymentState::{Confirmed, Seen};
 use dctrl_proto::v1::{Payment, Vend};
 
-use super::pending;
 use crate::core::money::{self, DUST_SATS};
 use crate::core::scope::Scope;
 use crate::core::spent::Cap;
 use crate::core::tables;
-use crate::machines;
-use crate::payments::keys;
-use crate::tabs;
+use crate::payments::{keys, pending};
 use crate::tabs::purse::{self, Purse};
 use crate::vends::{is_open, missing_sats};
+use crate::{machine_records, tabs};
 
 /// A minute of consensus time, milliseconds.
 const MINUTE_MS: u64 = 60 * 1000;
@@ -64,7 +62,7 @@ fn from_ms(scope: &Scope<'_>, vend: &Vend, payment: &Payment) -> Option<u64> {
 
 /// Largest payment of this payer that counts unconfirmed.
 fn sats_max(scope: &Scope<'_>, vend: &Vend) -> u64 {
-    let machine = tables::must(machines::find(scope, &vend.machine_id));
+    let machine = tables::must(machine_records::find(scope, &vend.machine_id));
     let site = money::site_zero_conf_sats_max(scope.policy(), &machine.site);
     let purse = Purse::of(vend);
     if purse::debt_sats(scope, &purse) > 0 {

@@ -1,7 +1,8 @@
 //! What must hold of all features together.
 
+use crate::core::feature::tables;
 use crate::core::keys::forgotten;
-use crate::{FEATURES, books, catalogue, nodes, tables, vends};
+use crate::{FEATURES, books, catalogue, nodes, vend_records};
 
 #[test]
 fn no_two_tables_share_a_key() {
@@ -27,7 +28,7 @@ fn no_two_sources_of_facts_have_a_number() {
 #[test]
 fn rows_sort_by_the_number_in_their_key() {
     assert!(books::keys::journal(9) < books::keys::journal(10));
-    assert!(vends::keys::vend_newest(10) < vends::keys::vend_newest(9));
+    assert!(vend_records::newest_key(10) < vend_records::newest_key(9));
     assert!(nodes::keys::roster(255) < nodes::keys::roster(256));
     assert!(forgotten(255, b"b") < forgotten(256, b"a"));
 }
@@ -41,7 +42,7 @@ fn one_machines_slots_are_not_anothers() {
 #[test]
 fn features_and_indexes_each_have_a_name_of_their_own() {
     let features: Vec<_> = FEATURES.iter().map(|feature| feature.name).collect();
-    let indexes = super::index::all().map(|one| one.name()).collect();
+    let indexes = crate::core::index::all().map(|one| one.name()).collect();
     for names in [features, indexes] {
         let distinct = std::collections::BTreeSet::from_iter(&names);
         assert_eq!(distinct.len(), names.len(), "{names:?}");
@@ -51,4 +52,12 @@ fn features_and_indexes_each_have_a_name_of_their_own() {
                 .all(|name| !name.is_empty() && !name.contains('/'))
         );
     }
+}
+
+#[test]
+fn each_kind_of_record_has_its_own_position_in_the_refusal_to_remove_a_site() {
+    let blockers = FEATURES.iter().flat_map(|it| it.blocks_site_removal);
+    let mut positions: Vec<u8> = blockers.map(|blocker| blocker.position).collect();
+    positions.sort_unstable();
+    assert!(positions.is_sorted_by(|a, b| a < b), "{positions:?}");
 }

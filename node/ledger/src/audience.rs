@@ -1,0 +1,7 @@
+//! Who may see which records and events.
+
+pub use crate::core::audience::{
+    Reader, described, require_known, require_officer, require_some, topics,
+};
+pub use crate::visibility::reader::reader;
+pub use crate::visibility::{finds, sees};

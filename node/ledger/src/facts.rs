@@ -1,0 +1,268 @@
+//! How things are now, as the events that tell of them.
+//!
+//! A change is told once, in the block that makes it. Who begins to follow, or
+//! was away for longer than blocks are kept, needs no history: [`page`] renders
+//! the present state as the very events that its last changes were told with.
+//! Each feature makes both by the same functions, so that they cannot drift
+//! apart; a test folds both and compares.
+//!
+//! Every vend and top-up is among the facts, also those that have ended: what is
+//! paid to their addresses counts for ever. Payments are from the moment that the
+//! federation believes in them.
+//!
+//! Deliberately absent: what happens and does not last (orders, beacons,
+//! reports, evidence, the ends of blocks), and proofs: whoever trusts no single
+//! node follows the certified frames instead.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::topic::matches_any;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{BusBody, Refusal};
+use prost::Message;
+
+use crate::core::audience::{self, Reader};
+use crate::core::facts::{Fact, Source, sources};
+use crate::core::page::short_of;
+use crate::core::refuse::invalid;
+use crate::core::tables;
+use crate::{StateRead, visibility};
+
+/// Most events of a page.
+pub const PAGE_EVENTS_MAX: usize = 1000;
+/// Bytes of a page, but for one with a single event: a message may have 1 MiB, and
+/// a payout with many transactions of many coins half of that.
+const PAGE_BYTES_MAX: usize = 512 * 1024;
+/// Rows that are looked at for one page, wanted or not.
+const PAGE_ROWS_MAX: usize = 10_000;
+/// Rows read together.
+const STEP_ROWS: usize = 128;
+
+/// One page of facts.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Page {
+    /// Height of the state that was read.
+    pub height: u64,
+    /// Without a position in a block; their height and time are the state's.
+    pub events: Vec<BusBody>,
+    /// Where the next page begins; empty after the last.
+    pub next: Vec<u8>,
+}
+
+/// The source with this number, or else the next one.
+fn source_from(number: u8) -> Option<&'static Source> {
+    let later = sources().filter(|source| source.number >= number);
+    later.min_by_key(|source| source.number)
+}
+
+/// The facts of these topics (see [`dctrl_proto::topic`]; none means all) that `reader`
+/// may see, at most `events_max` and [`PAGE_EVENTS_MAX`], from behind the page that ended
+/// with `cursor`. A page may be empty and have a next one.
+///
+/// # Errors
+/// INVALID for a cursor that is none.
+pub fn page(
+    state: &dyn StateRead,
+    reader: &Reader,
+    topics: &[String],
+    cursor: &[u8],
+    events_max: usize,
+) -> Result<Page, Refusal> {
+    page_within(state, reader, topics, &|_| true, cursor, events_max)
+}
+
+/// [`page`] for a reader who has bound themselves to the topics that are `allowed`.
+///
+/// # Errors
+/// As [`page`].
+pub fn page_within(
+    state: &dyn StateRead,
+    reader: &Reader,
+    topics: &[String],
+    allowed: &dyn Fn(&str) -> bool,
+    cursor: &[u8],
+    events_max: usize,
+) -> Result<Page, Refusal> {
+    let (mut number, mut after) = parse(cursor)?;
+    let mut page = Growing::new(state, topics, events_max);
+    while let Some(source) = source_from(number) {
+        // Behind which row the page can end: of one that it does not show, a reader
+        // may not learn the key.
+        let mut shown = after.clone().unwrap_or_else(|| source.table.to_vec());
+        let mut reached = shown.clone();
+        let cursor =
+            |reached: &[u8], shown: &[u8]| [&[source.number], &*short_of(reached, shown)].concat();
+        while source.is_wanted(topics) && audience::may(reader, source.audience) {
+            let rows = state.scan(source.table, after.as_deref(), STEP_ROWS);
+            for (key, value) in &rows {
+                let fact = (source.fact)(state, key, value);
+                let sees = |fact: &Fact| visibility::sees(state, reader, &fact.topic, &fact.event);
+                let fact = fact.filter(|fact| allowed(&fact.topic)).filter(sees);
+                let is_shown = fact.is_some();
+                if !page.takes(fact) {
+                    return Ok(page.ends(cursor(&reached, &shown)));
+                }
+                reached.clone_from(key);
+                if is_shown {
+                    shown.clone_from(key);
+                }
+                if page.is_full() {
+                    return Ok(page.ends(cursor(&reached, &shown)));
+                }
+            }
+            if rows.len() < STEP_ROWS {
+                break;
+            }
+            after = rows.into_iter().last().map(|(key, _)| key);
+        }
+        (number, after) = (source.number + 1, None);
+    }
+    Ok(page.ends(Vec::new()))
+}
+
+/// The records of a topic that have these ids and that `reader` may see, without a walk over the
+/// others. An id is what follows the table in a row's key. One that ends in `/` stands for all
+/// that begin with it, such as `hall/` for the roles at that site.
+#[must_use]
+pub fn with_ids(
+    state: &dyn StateRead,
+    reader: &Reader,
+    topic: &str,
+    ids: &BTreeSet<String>,
+) -> Vec<Event> {
+    let Some(source) = sources().find(|source| source.topic == topic) else {
+        return Vec::new();
+    };
+    let rows = ids.iter().flat_map(|id| {
+        let key = [source.table, id.as_bytes()].concat();
+        if id.ends_with('/') {
+            tables::walk(state, &key).collect()
+        } else {
+            Vec::from_iter(state.get(&key).map(|value| (key, value)))
+        }
+    });
+    rows.filter_map(|(key, value)| (source.fact)(state, &key, &value))
+        .filter(|fact| visibility::sees(state, reader, &fact.topic, &fact.event))
+        .map(|fact| fact.event)
+        .collect()
+}
+
+struct Growing<'q> {
+    topics: &'q [String],
+    events_max: usize,
+    bytes: usize,
+    rows: usize,
+    /// What all events have in common.
+    form: BusBody,
+    events: Vec<BusBody>,
+}
+
+impl<'q> Growing<'q> {
+    fn new(state: &dyn StateRead, topics: &'q [String], events_max: usize) -> Self {
+        let meta = tables::meta(state);
+        Self {
+            topics,
+            events_max: match events_max {
+                0 => PAGE_EVENTS_MAX,
+                asked => asked.min(PAGE_EVENTS_MAX),
+            },
+            bytes: 0,
+            rows: 0,
+            form: BusBody {
+                cluster: meta.cluster,
+                height: meta.height,
+                time_ms: meta.time_ms,
+                ..BusBody::default()
+            },
+            events: Vec::new(),
+        }
+    }
+
+    /// Takes a fact, where it is wanted; false where it belongs on the next page.
+    fn takes(&mut self, fact: Option<Fact>) -> bool {
+        self.rows += 1;
+        let Some(fact) = fact.filter(|fact| matches_any(self.topics, &fact.topic)) else {
+            return true;
+        };
+        let body = BusBody {
+            topic: fact.topic,
+            event: Some(fact.event),
+            ..self.form.clone()
+        };
+        let bytes = self.bytes + body.encoded_len();
+        if bytes > PAGE_BYTES_MAX && !self.events.is_empty() {
+            return false;
+        }
+        self.bytes = bytes;
+        self.events.push(body);
+        true
+    }
+
+    fn is_full(&self) -> bool {
+        self.events.len() >= self.events_max
+            || self.bytes >= PAGE_BYTES_MAX
+            || self.rows >= PAGE_ROWS_MAX
+    }
+
+    fn ends(self, next: Vec<u8>) -> Page {
+        Page {
+            height: self.form.height,
+            events: self.events,
+            next,
+        }
+    }
+}
+
+/// The number of the source that a cursor stands in, and the row.
+fn parse(cursor: &[u8]) -> Result<(u8, Option<Vec<u8>>), Refusal> {
+    let Some((number, key)) = cursor.split_first() else {
+        return Ok((0, None));
+    };
+    let source = sources().find(|source| source.number == *number);
+    match source {
+        Some(source) if key.starts_with(source.table) => Ok((*number, Some(key.to_vec()))),
+        _ => {
+            let message = "The cursor is not from these facts.";
+            Err(invalid("facts.cursor", "cursor", message))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dctrl_proto::v1::{Member, MemberChanged};
+
+    use super::*;
+
+    fn page() -> Growing<'static> {
+        Growing {
+            topics: &[],
+            events_max: PAGE_EVENTS_MAX,
+            bytes: 0,
+            rows: 0,
+            form: BusBody::default(),
+            events: Vec::new(),
+        }
+    }
+
+    #[test]
+    fn a_page_ends_before_the_event_that_makes_it_too_long() {
+        let long = |parts: usize| {
+            let name = "x".repeat(PAGE_BYTES_MAX / 4 * parts);
+            let member = Some(Member {
+                name,
+                ..Member::default()
+            });
+            let event = Event::Member(MemberChanged { member });
+            Some(Fact::new("member", event))
+        };
+        let mut page_of_two = page();
+        assert!(page_of_two.takes(long(1)) && page_of_two.takes(long(2)));
+        assert!(!page_of_two.takes(long(1)) && !page_of_two.takes(long(9)));
+        assert_eq!(page_of_two.events.len(), 2);
+        // One alone goes, however long it is.
+        let mut page_of_one = page();
+        assert!(page_of_one.takes(long(5)) && page_of_one.is_full());
+        assert!(!page_of_one.takes(long(1)));
+    }
+}

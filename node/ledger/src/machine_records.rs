@@ -1,0 +1,64 @@
+//! The record of each machine and door: its keys, and the site at which it stands.
+//!
+//! Sites, nodes and access checks read these records. The actions that write them are in
+//! `vending::machines` and `club::doors`, which also list the tables.
+
+use dctrl_proto::v1::{Door, Machine, Refusal};
+
+use crate::StateRead;
+use crate::core::index::Index;
+use crate::core::keys::text;
+use crate::core::refuse::not_found;
+use crate::core::tables;
+
+pub(crate) const MACHINES: &[u8] = b"machine/";
+
+pub(crate) fn key(id: &str) -> Vec<u8> {
+    text(MACHINES, id)
+}
+
+pub(crate) const DOORS: &[u8] = b"door/";
+
+/// Machines by the place where they stand, which need not be a site.
+pub(crate) static BY_SITE: Index = Index {
+    name: "machines-by-site",
+    table: MACHINES,
+    groups: |key, value| {
+        let row: Machine = tables::decode(key, value);
+        vec![row.site]
+    },
+};
+
+/// Machines by their CURVE key, in hexadecimal.
+pub(crate) static BY_CURVE_KEY: Index = Index {
+    name: "machines-by-curve-key",
+    table: MACHINES,
+    groups: |key, value| {
+        let row: Machine = tables::decode(key, value);
+        vec![hex::encode(row.curve_key)]
+    },
+};
+
+/// The machine with this id.
+pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Machine, Refusal> {
+    tables::read(state, &key(id)).ok_or_else(|| unknown(id))
+}
+
+/// What is said of a machine that is not there, or hidden.
+pub(crate) fn unknown(id: &str) -> Refusal {
+    not_found("machine", format!("There is no machine {id}."))
+}
+
+/// The settings of a machine that is a door.
+pub(crate) fn door(state: &dyn StateRead, machine_id: &str) -> Option<Door> {
+    tables::read(state, &text(DOORS, machine_id))
+}
+
+/// What anybody may know of a door.
+pub(crate) fn public_door(door: Door) -> Door {
+    Door {
+        machine_id: door.machine_id,
+        name: door.name,
+        ..Door::default()
+    }
+}
