@@ -1,13 +1,14 @@
-//! An audience as names that an index can look up: a record is filed under its circles, and a
-//! reader looks only into their own. Who shares one with a record [`sees`](crate::audience::sees)
-//! it, and nobody else does.
+//! Audiences as names that an index can look up. A record is filed under its circles, and a reader
+//! [`sees`](crate::audience::sees) it exactly if they are in one of them.
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
 
+use crate::StateRead;
+use crate::community::tasks;
 use crate::core::audience::{Audience, Reader, Whose, audience_of};
-use crate::sites::{self, groups, rights};
-use crate::{StateRead, promises, visibility};
+use crate::identity::sites::{self, groups, rights};
+use crate::identity::visibility;
 
 const EVERYBODY: &str = "all";
 const OFFICERS: &str = "officers";
@@ -82,7 +83,7 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
             for site in own {
                 all.extend(among(&site, groups::of(state, id, &site), vec![id.clone()]));
             }
-            all.extend(named('l', promises::query::ids_of(state, id)));
+            all.extend(named('l', tasks::query::ids_of(state, id)));
             if matches!(reader, Reader::Staff(_)) {
                 let read = with(Permission::Read);
                 all.extend(named('v', sites::query::machine_ids(state, &read)));

@@ -1,7 +1,6 @@
-//! What all features share: how a block is applied, audited and told of.
+//! What all features share: how a block is applied, metered, audited and turned into events.
 //!
-//! [`FEATURES`](crate::FEATURES) lists the features, and nothing here knows one by
-//! name, except that members and machines are looked up to tell who signs and who reads.
+//! Nothing here knows a feature by name. It reaches them through [`feature::Feature`].
 
 pub(crate) mod address;
 pub(crate) mod admit;

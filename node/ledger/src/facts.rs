@@ -1,18 +1,14 @@
-//! How things are now, as the events that tell of them.
+//! Reads the current records as events.
 //!
-//! A change is told once, in the block that makes it. Who begins to follow, or
-//! was away for longer than blocks are kept, needs no history: [`page`] renders
-//! the present state as the very events that its last changes were told with.
-//! Each feature makes both by the same functions, so that they cannot drift
-//! apart; a test folds both and compares.
+//! A change is emitted once, in the block that makes it. A new subscriber, or one that was away for
+//! longer than blocks are kept, needs no history: [`page`] returns the current state as the same
+//! events that its last changes were emitted as.
 //!
-//! Every vend and top-up is among the facts, also those that have ended: what is
-//! paid to their addresses counts for ever. Payments are from the moment that the
-//! federation believes in them.
+//! Vends and top-ups are included even after they have ended, because a payment to their address
+//! counts for ever. A payment is included once the federation believes it.
 //!
-//! Deliberately absent: what happens and does not last (orders, beacons,
-//! reports, evidence, the ends of blocks), and proofs: whoever trusts no single
-//! node follows the certified frames instead.
+//! Events that leave no record are absent: orders, beacons, reports, evidence and the ends of
+//! blocks. So are proofs. A client that trusts no single node follows the certified frames instead.
 
 use std::collections::BTreeSet;
 
@@ -21,12 +17,13 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, Refusal};
 use prost::Message;
 
+use crate::StateRead;
 use crate::core::audience::{self, Reader};
 use crate::core::facts::{Fact, Source, sources};
 use crate::core::page::short_of;
 use crate::core::refuse::invalid;
 use crate::core::tables;
-use crate::{StateRead, visibility};
+use crate::identity::visibility;
 
 /// Most events of a page.
 pub const PAGE_EVENTS_MAX: usize = 1000;

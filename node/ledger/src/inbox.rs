@@ -1,15 +1,16 @@
-//! What concerns a member, a site or a machine. It follows from who may see a record, and from the
-//! present state: who has left a site finds nothing more of it, also of earlier days.
+//! Which events concern a member, a site or a machine. That follows from who may see a record now,
+//! so somebody who has left a site no longer finds its earlier events either.
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::topic::{check_patterns, meets};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{InboxRequest, Refusal};
 
+use crate::StateRead;
 use crate::core::audience::{Audience, Reader, audience_of, audiences, require_known};
 use crate::core::refuse::{denied, ensure, invalid, not_found};
-use crate::sites::{self, rights};
-use crate::{StateRead, machine_records, visibility};
+use crate::identity::sites::{self, rights};
+use crate::identity::{machine_records, visibility};
 
 /// Whose inbox it is.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,52 +14,19 @@
 //! order, and any effect. What the world is to be told is an output; what
 //! the world answers is the next signed action.
 
+// The layers, lowest first: core, identity, jobs, money, vending, club, community, hosting and
+// federation. None imports from a higher one; `cargo xtask tidy` checks that.
+mod club;
+mod community;
 mod core;
+mod federation;
+mod hosting;
+mod identity;
+mod jobs;
+mod money;
+mod vending;
 
-mod addons;
-mod assets;
-mod books;
-mod cash;
-mod catalogue;
-mod chains;
-mod club_records;
-mod clubs;
-mod conditions;
-mod contracts;
-mod decisions;
-mod doors;
-mod dues;
-mod executors;
-mod files;
-mod fobs;
-mod foreign_members;
-mod invitations;
-mod lightning;
-mod machine_records;
-mod machines;
-mod mail;
-mod members;
-mod messages;
-mod nodes;
-mod partners;
-mod payments;
-mod payouts;
-mod persons;
-mod presence;
-mod price_lists;
-mod prices;
-mod programs;
-mod promises;
-mod reports;
-mod restocking;
-mod sites;
-mod tabs;
-mod tokens;
-mod vend_records;
-mod vends;
-mod visibility;
-mod webhooks;
-
+// The read interfaces, which may import from every layer.
 pub mod audience;
 pub mod circles;
 pub mod facts;
@@ -70,8 +37,7 @@ pub mod replay;
 #[cfg(test)]
 mod tests;
 
-pub use chains::side;
-pub use contracts::verify::verify_contract;
+pub use club::contracts::verify::verify_contract;
 pub use core::admit::{Admitted, Allowance, admit, admit_all, admit_within};
 pub use core::block::{Applied, BlockInput};
 pub use core::cache::Cache;
@@ -82,46 +48,47 @@ pub use core::genesis::genesis;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
 pub use core::{audit, receipts, void, wire};
+pub use federation::side_chains::side;
 
-/// All features, one row each, in the order in which the core asks them: one may count
-/// votes anew on what another has agreed on, and two may have something due at once.
+/// All features, in the order in which their hooks and deadlines run. That order is part of the
+/// protocol and has nothing to do with the layers: add a new feature at the end.
 static FEATURES: [&core::feature::Feature; 38] = [
-    &books::FEATURE,
-    &prices::FEATURE,
-    &payments::FEATURE,
-    &members::FEATURE,
-    &machines::FEATURE,
-    &catalogue::FEATURE,
-    &vends::FEATURE,
-    &tabs::FEATURE,
-    &payouts::FEATURE,
-    &nodes::FEATURE,
-    &decisions::FEATURE,
-    &sites::FEATURE,
-    &invitations::FEATURE,
-    &tokens::FEATURE,
-    &lightning::FEATURE,
-    &persons::FEATURE,
-    &clubs::FEATURE,
-    &contracts::FEATURE,
-    &dues::FEATURE,
-    &price_lists::FEATURE,
-    &mail::FEATURE,
-    &reports::FEATURE,
-    &conditions::FEATURE,
-    &cash::FEATURE,
-    &fobs::FEATURE,
-    &partners::FEATURE,
-    &doors::FEATURE,
-    &restocking::FEATURE,
-    &promises::FEATURE,
-    &assets::FEATURE,
-    &messages::FEATURE,
-    &presence::FEATURE,
-    &webhooks::FEATURE,
-    &programs::FEATURE,
-    &files::FEATURE,
-    &addons::FEATURE,
-    &executors::FEATURE,
-    &chains::FEATURE,
+    &money::books::FEATURE,
+    &money::exchange_rates::FEATURE,
+    &money::payments::FEATURE,
+    &identity::members::FEATURE,
+    &vending::machines::FEATURE,
+    &vending::catalogue::FEATURE,
+    &vending::vends::FEATURE,
+    &money::tabs::FEATURE,
+    &money::payouts::FEATURE,
+    &identity::nodes::FEATURE,
+    &federation::decisions::FEATURE,
+    &identity::sites::FEATURE,
+    &identity::invitations::FEATURE,
+    &identity::tokens::FEATURE,
+    &vending::lightning::FEATURE,
+    &identity::persons::FEATURE,
+    &club::clubs::FEATURE,
+    &club::contracts::FEATURE,
+    &club::dues::FEATURE,
+    &vending::prices::FEATURE,
+    &jobs::email::FEATURE,
+    &club::reports::FEATURE,
+    &vending::conditions::FEATURE,
+    &vending::cash::FEATURE,
+    &club::fobs::FEATURE,
+    &federation::partners::FEATURE,
+    &club::doors::FEATURE,
+    &vending::restocking::FEATURE,
+    &community::tasks::FEATURE,
+    &community::equipment::FEATURE,
+    &community::messages::FEATURE,
+    &community::presence::FEATURE,
+    &hosting::webhooks::FEATURE,
+    &vending::programs::FEATURE,
+    &hosting::files::FEATURE,
+    &hosting::addons::FEATURE,
+    &jobs::executors::FEATURE,
+    &federation::side_chains::FEATURE,
 ];

@@ -3,9 +3,10 @@
 use dctrl_consensus::{Certificate, Digest, merkle};
 use dctrl_proto::v1::FinalBlock;
 
-use crate::{Applied, BlockInput, StateRead, apply, nodes, query};
+use crate::identity::nodes;
+use crate::{Applied, BlockInput, StateRead, apply, query};
 
-pub use crate::nodes::consensus::{cluster, roster};
+pub use crate::identity::nodes::consensus::{cluster, roster};
 
 /// Why a block is not the next one.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

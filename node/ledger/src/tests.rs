@@ -1,8 +1,11 @@
-//! What must hold of all features together.
+//! Checks that concern all features together.
 
+use crate::FEATURES;
 use crate::core::feature::tables;
 use crate::core::keys::forgotten;
-use crate::{FEATURES, books, catalogue, nodes, vend_records};
+use crate::identity::nodes;
+use crate::money::{books, vend_records};
+use crate::vending::catalogue;
 
 #[test]
 fn no_two_tables_share_a_key() {

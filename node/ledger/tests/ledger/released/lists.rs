@@ -24,8 +24,8 @@ const NOT_FOR_BLOCKS: [&str; 8] = [
 /// Parts of the paths of files whose text gets into no block.
 #[rustfmt::skip]
 const NOT_RUN_BY_BLOCKS: [&str; 18] = [
-    "/audit", "/query.rs", "/replay.rs", "/verify.rs", "/chains/side.rs", "/core/audience.rs",
-    "/core/facts.rs", "/core/inbox.rs", "/core/page.rs", "/src/reports/", "wallet/src/version",
+    "/audit", "/query.rs", "/replay.rs", "/verify.rs", "/side_chains/side.rs", "/core/audience.rs",
+    "/src/facts.rs", "/src/inbox.rs", "/core/page.rs", "/club/reports/", "wallet/src/version",
     "wallet/src/descriptor.rs", "wallet/src/signers.rs", "proto/src/bearer.rs",
     "proto/src/decimal.rs", "proto/src/payload.rs", "proto/src/person.rs", "proto/src/reference",
 ];

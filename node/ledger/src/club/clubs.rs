@@ -1,0 +1,152 @@
+//! Clubs and their memberships: who belongs to which, and on which terms.
+
+mod actions {
+    pub(super) mod apply;
+    pub(super) mod end;
+    pub(super) mod enrol;
+    pub(super) mod set;
+}
+pub(crate) mod contracted;
+pub(crate) mod email;
+mod facts;
+pub(crate) mod query;
+mod terms;
+
+use dctrl_proto::v1::{
+    Club, ClubSet, Membership, MembershipApply, MembershipEnd, MembershipSet, Refusal,
+};
+
+use crate::StateRead;
+use crate::club::reports;
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, exhausted, precond};
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::{club_records, persons};
+
+/// By club and member: the membership of who has gone on to another club.
+const FORMER: &[u8] = b"club-former/";
+/// By club: how long its list is.
+const COUNTS: &[u8] = b"club-count/";
+/// The last number that a membership got.
+const NUMBER: &[u8] = b"membership-number";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "clubs",
+    tables: &[&[
+        club_records::CLUBS,
+        club_records::MEMBERSHIPS,
+        club_records::LISTS,
+        FORMER,
+        COUNTS,
+        NUMBER,
+    ]],
+    actions: &[
+        action::<ClubSet>(),
+        action::<MembershipApply>(),
+        action::<MembershipEnd>(),
+        action::<MembershipSet>(),
+    ],
+    facts: &[facts::CLUBS, facts::MEMBERSHIPS],
+    blocks_site_removal: &[SiteBlocker::any(
+        0,
+        "the records of its club",
+        |state, id| club_records::find(state, id).is_some(),
+    )],
+    watched: &[club_records::MEMBERSHIPS],
+    ..Feature::NONE
+};
+
+/// Whether the federation has any.
+pub(crate) fn exist(state: &dyn StateRead) -> bool {
+    !state.scan(club_records::CLUBS, None, 1).is_empty()
+}
+
+pub(crate) fn save(scope: &mut Scope<'_>, club: Club) {
+    scope.put(text(club_records::CLUBS, &club.site_id), &club);
+    scope.tell(facts::club(club));
+}
+
+fn former(site_id: &str, member_id: &str) -> Vec<u8> {
+    text(FORMER, &format!("{site_id}/{member_id}"))
+}
+
+fn count(state: &dyn StateRead, site_id: &str) -> u32 {
+    tables::read(state, &text(COUNTS, site_id)).unwrap_or_default()
+}
+
+/// A member's record as it is at this club, or as it would begin there.
+fn at(state: &dyn StateRead, member_id: &str, site_id: &str) -> Result<Membership, Refusal> {
+    let before = club_records::membership(state, member_id).ok();
+    if let Some(before) = &before {
+        if before.site_id == site_id {
+            return Ok(before.clone());
+        }
+        ensure(
+            before.standing().has_ended() && before.open.is_empty(),
+            || {
+                precond(
+                    "membership.site",
+                    "The membership of another club has to end first, with all settled.",
+                )
+            },
+        )?;
+    }
+    ensure(count(state, site_id) < Club::LISTED_MAX, || {
+        exhausted(
+            "club.size",
+            format!("A club lists {} people at most.", Club::LISTED_MAX),
+        )
+    })?;
+    let number = before.as_ref().map_or_else(
+        || tables::read(state, NUMBER).unwrap_or(0) + 1,
+        |one| one.number,
+    );
+    let Membership {
+        invoices,
+        coming_sats,
+        ..
+    } = before.unwrap_or_default();
+    Ok(Membership {
+        member_id: member_id.to_owned(),
+        site_id: site_id.to_owned(),
+        number,
+        invoices,
+        coming_sats,
+        ..tables::read(state, &former(site_id, member_id)).unwrap_or_default()
+    })
+}
+
+/// Keeps a membership, and tells if it has changed.
+pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
+    let id = &now.member_id;
+    let before = club_records::membership(scope, id).unwrap_or_default();
+    if before == *now {
+        return;
+    }
+    scope.put(text(club_records::MEMBERSHIPS, id), now);
+    if before.site_id != now.site_id {
+        if before.number == 0 {
+            scope.put(NUMBER.to_vec(), &now.number);
+        } else {
+            scope.delete(club_records::listed(&before.site_id, id));
+            scope.put(former(&before.site_id, id), &before);
+            scope.delete(former(&now.site_id, id));
+            scope.put(
+                text(COUNTS, &before.site_id),
+                &(count(scope, &before.site_id) - 1),
+            );
+        }
+        scope.put(club_records::listed(&now.site_id, id), id);
+        scope.put(
+            text(COUNTS, &now.site_id),
+            &(count(scope, &now.site_id) + 1),
+        );
+        persons::keepers::settle(scope, persons::person(scope, id));
+    }
+    scope.tell(facts::membership(now.clone()));
+    reports::log::membership(scope, &before, now);
+    terms::follow_family(scope, &before, now);
+}

@@ -1,0 +1,55 @@
+//! `membership.apply`: a member asks to be taken into a club.
+
+use dctrl_proto::v1::{Membership, MembershipApply, MembershipTerms, Refusal, Standing};
+
+use crate::club::{clubs, dues};
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{denied, ensure, exists};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::club_records;
+use crate::identity::sites::rights;
+
+impl Action for MembershipApply {
+    type Plan = Membership;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("site_id", &self.site_id)?;
+        ids::id("plan_id", &self.plan_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Membership, Refusal> {
+        let (state, id) = (view.state, caller.member_id()?);
+        ensure(rights::is_shown(state, Some(id), &self.site_id), || {
+            club_records::unknown(&self.site_id)
+        })?;
+        let club = club_records::require(state, &self.site_id)?;
+        let mut membership = clubs::at(state, id, &self.site_id)?;
+        ensure(!membership.standing().runs(), || {
+            exists("membership", "You are a member there already.")
+        })?;
+        ensure(membership.standing() != Standing::Banned, || {
+            denied("membership.banned", "This club has banned you.")
+        })?;
+        membership.terms = Some(MembershipTerms {
+            plan_id: self.plan_id.clone(),
+            ..MembershipTerms::default()
+        });
+        membership.last_on.clear();
+        membership.own_notice = false;
+        clubs::terms::require(state, &club, &membership)?;
+        Ok(membership)
+    }
+
+    fn execute(self, mut membership: Membership, scope: &mut Scope<'_>, _: &Caller) -> String {
+        dues::standing::enter(
+            scope,
+            &mut membership,
+            Standing::Applied,
+            "The club has not answered yet.",
+        );
+        clubs::keep(scope, &membership);
+        membership.member_id
+    }
+}

@@ -1,0 +1,123 @@
+//! `membership.end`: notice, a ban, or an application that is turned down.
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{DuesInvoice, Membership, MembershipEnd, Refusal, Standing};
+
+use crate::StateRead;
+use crate::club::contracts;
+use crate::club::dues::{self, File, invoices, money, standing};
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{denied, ensure, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::club_records;
+
+/// The last day: that of the period that runs, or of the last one for which something was paid.
+fn last_day(state: &dyn StateRead, file: &File) -> Day {
+    let payer = club_records::membership(state, file.membership.payer_id()).ok();
+    let stands = |one: &DuesInvoice| {
+        dues::day(&one.from_on) <= file.today || one.paid_sats + one.transferred_amount > 0
+    };
+    let mut own = invoices::newest(state, payer.as_ref().unwrap_or(&file.membership))
+        .take_while(|one| one.site_id == file.club.site_id);
+    let billed = own
+        .find(stands)
+        .map(|one| dues::day(&one.to_on))
+        .filter(|day| *day >= file.today);
+    let plan = file
+        .club
+        .plan(payer.as_ref().unwrap_or(&file.membership).plan_id());
+    let running = plan
+        .filter(|_| dues::day(&file.membership.joined_on) <= file.today)
+        .map(|plan| plan.period(file.today).end.plus(-1));
+    billed.or(running).unwrap_or(file.today)
+}
+
+/// Lets it end with a day: invoices for later ones are waived.
+pub(in crate::club::clubs) fn end_with(scope: &mut Scope<'_>, file: &mut File, last: Day) {
+    let before = file.membership.next_on.clone();
+    for invoice in file
+        .open
+        .iter_mut()
+        .filter(|one| dues::day(&one.from_on) > last)
+    {
+        money::waive(scope, invoice, "The membership ends before.");
+        file.membership.next_on = invoice.from_on.clone().min(file.membership.next_on.clone());
+    }
+    dues::issue::follow_payer(scope, &file.membership, |next_on| next_on == before);
+    file.membership.last_on = last.to_string();
+}
+
+impl Action for MembershipEnd {
+    type Plan = Membership;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ensure(!(self.ban && self.withdraw), || {
+            invalid(
+                "membership.end",
+                "withdraw",
+                "A ban ends by membership.set.",
+            )
+        })?;
+        ids::id("member_id", &self.member_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Membership, Refusal> {
+        if self.ban || caller.member_id()? != self.member_id {
+            club_records::require_staff(view.state, caller, &self.member_id)?;
+        }
+        let mut membership = club_records::membership(view.state, &self.member_id)?;
+        ensure(self.ban || !membership.standing().has_ended(), || {
+            precond("membership.ended", "It has ended already.")
+        })?;
+        if !self.ban {
+            contracts::membership::require_none(view.state, &self.member_id, &membership.site_id)?;
+        }
+        let is_own = caller.member_id()? == self.member_id;
+        let given = if is_own {
+            &mut membership.own_notice
+        } else {
+            &mut membership.club_notice
+        };
+        ensure(*given || !self.withdraw, || {
+            denied(
+                "membership.notice",
+                "Only who has given a notice takes it back.",
+            )
+        })?;
+        *given = !self.withdraw;
+        Ok(membership)
+    }
+
+    fn execute(self, membership: Membership, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let mut file = File::open(scope, membership);
+        if self.withdraw {
+            if !file.membership.own_notice && !file.membership.club_notice {
+                file.membership.last_on.clear();
+            }
+        } else if file.membership.standing().runs() {
+            let last = last_day(scope, &file);
+            end_with(scope, &mut file, last);
+        } else {
+            standing::enter(
+                scope,
+                &mut file.membership,
+                Standing::Left,
+                "The application has ended.",
+            );
+        }
+        if self.ban {
+            standing::enter(
+                scope,
+                &mut file.membership,
+                Standing::Banned,
+                "The club has ended it.",
+            );
+            file.membership.last_on = file.today.to_string();
+            contracts::membership::ban(scope, &self.member_id, &file.club.site_id, file.today);
+        }
+        file.close(scope);
+        self.member_id
+    }
+}

@@ -1,0 +1,205 @@
+//! `club.set`: a site takes dues, or changes its terms.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::calendar::Zone;
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Club, ClubSet, DuesPlan, Refusal};
+
+use crate::club::{clubs, contracts, dues, reports};
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, invalid, not_found, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::sites::rights;
+use crate::identity::{club_records, nodes, persons};
+use crate::money::exchange_rates::rates;
+use crate::vending::prices;
+
+/// Plans, keepers, and readers of reports.
+const NAMED_MAX: usize = 32;
+const REMINDERS_MAX: usize = 8;
+
+fn rule(holds: bool, field: &str, message: &str) -> Result<(), Refusal> {
+    ensure(holds, || {
+        invalid("club.terms", format!("club.{field}"), message)
+    })
+}
+
+fn check_plans(plans: &[DuesPlan]) -> Result<(), Refusal> {
+    let count = plans
+        .iter()
+        .map(|plan| &plan.id)
+        .collect::<BTreeSet<_>>()
+        .len();
+    rule(
+        count == plans.len() && count <= NAMED_MAX,
+        "plans",
+        "Up to 32 plans, each with an id of its own.",
+    )?;
+    plans.iter().try_for_each(|plan| {
+        ids::id("club.plans.id", &plan.id)?;
+        ids::name("club.plans.name", &plan.name)?;
+        rule(
+            [1, 2, 3, 4, 6, 12].contains(&plan.months),
+            "plans.months",
+            "A period has 1, 2, 3, 4, 6 or 12 months.",
+        )?;
+        rule(
+            plan.amount.max(plan.family_amount) <= dues::AMOUNT_MAX,
+            "plans.amount",
+            "That is more than dues can be.",
+        )
+    })
+}
+
+impl Action for ClubSet {
+    type Plan = Club;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let club = self.club.clone().unwrap_or_default();
+        ids::id("club.site_id", &club.site_id)?;
+        ids::name("club.zone", &club.zone)?;
+        ids::text("club.zone_rule", &club.zone_rule)?;
+        ids::text("club.bank_account", &club.bank_account)?;
+        ids::id_or_none("club.biller", &club.biller)?;
+        if !club.currency.is_empty() {
+            ids::currency("club.currency", &club.currency)?;
+        }
+        club.keepers
+            .iter()
+            .try_for_each(|id| ids::id("club.keepers", id))?;
+        club.report_to
+            .iter()
+            .try_for_each(|id| ids::id("club.report_to", id))?;
+        let reminds = club.reminder_days.len() <= REMINDERS_MAX
+            && club
+                .reminder_days
+                .iter()
+                .all(|days| (-90..=365).contains(days));
+        rule(
+            Zone::parse(&club.zone_rule).is_some(),
+            "zone_rule",
+            "This is no rule such as CET-1CEST,M3.5.0,M10.5.0/3.",
+        )?;
+        rule(
+            club.decimals <= if club.currency.is_empty() { 0 } else { 4 },
+            "decimals",
+            "A currency has up to four, satoshi none.",
+        )?;
+        rule(
+            (1..=90).contains(&club.notice_days),
+            "notice_days",
+            "It is 1 to 90 days.",
+        )?;
+        rule(
+            (1..=365).contains(&club.grace_days),
+            "grace_days",
+            "It is 1 to 365 days.",
+        )?;
+        rule(club.lock_days <= 365, "lock_days", "It is up to 365 days.")?;
+        rule(reminds, "reminder_days", "Up to eight, from -90 to 365.")?;
+        rule(
+            club.quiet_from.max(club.quiet_until) < 24,
+            "quiet_from",
+            "An hour is 0 to 23.",
+        )?;
+        rule(
+            (1..=NAMED_MAX).contains(&club.keepers.len()),
+            "keepers",
+            "Name 1 to 32 nodes.",
+        )?;
+        rule(
+            club.report_to.len() <= NAMED_MAX,
+            "report_to",
+            "Name up to 32 members.",
+        )?;
+        check_plans(&club.plans)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Club, Refusal> {
+        let (state, club) = (view.state, self.club.clone().unwrap_or_default());
+        rights::site(state, caller, Self::ACTION, &club.site_id)?;
+        let names: Vec<String> = nodes::names(state).into_values().collect();
+        for name in club
+            .keepers
+            .iter()
+            .chain([&club.biller])
+            .filter(|name| !name.is_empty())
+        {
+            ensure(names.contains(name), || {
+                not_found(
+                    "node",
+                    format!("There is no node {name}; there are: {}.", names.join(", ")),
+                )
+            })?;
+        }
+        let before = club_records::find(state, &club.site_id).unwrap_or_default();
+        for id in club
+            .report_to
+            .iter()
+            .filter(|id| !before.report_to.contains(id))
+        {
+            ensure(
+                rights::has(state, id, &club.site_id, Permission::Read),
+                || precond("club.report_to", format!("{id} may not read at this site.")),
+            )?;
+        }
+        let all = club_records::memberships(state, &club.site_id);
+        if (&before.currency, before.decimals) != (&club.currency, club.decimals) {
+            ensure(all.is_empty(), || {
+                precond(
+                    "club.currency",
+                    "The currency stays once there are members.",
+                )
+            })?;
+            ensure(
+                club.currency.is_empty() || rates::fresh_median(view, &club.currency).is_some(),
+                || {
+                    precond(
+                        "price.stale",
+                        format!(
+                            "The nodes report no price of a bitcoin in {}.",
+                            club.currency
+                        ),
+                    )
+                },
+            )?;
+        }
+        for one in all.iter().filter(|one| one.standing().runs()) {
+            clubs::terms::require(state, &club, one).map_err(|refusal| {
+                precond(
+                    "club.in_use",
+                    format!(
+                        "Change the terms of {} first. {}",
+                        one.member_id, refusal.message
+                    ),
+                )
+            })?;
+        }
+        contracts::membership::require_club(state, &before, &club)?;
+        Ok(Club {
+            statement_until: before.statement_until,
+            ..club
+        })
+    }
+
+    fn execute(self, club: Club, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let before = club_records::find(scope, &club.site_id).unwrap_or_default();
+        clubs::save(scope, club.clone());
+        for one in club_records::memberships(scope, &club.site_id) {
+            dues::review_soon(scope, &one);
+        }
+        if before.keepers != club.keepers {
+            persons::keepers::settle_club(scope, &club.site_id);
+        }
+        if before.zone_rule != club.zone_rule {
+            prices::zone_changed(scope, &club.site_id);
+            crate::vending::programs::zone_changed(scope, &club.site_id);
+        }
+        reports::club_changed(scope, &before, &club);
+        club.site_id
+    }
+}

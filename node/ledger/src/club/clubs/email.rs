@@ -1,0 +1,41 @@
+//! Collects the records that an email is written from.
+
+use dctrl_proto::v1::{Club, DuesInvoice, MailTemplate, MemberMail, MembershipView};
+
+use crate::StateRead;
+use crate::club::{clubs, dues};
+use crate::core::tables;
+use crate::identity::{club_records, sites};
+use crate::jobs::email;
+
+/// All that the ledger has to write a mail with.
+#[derive(Clone, Debug)]
+pub struct MailMatter {
+    /// The mail.
+    pub mail: MemberMail,
+    /// In whose name it goes: a site's, or the federation's.
+    pub name: String,
+    /// That site's club.
+    pub club: Club,
+    /// Whom it is for.
+    pub view: MembershipView,
+    /// Where the words are the club's own.
+    pub template: Option<MailTemplate>,
+    /// Where it is about one.
+    pub invoice: Option<DuesInvoice>,
+}
+
+/// Nothing for a mail that is not known any more.
+#[must_use]
+pub fn mail_matter(state: &dyn StateRead, id: u64) -> Option<MailMatter> {
+    let mail = email::find(state, id).ok()?;
+    Some(MailMatter {
+        name: sites::find(state, &mail.site_id)
+            .map_or_else(|| tables::genesis(state).name, |site| site.name),
+        club: club_records::find(state, &mail.site_id).unwrap_or_default(),
+        view: clubs::query::view(state, &mail.member_id),
+        template: email::query::template(state, &mail),
+        invoice: dues::invoices::find(state, &mail.about).ok(),
+        mail,
+    })
+}

@@ -1,0 +1,237 @@
+//! Reads of clubs and memberships.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{
+    CallerReply, ClubNeed, ClubReply, DuesInvoice, DuesState, GetClubRequest,
+    ListMembershipsRequest, MembershipList, MembershipReply, MembershipSet, MembershipView,
+    Refusal, SealedDetails, SiteMember, Standing,
+};
+
+use super::facts;
+use crate::StateRead;
+use crate::club::dues;
+use crate::core::audience::{self, Reader};
+use crate::core::refuse::{denied, ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::{page, tables};
+use crate::identity::persons::{self, keepers};
+use crate::identity::sites::{self, rights};
+use crate::identity::{club_records, members, visibility};
+use crate::jobs::email;
+
+/// Members of one page: each may have a dozen invoices and 4 KiB of personal data.
+const PAGE_MAX: u32 = 100;
+const INVOICES_MAX: usize = 120;
+
+/// Refuses who may not read a site's records.
+///
+/// # Errors
+/// UNAUTH for strangers, DENIED for the others.
+pub fn require_site_reader(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &str,
+) -> Result<(), Refusal> {
+    match reader {
+        Reader::Staff(id) if rights::has(state, id, site_id, Permission::Read) => Ok(()),
+        _ => audience::require_officer(reader),
+    }
+}
+
+/// Refuses who may not have a member's personal data opened. No office of the federation may.
+///
+/// # Errors
+/// DENIED.
+pub fn require_details(
+    state: &dyn StateRead,
+    caller: &CallerReply,
+    member_id: &str,
+) -> Result<(), Refusal> {
+    let site_id = club_records::site_of(state, member_id);
+    let reads = |row: &SiteMember| {
+        row.site_id == site_id && dctrl_proto::site::permits(&row.roles, Permission::Read)
+    };
+    ensure(
+        caller.principal.strip_prefix("member/") == Some(member_id)
+            || caller.sites.iter().any(reads),
+        || {
+            denied(
+                "person.reader",
+                "Personal data is for the member, and for who may read at their club.",
+            )
+        },
+    )
+}
+
+/// A club, as far as the reader may see it.
+///
+/// # Errors
+/// NOTFOUND, also for one that is hidden.
+pub fn club(
+    state: &dyn StateRead,
+    reader: &Reader,
+    request: &GetClubRequest,
+) -> Result<ClubReply, Refusal> {
+    let GetClubRequest { site_id, transfers } = request;
+    ensure(transfers.len() <= page::PAGE_ROWS_MAX, || {
+        invalid("club.transfers", "transfers", "Ask about 1000 at most.")
+    })?;
+    audience::require_known(reader)?;
+    let club = club_records::require(state, site_id)?;
+    ensure(
+        visibility::shows(state, reader, || facts::club(club.clone())),
+        || club_records::unknown(site_id),
+    )?;
+    let mut reply = ClubReply {
+        height: tables::meta(state).height,
+        name: sites::find(state, site_id).unwrap_or_default().name,
+        keepers: keepers::of_club(state, Some(&club)),
+        club: Some(club),
+        ..ClubReply::default()
+    };
+    if require_site_reader(state, reader, site_id).is_ok() {
+        email::query::fill_in(state, site_id, &mut reply);
+        reply.needs = needs(state, site_id);
+        reply.recorded_for = transfers
+            .iter()
+            .map(|id| dues::recorded_transfer(state, site_id, id).unwrap_or_default())
+            .collect();
+    }
+    Ok(reply)
+}
+
+fn needs(state: &dyn StateRead, site_id: &str) -> Vec<ClubNeed> {
+    let mut all = Vec::new();
+    for one in club_records::memberships(state, site_id) {
+        let id = &one.member_id;
+        let mut add = |rank: u8, what| {
+            all.push((
+                rank,
+                ClubNeed {
+                    member_id: id.clone(),
+                    what,
+                },
+            ))
+        };
+        if one.standing() == Standing::Applied {
+            add(0, format!("{id} applies."));
+        }
+        if one.standing().runs() && persons::person(state, id).bounced {
+            add(
+                1,
+                format!(
+                    "Mail to {id} has come back: they get none until their details are saved again."
+                ),
+            );
+        }
+        for invoice in dues::invoices::open(state, &one) {
+            match (invoice.state(), invoice.history.last()) {
+                (DuesState::Disputed, _) => add(1, format!("Invoice {} is disputed.", invoice.id)),
+                (DuesState::Paused, Some(last)) if one.coming_sats == 0 => add(
+                    2,
+                    format!("Invoice {} is paused. {}", invoice.id, last.cause),
+                ),
+                _ => {}
+            }
+        }
+        if !one.paused.is_empty() {
+            add(3, format!("The next invoice of {id} waits. {}", one.paused));
+        }
+    }
+    all.sort_by_key(|(rank, _)| *rank);
+    all.into_iter()
+        .take(PAGE_MAX as usize)
+        .map(|(_, need)| need)
+        .collect()
+}
+
+pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> MembershipView {
+    let membership = club_records::membership(state, member_id).ok();
+    let open = membership
+        .iter()
+        .flat_map(|one| dues::invoices::open(state, one));
+    let mut person = persons::person(state, member_id);
+    person.details = person.details.map(|one| SealedDetails {
+        has_mail: one.has_mail,
+        ..SealedDetails::default()
+    });
+    MembershipView {
+        open: open
+            .map(|one| DuesInvoice {
+                history: Vec::new(),
+                ..one
+            })
+            .collect(),
+        membership,
+        person: Some(person),
+        credit_sats: dues::money::credit_sats(state, member_id),
+        has_key: members::find(state, member_id).is_some_and(|one| !one.key.is_empty()),
+        ..MembershipView::default()
+    }
+}
+
+/// All of one member but their personal data.
+///
+/// # Errors
+/// Where the reader may not see it; NOTFOUND.
+pub fn membership(
+    state: &dyn StateRead,
+    reader: &Reader,
+    member_id: &str,
+) -> Result<MembershipReply, Refusal> {
+    let site_id = club_records::site_of(state, member_id);
+    if reader.member_id() != Some(member_id) {
+        require_site_reader(state, reader, &site_id)?;
+    }
+    members::require(state, member_id)?;
+    let (view, club) = (view(state, member_id), club_records::find(state, &site_id));
+    let all = view
+        .membership
+        .iter()
+        .flat_map(|one| dues::invoices::newest(state, one));
+    let shown = all
+        .take(INVOICES_MAX)
+        .filter(|one| visibility::shows(state, reader, || dues::invoices::fact(one.clone())));
+    Ok(MembershipReply {
+        height: tables::meta(state).height,
+        keepers: keepers::of_club(state, club.as_ref()),
+        invoices: shown.collect(),
+        upcoming: club
+            .as_ref()
+            .zip(view.membership.as_ref())
+            .and_then(|(club, one)| dues::issue::upcoming(state, club, one)),
+        view: Some(view),
+        club,
+    })
+}
+
+/// A page of a club's members, without their personal data.
+///
+/// # Errors
+/// Where the reader may not see it; NOTFOUND.
+pub fn memberships(
+    state: &dyn StateRead,
+    reader: &Reader,
+    request: &ListMembershipsRequest,
+) -> Result<MembershipList, Refusal> {
+    require_site_reader(state, reader, &request.site_id)?;
+    club_records::require(state, &request.site_id)?;
+    let (list, limit) = (
+        club_records::listed(&request.site_id, ""),
+        request.limit.min(PAGE_MAX) as usize,
+    );
+    let page = page::by_id(state, &list, limit, &request.after, String::clone);
+    Ok(MembershipList {
+        height: tables::meta(state).height,
+        views: page.rows.iter().map(|id| view(state, id)).collect(),
+        next: page.next,
+    })
+}
+
+/// For a dry run: what the ledger would refuse whatever its state.
+///
+/// # Errors
+/// INVALID.
+pub fn check_membership(set: &MembershipSet) -> Result<(), Refusal> {
+    Action::check(set)
+}

@@ -1,0 +1,211 @@
+//! Contracts: versions that all parties sign, and terms that the ledger carries out.
+//!
+//! Nothing of a version changes once it is proposed, but who has signed it. What time brings
+//! about is all in [`review`]; what the terms do is in [`splits`], [`rent`] and the clubs.
+
+mod actions {
+    pub(super) mod decline;
+    pub(super) mod notice;
+    pub(super) mod propose;
+    pub(super) mod sign;
+}
+pub(crate) mod decided;
+mod keys;
+pub(crate) mod membership;
+mod parties;
+pub(crate) mod query;
+mod rent;
+mod review;
+pub(crate) mod splits;
+mod terms;
+pub(crate) mod verify;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{
+    Contract, ContractDecline, ContractKind, ContractNotice, ContractPropose, ContractSign,
+    ContractState, ContractVersion, MailKind, Refusal,
+};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::index::{Derived, Index};
+use crate::core::refuse::precond;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::jobs::email;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "contracts",
+    tables: &[keys::TABLES],
+    actions: &[
+        action::<ContractDecline>(),
+        action::<ContractNotice>(),
+        action::<ContractPropose>(),
+        action::<ContractSign>(),
+    ],
+    facts: &[CONTRACTS],
+    deadlines: &[&review::REVIEWS],
+    conclude: decided::adopt,
+    derived: &[Derived::Index(&LIVE)],
+    blocks_member_leaving: require_unbound,
+    blocks_site_removal: &[SiteBlocker::any(3, "contracts", exist_at)],
+    ..Feature::NONE
+};
+
+/// The contracts that may still matter. Anybody can propose contracts to others, and those that came
+/// to nothing are kept for ever. By `site/ID` and `member/ID`: those that bind or are still owed for.
+/// By `offer/SITE/MEMBER`: the memberships that are only proposed.
+static LIVE: Index = Index {
+    name: "live-contracts",
+    table: keys::CONTRACTS,
+    groups: |key, value| {
+        let row: Contract = tables::decode(key, value);
+        if !row.binds() && row.owed_sats == 0 {
+            let is_offer = row.proposed.is_some() && row.kind() == ContractKind::Membership;
+            let members = row.member_ids.iter().filter(|_| is_offer);
+            return members
+                .map(|id| format!("offer/{}/{id}", row.site_id))
+                .collect();
+        }
+        let members = row.member_ids.iter().map(|id| format!("member/{id}"));
+        members.chain([format!("site/{}", row.site_id)]).collect()
+    },
+};
+
+const CONTRACTS: Source = Source {
+    number: 31,
+    topic: "contract",
+    // As it is now, so that who is a party no more sees nothing of its past either.
+    audience: Audience::Member(|state, event| {
+        let now = match event {
+            Event::Contract(it) => find(state, &it.id),
+            _ => None,
+        };
+        Whose::Circle(now.map_or_else(Circle::default, |now| Circle {
+            members: now.member_ids,
+            staff_of: vec![now.site_id],
+            ..Circle::default()
+        }))
+    }),
+    table: keys::CONTRACTS,
+    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+};
+
+fn fact(contract: Contract) -> Fact {
+    Fact::new("contract", Event::Contract(contract))
+}
+
+fn find(state: &dyn StateRead, id: &str) -> Option<Contract> {
+    tables::read(state, &keys::contract(id))
+}
+
+/// Those that an index names.
+fn listed(state: &dyn StateRead, index: &[u8]) -> Vec<Contract> {
+    tables::rows(state, index)
+        .filter_map(|id: String| find(state, &id))
+        .collect()
+}
+
+/// The memberships of a club that are proposed to a member, and do not bind yet.
+fn offers(state: &dyn StateRead, site_id: &str, member_id: &str) -> Vec<Contract> {
+    if LIVE.is_complete(state) {
+        return LIVE.rows(state, &format!("offer/{site_id}/{member_id}"));
+    }
+    let mut all = listed(state, &keys::of_member(member_id));
+    all.retain(|one| {
+        let is_open = one.proposed.is_some() && !one.binds() && one.owed_sats == 0;
+        is_open && one.kind() == ContractKind::Membership && one.site_id == site_id
+    });
+    all
+}
+
+/// Those of a member that bind or are owed for. Without the index, all others too.
+fn of_member(state: &dyn StateRead, id: &str) -> Vec<Contract> {
+    match LIVE.is_complete(state) {
+        true => LIVE.rows(state, &format!("member/{id}")),
+        false => listed(state, &keys::of_member(id)),
+    }
+}
+
+/// The same of a site.
+fn of_site(state: &dyn StateRead, id: &str) -> Vec<Contract> {
+    match LIVE.is_complete(state) {
+        true => LIVE.rows(state, &format!("site/{id}")),
+        false => listed(state, &keys::of_site(id)),
+    }
+}
+
+/// Whether a site ever had one.
+pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
+    !state.scan(&keys::of_site(site_id), None, 1).is_empty()
+}
+
+/// Refuses while a contract binds the member, or they owe for one.
+fn require_unbound(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+    let names = |one: &ContractVersion| one.says().member_ids().any(|id| id == member_id);
+    let mut all = of_member(state, member_id).into_iter();
+    match all.find(|one| (one.binds() || one.owed_sats > 0) && one.agreed().any(names)) {
+        Some(contract) => Err(precond(
+            "member.contract",
+            format!("Contract {} has to end first, with all paid.", contract.id),
+        )),
+        None => Ok(()),
+    }
+}
+
+/// Keeps a version beside its contract, with the document that it was proposed in.
+fn file(scope: &mut Scope<'_>, contract_id: &str, version: &mut ContractVersion) {
+    let key = keys::version(contract_id, version.number);
+    if let Some(before) = tables::read::<ContractVersion>(scope, &key) {
+        version.document = before.document;
+    }
+    scope.put(key, version);
+    version.document.clear();
+}
+
+/// The version that is being signed will never be agreed.
+fn drop_proposed(scope: &mut Scope<'_>, contract: &mut Contract, why: &str) {
+    if let Some(mut version) = contract.proposed.take() {
+        why.clone_into(&mut version.dropped);
+        file(scope, &contract.id, &mut version);
+    }
+    if contract.state() == ContractState::Proposed {
+        contract.set_state(ContractState::Void);
+    }
+}
+
+/// Keeps it, and tells if it has changed.
+fn save(scope: &mut Scope<'_>, mut contract: Contract) {
+    let first = contract.live().next().map(|one| one.says().title.clone());
+    if let Some(title) = first {
+        let named = contract.live().flat_map(|one| one.says().member_ids());
+        let named = std::collections::BTreeSet::from_iter(named.cloned());
+        (contract.title, contract.member_ids) = (title, named.into_iter().collect());
+    }
+    let before = find(scope, &contract.id);
+    if before.as_ref() == Some(&contract) {
+        return;
+    }
+    for key in before.iter().flat_map(keys::indexes) {
+        scope.delete(key);
+    }
+    for key in keys::indexes(&contract) {
+        scope.put(key, &contract.id);
+    }
+    scope.put(keys::contract(&contract.id), &contract);
+    scope.tell(fact(contract));
+}
+
+/// Tells all who answer for it by mail, but for who has done the thing.
+fn write(scope: &mut Scope<'_>, contract: &Contract, but: &str, what: &str) {
+    let words = format!("Contract {}: {what}", contract.id);
+    for id in parties::people(&scope.view(), contract)
+        .iter()
+        .filter(|id| *id != but)
+    {
+        email::post(scope, id, "", MailKind::Contract, &words);
+    }
+}

@@ -1,0 +1,221 @@
+//! `contract.propose`: a contract, or a new version of one, for all parties to sign.
+
+use dctrl_proto::contract::digest;
+use dctrl_proto::v1::{
+    ActionBody, Contract, ContractKind, ContractPropose, ContractState, ContractTerms,
+    ContractVersion, Refusal,
+};
+use prost::Message;
+
+use crate::club::contracts::terms::{self, rule};
+use crate::club::contracts::{self, keys, parties, review};
+use crate::core::caller::Caller;
+use crate::core::keys::text;
+use crate::core::money::DAY_MS;
+use crate::core::refuse::{aborted, denied, ensure, exhausted, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::spent::Cap;
+use crate::core::{ids, wire};
+use crate::identity::club_records;
+use crate::identity::sites::rights;
+
+/// Proposed contracts for one membership. A ban has to end them all in one action.
+const OFFERS_MAX: usize = 16;
+const DOCUMENT_BYTES_MAX: usize = 32 << 10;
+/// Proposals, not satoshi, of one member; of a site's operator ten times as many.
+const PROPOSED: Cap = Cap {
+    period_ms: DAY_MS,
+    before: 0,
+    sats_max: 50,
+};
+
+/// The payload with its terms unread.
+#[derive(Clone, PartialEq, Message)]
+struct Unread {
+    #[prost(bytes, repeated, tag = "3")]
+    terms: Vec<Vec<u8>>,
+}
+
+/// The terms as they were signed. Parts of a message, one behind the other, are that message.
+fn document(caller: &Caller) -> Vec<u8> {
+    let body = ActionBody::decode(caller.signed.body.as_slice()).unwrap_or_default();
+    Unread::decode(body.payload.as_slice())
+        .unwrap_or_default()
+        .terms
+        .concat()
+}
+
+fn fresh(view: &View<'_>, caller: &Caller, terms: &ContractTerms) -> Result<Contract, Refusal> {
+    parties::require_key(caller)?;
+    rule(
+        rights::known_site(view.state, caller, &terms.site_id).is_ok(),
+        "site_id",
+        "There is no such site.",
+    )?;
+    let contract = Contract {
+        id: ids::fresh('c', caller),
+        kind: terms.kind,
+        site_id: terms.site_id.clone(),
+        member_ids: terms.member_ids().cloned().collect(),
+        ..Contract::default()
+    };
+    ensure(parties::is_party(view.state, caller, &contract), || {
+        denied(
+            "contract.party",
+            "Only one of its parties proposes a contract.",
+        )
+    })?;
+    ids::require_free(contracts::find(view.state, &contract.id).is_none())?;
+    if view.is_bounded() && terms.kind() == ContractKind::Membership {
+        let open = contracts::offers(view.state, &terms.site_id, &terms.member_id).len();
+        ensure(open < OFFERS_MAX, || {
+            let message = format!(
+                "{open} contracts for this membership wait for signatures. Decline some first."
+            );
+            exhausted("contract.offers", message)
+        })?;
+    }
+    Ok(contract)
+}
+
+fn amended(
+    view: &View<'_>,
+    caller: &Caller,
+    propose: &ContractPropose,
+    terms: &ContractTerms,
+) -> Result<Contract, Refusal> {
+    let contract = parties::own(view.state, caller, &propose.contract_id)?;
+    ensure(propose.expected_version == contract.version, || {
+        aborted(
+            "contract.version",
+            format!(
+                "The contract is at version {}, not {}.",
+                contract.version, propose.expected_version
+            ),
+        )
+    })?;
+    parties::require_say(view.state, caller, &contract)?;
+    let before = contract
+        .live()
+        .next()
+        .filter(|_| contract.state() != ContractState::Ended);
+    let before = before
+        .ok_or_else(|| {
+            precond(
+                "contract.state",
+                "This contract is over: propose a new one.",
+            )
+        })?
+        .says();
+    for (field, stays) in [
+        ("kind", before.kind == terms.kind),
+        ("site_id", before.site_id == terms.site_id),
+        ("member_id", before.member_id == terms.member_id),
+        ("machine_id", before.machine_id == terms.machine_id),
+    ] {
+        rule(
+            stays,
+            field,
+            "This is the same in all versions: propose a new contract.",
+        )?;
+    }
+    Ok(contract)
+}
+
+impl Action for ContractPropose {
+    type Plan = (Contract, Vec<u8>);
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id_or_none("contract_id", &self.contract_id)?;
+        terms::check(&self.terms.clone().unwrap_or_default())
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let (terms, document) = (self.terms.clone().unwrap_or_default(), document(caller));
+        let is_fit = document.len() <= DOCUMENT_BYTES_MAX
+            && wire::decode("ContractTerms", &document, view.rules)
+                .is_ok_and(|read: ContractTerms| read == terms);
+        ensure(is_fit, || {
+            invalid("contract.terms", "terms", "The terms have 32 KiB at most.")
+        })?;
+        let contract = match self.contract_id.as_str() {
+            "" => fresh(view, caller, &terms)?,
+            _ => amended(view, caller, self, &terms)?,
+        };
+        let sats_max = PROPOSED.sats_max
+            * if parties::is_site(view.state, caller, &contract) {
+                10
+            } else {
+                1
+            };
+        let has_room = Cap {
+            sats_max,
+            ..PROPOSED
+        }
+        .allows(
+            view.state,
+            &text(keys::PROPOSALS, caller.member_id()?),
+            view.time_ms,
+            1,
+        );
+        ensure(has_room, || {
+            exhausted(
+                "contract.count",
+                format!("You propose {sats_max} versions a day at most."),
+            )
+        })?;
+        let today = club_records::zone(view.state, &terms.site_id).day(view.time_ms);
+        ensure(
+            terms.starts_on.is_empty() || terms.starts_on >= today.to_string(),
+            || {
+                invalid(
+                    "contract.start",
+                    "terms.starts_on",
+                    format!("That is past: today is {today}."),
+                )
+            },
+        )?;
+        terms::require(view, &contract, &terms, terms::first_day(&terms, today))?;
+        Ok((contract, document))
+    }
+
+    fn execute(
+        self,
+        (mut contract, document): Self::Plan,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
+        let (id, by) = (contract.id.clone(), caller.member_id().unwrap_or_default());
+        PROPOSED.add(scope, text(keys::PROPOSALS, by), 1);
+        contracts::drop_proposed(
+            scope,
+            &mut contract,
+            &format!("{by} has proposed another version."),
+        );
+        if !contract.binds() {
+            contract.set_state(ContractState::Proposed);
+        }
+        contract.version += 1;
+        let mut version = ContractVersion {
+            number: contract.version,
+            terms: self.terms,
+            digest: digest(scope.cluster(), &id, contract.version, &document),
+            document,
+            proposed_by: by.to_owned(),
+            proposed_at_ms: scope.time_ms(),
+            ..ContractVersion::default()
+        };
+        version.awaits = parties::awaited(scope, &contract, &version);
+        contracts::file(scope, &id, &mut version);
+        contract.proposed = Some(version);
+        contracts::write(
+            scope,
+            &contract,
+            by,
+            &format!("{by} asks you to sign version {}.", contract.version),
+        );
+        review::review(scope, contract);
+        id
+    }
+}

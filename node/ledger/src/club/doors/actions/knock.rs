@@ -1,0 +1,32 @@
+//! `door.knock`: a refusal would be one node's word, so the answer is an order also where it is no.
+
+use dctrl_proto::v1::{DoorKnock, Refusal, Verdict};
+
+use crate::club::doors;
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+
+impl Action for DoorKnock {
+    type Plan = Verdict;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("machine_id", &self.machine_id)?;
+        ids::bytes32("fob_id", &self.fob_id)?;
+        ensure(self.nonce != 0, || {
+            invalid("door.nonce", "nonce", "A nonce is not 0.")
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        caller.require_own(&self.machine_id)?;
+        Ok(doors::entrance(view.state, &self.machine_id)?.for_fob(view.state, &self.fob_id))
+    }
+
+    fn execute(self, verdict: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        doors::order(scope, &self.machine_id, self.nonce, verdict);
+        self.machine_id
+    }
+}

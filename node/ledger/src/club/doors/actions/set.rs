@@ -1,0 +1,97 @@
+//! `door.set`: make a machine a door, or change whom it lets in.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Door, DoorSet, Refusal};
+
+use crate::club::doors;
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, exhausted, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::machine_records;
+use crate::identity::sites::{self, people, rights};
+use crate::vending::catalogue;
+
+const OFFLINE_HOURS_MAX: u32 = 720;
+/// One block may put every fob on every list, and has to fit into one batch of the store.
+const DOORS_MAX: usize = 100;
+
+impl Action for DoorSet {
+    type Plan = Door;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("machine_id", &self.machine_id)?;
+        ids::name("name", &self.name)?;
+        people::check_roles("roles", &self.roles)?;
+        ensure(self.offline_hours <= OFFLINE_HOURS_MAX, || {
+            invalid(
+                "door.offline",
+                "offline_hours",
+                format!("A list holds for {OFFLINE_HOURS_MAX} hours at most."),
+            )
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let state = view.state;
+        let machine = rights::machine(state, caller, Self::ACTION, &self.machine_id)?;
+        if self.remove {
+            return Ok(doors::entrance(state, &machine.id)?.door);
+        }
+        ensure(sites::find(state, &machine.site).is_some(), || {
+            precond(
+                "door.site",
+                "A door stands at a site that somebody runs: its roles say who enters.",
+            )
+        })?;
+        if let Some(before) = machine_records::door(state, &machine.id) {
+            return Ok(before);
+        }
+        ensure(
+            catalogue::query::slots(state, &machine.id).is_empty(),
+            || {
+                precond(
+                    "door.slots",
+                    "This machine sells. Register another one for the door.",
+                )
+            },
+        )?;
+        ensure(
+            state.scan(machine_records::DOORS, None, DOORS_MAX).len() < DOORS_MAX,
+            || {
+                exhausted(
+                    "door.count",
+                    format!("A federation has {DOORS_MAX} doors at most."),
+                )
+            },
+        )?;
+        Ok(Door::default())
+    }
+
+    fn execute(self, before: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let Self {
+            machine_id,
+            name,
+            roles,
+            offline_hours,
+            by_phone,
+            remove,
+        } = self;
+        let door = Door {
+            machine_id,
+            name,
+            roles,
+            offline_hours,
+            by_phone,
+            ..before
+        };
+        if remove {
+            doors::lists::remove(scope, &door);
+        } else {
+            scope.put(text(machine_records::DOORS, &door.machine_id), &door);
+        }
+        door.machine_id
+    }
+}

@@ -1,0 +1,234 @@
+//! The lists by which doors open without a network. They follow whatever a block has changed, so
+//! that no action can forget them.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::door::LISTED_BYTES;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{
+    Door, DoorList, Fob, Machine, Member, Membership, Site, SiteMember, Standing, Verdict,
+};
+use prost::Message;
+
+use super::{Entrance, reviews};
+use crate::StateRead;
+use crate::club::{doors, fobs};
+use crate::core::audit::Findings;
+use crate::core::deadlines::Queue;
+use crate::core::keys::text;
+use crate::core::money::HOUR_MS;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::machine_records::{self, DOORS};
+use crate::identity::{club_records, members, sites};
+
+/// By door and fob: what stands on the list.
+const PASSES: &[u8] = b"door-pass/";
+const DEADLINES: &[u8] = b"door-deadline/";
+const DUE: &[u8] = b"door-due/";
+pub(super) const TABLES: &[&[u8]] = &[PASSES, DEADLINES, DUE];
+
+/// Changes within this make one list.
+const GATHER_MS: u64 = 2_000;
+/// A door that is heard gets a new list after this part of a list's life.
+const RENEWALS: u64 = 24;
+
+pub(super) static QUEUE: Queue = Queue {
+    table: DEADLINES,
+    times: Some(DUE),
+    fire: |scope, id| sign(scope, tables::must(doors::entrance(scope, id)).door),
+};
+
+pub(super) fn pass(door: &Door, fob_id: &[u8]) -> Vec<u8> {
+    [PASSES, door.machine_id.as_bytes(), b"/", fob_id].concat()
+}
+
+fn life_ms(door: &Door) -> u64 {
+    u64::from(door.offline_hours) * HOUR_MS
+}
+
+fn all_fobs(state: &dyn StateRead) -> Vec<Vec<u8>> {
+    tables::rows(state, fobs::keys::FOBS)
+        .map(|fob: Fob| fob.id)
+        .collect()
+}
+
+fn belongs(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> bool {
+    at.door.offline_hours > 0 && at.for_fob(state, fob_id) == Verdict::Open
+}
+
+/// Keeps the door, and tells it its list.
+pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
+    let fobs: Vec<u8> = tables::walk(scope, &pass(&door, &[]))
+        .flat_map(|(_, listed)| listed)
+        .collect();
+    door.listed_ms = scope.time_ms();
+    door.listed = u32::try_from(fobs.len() / LISTED_BYTES).unwrap_or(u32::MAX);
+    let list = DoorList {
+        ends_ms: door.listed_ms + life_ms(&door),
+        fobs,
+    };
+    scope.emit(
+        &format!("machine.{}.list", door.machine_id),
+        Event::DoorList(list),
+    );
+    scope.put(text(DOORS, &door.machine_id), &door);
+    QUEUE.set(scope, &door.machine_id, None);
+}
+
+/// Removes a door, whose last list is empty.
+pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
+    for (key, _) in tables::walk(scope, &pass(door, &[])).collect::<Vec<_>>() {
+        scope.delete(key);
+    }
+    sign(scope, door.clone());
+    scope.delete(text(DOORS, &door.machine_id));
+}
+
+pub(super) fn judge(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
+    let key = pass(&at.door, fob_id);
+    match (belongs(scope, at, fob_id), scope.get(&key)) {
+        (true, None) => scope.put_bytes(key, &fob_id[..LISTED_BYTES]),
+        (false, Some(_)) => scope.delete(key),
+        _ => return,
+    }
+    if QUEUE.due_ms(scope, &at.door.machine_id).is_none() {
+        QUEUE.set(
+            scope,
+            &at.door.machine_id,
+            Some(scope.time_ms() + GATHER_MS),
+        );
+    }
+}
+
+/// The rows of a table in which the block has changed what `matters`; a deleted one as it was.
+fn changed<M: Message + Default, T: PartialEq>(
+    scope: &Scope<'_>,
+    table: &[u8],
+    matters: fn(&M) -> T,
+) -> Vec<M> {
+    let row = |key: Vec<u8>| {
+        let (before, now) = (
+            tables::read(scope.overlay().base(), &key),
+            tables::read(scope, &key),
+        );
+        let differs = before.as_ref().map(matters) != now.as_ref().map(matters);
+        now.or(before).filter(|_| differs)
+    };
+    scope.changed(table).into_iter().filter_map(row).collect()
+}
+
+/// The members who may open other doors than before.
+pub(super) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
+    let mut whose = BTreeSet::new();
+    whose.extend(
+        changed(scope, members::keys::MEMBERS, Member::status)
+            .into_iter()
+            .map(|one| one.id),
+    );
+    whose.extend(
+        changed(scope, sites::keys::ROLES, SiteMember::clone)
+            .into_iter()
+            .map(|one| one.member_id),
+    );
+    let is_locked = |one: &Membership| one.standing() == Standing::Locked;
+    whose.extend(
+        changed(scope, club_records::MEMBERSHIPS, is_locked)
+            .into_iter()
+            .map(|one| one.member_id),
+    );
+    whose
+}
+
+/// The fobs that the block has given out, changed or removed.
+pub(super) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
+    changed(scope, fobs::keys::FOBS, |fob: &Fob| Fob {
+        last: None,
+        ..fob.clone()
+    })
+}
+
+/// The machines whose lists are made anew, if they are doors.
+pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
+    let place = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
+    let mut ids: BTreeSet<String> = changed(scope, machine_records::MACHINES, place)
+        .into_iter()
+        .map(|one| one.id)
+        .collect();
+    // One that was removed and made again in this block was never listed.
+    let rules = |door: &Door| (door.roles.clone(), door.offline_hours, door.listed_ms == 0);
+    ids.extend(
+        changed(scope, DOORS, rules)
+            .into_iter()
+            .map(|door| door.machine_id),
+    );
+    let moved = changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone());
+    let moved: BTreeSet<String> = moved.into_iter().map(|site| site.id).collect();
+    if !moved.is_empty() {
+        let is_below = |at: &Entrance| {
+            sites::lineage(scope, &at.machine.site).any(|site| moved.contains(&site.id))
+        };
+        let below = doors::all(scope).into_iter().filter(is_below);
+        ids.extend(below.map(|at| at.machine.id));
+    }
+    ids
+}
+
+/// The doors that were heard from in this block, and whose lists have become old.
+pub(super) fn due_for_renewal(scope: &Scope<'_>) -> Vec<Door> {
+    let heard = changed(scope, machine_records::MACHINES, |one: &Machine| {
+        one.heartbeat_at_ms
+    });
+    let is_due = |door: &Door| {
+        door.offline_hours > 0 && scope.time_ms() >= door.listed_ms + life_ms(door) / RENEWALS
+    };
+    let doors = heard
+        .iter()
+        .filter_map(|one| machine_records::door(scope, &one.id));
+    doors.filter(is_due).collect()
+}
+
+pub(super) fn conclude(scope: &mut Scope<'_>) {
+    if scope.scan(DOORS, None, 1).is_empty() {
+        return;
+    }
+    if scope.is_bounded() {
+        return reviews::conclude(scope);
+    }
+    let theirs = members_in_doubt(scope).into_iter();
+    let fobs = theirs
+        .flat_map(|id| fobs::of(scope, &id))
+        .chain(changed_fobs(scope));
+    let in_doubt: BTreeSet<Vec<u8>> = fobs.map(|fob| fob.id).collect();
+    if !in_doubt.is_empty() {
+        for at in doors::all(scope) {
+            in_doubt.iter().for_each(|id| judge(scope, &at, id));
+        }
+    }
+    for id in doors_in_doubt(scope) {
+        if let Ok(at) = doors::entrance(scope, &id) {
+            all_fobs(scope).iter().for_each(|id| judge(scope, &at, id));
+            sign(scope, at.door);
+        }
+    }
+    for door in due_for_renewal(scope) {
+        sign(scope, door);
+    }
+}
+
+/// Each list has exactly the fobs that a knock would let in.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    if !reviews::are_done(state) {
+        return;
+    }
+    for at in doors::all(state) {
+        let right = all_fobs(state)
+            .into_iter()
+            .filter(|id| belongs(state, &at, id))
+            .map(|id| pass(&at.door, &id));
+        let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])).map(|(key, _)| key));
+        found.expect(is_right, || {
+            format!("The list of door {} is wrong.", at.machine.id)
+        });
+    }
+}

@@ -1,0 +1,84 @@
+//! Who came to a door, and whether it opened.
+
+use dctrl_proto::v1::{Fob, ListPassagesRequest, Passage, PassageList, Refusal, Verdict};
+
+use crate::StateRead;
+use crate::club::{clubs, doors, fobs};
+use crate::core::audience::Reader;
+use crate::core::ring::Ring;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::machine_records;
+use crate::identity::sites::rights;
+
+pub(super) const LOG: Ring = Ring {
+    table: b"passage/",
+    rows_max: 1_000,
+};
+
+pub(super) fn note(scope: &mut Scope<'_>, passage: &mut Passage) {
+    passage.number = LOG.next(scope, &passage.machine_id);
+    LOG.add(scope, &passage.machine_id, passage);
+}
+
+/// Takes in a machine's report. Of one that is no door only fobs are noted that can be given out.
+pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &str, said: &Passage, at_ms: u64) {
+    let fob = fobs::find(scope, &said.fob_id).ok();
+    let mut passage = Passage {
+        machine_id: machine_id.to_owned(),
+        time_ms: at_ms.min(scope.time_ms()),
+        member_id: String::new(),
+        ..said.clone()
+    };
+    let Ok(at) = doors::entrance(scope, machine_id) else {
+        if fob.is_none_or(|fob| fob.revoked) {
+            passage.set_verdict(Verdict::Unknown);
+            note(scope, &mut passage);
+        }
+        return;
+    };
+    // A list does not say why somebody is not on it.
+    let verdict = at.for_fob(scope, &said.fob_id);
+    if said.verdict() == Verdict::NotListed && verdict != Verdict::Open {
+        passage.set_verdict(verdict);
+    }
+    // A site does not learn who a stranger is.
+    if let Some(fob) = fob.as_ref().filter(|fob| {
+        fob.site_id == at.machine.site
+            || !rights::roles(scope, &fob.member_id, &at.machine.site).is_empty()
+    }) {
+        passage.member_id.clone_from(&fob.member_id);
+    }
+    note(scope, &mut passage);
+    if let Some(fob) = fob {
+        fobs::save(
+            scope,
+            &Fob {
+                last: Some(passage),
+                ..fob
+            },
+        );
+    }
+}
+
+/// The last ones at a machine.
+///
+/// # Errors
+/// UNAUTH or DENIED for who may not read at its site; NOTFOUND.
+pub fn passages(
+    state: &dyn StateRead,
+    reader: &Reader,
+    request: &ListPassagesRequest,
+) -> Result<PassageList, Refusal> {
+    let machine = machine_records::find(state, &request.machine_id);
+    clubs::query::require_site_reader(state, reader, machine.as_ref().map_or("", |one| &one.site))?;
+    let count = if request.limit == 0 {
+        usize::MAX
+    } else {
+        request.limit as usize
+    };
+    Ok(PassageList {
+        height: tables::meta(state).height,
+        passages: LOG.newest(state, &machine?.id, count),
+    })
+}

@@ -1,0 +1,106 @@
+//! Keeps the lists of doors current within a block's budget, from protocol version 2 on.
+//!
+//! What a block has put in doubt waits in a queue, which is worked off at the end of that block. Only
+//! a large change spills over into the next blocks. A door that is online asks the ledger about each
+//! fob, so a backlog delays nothing but the list that it uses without a network.
+
+use dctrl_proto::v1::SiteMember;
+
+use super::lists::{self, judge};
+use crate::StateRead;
+use crate::club::{doors, fobs};
+use crate::core::deadlines::Queue;
+use crate::core::scope::Scope;
+use crate::core::{sweep, tables};
+use crate::identity::{machine_records, sites};
+
+const fn queue(
+    table: &'static [u8],
+    times: &'static [u8],
+    fire: fn(&mut Scope<'_>, &str),
+) -> Queue {
+    let times = Some(times);
+    Queue { table, times, fire }
+}
+
+/// By member: their fobs are in doubt.
+pub(super) static MEMBERS: Queue = queue(TABLES[0], TABLES[1], review_member);
+/// By fob, in hexadecimal: it may open other doors than before.
+pub(super) static FOBS: Queue = queue(TABLES[2], TABLES[3], review_fob);
+/// By door: its whole list is in doubt.
+pub(super) static DOORS: Queue = queue(TABLES[4], TABLES[5], review_door);
+
+pub(super) const TABLES: &[&[u8]] = &[
+    b"door-review-member/",
+    b"door-review-member-at/",
+    b"door-review-fob/",
+    b"door-review-fob-at/",
+    b"door-review-list/",
+    b"door-review-list-at/",
+];
+
+/// Concludes a block.
+pub(super) fn conclude(scope: &mut Scope<'_>) {
+    for id in lists::members_in_doubt(scope) {
+        MEMBERS.enqueue(scope, &id);
+    }
+    for fob in lists::changed_fobs(scope) {
+        FOBS.enqueue(scope, &hex::encode(fob.id));
+    }
+    for id in lists::doors_in_doubt(scope) {
+        if machine_records::door(scope, &id).is_some() {
+            sweep::rewind(scope, &DOORS, &id);
+            DOORS.enqueue(scope, &id);
+        }
+    }
+    for queue in [&MEMBERS, &FOBS, &DOORS] {
+        queue.fire_due(scope);
+    }
+    for door in lists::due_for_renewal(scope) {
+        lists::QUEUE.enqueue(scope, &door.machine_id);
+    }
+    lists::QUEUE.fire_due(scope);
+}
+
+/// Whether no review is waiting, so that every list is as it should be.
+pub(super) fn are_done(state: &dyn StateRead) -> bool {
+    [&MEMBERS, &FOBS, &DOORS]
+        .iter()
+        .all(|queue| queue.is_empty(state))
+}
+
+fn review_member(scope: &mut Scope<'_>, member_id: &str) {
+    for fob in fobs::of(scope, member_id) {
+        FOBS.enqueue(scope, &hex::encode(fob.id));
+    }
+}
+
+fn review_fob(scope: &mut Scope<'_>, id: &str) {
+    let fob_id = hex::decode(id).expect("a fob's id was written in hexadecimal");
+    for at in doors::all(scope) {
+        judge(scope, &at, &fob_id);
+    }
+}
+
+/// Judges the fobs that are on the list, and those of everybody with a role at the door's site.
+fn review_door(scope: &mut Scope<'_>, machine_id: &str) {
+    let Ok(at) = doors::entrance(scope, machine_id) else {
+        return sweep::rewind(scope, &DOORS, machine_id);
+    };
+    let passes = lists::pass(&at.door, &[]);
+    let roles = sites::lineage(scope, &at.machine.site);
+    let roles = roles.map(|site| sites::keys::roles(&site.id, ""));
+    let prefixes = roles.chain([passes.clone()]).collect();
+    let visit = |scope: &mut Scope<'_>, key: &[u8], value: &[u8]| {
+        if let Some(fob_id) = key.strip_prefix(passes.as_slice()) {
+            return judge(scope, &at, fob_id);
+        }
+        let row: SiteMember = tables::decode(key, value);
+        for fob in fobs::of(scope, &row.member_id) {
+            judge(scope, &at, &fob.id);
+        }
+    };
+    if sweep::resume(scope, &DOORS, machine_id, prefixes, visit) {
+        lists::sign(scope, at.door);
+    }
+}

@@ -1,0 +1,174 @@
+//! Dues: invoices, what pays them, and what happens if nothing does.
+//!
+//! Whatever concerns a member opens their [`File`], and closing it draws all conclusions from the
+//! day that it is. So it does not matter how long nobody has looked.
+
+mod actions {
+    pub(super) mod billed;
+    pub(super) mod decide;
+    pub(super) mod dispute;
+    pub(super) mod pay;
+    pub(super) mod statement;
+    pub(super) mod transfer;
+}
+mod audit;
+pub(crate) mod chain;
+mod dunning;
+pub(crate) mod invoices;
+pub(crate) mod issue;
+mod keys;
+pub(crate) mod money;
+pub(crate) mod standing;
+
+use dctrl_proto::calendar::{Day, Zone};
+use dctrl_proto::v1::{
+    Club, DuesBilled, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesStatement, DuesTransfer,
+    Membership,
+};
+
+use crate::club::clubs;
+use crate::core::deadlines::Queue;
+use crate::core::feature::Feature;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::club_records;
+
+pub(crate) use actions::transfer::recorded_transfer;
+
+/// Of a plan or a transfer, in a currency's smallest unit.
+pub(crate) const AMOUNT_MAX: u64 = 100_000_000_000;
+const HOUR_MS: u64 = 60 * 60 * 1000;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "dues",
+    tables: &[keys::TABLES],
+    actions: &[
+        action::<DuesBilled>(),
+        action::<DuesDecide>(),
+        action::<DuesDispute>(),
+        action::<DuesPay>(),
+        action::<DuesStatement>(),
+        action::<DuesTransfer>(),
+    ],
+    facts: &[invoices::FACTS],
+    deadlines: &[&REVIEWS],
+    audit: audit::full,
+    member_status_changed: review,
+    tip_moved: chain::tip_moved,
+    dues_payment_changed: chain::follow,
+    dues_received: money::receive,
+    ..Feature::NONE
+};
+
+static REVIEWS: Queue = Queue {
+    table: keys::REVIEWS,
+    times: Some(keys::REVIEW_TIMES),
+    fire: review,
+};
+
+/// A day that the ledger has written.
+pub(crate) fn day(written: &str) -> Day {
+    Day::parse(written).expect("a day is as it was written")
+}
+
+/// All that concerns one member's dues.
+pub(crate) struct File {
+    pub(crate) club: Club,
+    pub(crate) today: Day,
+    pub(crate) membership: Membership,
+    /// The oldest first.
+    pub(crate) open: Vec<DuesInvoice>,
+    zone: Zone,
+    /// When time alone may change something.
+    next_ms: Option<u64>,
+}
+
+impl File {
+    pub(crate) fn open(scope: &Scope<'_>, membership: Membership) -> Self {
+        let club = tables::must(club_records::require(scope, &membership.site_id));
+        let zone = club.clocks();
+        Self {
+            today: zone.day(scope.time_ms()),
+            open: invoices::open(scope, &membership),
+            club,
+            membership,
+            zone,
+            next_ms: None,
+        }
+    }
+
+    /// That of a member who has one.
+    fn of(scope: &Scope<'_>, member_id: &str) -> Self {
+        Self::open(
+            scope,
+            tables::must(club_records::membership(scope, member_id)),
+        )
+    }
+
+    /// Whether a day has come. If not, the file is opened again then.
+    fn reaches(&mut self, day: Day) -> bool {
+        if day > self.today {
+            self.wake(self.zone.at_ms(day, 0));
+        }
+        day <= self.today
+    }
+
+    fn wake(&mut self, at_ms: u64) {
+        self.next_ms = Some(self.next_ms.map_or(at_ms, |before| before.min(at_ms)));
+    }
+
+    /// With the next full hour, so that one block serves all who wait.
+    fn retry(&mut self, scope: &Scope<'_>) {
+        self.wake((scope.time_ms() + 1).next_multiple_of(HOUR_MS));
+    }
+
+    /// Issues, collects, reminds and locks what is due, and keeps it all.
+    pub(crate) fn close(mut self, scope: &mut Scope<'_>) {
+        money::collect(scope, &mut self);
+        while issue::next(scope, &mut self) {
+            money::collect(scope, &mut self);
+        }
+        standing::end_in_time(scope, &mut self);
+        dunning::advance(scope, &mut self);
+        standing::conclude(scope, &mut self);
+        if self.membership.standing().has_ended() {
+            let id = &self.membership.member_id;
+            money::onto_tab(scope, id, money::credit_sats(scope, id));
+        }
+        self.membership.open = self.open.into_iter().map(|one| one.id).collect();
+        clubs::keep(scope, &self.membership);
+        // A zone's rule can set the clocks back into the day before.
+        let now_ms = scope.time_ms();
+        let next_ms = self.next_ms.map(|at_ms| {
+            if at_ms > now_ms {
+                at_ms
+            } else {
+                now_ms + HOUR_MS
+            }
+        });
+        schedule(scope, &self.membership, next_ms);
+        for id in &self.membership.family {
+            review(scope, id);
+        }
+    }
+}
+
+/// A hundred members a second, so that midnight makes no long block.
+fn schedule(scope: &mut Scope<'_>, membership: &Membership, at_ms: Option<u64>) {
+    let later_ms = u64::from(membership.number / 100 % 600) * 1000;
+    let at_ms = at_ms.map(|at_ms| at_ms.max(scope.time_ms() + 1) + later_ms);
+    REVIEWS.set(scope, &membership.member_id, at_ms);
+}
+
+/// Draws all conclusions for a member, if they are in a club.
+pub(crate) fn review(scope: &mut Scope<'_>, member_id: &str) {
+    if let Ok(membership) = club_records::membership(scope, member_id) {
+        File::open(scope, membership).close(scope);
+    }
+}
+
+/// The same in one of the next blocks.
+pub(crate) fn review_soon(scope: &mut Scope<'_>, membership: &Membership) {
+    schedule(scope, membership, Some(0));
+}

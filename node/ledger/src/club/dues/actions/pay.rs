@@ -1,0 +1,53 @@
+//! `dues.pay`: from the tab to dues, or what is not needed there back.
+
+use dctrl_proto::v1::{DuesPay, Refusal};
+
+use crate::club::dues::{self, money};
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::{club_records, members};
+use crate::money::tabs;
+use crate::money::tabs::purse::{self, Purse};
+
+impl Action for DuesPay {
+    type Plan = String;
+
+    fn check(&self) -> Result<(), Refusal> {
+        tabs::amount(self.sats)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let id = club_records::membership(view.state, caller.member_id()?)?.member_id;
+        if self.back {
+            let has = money::credit_sats(view.state, &id);
+            ensure(self.sats <= has, || {
+                precond("dues.credit", format!("{has} sats are paid in advance."))
+            })?;
+        } else {
+            club_records::require_billed(view.state, &id)?;
+            members::limits::require(view, caller, self.sats)?;
+            tabs::owns(view.state, &Purse::tab(&id), self.sats)?;
+        }
+        Ok(id)
+    }
+
+    fn execute(self, id: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        if self.back {
+            money::onto_tab(scope, &id, self.sats);
+        } else {
+            members::limits::count(scope, caller, self.sats);
+            purse::spend(
+                scope,
+                &id,
+                "for dues",
+                &Purse::tab(&id),
+                &money::credit(&id),
+                self.sats,
+            );
+            dues::review(scope, &id);
+        }
+        id
+    }
+}

@@ -1,0 +1,91 @@
+//! `dues.transfer`: the club has received money, or had to give it back.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{DuesTransfer, Membership, Refusal};
+
+use crate::StateRead;
+use crate::club::dues::money::{self, Way};
+use crate::club::dues::{self, keys};
+use crate::core::caller::Caller;
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::identity::club_records;
+use crate::identity::sites::rights;
+
+fn key(site_id: &str, id: &str) -> Vec<u8> {
+    text(keys::TRANSFERS, &format!("{site_id}/{id}"))
+}
+
+/// For whom a club has recorded the transfer with this id.
+pub(crate) fn recorded_transfer(state: &dyn StateRead, site_id: &str, id: &str) -> Option<String> {
+    tables::read(state, &key(site_id, id))
+}
+
+impl Action for DuesTransfer {
+    type Plan = Membership;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)?;
+        ids::id("id", &self.id)?;
+        ensure((1..=dues::AMOUNT_MAX).contains(&self.amount), || {
+            invalid(
+                "dues.amount",
+                "amount",
+                "That is nothing, or more than dues can be.",
+            )
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let (state, site_id) = (
+            view.state,
+            club_records::site_of(view.state, &self.member_id),
+        );
+        rights::require(state, caller, Self::ACTION, &site_id)?;
+        let membership = club_records::membership(state, &self.member_id)?;
+        if let Some(whose) = recorded_transfer(state, &site_id, &self.id) {
+            return Err(exists(
+                "dues.transfer",
+                format!("It is recorded already, for {whose}."),
+            ));
+        }
+        let credit = membership.credit_amount;
+        if self.returned {
+            let paid: u64 = money::recent(state, &membership)
+                .iter()
+                .map(|one| Way::Bank.paid(one))
+                .sum();
+            ensure(self.amount <= credit + paid, || {
+                precond("dues.returned", "They have not paid so much to the club.")
+            })?;
+        } else {
+            club_records::require_billed(state, &self.member_id)?;
+            ensure(credit <= dues::AMOUNT_MAX, || {
+                exhausted("dues.amount", "That is more than dues can be.")
+            })?;
+        }
+        Ok(membership)
+    }
+
+    fn execute(self, membership: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        scope.put(key(&membership.site_id, &self.id), &self.member_id);
+        let mut file = dues::File::open(scope, membership);
+        let credit = file.membership.credit_amount;
+        if self.returned {
+            file.membership.credit_amount = credit.saturating_sub(self.amount);
+            money::reopen(
+                scope,
+                &mut file,
+                Way::Bank,
+                self.amount.saturating_sub(credit),
+            );
+        } else {
+            file.membership.credit_amount += self.amount;
+        }
+        file.close(scope);
+        self.member_id
+    }
+}

@@ -1,0 +1,80 @@
+//! Payments to invoices' addresses, and whether the federation would know of one.
+
+use dctrl_proto::v1::Payment;
+
+use super::money::{self, Way};
+use super::{File, HOUR_MS, keys};
+use crate::club::clubs;
+use crate::core::keys::outpoint;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::money::tabs::purse::{self, Purse};
+use crate::money::{books, payments};
+
+/// Without a block for so long, it is the nodes that do not see them.
+const GAP_MS_MAX: u64 = 3 * HOUR_MS;
+
+/// The agreed tip is another one.
+pub(crate) fn tip_moved(scope: &mut Scope<'_>) {
+    if clubs::exist(scope) {
+        let now_ms = scope.time_ms();
+        if tables::read(scope, keys::TIP_MOVED).is_none_or(|at_ms: u64| now_ms - at_ms > GAP_MS_MAX)
+        {
+            scope.put(keys::TIP_STEADY.to_vec(), &now_ms);
+        }
+        scope.put(keys::TIP_MOVED.to_vec(), &now_ms);
+    }
+}
+
+/// A block has come within the hour, and after a gap the nodes have had an hour to catch up.
+pub(super) fn is_healthy(scope: &Scope<'_>) -> bool {
+    let ago_ms = |key| tables::read(scope, key).map(|at_ms: u64| scope.time_ms() - at_ms);
+    ago_ms(keys::TIP_MOVED).is_some_and(|ms| ms <= HOUR_MS)
+        && ago_ms(keys::TIP_STEADY).is_some_and(|ms| ms >= HOUR_MS)
+}
+
+/// Brings books and invoices in line with a payment, which was as `before`.
+pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment) {
+    let reference = &payments::booking::reference(payment);
+    let (id, sats) = (&payment.member_id, payment.amount_sats);
+    let [from, to] =
+        [before, payment].map(|one| payments::account(one.state()).filter(|_| one.booked));
+    let key = outpoint(keys::COMING, &payment.outpoint.clone().unwrap_or_default());
+    let came: u64 = tables::read(scope, &key).unwrap_or_default();
+    let comes = if !payment.booked && payments::account(payment.state()).is_some() {
+        sats
+    } else {
+        0
+    };
+    if (from, came) == (to, comes) {
+        return;
+    }
+    let mut file = File::of(scope, id);
+    file.membership.coming_sats = file.membership.coming_sats - came + comes;
+    match comes {
+        0 => scope.delete(key),
+        _ => scope.put(key, &comes),
+    }
+    match (from, to) {
+        (None, Some(to)) => {
+            books::transfer(scope, reference, "for dues", to, &money::credit(id), sats)
+        }
+        (Some(from), Some(to)) => {
+            books::transfer(scope, reference, "moved in the chain", to, from, sats)
+        }
+        (Some(from), None) => {
+            let missing = sats.saturating_sub(money::credit_sats(scope, id));
+            money::reopen(scope, &mut file, Way::Bitcoin, missing);
+            let (found, words) = (
+                sats.min(money::credit_sats(scope, id)),
+                "gone from the chain",
+            );
+            books::transfer(scope, reference, words, &money::credit(id), from, found);
+            if found < sats {
+                purse::take_back(scope, reference, words, from, &Purse::tab(id), sats - found);
+            }
+        }
+        (None, None) => {}
+    }
+    file.close(scope);
+}

@@ -1,0 +1,165 @@
+//! Invoices as rows: found, kept and told.
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Billing, DuesInvoice, DuesState, DuesStep, MailKind, Membership, Refusal};
+
+use super::keys;
+use crate::StateRead;
+use crate::core::audience::{Audience, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, not_found, precond};
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::club_records;
+use crate::jobs::email;
+
+const STEPS_MAX: usize = 24;
+
+pub(super) const FACTS: Source = Source {
+    number: 23,
+    topic: "dues",
+    audience: Audience::Member(|_, event| match event {
+        Event::Dues(it) => Whose::AtSite {
+            member_id: it.member_id.clone(),
+            site_id: it.site_id.clone(),
+        },
+        _ => Whose::Members(Vec::new()),
+    }),
+    table: keys::INVOICES,
+    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+};
+
+pub(crate) fn fact(invoice: DuesInvoice) -> Fact {
+    Fact::new("dues", Event::Dues(invoice))
+}
+
+pub(super) fn id(member_id: &str, count: u32) -> String {
+    format!("{member_id}.{count:04}")
+}
+
+/// Whose an invoice with this id would be.
+pub(super) fn member_in(id: &str) -> &str {
+    id.split('.').next().unwrap_or_default()
+}
+
+pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
+    tables::read(state, &text(keys::INVOICES, id))
+        .ok_or_else(|| not_found("dues.invoice", format!("There is no invoice {id}.")))
+}
+
+pub(super) fn require_open(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
+    let invoice = find(state, id)?;
+    ensure(invoice.open_sats() > 0, || {
+        precond("dues.settled", "Nothing of this invoice is open.")
+    })?;
+    Ok(invoice)
+}
+
+pub(crate) fn open(state: &dyn StateRead, membership: &Membership) -> Vec<DuesInvoice> {
+    membership
+        .open
+        .iter()
+        .map(|id| tables::must(find(state, id)))
+        .collect()
+}
+
+/// All of a member, the newest first.
+pub(crate) fn newest<'s>(
+    state: &'s dyn StateRead,
+    membership: &'s Membership,
+) -> impl Iterator<Item = DuesInvoice> + 's {
+    (1..=membership.invoices)
+        .rev()
+        .map(move |count| tables::must(find(state, &id(&membership.member_id, count))))
+}
+
+/// The invoices for which the node with this name is to ask its biller.
+#[must_use]
+pub fn invoices_to_bill(state: &dyn StateRead, node: &str) -> Vec<DuesInvoice> {
+    tables::rows(state, keys::ASKED)
+        .filter_map(|id: String| invoice_to_bill(state, node, &id))
+        .collect()
+}
+
+/// The one with this id, if it is among them.
+#[must_use]
+pub fn invoice_to_bill(state: &dyn StateRead, node: &str, id: &str) -> Option<DuesInvoice> {
+    let invoice = state
+        .get(&text(keys::ASKED, id))
+        .and_then(|_| find(state, id).ok())?;
+    (club_records::find(state, &invoice.site_id)?.biller == node).then_some(invoice)
+}
+
+/// Keeps it, and tells if it has changed.
+pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
+    if find(scope, &invoice.id).is_ok_and(|before| before == *invoice) {
+        return;
+    }
+    let asked = text(keys::ASKED, &invoice.id);
+    if invoice.billing() == Billing::Asked
+        && invoice.open_sats() > 0
+        && invoice.state() != DuesState::Disputed
+    {
+        scope.put(asked, &invoice.id);
+    } else if invoice.billing() != Billing::None {
+        scope.delete(asked);
+    }
+    scope.put(text(keys::INVOICES, &invoice.id), invoice);
+    scope.tell(fact(invoice.clone()));
+}
+
+/// Each step is an event with its cause.
+pub(super) fn step(
+    scope: &mut Scope<'_>,
+    invoice: &mut DuesInvoice,
+    state: DuesState,
+    cause: &str,
+) {
+    invoice.set_state(state);
+    if (DuesState::Issued..=DuesState::Locked).contains(&state) {
+        invoice.set_stage(state);
+    }
+    invoice.history.push(DuesStep {
+        state: state.into(),
+        height: scope.height(),
+        time_ms: scope.time_ms(),
+        cause: cause.to_owned(),
+    });
+    invoice
+        .history
+        .drain(..invoice.history.len().saturating_sub(STEPS_MAX));
+    save(scope, invoice);
+}
+
+/// It is to be paid by another day, and all that comes before a lock comes again.
+pub(super) fn give_time(
+    scope: &mut Scope<'_>,
+    invoice: &mut DuesInvoice,
+    pay_by: Day,
+    cause: &str,
+) {
+    invoice.pay_by = pay_by.to_string();
+    invoice.lock_on.clear();
+    if invoice.billing() == Billing::Refused {
+        invoice.set_billing(Billing::Excused);
+    }
+    step(scope, invoice, DuesState::Issued, cause);
+}
+
+/// Writes to the member, in the place of a mail about it that still waits. A reminder rather
+/// gives way to that one.
+pub(super) fn write(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, kind: MailKind, today: Day) {
+    invoice.mailed_on = today.to_string();
+    if kind != MailKind::Reminder || !email::waits(scope, invoice.mail_id) {
+        email::withdraw(scope, invoice.mail_id);
+        invoice.mail_id = email::post(
+            scope,
+            &invoice.member_id,
+            &invoice.site_id,
+            kind,
+            &invoice.id,
+        );
+    }
+}

@@ -1,0 +1,172 @@
+//! What the next period costs, and its invoice.
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{Club, DuesInvoice, DuesState, FiatPrice, MailKind, Membership, Standing};
+
+use super::{File, day, invoices, money};
+use crate::StateRead;
+use crate::club::{clubs, contracts};
+use crate::core::scope::{Scope, View};
+use crate::core::{address, tables};
+use crate::identity::club_records;
+use crate::money::exchange_rates::rates;
+use crate::money::{books, tabs};
+
+/// Of one invoice: a bitcoin. So no club can make the books overflow.
+const SATS_MAX: u64 = 100_000_000;
+/// With so many open invoices a membership rests: the periods of that time are not billed.
+const OPEN_MAX: usize = 16;
+
+/// The next invoice as things are, without what it gets when it is issued.
+pub(crate) fn upcoming(
+    state: &dyn StateRead,
+    club: &Club,
+    membership: &Membership,
+) -> Option<DuesInvoice> {
+    let lasts = |one: &Membership| one.last_on.is_empty() || membership.next_on <= one.last_on;
+    let standing = membership.standing();
+    if standing.has_ended() || standing == Standing::Applied || !lasts(membership) {
+        return None;
+    }
+    let plan = club.plan(membership.plan_id())?;
+    let from = day(&membership.next_on);
+    let std::ops::Range {
+        start: begins,
+        end: ends,
+    } = plan.period(from);
+    let percent = |one: &Membership| {
+        100 - one
+            .terms
+            .as_ref()
+            .map_or(0, |terms| u64::from(terms.reduction_percent))
+    };
+    let family = membership
+        .family
+        .iter()
+        .map(|id| tables::must(club_records::membership(state, id)));
+    let days = |from: Day| {
+        if plan.whole_periods { begins } else { from }
+            .until(ends)
+            .unsigned_abs()
+    };
+    let family = family.filter(|one| lasts(one) && day(&one.next_on) < ends);
+    let family =
+        family.map(|one| plan.family_amount * percent(&one) * days(from.max(day(&one.next_on))));
+    let by_contract = contracts::membership::month_amount(
+        state,
+        club,
+        &membership.member_id,
+        &membership.next_on,
+    );
+    let (parts, whole) = (
+        by_contract.map_or(plan.amount, |month| month * u64::from(plan.months))
+            * percent(membership)
+            * days(from)
+            + family.sum::<u64>(),
+        100 * days(begins),
+    );
+    Some(DuesInvoice {
+        id: invoices::id(&membership.member_id, membership.invoices + 1),
+        member_id: membership.member_id.clone(),
+        site_id: club.site_id.clone(),
+        plan_id: plan.id.clone(),
+        from_on: from.to_string(),
+        to_on: ends.plus(-1).to_string(),
+        due_on: from.to_string(),
+        // Rounded once, half up.
+        amount: (parts + whole / 2) / whole,
+        currency: club.currency.clone(),
+        decimals: club.decimals,
+        state: DuesState::Upcoming.into(),
+        ..DuesInvoice::default()
+    })
+}
+
+/// The rate of a club's currency, if it has one; or why nothing is issued or locked.
+pub(super) fn rate(view: &View<'_>, currency: &str) -> Result<Option<u64>, String> {
+    let stale = || format!("There is no fresh price of a bitcoin in {currency}.");
+    (!currency.is_empty())
+        .then(|| rates::fresh_median(view, currency).ok_or_else(stale))
+        .transpose()
+}
+
+fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<u64, String> {
+    address::require_unused(view).map_err(|refusal| refusal.message)?;
+    let price = FiatPrice {
+        currency: invoice.currency.clone(),
+        minor_units: invoice.amount,
+        decimals: Some(invoice.decimals),
+    };
+    let sats = match rate(view, &invoice.currency)? {
+        Some(rate) => rates::in_sats(&price, rate, view.policy().price_spread_bps),
+        None => Some(invoice.amount),
+    };
+    sats.filter(|sats| *sats <= SATS_MAX)
+        .ok_or_else(|| "An invoice is for one bitcoin at most.".to_owned())
+}
+
+/// Deals with the next period if its time has come, and says whether it has.
+pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
+    file.membership.paused.clear();
+    let notice = i64::from(file.club.notice_days);
+    let Some(mut invoice) = upcoming(scope, &file.club, &file.membership) else {
+        return false;
+    };
+    if !file.reaches(day(&invoice.from_on).plus(-notice)) {
+        return false;
+    }
+    let after = day(&invoice.to_on).plus(1);
+    if invoice.amount == 0 {
+        file.membership.is_new = false;
+    } else if file.open.len() < OPEN_MAX {
+        invoice.sats = match price_sats(&scope.view(), &invoice) {
+            Ok(sats) => sats,
+            Err(why) => {
+                file.membership.paused = why;
+                file.retry(scope);
+                return false;
+            }
+        };
+        // One that comes late gives as much time as any other.
+        invoice.due_on = file.today.plus(notice).to_string();
+        invoice.pay_by.clone_from(&invoice.due_on);
+        let address = tabs::address(scope, &invoice.member_id, true);
+        invoice.address.clone_from(&address.address);
+        scope.tell(tabs::facts::top_up(address));
+        books::transfer(
+            scope,
+            &invoice.id,
+            "dues",
+            &money::owed(&invoice.member_id),
+            books::DUES,
+            invoice.sats,
+        );
+        invoices::write(scope, &mut invoice, MailKind::Invoice, file.today);
+        invoices::step(scope, &mut invoice, DuesState::Issued, "It was issued.");
+        file.membership.invoices += 1;
+        file.open.push(invoice);
+    }
+    file.membership.next_on = after.to_string();
+    follow_payer(scope, &file.membership, |next_on| day(next_on) < after);
+    true
+}
+
+/// Those of the family whose first unbilled day is `meant` are billed as far as their payer now.
+pub(crate) fn follow_payer(
+    scope: &mut Scope<'_>,
+    payer: &Membership,
+    meant: impl Fn(&str) -> bool,
+) {
+    for id in &payer.family {
+        let one = tables::must(club_records::membership(scope, id));
+        if meant(&one.next_on) {
+            clubs::keep(
+                scope,
+                &Membership {
+                    next_on: payer.next_on.clone(),
+                    ..one
+                },
+            );
+        }
+    }
+}

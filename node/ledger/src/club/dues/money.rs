@@ -1,0 +1,236 @@
+//! What pays invoices, and what happens when a payment is undone.
+//!
+//! Bitcoin for dues lies in an account beside the tab: a club sets its own prices, so it takes
+//! only what a member has given for dues.
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{DuesInvoice, DuesState, MailKind, Membership};
+
+use super::{File, invoices};
+use crate::StateRead;
+use crate::club::dues;
+use crate::core::scope::Scope;
+use crate::jobs::email;
+use crate::money::books;
+use crate::money::payouts::shares;
+use crate::money::tabs::purse::{self, Purse};
+
+/// Invoices that are looked through for what an undone payment has paid.
+const REOPENED_MAX: usize = 36;
+
+/// In what something was paid.
+#[derive(Clone, Copy)]
+pub(super) enum Way {
+    /// Satoshi, to the federation.
+    Bitcoin,
+    /// The club's currency, to the club.
+    Bank,
+}
+
+impl Way {
+    pub(super) fn paid(self, invoice: &DuesInvoice) -> u64 {
+        match self {
+            Self::Bitcoin => invoice.paid_sats,
+            Self::Bank => invoice.transferred_amount,
+        }
+    }
+}
+
+pub(super) fn owed(member_id: &str) -> String {
+    format!("{}{member_id}", books::DUES_OWED)
+}
+
+pub(super) fn credit(member_id: &str) -> String {
+    format!("{}{member_id}", books::DUES_CREDIT)
+}
+
+pub(crate) fn credit_sats(state: &dyn StateRead, member_id: &str) -> u64 {
+    books::balance_sats(state, &credit(member_id)).unsigned_abs()
+}
+
+/// `part` of `whole`, in `sats`.
+fn share(sats: u64, part: u64, whole: u64) -> u64 {
+    u64::try_from(u128::from(sats) * u128::from(part) / u128::from(whole))
+        .expect("a part is no more than the whole")
+}
+
+/// Satoshi that lie in the account `from` are for a member's dues.
+pub(crate) fn receive(
+    scope: &mut Scope<'_>,
+    reference: &str,
+    from: &str,
+    member_id: &str,
+    sats: u64,
+) {
+    books::transfer(scope, reference, "for dues", from, &credit(member_id), sats);
+    dues::review(scope, member_id);
+}
+
+/// What was paid in advance is the member's to spend again.
+pub(super) fn onto_tab(scope: &mut Scope<'_>, member_id: &str, sats: u64) {
+    if sats > 0 {
+        purse::give(
+            scope,
+            member_id,
+            "not needed for dues",
+            &credit(member_id),
+            &Purse::tab(member_id),
+            sats,
+        );
+    }
+}
+
+/// Pays what the member's credit can, the oldest first.
+pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
+    for invoice in file
+        .open
+        .iter_mut()
+        .filter(|one| one.state() != DuesState::Disputed)
+    {
+        file.membership.credit_amount =
+            transfer(scope, invoice, file.membership.credit_amount, file.today);
+        let sats = credit_sats(scope, &invoice.member_id).min(invoice.open_sats());
+        if sats > 0 {
+            let (id, member_id) = (&invoice.id, &invoice.member_id);
+            books::transfer(
+                scope,
+                id,
+                "dues paid",
+                &credit(member_id),
+                &owed(member_id),
+                sats,
+            );
+            invoice.paid_sats += sats;
+            let unshared = invoice.paid_sats.saturating_sub(invoice.shared_sats);
+            shares::accrue_at(scope, &invoice.site_id, id, "shares of dues", unshared);
+            invoice.shared_sats += unshared;
+            paid(
+                scope,
+                invoice,
+                &format!("{sats} sats have come."),
+                file.today,
+            );
+        }
+    }
+    // The first one counts, and none that a notice has waived behind it.
+    if file.open.first().is_some_and(|one| one.open_sats() == 0) {
+        file.membership.is_new = false;
+    }
+    file.open.retain(|one| one.open_sats() > 0);
+}
+
+/// Pays with what the club has received, and says what is left of that.
+pub(super) fn transfer(
+    scope: &mut Scope<'_>,
+    invoice: &mut DuesInvoice,
+    has: u64,
+    today: Day,
+) -> u64 {
+    let amount = has.min(invoice.open_amount());
+    if amount > 0 {
+        let sats = share(invoice.open_sats(), amount, invoice.open_amount());
+        books::transfer(
+            scope,
+            &invoice.id,
+            "dues paid to the club",
+            books::DUES_KEPT,
+            &owed(&invoice.member_id),
+            sats,
+        );
+        invoice.transferred_amount += amount;
+        invoice.transferred_sats += sats;
+        paid(scope, invoice, "Money has come to the club.", today);
+    }
+    has - amount
+}
+
+fn paid(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str, today: Day) {
+    let state = match invoice.state() {
+        _ if invoice.open_sats() == 0 => {
+            invoices::write(scope, invoice, MailKind::Receipt, today);
+            DuesState::Paid
+        }
+        stays @ (DuesState::Locked | DuesState::Disputed) => stays,
+        _ => DuesState::PartPaid,
+    };
+    invoices::step(scope, invoice, state, cause);
+}
+
+/// What is open is not owed any more.
+pub(crate) fn waive(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str) {
+    let sats = invoice.open_sats();
+    books::transfer(
+        scope,
+        &invoice.id,
+        "dues waived",
+        books::DUES,
+        &owed(&invoice.member_id),
+        sats,
+    );
+    invoice.waived_sats += sats;
+    email::withdraw(scope, invoice.mail_id);
+    invoices::step(scope, invoice, DuesState::Waived, cause);
+}
+
+/// The invoices that an undone payment can open again, the newest first.
+pub(super) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<DuesInvoice> {
+    invoices::newest(state, membership)
+        .take(REOPENED_MAX)
+        .take_while(|one| one.site_id == membership.site_id)
+        .collect()
+}
+
+/// Takes up to `wanted` out of the newest invoices. One that was settled gets as much time as a
+/// new one. Satoshi go back to the member's credit.
+pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
+    for mut invoice in recent(scope, &file.membership) {
+        let (taken, was_settled) = (wanted.min(way.paid(&invoice)), invoice.open_sats() == 0);
+        if taken == 0 {
+            continue;
+        }
+        wanted -= taken;
+        let (to, sats, cause) = match way {
+            Way::Bitcoin => {
+                invoice.paid_sats -= taken;
+                (
+                    credit(&invoice.member_id),
+                    taken,
+                    "A payment is gone from the chain.",
+                )
+            }
+            Way::Bank => {
+                let (sats, amount) = (invoice.transferred_sats, invoice.transferred_amount);
+                invoice.transferred_amount -= taken;
+                invoice.transferred_sats = share(sats, amount - taken, amount);
+                (
+                    books::DUES_KEPT.to_owned(),
+                    sats - invoice.transferred_sats,
+                    "A payment has gone back.",
+                )
+            }
+        };
+        books::transfer(
+            scope,
+            &invoice.id,
+            "dues unpaid",
+            &owed(&invoice.member_id),
+            &to,
+            sats,
+        );
+        if was_settled && sats > 0 {
+            invoices::write(scope, &mut invoice, MailKind::Reopened, file.today);
+            invoices::give_time(
+                scope,
+                &mut invoice,
+                file.today.plus(file.club.notice_days),
+                cause,
+            );
+        } else {
+            let state = invoice.state();
+            invoices::step(scope, &mut invoice, state, cause);
+        }
+        file.open.retain(|one| one.id != invoice.id);
+        file.open.push(invoice);
+    }
+    file.open.sort_by(|one, other| one.id.cmp(&other.id));
+}

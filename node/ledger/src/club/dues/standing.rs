@@ -1,0 +1,85 @@
+//! A member's standing, as it follows from their invoices, their family's and their notice.
+
+use dctrl_proto::v1::{DuesState, MemberStatus, Membership, Standing};
+
+use super::{File, day, invoices};
+use crate::core::scope::Scope;
+use crate::identity::sites::people;
+use crate::identity::{club_records, members};
+
+pub(crate) fn enter(
+    scope: &Scope<'_>,
+    membership: &mut Membership,
+    standing: Standing,
+    cause: &str,
+) {
+    if membership.standing() != standing {
+        membership.set_standing(standing);
+        membership.since_height = scope.height();
+    }
+    cause.clone_into(&mut membership.cause);
+}
+
+/// It ends after its last day, and with that of who pays for it. The role `member` goes with it.
+pub(super) fn end_in_time(scope: &mut Scope<'_>, file: &mut File) {
+    if file.membership.standing().runs() {
+        let payer = club_records::membership(scope, file.membership.payer_id());
+        let payer = payer.ok().filter(|payer| payer.standing().has_ended());
+        if let Some(payer) = &payer {
+            file.membership.last_on.clone_from(&payer.last_on);
+        }
+        let last = file.membership.last_on.clone();
+        if payer.is_some() || (!last.is_empty() && file.reaches(day(&last).plus(1))) {
+            enter(
+                scope,
+                &mut file.membership,
+                Standing::Left,
+                &format!("It has ended with {last}."),
+            );
+        }
+    }
+    let Membership {
+        member_id, site_id, ..
+    } = &file.membership;
+    if file.membership.standing().has_ended()
+        && club_records::membership(scope, member_id).is_ok_and(|before| before.standing().runs())
+    {
+        people::make_guest(scope, site_id, member_id);
+    }
+}
+
+pub(super) fn conclude(scope: &Scope<'_>, file: &mut File) {
+    let own = &file.membership;
+    if own.standing().has_ended() || own.standing() == Standing::Applied {
+        return;
+    }
+    let payer = club_records::membership(scope, own.payer_id()).ok();
+    let theirs = payer
+        .as_ref()
+        .map(|payer| invoices::open(scope, payer))
+        .unwrap_or_default();
+    let pressing = file
+        .open
+        .iter()
+        .chain(&theirs)
+        .filter(|one| one.state() != DuesState::Disputed);
+    let (stage, id) = pressing
+        .rev()
+        .max_by_key(|one| one.stage)
+        .map_or((DuesState::Issued, ""), |one| (one.stage(), &one.id));
+    let is_active = members::find(scope, &own.member_id)
+        .is_some_and(|one| one.status() == MemberStatus::Active);
+    let (standing, cause) = match stage {
+        _ if !is_active => (Standing::Suspended, "It was suspended by hand.".to_owned()),
+        DuesState::Locked => (Standing::Locked, format!("Invoice {id} is unpaid.")),
+        _ if payer.as_ref().unwrap_or(own).is_new => (
+            Standing::PendingPayment,
+            "The first invoice is not paid yet.".to_owned(),
+        ),
+        DuesState::Overdue => (Standing::Overdue, format!("Invoice {id} is overdue.")),
+        DuesState::Grace => (Standing::Grace, format!("Invoice {id} is late.")),
+        _ => (Standing::Active, "No invoice is late.".to_owned()),
+    };
+    file.membership.is_new &= payer.is_none();
+    enter(scope, &mut file.membership, standing, &cause);
+}

@@ -1,0 +1,129 @@
+//! `fob.pay`: the purchase on a machine's screen becomes that of a fob's member.
+
+use dctrl_proto::fob::{WRONG_PIN, pay_bytes};
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Fob, FobPay, MemberStatus, Refusal, Vend, VendState};
+
+use crate::StateRead;
+use crate::club::fobs::{self, keys};
+use crate::core::caller::Caller;
+use crate::core::refuse::{denied, ensure, exhausted, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::signatures::holds;
+use crate::core::{ids, public_key, tables};
+use crate::identity::sites::rights;
+use crate::identity::{club_records, foreign_members, machine_records, members};
+use crate::money::{tabs, vend_records};
+use crate::vending::programs::promotion::Promoted;
+use crate::vending::{catalogue, machines, prices, vends};
+
+fn may_buy(view: &View<'_>, member_id: &str, site_id: &str, sats: u64) -> bool {
+    let state = view.state;
+    members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
+        && (!rights::is_private(state, site_id)
+            || rights::has(state, member_id, site_id, Permission::Tab))
+        && foreign_members::require_welcome(state, member_id, site_id).is_ok()
+        && club_records::require_unlocked(state, member_id).is_ok()
+        && members::limits::require_undisputed(view, member_id).is_ok()
+        && tabs::can_spend(state, member_id, sats).is_ok()
+}
+
+/// It does not look whether a PIN is right: a guard can be asked without being counted.
+fn require_within(view: &View<'_>, fob: &Fob, sats: u64, has_pin: bool) -> Result<(), Refusal> {
+    let within = |most| {
+        members::limits::cap(most).allows(view.state, &keys::spent(&fob.id), view.time_ms, sats)
+    };
+    let chooses = view.time_ms < fob.new_pin_until_ms;
+    if !has_pin && !chooses && within(fob.day_sats) {
+        return Ok(());
+    }
+    ensure((fob.has_pin || chooses) && within(fob.pin_day_sats), || {
+        exhausted("fob.day", "That is more than this fob may spend today.")
+    })?;
+    ensure(!fob.is_pin_blocked(), || {
+        denied(
+            "fob.pin_blocked",
+            "The PIN was wrong three times. Ask for a new one on your page.",
+        )
+    })?;
+    ensure(has_pin, || {
+        precond(
+            if chooses { "fob.new_pin" } else { "fob.pin" },
+            "This takes a PIN.",
+        )
+    })
+}
+
+impl Action for FobPay {
+    type Plan = (Fob, Vend, Promoted);
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("vend_id", &self.vend_id)?;
+        if !self.pin_key.is_empty() {
+            public_key::check("pin_key", &self.pin_key)?;
+        }
+        ids::bytes32("fob_id", &self.fob_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let state = view.state;
+        let mut vend = vend_records::find(state, &self.vend_id)?;
+        caller.require_own(&vend.machine_id)?;
+        ensure(
+            vend.state() == VendState::Reserved && vends::is_on_screen(&vend, &vend.machine_id),
+            || precond("vend.state", "This purchase does not wait for a fob."),
+        )?;
+        let machine = machine_records::find(state, &vend.machine_id)?;
+        machines::sellable::require(view, &machine)?;
+        let bytes = pay_bytes(&tables::meta(state).cluster, &vend.id);
+        let has_pin = !self.pin_key.is_empty();
+        ensure(
+            holds(&self.fob_id, &bytes, &self.proof)
+                && (!has_pin || holds(&self.pin_key, &bytes, &self.pin_proof)),
+            || denied("fob.proof", "The proof is not for this purchase."),
+        )?;
+        let fob = fobs::find(state, &self.fob_id)?;
+        fobs::require_valid(&fob)?;
+        let theirs = prices::member::Own::new(view, &machine.site, &fob.member_id);
+        let own =
+            catalogue::offered(state, &vend).map(|it| theirs.price(view, &it, vend.price_sats));
+        let (own, promoted) = own.unwrap_or_default();
+        vend.price_sats = own.map_or(vend.price_sats, |(_, sats)| sats);
+        // A machine learns neither whose it is nor what is the matter with them.
+        ensure(
+            fob.confirmed
+                && (fob.everywhere || fobs::is_at_home(state, &fob, &machine.site))
+                && may_buy(view, &fob.member_id, &machine.site, vend.price_sats),
+            || denied("fob.tab", "This fob cannot pay now."),
+        )?;
+        require_within(view, &fob, vend.price_sats, has_pin)?;
+        Ok((fob, vend, promoted))
+    }
+
+    fn execute(
+        self,
+        (mut fob, mut vend, promoted): Self::Plan,
+        scope: &mut Scope<'_>,
+        _: &Caller,
+    ) -> String {
+        if !self.pin_key.is_empty() {
+            if !fob.has_pin {
+                (fob.has_pin, fob.new_pin_until_ms) = (true, 0);
+                scope.put_bytes(keys::pin(&fob.id), &self.pin_key);
+            }
+            let is_right = scope.get(&keys::pin(&fob.id)) == Some(self.pin_key);
+            fob.wrong_pins = if is_right { 0 } else { fob.wrong_pins + 1 };
+            fobs::save(scope, &fob);
+            if !is_right {
+                return WRONG_PIN.to_owned();
+            }
+        }
+        members::limits::cap(fob.day_sats).add(scope, keys::spent(&fob.id), vend.price_sats);
+        vend.member_id = fob.member_id;
+        vend.claim_key.clear();
+        promoted.note(scope, &vend);
+        vends::pay_from_tab(scope, &mut vend);
+        vend.id
+    }
+}

@@ -1,0 +1,112 @@
+//! Reads of fobs.
+
+use dctrl_proto::v1::{Door, FobList, ListFobsRequest, Refusal, Verdict};
+
+use crate::StateRead;
+use crate::club::clubs::query::require_site_reader;
+use crate::club::doors::{self, Entrance};
+use crate::club::fobs::{self, keys};
+use crate::core::audience::{self, Reader};
+use crate::core::cache::{Cached, Grouped, Groups};
+use crate::core::page::PAGE_ROWS_MAX;
+use crate::core::refuse::{ensure, invalid};
+use crate::core::{ids, tables};
+use crate::identity::machine_records;
+use crate::identity::sites::{self, people};
+
+/// Those of a member or a site. Where one was last used is for its member, and for who may read
+/// at that door.
+///
+/// # Errors
+/// UNAUTH or DENIED for who may not read at the site or the member's home; INVALID.
+pub fn fobs(
+    state: &dyn StateRead,
+    reader: &Reader,
+    request: &ListFobsRequest,
+) -> Result<FobList, Refusal> {
+    audience::require_known(reader)?;
+    let ListFobsRequest {
+        member_id,
+        site_id,
+        after,
+    } = request;
+    ensure(member_id.is_empty() != site_id.is_empty(), || {
+        invalid("fob.whose", "member_id", "Name either a member or a site.")
+    })?;
+    let is_own = reader.member_id() == Some(member_id);
+    let shows = |machine_id: &str| {
+        is_own
+            || machine_records::find(state, machine_id)
+                .is_ok_and(|one| require_site_reader(state, reader, &one.site).is_ok())
+    };
+    let mut list = FobList {
+        height: tables::meta(state).height,
+        ..FobList::default()
+    };
+    if site_id.is_empty() {
+        ids::id("member_id", member_id)?;
+        if !is_own {
+            require_site_reader(state, reader, &people::home(state, member_id))?;
+        }
+        list.fobs = fobs::of(state, member_id);
+        list.fobs.sort_by_key(|fob| (fob.revoked, fob.added_ms));
+        list.fobs.truncate(PAGE_ROWS_MAX);
+        let open = doors_near(state, member_id)
+            .into_iter()
+            .filter(|one| one.for_member(state, member_id) == Verdict::Open);
+        list.doors = open
+            .map(|one| Door {
+                by_phone: one.door.by_phone,
+                ..machine_records::public_door(one.door)
+            })
+            .filter(|door| shows(&door.machine_id))
+            .collect();
+    } else {
+        ids::id("site_id", site_id)?;
+        require_site_reader(state, reader, site_id)?;
+        let after = hex::decode(after)
+            .map_err(|_| invalid("page.after", "after", "The cursor is not from this list."))?;
+        let rows = state.scan(
+            &keys::of_site(site_id, &[]),
+            Some(&keys::of_site(site_id, &after)),
+            PAGE_ROWS_MAX,
+        );
+        list.fobs = rows
+            .iter()
+            .map(|(_, id)| tables::must(fobs::find(state, id)))
+            .collect();
+        list.next = rows
+            .get(PAGE_ROWS_MAX - 1)
+            .map(|(_, id)| hex::encode(id))
+            .unwrap_or_default();
+    }
+    for fob in &mut list.fobs {
+        fob.last.take_if(|last| !shows(&last.machine_id));
+    }
+    Ok(list)
+}
+
+/// The doors at the sites where a member has a role: no other door opens for them.
+fn doors_near(state: &dyn StateRead, member_id: &str) -> Vec<Entrance> {
+    let site_ids: Vec<String> = sites::query::roles_by_site(state, member_id)
+        .into_keys()
+        .collect();
+    let (ids, all) = (
+        sites::query::machine_ids(state, &site_ids),
+        Doors::of(state),
+    );
+    let own = ids.iter().filter(|id| all.contains(id));
+    own.map(|id| tables::must(doors::entrance(state, id)))
+        .collect()
+}
+
+/// All doors are in one group.
+type Doors = Groups<Door>;
+
+impl Grouped for Door {
+    const TABLE: &'static [u8] = machine_records::DOORS;
+
+    fn group(self) -> String {
+        String::new()
+    }
+}

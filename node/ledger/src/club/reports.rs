@@ -1,0 +1,155 @@
+//! Reports, of the journal and of a [`log`] of what the journal does not say. Both are only ever
+//! appended, so a report up to a height is the same at every node and at every later time.
+
+mod cash;
+mod counts;
+pub(crate) mod log;
+mod money;
+mod past;
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{
+    Club, GetReportRequest, MailKind, MemberStatus, Refusal, Report, ReportKind, ReportRow,
+};
+
+use crate::StateRead;
+use crate::club::dues;
+use crate::core::deadlines::Queue;
+use crate::core::feature::Feature;
+use crate::core::keys::text;
+use crate::core::refuse::invalid;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::sites::rights;
+use crate::identity::{club_records, members};
+use crate::jobs::email;
+use past::Past;
+
+const MONTHS: &[u8] = b"report-month/";
+const MONTH_TIMES: &[u8] = b"report-month-at/";
+/// By club: the first day of the first month whose report is not mailed.
+const UNMAILED: &[u8] = b"report-unmailed/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "reports",
+    tables: &[log::TABLES, &[MONTHS, MONTH_TIMES, UNMAILED]],
+    deadlines: &[&MONTH_ENDS],
+    conclude: log::conclude,
+    condition_changed: log::cash,
+    ..Feature::NONE
+};
+
+static MONTH_ENDS: Queue = Queue {
+    table: MONTHS,
+    times: Some(MONTH_TIMES),
+    fire: mail_months,
+};
+
+pub(crate) fn club_changed(scope: &mut Scope<'_>, before: &Club, club: &Club) {
+    log::club(scope, before, club);
+    mail_months(scope, &club.site_id);
+}
+
+/// Mails the reports of each month that has ended, once and in order.
+fn mail_months(scope: &mut Scope<'_>, site_id: &str) {
+    let club = tables::must(club_records::require(scope, site_id));
+    let (zone, key) = (club.clocks(), text(UNMAILED, site_id));
+    let present = zone.day(scope.time_ms()).first(0);
+    let mut month = tables::read(scope, &key).map_or(present, |day: String| dues::day(&day));
+    while month < present {
+        log::time(scope);
+        for id in &club.report_to {
+            let is_active =
+                members::find(scope, id).is_some_and(|one| one.status() == MemberStatus::Active);
+            if is_active && rights::has(scope, id, site_id, Permission::Read) {
+                email::post(scope, id, site_id, MailKind::Report, &month.month());
+            }
+        }
+        month = month.first(1);
+    }
+    scope.put(key, &month.to_string());
+    let at_ms = zone.at_ms(month.first(1), 0).max(scope.time_ms() + 60_000);
+    MONTH_ENDS.set(scope, site_id, Some(at_ms));
+}
+
+/// Numbers by their labels.
+struct Table<const N: usize>(BTreeMap<Vec<String>, [i64; N]>);
+
+impl<const N: usize> Table<N> {
+    fn new() -> Self {
+        Self(BTreeMap::new())
+    }
+
+    fn row(&mut self, labels: &[&str]) -> &mut [i64; N] {
+        self.0
+            .entry(labels.iter().map(ToString::to_string).collect())
+            .or_insert([0; N])
+    }
+
+    fn without_zeros(mut self) -> Self {
+        self.0.retain(|_, row| *row != [0; N]);
+        self
+    }
+
+    fn report(self, labels: &[&str], numbers: [&str; N], note: &str) -> Report {
+        Report {
+            labels: labels.iter().map(ToString::to_string).collect(),
+            numbers: numbers.map(str::to_owned).into(),
+            totals: (0..N)
+                .map(|at| self.0.values().map(|row| row[at]).sum())
+                .collect(),
+            rows: self
+                .0
+                .into_iter()
+                .map(|(labels, row)| ReportRow {
+                    labels,
+                    numbers: row.into(),
+                })
+                .collect(),
+            notes: vec![note.to_owned()],
+            decimals: vec![0; N],
+            ..Report::default()
+        }
+    }
+}
+
+/// A report. It reads the journal from its beginning.
+///
+/// # Errors
+/// INVALID for a height that is not reached, or months that are none; NOTFOUND for a site or group.
+pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report, Refusal> {
+    let (kind, is_whole) = (
+        request.kind(),
+        request.site_id.is_empty() && request.group.is_empty(),
+    );
+    let refuse = |message| Err(invalid("report.kind", "kind", message));
+    let make = match kind {
+        ReportKind::Income => money::income,
+        ReportKind::Members => counts::members,
+        ReportKind::Balances if is_whole => money::accounts,
+        ReportKind::Balances => money::balances,
+        ReportKind::Aging => money::aging,
+        ReportKind::Groups => money::groups,
+        ReportKind::Stock if request.group.is_empty() => counts::stock,
+        ReportKind::Stock => return refuse("Stock belongs to no group."),
+        ReportKind::Cash if request.group.is_empty() => cash::of_machines,
+        ReportKind::Cash => return refuse("Cash belongs to no group."),
+        ReportKind::Chores => money::chores,
+        ReportKind::Settlement if is_whole => money::settlement,
+        ReportKind::Settlement => return refuse("Settlement is of the whole federation."),
+        ReportKind::Unspecified => {
+            return refuse(
+                "Name income, members, balances, aging, groups, stock, cash, chores or settlement.",
+            );
+        }
+    };
+    let past = Past::read(state, request)?;
+    let made = make(&past);
+    Ok(Report {
+        request: Some(past.request),
+        zone: past.club.map_or_else(|| "UTC".to_owned(), |club| club.zone),
+        ..made
+    })
+}

@@ -1,0 +1,168 @@
+//! What reports need and the journal does not say: standings, time zones, stock, cash, where machines
+//! stood, and once a day the time. A row is a `BusBody` with only that much of its event.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{
+    BusBody, CashBox, Club, Condition, Machine, MachineChanged, Membership, Slot, SlotChanged,
+};
+
+use crate::StateRead;
+use crate::core::money::DAY_MS;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::machine_records;
+use crate::vending::catalogue;
+
+const LOG: &[u8] = b"report-log/";
+/// The number of the last row.
+const LAST: &[u8] = b"report-last";
+/// The last day since the Unix epoch that has a row.
+const DAY: &[u8] = b"report-day";
+
+pub(super) const TABLES: &[&[u8]] = &[LOG, LAST, DAY];
+
+/// All rows up to a height.
+pub(super) fn rows(state: &dyn StateRead, height: u64) -> impl Iterator<Item = BusBody> {
+    tables::rows(state, LOG).take_while(move |row: &BusBody| row.height <= height)
+}
+
+fn add(scope: &mut Scope<'_>, event: Option<Event>) {
+    let number = tables::read(scope, LAST).unwrap_or(0_u64) + 1;
+    let row = BusBody {
+        height: scope.height(),
+        time_ms: scope.time_ms(),
+        event,
+        ..BusBody::default()
+    };
+    scope.put(LAST.to_vec(), &number);
+    scope.put([LOG, &number.to_be_bytes()].concat(), &row);
+}
+
+fn add_change<T>(scope: &mut Scope<'_>, before: Option<&T>, now: &T, kept: fn(&T) -> Event) {
+    if before.map(kept) != Some(kept(now)) {
+        add(scope, Some(kept(now)));
+    }
+}
+
+pub(super) fn time(scope: &mut Scope<'_>) {
+    add(scope, None);
+}
+
+pub(crate) fn membership(scope: &mut Scope<'_>, before: &Membership, now: &Membership) {
+    add_change(scope, Some(before), now, |one| {
+        let Membership {
+            member_id,
+            site_id,
+            terms,
+            standing,
+            ..
+        } = one.clone();
+        Event::Membership(Membership {
+            member_id,
+            site_id,
+            terms,
+            standing,
+            ..Membership::default()
+        })
+    });
+}
+
+pub(super) fn club(scope: &mut Scope<'_>, before: &Club, now: &Club) {
+    add_change(scope, Some(before), now, |one| {
+        let Club {
+            site_id,
+            zone,
+            zone_rule,
+            currency,
+            decimals,
+            ..
+        } = one.clone();
+        Event::Club(Club {
+            site_id,
+            zone,
+            zone_rule,
+            currency,
+            decimals,
+            ..Club::default()
+        })
+    });
+}
+
+pub(crate) fn cash(scope: &mut Scope<'_>, before: &Condition, now: &Condition) {
+    add_change(scope, Some(before), now, |one| {
+        let cash = one
+            .cash
+            .iter()
+            .map(|it| CashBox {
+                inside: 0,
+                owed: 0,
+                ..it.clone()
+            })
+            .collect();
+        Event::Condition(Condition {
+            machine_id: one.machine_id.clone(),
+            readings: Vec::new(),
+            cash,
+        })
+    });
+}
+
+/// Notes what the block has changed in a table; all of it when the log begins.
+fn follow<T: prost::Message + Default>(
+    scope: &mut Scope<'_>,
+    table: &[u8],
+    begins: bool,
+    kept: fn(&T) -> Event,
+) {
+    let keys: Vec<Vec<u8>> = if begins {
+        tables::walk(scope, table).map(|(key, _)| key).collect()
+    } else {
+        scope.changed(table)
+    };
+    for key in keys {
+        let before = tables::read(scope.overlay().base(), &key).filter(|_| !begins);
+        if let Some(now) = tables::read(scope, &key) {
+            add_change(scope, before.as_ref(), &now, kept);
+        }
+    }
+}
+
+pub(super) fn conclude(scope: &mut Scope<'_>) {
+    if scope.rules() == 0 {
+        return;
+    }
+    let (last, today) = (tables::read::<u64>(scope, DAY), scope.time_ms() / DAY_MS);
+    if last != Some(today) {
+        scope.put(DAY.to_vec(), &today);
+        time(scope);
+    }
+    follow(
+        scope,
+        machine_records::MACHINES,
+        last.is_none(),
+        |one: &Machine| {
+            let machine = Machine {
+                id: one.id.clone(),
+                site: one.site.clone(),
+                ..Machine::default()
+            };
+            Event::Machine(MachineChanged {
+                machine: Some(machine),
+            })
+        },
+    );
+    follow(
+        scope,
+        catalogue::keys::SLOTS,
+        last.is_none(),
+        |one: &Slot| {
+            Event::Slot(SlotChanged {
+                slot: Some(Slot {
+                    stock: one.stock + one.held,
+                    held: 0,
+                    ..one.clone()
+                }),
+            })
+        },
+    );
+}

@@ -1,0 +1,177 @@
+//! Keys and tools that a site lends: who has one, who has reserved it, and where it is.
+//! On the wire a piece of equipment is called an asset.
+
+mod actions {
+    pub(super) mod lend;
+    pub(super) mod relocate;
+    pub(super) mod reserve;
+    pub(super) mod set;
+}
+pub(crate) mod query;
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{
+    Asset, AssetLend, AssetMove, AssetReserve, AssetSet, AssetStep, MailKind, Refusal, Reservation,
+};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::caller::Caller;
+use crate::core::deadlines::Queue;
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::index::{Derived, Index};
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, not_found, precond};
+use crate::core::registry::action;
+use crate::core::scope::{Scope, View};
+use crate::core::tables;
+use crate::identity::{club_records, visibility};
+use crate::jobs::email;
+
+const ASSETS: &[u8] = b"asset/";
+const LOANS: &[u8] = b"asset-due/";
+const LOAN_TIMES: &[u8] = b"asset-due-at/";
+const HISTORY_MAX: usize = 20;
+/// Of the day after a loan's last one.
+const REMINDING_HOUR: u32 = 9;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "assets",
+    tables: &[&[ASSETS, LOANS, LOAN_TIMES]],
+    actions: &[
+        action::<AssetLend>(),
+        action::<AssetMove>(),
+        action::<AssetReserve>(),
+        action::<AssetSet>(),
+    ],
+    facts: &[Source {
+        number: 27,
+        topic: "asset",
+        audience: Audience::Member(|_, event| match event {
+            Event::Asset(it) => Whose::Circle(circle(it)),
+            _ => Whose::Circle(Circle::default()),
+        }),
+        table: ASSETS,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    deadlines: &[&OVERDUE],
+    derived: &[Derived::Index(&BY_SITE)],
+    blocks_site_removal: &[
+        SiteBlocker::each(1, |state, id| {
+            let all = at(state, id).into_iter();
+            all.map(|one| format!("asset {}", one.id)).collect()
+        }),
+        SiteBlocker::any(4, "retired assets", retired_at),
+    ],
+    ..Feature::NONE
+};
+
+/// Assets by the site where they are, and by the one to which they are on their way.
+static BY_SITE: Index = Index {
+    name: "assets-by-site",
+    table: ASSETS,
+    groups: |key, value| {
+        let row: Asset = tables::decode(key, value);
+        vec![row.site_id, row.to_site_id]
+    },
+};
+
+static OVERDUE: Queue = Queue {
+    table: LOANS,
+    times: Some(LOAN_TIMES),
+    fire: |scope, id| {
+        let asset = find(scope, id).expect("no asset is deleted");
+        let words = format!(
+            "“{}” was lent to you until {}. Please bring it back.",
+            asset.name, asset.until_on
+        );
+        email::post(scope, &asset.holder_id, "", MailKind::Loan, &words);
+    },
+};
+
+fn circle(asset: &Asset) -> Circle {
+    Circle {
+        members: vec![asset.holder_id.clone()],
+        people_of: vec![asset.site_id.clone(), asset.to_site_id.clone()],
+        ..Circle::default()
+    }
+}
+
+fn fact(asset: Asset) -> Fact {
+    Fact::new("asset", Event::Asset(asset))
+}
+
+fn find(state: &dyn StateRead, id: &str) -> Option<Asset> {
+    tables::read(state, &text(ASSETS, id))
+}
+
+/// Those that are at a site, or on their way there.
+pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Asset> {
+    let all = BY_SITE.rows(state, site_id).into_iter();
+    all.filter(|one: &Asset| !one.retired).collect()
+}
+
+/// Whether a site has any that is retired.
+pub(crate) fn retired_at(state: &dyn StateRead, site_id: &str) -> bool {
+    BY_SITE
+        .rows(state, site_id)
+        .into_iter()
+        .any(|one: Asset| one.retired && one.site_id == site_id)
+}
+
+/// One that is in use and that the signer sees, without the reservations that are past; and today
+/// at its site.
+fn known(view: &View<'_>, caller: &Caller, id: &str) -> Result<(Asset, Day), Refusal> {
+    let own = caller.member_id()?;
+    let found = find(view.state, id).filter(|one| visibility::is_in(view.state, &circle(one), own));
+    let mut asset =
+        found.ok_or_else(|| not_found("asset", format!("Your sites have no asset {id}.")))?;
+    ensure(!asset.retired, || {
+        precond("asset.retired", "It is retired.")
+    })?;
+    let today = club_records::zone(view.state, &asset.site_id).day(view.time_ms);
+    asset
+        .reservations
+        .retain(|one| one.until_on >= today.to_string());
+    Ok((asset, today))
+}
+
+/// Refuses days that somebody else has reserved; an empty end is none.
+fn require_free(asset: &Asset, but: &str, from_on: &str, until_on: &str) -> Result<(), Refusal> {
+    let collides = |one: &&Reservation| {
+        one.member_id != but
+            && *from_on <= *one.until_on
+            && (until_on.is_empty() || *one.from_on <= *until_on)
+    };
+    match asset.reservations.iter().find(collides) {
+        Some(one) => Err(precond(
+            "asset.reserved",
+            format!(
+                "{} has reserved it from {} to {}.",
+                one.member_id, one.from_on, one.until_on
+            ),
+        )),
+        None => Ok(()),
+    }
+}
+
+/// Keeps it with what was done, and tells.
+fn save(scope: &mut Scope<'_>, caller: &Caller, mut asset: Asset, what: String) -> String {
+    let (id, time_ms) = (asset.id.clone(), scope.time_ms());
+    asset.history.push(AssetStep {
+        time_ms,
+        member_id: caller.member_id().unwrap_or_default().to_owned(),
+        what,
+    });
+    asset
+        .history
+        .drain(..asset.history.len().saturating_sub(HISTORY_MAX));
+    let overdue_ms = Day::parse(&asset.until_on)
+        .map(|day| club_records::zone(scope, &asset.site_id).at_ms(day.plus(1), REMINDING_HOUR));
+    OVERDUE.set(scope, &id, overdue_ms.filter(|at_ms| *at_ms > time_ms));
+    scope.put(text(ASSETS, &id), &asset);
+    scope.tell(fact(asset));
+    id
+}

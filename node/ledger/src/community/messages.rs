@@ -1,0 +1,152 @@
+//! What the members of a site write to each other.
+//!
+//! No two messages of a site have the same time, so that a time is a cursor that neither skips nor
+//! repeats one.
+
+mod actions {
+    pub(super) mod edit;
+    pub(super) mod post;
+}
+pub(crate) mod query;
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{MessageEdit, MessagePost, Refusal, SiteMessage};
+
+use crate::StateRead;
+use crate::core::audience::{Among, Audience, Circle, Whose};
+use crate::core::caller::Caller;
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::keys::text;
+use crate::core::money::HOUR_MS;
+use crate::core::refuse::{ensure, exhausted, invalid};
+use crate::core::registry::action;
+use crate::core::scope::{Scope, View};
+use crate::core::spent::Cap;
+use crate::core::{ids, tables};
+use crate::identity::sites::rights;
+
+const MESSAGES: &[u8] = b"message/";
+const WRITERS: &[u8] = b"message-count/";
+const TEXT_BYTES_MAX: usize = 4_000;
+/// Messages and edits, not satoshi, of one member.
+const WRITTEN: Cap = Cap {
+    period_ms: HOUR_MS,
+    before: 0,
+    sats_max: 120,
+};
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "messages",
+    tables: &[&[MESSAGES, WRITERS]],
+    actions: &[action::<MessageEdit>(), action::<MessagePost>()],
+    facts: &[Source {
+        number: 30,
+        topic: "message.",
+        audience: Audience::Member(|state, event| match event {
+            Event::Message(it) if !is_removed_since(state, it) => Whose::Circle(readers(it)),
+            _ => Whose::Circle(Circle::default()),
+        }),
+        table: MESSAGES,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    blocks_site_removal: &[SiteBlocker::any(8, "messages", |state, id| {
+        newest(state, id).is_some()
+    })],
+    ..Feature::NONE
+};
+
+/// A group is who is in it when they read.
+fn readers(message: &SiteMessage) -> Circle {
+    if message.group.is_empty() && message.member_ids.is_empty() {
+        return Circle::people(&message.site_id);
+    }
+    let among = Among {
+        site_id: message.site_id.clone(),
+        group: message.group.clone(),
+        member_ids: message
+            .member_ids
+            .iter()
+            .chain([&message.author_id])
+            .cloned()
+            .collect(),
+    };
+    Circle {
+        among: Some(among),
+        ..Circle::default()
+    }
+}
+
+fn is_removed_since(state: &dyn StateRead, told: &SiteMessage) -> bool {
+    let now = tables::read(state, &key(&told.site_id, told.time_ms));
+    told.removed_by.is_empty() && now.is_some_and(|now: SiteMessage| !now.removed_by.is_empty())
+}
+
+fn fact(message: SiteMessage) -> Fact {
+    Fact::new(
+        format!("message.{}", message.site_id),
+        Event::Message(message),
+    )
+}
+
+fn of(site_id: &str) -> Vec<u8> {
+    text(MESSAGES, &format!("{site_id}/"))
+}
+
+/// The newest stands first.
+fn key(site_id: &str, time_ms: u64) -> Vec<u8> {
+    [of(site_id), (!time_ms).to_be_bytes().to_vec()].concat()
+}
+
+pub(crate) fn newest(state: &dyn StateRead, site_id: &str) -> Option<SiteMessage> {
+    state
+        .scan(&of(site_id), None, 1)
+        .first()
+        .map(|(key, value)| tables::decode(key, value))
+}
+
+fn check_text(typed: &str) -> Result<(), Refusal> {
+    ensure(!typed.trim_ascii().is_empty(), || {
+        invalid("message.text", "text", "The message is empty.")
+    })?;
+    ids::prose("text", typed, TEXT_BYTES_MAX)
+}
+
+/// Refuses who is no member of the site, or has written too much.
+fn require_writer(view: &View<'_>, caller: &Caller, site_id: &str) -> Result<(), Refusal> {
+    rights::known_site(view.state, caller, site_id)?;
+    rights::require_permission(view.state, caller, site_id, Permission::Tab)?;
+    ensure(
+        WRITTEN.allows(
+            view.state,
+            &text(WRITERS, caller.member_id()?),
+            view.time_ms,
+            1,
+        ),
+        || {
+            exhausted(
+                "message.count",
+                format!(
+                    "One member writes {} times an hour at most.",
+                    WRITTEN.sats_max
+                ),
+            )
+        },
+    )
+}
+
+/// Keeps it, and tells.
+fn save(scope: &mut Scope<'_>, caller: &Caller, message: SiteMessage) -> String {
+    let time_ms = message.time_ms;
+    if message.removed_by.is_empty() {
+        WRITTEN.add(
+            scope,
+            text(WRITERS, caller.member_id().unwrap_or_default()),
+            1,
+        );
+    }
+    scope.put(key(&message.site_id, time_ms), &message);
+    scope.tell(fact(message));
+    time_ms.to_string()
+}

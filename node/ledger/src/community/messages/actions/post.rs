@@ -1,0 +1,72 @@
+//! `message.post`: one more at the end.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{MessagePost, Refusal, SiteMessage};
+
+use crate::community::messages;
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, invalid, not_found};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::sites::{groups, rights};
+
+const NAMED_MAX: usize = 100;
+
+impl Action for MessagePost {
+    type Plan = String;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("site_id", &self.site_id)?;
+        ids::id_or_none("group", &self.group)?;
+        ensure(self.member_ids.len() <= NAMED_MAX, || {
+            invalid(
+                "message.readers",
+                "member_ids",
+                format!("A message names {NAMED_MAX} members at most."),
+            )
+        })?;
+        self.member_ids
+            .iter()
+            .try_for_each(|id| ids::id("member_ids", id))?;
+        messages::check_text(&self.text)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+        messages::require_writer(view, caller, &self.site_id)?;
+        let (state, site_id, group) = (view.state, &self.site_id, &self.group);
+        if !group.is_empty() {
+            // Which groups a club has is for who looks after its people.
+            let may = groups::is_role(group)
+                || rights::require_at_desk(state, caller, site_id, Permission::People).is_ok();
+            ensure(may && groups::has_members(state, site_id, group), || {
+                not_found(
+                    "message.group",
+                    format!("Nobody at {site_id} is in a group {group} that you may write to."),
+                )
+            })?;
+        }
+        for id in &self.member_ids {
+            ensure(rights::belongs(state, id, site_id), || {
+                not_found("message.member", format!("{site_id} has no member {id}."))
+            })?;
+        }
+        Ok(caller.member_id()?.to_owned())
+    }
+
+    fn execute(self, author_id: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let before = messages::newest(scope, &self.site_id).unwrap_or_default();
+        let message = SiteMessage {
+            site_id: self.site_id,
+            time_ms: scope.time_ms().max(before.time_ms + 1),
+            number: before.number + 1,
+            author_id,
+            text: self.text,
+            version: 1,
+            group: self.group,
+            member_ids: self.member_ids,
+            ..SiteMessage::default()
+        };
+        messages::save(scope, caller, message)
+    }
+}

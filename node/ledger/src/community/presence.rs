@@ -1,0 +1,75 @@
+//! Who lets others see that they are connected. Who is connected never enters the ledger.
+
+use dctrl_proto::v1::{PresenceSet, PresentList, Refusal};
+
+use crate::StateRead;
+use crate::core::audience::{self, Reader};
+use crate::core::caller::Caller;
+use crate::core::feature::Feature;
+use crate::core::keys::text;
+use crate::core::refuse::{denied, ensure};
+use crate::core::registry::{Action, action};
+use crate::core::scope::{Scope, View};
+use crate::identity::sites::rights;
+
+const HIDDEN: &[u8] = b"presence-hidden/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "presence",
+    tables: &[&[HIDDEN]],
+    actions: &[action::<PresenceSet>()],
+    ..Feature::NONE
+};
+
+impl Action for PresenceSet {
+    type Plan = String;
+
+    fn check(&self) -> Result<(), Refusal> {
+        Ok(())
+    }
+
+    fn guard(&self, _: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+        Ok(caller.member_id()?.to_owned())
+    }
+
+    fn execute(self, member_id: String, scope: &mut Scope<'_>, _: &Caller) -> String {
+        if self.hidden {
+            scope.put(text(HIDDEN, &member_id), &true);
+        } else {
+            scope.delete(text(HIDDEN, &member_id));
+        }
+        member_id
+    }
+}
+
+/// Those of the `connected` members who belong to a site and do not hide. Who hides is answered
+/// like who is away, to officers too.
+///
+/// # Errors
+/// DENIED for who is no member there, whether there is such a site or not.
+pub fn present(
+    state: &dyn StateRead,
+    reader: &Reader,
+    principal: &str,
+    site_id: &str,
+    mut connected: Vec<String>,
+) -> Result<PresentList, Refusal> {
+    audience::require_known(reader)?;
+    let belongs = |id: &str| rights::belongs(state, id, site_id);
+    let hides = |id: &str| state.get(&text(HIDDEN, id)).is_some();
+    let own = principal.strip_prefix("member/");
+    ensure(
+        *reader == Reader::Officer || own.is_some_and(belongs),
+        || {
+            denied(
+                "reader.role",
+                "Who is there is shown to the members of the site.",
+            )
+        },
+    )?;
+    connected.retain(|id| belongs(id) && !hides(id));
+    Ok(PresentList {
+        member_ids: connected,
+        hidden: own.is_some_and(hides),
+    })
+}

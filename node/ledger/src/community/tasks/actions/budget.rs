@@ -1,0 +1,79 @@
+//! `budget.move`: sats between the own tab and a site's budget.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{BudgetMove, Refusal};
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::members;
+use crate::identity::sites::rights;
+use crate::money::tabs::purse::{self, Purse};
+use crate::money::{books, tabs};
+
+/// Refuses to give a member more than a budget has.
+pub(super) fn require(
+    state: &dyn StateRead,
+    site_id: &str,
+    member_id: &str,
+    sats: u64,
+) -> Result<(), Refusal> {
+    let has = books::budget_sats(state, site_id);
+    ensure(sats <= has, || {
+        precond(
+            "budget.balance",
+            format!("The site's budget has {has} sats, not {sats}: put some in first."),
+        )
+    })?;
+    tabs::has_room(state, member_id, sats)
+}
+
+impl Action for BudgetMove {
+    type Plan = Purse;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("site_id", &self.site_id)?;
+        tabs::amount(self.sats)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Purse, Refusal> {
+        let (state, id) = (view.state, caller.member_id()?);
+        rights::known_site(state, caller, &self.site_id)?;
+        if self.out {
+            rights::require_at_desk(state, caller, &self.site_id, Permission::Manage)?;
+            require(state, &self.site_id, id, self.sats)?;
+        } else {
+            members::limits::require(view, caller, self.sats)?;
+            tabs::owns(state, &Purse::tab(id), self.sats)?;
+        }
+        Ok(Purse::tab(id))
+    }
+
+    fn execute(self, tab: Purse, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let budget = books::budget(&self.site_id);
+        if self.out {
+            purse::give(
+                scope,
+                &self.site_id,
+                "out of the budget",
+                &budget,
+                &tab,
+                self.sats,
+            );
+        } else {
+            members::limits::count(scope, caller, self.sats);
+            purse::spend(
+                scope,
+                &self.site_id,
+                "into the budget",
+                &tab,
+                &budget,
+                self.sats,
+            );
+        }
+        self.site_id
+    }
+}

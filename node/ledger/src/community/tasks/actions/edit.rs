@@ -1,0 +1,105 @@
+//! `promise.edit`: what a device has changed, however long ago it looked.
+
+use dctrl_proto::v1::{
+    Promise, PromiseConflict, PromiseEdit, PromiseFields, PromiseKind, PromiseList, Refusal,
+};
+
+use crate::StateRead;
+use crate::community::tasks::{self, fields, lists, merge};
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{denied, ensure, exhausted};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+
+const CONFLICTS_MAX: usize = 16;
+
+/// Refuses who may not say what is promised.
+pub(super) fn require_say(
+    state: &dyn StateRead,
+    caller: &Caller,
+    list: &PromiseList,
+    promise: &Promise,
+    wanted: &PromiseFields,
+) -> Result<(), Refusal> {
+    match promise.kind() {
+        PromiseKind::Chore if promise.says().pays() || wanted.pays() || promise.reward_sats > 0 => {
+            lists::require_treasurer(state, caller, list)
+        }
+        PromiseKind::Chore => Ok(()),
+        _ => ensure(caller.member_id()? == promise.by_id, || {
+            denied(
+                "promise.own",
+                format!("This is the promise of {}.", promise.by_id),
+            )
+        }),
+    }
+}
+
+impl Action for PromiseEdit {
+    type Plan = (PromiseList, Promise);
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("list_id", &self.list_id)?;
+        ids::id("promise_id", &self.promise_id)?;
+        let [before, after] =
+            [&self.before, &self.after].map(|side| side.clone().unwrap_or_default());
+        fields::check_count("before", &before.tags)?;
+        fields::check("after", &after, before.title != after.title)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let list = lists::own(view.state, caller, &self.list_id)?;
+        let was = tasks::find(view.state, &list, &self.promise_id)?;
+        let [before, after] =
+            [&self.before, &self.after].map(|side| side.clone().unwrap_or_default());
+        let mut wanted = was.says().clone();
+        merge::meant(&before, &after).for_each(|field| (field.copy)(&mut wanted, &after));
+        if merge::meant(&before, &after).any(|field| field.binds) {
+            require_say(view.state, caller, &list, &was, &wanted)?;
+        }
+        fields::check_amounts("after", &wanted, was.kind(), &was.to_id)?;
+        let is_known = was
+            .conflicts
+            .iter()
+            .any(|one| one.wanted.iter().any(|it| it.due_on == wanted.due_on));
+        if wanted.due_on != was.says().due_on && !is_known {
+            fields::require_ahead(view, &list, "after", &wanted.due_on, self.written_at_ms)?;
+        }
+
+        let mut promise = was.clone();
+        let by = PromiseConflict {
+            member_id: caller.member_id()?.to_owned(),
+            time_ms: view.time_ms,
+            ..PromiseConflict::default()
+        };
+        merge::merge(&mut promise, &before, &after, &by);
+        fields::check_count("after", &promise.says().tags)?;
+        ensure(promise.conflicts.len() <= CONFLICTS_MAX, || {
+            exhausted(
+                "promise.conflicts",
+                format!("It has {CONFLICTS_MAX} conflicts: settle some first."),
+            )
+        })?;
+        let (now, then) = (promise.says(), was.says());
+        let (is_moved, grows_anew) = (
+            (&now.due_on, &now.repeat) != (&then.due_on, &then.repeat),
+            then.month_sats == 0 && now.month_sats > 0,
+        );
+        if is_moved {
+            promise.anchor_on.clear();
+        }
+        if grows_anew {
+            promise.round_since_ms = view.time_ms;
+        }
+        if promise != was {
+            promise.kept_until_ms = 0;
+        }
+        Ok((list, promise))
+    }
+
+    fn execute(self, (list, promise): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        tasks::save(scope, &list, promise);
+        self.promise_id
+    }
+}

@@ -1,0 +1,102 @@
+//! `promise.make`: a chore, a pledge or a settlement.
+
+use dctrl_proto::v1::{Promise, PromiseKind, PromiseList, PromiseMake, PromiseState, Refusal};
+
+use crate::community::tasks::{self, fields, lists};
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, exhausted, exists, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+
+/// Of one list, with its trash and what is known as gone.
+const ROWS_MAX: u32 = 2_000;
+
+impl Action for PromiseMake {
+    type Plan = (PromiseList, Promise);
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("list_id", &self.list_id)?;
+        ids::id_or_none("promise_id", &self.promise_id)?;
+        ids::id_or_none("to_id", &self.to_id)?;
+        ensure(self.kind() != PromiseKind::Unspecified, || {
+            invalid(
+                "promise.kind",
+                "kind",
+                "It is a chore, a pledge or a settlement.",
+            )
+        })?;
+        ensure(
+            self.kind() != PromiseKind::Chore || self.to_id.is_empty(),
+            || invalid("promise.to", "to_id", "A chore is done for all."),
+        )?;
+        let typed = self.fields.clone().unwrap_or_default();
+        fields::check("fields", &typed, true)?;
+        fields::check_amounts("fields", &typed, self.kind(), &self.to_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let (state, own, is_chore) = (
+            view.state,
+            caller.member_id()?,
+            self.kind() == PromiseKind::Chore,
+        );
+        let list = lists::own(state, caller, &self.list_id)?;
+        let mut typed = self.fields.clone().unwrap_or_default();
+        fields::require_ahead(view, &list, "fields", &typed.due_on, self.written_at_ms)?;
+        if is_chore && typed.pays() {
+            lists::require_treasurer(state, caller, &list)?;
+        }
+        ensure(
+            self.to_id.is_empty() || (self.to_id != own && lists::has(state, &list, &self.to_id)),
+            || {
+                invalid(
+                    "promise.to",
+                    "to_id",
+                    "It is promised to somebody else who has the list.",
+                )
+            },
+        )?;
+        let id = if self.promise_id.is_empty() {
+            ids::fresh('p', caller)
+        } else {
+            self.promise_id.clone()
+        };
+        ensure(tasks::row(state, &list.id, &id).is_none(), || {
+            exists("promise.id", format!("The list has or had a promise {id}."))
+        })?;
+        ensure(tasks::clock(state, &list.id).rows < ROWS_MAX, || {
+            exhausted(
+                "promise.count",
+                format!(
+                    "A list has {ROWS_MAX} promises at most, with those deleted lately: make another one."
+                ),
+            )
+        })?;
+        typed.tags = fields::tags(&typed.tags).into_iter().collect();
+        let promise = Promise {
+            id,
+            list_id: list.id.clone(),
+            kind: self.kind,
+            state: PromiseState::Pending.into(),
+            fields: Some(typed),
+            made_by: own.to_owned(),
+            by_id: if is_chore {
+                String::new()
+            } else {
+                own.to_owned()
+            },
+            to_id: self.to_id.clone(),
+            round: 1,
+            round_since_ms: view.time_ms,
+            ..Promise::default()
+        };
+        Ok((list, promise))
+    }
+
+    fn execute(self, (list, promise): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let id = promise.id.clone();
+        tasks::save(scope, &list, promise);
+        id
+    }
+}

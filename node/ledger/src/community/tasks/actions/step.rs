@@ -1,0 +1,279 @@
+//! `promise.step`: claim, keep, confirm, withdraw, delete.
+//!
+//! Nobody confirms their own word, but where nobody else could, or the ledger has seen it kept.
+
+use dctrl_proto::v1::PromiseKind::{Chore, Settlement};
+use dctrl_proto::v1::PromiseState::{Done, Fulfilled, Pending, Withdrawn};
+use dctrl_proto::v1::{Promise, PromiseList, PromiseMove as Move, PromiseStep, Refusal};
+
+use super::{budget, edit};
+use crate::community::tasks::{self, lists, rounds, time};
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{aborted, denied, ensure, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::members;
+use crate::money::tabs::purse::{self, Purse};
+use crate::money::{books, tabs};
+
+/// A step while it is judged.
+pub(crate) struct Plan {
+    list: PromiseList,
+    promise: Promise,
+    /// Where the round is fulfilled by it: what that pays.
+    pays_sats: Option<u64>,
+}
+
+impl Plan {
+    fn claim(&mut self, view: &View<'_>, own: &str) -> Result<(), Refusal> {
+        let promise = &mut self.promise;
+        ensure(promise.kind() == Chore, || {
+            precond("promise.kind", "Only a chore is claimed.")
+        })?;
+        ensure(promise.by_id.is_empty(), || {
+            precond(
+                "promise.claimed",
+                format!("{} has claimed it already.", promise.by_id),
+            )
+        })?;
+        promise.reward_sats = promise.worth_sats(view.time_ms);
+        promise.claimed_at_ms = view.time_ms;
+        own.clone_into(&mut promise.by_id);
+        Ok(())
+    }
+
+    fn done(&mut self, view: &View<'_>, caller: &Caller, sats_max: u64) -> Result<(), Refusal> {
+        let own = caller.member_id()?;
+        if self.promise.by_id.is_empty() {
+            self.claim(view, own)?;
+        }
+        let Self { list, promise, .. } = self;
+        ensure(promise.by_id == own, || {
+            denied(
+                "promise.own",
+                format!("This is the promise of {}.", promise.by_id),
+            )
+        })?;
+        ensure(promise.state() == Pending, || {
+            precond("promise.state", "It waits to be confirmed.")
+        })?;
+        promise.set_state(Done);
+        let sats = promise.says().sats;
+        if promise.kind() != Settlement {
+            let is_alone = list.site_id.is_empty() && list.member_ids.is_empty();
+            self.pays_sats = is_alone.then_some(0);
+        } else if promise.to_id.is_empty() {
+            let tab = tabs::view(view.state, own);
+            ensure(tab.balance_sats >= 0 && tab.debt_sats == 0, || {
+                precond("tab.balance", "Your tab is below zero: top it up first.")
+            })?;
+            self.pays_sats = Some(0);
+        } else {
+            require_seen(sats, sats_max)?;
+            members::limits::require(view, caller, sats)?;
+            tabs::owns(view.state, &Purse::tab(own), sats)?;
+            tabs::has_room(view.state, &promise.to_id, sats)?;
+            self.pays_sats = Some(sats);
+        }
+        Ok(())
+    }
+
+    fn require_other_side(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+        let (own, promise) = (caller.member_id()?, &self.promise);
+        ensure(!promise.by_id.is_empty(), || {
+            precond("promise.state", "Nobody has claimed it.")
+        })?;
+        ensure(own != promise.by_id, || {
+            denied(
+                "promise.confirm",
+                "This is for the other side: nobody confirms their own promise.",
+            )
+        })?;
+        ensure(promise.to_id.is_empty() || promise.to_id == own, || {
+            denied(
+                "promise.confirm",
+                format!("It is promised to {}.", promise.to_id),
+            )
+        })?;
+        if promise.reward_sats > 0 {
+            lists::require_treasurer(view.state, caller, &self.list)?;
+        }
+        Ok(())
+    }
+
+    /// Whoever may say what is promised; of a site's chores only their makers and its staff.
+    fn require_maker(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+        let Self { list, promise, .. } = self;
+        edit::require_say(view.state, caller, list, promise, promise.says())?;
+        if !list.site_id.is_empty() && promise.made_by != caller.member_id()? {
+            lists::require_keeper(view.state, caller, list)?;
+        }
+        Ok(())
+    }
+
+    fn trash(&mut self, view: &View<'_>, caller: &Caller, step: Move) -> Result<(), Refusal> {
+        let tidies =
+            self.promise.reward_sats == 0 && lists::is_keeper(view.state, caller, &self.list);
+        if !tidies {
+            self.require_maker(view, caller)?;
+        }
+        let promise = &mut self.promise;
+        ensure(promise.is_trashed() != (step == Move::Trash), || {
+            precond(
+                "promise.state",
+                if promise.is_trashed() {
+                    "It is in the trash already."
+                } else {
+                    "It is not in the trash."
+                },
+            )
+        })?;
+        match step {
+            Move::Trash => promise.kept_until_ms = view.time_ms + time::KEPT_MS,
+            Move::Restore => promise.kept_until_ms = 0,
+            _ => *promise = time::gone(promise, view.time_ms),
+        }
+        Ok(())
+    }
+
+    fn take(
+        &mut self,
+        view: &View<'_>,
+        caller: &Caller,
+        step: &PromiseStep,
+    ) -> Result<(), Refusal> {
+        let own = caller.member_id()?;
+        match step.step() {
+            Move::Claim => self.claim(view, own)?,
+            Move::Done => self.done(view, caller, step.sats)?,
+            Move::Release => {
+                ensure(self.promise.kind() == Chore, || {
+                    precond("promise.kind", "Only a chore is released.")
+                })?;
+                if self.promise.by_id != own {
+                    self.require_other_side(view, caller)?;
+                }
+                rounds::again(&mut self.promise, view.time_ms);
+            }
+            Move::Confirm => {
+                self.require_other_side(view, caller)?;
+                let sats = self.promise.reward_sats;
+                require_seen(sats, step.sats)?;
+                if sats > 0 {
+                    members::limits::require(view, caller, sats)?;
+                }
+                budget::require(view.state, &self.list.site_id, &self.promise.by_id, sats)?;
+                self.pays_sats = Some(sats);
+            }
+            Move::Refuse => {
+                self.require_other_side(view, caller)?;
+                ensure(self.promise.state() == Done, || {
+                    precond("promise.state", "Nobody has said that it is done.")
+                })?;
+                self.promise.set_state(Pending);
+            }
+            _ => {
+                self.require_maker(view, caller)?;
+                self.promise.set_state(Withdrawn);
+            }
+        }
+        Ok(())
+    }
+}
+
+fn require_seen(sats: u64, seen: u64) -> Result<(), Refusal> {
+    ensure(sats <= seen, || {
+        aborted(
+            "promise.sats",
+            format!("This would pay {sats} sats, not {seen}: look at it again."),
+        )
+    })
+}
+
+impl Action for PromiseStep {
+    type Plan = Plan;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("list_id", &self.list_id)?;
+        ids::id("promise_id", &self.promise_id)?;
+        ensure(self.step() != Move::Unspecified, || {
+            invalid("promise.step", "step", "Say which step it is.")
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
+        let list = lists::own(view.state, caller, &self.list_id)?;
+        let promise = tasks::find(view.state, &list, &self.promise_id)?;
+        let mut plan = Plan {
+            list,
+            promise,
+            pays_sats: None,
+        };
+        if let step @ (Move::Trash | Move::Restore | Move::Purge) = self.step() {
+            plan.trash(view, caller, step)?;
+            return Ok(plan);
+        }
+        ensure(plan.promise.is_open(), || {
+            precond("promise.state", "It has ended, or is in the trash.")
+        })?;
+        ensure(self.round == plan.promise.round, || {
+            aborted(
+                "promise.round",
+                format!(
+                    "That was for round {}, and it is round {} now.",
+                    self.round, plan.promise.round
+                ),
+            )
+        })?;
+        plan.take(view, caller, self)?;
+        Ok(plan)
+    }
+
+    fn execute(
+        self,
+        Plan {
+            list,
+            mut promise,
+            pays_sats,
+        }: Plan,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
+        if let Some(sats) = pays_sats {
+            let (by, is_confirmed) = (Purse::tab(&promise.by_id), self.step() == Move::Confirm);
+            if sats > 0 {
+                members::limits::count(scope, caller, sats);
+            }
+            if sats > 0 && is_confirmed {
+                purse::give(
+                    scope,
+                    &promise.by_id,
+                    books::REWARD,
+                    &books::budget(&list.site_id),
+                    &by,
+                    sats,
+                );
+            } else if sats > 0 {
+                let text = format!("settlement from {} to {}", promise.by_id, promise.to_id);
+                purse::give(
+                    scope,
+                    &promise.to_id,
+                    &text,
+                    &by.credit(),
+                    &Purse::tab(&promise.to_id),
+                    sats,
+                );
+                tabs::tell(scope, &by);
+            }
+            let confirmed_by = caller
+                .member_id()
+                .ok()
+                .filter(|_| is_confirmed)
+                .unwrap_or_default();
+            rounds::end(scope, &list, &mut promise, Fulfilled, confirmed_by, sats);
+        }
+        tasks::save(scope, &list, promise);
+        self.promise_id
+    }
+}

@@ -1,0 +1,5 @@
+//! What concerns the federation as a whole: joint decisions, partner federations and side chains.
+
+pub(crate) mod decisions;
+pub(crate) mod partners;
+pub(crate) mod side_chains;

@@ -1,0 +1,75 @@
+//! `decision.propose`: propose new rules, or who somebody is.
+
+use dctrl_proto::proposal::decision_id;
+use dctrl_proto::v1::{DecisionPropose, OpenDecision, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::federation::decisions::effect;
+use crate::federation::decisions::open::{self, recovers};
+
+impl Action for DecisionPropose {
+    type Plan = OpenDecision;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let decision = self.decision.as_ref().ok_or_else(|| {
+            let message = "What is to be decided is missing.";
+            invalid("decision.kind", "decision", message)
+        })?;
+        ids::text("decision.reason", &decision.reason)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<OpenDecision, Refusal> {
+        let decision = self.decision.clone().unwrap_or_default();
+        let ahead_ms = decision.expires_at_ms.saturating_sub(view.time_ms);
+        ensure((1..=open::AHEAD_MS_MAX).contains(&ahead_ms), || {
+            let message = "A proposal waits for approvals, and at most 30 days.";
+            precond("decision.expiry", message)
+        })?;
+        effect::check(view, &decision)?;
+        let by = caller.member_id()?;
+        effect::require_proposer(view.state, &decision, by)?;
+        let all = open::all(view.state);
+        let own = all.iter().filter(|one| one.proposed_by == by).count();
+        ensure(
+            own < open::PER_OPERATOR_MAX && all.len() < open::OPEN_MAX,
+            || {
+                let message = format!("{} proposals are open, {own} of them yours.", all.len());
+                exhausted("decision.open", message)
+            },
+        )?;
+        let cluster = tables::meta(view.state).cluster;
+        let open = OpenDecision {
+            id: decision_id(&cluster, &decision),
+            decision: Some(decision),
+            proposed_by: by.to_owned(),
+            ..OpenDecision::default()
+        };
+        let other = all.iter().find(|other| {
+            let same = recovers(other).is_some() && recovers(other) == recovers(&open);
+            other.id == open.id || (same && other.effective_at_ms > 0)
+        });
+        ensure(other.is_none(), || {
+            exists(
+                "decision.id",
+                "This is proposed or about to take effect already.",
+            )
+        })?;
+        Ok(open)
+    }
+
+    /// Whether it takes effect shows at the end of the block.
+    fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let (id, by) = (open.id.clone(), open.proposed_by.clone());
+        let open = OpenDecision {
+            height: scope.height(),
+            time_ms: scope.time_ms(),
+            ..open
+        };
+        open::approve(scope, open, &by);
+        id
+    }
+}

@@ -1,0 +1,45 @@
+//! What is told of decisions.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::decision::Kind;
+use dctrl_proto::v1::{DecisionChanged, OpenDecision, ProposalState};
+
+use crate::core::audience::{Audience, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::tables;
+use crate::federation::decisions::keys;
+
+pub(super) const DECISIONS: Source = Source {
+    number: 14,
+    topic: "decision",
+    audience: Audience::Member(|_, event| match event {
+        Event::Decision(it) => Whose::of(whom(it.decision.as_ref()), ""),
+        _ => Whose::Members(Vec::new()),
+    }),
+    table: keys::DECISIONS,
+    fact: |_, key, value| {
+        Some(decision(
+            tables::decode(key, value),
+            ProposalState::Open,
+            "",
+        ))
+    },
+};
+
+/// The member whom a decision concerns.
+fn whom(decision: Option<&OpenDecision>) -> Option<&String> {
+    match decision?.decision.as_ref()?.kind.as_ref()? {
+        Kind::Member(it) => Some(&it.member_id),
+        Kind::Recovery(it) => Some(&it.member_id),
+        _ => None,
+    }
+}
+
+pub(super) fn decision(decision: OpenDecision, state: ProposalState, detail: &str) -> Fact {
+    let changed = DecisionChanged {
+        decision: Some(decision),
+        state: state.into(),
+        detail: detail.to_owned(),
+    };
+    Fact::new("decision", Event::Decision(changed))
+}

@@ -1,0 +1,106 @@
+//! Decisions that wait: opened, approved, closed.
+
+use dctrl_proto::proposal::decision_id;
+use dctrl_proto::v1::decision::Kind;
+use dctrl_proto::v1::{Decision, DecisionApproval, OpenDecision, ProposalState, Refusal};
+
+use crate::StateRead;
+use crate::core::audit::Findings;
+use crate::core::refuse::{ensure, invalid, not_found};
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::federation::decisions::{facts, keys};
+use crate::identity::members::limits;
+
+/// Decisions that one operator may have open: a liar's are bounded.
+pub(super) const PER_OPERATOR_MAX: usize = 4;
+/// Decisions that may be open together.
+pub(super) const OPEN_MAX: usize = 256;
+/// Of a SHA-256 digest.
+const ID_DIGITS: usize = 64;
+/// A decision waits for approvals at most so long: 30 days.
+pub(super) const AHEAD_MS_MAX: u64 = 30 * 24 * 60 * 60 * 1000;
+
+/// All that wait, the oldest first.
+pub(super) fn all(state: &dyn StateRead) -> Vec<OpenDecision> {
+    let mut open: Vec<OpenDecision> = tables::rows(state, keys::DECISIONS).collect();
+    // Equal heights keep the order of their ids.
+    open.sort_by_key(|one| one.height);
+    open
+}
+
+/// The open decision with this id.
+///
+/// # Errors
+/// NOTFOUND.
+pub(super) fn find(state: &dyn StateRead, id: &str) -> Result<OpenDecision, Refusal> {
+    tables::read(state, &keys::decision(id))
+        .ok_or_else(|| not_found("decision.id", format!("No decision {id} is open.")))
+}
+
+/// Refuses what is no decision's id.
+pub(super) fn check_id(id: &str) -> Result<(), Refusal> {
+    let digits = id
+        .bytes()
+        .all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+    ensure(id.len() == ID_DIGITS && digits, || {
+        let message = format!("A decision's id has {ID_DIGITS} hexadecimal digits.");
+        invalid("decision.id", "decision_id", message)
+    })
+}
+
+/// What is decided, which was checked to be there.
+pub(super) fn of(open: &OpenDecision) -> &Decision {
+    open.decision
+        .as_ref()
+        .expect("an open decision has its words")
+}
+
+/// The member whose key it would replace, where they may object.
+pub(super) fn recovers(open: &OpenDecision) -> Option<&str> {
+    match &of(open).kind {
+        Some(Kind::Recovery(it)) => Some(&it.member_id),
+        _ => None,
+    }
+}
+
+/// Each has the id that its words give.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    let cluster = tables::meta(state).cluster;
+    for open in all(state) {
+        found.expect(open.id == decision_id(&cluster, of(&open)), || {
+            format!("Decision {} is of other words.", open.id)
+        });
+    }
+}
+
+/// Keeps a decision, and tells.
+pub(super) fn save(scope: &mut Scope<'_>, open: OpenDecision, detail: &str) {
+    scope.put(keys::decision(&open.id), &open);
+    let due_ms = match open.effective_at_ms {
+        0 => of(&open).expires_at_ms,
+        effective_at_ms => effective_at_ms,
+    };
+    keys::DUE.set(scope, &open.id, Some(due_ms));
+    scope.tell(facts::decision(open, ProposalState::Open, detail));
+}
+
+/// An operator approves.
+pub(super) fn approve(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: &str) {
+    open.approvals.push(DecisionApproval {
+        member_id: member_id.to_owned(),
+        height: scope.height(),
+        time_ms: scope.time_ms(),
+    });
+    save(scope, open, "");
+}
+
+/// Ends a decision, and tells why.
+pub(super) fn close(scope: &mut Scope<'_>, open: OpenDecision, state: ProposalState, detail: &str) {
+    scope.delete(keys::decision(&open.id));
+    keys::DUE.set(scope, &open.id, None);
+    if let Some(member_id) = recovers(&open).filter(|_| open.effective_at_ms > 0) {
+        limits::recover(scope, member_id, false);
+    }
+    scope.tell(facts::decision(open, state, detail));
+}

@@ -1,0 +1,48 @@
+//! Who decides, and how many it takes.
+
+use dctrl_proto::v1::decision::Kind;
+use dctrl_proto::v1::{Decision, OpenDecision};
+
+use crate::StateRead;
+use crate::core::votes;
+use crate::identity::members;
+
+/// Operators who must approve that somebody gets their place back.
+const FOR_RECOVERY: usize = 2;
+
+/// The operators who may act, as they are now.
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct Operators(Vec<String>);
+
+impl Operators {
+    pub(super) fn of(state: &dyn StateRead) -> Self {
+        let all = members::operators(state).into_iter();
+        Self(all.map(|member| member.id).collect())
+    }
+
+    /// How many must approve this.
+    pub(super) fn needed(&self, decision: &Decision) -> usize {
+        let majority = votes::majority(self.0.len());
+        match decision.kind {
+            Some(Kind::Recovery(_)) => majority.min(FOR_RECOVERY),
+            _ => majority,
+        }
+    }
+
+    /// How many of them approve.
+    pub(super) fn approving(&self, open: &OpenDecision) -> usize {
+        let approvals = open.approvals.iter();
+        let counts = approvals.filter(|one| self.0.contains(&one.member_id));
+        counts.count()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn more_than_half_decide_and_one_who_is_gone_holds_up_nothing_where_there_are_three() {
+        assert_eq!([1, 2, 3, 4, 5, 7].map(majority), [1, 2, 2, 3, 3, 4]);
+    }
+}

@@ -1,0 +1,94 @@
+//! The end of a block: what has enough approvals is carried out, and what ran out of time is
+//! closed.
+
+use dctrl_proto::v1::{OpenDecision, ProposalState};
+
+use super::open::{self, of, recovers};
+use super::operators::Operators;
+use super::{effect, keys};
+use crate::core::money::DAY_MS;
+use crate::core::scope::Scope;
+use crate::identity::members::limits;
+
+/// Looks at open decisions, the oldest first. What one changes counts for the next.
+pub(super) fn settle(scope: &mut Scope<'_>) {
+    if scope.is_bounded() && !has_news(scope) {
+        return;
+    }
+    loop {
+        let open = open::all(scope);
+        if open.is_empty() {
+            return;
+        }
+        let first = Operators::of(scope);
+        let mut operators = first.clone();
+        for open in open {
+            // One before may have closed it.
+            if let Ok(open) = open::find(scope, &open.id) {
+                look(scope, open, &mut operators);
+            }
+        }
+        // With other operators, an older decision may have its majority now. Before protocol
+        // version 2, that showed in the next block.
+        if !scope.is_bounded() || operators == first {
+            return;
+        }
+    }
+}
+
+/// Whether the block has changed a decision, or reached its deadline. Only a decision removes an
+/// operator, so nothing else can give one its majority.
+fn has_news(scope: &Scope<'_>) -> bool {
+    [keys::DECISIONS, keys::DUE.table]
+        .iter()
+        .any(|table| !scope.changed(table).is_empty())
+}
+
+fn look(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) {
+    let now_ms = scope.time_ms();
+    if open.effective_at_ms > now_ms {
+        return;
+    }
+    let is_approved = operators.approving(&open) >= operators.needed(of(&open));
+    if open.effective_at_ms == 0 {
+        if of(&open).expires_at_ms <= now_ms {
+            let detail = "Too few approvals came in time.";
+            return open::close(scope, open, ProposalState::Expired, detail);
+        }
+        if !is_approved {
+            return;
+        }
+        if let Some(member_id) = recovers(&open).map(str::to_owned) {
+            return wait_for_objections(scope, open, &member_id);
+        }
+    } else if !is_approved {
+        let detail = "Too few operators approve it any more.";
+        return open::close(scope, open, ProposalState::Withdrawn, detail);
+    }
+    match effect::check(&scope.view(), of(&open))
+        .and_then(|()| effect::require_proposer(scope, of(&open), &open.proposed_by))
+    {
+        Ok(()) => {
+            effect::carry_out(scope, of(&open), &open.proposed_by);
+            open::close(scope, open, ProposalState::Effective, "");
+            *operators = Operators::of(scope);
+        }
+        Err(refusal) => open::close(scope, open, ProposalState::Void, &refusal.message),
+    }
+}
+
+/// The member has a day to object.
+fn wait_for_objections(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: &str) {
+    let same = |other: &OpenDecision| other.id != open.id && recovers(other) == Some(member_id);
+    for other in open::all(scope).into_iter().filter(same) {
+        let detail = "Another key was approved.";
+        open::close(scope, other, ProposalState::Void, detail);
+    }
+    open.effective_at_ms = scope.time_ms() + DAY_MS;
+    limits::recover(scope, member_id, true);
+    open::save(
+        scope,
+        open,
+        "It takes effect in a day, unless the member objects.",
+    );
+}

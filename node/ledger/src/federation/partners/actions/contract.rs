@@ -1,0 +1,72 @@
+//! `partner.open` and `partner.end`
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Partner, PartnerEnd, PartnerOpen, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, exhausted, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::federation::partners;
+use crate::identity::sites::rights;
+
+/// Each guest has a row at each of them.
+const SITES_MAX: usize = 16;
+
+impl Action for PartnerOpen {
+    type Plan = Partner;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("partner_id", &self.partner_id)?;
+        ids::id("site_id", &self.site_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Partner, Refusal> {
+        rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
+        let mut partner = partners::find(view.state, &self.partner_id)?;
+        partner.site_ids.retain(|id| *id != self.site_id);
+        if !self.close {
+            partner.site_ids.push(self.site_id.clone());
+            partner.site_ids.sort();
+        }
+        ensure(partner.site_ids.len() <= SITES_MAX, || {
+            exhausted(
+                "partner.sites",
+                format!("{SITES_MAX} sites are open at most: open one that is above others."),
+            )
+        })?;
+        Ok(partner)
+    }
+
+    fn execute(self, partner: Partner, scope: &mut Scope<'_>, _: &Caller) -> String {
+        partners::save(scope, &partner);
+        partner.id
+    }
+}
+
+impl Action for PartnerEnd {
+    type Plan = Partner;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("partner_id", &self.partner_id)?;
+        ids::text("reason", &self.reason)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Partner, Refusal> {
+        let partner = partners::find(view.state, &self.partner_id)?;
+        ensure(partner.ended_by.is_empty(), || {
+            precond("partner.ended", "It has been ended already.")
+        })?;
+        Ok(Partner {
+            ended_by: caller.member_id()?.to_owned(),
+            reason: self.reason.clone(),
+            ..partner
+        })
+    }
+
+    fn execute(self, partner: Partner, scope: &mut Scope<'_>, _: &Caller) -> String {
+        partners::save(scope, &partner);
+        partner.id
+    }
+}

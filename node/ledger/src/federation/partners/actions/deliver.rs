@@ -1,0 +1,81 @@
+//! `partner.deliver`: the partner's letters are carried out in their order. One that makes no sense
+//! is counted and passed over, so that no partner can stop this ledger.
+
+use dctrl_consensus::BlockHeader;
+use dctrl_proto::v1::partner_letter::Kind;
+use dctrl_proto::v1::{Partner, PartnerDeliver, PartnerLetter, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::money::SATS_MAX;
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::federation::partners::origin::{self, Proven};
+use crate::federation::partners::{self, calls, guests, letters, money};
+
+/// Whether it made sense.
+fn carry_out(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    letter: PartnerLetter,
+    source: &BlockHeader,
+) -> bool {
+    match letter.kind {
+        Some(Kind::Offer(mut offer)) => {
+            // It may always end the contract.
+            let is_fit =
+                offer.credit_sats_max <= SATS_MAX && ids::text("address", &offer.address).is_ok();
+            if !is_fit {
+                (offer.credit_sats_max, offer.address) = (0, String::new());
+            }
+            partner.theirs = Some(offer);
+            if !partner.is_in_force() {
+                guests::end_all(scope, partner);
+            }
+            return is_fit;
+        }
+        Some(Kind::Member(told)) => return guests::told(scope, partner, told, source),
+        Some(Kind::Transfer(transfer)) => return money::receive(scope, partner, &transfer),
+        Some(Kind::Statement(statement)) => return money::stated(scope, partner, statement),
+        Some(Kind::Question(question)) => calls::answer(scope, partner, letter.number, &question),
+        Some(Kind::Answer(answer)) => calls::answered(scope, partner, answer),
+        Some(Kind::Settle(_)) if money::is_first(scope, partner) => money::settle(scope, partner),
+        Some(Kind::Settle(_)) | None => return false,
+    }
+    true
+}
+
+impl Action for PartnerDeliver {
+    type Plan = Proven;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::bytes32("origin", &self.origin)
+    }
+
+    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Proven, Refusal> {
+        origin::prove(view.state, self, view.rules)
+    }
+
+    fn execute(
+        self,
+        Proven { mut partner, said }: Proven,
+        scope: &mut Scope<'_>,
+        _: &Caller,
+    ) -> String {
+        if let Some((dispatch, source)) = said {
+            let through = dispatch.read.min(partner.written);
+            letters::acknowledge(scope, &mut partner, through);
+            for letter in dispatch.letters.into_iter().take(letters::AT_ONCE_MAX) {
+                if letter.number == partner.read + 1
+                    && letters::waiting(&partner) < letters::UNREAD_FROM
+                {
+                    partner.read += 1;
+                    let is_fit = carry_out(scope, &mut partner, letter, &source);
+                    partner.unfit_letters += u64::from(!is_fit);
+                }
+            }
+        }
+        partners::save(scope, &partner);
+        partner.id
+    }
+}

@@ -1,0 +1,158 @@
+//! The decision on this side's half of a contract.
+
+use dctrl_consensus::Roster;
+use dctrl_proto::v1::{Member, MemberStatus, Partner, PartnerAgree, PartnerCard, Refusal};
+
+use super::{all, find, money, save};
+use crate::core::money::SATS_MAX;
+use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::identity::{foreign_members, members};
+
+/// Each block looks at all of them.
+const PARTNERS_MAX: usize = 16;
+/// It leaves room for a guest's own id.
+const ID_BYTES_MAX: usize = 16;
+const ENDPOINTS_MAX: usize = 16;
+
+fn is_plain(host: &str) -> bool {
+    let plain = |sign: char| sign.is_ascii_alphanumeric() || ".-:[]".contains(sign);
+    (1..=ids::TEXT_BYTES_MAX).contains(&host.len()) && host.chars().all(plain)
+}
+
+fn require(holds: bool, field: &str, message: &str) -> Result<(), Refusal> {
+    ensure(holds, || {
+        invalid(
+            "partner.terms",
+            format!("decision.kind.partner.{field}"),
+            message,
+        )
+    })
+}
+
+fn check_card(view: &View<'_>, card: &PartnerCard) -> Result<(), Refusal> {
+    ids::name("decision.kind.partner.card.name", &card.name)?;
+    ids::bytes32("decision.kind.partner.card.cluster", &card.cluster)?;
+    require(
+        card.cluster != tables::meta(view.state).cluster,
+        "card",
+        "This is the own card.",
+    )?;
+    require(
+        card.network == view.genesis.network,
+        "card.network",
+        "It is on another bitcoin network.",
+    )?;
+    require(
+        Roster::decode(&card.roster).is_ok(),
+        "card.roster",
+        "These are no nodes.",
+    )?;
+    let is_endpoint = |one: &String| {
+        is_plain(one)
+            && one
+                .rsplit_once(':')
+                .is_some_and(|(host, port)| !host.is_empty() && port.parse::<u16>().is_ok())
+    };
+    let fit = (1..=ENDPOINTS_MAX).contains(&card.endpoints.len())
+        && card.endpoints.iter().all(is_endpoint);
+    require(
+        fit,
+        "card.endpoints",
+        "There are 1 to 16 endpoints, such as node.example.org:17008.",
+    )?;
+    let host = ["https://", "http://"]
+        .iter()
+        .find_map(|scheme| card.pages_url.strip_prefix(scheme));
+    require(
+        card.pages_url.is_empty() || host.is_some_and(is_plain),
+        "card.pages_url",
+        "Pages are named like https://mate.example.org.",
+    )
+}
+
+/// Refuses what could not be carried out now.
+pub(crate) fn check(view: &View<'_>, agree: &PartnerAgree) -> Result<(), Refusal> {
+    let (card, terms) = (
+        agree.card.clone().unwrap_or_default(),
+        agree.terms.unwrap_or_default(),
+    );
+    ids::id("decision.kind.partner.id", &agree.id)?;
+    require(
+        agree.id.len() <= ID_BYTES_MAX,
+        "id",
+        "A partner's id has 16 characters at most.",
+    )?;
+    check_card(view, &card)?;
+    require(
+        terms.credit_sats_max <= SATS_MAX,
+        "terms.credit_sats_max",
+        "That is more than there will ever be.",
+    )?;
+    require(
+        terms.deadline_s <= 3_600,
+        "terms.deadline_s",
+        "An answer is waited for an hour at most.",
+    )?;
+    require(
+        (15_000..=2_592_000_000).contains(&terms.silence_ms()),
+        "terms.silence_s",
+        "A silence is borne for 15 seconds to 30 days.",
+    )?;
+    let known = all(view.state);
+    if let Some(other) = known
+        .iter()
+        .find(|one| (one.id == agree.id) != (one.cluster() == card.cluster))
+    {
+        return Err(precond(
+            "partner.identity",
+            format!(
+                "A federation has one id here, and an id one federation: see partner {}.",
+                other.id
+            ),
+        ));
+    }
+    if find(view.state, &agree.id).is_ok() {
+        return Ok(());
+    }
+    ensure(members::find(view.state, &agree.id).is_none(), || {
+        exists("member.id", "A member has this id: choose another one.")
+    })?;
+    ensure(known.len() < PARTNERS_MAX, || {
+        exhausted(
+            "partner.count",
+            format!("A federation has {PARTNERS_MAX} partners at most."),
+        )
+    })
+}
+
+pub(crate) fn carry_out(scope: &mut Scope<'_>, agree: &PartnerAgree) {
+    let mut card = agree.card.clone().unwrap_or_default();
+    let mut partner = find(scope, &agree.id).unwrap_or_else(|_| Partner {
+        id: agree.id.clone(),
+        ..Partner::default()
+    });
+    let number = |card: &PartnerCard| Roster::decode(&card.roster).map_or(0, |it| it.number);
+    match partner.card.take() {
+        // An old card brings no nodes back that have gone.
+        Some(known) if number(&known) > number(&card) => card.roster = known.roster,
+        Some(known) if known.roster == card.roster => {}
+        Some(_) => partner.roster_after = 0,
+        None => {
+            scope.put_bytes(foreign_members::key(&agree.id), &[]);
+            let member = Member {
+                id: agree.id.clone(),
+                name: card.name.clone(),
+                roles: vec!["member".to_owned()],
+                status: MemberStatus::Active.into(),
+                ..Member::default()
+            };
+            members::save(scope, member);
+        }
+    }
+    (partner.card, partner.terms) = (Some(card), agree.terms);
+    (partner.ended_by, partner.reason) = (String::new(), String::new());
+    money::plan_month(scope, &partner);
+    save(scope, &partner);
+}

@@ -1,0 +1,294 @@
+//! A partner's members here. Each is a member with a tab, which is their purse, and has a role at
+//! the sites that are open for as long as they are welcome. So doors, fobs and prices know nothing of
+//! partners.
+
+use dctrl_consensus::BlockHeader;
+use dctrl_proto::partner::guest_id;
+use dctrl_proto::site::is_office;
+use dctrl_proto::v1::{
+    Guest, Invitation, Member, MemberStatus, Partner, PartnerCall, Projection, Refusal,
+};
+
+use super::{calls, change, facts, keys, letters, money};
+use crate::StateRead;
+use crate::core::caller::{Principal, drop_key};
+use crate::core::deadlines::Queue;
+use crate::core::money::{DAY_MS, HOUR_MS, SATS_MAX};
+use crate::core::refuse::{denied, ensure};
+use crate::core::scope::Scope;
+use crate::core::{ids, public_key, tables};
+use crate::identity::invitations::{self, issue};
+use crate::identity::sites::{self, people};
+use crate::identity::{foreign_members, members};
+use crate::money::tabs::purse::{self, Purse};
+
+/// Of one partner, with those who are guests no more.
+const GUESTS_MAX: u32 = 2_000;
+/// After a question for money that had no answer.
+const AGAIN_MS: u64 = 10_000;
+
+/// All that a guest signs: what is in the purse is for buying.
+const ALLOWED: [&str; 9] = [
+    "door.open",
+    "fob.revoke",
+    "fob.set",
+    "key.add",
+    "key.revoke",
+    "presence.set",
+    "token.revoke",
+    "vend.cancel",
+    "vend.quote",
+];
+
+/// By the id of their member: when money may be asked for again.
+pub(super) static RESTS: Queue = Queue {
+    table: keys::RESTS,
+    times: Some(keys::REST_TIMES),
+    fire: |scope, member_id| {
+        let guest = foreign_members::guest(scope, member_id).expect("a guest stays");
+        change(scope, &guest.partner_id.clone(), |scope, partner| {
+            review(scope, partner, guest)
+        });
+    },
+};
+
+pub(super) fn find(state: &dyn StateRead, partner_id: &str, home_id: &str) -> Option<Guest> {
+    tables::read(state, &keys::guest(partner_id, home_id))
+}
+
+pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<Guest> {
+    tables::rows(state, &keys::guest(partner_id, "")).collect()
+}
+
+/// Refuses what a guest does not sign, and all to the member that stands for a partner.
+pub(crate) fn require_allowed(
+    state: &dyn StateRead,
+    member_id: &str,
+    action: &str,
+) -> Result<(), Refusal> {
+    let may = state
+        .get(&foreign_members::key(member_id))
+        .is_none_or(|guest| !guest.is_empty() && ALLOWED.contains(&action));
+    ensure(may, || {
+        denied(
+            "guest.action",
+            "A guest buys and opens doors here. Do everything else at home.",
+        )
+    })
+}
+
+fn save(scope: &mut Scope<'_>, guest: Guest) {
+    let key = keys::guest(
+        &guest.partner_id,
+        &guest.projection.clone().unwrap_or_default().member_id,
+    );
+    if tables::read(scope, &key).as_ref() != Some(&guest) {
+        scope.put(key, &guest);
+        scope.tell(facts::guest(guest));
+    }
+}
+
+fn is_fit(told: &Projection) -> bool {
+    let is_key = |key: &Vec<u8>| key.is_empty() || public_key::check("key", key).is_ok();
+    ids::id("member_id", &told.member_id).is_ok()
+        && ids::name("name", &told.name).is_ok()
+        && is_key(&told.key)
+        && is_key(&told.invitation_key)
+        && told.purse_sats <= SATS_MAX
+}
+
+/// Makes the member that a new guest is here.
+fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, told: &Projection) -> Option<Guest> {
+    let salted = |round: u32| {
+        guest_id(
+            &partner.id,
+            &format!("{}/{}/{round:032}", told.member_id, scope.height()),
+        )
+    };
+    let mut ids = std::iter::once(guest_id(&partner.id, &told.member_id)).chain((0..8).map(salted));
+    let id = ids
+        .find(|id| members::find(scope, id).is_none())
+        .filter(|_| partner.guests_ever < GUESTS_MAX)?;
+    partner.guests_ever += 1;
+    scope.put_bytes(
+        foreign_members::key(&id),
+        &keys::guest(&partner.id, &told.member_id),
+    );
+    let member = Member {
+        id: id.clone(),
+        name: told.name.clone(),
+        roles: vec!["member".to_owned()],
+        status: MemberStatus::Active.into(),
+        ..Member::default()
+    };
+    members::save(scope, member);
+    Some(Guest {
+        partner_id: partner.id.clone(),
+        member_id: id,
+        ..Guest::default()
+    })
+}
+
+/// The partner tells of a member; whether that made sense.
+pub(super) fn told(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    mut told: Projection,
+    source: &BlockHeader,
+) -> bool {
+    told.ended |= !partner.is_in_force();
+    if !is_fit(&told) {
+        return false;
+    }
+    let known = find(scope, &partner.id, &told.member_id);
+    if known.is_none() && told.ended {
+        return true;
+    }
+    let Some(mut guest) = known.or_else(|| newcomer(scope, partner, &told)) else {
+        return false;
+    };
+    let was_there = guest.projection.as_ref().is_some_and(|it| !it.ended);
+    partner.guests = partner.guests + u32::from(!told.ended) - u32::from(was_there);
+    if told.ended {
+        take_keys(scope, &mut guest);
+    } else {
+        let_in(scope, &mut guest, &told);
+    }
+    told.invitation_key.clear();
+    (guest.projection, guest.rest_until_ms) = (Some(told), 0);
+    (guest.source_height, guest.source_time_ms) = (source.index, source.time.as_millis());
+    review(scope, partner, guest);
+    true
+}
+
+/// A key that is somebody's here already stays theirs.
+fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, told: &Projection) {
+    let member_id = &guest.member_id;
+    if !told.key.is_empty() && Principal::find(scope, &told.key).is_none() {
+        let member = tables::must(members::require(scope, member_id));
+        members::save(
+            scope,
+            foreign_members::with_key(member, &told.key, scope.time_ms()),
+        );
+    }
+    let invitation = Invitation {
+        key: told.invitation_key.clone(),
+        uses: 1,
+        expires_at_ms: scope.time_ms() + DAY_MS,
+        member_id: member_id.to_owned(),
+        ..Invitation::default()
+    };
+    if !invitation.key.is_empty() && issue::require_new(&scope.view(), &invitation).is_ok() {
+        invitations::forget(
+            scope,
+            &std::mem::replace(&mut guest.invitation_key, invitation.key.clone()),
+        );
+        issue::carry_out(scope, invitation, member_id);
+    }
+}
+
+/// Who has lost a key at home must not stay in here.
+fn take_keys(scope: &mut Scope<'_>, guest: &mut Guest) {
+    invitations::forget(scope, &std::mem::take(&mut guest.invitation_key));
+    let mut member = tables::must(members::require(scope, &guest.member_id));
+    if !member.key.is_empty() {
+        drop_key(scope, &std::mem::take(&mut member.key));
+        member.keys.clear();
+        members::save(scope, member);
+    }
+}
+
+/// The contract is over, and so is each visit.
+pub(super) fn end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
+    partner.guests = 0;
+    for mut guest in all(scope, &partner.id) {
+        if let Some(told) = guest.projection.as_mut().filter(|told| !told.ended) {
+            told.ended = true;
+            take_keys(scope, &mut guest);
+            review(scope, partner, guest);
+        }
+    }
+}
+
+/// Gives a guest the role at the sites that are open, or takes it.
+pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
+    let is_welcome = partner.welcomes
+        && guest
+            .projection
+            .as_ref()
+            .is_some_and(|it| it.in_good_standing && !it.ended);
+    let open = if is_welcome {
+        partner.site_ids.as_slice()
+    } else {
+        &[]
+    };
+    for mut row in people::of(scope, &guest.member_id) {
+        if !open.contains(&row.site_id) && !row.roles.iter().all(|role| is_office(role)) {
+            row.roles.retain(|role| is_office(role));
+            people::save(scope, row);
+        }
+    }
+    let role = ["member".to_owned()];
+    for site_id in open {
+        let has = people::of(scope, &guest.member_id)
+            .iter()
+            .any(|row| row.site_id == *site_id && row.roles.contains(&role[0]));
+        if !has && sites::find(scope, site_id).is_some() {
+            people::save(scope, people::with(scope, site_id, &guest.member_id, &role));
+        }
+    }
+}
+
+/// Brings role and purse in line with what is known of a guest, and keeps that.
+pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
+    seat(scope, partner, &guest);
+    let told = guest.projection.clone().unwrap_or_default();
+    let own = purse::own_sats(scope, &Purse::tab(&guest.member_id));
+    let lacks = told
+        .purse_sats
+        .saturating_sub(own + money::held_sats(scope, partner, &guest.member_id));
+    let now_ms = scope.time_ms();
+    if told.ended {
+        money::send_back(scope, partner, &guest.member_id, &told.member_id);
+    }
+    if told.ended && own > 0 {
+        money::send(scope, partner, &guest.member_id, &told.member_id, own);
+    } else if !told.ended
+        && told.in_good_standing
+        && lacks > 0
+        && guest.call == 0
+        && guest.rest_until_ms <= now_ms
+    {
+        // A silent partner gets no pile of questions.
+        if letters::waiting(partner) > 0
+            && partner.waiting_since_ms + partner.terms().deadline_ms() <= now_ms
+        {
+            guest.rest_until_ms = now_ms + partner.terms().deadline_ms().max(AGAIN_MS);
+        } else {
+            guest.call = calls::ask(scope, partner, &told.member_id, lacks);
+        }
+    }
+    RESTS.set(
+        scope,
+        &guest.member_id,
+        Some(guest.rest_until_ms).filter(|until_ms| *until_ms > now_ms && !told.ended),
+    );
+    save(scope, guest);
+}
+
+/// A call has ended. Who got less than was asked for asks again in an hour, or when home has news.
+pub(super) fn called_back(scope: &mut Scope<'_>, partner: &mut Partner, call: &PartnerCall) {
+    let question = call.question.clone().unwrap_or_default();
+    let Some(mut guest) =
+        find(scope, &partner.id, &question.member_id).filter(|one| one.call == call.number)
+    else {
+        return;
+    };
+    let rest_ms = match call.answer {
+        None => AGAIN_MS,
+        Some(answer) if answer.granted_sats < question.sats => HOUR_MS,
+        Some(_) => 0,
+    };
+    (guest.call, guest.rest_until_ms) = (0, scope.time_ms() + rest_ms);
+    review(scope, partner, guest);
+}

@@ -1,0 +1,343 @@
+//! Who owes whom.
+//!
+//! A side books a transfer when it writes it, the other when it reads it, so their running sums differ
+//! by what is on its way. Nothing of that is due. A statement names both sums, one side makes it and
+//! the other checks it; only its difference is due, and that is the same on both sides.
+
+use dctrl_proto::calendar::Zone;
+use dctrl_proto::v1::partner_letter::Kind;
+use dctrl_proto::v1::{Partner, PartnerStatement, PartnerTransfer};
+
+use super::{all, change, guests, keys, letters, visits};
+use crate::StateRead;
+use crate::core::audit::Findings;
+use crate::core::deadlines::Queue;
+use crate::core::money::SATS_MAX;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::foreign_members;
+use crate::money::books::{self, balance_sats, signed};
+use crate::money::payouts;
+use crate::money::tabs::purse::{self, Purse};
+
+/// Sent, and received, since the last statement.
+const SENT: &str = "liability:partner:";
+const RECEIVED: &str = "asset:partner:";
+/// By statements.
+const DUE_TO: &str = "liability:partner-due:";
+const DUE_FROM: &str = "asset:partner-due:";
+/// Received and on no tab yet, by partner and member.
+const HELD: &str = "liability:partner-held:";
+
+pub(super) static MONTHS: Queue = Queue {
+    table: keys::MONTHS,
+    times: Some(keys::MONTH_TIMES),
+    fire: |scope, id| {
+        change(scope, id, |scope, partner| {
+            settle(scope, partner);
+            plan_month(scope, partner);
+        });
+    },
+};
+
+fn account(kind: &str, partner: &Partner) -> String {
+    format!("{kind}{}", partner.id)
+}
+
+fn held(partner: &Partner, member_id: &str) -> String {
+    format!("{HELD}{}:{member_id}", partner.id)
+}
+
+pub(super) fn held_sats(state: &dyn StateRead, partner: &Partner, member_id: &str) -> u64 {
+    balance_sats(state, &held(partner, member_id)).unsigned_abs()
+}
+
+/// The account that a payout pays off, and what is in it.
+pub(super) fn due_to(state: &dyn StateRead, partner: &Partner) -> (String, u64) {
+    let name = account(DUE_TO, partner);
+    let sats = balance_sats(state, &name).unsigned_abs();
+    (name, sats)
+}
+
+/// What the partner owes, less what it is owed.
+fn net_sats(state: &dyn StateRead, partner: &Partner) -> i64 {
+    let tab = Purse::tab(&partner.id);
+    let own = [SENT, RECEIVED, DUE_TO, DUE_FROM].map(|kind| account(kind, partner));
+    own.into_iter()
+        .chain([tab.credit(), tab.debt()])
+        .map(|name| balance_sats(state, &name))
+        .sum()
+}
+
+/// What is owed to partners, in the place of the accounts that begin with [`books::PARTNER_LIABILITIES`]: these are
+/// not set off, and a partner can fill some of them by its word alone.
+pub(crate) fn owed_sats(state: &dyn StateRead) -> i64 {
+    let owed = |partner: Partner| (signed(partner.held_sats) - net_sats(state, &partner)).max(0);
+    all(state).into_iter().map(owed).sum()
+}
+
+/// How much more the partner lets us owe.
+pub(super) fn credit_left(state: &dyn StateRead, partner: &Partner) -> u64 {
+    let credit = partner.theirs.as_ref().map_or(0, |it| it.credit_sats_max);
+    // A payout has paid nothing before it is in the chain.
+    let unpaid = payouts::reserved_of(state, &account(DUE_TO, partner));
+    let left = u64::try_from(signed(credit) + net_sats(state, partner) - signed(unpaid))
+        .unwrap_or_default();
+    left.min(SATS_MAX.saturating_sub(partner.sent_sats))
+}
+
+/// Takes from the tab of `member_id`, who is `home_id` at home, for the partner.
+pub(super) fn send(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    member_id: &str,
+    home_id: &str,
+    sats: u64,
+) {
+    let homeward = foreign_members::guest(scope, member_id).is_some();
+    let text = format!(
+        "{} {}",
+        if homeward {
+            "back home to"
+        } else {
+            "taken along to"
+        },
+        partner.id
+    );
+    purse::spend(
+        scope,
+        member_id,
+        &text,
+        &Purse::tab(member_id),
+        &account(SENT, partner),
+        sats,
+    );
+    tell(scope, partner, home_id, sats, homeward);
+}
+
+/// What is held for who is a guest no more goes home; that takes no credit.
+pub(super) fn send_back(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    member_id: &str,
+    home_id: &str,
+) {
+    let sats = held_sats(scope, partner, member_id);
+    if sats > 0 {
+        let (from, to) = (held(partner, member_id), account(SENT, partner));
+        books::transfer(
+            scope,
+            &partner.id,
+            &format!("back home to {}", partner.id),
+            &from,
+            &to,
+            sats,
+        );
+        partner.held_sats -= sats;
+        tell(scope, partner, home_id, sats, true);
+    }
+}
+
+fn tell(scope: &mut Scope<'_>, partner: &mut Partner, home_id: &str, sats: u64, homeward: bool) {
+    partner.sent_sats += sats;
+    let transfer = PartnerTransfer {
+        member_id: home_id.to_owned(),
+        sats,
+        homeward,
+    };
+    letters::write(scope, partner, Kind::Transfer(transfer));
+}
+
+/// The partner's transfer; whether it made sense.
+pub(super) fn receive(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    transfer: &PartnerTransfer,
+) -> bool {
+    let (id, sats) = (&transfer.member_id, transfer.sats);
+    if sats > SATS_MAX - partner.received_sats {
+        return false;
+    }
+    let (member_id, has_left) = if transfer.homeward {
+        let Some(mut visit) = visits::find(scope, &partner.id, id) else {
+            return false;
+        };
+        visit.returned_sats += sats;
+        visits::save(scope, visit);
+        (id.clone(), false)
+    } else {
+        let Some(guest) = guests::find(scope, &partner.id, id) else {
+            return false;
+        };
+        (guest.member_id, guest.projection.is_none_or(|it| it.ended))
+    };
+    let (from, to) = (account(RECEIVED, partner), held(partner, &member_id));
+    books::transfer(
+        scope,
+        &partner.id,
+        &format!("sent by {}", partner.id),
+        &from,
+        &to,
+        sats,
+    );
+    partner.received_sats += sats;
+    partner.held_sats += sats;
+    if has_left {
+        send_back(scope, partner, &member_id, id);
+    }
+    release(scope, partner);
+    true
+}
+
+/// Puts what is held on the tabs, as far as the partner's credit goes.
+fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
+    let prefix = held(partner, "");
+    let mut room = signed(partner.terms().credit_sats_max) - net_sats(scope, partner)
+        + signed(partner.held_sats);
+    if partner.held_sats == 0 || room <= 0 {
+        return;
+    }
+    for account in books::query::balances(scope, &prefix) {
+        let (member_id, sats) = (
+            &account.name[prefix.len()..],
+            room.min(-account.balance_sats).unsigned_abs(),
+        );
+        if sats > 0 {
+            purse::give(
+                scope,
+                member_id,
+                &format!("from {}", partner.id),
+                &account.name,
+                &Purse::tab(member_id),
+                sats,
+            );
+            room -= signed(sats);
+            partner.held_sats -= sats;
+        }
+    }
+}
+
+/// Sets off what the partner has paid, what is due to it and what from it, so that one sum is left.
+/// Else it could be paid for what it has sent and taken back, and never pay itself.
+pub(super) fn square(scope: &mut Scope<'_>, partner: &mut Partner) {
+    let (tab, to, from) = (
+        Purse::tab(&partner.id),
+        account(DUE_TO, partner),
+        account(DUE_FROM, partner),
+    );
+    let paid = purse::own_sats(scope, &tab);
+    if paid > 0 {
+        purse::spend(scope, &partner.id, "paid for statements", &tab, &to, paid);
+    }
+    let [to_sats, from_sats] = [&to, &from].map(|name| balance_sats(scope, name).unsigned_abs());
+    let both = to_sats.min(from_sats);
+    if both > 0 {
+        books::transfer(scope, &partner.id, "set off", &to, &from, both);
+    }
+    release(scope, partner);
+    (partner.due_to_them_sats, partner.due_from_them_sats) = (to_sats - both, from_sats - both);
+}
+
+pub(super) fn is_first(state: &dyn StateRead, partner: &Partner) -> bool {
+    tables::meta(state).cluster.as_slice() < partner.cluster()
+}
+
+pub(super) fn plan_month(scope: &mut Scope<'_>, partner: &Partner) {
+    let utc = Zone::default();
+    let next_ms = utc.at_ms(utc.day(scope.time_ms()).first(1), 0);
+    MONTHS.set(
+        scope,
+        &partner.id,
+        Some(next_ms).filter(|_| is_first(scope, partner)),
+    );
+}
+
+/// Makes a statement where anything has moved, or asks the first side for one.
+pub(super) fn settle(scope: &mut Scope<'_>, partner: &mut Partner) {
+    if !is_first(scope, partner) {
+        letters::write(scope, partner, Kind::Settle(true));
+        return;
+    }
+    let last = partner.statement.unwrap_or_default();
+    let statement = PartnerStatement {
+        number: last.number + 1,
+        time_ms: scope.time_ms(),
+        first_sats: partner.sent_sats,
+        second_sats: partner.received_sats,
+    };
+    if (statement.first_sats, statement.second_sats) != (last.first_sats, last.second_sats) {
+        book(scope, partner, statement);
+        letters::write(scope, partner, Kind::Statement(statement));
+    }
+}
+
+/// The first side's statement; whether it is right.
+pub(super) fn stated(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    statement: PartnerStatement,
+) -> bool {
+    let last = partner.statement.unwrap_or_default();
+    let is_right = !is_first(scope, partner)
+        && statement.number == last.number + 1
+        && statement.first_sats == partner.received_sats
+        && (last.second_sats..=partner.sent_sats).contains(&statement.second_sats);
+    if is_right {
+        book(scope, partner, statement);
+    }
+    is_right
+}
+
+/// What this side has sent by a statement, and what it has received.
+fn sums(state: &dyn StateRead, partner: &Partner, statement: PartnerStatement) -> (i64, i64) {
+    let (first, second) = (signed(statement.first_sats), signed(statement.second_sats));
+    if is_first(state, partner) {
+        (first, second)
+    } else {
+        (second, first)
+    }
+}
+
+fn book(scope: &mut Scope<'_>, partner: &mut Partner, statement: PartnerStatement) {
+    let (before, now) = (
+        sums(scope, partner, partner.statement.unwrap_or_default()),
+        sums(scope, partner, statement),
+    );
+    let (sent, received) = (now.0 - before.0, now.1 - before.1);
+    let [to, from, due] = [
+        SENT,
+        RECEIVED,
+        if sent > received { DUE_TO } else { DUE_FROM },
+    ]
+    .map(|kind| account(kind, partner));
+    let postings = [(&*to, sent), (&*from, -received), (&*due, received - sent)];
+    books::post(
+        scope,
+        &partner.id,
+        &format!("statement {}", statement.number),
+        &postings,
+    );
+    partner.statement = Some(statement);
+}
+
+/// The books have what the letters have said since the last statement.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    for partner in all(state) {
+        let stated = sums(state, &partner, partner.statement.unwrap_or_default());
+        let held: i64 = books::query::balances(state, &held(&partner, ""))
+            .iter()
+            .map(|one| one.balance_sats)
+            .sum();
+        let holds = balance_sats(state, &account(SENT, &partner))
+            == stated.0 - signed(partner.sent_sats)
+            && balance_sats(state, &account(RECEIVED, &partner))
+                == signed(partner.received_sats) - stated.1
+            && held == -signed(partner.held_sats);
+        found.expect(holds, || {
+            format!(
+                "The books do not have what was sent to {} and by it.",
+                partner.id
+            )
+        });
+    }
+}

@@ -1,0 +1,118 @@
+//! Whether a partner has said something: a quorum of its newest known nodes has signed a state that
+//! has it.
+
+use dctrl_consensus::{BlockHeader, Certificate, Roster, RosterChain, RosterStep};
+use dctrl_proto::partner::dispatch_key;
+use dctrl_proto::v1::{Dispatch, Partner, PartnerDeliver, Refusal, RowProof};
+
+use crate::StateRead;
+use crate::core::refuse::{ensure, not_found, unauth};
+use crate::core::{tables, wire};
+use crate::identity::nodes::consensus;
+
+/// What was proven.
+pub(crate) struct Proven {
+    /// With the nodes that it has now.
+    pub(super) partner: Partner,
+    /// Missing where only its nodes are news.
+    pub(super) said: Option<(Dispatch, BlockHeader)>,
+}
+
+fn forged(why: impl ToString) -> Refusal {
+    unauth(
+        "origin.proof",
+        format!("The origin has not signed this: {}.", why.to_string()),
+    )
+}
+
+pub(super) fn roster(partner: &Partner) -> Roster {
+    let bytes = partner.card.as_ref().map_or(&[][..], |card| &card.roster);
+    Roster::decode(bytes).expect("a card was checked for its roster")
+}
+
+/// Takes the steps that lead on from the roster that is known; whether there were any.
+pub(super) fn advance(
+    chain: &mut RosterChain,
+    partner: &mut Partner,
+    steps: &[Vec<u8>],
+) -> Result<bool, Refusal> {
+    let known = chain.newest().number;
+    for step in steps {
+        let step = RosterStep::decode(step).map_err(forged)?;
+        if Some(step.next.number) == chain.newest().number.checked_add(1) {
+            ensure(step.certificate.header.index > partner.roster_after, || {
+                forged("the step is too early")
+            })?;
+            chain
+                .advance(&step.certificate, step.next)
+                .map_err(forged)?;
+            partner.roster_after = chain.newest_after();
+        }
+    }
+    if let Some(card) = &mut partner.card {
+        card.roster = chain.newest().encode();
+    }
+    Ok(chain.newest().number > known)
+}
+
+fn said(
+    chain: &RosterChain,
+    own: &[u8],
+    proof: &RowProof,
+    rules: u32,
+) -> Result<(Dispatch, BlockHeader), Refusal> {
+    let certificate = Certificate::decode(&proof.certificate).map_err(forged)?;
+    chain.verify_newest(&certificate).map_err(forged)?;
+    let holds = proof.present && proof.state_digest() == Some(certificate.header.state_digest.0);
+    ensure(holds, || forged("it is not in its state"))?;
+    let dispatch: Dispatch = wire::decode("Dispatch", &proof.value, rules).map_err(forged)?;
+    let is_ours = proof.key == dispatch_key(own)
+        && dispatch.destination == own
+        && consensus::cluster(&dispatch.origin) == chain.cluster();
+    ensure(is_ours, || {
+        unauth(
+            "origin.destination",
+            "This is meant for another federation.",
+        )
+    })?;
+    Ok((dispatch, certificate.header))
+}
+
+/// The partner with this identity.
+pub(super) fn find(state: &dyn StateRead, origin: &[u8]) -> Result<Partner, Refusal> {
+    let found = super::all(state)
+        .into_iter()
+        .find(|one| one.cluster() == origin);
+    found.ok_or_else(|| not_found("origin", "This federation has no contract with that one."))
+}
+
+pub(super) fn prove(
+    state: &dyn StateRead,
+    deliver: &PartnerDeliver,
+    rules: u32,
+) -> Result<Proven, Refusal> {
+    let mut partner = find(state, &deliver.origin)?;
+    let mut chain = RosterChain::new(consensus::cluster(&deliver.origin), roster(&partner));
+    let has_moved = advance(&mut chain, &mut partner, &deliver.steps)?;
+    let proof = deliver
+        .proof
+        .as_ref()
+        .ok_or_else(|| forged("there is no proof"));
+    let said = proof.and_then(|proof| said(&chain, &tables::meta(state).cluster, proof, rules));
+    let news = said.and_then(|(dispatch, header)| {
+        let reads = super::letters::waiting(&partner) < super::letters::UNREAD_FROM;
+        let has_letter = reads
+            && dispatch
+                .letters
+                .iter()
+                .take(super::letters::AT_ONCE_MAX)
+                .any(|one| one.number == partner.read + 1);
+        let is_news = has_letter || dispatch.read.min(partner.written) > partner.acknowledged;
+        ensure(is_news, || {
+            unauth("origin.replay", "This was delivered before.")
+        })?;
+        Ok((dispatch, header))
+    });
+    let said = if has_moved { news.ok() } else { Some(news?) };
+    Ok(Proven { partner, said })
+}

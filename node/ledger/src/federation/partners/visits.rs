@@ -1,0 +1,120 @@
+//! Our members at a partner: what it is told of them, and what leaves their tabs for it.
+
+use dctrl_proto::v1::partner_letter::Kind;
+use dctrl_proto::v1::{MemberStatus, Partner, PartnerVisit, Projection, Refusal};
+
+use super::{facts, keys, letters, money};
+use crate::StateRead;
+use crate::core::refuse::{ensure, precond};
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::club_records;
+use crate::identity::members::{self, limits};
+use crate::money::tabs;
+
+pub(super) fn find(
+    state: &dyn StateRead,
+    partner_id: &str,
+    member_id: &str,
+) -> Option<PartnerVisit> {
+    tables::read(state, &keys::visit(partner_id, member_id))
+}
+
+pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<PartnerVisit> {
+    tables::rows(state, &keys::visit(partner_id, "")).collect()
+}
+
+pub(super) fn save(scope: &mut Scope<'_>, visit: PartnerVisit) {
+    scope.put(keys::visit(&visit.partner_id, &visit.member_id), &visit);
+    scope.tell(facts::visit(visit));
+}
+
+pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &str) -> bool {
+    members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
+        && club_records::require_unlocked(state, member_id).is_ok()
+}
+
+/// Tells the partner. An invitation is told once.
+pub(super) fn project(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    mut visit: PartnerVisit,
+    mut told: Projection,
+) {
+    letters::write(scope, partner, Kind::Member(told.clone()));
+    told.invitation_key.clear();
+    told.key.clear();
+    (visit.told, visit.short) = (Some(told), false);
+    save(scope, visit);
+}
+
+/// Tells the partner what has changed of a member.
+pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, visit: PartnerVisit) {
+    let Some(before) = visit.told.clone().filter(|told| !told.ended) else {
+        return;
+    };
+    let member = tables::must(members::require(scope, &visit.member_id));
+    let has_key = visit
+        .signed_by
+        .iter()
+        .all(|one| members::all_keys(&member).any(|key| key == one));
+    let now = Projection {
+        in_good_standing: is_in_good_standing(scope, &member.id),
+        ended: !has_key || !partner.is_in_force() || member.status() == MemberStatus::Left,
+        ..before.clone()
+    };
+    if now != before || (visit.short && tabs::view(scope, &member.id).available_sats > 0) {
+        project(scope, partner, visit, now);
+    }
+}
+
+/// Sends what can be sent of what the partner asks for a member's purse, and says how much.
+pub(super) fn grant(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    member_id: &str,
+    asked: u64,
+) -> u64 {
+    let Some(mut visit) = find(scope, &partner.id, member_id) else {
+        return 0;
+    };
+    let told = visit.told.clone().unwrap_or_default();
+    // What this block has changed of the member is told at its end only.
+    let may = partner.is_in_force()
+        && !told.ended
+        && is_in_good_standing(scope, member_id)
+        && limits::require_undisputed(&scope.view(), member_id).is_ok();
+    if !may {
+        return 0;
+    }
+    let (cap, spent) = (
+        limits::cap(visit.day_sats),
+        keys::spent(&partner.id, member_id),
+    );
+    let wanted = asked
+        .min(told.purse_sats)
+        .min(cap.left(scope, &spent, scope.time_ms()))
+        .min(money::credit_left(scope, partner));
+    let sats = wanted.min(tabs::view(scope, member_id).available_sats);
+    visit.short = sats < wanted;
+    if sats > 0 {
+        cap.add(scope, spent, sats);
+        money::send(scope, partner, member_id, member_id, sats);
+        visit.taken_sats += sats;
+    }
+    save(scope, visit);
+    sats
+}
+
+/// Refuses while a purse of the member is abroad, which could not come back to who has left.
+pub(crate) fn require_home(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+    super::all(state).iter().try_for_each(|partner| {
+        let told = find(state, &partner.id, member_id).and_then(|visit| visit.told);
+        ensure(told.is_none_or(|told| told.ended), || {
+            precond(
+                "member.visit",
+                format!("End your visit at {} first.", partner.id),
+            )
+        })
+    })
+}

@@ -1,0 +1,76 @@
+//! Side chains as the main chain knows them: who is in each, and its anchors. Their own ledger
+//! is [`side`].
+
+mod actions {
+    pub(super) mod anchor;
+    pub(super) mod close;
+    pub(super) mod create;
+}
+pub(crate) mod query;
+pub mod side;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{ChainsAnchor, ChainsClose, ChainsCreate, Refusal, SideChain};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::keys::text;
+use crate::core::refuse::not_found;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::core::tree::Provable;
+
+const CHAINS: &[u8] = b"side-chain/";
+const ANCHORS: &[u8] = b"anchor/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "chains",
+    tables: &[&[CHAINS, ANCHORS]],
+    actions: &[
+        action::<ChainsAnchor>(),
+        action::<ChainsClose>(),
+        action::<ChainsCreate>(),
+    ],
+    facts: &[Source {
+        number: 37,
+        topic: "chains",
+        audience: Audience::Member(|_, event| match event {
+            Event::SideChain(it) => Whose::Circle(Circle::staff(&it.site_id)),
+            _ => Whose::Circle(Circle::default()),
+        }),
+        table: CHAINS,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    provable: &[Provable::for_officers(ANCHORS)],
+    blocks_site_removal: &[SiteBlocker::any(13, "a chain", |state, id| {
+        running(state).any(|one| one.site_id == id)
+    })],
+    ..Feature::NONE
+};
+
+fn fact(chain: SideChain) -> Fact {
+    Fact::new("chains", Event::SideChain(chain))
+}
+
+fn find(state: &dyn StateRead, name: &str) -> Result<SideChain, Refusal> {
+    tables::read(state, &text(CHAINS, name)).ok_or_else(|| unknown(name))
+}
+
+fn unknown(name: &str) -> Refusal {
+    not_found("chain", format!("There is no chain {name}."))
+}
+
+/// Those that are not closed.
+pub(crate) fn running(state: &dyn StateRead) -> impl Iterator<Item = SideChain> {
+    tables::rows(state, CHAINS).filter(|one: &SideChain| !one.closed)
+}
+
+fn save(scope: &mut Scope<'_>, chain: SideChain) -> String {
+    let name = chain.name.clone();
+    scope.put(text(CHAINS, &name), &chain);
+    scope.tell(fact(chain));
+    name
+}

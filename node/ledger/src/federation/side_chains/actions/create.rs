@@ -1,0 +1,106 @@
+//! `chains.create`
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::side;
+use dctrl_proto::v1::{ChainsCreate, Refusal, SideChain};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, exhausted, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::federation::side_chains;
+use crate::identity::nodes;
+use crate::identity::sites::rights;
+
+/// Each costs its nodes a store and some threads.
+const RUNNING_MAX: usize = 8;
+/// With those that are closed, whose folders stay.
+const ALL_MAX: usize = 256;
+
+impl Action for ChainsCreate {
+    type Plan = SideChain;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("name", &self.name)?;
+        ids::id("site_id", &self.site_id)?;
+        ensure((3..100).contains(&self.port_offset), || {
+            invalid(
+                "chain.port",
+                "port_offset",
+                "The offset of the port is 3 to 99.",
+            )
+        })?;
+        ensure(self.anchor_s <= 3_600, || {
+            invalid(
+                "chain.anchor",
+                "anchor_s",
+                "A chain is anchored once an hour at least.",
+            )
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SideChain, Refusal> {
+        let state = view.state;
+        rights::site(state, caller, Self::ACTION, &self.site_id)?;
+        ensure(
+            self.name != "main" && side_chains::find(state, &self.name).is_err(),
+            || {
+                invalid(
+                    "chain.name",
+                    "name",
+                    "A chain has this name, or has had it.",
+                )
+            },
+        )?;
+        self.nodes
+            .iter()
+            .try_for_each(|name| nodes::require_named(state, name))?;
+        let mut own = nodes::present(state).nodes;
+        own.retain(|one| self.nodes.is_empty() || self.nodes.contains(&nodes::row(one).name));
+        let running: Vec<_> = side_chains::running(state).collect();
+        ensure(
+            running.len() < RUNNING_MAX
+                && tables::walk(state, side_chains::CHAINS).count() < ALL_MAX,
+            || {
+                exhausted(
+                    "chain.count",
+                    format!(
+                        "{RUNNING_MAX} further chains run at most, and {ALL_MAX} are ever founded."
+                    ),
+                )
+            },
+        )?;
+        let shares = |other: &SideChain| {
+            own.iter()
+                .any(|one| other.names().contains(&nodes::row(one).name.as_str()))
+        };
+        if let Some(other) = running
+            .iter()
+            .find(|one| one.port_offset == self.port_offset && shares(one))
+        {
+            let message = format!(
+                "Chain {} has this port at one of the nodes: take another offset.",
+                other.name
+            );
+            return Err(invalid("chain.port", "port_offset", message));
+        }
+        Ok(SideChain {
+            name: self.name.clone(),
+            site_id: self.site_id.clone(),
+            id: side::id(&tables::meta(state).cluster, &self.name).to_vec(),
+            nodes: own,
+            port_offset: self.port_offset,
+            anchor_s: if self.anchor_s == 0 {
+                60
+            } else {
+                self.anchor_s
+            },
+            ..SideChain::default()
+        })
+    }
+
+    fn execute(self, chain: SideChain, scope: &mut Scope<'_>, _: &Caller) -> String {
+        side_chains::save(scope, chain)
+    }
+}

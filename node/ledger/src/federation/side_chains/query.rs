@@ -1,0 +1,105 @@
+//! What the nodes of further chains ask of the main one.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::side::anchor_key;
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Anchor, Refusal, SideChain};
+
+use super::{ANCHORS, find, unknown};
+use crate::StateRead;
+use crate::core::audience::{self, Reader};
+use crate::core::keys::text;
+use crate::core::refuse::ensure;
+use crate::core::tables;
+use crate::identity::machine_records;
+use crate::identity::sites::{self, rights};
+use crate::jobs::executors::{self, First};
+
+/// How much later than the one before it a successor anchors.
+const TURN_MS: u64 = 3_000;
+
+/// What a node is to do for a chain.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChainDuty {
+    /// The chain.
+    pub chain: SideChain,
+    /// The keys of the machines whose readings count, by their ids.
+    pub machines: BTreeMap<String, Vec<u8>>,
+    /// From when on it anchors new blocks.
+    pub anchor_ms: u64,
+    /// How long it leaves a block to the others, also where that time has passed.
+    pub wait_ms: u64,
+}
+
+/// The chains that the node with this key is part of, also those that are closed.
+#[must_use]
+pub fn chains_of(state: &dyn StateRead, key: &[u8]) -> Vec<ChainDuty> {
+    let duty = |chain: SideChain| {
+        let own = chain
+            .nodes
+            .iter()
+            .filter_map(|one| one.node.as_ref())
+            .find(|node| node.key == key)?;
+        let last = chain.anchor.clone().unwrap_or_default();
+        let wait_ms =
+            TURN_MS * executors::rank(state, &chain.names(), First::Drawn(last.height), &own.name)?;
+        let machines = if chain.closed {
+            Vec::new()
+        } else {
+            sites::machines_below(state, &chain.site_id)
+        };
+        Some(ChainDuty {
+            machines: machines
+                .into_iter()
+                .filter(|one| one.enabled)
+                .map(|one| (one.id, one.key))
+                .collect(),
+            anchor_ms: last.time_ms + 1000 * u64::from(chain.anchor_s) + wait_ms,
+            wait_ms,
+            chain,
+        })
+    };
+    tables::rows(state, super::CHAINS)
+        .filter_map(duty)
+        .collect()
+}
+
+/// Refuses who may not see what a machine has told a chain.
+///
+/// # Errors
+/// UNAUTH for strangers, and NOTFOUND as if there were no such chain.
+pub fn require_readings(
+    state: &dyn StateRead,
+    reader: &Reader,
+    name: &str,
+    machine_id: &str,
+) -> Result<(), Refusal> {
+    audience::require_known(reader)?;
+    let chain = find(state, name)?;
+    let reads = |id: &str, site: &str| rights::has(state, id, site, Permission::Read);
+    let may = match reader {
+        Reader::Officer => true,
+        Reader::Machine(id) => id == machine_id,
+        Reader::Staff(id) => {
+            reads(id, &chain.site_id)
+                || machine_records::find(state, machine_id).is_ok_and(|it| reads(id, &it.site))
+        }
+        Reader::Member(_) | Reader::Anybody => false,
+    };
+    ensure(may, || unknown(name))
+}
+
+/// The first anchor at this height of a chain or behind it.
+#[must_use]
+pub fn anchor_from(state: &dyn StateRead, name: &str, height: u64) -> Option<Anchor> {
+    let after = anchor_key(name, height.checked_sub(1)?);
+    let (key, value) = state
+        .scan(
+            &text(ANCHORS, &format!("{name}/")),
+            Some(after.as_bytes()),
+            1,
+        )
+        .pop()?;
+    Some(tables::decode(&key, &value))
+}

@@ -1,0 +1,185 @@
+//! What sites have nodes run for them, and the releases by which that changes.
+
+mod actions {
+    pub(super) mod publish;
+    pub(super) mod remove;
+    pub(super) mod report;
+    pub(super) mod set;
+    pub(super) mod undo;
+}
+mod manifest;
+pub(crate) mod query;
+mod releases;
+mod rollout;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::manifest::Cage;
+use dctrl_proto::v1::{
+    Addon, AddonHealth, AddonRemove, AddonReport, AddonSet, Refusal, ReleasePublish, ReleaseUndo,
+    ShownTo,
+};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::keys::text;
+use crate::core::refuse::not_found;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::{ids, tables};
+use crate::hosting::files;
+use crate::identity::nodes;
+
+const ADDONS: &[u8] = b"addon/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "addons",
+    tables: &[&[ADDONS], releases::TABLES, rollout::TABLES],
+    actions: &[
+        action::<AddonRemove>(),
+        action::<AddonReport>(),
+        action::<AddonSet>(),
+        action::<ReleasePublish>(),
+        action::<ReleaseUndo>(),
+    ],
+    facts: &[
+        Source {
+            number: 34,
+            topic: "addon",
+            audience: Audience::Member(|_, event| match event {
+                Event::Addon(it) => Whose::Circle(circle(it)),
+                _ => Whose::Circle(Circle::default()),
+            }),
+            table: ADDONS,
+            fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        },
+        releases::SOURCE,
+    ],
+    deadlines: &[&rollout::PATIENCE],
+    realign: lose_nodes,
+    blocks_site_removal: &[SiteBlocker::any(11, "add-ons", |state, id| {
+        !at(state, id).is_empty()
+    })],
+    ..Feature::NONE
+};
+
+fn circle(addon: &Addon) -> Circle {
+    let shown_to = if addon.has_pages {
+        addon.shown_to()
+    } else {
+        ShownTo::Staff
+    };
+    Circle {
+        members: vec![addon.publisher_id.clone()],
+        ..files::circle(&addon.site_id, shown_to)
+    }
+}
+
+fn fact(addon: Addon) -> Fact {
+    Fact::new("addon", Event::Addon(addon))
+}
+
+fn key(site_id: &str, id: &str) -> Vec<u8> {
+    text(ADDONS, &format!("{site_id}/{id}"))
+}
+
+fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
+    ids::id("site_id", site_id)?;
+    ids::id("id", id)
+}
+
+fn unknown(site_id: &str, id: &str) -> Refusal {
+    not_found(
+        "addon",
+        format!("Site {site_id} has no add-on {id} for you."),
+    )
+}
+
+fn find(state: &dyn StateRead, site_id: &str, id: &str) -> Result<Addon, Refusal> {
+    tables::read(state, &key(site_id, id)).ok_or_else(|| unknown(site_id, id))
+}
+
+pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Addon> {
+    tables::rows(state, &key(site_id, "")).collect()
+}
+
+/// Those that take a publisher's releases under this name.
+fn following(state: &dyn StateRead, publisher_id: &str, id: &str) -> Vec<Addon> {
+    tables::rows(state, ADDONS)
+        .filter(|one: &Addon| one.publisher_id == publisher_id && one.id == id)
+        .collect()
+}
+
+fn save(scope: &mut Scope<'_>, addon: &Addon) {
+    scope.put(key(&addon.site_id, &addon.id), addon);
+    scope.tell(fact(addon.clone()));
+}
+
+/// It is to run this release from now on.
+fn assign(scope: &mut Scope<'_>, addon: Addon, release: u64, release_before: u64) {
+    let addon = Addon {
+        release,
+        release_before,
+        health: AddonHealth::Starting.into(),
+        words: String::new(),
+        since_ms: scope.time_ms(),
+        ..addon
+    };
+    let has_pages = matches!(cage(scope, &addon), Some(Cage::Container(it)) if it.port > 0);
+    save(scope, &Addon { has_pages, ..addon });
+}
+
+fn cage(state: &dyn StateRead, addon: &Addon) -> Option<Cage> {
+    releases::of(state, addon)?.manifest?.cage
+}
+
+/// Whether a micro-VM of the site needs these bytes.
+pub(crate) fn boots_from(state: &dyn StateRead, site_id: &str, digest: &[u8]) -> bool {
+    at(state, site_id).iter().any(|one| matches!(cage(state, one), Some(Cage::MicroVm(it)) if it.kernel == digest || it.initrd == digest))
+}
+
+fn remove(scope: &mut Scope<'_>, addon: &Addon) {
+    scope.delete(key(&addon.site_id, &addon.id));
+    scope.tell(fact(Addon {
+        removed: true,
+        ..addon.clone()
+    }));
+    rollout::advance(scope, &addon.publisher_id, &addon.id);
+    releases::prune(scope, &addon.publisher_id, &addon.id);
+}
+
+/// A member has lost an office at a site by a decision, and runs nothing there any more.
+pub(crate) fn oust(scope: &mut Scope<'_>, site_id: &str, member_id: &str) {
+    let is_theirs = |one: &Addon| {
+        one.publisher_id == member_id
+            && crate::identity::sites::lineage(scope, &one.site_id).any(|site| site.id == site_id)
+    };
+    for addon in tables::rows(scope, ADDONS)
+        .filter(is_theirs)
+        .collect::<Vec<_>>()
+    {
+        remove(scope, &addon);
+    }
+}
+
+/// A node that is gone reports nothing.
+fn lose_nodes(scope: &mut Scope<'_>) {
+    let is_lost = |one: &Addon| {
+        one.health() != AddonHealth::Unavailable && nodes::require_named(scope, &one.node).is_err()
+    };
+    for addon in tables::rows(scope, ADDONS)
+        .filter(is_lost)
+        .collect::<Vec<_>>()
+    {
+        let words = "That node has left the federation: name another one.".to_owned();
+        save(
+            scope,
+            &Addon {
+                health: AddonHealth::Unavailable.into(),
+                words,
+                ..addon
+            },
+        );
+    }
+}

@@ -1,0 +1,78 @@
+//! `addon.set`: a site says where an add-on runs, and whose releases it takes.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Addon, AddonSet, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, exhausted};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::hosting::addons::{self, releases, rollout};
+use crate::hosting::files;
+use crate::identity::sites::{self, rights};
+use crate::identity::{members, nodes};
+
+const AT_A_SITE_MAX: usize = 20;
+/// Each node looks at all of them again and again.
+const ALL_MAX: usize = 200;
+
+impl Action for AddonSet {
+    type Plan = Addon;
+
+    fn check(&self) -> Result<(), Refusal> {
+        addons::check_ids(&self.site_id, &self.id)?;
+        ids::id("publisher_id", &self.publisher_id)?;
+        files::check_shown(self.shown_to)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Addon, Refusal> {
+        let state = view.state;
+        rights::site(state, caller, Self::ACTION, &self.site_id)?;
+        nodes::require_named(state, &self.node)?;
+        members::require(state, &self.publisher_id)?;
+        addons::find(state, &self.site_id, &self.id).or_else(|_| {
+            let top = |id: &str| sites::lineage(state, id).last().map(|site| site.id);
+            let (all, own): (Vec<Addon>, _) = (tables::rows(state, addons::ADDONS).collect(), top(&self.site_id));
+            let has_room = all.iter().filter(|one| top(&one.site_id) == own).count() < AT_A_SITE_MAX && all.len() < ALL_MAX;
+            ensure(has_room, || {
+                exhausted(
+                    "addon.count",
+                    format!(
+                        "A site and all below it have {AT_A_SITE_MAX} add-ons at most, and a federation {ALL_MAX}."
+                    ),
+                )
+            })?;
+            Ok(Addon::default())
+        })
+    }
+
+    fn execute(self, before: Addon, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let Self {
+            site_id,
+            id,
+            node,
+            publisher_id,
+            shown_to,
+        } = self;
+        let addon = Addon {
+            site_id,
+            id: id.clone(),
+            node,
+            publisher_id,
+            shown_to,
+            ..before.clone()
+        };
+        if addon.publisher_id != before.publisher_id {
+            let [release, earlier] = releases::last_done(scope, &addon, u64::MAX);
+            addons::assign(scope, addon, release, earlier);
+            rollout::advance(scope, &before.publisher_id, &id);
+            releases::prune(scope, &before.publisher_id, &id);
+        } else if addon.node == before.node {
+            addons::save(scope, &addon);
+        } else {
+            addons::assign(scope, addon, before.release, before.release_before);
+        }
+        id
+    }
+}

@@ -1,0 +1,75 @@
+//! Reads of add-ons, for the nodes that run them.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::manifest::Cage;
+use dctrl_proto::v1::{Addon, Refusal, Release, ReleaseName};
+
+use super::{ADDONS, check_ids, find, releases, unknown};
+use crate::StateRead;
+use crate::core::audience::Reader;
+use crate::core::refuse::not_found;
+use crate::core::tables;
+use crate::hosting::files::query::opens;
+use crate::identity::visibility;
+
+/// Those that a node is to run, each with its release.
+#[must_use]
+pub fn addons_of(state: &dyn StateRead, node: &str) -> Vec<(Addon, Release)> {
+    let own = tables::rows(state, ADDONS).filter(|one: &Addon| one.node == node);
+    own.filter_map(|one| releases::of(state, &one).map(|release| (one, release)))
+        .collect()
+}
+
+/// One whose pages the reader may open.
+///
+/// # Errors
+/// NOTFOUND also for one that is not for this reader.
+pub fn addon(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &str,
+    id: &str,
+) -> Result<Addon, Refusal> {
+    check_ids(site_id, id)?;
+    let addon = find(state, site_id, id)?;
+    opens(state, reader, site_id, addon.shown_to())
+        .then_some(addon)
+        .ok_or_else(|| unknown(site_id, id))
+}
+
+/// # Errors
+/// NOTFOUND also for a release that the reader does not see.
+pub fn build_log(
+    state: &dyn StateRead,
+    reader: &Reader,
+    name: &ReleaseName,
+) -> Result<String, Refusal> {
+    let release = releases::find(state, &name.publisher_id, &name.addon_id, name.number);
+    let release =
+        release.filter(|it| visibility::shows(state, reader, || releases::fact(it.clone())));
+    Ok(releases::log(
+        state,
+        &release.ok_or_else(|| not_found("release", "There is no such release for you."))?,
+    ))
+}
+
+/// The digests that a node's micro-VMs boot from, or would after a rollback.
+#[must_use]
+pub fn booted_at(state: &dyn StateRead, node: &str) -> BTreeSet<Vec<u8>> {
+    let mut all = BTreeSet::new();
+    for addon in tables::rows(state, ADDONS).filter(|one: &Addon| one.node == node) {
+        for release in [addon.release, addon.release_before] {
+            if let Some(Cage::MicroVm(it)) = super::cage(
+                state,
+                &Addon {
+                    release,
+                    ..addon.clone()
+                },
+            ) {
+                all.extend([it.kernel, it.initrd]);
+            }
+        }
+    }
+    all
+}

@@ -1,0 +1,148 @@
+//! The names of a site's files. Nodes have the bytes.
+
+mod actions {
+    pub(super) mod put;
+    pub(super) mod remove;
+}
+pub(crate) mod query;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{FilePut, FileRemove, Refusal, ShownTo, SiteFile};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::index::{Derived, Index};
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, exhausted, invalid, not_found};
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::{ids, tables};
+use crate::identity::sites;
+
+const FILES: &[u8] = b"file/";
+const NAME_BYTES_MAX: usize = 120;
+const FILE_BYTES_MAX: u64 = 64 << 20;
+/// Of a site without a parent and all below it, so that a new site brings no new room.
+const QUOTA_BYTES: u64 = 1 << 30;
+const QUOTA_FILES: usize = 2_000;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "files",
+    tables: &[&[FILES]],
+    actions: &[action::<FilePut>(), action::<FileRemove>()],
+    facts: &[Source {
+        number: 33,
+        topic: "file",
+        audience: Audience::Member(|_, event| match event {
+            Event::File(it) => Whose::Circle(circle(&it.site_id, it.shown_to())),
+            _ => Whose::Circle(Circle::default()),
+        }),
+        table: FILES,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    derived: &[Derived::Index(&BY_DIGEST)],
+    blocks_site_removal: &[SiteBlocker::any(12, "files", exist_at)],
+    ..Feature::NONE
+};
+
+/// Files by the digest of their bytes, in hexadecimal.
+pub(crate) static BY_DIGEST: Index = Index {
+    name: "files-by-digest",
+    table: FILES,
+    groups: |key, value| vec![hex::encode(tables::decode::<SiteFile>(key, value).digest)],
+};
+
+/// Who is told of something. What everybody may open is found by its link.
+pub(crate) fn circle(site_id: &str, shown_to: ShownTo) -> Circle {
+    match shown_to {
+        ShownTo::Staff => Circle::staff(site_id),
+        ShownTo::Members | ShownTo::Everybody => Circle::people(site_id),
+    }
+}
+
+pub(crate) fn check_shown(shown_to: i32) -> Result<(), Refusal> {
+    ensure(ShownTo::try_from(shown_to).is_ok(), || {
+        invalid(
+            "shown_to",
+            "shown_to",
+            "It is shown to Staff, Members or Everybody.",
+        )
+    })
+}
+
+fn fact(file: SiteFile) -> Fact {
+    Fact::new("file", Event::File(file))
+}
+
+fn key(site_id: &str, name: &str) -> Vec<u8> {
+    text(FILES, &format!("{site_id}/{name}"))
+}
+
+fn check_name(site_id: &str, name: &str) -> Result<(), Refusal> {
+    ids::id("site_id", site_id)?;
+    let is_plain = !name.starts_with('.') && name.trim() == name && !name.contains(['/', '\\']);
+    ensure(
+        (1..=NAME_BYTES_MAX).contains(&name.len()) && is_plain,
+        || {
+            invalid(
+                "file.name",
+                "name",
+                format!(
+                    "A name has 1 to {NAME_BYTES_MAX} bytes, no folder, and no dot at its beginning."
+                ),
+            )
+        },
+    )?;
+    ids::text("name", name)
+}
+
+fn unknown(site_id: &str, name: &str) -> Refusal {
+    not_found(
+        "file",
+        format!("Site {site_id} has no file {name} for you."),
+    )
+}
+
+fn find(state: &dyn StateRead, site_id: &str, name: &str) -> Result<SiteFile, Refusal> {
+    tables::read(state, &key(site_id, name)).ok_or_else(|| unknown(site_id, name))
+}
+
+pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
+    !state.scan(&key(site_id, ""), None, 1).is_empty()
+}
+
+/// Refuses so many bytes under a name, where they do not fit.
+fn require_room(
+    state: &dyn StateRead,
+    site_id: &str,
+    name: &str,
+    bytes: u64,
+) -> Result<(), Refusal> {
+    let top = sites::lineage(state, site_id).last().unwrap_or_default();
+    let (mut used, mut count) = (bytes, 1);
+    for site in sites::subtree(state, &top.id) {
+        for file in tables::rows::<SiteFile>(state, &key(&site.id, "")) {
+            if file.site_id != site_id || file.name != name {
+                (used, count) = (used + file.bytes, count + 1);
+            }
+        }
+    }
+    ensure(used <= QUOTA_BYTES && count <= QUOTA_FILES, || {
+        exhausted(
+            "file.quota",
+            format!(
+                "A site and all below it have room for {} MiB in {QUOTA_FILES} files: remove some.",
+                QUOTA_BYTES >> 20
+            ),
+        )
+    })
+}
+
+fn tell_gone(scope: &mut Scope<'_>, file: SiteFile) {
+    scope.tell(fact(SiteFile {
+        removed: true,
+        ..file
+    }));
+}

@@ -1,0 +1,67 @@
+//! `file.put`: a name for bytes.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{FilePut, Refusal, SiteFile};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::hosting::files;
+use crate::identity::nodes;
+use crate::identity::sites::rights;
+
+impl Action for FilePut {
+    type Plan = ();
+
+    fn check(&self) -> Result<(), Refusal> {
+        files::check_name(&self.site_id, &self.name)?;
+        files::check_shown(self.shown_to)?;
+        ids::bytes32("digest", &self.digest)?;
+        ids::text("media_type", &self.media_type)?;
+        ensure((1..=files::FILE_BYTES_MAX).contains(&self.bytes), || {
+            invalid("file.bytes", "bytes", "A file has 1 byte to 64 MiB.")
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+        rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
+        nodes::require_named(view.state, &self.node)?;
+        files::require_room(view.state, &self.site_id, &self.name, self.bytes)
+    }
+
+    fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
+        // Who may see it no more is told that it is gone.
+        if let Ok(before) = files::find(scope, &self.site_id, &self.name)
+            && before.shown_to != self.shown_to
+        {
+            files::tell_gone(scope, before);
+        }
+        let Self {
+            site_id,
+            name,
+            digest,
+            bytes,
+            media_type,
+            node,
+            shown_to,
+        } = self;
+        let put_by = caller.member_id().unwrap_or_default().to_owned();
+        let file = SiteFile {
+            site_id,
+            name: name.clone(),
+            digest,
+            bytes,
+            media_type,
+            node,
+            shown_to,
+            put_by,
+            time_ms: scope.time_ms(),
+            removed: false,
+        };
+        scope.put(files::key(&file.site_id, &name), &file);
+        scope.tell(files::fact(file));
+        name
+    }
+}

@@ -1,0 +1,61 @@
+//! Who may open and bring files, and which the nodes have to keep.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Refusal, ShownTo, SiteFile};
+
+use super::{FILES, check_name, find, require_room, unknown};
+use crate::StateRead;
+use crate::core::audience::Reader;
+use crate::core::tables;
+use crate::identity::sites::rights;
+
+/// Whether a reader may open what a site shows so.
+pub(crate) fn opens(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &str,
+    shown_to: ShownTo,
+) -> bool {
+    match (reader, shown_to) {
+        (Reader::Officer, _) | (_, ShownTo::Everybody) => true,
+        (Reader::Staff(id), ShownTo::Staff) => rights::has(state, id, site_id, Permission::Read),
+        (Reader::Staff(id) | Reader::Member(id), ShownTo::Members) => {
+            rights::belongs(state, id, site_id)
+        }
+        _ => false,
+    }
+}
+
+/// # Errors
+/// NOTFOUND also for one that is not for this reader.
+pub fn file(
+    state: &dyn StateRead,
+    reader: &Reader,
+    site_id: &str,
+    name: &str,
+) -> Result<SiteFile, Refusal> {
+    check_name(site_id, name)?;
+    let file = find(state, site_id, name)?;
+    opens(state, reader, site_id, file.shown_to())
+        .then_some(file)
+        .ok_or_else(|| unknown(site_id, name))
+}
+
+/// Of all sites.
+pub fn files(state: &dyn StateRead) -> impl Iterator<Item = SiteFile> {
+    tables::rows(state, FILES)
+}
+
+/// Whether `file.put` would take so many bytes, whoever signs it.
+///
+/// # Errors
+/// The name, or the quota.
+pub fn file_fits(
+    state: &dyn StateRead,
+    site_id: &str,
+    name: &str,
+    bytes: u64,
+) -> Result<(), Refusal> {
+    check_name(site_id, name)?;
+    require_room(state, site_id, name, bytes)
+}

@@ -1,0 +1,91 @@
+//! A site's inbox, sent to a URL.
+//!
+//! A webhook is a cursor in the log. A node takes it for a while and reports each event before it
+//! sends the next. So events arrive in their order, and a sender that dies leaves one in doubt.
+
+mod actions {
+    pub(super) mod report;
+    pub(super) mod set;
+    pub(super) mod switch;
+    pub(super) mod take;
+}
+pub(crate) mod query;
+
+use dctrl_proto::v1::{Refusal, Webhook, WebhookReport, WebhookSet, WebhookSwitch, WebhookTake};
+
+use crate::StateRead;
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::keys::text;
+use crate::core::refuse::not_found;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::{ids, tables};
+use crate::identity::nodes;
+
+const WEBHOOKS: &[u8] = b"webhook/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "webhooks",
+    tables: &[&[WEBHOOKS]],
+    actions: &[
+        action::<WebhookReport>(),
+        action::<WebhookSet>(),
+        action::<WebhookSwitch>(),
+        action::<WebhookTake>(),
+    ],
+    blocks_site_removal: &[SiteBlocker::any(9, "webhooks", |state, id| {
+        !at(state, id).is_empty()
+    })],
+    ..Feature::NONE
+};
+
+fn key(site_id: &str, id: &str) -> Vec<u8> {
+    text(WEBHOOKS, &format!("{site_id}/{id}"))
+}
+
+fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
+    ids::id("site_id", site_id)?;
+    ids::id("id", id)
+}
+
+fn find(state: &dyn StateRead, site_id: &str, id: &str) -> Result<Webhook, Refusal> {
+    tables::read(state, &key(site_id, id))
+        .ok_or_else(|| not_found("webhook", format!("Site {site_id} has no webhook {id}.")))
+}
+
+pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Webhook> {
+    tables::rows(state, &key(site_id, "")).collect()
+}
+
+fn save(scope: &mut Scope<'_>, hook: Webhook) -> String {
+    scope.put(key(&hook.site_id, &hook.id), &hook);
+    hook.id
+}
+
+/// Whether a node of this name has this CURVE key now.
+fn can_unwrap(state: &dyn StateRead, name: &str, curve_key: &[u8]) -> bool {
+    let roster = nodes::present(state);
+    roster
+        .nodes
+        .iter()
+        .map(nodes::row)
+        .any(|node| node.name == name && node.curve_key == curve_key)
+}
+
+/// The nodes that can sign for it.
+fn ring<'h>(state: &dyn StateRead, hook: &'h Webhook) -> Vec<&'h str> {
+    let able = hook
+        .senders
+        .iter()
+        .filter(|wrap| can_unwrap(state, &wrap.node, &wrap.key));
+    able.map(|wrap| wrap.node.as_str()).collect()
+}
+
+/// An operator has changed it: it is tried at once, but not while a node may still be sending.
+fn renew(hook: &mut Webhook) {
+    hook.failures = 0;
+    if !hook.taken {
+        hook.turn += 1;
+        hook.due_ms = 0;
+    }
+}

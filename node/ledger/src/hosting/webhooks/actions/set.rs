@@ -1,0 +1,98 @@
+//! `webhook.set`: a new one, or another URL, other topics or another secret.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::position::Cursor;
+use dctrl_proto::topic::check_patterns;
+use dctrl_proto::v1::{Refusal, Webhook, WebhookSet};
+use dctrl_proto::webhook::check_url;
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, exhausted, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::tables;
+use crate::hosting::webhooks;
+use crate::identity::sites::rights;
+
+const AT_A_SITE_MAX: usize = 10;
+/// Each node looks at all of them with every block.
+const ALL_MAX: usize = 200;
+const WRAPPED_BYTES: usize = 80;
+
+impl Action for WebhookSet {
+    type Plan = Option<Webhook>;
+
+    fn check(&self) -> Result<(), Refusal> {
+        webhooks::check_ids(&self.site_id, &self.id)?;
+        check_url(&self.url)?;
+        check_patterns(&self.topics)?;
+        let mut seen = BTreeSet::new();
+        let are_good = self
+            .senders
+            .iter()
+            .all(|wrap| wrap.wrapped.len() == WRAPPED_BYTES && seen.insert(&wrap.node));
+        ensure(are_good, || {
+            invalid(
+                "webhook.senders",
+                "senders",
+                "Each sender stands there once, with a sealed box of 80 bytes.",
+            )
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let state = view.state;
+        rights::site(state, caller, Self::ACTION, &self.site_id)?;
+        ensure(
+            self.senders
+                .iter()
+                .all(|wrap| webhooks::can_unwrap(state, &wrap.node, &wrap.key)),
+            || {
+                precond(
+                    "webhook.senders",
+                    "A sender is no node of the federation, or has another key now.",
+                )
+            },
+        )?;
+        if let Ok(before) = webhooks::find(state, &self.site_id, &self.id) {
+            return Ok(Some(before));
+        }
+        ensure(!self.senders.is_empty(), || {
+            precond(
+                "webhook.senders",
+                "A new webhook needs a secret for its senders: `dctrl webhooks set` makes one.",
+            )
+        })?;
+        let has_room = webhooks::at(state, &self.site_id).len() < AT_A_SITE_MAX
+            && tables::walk(state, webhooks::WEBHOOKS).count() < ALL_MAX;
+        ensure(has_room, || {
+            exhausted(
+                "webhook.count",
+                format!("A site has {AT_A_SITE_MAX} webhooks at most, and a federation {ALL_MAX}."),
+            )
+        })?;
+        Ok(None)
+    }
+
+    fn execute(self, before: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let mut hook = before.unwrap_or_else(|| {
+            let mut fresh = Webhook {
+                site_id: self.site_id,
+                id: self.id,
+                ..Webhook::default()
+            };
+            fresh.pass(Cursor::end_of(scope.height()));
+            // No turn of one that had this name before.
+            fresh.turn = scope.height() << 20;
+            fresh
+        });
+        (hook.url, hook.topics) = (self.url, self.topics);
+        if !self.senders.is_empty() {
+            hook.senders = self.senders;
+        }
+        webhooks::renew(&mut hook);
+        webhooks::save(scope, hook)
+    }
+}

@@ -1,0 +1,49 @@
+//! `webhook.switch`: pause, go on, or remove.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::position::Cursor;
+use dctrl_proto::v1::{Refusal, Webhook, WebhookStep, WebhookSwitch};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::hosting::webhooks;
+use crate::identity::sites::rights;
+
+impl Action for WebhookSwitch {
+    type Plan = Webhook;
+
+    fn check(&self) -> Result<(), Refusal> {
+        webhooks::check_ids(&self.site_id, &self.id)?;
+        ensure(self.step() != WebhookStep::Unspecified, || {
+            invalid(
+                "webhook.step",
+                "step",
+                "The step is Pause, Resume, Skip or Remove.",
+            )
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Webhook, Refusal> {
+        rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
+        webhooks::find(view.state, &self.site_id, &self.id)
+    }
+
+    fn execute(self, mut hook: Webhook, scope: &mut Scope<'_>, _: &Caller) -> String {
+        match self.step() {
+            WebhookStep::Remove => {
+                scope.delete(webhooks::key(&self.site_id, &self.id));
+                return self.id;
+            }
+            WebhookStep::Skip => {
+                hook.pass(Cursor::end_of(scope.height()));
+                hook.trouble.clear();
+            }
+            _ => {}
+        }
+        hook.paused = self.step() == WebhookStep::Pause;
+        webhooks::renew(&mut hook);
+        webhooks::save(scope, hook)
+    }
+}

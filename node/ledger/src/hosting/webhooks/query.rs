@@ -1,0 +1,68 @@
+//! Reads of webhooks, for their sites and for the nodes that send.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{ListWebhooksRequest, Refusal, Webhook, WebhookList};
+use dctrl_proto::webhook::TURN_MS;
+
+use super::{WEBHOOKS, ring};
+use crate::StateRead;
+use crate::core::audience::{self, Reader};
+use crate::core::refuse::{denied, ensure};
+use crate::core::tables;
+use crate::identity::sites::rights;
+use crate::jobs::executors::{self, First};
+
+/// Those of a site. A URL may be all that guards its receiver, so staff does not see them.
+///
+/// # Errors
+/// DENIED for who does not manage the site, whether there is one or not.
+pub fn webhooks(
+    state: &dyn StateRead,
+    reader: &Reader,
+    asked: &ListWebhooksRequest,
+) -> Result<WebhookList, Refusal> {
+    audience::require_known(reader)?;
+    let manages = matches!(reader, Reader::Staff(id) if rights::has(state, id, &asked.site_id, Permission::Manage));
+    ensure(manages || *reader == Reader::Officer, || {
+        denied(
+            "reader.role",
+            "Webhooks are shown to who manages their site.",
+        )
+    })?;
+    let mut webhooks = super::at(state, &asked.site_id);
+    for hook in &mut webhooks {
+        hook.senders
+            .retain(|wrap| super::can_unwrap(state, &wrap.node, &wrap.key));
+    }
+    Ok(WebhookList {
+        height: tables::meta(state).height,
+        webhooks,
+    })
+}
+
+/// The webhooks that a node may send, each with how long it leaves a due event to the others.
+///
+/// The senders stand in a ring. First is who has sent last, or the next if that one has failed or
+/// fallen silent; of a new webhook, its height elects one.
+#[must_use]
+pub fn webhooks_of(state: &dyn StateRead, node: &str) -> Vec<(Webhook, u64)> {
+    let with_wait = |hook: Webhook| {
+        let first = First::Last {
+            node: &hook.sender,
+            has_failed: hook.taken || hook.failures > 0,
+            or: hook.after_height,
+        };
+        let rank = executors::rank(state, &ring(state, &hook), first, node)?;
+        Some((hook, rank * TURN_MS))
+    };
+    tables::rows(state, WEBHOOKS)
+        .filter(|hook: &Webhook| !hook.paused)
+        .filter_map(with_wait)
+        .collect()
+}
+
+/// One, as it is.
+#[must_use]
+pub fn webhook(state: &dyn StateRead, site_id: &str, id: &str) -> Option<Webhook> {
+    super::find(state, site_id, id).ok()
+}

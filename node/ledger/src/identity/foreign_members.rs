@@ -1,0 +1,76 @@
+//! Members who belong to a partner federation, and what is refused to them here.
+//!
+//! `federation::partners` writes these records and lists the table.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Guest, Member, Refusal};
+
+use crate::StateRead;
+use crate::core::keys::text;
+use crate::core::refuse::{denied, ensure};
+use crate::core::tables;
+use crate::identity::members;
+use crate::identity::sites::rights;
+
+pub(crate) const FOREIGN: &[u8] = b"partner-member/";
+
+/// Of a member who is none of ours: the key of the guest, or nothing for a partner itself.
+pub(crate) fn key(member_id: &str) -> Vec<u8> {
+    text(FOREIGN, member_id)
+}
+
+/// The guest record of a member, if they are a guest.
+pub(crate) fn guest(state: &dyn StateRead, member_id: &str) -> Option<Guest> {
+    tables::read(
+        state,
+        &state.get(&key(member_id)).filter(|key| !key.is_empty())?,
+    )
+}
+
+/// Whether a member is a guest, or stands for a partner.
+pub(crate) fn is_foreign(state: &dyn StateRead, member_id: &str) -> bool {
+    state.get(&key(member_id)).is_some()
+}
+
+/// Refuses to give such a one what only our members have.
+pub(crate) fn require_ours(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+    ensure(!is_foreign(state, member_id), || {
+        denied(
+            "guest.foreign",
+            format!(
+                "{member_id} is of another federation, and gets money and roles by its contract only."
+            ),
+        )
+    })
+}
+
+/// Refuses a guest's purse where they are not welcome.
+pub(crate) fn require_welcome(
+    state: &dyn StateRead,
+    member_id: &str,
+    site_id: &str,
+) -> Result<(), Refusal> {
+    let may =
+        !is_foreign(state, member_id) || rights::has(state, member_id, site_id, Permission::Tab);
+    ensure(may, || {
+        denied(
+            "guest.welcome",
+            "This site is not open to your federation now, or it does not vouch for you.",
+        )
+    })
+}
+
+/// A guest with one more device. Where there is no room, it takes the place of the first one.
+pub(crate) fn with_key(mut member: Member, key: &[u8], time_ms: u64) -> Member {
+    if member.key.is_empty() || member.keys.len() + 1 >= members::KEYS_MAX {
+        member.key = key.to_vec();
+    } else {
+        member.keys.push(dctrl_proto::v1::MemberKey {
+            key: key.to_vec(),
+            label: "from home".to_owned(),
+            since_ms: time_ms,
+            ..Default::default()
+        });
+    }
+    member
+}

@@ -1,0 +1,168 @@
+//! `invitation.accept`: become a member, or get further roles.
+
+use dctrl_proto::member_key::{invitation_id, invitation_proof_bytes};
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{
+    FederationPart, InvitationAccept, Member, MemberStatus, Refusal, SiteMember,
+};
+
+use crate::core::caller::{Caller, Principal, limits};
+use crate::core::keys::text;
+use crate::core::refuse::{denied, ensure, exists, unauth};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{decided, ids, public_key, signatures, tables};
+use crate::identity::invitations::{self, ACCEPTED, issue};
+use crate::identity::members::{self, all_keys};
+use crate::identity::sites::{people, rights};
+use crate::identity::{club_records, foreign_members};
+
+/// Who somebody is afterwards.
+pub(crate) struct Joined {
+    member: Member,
+    at_site: Option<SiteMember>,
+}
+
+fn accepted(caller: &Caller, member_id: &str) -> Vec<u8> {
+    text(
+        ACCEPTED,
+        &format!("{}/{member_id}", invitation_id(&caller.key)),
+    )
+}
+
+/// Whether the invitation gives a member whom a club has listed their first key: it names them,
+/// and is of somebody who looks after that club's people.
+fn is_first_key(view: &View<'_>, caller: &Caller, member: &Member) -> bool {
+    let issued = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
+    let site_id = club_records::site_of(view.state, &member.id);
+    member.key.is_empty()
+        && member.status() == MemberStatus::Active
+        && member.roles == ["member"]
+        && issued
+            .invitation
+            .is_some_and(|one| one.member_id == member.id)
+        && rights::has(view.state, &issued.made_by, &site_id, Permission::People)
+}
+
+fn newcomer(
+    view: &View<'_>,
+    caller: &Caller,
+    accept: &InvitationAccept,
+) -> Result<Member, Refusal> {
+    let issued = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
+    let is_guest = issue::is_of_guest(
+        view.state,
+        &issued.made_by,
+        &issued.invitation.unwrap_or_default(),
+    );
+    let listed = members::find(view.state, &accept.member_id);
+    ensure(
+        is_guest
+            || listed
+                .as_ref()
+                .is_none_or(|one| is_first_key(view, caller, one)),
+        || {
+            exists(
+                "member.id",
+                "Somebody has this id already: choose another one.",
+            )
+        },
+    )?;
+    ensure(Principal::find(view.state, &accept.key).is_none(), || {
+        exists(
+            "member.key",
+            "This key is a member's already: accept with that id.",
+        )
+    })?;
+    if let Some(guest) = listed.filter(|_| is_guest) {
+        return Ok(foreign_members::with_key(guest, &accept.key, view.time_ms));
+    }
+    Ok(Member {
+        id: accept.member_id.clone(),
+        name: accept.name.clone(),
+        key: accept.key.clone(),
+        roles: vec!["member".to_owned()],
+        status: MemberStatus::Active.into(),
+        keys: Vec::new(),
+    })
+}
+
+impl Action for InvitationAccept {
+    /// Nothing for who has accepted before.
+    type Plan = Option<Joined>;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)?;
+        ids::name("name", &self.name)?;
+        public_key::check("key", &self.key)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let (state, id) = (view.state, &self.member_id);
+        let bytes = invitation_proof_bytes(&tables::meta(state).cluster, &caller.key, id);
+        ensure(signatures::holds(&self.key, &bytes, &self.proof), || {
+            unauth(
+                "key.proof",
+                "The key has not signed that it accepts this invitation.",
+            )
+        })?;
+        let known = members::find(state, id).filter(|member| {
+            all_keys(member).any(|key| *key == self.key) && limits(member, &self.key).is_none()
+        });
+        ensure(
+            known
+                .iter()
+                .all(|member| member.status() == MemberStatus::Active),
+            || {
+                denied(
+                    "member.status",
+                    "Your membership is not active: ask an operator.",
+                )
+            },
+        )?;
+        if known.is_some() && state.get(&accepted(caller, id)).is_some() {
+            return Ok(None);
+        }
+        decided::require_running(view, FederationPart::SignIns)?;
+        let invitation = issue::open_invitation(state, &caller.key, view.time_ms)?;
+        ensure(
+            invitation.member_id.is_empty() || invitation.member_id == *id,
+            || {
+                denied(
+                    "invitation.other",
+                    "This invitation is meant for somebody else.",
+                )
+            },
+        )?;
+
+        if invitation.operator || !invitation.site_id.is_empty() {
+            foreign_members::require_ours(state, id)?;
+        }
+        let mut member = known.map_or_else(|| newcomer(view, caller, self), Ok)?;
+        if invitation.operator && !member.roles.iter().any(|role| role == "operator") {
+            member.roles.push("operator".to_owned());
+        }
+        let mut at_site = None;
+        if !invitation.site_id.is_empty() {
+            let mut row = people::with(state, &invitation.site_id, id, &invitation.roles);
+            row.home |= people::home(state, id).is_empty();
+            people::require_fit(state, &row)?;
+            at_site = Some(row);
+        }
+        Ok(Some(Joined { member, at_site }))
+    }
+
+    fn execute(self, joined: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        if let Some(Joined { member, at_site }) = joined {
+            members::save(scope, member);
+            if let Some(row) = at_site {
+                people::save(scope, row);
+            }
+            let mut issued = tables::must(invitations::find(scope, &invitation_id(&caller.key)));
+            issued.used += 1;
+            invitations::save(scope, issued);
+            scope.put_bytes(accepted(caller, &self.member_id), &[]);
+        }
+        self.member_id
+    }
+}

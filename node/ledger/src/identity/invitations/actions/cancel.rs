@@ -1,0 +1,32 @@
+//! `invitation.cancel`: an invitation lets nobody in any more.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{InvitationCancel, IssuedInvitation, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::invitations;
+use crate::identity::sites::rights;
+
+impl Action for InvitationCancel {
+    type Plan = IssuedInvitation;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("invitation_id", &self.invitation_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<IssuedInvitation, Refusal> {
+        let issued = invitations::find(view.state, &self.invitation_id)?;
+        let site = issued.invitation.as_ref().map_or("", |one| &one.site_id);
+        rights::require(view.state, caller, Self::ACTION, site)?;
+        Ok(issued)
+    }
+
+    fn execute(self, mut issued: IssuedInvitation, scope: &mut Scope<'_>, _: &Caller) -> String {
+        issued.cancelled = true;
+        invitations::save(scope, issued);
+        self.invitation_id
+    }
+}

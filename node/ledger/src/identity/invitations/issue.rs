@@ -1,0 +1,146 @@
+//! When an invitation can be made, and as long as what it holds.
+
+use dctrl_proto::member_key::invitation_id;
+use dctrl_proto::site::{Permission, is_office};
+use dctrl_proto::v1::{Invitation, IssuedInvitation, MemberStatus, Refusal};
+
+use crate::StateRead;
+use crate::core::caller::{Principal, hold_key};
+use crate::core::money::DAY_MS;
+use crate::core::refuse::{denied, ensure, exists, invalid, precond};
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, public_key};
+use crate::identity::sites::{people, rights};
+use crate::identity::{foreign_members, invitations, members};
+
+/// People whom one invitation lets in.
+const USES_MAX: u32 = 1000;
+/// How long it is good at most.
+const AHEAD_MS_MAX: u64 = 366 * DAY_MS;
+
+/// Refuses what is wrong in itself.
+pub(super) fn check(invitation: &Invitation) -> Result<(), Refusal> {
+    public_key::check("invitation.key", &invitation.key)?;
+    ids::id_or_none("invitation.site_id", &invitation.site_id)?;
+    ids::id_or_none("invitation.member_id", &invitation.member_id)?;
+    people::check_roles("invitation.roles", &invitation.roles)?;
+    ensure(
+        invitation.site_id.is_empty() == invitation.roles.is_empty(),
+        || {
+            invalid(
+                "invitation.roles",
+                "invitation.roles",
+                "Name a site and roles there, or neither.",
+            )
+        },
+    )?;
+    let most = if invitation.member_id.is_empty() {
+        USES_MAX
+    } else {
+        1
+    };
+    ensure((1..=most).contains(&invitation.uses), || {
+        let message = format!("It is for 1 to {USES_MAX} people, and for one if it names them.");
+        invalid("invitation.uses", "invitation.uses", message)
+    })
+}
+
+/// Refuses what cannot be made now, by whomever.
+pub(crate) fn require_new(view: &View<'_>, invitation: &Invitation) -> Result<(), Refusal> {
+    let ahead_ms = invitation.expires_at_ms.saturating_sub(view.time_ms);
+    ensure((1..=AHEAD_MS_MAX).contains(&ahead_ms), || {
+        precond(
+            "invitation.expiry",
+            "An invitation ends later than now, and within a year.",
+        )
+    })?;
+    let is_free = Principal::find(view.state, &invitation.key).is_none()
+        && invitations::find(view.state, &invitation_id(&invitation.key)).is_err();
+    ensure(is_free, || {
+        exists("invitation.key", "This code is in use already.")
+    })
+}
+
+/// Refuses what the operators cannot decide on.
+pub(crate) fn check_decided(view: &View<'_>, invitation: &Invitation) -> Result<(), Refusal> {
+    check(invitation)?;
+    let fits =
+        invitation.operator && !invitation.member_id.is_empty() && invitation.site_id.is_empty();
+    ensure(fits, || {
+        let message = "A decision invites one operator, by their id and to no site.";
+        invalid("invitation.operator", "decision.kind.invitation", message)
+    })?;
+    require_new(view, invitation)
+}
+
+/// What it takes at the invitation's site to make it.
+pub(super) fn permission(invitation: &Invitation) -> Permission {
+    match invitation.roles.iter().any(|role| is_office(role)) {
+        true => Permission::People,
+        false => Permission::Invite,
+    }
+}
+
+/// Whether it is the one by which a partner's member lets a device in here.
+pub(super) fn is_of_guest(state: &dyn StateRead, made_by: &str, invitation: &Invitation) -> bool {
+    invitation.member_id == made_by && foreign_members::guest(state, made_by).is_some()
+}
+
+/// Makes it, and says its id.
+pub(crate) fn carry_out(scope: &mut Scope<'_>, invitation: Invitation, made_by: &str) -> String {
+    let id = invitation_id(&invitation.key);
+    hold_key(
+        scope,
+        &Principal::Invitation(id.clone()),
+        &[],
+        &invitation.key,
+    );
+    let issued = IssuedInvitation {
+        id: id.clone(),
+        invitation: Some(invitation),
+        made_by: made_by.to_owned(),
+        ..IssuedInvitation::default()
+    };
+    invitations::save(scope, issued);
+    id
+}
+
+/// The invitation with this key, if somebody can accept it at `time_ms`.
+///
+/// # Errors
+/// That there is none, or why it has ended.
+pub fn open_invitation(
+    state: &dyn StateRead,
+    key: &[u8],
+    time_ms: u64,
+) -> Result<Invitation, Refusal> {
+    let issued = invitations::find(state, &invitation_id(key))?;
+    let invitation = issued.invitation.filter(|one| one.key == key);
+    let invitation = invitation.ok_or_else(invitations::unknown)?;
+    let ended = |rule, how| precond(rule, format!("This invitation {how}: ask for a new one."));
+    ensure(!issued.cancelled, || {
+        ended("invitation.cancelled", "was taken back")
+    })?;
+    ensure(issued.used < invitation.uses, || {
+        ended("invitation.used", "has been used")
+    })?;
+    ensure(time_ms < invitation.expires_at_ms, || {
+        ended("invitation.expired", "has expired")
+    })?;
+    // Who has lost a right cannot come back by an invitation that they made before.
+    let stands =
+        members::find(state, &issued.made_by).is_some_and(|by| match invitation.site_id.as_str() {
+            "" => members::is_operator(&by) || is_of_guest(state, &issued.made_by, &invitation),
+            site => {
+                by.status() == MemberStatus::Active
+                    && rights::has(state, &by.id, site, permission(&invitation))
+            }
+        });
+    ensure(stands, || {
+        denied(
+            "invitation.maker",
+            "Who made this invitation may not invite any more.",
+        )
+    })?;
+    Ok(invitation)
+}

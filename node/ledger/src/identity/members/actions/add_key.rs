@@ -1,0 +1,77 @@
+//! `key.add`: a member signs with one more key.
+
+use dctrl_proto::member_key::key_proof_bytes;
+use dctrl_proto::v1::{KeyAdd, Member, MemberKey, Refusal};
+
+use crate::core::caller::{Caller, Principal, is_over};
+use crate::core::money::SATS_MAX;
+use crate::core::refuse::{ensure, exhausted, exists, invalid, unauth};
+use crate::core::registry::{self, Action};
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, key_kinds, tables};
+use crate::identity::members::{self, KEYS_MAX, all_keys};
+
+/// Most actions that a key's limits name.
+const ACTIONS_MAX: usize = 32;
+
+impl Action for KeyAdd {
+    /// The member with the new key.
+    type Plan = Member;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let key = self
+            .key
+            .as_ref()
+            .ok_or_else(|| invalid("key", "key", "The key is missing."))?;
+        key_kinds::check(key)?;
+        ids::text("key.label", &key.label)?;
+        let limits = key.limits.clone().unwrap_or_default();
+        ensure(limits.day_sats_max <= SATS_MAX, || {
+            let message = "That is more than there will ever be.";
+            invalid("key.sats", "key.limits.day_sats_max", message)
+        })?;
+        ensure(limits.actions.len() <= ACTIONS_MAX, || {
+            let message = format!("At most {ACTIONS_MAX} actions can be named.");
+            invalid("key.actions", "key.limits.actions", message)
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        caller.require_full()?;
+        let new = self.key.clone().unwrap_or_default();
+        let mut member = caller.member.clone().unwrap_or_default();
+        if let Some(limits) = &new.limits {
+            ensure(!is_over(limits, view.time_ms), || {
+                let message = "That is over already.";
+                invalid("key.expired", "key.limits.expires_at_ms", message)
+            })?;
+            for name in &limits.actions {
+                registry::find(name, view.rules)?;
+            }
+        }
+        ensure(Principal::find(view.state, &new.key).is_none(), || {
+            exists("key.held", "Somebody holds this key already.")
+        })?;
+        ensure(all_keys(&member).count() < KEYS_MAX, || {
+            let message = format!("You have {KEYS_MAX} keys: revoke one first.");
+            exhausted("key.count", message)
+        })?;
+        let cluster = tables::meta(view.state).cluster;
+        let bytes = key_proof_bytes(&cluster, &member.id);
+        ensure(key_kinds::holds(&new, &bytes, &self.proof), || {
+            let message = "The new key has not signed that it is to be yours.";
+            unauth("key.proof", message)
+        })?;
+        member.keys.push(MemberKey {
+            since_ms: view.time_ms,
+            ..new
+        });
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let id = member.id.clone();
+        members::save(scope, member);
+        id
+    }
+}

@@ -1,0 +1,71 @@
+//! `member.leave`: a member with whom all is settled goes.
+
+use dctrl_proto::action::Role;
+use dctrl_proto::v1::{MemberLeave, MemberStatus, Membership, Refusal, SiteMember};
+
+use crate::core::caller::Caller;
+use crate::core::feature;
+use crate::core::refuse::{denied, ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::sites::people;
+use crate::identity::{club_records, members};
+
+impl Action for MemberLeave {
+    /// The member at their sites, without roles.
+    type Plan = Vec<SiteMember>;
+
+    fn check(&self) -> Result<(), Refusal> {
+        Ok(())
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        caller.require_full()?;
+        ensure(
+            !caller.has(Role::Operator) && !caller.has(Role::Copayer),
+            || {
+                denied(
+                    "member.together",
+                    "An operator or copayer leaves by a decision: propose it.",
+                )
+            },
+        )?;
+        let id = caller.member_id()?;
+        let is_free = |one: Membership| one.standing().has_ended() && one.open.is_empty();
+        ensure(
+            club_records::membership(view.state, id)
+                .ok()
+                .is_none_or(is_free),
+            || {
+                precond(
+                    "member.club",
+                    "Your club membership has to end first, with each invoice paid.",
+                )
+            },
+        )?;
+        feature::all().try_for_each(|it| (it.blocks_member_leaving)(view.state, id))?;
+        let tab = members::tab(view.state, id);
+        ensure(tab.balance_sats == 0 && tab.debt_sats == 0, || {
+            let message = "Your tab is not at zero: pay what you owe, and have the rest paid \
+                           out or give it to somebody.";
+            precond("member.tab", message)
+        })?;
+        let mut rows = people::of(view.state, id);
+        for row in &mut rows {
+            row.roles.clear();
+            people::require_fit(view.state, row)?;
+        }
+        Ok(rows)
+    }
+
+    fn execute(self, rows: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        for row in rows {
+            people::save(scope, row);
+        }
+        let mut member = caller.member.clone().unwrap_or_default();
+        member.set_status(MemberStatus::Left);
+        let id = member.id.clone();
+        members::save(scope, member);
+        id
+    }
+}

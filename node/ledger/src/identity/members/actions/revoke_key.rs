@@ -1,0 +1,58 @@
+//! `key.revoke`: a member's key is good for nothing from now on.
+
+use dctrl_proto::v1::{KeyKind, KeyRevoke, Member, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, not_found, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{decided, ids};
+use crate::identity::members;
+
+impl Action for KeyRevoke {
+    /// The member without the key.
+    type Plan = Member;
+    /// A device can be lost at any time.
+    const ALSO_SUSPENDED: bool = true;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::bytes32("key", &self.key)
+    }
+
+    fn guard(&self, _: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        if caller.key[..] != self.key[..] {
+            caller.require_full()?;
+        }
+        let mut member = caller.member.clone().unwrap_or_default();
+        if member.key == self.key {
+            // The next one takes its place.
+            let full = member
+                .keys
+                .iter()
+                .position(|one| one.limits.is_none() && one.kind() == KeyKind::Ed25519);
+            let full = full.ok_or_else(|| {
+                let message = "Your last Ed25519 key without limits stays: add another one first.";
+                precond("key.last", message)
+            })?;
+            member.key = member.keys.remove(full).key;
+            return Ok(member);
+        }
+        let before = member.keys.len();
+        member.keys.retain(|one| one.key != self.key);
+        ensure(member.keys.len() < before, || {
+            not_found("key.own", "You have no such key.")
+        })?;
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let id = member.id.clone();
+        // The holder of the key that decided has named the one that follows.
+        let mut people = scope.view().genesis.members.iter();
+        if people.any(|one| one.id == id && one.key == self.key) {
+            decided::follow(scope, &member);
+        }
+        members::save(scope, member);
+        id
+    }
+}

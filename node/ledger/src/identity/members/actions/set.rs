@@ -1,0 +1,109 @@
+//! `member.set`: register a member or change its name, key, roles or status.
+//!
+//! One operator does that alone, but for what would give them somebody else's place: a key
+//! that signs already, and who is an operator or copayer. That is for `decisions`.
+
+use dctrl_proto::action::{Payload, Role};
+use dctrl_proto::v1::{Member, MemberSet, MemberStatus, Refusal};
+
+use crate::core::caller::{Caller, MEMBER_ROLES, Principal, has_role};
+use crate::core::refuse::{denied, ensure, exists, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::wording::quoted;
+use crate::core::{ids, public_key};
+use crate::identity::members::{self, is_operator};
+use crate::identity::sites::{people, rights};
+
+/// Checks a member's record in itself.
+pub(crate) fn check_member(at: &str, member: &Member) -> Result<(), Refusal> {
+    ids::id(&format!("{at}.id"), &member.id)?;
+    ids::text(&format!("{at}.name"), &member.name)?;
+    ids::bytes32(&format!("{at}.key"), &member.key)?;
+    for (position, role) in member.roles.iter().enumerate() {
+        let field = format!("{at}.roles[{position}]");
+        ensure(MEMBER_ROLES.iter().any(|(name, _)| name == role), || {
+            let known = MEMBER_ROLES.map(|(name, _)| name).join(", ");
+            let message = format!("Unknown role {}; known: {known}.", quoted(role));
+            invalid("member.role", field.clone(), message)
+        })?;
+        ensure(!member.roles[..position].contains(role), || {
+            let message = format!("The role {} stands twice.", quoted(role));
+            invalid("member.role", field, message)
+        })?;
+    }
+    ensure(member.status() != MemberStatus::Unspecified, || {
+        let message = "The status is missing.";
+        invalid("member.status", format!("{at}.status"), message)
+    })
+}
+
+/// Refuses what more than half of the operators must want.
+pub(super) fn require_alone(before: Option<&Member>, after: &Member) -> Result<(), Refusal> {
+    let together = |what: &str| {
+        let message = format!("{what} is decided by more than half of the operators: propose it.");
+        denied("member.together", message)
+    };
+    let key = before.is_none_or(|before| before.key == after.key);
+    ensure(key, || together("With which key somebody signs"))?;
+    for role in [Role::Operator, Role::Copayer] {
+        let was = before.is_some_and(|before| has_role(before, role));
+        let same = was == has_role(after, role)
+            && (!was || before.is_some_and(|before| before.status == after.status));
+        ensure(same, || together("Who is an operator or copayer"))?;
+    }
+    Ok(())
+}
+
+impl Action for MemberSet {
+    type Plan = Member;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let member = self.member.as_ref().ok_or_else(|| {
+            let message = "The member is missing.";
+            invalid("member", "member", message)
+        })?;
+        check_member("member", member)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        let mut member = self.member.clone().unwrap_or_default();
+        let holder = Principal::find(view.state, &member.key);
+        let own = Principal::Member(member.id.clone());
+        ensure(holder.is_none_or(|holder| holder == own), || {
+            exists("member.key", "Somebody else holds this key.")
+        })?;
+        let is_another = |other: &Member| other.id != member.id && is_operator(other);
+        let has_operator = is_operator(&member)
+            || caller.member.iter().any(is_another)
+            || members::operators(view.state).iter().any(is_another);
+        ensure(has_operator, || {
+            precond("member.operator", "The last operator has to stay.")
+        })?;
+        let before = members::find(view.state, &member.id);
+        if view.rules > 0 {
+            require_alone(before.as_ref(), &member)?;
+            rights::require_at_home(view.state, caller, Self::ACTION, &member.id)?;
+            if !member.name.is_empty() && before.as_ref().is_none_or(|one| one.name != member.name)
+            {
+                ids::name("member.name", &member.name)?;
+            }
+            if before.is_none() {
+                public_key::check_harmless("member.key", &member.key)?;
+            }
+        }
+        // Whose they are, they change themselves.
+        member.keys = before.map(|before| before.keys).unwrap_or_default();
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let id = member.id.clone();
+        let is_new = members::find(scope, &id).is_none();
+        members::save(scope, member);
+        if is_new {
+            people::welcome(scope, caller.member_id().unwrap_or_default(), &id);
+        }
+        id
+    }
+}

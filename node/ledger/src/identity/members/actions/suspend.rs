@@ -1,0 +1,43 @@
+//! `member.suspend`: a member's home says whether they may act.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Member, MemberStatus, MemberSuspend, Refusal};
+
+use super::set::require_alone;
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::members;
+use crate::identity::sites::rights;
+
+impl Action for MemberSuspend {
+    type Plan = Member;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        rights::require_at_home(view.state, caller, Self::ACTION, &self.member_id)?;
+        let before = members::require(view.state, &self.member_id)?;
+        ensure(
+            before.status() != MemberStatus::Left && before.id != caller.member_id()?,
+            || precond("member.suspend", "This is for others, who have not left."),
+        )?;
+        let mut member = before.clone();
+        member.set_status(if self.lift {
+            MemberStatus::Active
+        } else {
+            MemberStatus::Suspended
+        });
+        require_alone(Some(&before), &member)?;
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+        members::save(scope, member);
+        self.member_id
+    }
+}

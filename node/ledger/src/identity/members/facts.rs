@@ -1,0 +1,25 @@
+//! What is told of members.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Member, MemberChanged};
+
+use crate::core::audience::{Audience, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::tables;
+use crate::identity::members::keys;
+
+pub(crate) const MEMBERS: Source = Source {
+    number: 4,
+    topic: "member",
+    audience: Audience::Member(|_, event| match event {
+        Event::Member(it) => Whose::of(it.member.as_ref().map(|member| &member.id), ""),
+        _ => Whose::Members(Vec::new()),
+    }),
+    table: keys::MEMBERS,
+    fact: |_, key, value| Some(member(tables::decode(key, value))),
+};
+
+pub(crate) fn member(member: Member) -> Fact {
+    let member = Some(member);
+    Fact::new("member", Event::Member(MemberChanged { member }))
+}

@@ -1,0 +1,67 @@
+//! Whose each key is: a member's record names them, and each leads back to the member.
+
+use dctrl_proto::v1::Member;
+
+use crate::StateRead;
+use crate::core::audit::Findings;
+use crate::core::caller::{Principal, drop_key, hold_key};
+use crate::core::scope::Scope;
+use crate::core::{feature, tables};
+use crate::identity::members::{facts, find, keys};
+
+/// Most keys of one member.
+pub(crate) const KEYS_MAX: usize = 16;
+
+/// Every key by which the member signs.
+pub(crate) fn all_keys(member: &Member) -> impl Iterator<Item = &Vec<u8>> {
+    [&member.key]
+        .into_iter()
+        .filter(|key| !key.is_empty())
+        .chain(member.keys.iter().map(|one| &one.key))
+}
+
+/// Gives a member this record, and tells. Keys that it does not name are nobody's any more.
+pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
+    let before = find(scope, &member.id).unwrap_or_default();
+    let who = Principal::Member(member.id.clone());
+    for gone in before.keys.iter().map(|one| &one.key) {
+        if !all_keys(&member).any(|key| key == gone) {
+            drop_key(scope, gone);
+            scope.delete(keys::spent(gone));
+        }
+    }
+    let stays = member.keys.iter().any(|one| one.key == before.key);
+    let replaced: &[u8] = if stays { &[] } else { &before.key };
+    if !member.key.is_empty() {
+        hold_key(scope, &who, replaced, &member.key);
+    }
+    for further in &member.keys {
+        hold_key(scope, &who, &[], &further.key);
+    }
+    scope.put(keys::member(&member.id), &member);
+    let is_same = before.status == member.status;
+    scope.tell(facts::member(member));
+    if !is_same {
+        for feature in feature::all() {
+            (feature.member_status_changed)(scope, &before.id);
+        }
+    }
+}
+
+/// Each key of each member leads to that member.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    let mut held = 0;
+    for member in tables::rows::<Member>(state, keys::MEMBERS) {
+        let own = Some(Principal::Member(member.id.clone()));
+        for key in all_keys(&member) {
+            held += 1;
+            found.expect(Principal::find(state, key) == own, || {
+                format!("Member {} does not hold a key of theirs.", member.id)
+            });
+        }
+    }
+    let holders = crate::core::caller::keys_of_members(state);
+    found.expect(holders == held, || {
+        format!("{holders} keys lead to members, who have {held}.")
+    });
+}

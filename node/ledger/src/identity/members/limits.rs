@@ -1,0 +1,61 @@
+//! What a signer may take from the own tab: with a key that has limits so much a day, and
+//! nothing while somebody is about to get the tab by another key.
+
+use dctrl_proto::v1::Refusal;
+
+use crate::core::caller::Caller;
+use crate::core::money::HOUR_MS;
+use crate::core::refuse::{denied, ensure, exhausted};
+use crate::core::scope::{Scope, View};
+use crate::core::spent::Cap;
+use crate::identity::members::keys;
+
+/// Within 24 hours.
+pub(crate) fn cap(sats_max: u64) -> Cap {
+    Cap {
+        period_ms: HOUR_MS,
+        before: 23,
+        sats_max,
+    }
+}
+
+/// Refuses while somebody is about to get the tab by another key.
+pub(crate) fn require_undisputed(view: &View<'_>, member: &str) -> Result<(), Refusal> {
+    let recovering = view.state.get(&keys::recovering(member)).is_some();
+    ensure(!recovering, || {
+        let message = "Your key is about to be replaced, so nothing leaves your tab. \
+                       If you have not asked for it, object with decision.withdraw.";
+        denied("member.recovery", message)
+    })
+}
+
+/// Refuses what the signer may not take from the own tab.
+pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: u64) -> Result<(), Refusal> {
+    require_undisputed(view, caller.member_id()?)?;
+    let Some(limits) = &caller.limits else {
+        return Ok(());
+    };
+    let most = limits.day_sats_max;
+    let within = cap(most).allows(view.state, &keys::spent(&caller.key), view.time_ms, sats);
+    ensure(within, || {
+        let message = format!("This key may take {most} sats a day: sign with another one.");
+        exhausted("key.day", message)
+    })
+}
+
+/// Counts what the signer has taken.
+pub(crate) fn count(scope: &mut Scope<'_>, caller: &Caller, sats: u64) {
+    if let Some(limits) = &caller.limits {
+        cap(limits.day_sats_max).add(scope, keys::spent(&caller.key), sats);
+    }
+}
+
+/// Whether somebody is about to get the member's place by another key.
+pub(crate) fn recover(scope: &mut Scope<'_>, member_id: &str, recovering: bool) {
+    let key = keys::recovering(member_id);
+    if recovering {
+        scope.put_bytes(key, &[]);
+    } else {
+        scope.delete(key);
+    }
+}

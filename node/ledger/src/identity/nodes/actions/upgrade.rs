@@ -1,0 +1,43 @@
+//! `node.upgrade`: a node's operator approves higher rules of the program.
+//!
+//! The receipt is the approval, and counts at the end of the block.
+
+use dctrl_proto::rules::approval;
+use dctrl_proto::v1::{NodeUpgrade, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::nodes::AHEAD_MAX;
+
+impl Action for NodeUpgrade {
+    type Plan = ();
+
+    fn check(&self) -> Result<(), Refusal> {
+        Ok(())
+    }
+
+    /// What is refused because it comes too early counts when its time has come.
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
+        let present = view.rules;
+        ensure(self.rules > present, || {
+            precond(
+                "node.rules",
+                format!("The rules have number {present} already."),
+            )
+        })?;
+        ensure(self.rules - present <= AHEAD_MAX, || {
+            let message = format!("At most {AHEAD_MAX} numbers can be taken at once.");
+            invalid("node.rules", "rules", message)
+        })?;
+        ensure(caller.request_id == approval(self.rules), || {
+            let message = "The request id of an approval names the rules, as `dctrl` writes it.";
+            invalid("node.rules", "request_id", message)
+        })
+    }
+
+    fn execute(self, (): (), _: &mut Scope<'_>, _: &Caller) -> String {
+        self.rules.to_string()
+    }
+}

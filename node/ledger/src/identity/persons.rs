@@ -1,0 +1,91 @@
+//! Sealed personal data, and which nodes hold the keys to it.
+
+mod actions {
+    pub(super) mod announce;
+    pub(super) mod erase;
+    pub(super) mod set;
+    pub(super) mod share;
+}
+pub(crate) mod keepers;
+pub(crate) mod query;
+
+use dctrl_proto::action::Role;
+use dctrl_proto::v1::{KeeperAnnounce, Person, PersonErase, PersonSet, PersonShare, Refusal};
+
+use crate::StateRead;
+use crate::core::caller::{Caller, has_role};
+use crate::core::feature::Feature;
+use crate::core::keys::text;
+use crate::core::refuse::{denied, ensure};
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::{club_records, members};
+
+pub(crate) use actions::set::{keep_sealed, require_sealed};
+
+pub(crate) const PERSONS: &[u8] = b"person/";
+const KEEPERS: &[u8] = b"keeper/";
+/// The height of the last block that gave keepers something to do.
+const CHANGED: &[u8] = b"persons-changed";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "persons",
+    tables: &[&[PERSONS, KEEPERS, CHANGED]],
+    actions: &[
+        action::<KeeperAnnounce>(),
+        action::<PersonErase>(),
+        action::<PersonSet>(),
+        action::<PersonShare>(),
+    ],
+    watched: &[PERSONS],
+    ..Feature::NONE
+};
+
+/// What the ledger has of a member's personal data; that may be nothing.
+#[must_use]
+pub fn person(state: &dyn StateRead, member_id: &str) -> Person {
+    tables::read(state, &text(PERSONS, member_id)).unwrap_or_else(|| Person {
+        member_id: member_id.to_owned(),
+        ..Person::default()
+    })
+}
+
+pub(crate) fn save(scope: &mut Scope<'_>, person: &Person) {
+    scope.put(text(PERSONS, &person.member_id), person);
+    wake_keepers(scope);
+}
+
+fn wake_keepers(scope: &mut Scope<'_>) {
+    let height = scope.height();
+    scope.put(CHANGED.to_vec(), &height);
+}
+
+/// Refuses all but the member and who looks after the people of their club.
+pub(crate) fn require_care(
+    state: &dyn StateRead,
+    caller: &Caller,
+    member_id: &str,
+) -> Result<(), Refusal> {
+    if caller.member_id()? == member_id {
+        return Ok(());
+    }
+    club_records::require_staff(state, caller, member_id)?;
+    require_no_peer(state, caller, member_id)
+}
+
+/// No operator redirects the mail of another one, or of a copayer.
+pub(crate) fn require_no_peer(
+    state: &dyn StateRead,
+    caller: &Caller,
+    member_id: &str,
+) -> Result<(), Refusal> {
+    let member = members::find(state, member_id).unwrap_or_default();
+    let is_peer = has_role(&member, Role::Operator) || has_role(&member, Role::Copayer);
+    ensure(!is_peer || caller.member_id()? == member_id, || {
+        denied(
+            "member.together",
+            "An operator or copayer does that themselves.",
+        )
+    })
+}

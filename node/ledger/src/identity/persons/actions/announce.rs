@@ -1,0 +1,52 @@
+//! `keeper.announce`: a node's vault has a key, or a new one.
+
+use dctrl_proto::v1::{DataKeeper, KeeperAnnounce, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{aborted, ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::nodes;
+use crate::identity::persons::keepers;
+
+const SITES_MAX: usize = 100;
+
+impl Action for KeeperAnnounce {
+    type Plan = DataKeeper;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ensure(self.mail_sites.len() <= SITES_MAX, || {
+            invalid(
+                "keeper.sites",
+                "mail_sites",
+                format!("At most {SITES_MAX} are named."),
+            )
+        })?;
+        self.mail_sites
+            .iter()
+            .try_for_each(|id| ids::id("mail_sites", id))?;
+        ids::bytes32("key", &self.key)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<DataKeeper, Refusal> {
+        let node = nodes::name(view.state, caller);
+        let before = keepers::keeper(view.state, &node).unwrap_or_default();
+        ensure(before.key == self.before, || {
+            aborted("keeper.before", "The node has announced another key since.")
+        })?;
+        Ok(DataKeeper {
+            node,
+            key: self.key.clone(),
+            generation: before.generation + u64::from(self.lost),
+            owes_renewal: before.owes_renewal && before.key == self.key,
+            sends_mail: self.sends_mail,
+            mail_sites: self.mail_sites.clone(),
+        })
+    }
+
+    fn execute(self, keeper: DataKeeper, scope: &mut Scope<'_>, _: &Caller) -> String {
+        keepers::save(scope, &keeper);
+        keeper.node
+    }
+}

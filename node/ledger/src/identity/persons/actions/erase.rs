@@ -1,0 +1,97 @@
+//! `person.erase`: the keepers destroy the keys to somebody's personal data. The books stay.
+
+use dctrl_proto::site::is_office;
+use dctrl_proto::v1::{Member, Person, PersonErase, Refusal};
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::persons::{self, keepers};
+use crate::identity::sites::people;
+use crate::identity::{club_records, members};
+
+/// A club that is not their home has no say about name and password.
+fn is_whole(state: &dyn StateRead, caller: &Caller, id: &str) -> bool {
+    caller.member_id() == Ok(id) || club_records::site_of(state, id) == people::home(state, id)
+}
+
+/// Whether a password may be all that opens money or an office.
+fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
+    let mut roles = people::of(state, &member.id)
+        .into_iter()
+        .flat_map(|row| row.roles)
+        .chain(member.roles.clone());
+    !member.keys.is_empty()
+        && (members::tab(state, &member.id).balance_sats > 0 || roles.any(|role| is_office(&role)))
+}
+
+impl Action for PersonErase {
+    type Plan = Member;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        persons::require_care(view.state, caller, &self.member_id)?;
+        let membership = club_records::membership(view.state, &self.member_id).unwrap_or_default();
+        ensure(
+            !membership.standing().runs() && membership.open.is_empty(),
+            || {
+                precond(
+                    "person.member",
+                    "The membership has to end first, with each invoice paid or waived.",
+                )
+            },
+        )?;
+        let member = members::require(view.state, &self.member_id)?;
+        ensure(
+            !is_whole(view.state, caller, &member.id) || !needs_keys(view.state, &member),
+            || {
+                let message = "A password would go with it: first the tab is emptied and offices end, or further keys are revoked.";
+                precond("person.password", message)
+            },
+        )?;
+        Ok(member)
+    }
+
+    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let before = persons::person(scope, &self.member_id);
+        // Earlier versions may have been sealed for any of them.
+        if before.details.is_some() {
+            for keeper in keepers::of_club(scope, None) {
+                keepers::ask_renewal(scope, &keeper.node);
+            }
+        }
+        let is_whole = is_whole(scope, caller, &member.id);
+        let erased_height = if is_whole {
+            scope.height()
+        } else {
+            before.erased_height
+        };
+        persons::save(
+            scope,
+            &Person {
+                version: before.version + 1,
+                details: None,
+                bounced: false,
+                handover: false,
+                erased_height,
+                ..before
+            },
+        );
+        if is_whole {
+            members::save(
+                scope,
+                Member {
+                    name: String::new(),
+                    ..member
+                },
+            );
+        }
+        self.member_id
+    }
+}

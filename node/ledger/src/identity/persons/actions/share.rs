@@ -1,0 +1,52 @@
+//! `person.share`: a keeper hands keys to one that is new, or has lost its vault.
+
+use dctrl_proto::v1::{PersonShare, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::nodes;
+use crate::identity::persons::{self, keepers};
+
+const SHARES_MAX: usize = 100;
+
+impl Action for PersonShare {
+    /// The signer's name.
+    type Plan = String;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ensure(self.shares.len() <= SHARES_MAX, || {
+            invalid(
+                "person.shares",
+                "shares",
+                format!("At most {SHARES_MAX} at once."),
+            )
+        })
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+        Ok(nodes::name(view.state, caller))
+    }
+
+    fn execute(self, by: String, scope: &mut Scope<'_>, _: &Caller) -> String {
+        for share in self.shares {
+            let mut person = persons::person(scope, &share.member_id);
+            let named = keepers::of_member(scope, &share.member_id);
+            if person.version != share.version || !keepers::was_given(&by, &person) {
+                continue;
+            }
+            if share.wrap.is_none() && person.handover && keepers::is_among(&named, &by) {
+                keepers::take_over(scope, person, &named);
+            } else if let Some(wrap) = &share.wrap
+                && let Some(wrap) = keepers::fitted(wrap, &keepers::lacking(&named, &person))
+                && let Some(details) = &mut person.details
+            {
+                details.wraps.retain(|one| one.node != wrap.node);
+                details.wraps.push(wrap);
+                keepers::settle(scope, person);
+            }
+        }
+        by
+    }
+}

@@ -1,0 +1,140 @@
+//! The nodes that are to hold a member's data key, and those that do. They go by their names,
+//! which outlast a change of their keys.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::{Club, DataKeeper, Person, WrappedKey};
+
+use super::{KEEPERS, wake_keepers};
+use crate::StateRead;
+use crate::core::keys::text;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::sites::people;
+use crate::identity::{club_records, nodes, persons};
+
+const WRAPPED_BYTES: usize = 80;
+
+/// What the node with this name has announced of its vault.
+#[must_use]
+pub fn keeper(state: &dyn StateRead, node: &str) -> Option<DataKeeper> {
+    tables::read(state, &text(KEEPERS, node))
+}
+
+pub(super) fn save(scope: &mut Scope<'_>, keeper: &DataKeeper) {
+    scope.put(text(KEEPERS, &keeper.node), keeper);
+    wake_keepers(scope);
+}
+
+/// Those that a club has named, or without one all present nodes with a vault.
+pub(crate) fn of_club(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKeeper> {
+    let named = |name: &String| club.is_none_or(|club| club.keepers.contains(name));
+    nodes::names(state)
+        .into_values()
+        .filter(named)
+        .filter_map(|name| keeper(state, &name))
+        .collect()
+}
+
+/// Those for which a member's data is sealed.
+pub(crate) fn of_member(state: &dyn StateRead, member_id: &str) -> Vec<DataKeeper> {
+    of_club(
+        state,
+        club_records::find(state, &club_records::site_of(state, member_id)).as_ref(),
+    )
+}
+
+/// Whether the keeper was given the key, and has lost none since.
+pub(crate) fn holds(keeper: &DataKeeper, person: &Person) -> bool {
+    let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
+    wraps.any(|wrap| wrap.node == keeper.node && wrap.generation == keeper.generation)
+}
+
+pub(super) fn lacking(named: &[DataKeeper], person: &Person) -> Vec<DataKeeper> {
+    named
+        .iter()
+        .filter(|keeper| !holds(keeper, person))
+        .cloned()
+        .collect()
+}
+
+/// Whether it was ever given the key.
+pub(crate) fn was_given(node: &str, person: &Person) -> bool {
+    person
+        .details
+        .iter()
+        .flat_map(|details| &details.wraps)
+        .any(|wrap| wrap.node == node)
+}
+
+/// The wrap as it is kept, if it is for the present key of one of `keepers`.
+pub(super) fn fitted(wrap: &WrappedKey, keepers: &[DataKeeper]) -> Option<WrappedKey> {
+    let keeper = keepers
+        .iter()
+        .find(|one| one.node == wrap.node && one.key == wrap.key)?;
+    (wrap.wrapped.len() == WRAPPED_BYTES).then(|| WrappedKey {
+        generation: keeper.generation,
+        ..wrap.clone()
+    })
+}
+
+/// The keeper is to replace the key that unwraps what old blocks hold.
+pub(super) fn ask_renewal(scope: &mut Scope<'_>, node: &str) {
+    if let Some(keeper) = keeper(scope, node) {
+        save(
+            scope,
+            &DataKeeper {
+                owes_renewal: true,
+                ..keeper
+            },
+        );
+    }
+}
+
+/// Begins a handover if a node that is not named has the key.
+pub(crate) fn settle(scope: &mut Scope<'_>, mut person: Person) {
+    if let Some(details) = &person.details {
+        let named = of_member(scope, &person.member_id);
+        person.handover = details
+            .wraps
+            .iter()
+            .any(|wrap| !is_among(&named, &wrap.node));
+        persons::save(scope, &person);
+    }
+}
+
+pub(super) fn is_among(named: &[DataKeeper], node: &str) -> bool {
+    named.iter().any(|one| one.node == node)
+}
+
+/// Ends it. A wrap alone would not do for that: its vault may be gone, or it may be junk.
+pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, named: &[DataKeeper]) {
+    let wraps = person.details.iter_mut().flat_map(|details| {
+        details
+            .wraps
+            .extract_if(.., |wrap| !is_among(named, &wrap.node))
+    });
+    wraps.for_each(|wrap| ask_renewal(scope, &wrap.node));
+    persons::save(
+        scope,
+        &Person {
+            handover: false,
+            ..person
+        },
+    );
+}
+
+/// A club has named others.
+pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &str) {
+    let at_home = people::at(scope, site_id)
+        .into_iter()
+        .map(|row| row.member_id);
+    let listed = club_records::memberships(scope, site_id).into_iter();
+    let mut ids: BTreeSet<String> = listed.map(|one| one.member_id).chain(at_home).collect();
+    ids.retain(|id| club_records::site_of(scope, id) == site_id);
+    for id in ids {
+        let person = persons::person(scope, &id);
+        settle(scope, person);
+    }
+    wake_keepers(scope);
+}

@@ -1,0 +1,104 @@
+//! What a keeper asks.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_proto::v1::{DataKeeper, Person};
+
+use super::{CHANGED, PERSONS, keepers};
+use crate::StateRead;
+use crate::core::keys::text;
+use crate::core::tables;
+use crate::identity::{club_records, sites};
+
+pub use super::{keepers::keeper, person};
+
+/// The height of the last block that gave keepers something to do.
+#[must_use]
+pub fn persons_changed(state: &dyn StateRead) -> u64 {
+    tables::read(state, CHANGED).unwrap_or_default()
+}
+
+/// Everybody of whom there is or was personal data, with the keepers that are to have their key
+/// and have not.
+#[must_use]
+pub fn persons(state: &dyn StateRead) -> Vec<(Person, Vec<DataKeeper>)> {
+    with_lacking(state, tables::rows(state, PERSONS))
+}
+
+/// The state that a data custodian has last dealt with.
+#[derive(Clone, Debug)]
+pub struct PersonsSeen {
+    height: u64,
+    changed: u64,
+    custodians: Vec<DataKeeper>,
+}
+
+/// What a data custodian has to deal with now.
+#[derive(Clone, Debug)]
+pub struct PersonChanges {
+    /// As in [`persons`].
+    pub persons: Vec<(Person, Vec<DataKeeper>)>,
+    /// Whether those who have not changed are left out.
+    pub is_partial: bool,
+    /// What to ask with next, once this is dealt with.
+    pub seen: PersonsSeen,
+}
+
+/// The part of [`persons`] that may have changed since `before`. That is everybody the first time,
+/// when a custodian has changed, and when the node no longer knows which rows have.
+#[must_use]
+pub fn person_changes(state: &dyn StateRead, before: Option<PersonsSeen>) -> PersonChanges {
+    let now = PersonsSeen {
+        height: tables::meta(state).height,
+        changed: persons_changed(state),
+        custodians: keepers::of_club(state, None),
+    };
+    let before = before.filter(|before| before.custodians == now.custodians);
+    let ids = before
+        .as_ref()
+        .and_then(|before| changed_members(state, before.height));
+    let (persons, is_partial, seen) = match (ids, before) {
+        (Some(ids), _) => {
+            let found = ids
+                .iter()
+                .filter_map(|id| tables::read(state, &text(PERSONS, id)));
+            (with_lacking(state, found), true, now)
+        }
+        (None, Some(before)) if before.changed == now.changed => (Vec::new(), true, before),
+        (None, _) => (persons(state), false, now),
+    };
+    PersonChanges {
+        persons,
+        is_partial,
+        seen,
+    }
+}
+
+/// The members whose personal data, club or home may have changed since a height. A club that
+/// names other custodians writes its members' rows anew, so that is covered too.
+fn changed_members(state: &dyn StateRead, since: u64) -> Option<BTreeSet<String>> {
+    let (cache, height) = state.cache()?;
+    let mut ids = BTreeSet::new();
+    for table in [PERSONS, club_records::MEMBERSHIPS, sites::keys::MEMBERSHIPS] {
+        for key in cache.changed(table, since, height)? {
+            let id = key[table.len()..].split(|byte| *byte == b'/').next()?;
+            ids.insert(String::from_utf8_lossy(id).into_owned());
+        }
+    }
+    Some(ids)
+}
+
+fn with_lacking(
+    state: &dyn StateRead,
+    persons: impl Iterator<Item = Person>,
+) -> Vec<(Person, Vec<DataKeeper>)> {
+    let mut by_site = BTreeMap::new();
+    let with_lacking = |person: Person| {
+        let named = by_site
+            .entry(club_records::site_of(state, &person.member_id))
+            .or_insert_with(|| keepers::of_member(state, &person.member_id));
+        let lacking = keepers::lacking(named, &person);
+        (person, lacking)
+    };
+    persons.map(with_lacking).collect()
+}

@@ -1,0 +1,172 @@
+//! Sites, and who has which role at each.
+//!
+//! A machine's `site` may name no record, as in all federations of the first release. Such a
+//! place is everybody's: the roles of the federation count there. Who gets it is for
+//! `decisions`, so that no operator takes the machines of another.
+
+mod actions {
+    pub(super) mod grant;
+    pub(super) mod leave;
+    pub(super) mod remove;
+    pub(super) mod set;
+}
+mod facts;
+pub(crate) mod groups;
+pub(crate) mod keys;
+pub(crate) mod people;
+pub(crate) mod query;
+pub(crate) mod rights;
+
+use dctrl_proto::v1::{
+    Genesis, Machine, Site, SiteGrant, SiteLeave, SiteOwner, SiteRemove, SiteSet,
+};
+
+use crate::StateRead;
+use crate::core::feature::Feature;
+use crate::core::genesis::{Problems, Unique};
+use crate::core::index::{Derived, Index};
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::{ids, tables};
+use crate::identity::machine_records;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "sites",
+    tables: &[keys::TABLES],
+    actions: &[
+        action::<SiteGrant>(),
+        action::<SiteLeave>(),
+        action::<SiteRemove>(),
+        action::<SiteSet>(),
+    ],
+    facts: &[facts::SITES, facts::ROLES],
+    check,
+    found,
+    audit: people::audit,
+    derived: &[Derived::Index(&BY_PARENT), Derived::Index(&people::BY_ROLE)],
+    grants_permission: rights::has_somewhere,
+    watched: &[keys::SITES, keys::MEMBERSHIPS],
+    ..Feature::NONE
+};
+
+/// Sites by the site that they are directly below.
+static BY_PARENT: Index = Index {
+    name: "sites-by-parent",
+    table: keys::SITES,
+    groups: |key, value| {
+        let row: Site = tables::decode(key, value);
+        Vec::from_iter(Some(row.parent).filter(|id| !id.is_empty()))
+    },
+};
+
+/// The site with this id.
+pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Site> {
+    tables::read(state, &keys::site(id))
+}
+
+/// All sites, by id.
+pub(crate) fn all(state: &dyn StateRead) -> impl Iterator<Item = Site> {
+    tables::rows(state, keys::SITES)
+}
+
+/// Whether the federation has any.
+pub(crate) fn exist(state: &dyn StateRead) -> bool {
+    !state.scan(keys::SITES, None, 1).is_empty()
+}
+
+/// A site and those above it, the nearest first.
+pub(crate) fn lineage<'s>(
+    state: &'s dyn StateRead,
+    id: &str,
+) -> impl Iterator<Item = Site> + use<'s> {
+    std::iter::successors(find(state, id), |site| find(state, &site.parent))
+}
+
+/// The ids of the machines that stand at a site.
+pub(crate) fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
+    let all = machine_records::BY_SITE.rows(state, id).into_iter();
+    all.map(|one: Machine| one.id).collect()
+}
+
+pub(crate) fn save(scope: &mut Scope<'_>, site: Site) {
+    scope.put(keys::site(&site.id), &site);
+    scope.tell(facts::site(site, false));
+}
+
+fn check(genesis: &Genesis, problems: &mut Problems) {
+    problems.size("sites", genesis.sites.len());
+    let mut unique = Unique::default();
+    for (index, owner) in genesis.sites.iter().enumerate() {
+        let at = |field: &str| format!("sites[{index}].{field}");
+        problems.take(ids::id(&at("site_id"), &owner.site_id));
+        problems.take(unique.claim("genesis.duplicate", owner.site_id.as_bytes(), at("site_id")));
+        if !genesis
+            .members
+            .iter()
+            .any(|one| one.id == owner.operator_id)
+        {
+            problems.add(
+                "site.operator",
+                at("operator_id"),
+                "There is no such member.",
+            );
+        }
+        if !owner.machine_ids.is_empty() {
+            let message = "In a genesis each machine names its site itself.";
+            problems.add("site.machines", at("machine_ids"), message);
+        }
+    }
+    if genesis.rules == 0 && !genesis.sites.is_empty() {
+        problems.add("genesis.rules", "sites", "Sites need rules 1 or higher.");
+    }
+}
+
+fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
+    for owner in &genesis.sites {
+        scope.put(keys::site(&owner.site_id), &fresh(owner));
+        let row = people::with(
+            scope,
+            &owner.site_id,
+            &owner.operator_id,
+            &people::operator(),
+        );
+        people::keep(scope, &row);
+    }
+}
+
+/// A site and all sites below it, by id.
+pub(crate) fn subtree(state: &dyn StateRead, id: &str) -> Vec<Site> {
+    if !BY_PARENT.is_complete(state) {
+        let is_below = |site: &Site| lineage(state, &site.id).any(|one| one.id == id);
+        return all(state).filter(is_below).collect();
+    }
+    let (mut found, mut next) = (Vec::new(), Vec::from_iter(find(state, id)));
+    while let Some(site) = next.pop() {
+        next.extend(BY_PARENT.rows::<Site>(state, &site.id));
+        found.push(site);
+    }
+    found.sort_by(|one, other| one.id.cmp(&other.id));
+    found
+}
+
+/// The machines at a site and below it, by id.
+pub(crate) fn machines_below(state: &dyn StateRead, id: &str) -> Vec<Machine> {
+    if !machine_records::BY_SITE.is_complete(state) {
+        let is_there = |one: &Machine| lineage(state, &one.site).any(|site| site.id == id);
+        let all = tables::rows(state, machine_records::MACHINES);
+        return all.filter(is_there).collect();
+    }
+    let at = |site: Site| machine_records::BY_SITE.rows::<Machine>(state, &site.id);
+    let mut found: Vec<Machine> = subtree(state, id).into_iter().flat_map(at).collect();
+    found.sort_by(|one, other| one.id.cmp(&other.id));
+    found
+}
+
+/// A new site for its first operator.
+pub(crate) fn fresh(owner: &SiteOwner) -> Site {
+    Site {
+        id: owner.site_id.clone(),
+        name: owner.site_id.clone(),
+        ..Site::default()
+    }
+}

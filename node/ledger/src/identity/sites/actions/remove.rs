@@ -1,0 +1,66 @@
+//! `site.remove`: a site that is empty goes.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Refusal, Site, SiteRemove};
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{feature, ids};
+use crate::identity::sites::{self, facts, keys, people, rights};
+
+/// Things that a refusal names.
+const NAMED_MAX: usize = 10;
+
+impl Action for SiteRemove {
+    type Plan = Site;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("site_id", &self.site_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Site, Refusal> {
+        let (state, own) = (view.state, caller.member_id()?);
+        let site = rights::site(state, caller, Self::ACTION, &self.site_id)?;
+        let machines = sites::machines_at(state, &site.id).into_iter();
+        let below = sites::BY_PARENT.rows::<Site>(state, &site.id).into_iter();
+        let others = people::at(state, &site.id)
+            .into_iter()
+            .filter(|row| row.member_id != own);
+        let left: Vec<String> = machines
+            .map(|id| format!("machine {id}"))
+            .chain(records(state, &site.id))
+            .chain(below.map(|one| format!("site {}", one.id)))
+            .chain(others.map(|row| format!("member {}", row.member_id)))
+            .collect();
+        ensure(left.is_empty(), || {
+            let named = left[..left.len().min(NAMED_MAX)].join(", ");
+            precond(
+                "site.empty",
+                format!("It still has {named} ({} in all).", left.len()),
+            )
+        })?;
+        Ok(site)
+    }
+
+    fn execute(self, site: Site, scope: &mut Scope<'_>, _: &Caller) -> String {
+        for mut row in people::at(scope, &site.id) {
+            row.roles.clear();
+            people::save(scope, row);
+        }
+        scope.delete(keys::site(&site.id));
+        scope.tell(facts::site(site, true));
+        self.site_id
+    }
+}
+
+/// What other features still keep at a site, which the next site of this name would inherit.
+fn records(state: &dyn StateRead, site_id: &str) -> Vec<String> {
+    let mut all: Vec<_> = feature::all()
+        .flat_map(|it| it.blocks_site_removal)
+        .collect();
+    all.sort_by_key(|blocker| blocker.position);
+    all.iter().flat_map(|it| it.names(state, site_id)).collect()
+}

@@ -1,0 +1,69 @@
+//! `site.set`: make a site, or change its name or whether it is private.
+
+use dctrl_proto::action::{Payload, Role};
+use dctrl_proto::v1::{Refusal, SiteMember, SiteSet};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{denied, ensure, exhausted, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::sites::{self, lineage, people, rights};
+
+/// Sites below each other.
+const DEPTH_MAX: usize = 8;
+
+impl Action for SiteSet {
+    /// The operator of a new site without a parent.
+    type Plan = Option<SiteMember>;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let site = self.site.clone().unwrap_or_default();
+        ids::id("site.id", &site.id)?;
+        ids::name("site.name", &site.name)?;
+        ids::id_or_none("site.parent", &site.parent)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let (state, site) = (view.state, self.site.clone().unwrap_or_default());
+        if sites::find(state, &site.id).is_some() {
+            let before = rights::site(state, caller, Self::ACTION, &site.id)?;
+            ensure(before.parent == site.parent, || {
+                precond("site.parent", "A site stays a part of what it was made in.")
+            })?;
+            return Ok(None);
+        }
+        let mut shares = view.genesis.payouts.iter().flat_map(|rules| &rules.shares);
+        let is_free = !shares.any(|one| one.site == site.id)
+            && sites::machines_at(state, &site.id).is_empty();
+        ensure(is_free, || {
+            let message = "Machines or shares name this site already. More than half of the \
+                           operators decide whose it is: propose it.";
+            denied("site.together", message)
+        })?;
+        if site.parent.is_empty() {
+            caller.require(&[Role::Operator])?;
+            let row = people::with(state, &site.id, caller.member_id()?, &people::operator());
+            people::require_fit(state, &row)?;
+            return Ok(Some(row));
+        }
+        rights::site(state, caller, Self::ACTION, &site.parent)?;
+        ensure(lineage(state, &site.parent).count() < DEPTH_MAX, || {
+            exhausted(
+                "site.depth",
+                format!("At most {DEPTH_MAX} sites are below each other."),
+            )
+        })?;
+        Ok(None)
+    }
+
+    fn execute(self, operator: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let site = self.site.unwrap_or_default();
+        let id = site.id.clone();
+        sites::save(scope, site);
+        if let Some(row) = operator {
+            people::save(scope, row);
+        }
+        id
+    }
+}

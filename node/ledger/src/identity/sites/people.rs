@@ -1,0 +1,183 @@
+//! Who has which roles at which site.
+
+use dctrl_proto::site::{OPERATOR, ROLES};
+use dctrl_proto::v1::{Refusal, SiteMember};
+
+use crate::StateRead;
+use crate::core::audit::Findings;
+use crate::core::index::Index;
+use crate::core::refuse::{ensure, exhausted, invalid, precond};
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::members;
+use crate::identity::sites::{self, facts, keys};
+
+/// By `SITE/ROLE`: those who have this role at this very site.
+pub(super) static BY_ROLE: Index = Index {
+    name: "members-by-role",
+    table: keys::ROLES,
+    groups: |key, value| {
+        let row: SiteMember = tables::decode(key, value);
+        let group = |role| format!("{}/{role}", row.site_id);
+        row.roles.iter().map(group).collect()
+    },
+};
+
+/// Sites at which one member has roles: each of their calls looks through them.
+const SITES_PER_MEMBER_MAX: usize = 256;
+
+/// The roles of who runs a site.
+pub(crate) fn operator() -> Vec<String> {
+    vec![OPERATOR.to_owned()]
+}
+
+pub(super) fn is_operator(row: &SiteMember) -> bool {
+    row.roles.iter().any(|role| role == OPERATOR)
+}
+
+/// Refuses what is no set of roles.
+pub(crate) fn check_roles(field: &str, roles: &[String]) -> Result<(), Refusal> {
+    roles.iter().enumerate().try_for_each(|(at, role)| {
+        let known = ROLES.iter().any(|(name, _)| name == role);
+        ensure(known && !roles[..at].contains(role), || {
+            let all = ROLES.map(|(name, _)| name).join(", ");
+            let message = format!("The roles at a site are {all}; each is named once.");
+            invalid("site.role", format!("{field}[{at}]"), message)
+        })
+    })
+}
+
+/// What a member is at this very site; without roles where they are nothing.
+pub(super) fn find(state: &dyn StateRead, site_id: &str, member_id: &str) -> SiteMember {
+    tables::read(state, &keys::roles(site_id, member_id)).unwrap_or_else(|| SiteMember {
+        site_id: site_id.to_owned(),
+        member_id: member_id.to_owned(),
+        ..SiteMember::default()
+    })
+}
+
+/// The same with some more roles.
+pub(crate) fn with(
+    state: &dyn StateRead,
+    site_id: &str,
+    member_id: &str,
+    more: &[String],
+) -> SiteMember {
+    let mut row = find(state, site_id, member_id);
+    row.roles.retain(|role| !more.contains(role));
+    row.roles.extend_from_slice(more);
+    row
+}
+
+/// Everybody with a role at this very site.
+pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<SiteMember> {
+    tables::rows(state, &keys::roles(site_id, "")).collect()
+}
+
+/// The first `count` of those who have a role at this very site.
+pub(super) fn in_role(
+    state: &dyn StateRead,
+    site_id: &str,
+    role: &str,
+    count: usize,
+) -> Vec<SiteMember> {
+    if BY_ROLE.is_complete(state) {
+        return BY_ROLE.first(state, &format!("{site_id}/{role}"), count);
+    }
+    let has_role = |row: &SiteMember| row.roles.iter().any(|one| one == role);
+    let all = at(state, site_id).into_iter();
+    all.filter(has_role).take(count).collect()
+}
+
+/// All sites at which a member was given a role.
+pub(crate) fn of(state: &dyn StateRead, member_id: &str) -> Vec<SiteMember> {
+    tables::rows(state, &keys::membership(member_id, "")).collect()
+}
+
+/// The site that looks after a member; empty where the whole federation does.
+pub(crate) fn home(state: &dyn StateRead, member_id: &str) -> String {
+    let home = of(state, member_id).into_iter().find(|row| row.home);
+    home.map(|row| row.site_id).unwrap_or_default()
+}
+
+/// Whom an operator has registered is at home at that operator's first site, if there is one.
+pub(crate) fn welcome(scope: &mut Scope<'_>, operator_id: &str, member_id: &str) {
+    if let Some(own) = of(scope, operator_id).into_iter().find(is_operator) {
+        let row = with(scope, &own.site_id, member_id, &["member".to_owned()]);
+        save(scope, SiteMember { home: true, ..row });
+    }
+}
+
+/// Who was a member at a site is a guest there, and still at home.
+pub(crate) fn make_guest(scope: &mut Scope<'_>, site_id: &str, member_id: &str) {
+    let mut row = with(scope, site_id, member_id, &["guest".to_owned()]);
+    if let Some(at) = row.roles.iter().position(|role| role == "member") {
+        row.roles.remove(at);
+        save(scope, row);
+    }
+}
+
+/// Refuses a row that would leave a site without an operator, or a member with too many sites.
+pub(crate) fn require_fit(state: &dyn StateRead, row: &SiteMember) -> Result<(), Refusal> {
+    let SiteMember {
+        site_id, member_id, ..
+    } = row;
+    let before = find(state, site_id, member_id);
+    if before.roles.is_empty() {
+        return ensure(of(state, member_id).len() < SITES_PER_MEMBER_MAX, || {
+            let message = format!("One member has roles at {SITES_PER_MEMBER_MAX} sites at most.");
+            exhausted("site.count", message)
+        });
+    }
+    let is_top = sites::find(state, site_id).is_some_and(|site| site.parent.is_empty());
+    let steps_down = is_top && is_operator(&before) && !is_operator(row);
+    let follows = |one: &SiteMember| one.member_id != *member_id;
+    ensure(
+        !steps_down || in_role(state, site_id, OPERATOR, 2).iter().any(follows),
+        || {
+            let message =
+                format!("The last operator of {site_id} has to stay: name another one first.");
+            precond("site.operator", message)
+        },
+    )
+}
+
+pub(super) fn keep(scope: &mut Scope<'_>, row: &SiteMember) {
+    let (site, member) = (&row.site_id, &row.member_id);
+    for key in [keys::roles(site, member), keys::membership(member, site)] {
+        if row.roles.is_empty() {
+            scope.delete(key);
+        } else {
+            scope.put(key, row);
+        }
+    }
+}
+
+/// Keeps a row, and tells.
+pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
+    keep(scope, &row);
+    scope.tell(facts::roles(row));
+}
+
+/// Each role is a member's at a site, and each site has a parent or an operator.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    for table in [keys::ROLES, keys::MEMBERSHIPS] {
+        for row in tables::rows::<SiteMember>(state, table) {
+            let (site, member) = (&row.site_id, &row.member_id);
+            let holds = sites::find(state, site).is_some()
+                && members::find(state, member).is_some()
+                && state.get(&keys::roles(site, member))
+                    == state.get(&keys::membership(member, site));
+            found.expect(holds, || {
+                format!("The roles of {member} at {site} lead nowhere.")
+            });
+        }
+    }
+    for site in sites::all(state) {
+        let is_run = match site.parent.as_str() {
+            "" => at(state, &site.id).iter().any(is_operator),
+            parent => sites::find(state, parent).is_some(),
+        };
+        found.expect(is_run, || format!("Nobody runs site {}.", site.id));
+    }
+}

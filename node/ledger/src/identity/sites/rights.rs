@@ -1,0 +1,229 @@
+//! What somebody may do and see at a site. Roles hold at all sites below, too.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::action::{Description, Role};
+use dctrl_proto::site::{Permission, ROLES, permits};
+use dctrl_proto::v1::{Machine, MemberStatus, Refusal, Site};
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::refuse::{denied, ensure, not_found};
+use crate::core::scope::View;
+use crate::identity::sites::{self, lineage, people};
+use crate::identity::{foreign_members, machine_records, members};
+
+/// Members in one role at one site who get an email about an alarm or a contract.
+const NOTIFIED_MAX: usize = 100;
+
+/// A member's roles at a site, with those from above.
+pub(crate) fn roles(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<String> {
+    let own = |site: Site| people::find(state, &site.id, member_id).roles;
+    let all: BTreeSet<String> = lineage(state, site_id).flat_map(own).collect();
+    all.into_iter().collect()
+}
+
+/// Whether a member has a permission at a site.
+pub(crate) fn has(
+    state: &dyn StateRead,
+    member_id: &str,
+    site_id: &str,
+    permission: Permission,
+) -> bool {
+    permits(&roles(state, member_id, site_id), permission)
+}
+
+/// The same of a member who is neither suspended nor gone.
+pub(crate) fn has_while_active(
+    state: &dyn StateRead,
+    member_id: &str,
+    site_id: &str,
+    permission: Permission,
+) -> bool {
+    has(state, member_id, site_id, permission)
+        && members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
+}
+
+/// Whether somebody is shown what is for a site's members. A partner's guest only buys and enters.
+pub(crate) fn belongs(state: &dyn StateRead, member_id: &str, site_id: &str) -> bool {
+    has_while_active(state, member_id, site_id, Permission::Tab)
+        && !foreign_members::is_foreign(state, member_id)
+}
+
+/// The members who are notified of what takes a permission at a site.
+pub(crate) fn holders(view: &View<'_>, site_id: &str, permission: Permission) -> BTreeSet<String> {
+    let count = if view.is_bounded() {
+        NOTIFIED_MAX
+    } else {
+        usize::MAX
+    };
+    let mut found = BTreeSet::new();
+    for site in lineage(view.state, site_id) {
+        for (role, _) in ROLES.iter().filter(|(_, all)| all.contains(&permission)) {
+            let rows = people::in_role(view.state, &site.id, role, count);
+            found.extend(rows.into_iter().map(|row| row.member_id));
+        }
+    }
+    found
+}
+
+/// Whether a member has a permission at any site.
+pub(crate) fn has_somewhere(
+    state: &dyn StateRead,
+    member_id: &str,
+    permission: Permission,
+) -> bool {
+    people::of(state, member_id)
+        .iter()
+        .any(|row| permits(&row.roles, permission))
+}
+
+/// The sites without a parent at or below which a member has a permission.
+pub(crate) fn tops(
+    state: &dyn StateRead,
+    member_id: &str,
+    permission: Permission,
+) -> BTreeSet<String> {
+    let rows = people::of(state, member_id)
+        .into_iter()
+        .filter(|row| permits(&row.roles, permission));
+    rows.filter_map(|row| Some(lineage(state, &row.site_id).last()?.id))
+        .collect()
+}
+
+/// Whether it, or a site above it, is private.
+pub(crate) fn is_private(state: &dyn StateRead, site_id: &str) -> bool {
+    lineage(state, site_id).any(|site| site.private)
+}
+
+/// Whether a member, or a stranger, may know of a site.
+pub(crate) fn is_shown(state: &dyn StateRead, member_id: Option<&str>, site_id: &str) -> bool {
+    !is_private(state, site_id) || member_id.is_some_and(|id| !roles(state, id, site_id).is_empty())
+}
+
+/// Operators have all of the state on their disks. A node signs for strangers.
+fn knows(state: &dyn StateRead, caller: &Caller, site_id: &str) -> bool {
+    caller.has(Role::Operator)
+        || caller.has(Role::Machine)
+        || is_shown(state, caller.member_id().ok(), site_id)
+}
+
+/// Refuses whoever lacks a permission at a site, without a word of the site.
+pub(crate) fn require_permission(
+    state: &dyn StateRead,
+    caller: &Caller,
+    site_id: &str,
+    permission: Permission,
+) -> Result<(), Refusal> {
+    ensure(has(state, caller.member_id()?, site_id, permission), || {
+        let word = permission.word();
+        let message = format!("This takes the permission `{word}` at the site: ask its operator.");
+        denied("site.permission", message)
+    })
+}
+
+/// Refuses whoever may not sign such an action for a place, which may be nobody's site.
+pub(crate) fn require(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    site_id: &str,
+) -> Result<(), Refusal> {
+    require_for(state, caller, action, site_id, action.permission)
+}
+
+/// The refusal does not tell whether the place is a site.
+fn require_for(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    site_id: &str,
+    permission: Permission,
+) -> Result<(), Refusal> {
+    if sites::find(state, site_id).is_none() && caller.require(action.signers).is_ok() {
+        return Ok(());
+    }
+    require_permission(state, caller, site_id, permission)
+}
+
+/// The site for which the signer may sign such an action. One that is hidden is answered like
+/// one that is not there.
+pub(crate) fn site(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    id: &str,
+) -> Result<Site, Refusal> {
+    let site = known_site(state, caller, id)?;
+    require_permission(state, caller, id, action.permission)?;
+    Ok(site)
+}
+
+/// A site of which the signer may know.
+pub(crate) fn known_site(
+    state: &dyn StateRead,
+    caller: &Caller,
+    id: &str,
+) -> Result<Site, Refusal> {
+    let site = sites::find(state, id).filter(|_| knows(state, caller, id));
+    site.ok_or_else(|| not_found("site", format!("There is no site {id}.")))
+}
+
+/// For the staff's part in an action that all members sign. A key that is not for the desk would
+/// else get through as a member's.
+pub(crate) fn require_at_desk(
+    state: &dyn StateRead,
+    caller: &Caller,
+    site_id: &str,
+    permission: Permission,
+) -> Result<(), Refusal> {
+    require_permission(state, caller, site_id, permission)?;
+    ensure(caller.is_at_desk(), || {
+        denied(
+            "key.limited",
+            "This key is not for the desk: sign with another one.",
+        )
+    })
+}
+
+/// A machine of which the signer may know.
+pub(crate) fn known_machine(
+    state: &dyn StateRead,
+    caller: &Caller,
+    id: &str,
+) -> Result<Machine, Refusal> {
+    let machine = machine_records::find(state, id)?;
+    ensure(knows(state, caller, &machine.site), || {
+        machine_records::unknown(id)
+    })?;
+    Ok(machine)
+}
+
+/// [`site`] for a machine.
+pub(crate) fn machine(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    id: &str,
+) -> Result<Machine, Refusal> {
+    let machine = known_machine(state, caller, id)?;
+    require(state, caller, action, &machine.site)?;
+    Ok(machine)
+}
+
+/// Refuses whoever does not look after the people of a member's home. Of a member without one,
+/// those with the action's roles in the federation take care.
+pub(crate) fn require_at_home(
+    state: &dyn StateRead,
+    caller: &Caller,
+    action: &Description,
+    member_id: &str,
+) -> Result<(), Refusal> {
+    require_for(
+        state,
+        caller,
+        action,
+        &people::home(state, member_id),
+        Permission::People,
+    )
+}

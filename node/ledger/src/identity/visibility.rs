@@ -1,0 +1,164 @@
+//! Decides whether a reader may see a record, from the record's audience and the reader's roles.
+
+pub(crate) mod reader;
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::bus_body::Event;
+
+use crate::StateRead;
+use crate::core::audience::{Among, Audience, Circle, Reader, Whose, audience_of};
+use crate::core::facts::Fact;
+use crate::identity::machine_records;
+use crate::identity::sites::{groups, people, rights};
+
+/// Whether a reader may see what is told under a topic.
+#[must_use]
+pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
+    let machine_id = topic.split('.').nth(1).unwrap_or_default();
+    let reads = |id: &str, site: &str| rights::has(state, id, site, Permission::Read);
+    let tends =
+        |id| machine_records::find(state, machine_id).is_ok_and(|machine| reads(id, &machine.site));
+    match (reader, audience_of(topic)) {
+        (Reader::Officer, _) | (_, Audience::Everybody) => true,
+        (Reader::Machine(id), Audience::Machine | Audience::Sale(_) | Audience::Visitors(_))
+            if id == machine_id =>
+        {
+            true
+        }
+        (_, Audience::Visitors(is_shown)) => is_shown(state, reader.member_id(), event),
+        (Reader::Member(id), Audience::Member(whose) | Audience::Sale(whose)) => {
+            includes(state, &whose(state, event), id)
+        }
+        (Reader::Staff(id), Audience::Machine) => tends(id),
+        (Reader::Staff(id), Audience::Sale(whose)) => {
+            includes(state, &whose(state, event), id) || tends(id)
+        }
+        (Reader::Staff(id), Audience::Member(whose)) => {
+            let whose = whose(state, event);
+            includes(state, &whose, id)
+                || circle(state, whose, true)
+                    .staff_of
+                    .iter()
+                    .any(|site| reads(id, site))
+        }
+        _ => false,
+    }
+}
+
+/// [`sees`] for whoever names the record by its id, which nobody can guess: a guest has
+/// nothing else to show.
+#[must_use]
+pub fn finds(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
+    let guests = match audience_of(topic) {
+        Audience::Member(whose) | Audience::Sale(whose) => whose(state, event) == Whose::Guests,
+        _ => false,
+    };
+    guests || sees(state, reader, topic, event)
+}
+
+/// Whether a reader may see the row of a list that is told so.
+pub(crate) fn shows(state: &dyn StateRead, reader: &Reader, told: impl FnOnce() -> Fact) -> bool {
+    *reader == Reader::Officer || {
+        let fact = told();
+        sees(state, reader, &fact.topic, &fact.event)
+    }
+}
+
+/// Whether a record is this member's own.
+pub(crate) fn includes(state: &dyn StateRead, whose: &Whose, id: &String) -> bool {
+    match whose {
+        Whose::Members(ids) => ids.contains(id),
+        Whose::AtSite { member_id, .. } => member_id == id,
+        Whose::Circle(circle) => is_in(state, circle, id),
+        Whose::Guests => false,
+    }
+}
+
+/// Whether a member belongs to a circle without holding any office.
+pub(crate) fn is_in(state: &dyn StateRead, circle: &Circle, id: &str) -> bool {
+    let is_among = |among: &Among| {
+        let is_named = among.member_ids.iter().any(|one| one == id);
+        (is_named && rights::belongs(state, id, &among.site_id))
+            || groups::of(state, id, &among.site_id).contains(&among.group)
+    };
+    circle.members.iter().any(|one| one == id)
+        || (circle.people_of.iter()).any(|site| rights::belongs(state, id, site))
+        || circle.among.as_ref().is_some_and(is_among)
+}
+
+/// Everybody who owns a record. `with_homes` adds the staff of their home sites.
+pub(crate) fn circle(state: &dyn StateRead, whose: Whose, with_homes: bool) -> Circle {
+    let (members, staff_of) = match whose {
+        Whose::Members(ids) => {
+            let homes = ids
+                .iter()
+                .filter(|_| with_homes)
+                .map(|id| people::home(state, id))
+                .collect();
+            (ids, homes)
+        }
+        Whose::AtSite { member_id, site_id } => (vec![member_id], vec![site_id]),
+        Whose::Circle(circle) => return circle,
+        Whose::Guests => (Vec::new(), Vec::new()),
+    };
+    Circle {
+        members,
+        staff_of,
+        ..Circle::default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dctrl_proto::v1::{Tab, TabChanged, TabView, Vend, VendChanged};
+
+    use super::*;
+    use crate::MemoryState;
+
+    #[test]
+    fn a_tab_is_shown_to_its_member_and_a_sale_to_buyer_and_machine() {
+        let member = |id: &str| Reader::Member(id.to_owned());
+        let machine = |id: &str| Reader::Machine(id.to_owned());
+        let tab = Tab {
+            member_id: "alice".to_owned(),
+            ..Tab::default()
+        };
+        let tab = Some(TabView {
+            tab: Some(tab),
+            ..TabView::default()
+        });
+        let tab = Event::Tab(TabChanged { tab });
+        let state = MemoryState::default();
+        let sees = |reader: &Reader, topic, event| sees(&state, reader, topic, event);
+        assert!(sees(&member("alice"), "tab", &tab) && sees(&Reader::Officer, "tab", &tab));
+        for other in [member("bob"), machine("m1"), Reader::Anybody] {
+            assert!(!sees(&other, "tab", &tab), "{other:?}");
+        }
+        let sale = |member: &str, quoted_by: &str| {
+            let vend = Some(Vend {
+                member_id: member.to_owned(),
+                quoted_by: quoted_by.to_owned(),
+                ..Vend::default()
+            });
+            Event::Vend(VendChanged { vend })
+        };
+        let hers = sale("alice", "node/1");
+        assert!(sees(&member("alice"), "vend.m1", &hers) && sees(&machine("m1"), "vend.m1", &hers));
+        assert!(!sees(&member("bob"), "vend.m1", &hers) && !sees(&machine("m"), "vend.m1", &hers));
+        let by_alice = sale("", "member/alice");
+        assert!(
+            sees(&member("alice"), "vend.m1", &by_alice),
+            "who asked for the price"
+        );
+        let guests = sale("", "machine/m1");
+        for (reader, event) in [
+            (Reader::Anybody, &by_alice),
+            (Reader::Anybody, &guests),
+            (member("alice"), &guests),
+        ] {
+            assert!(!sees(&reader, "vend.m1", event), "{reader:?}");
+        }
+        let found = |event| finds(&state, &Reader::Anybody, "vend.m1", event);
+        assert!(found(&guests) && !found(&by_alice) && !found(&hers));
+    }
+}

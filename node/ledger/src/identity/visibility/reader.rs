@@ -1,0 +1,88 @@
+//! Finds out who holds a key, and in which role they read.
+
+use dctrl_proto::site::{Permission, is_office};
+use dctrl_proto::v1::{CallerReply, Member, MemberStatus, Refusal, SiteMember};
+
+use crate::StateRead;
+use crate::core::audience::{Reader, require_known};
+use crate::core::caller::{Principal, is_over, limits};
+use crate::core::tables;
+use crate::identity::sites::{self, rights};
+use crate::identity::{machine_records, members};
+
+/// Whether the member can use their offices with this key.
+fn holds_office(member: &Member, key: &[u8]) -> bool {
+    member.status() == MemberStatus::Active && limits(member, key).is_none_or(|limits| limits.desk)
+}
+
+/// Who the holder of `key` is. A right that has ended leaves a member what is their own.
+#[must_use]
+pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
+    match Principal::find(state, key) {
+        Some(Principal::Node(_)) => Reader::Officer,
+        Some(Principal::Machine(id)) => match machine_records::find(state, &id) {
+            Ok(machine) if machine.enabled => Reader::Machine(id),
+            _ => Reader::Anybody,
+        },
+        Some(Principal::Member(id)) => {
+            let member = members::find(state, &id).unwrap_or_default();
+            if limits(&member, key)
+                .is_some_and(|limits| is_over(&limits, tables::meta(state).time_ms))
+            {
+                Reader::Anybody
+            } else if !holds_office(&member, key) {
+                Reader::Member(id)
+            } else if member.roles.iter().any(|role| is_office(role)) {
+                Reader::Officer
+            } else if rights::has_somewhere(state, &id, Permission::Read) {
+                Reader::Staff(id)
+            } else {
+                Reader::Member(id)
+            }
+        }
+        Some(Principal::Invitation(_)) | None => Reader::Anybody,
+    }
+}
+
+/// Who the holder of `key` is, with the roles that they can use with it.
+///
+/// # Errors
+/// UNAUTH for a key that is good for nothing.
+pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal> {
+    require_known(&reader(state, key))?;
+    let principal = Principal::find(state, key);
+    let mut caller = CallerReply {
+        height: tables::meta(state).height,
+        principal: principal
+            .as_ref()
+            .map(Principal::encode)
+            .unwrap_or_default(),
+        ..CallerReply::default()
+    };
+    let Some(Principal::Member(id)) = principal else {
+        return Ok(caller);
+    };
+    let member = members::require(state, &id)?;
+    let usable = |mut roles: Vec<String>| {
+        // Every office includes membership, and so does a record without any role.
+        if roles != ["guest"] && !roles.iter().any(|role| role == "member") {
+            roles.push("member".to_owned());
+        }
+        roles.retain(|role| holds_office(&member, key) || !is_office(role));
+        roles
+    };
+    if member.status() == MemberStatus::Active {
+        caller.roles = usable(member.roles.clone());
+        let home = sites::people::home(state, &id);
+        let rows = sites::query::roles_by_site(state, &id).into_iter();
+        let row = |(site_id, roles): (String, Vec<String>)| SiteMember {
+            roles: usable(roles),
+            home: site_id == home,
+            site_id,
+            member_id: id.clone(),
+        };
+        caller.sites = rows.map(row).collect();
+    }
+    caller.member = Some(member);
+    Ok(caller)
+}

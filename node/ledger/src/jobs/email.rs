@@ -1,0 +1,169 @@
+//! The outbox: which email is owed to whom. It holds no addresses, and no text but a club's own.
+
+mod actions {
+    pub(super) mod bounce;
+    pub(super) mod choose;
+    pub(super) mod news;
+    pub(super) mod report;
+    pub(super) mod take;
+    pub(super) mod template;
+}
+mod keys;
+pub(crate) mod officers;
+pub(crate) mod query;
+mod turn;
+
+use dctrl_proto::v1::{
+    MailBounce, MailChoose, MailKind, MailNews, MailReport, MailState, MailTake, MailTemplateSet,
+    MemberMail, Person, Refusal,
+};
+
+use crate::StateRead;
+use crate::core::deadlines::Queue;
+use crate::core::feature::Feature;
+use crate::core::money::DAY_MS;
+use crate::core::refuse::not_found;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::persons;
+
+/// A mail that nobody could send for so long is given up.
+const TRIED_MS_MAX: u64 = 5 * DAY_MS;
+/// One that has ended is known for so long: it may still come back.
+const KEPT_MS: u64 = 30 * DAY_MS;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "mail",
+    tables: &[keys::TABLES],
+    actions: &[
+        action::<MailBounce>(),
+        action::<MailChoose>(),
+        action::<MailNews>(),
+        action::<MailReport>(),
+        action::<MailTake>(),
+        action::<MailTemplateSet>(),
+    ],
+    deadlines: &[&ENDS],
+    ..Feature::NONE
+};
+
+static ENDS: Queue = Queue {
+    table: keys::ENDS,
+    times: Some(keys::END_TIMES),
+    fire: expire,
+};
+
+pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal> {
+    tables::read(state, &keys::mail(id)).ok_or_else(|| {
+        not_found(
+            "mail",
+            format!("There is no mail {id} of the last 30 days."),
+        )
+    })
+}
+
+/// Owes a member a mail, and says its id: 0 where they cannot get it, or do not want it.
+pub(crate) fn post(
+    scope: &mut Scope<'_>,
+    member_id: &str,
+    site_id: &str,
+    kind: MailKind,
+    about: &str,
+) -> u64 {
+    if !persons::person(scope, member_id).gets(kind) {
+        return 0;
+    }
+    let (id, time_ms) = (
+        tables::read(scope, keys::NUMBER).unwrap_or(0) + 1,
+        scope.time_ms(),
+    );
+    scope.put(keys::NUMBER.to_vec(), &id);
+    let mut mail = MemberMail {
+        id,
+        member_id: member_id.to_owned(),
+        site_id: site_id.to_owned(),
+        kind: kind.into(),
+        about: about.to_owned(),
+        height: scope.height(),
+        time_ms,
+        state: MailState::Waiting.into(),
+        ..MemberMail::default()
+    };
+    mail.due_ms = turn::after_quiet(scope, &mail, time_ms);
+    save(scope, &mail);
+    ends_after(scope, id, TRIED_MS_MAX);
+    id
+}
+
+/// At the end of a day, so that one block serves all.
+fn ends_after(scope: &mut Scope<'_>, id: u64, ms: u64) {
+    let at_ms = (scope.time_ms() + ms).next_multiple_of(DAY_MS);
+    ENDS.set(scope, &id.to_string(), Some(at_ms));
+}
+
+pub(crate) fn waits(state: &dyn StateRead, id: u64) -> bool {
+    find(state, id).is_ok_and(|mail| mail.state() == MailState::Waiting)
+}
+
+/// A mail that has not gone out is not owed any more.
+pub(crate) fn withdraw(scope: &mut Scope<'_>, id: u64) {
+    if waits(scope, id) {
+        remove(scope, id);
+        ENDS.set(scope, &id.to_string(), None);
+    }
+}
+
+fn remove(scope: &mut Scope<'_>, id: u64) {
+    if let Ok(before) = find(scope, id) {
+        scope.delete(keys::mail(id));
+        for key in keys::indexes(&before) {
+            scope.delete(key);
+        }
+    }
+}
+
+fn save(scope: &mut Scope<'_>, mail: &MemberMail) {
+    remove(scope, mail.id);
+    scope.put(keys::mail(mail.id), mail);
+    for key in keys::indexes(mail) {
+        scope.put(key, &mail.id);
+    }
+}
+
+fn end(scope: &mut Scope<'_>, mail: MemberMail, state: MailState) {
+    let person = persons::person(scope, &mail.member_id);
+    if state == MailState::Bounced && person.version == mail.version {
+        persons::save(
+            scope,
+            &Person {
+                bounced: true,
+                ..person
+            },
+        );
+    }
+    ends_after(scope, mail.id, KEPT_MS);
+    save(
+        scope,
+        &MemberMail {
+            state: state.into(),
+            taken: false,
+            ..mail
+        },
+    );
+}
+
+fn expire(scope: &mut Scope<'_>, id: &str) {
+    let mail = tables::must(find(scope, id.parse().expect("a mail's id is a number")));
+    // Until the block's end the state has the time of the block before.
+    let was_down = scope.time_ms() - tables::meta(scope).time_ms > DAY_MS;
+    if mail.state() != MailState::Waiting
+        || !persons::person(scope, &mail.member_id).gets(mail.kind())
+    {
+        remove(scope, mail.id);
+    } else if was_down {
+        ends_after(scope, mail.id, 2 * DAY_MS);
+    } else {
+        end(scope, mail, MailState::Failed);
+    }
+}

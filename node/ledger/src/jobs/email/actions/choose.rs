@@ -1,0 +1,43 @@
+//! `mail.choose`: only essential mail, or all. A keeper signs it for who follows the link in a mail.
+
+use dctrl_proto::action::Role;
+use dctrl_proto::v1::{MailChoose, Person, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, not_found};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::{nodes, persons};
+
+impl Action for MailChoose {
+    type Plan = Person;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let person = persons::person(view.state, &self.member_id);
+        if caller.has(Role::Node) {
+            let keeps = persons::keepers::was_given(&nodes::name(view.state, caller), &person);
+            ensure(keeps, || {
+                not_found("person", "This node has no address of that member.")
+            })?;
+        } else {
+            persons::require_care(view.state, caller, &self.member_id)?;
+        }
+        Ok(person)
+    }
+
+    fn execute(self, person: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        persons::save(
+            scope,
+            &Person {
+                only_essential: self.only_essential,
+                ..person
+            },
+        );
+        self.member_id
+    }
+}

@@ -1,0 +1,49 @@
+//! `mail.template`: a club's own words for mail about dues.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{MailTemplate, MailTemplateSet, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::club_records;
+use crate::identity::sites::rights;
+use crate::jobs::email;
+
+impl Action for MailTemplateSet {
+    type Plan = MailTemplate;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("site_id", &self.site_id)?;
+        let template = self.template.clone().unwrap_or_default();
+        ensure(template.kind().is_of_dues(), || {
+            invalid(
+                "mail.kind",
+                "template.kind",
+                "Only mails about dues have templates.",
+            )
+        })?;
+        if template.subject.is_empty() && template.text.is_empty() {
+            return Ok(());
+        }
+        template.check()
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
+        club_records::require(view.state, &self.site_id)?;
+        Ok(self.template.clone().unwrap_or_default())
+    }
+
+    fn execute(self, template: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let key = email::keys::template(&self.site_id, &template.kind().word());
+        if template.text.is_empty() {
+            scope.delete(key);
+        } else {
+            scope.put(key, &template);
+        }
+        self.site_id
+    }
+}

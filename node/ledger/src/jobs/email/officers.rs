@@ -1,0 +1,99 @@
+//! Who hears of what needs them.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Addon, Machine, MailKind, Payout, PayoutState, Release, Vend, Webhook};
+
+use crate::core::scope::Scope;
+use crate::identity::sites::{self, rights};
+use crate::identity::{machine_records, members};
+use crate::jobs::email;
+
+/// The copayers whom a payout awaits, whenever it awaits something else of them.
+pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, payout: &Payout) {
+    let task = |one: &Payout| (one.state() == PayoutState::Proposed, one.versions.len());
+    let knows = |who: &&String| {
+        before.is_some_and(|before| task(before) == task(payout) && before.awaited.contains(who))
+    };
+    for id in payout
+        .awaited
+        .iter()
+        .filter(|who| !knows(who))
+        .filter_map(|who| who.strip_prefix("member/"))
+    {
+        email::post(scope, id, "", MailKind::Payout, &payout.id);
+    }
+}
+
+/// Those who can decide an uncertain vend.
+pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
+    let site_id = machine_records::find(scope, &vend.machine_id)
+        .unwrap_or_default()
+        .site;
+    for id in in_charge(scope, &site_id, Permission::Resolve) {
+        email::post(scope, &id, "", MailKind::Uncertain, &vend.id);
+    }
+}
+
+/// Those who look after a machine.
+pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, words: &str) {
+    for id in in_charge(scope, &machine.site, Permission::Machines) {
+        email::post(
+            scope,
+            &id,
+            "",
+            MailKind::Alarm,
+            &format!("{}: {words}", machine.id),
+        );
+    }
+}
+
+/// Those who can let a webhook go on.
+pub(crate) fn webhook_paused(scope: &mut Scope<'_>, hook: &Webhook) {
+    let words = format!(
+        "The webhook {} of {} is paused: {}. Its events wait.",
+        hook.id, hook.site_id, hook.trouble
+    );
+    for id in in_charge(scope, &hook.site_id, Permission::Manage) {
+        email::post(scope, &id, "", MailKind::Webhook, &words);
+    }
+}
+
+/// Those who manage its site.
+pub(crate) fn addon_unwell(scope: &mut Scope<'_>, addon: &Addon) {
+    let words = format!(
+        "The add-on {} of {} does not run. {}",
+        addon.id, addon.site_id, addon.words
+    );
+    for id in in_charge(scope, &addon.site_id, Permission::Manage) {
+        email::post(scope, &id, "", MailKind::Addon, &words);
+    }
+}
+
+/// Its publisher, and those who manage the sites that had it.
+pub(crate) fn rolled_back(scope: &mut Scope<'_>, release: &Release, reached: &[Addon]) {
+    let words = format!(
+        "Release {} of {} is rolled back. {}",
+        release.version, release.addon_id, release.reason
+    );
+    let managers = reached
+        .iter()
+        .flat_map(|one| in_charge(scope, &one.site_id, Permission::Manage));
+    for id in managers
+        .chain([release.publisher_id.clone()])
+        .collect::<BTreeSet<_>>()
+    {
+        email::post(scope, &id, "", MailKind::Addon, &words);
+    }
+}
+
+fn in_charge(scope: &Scope<'_>, site_id: &str, permission: Permission) -> BTreeSet<String> {
+    match sites::find(scope, site_id) {
+        Some(_) => rights::holders(&scope.view(), site_id, permission),
+        None => members::operators(scope)
+            .into_iter()
+            .map(|one| one.id)
+            .collect(),
+    }
+}

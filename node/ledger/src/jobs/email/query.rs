@@ -1,0 +1,49 @@
+//! What a sender asks, and what a club sees of its mail.
+
+use dctrl_proto::mail::{Lane, TAKEN_MAX};
+use dctrl_proto::v1::{ClubReply, MailKind, MailTemplate, MemberMail};
+
+use super::{find, keys, turn};
+use crate::StateRead;
+use crate::core::keys::text;
+use crate::core::tables;
+use crate::identity::persons;
+
+const FAILED_MAX: usize = 100;
+
+/// The ids of the next mails that a node may take, lane by lane.
+#[must_use]
+pub fn mails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
+    let all = persons::keepers::of_club(state, None);
+    let lanes = [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane);
+    let due = lanes.iter().flat_map(|lane| {
+        tables::rows(state, lane)
+            .map(|id| tables::must(find(state, id)))
+            .take_while(|mail| mail.due_ms <= now_ms)
+    });
+    let own = due.filter(|mail| {
+        turn::from_ms(state, &all, mail, node).is_some_and(|from_ms| from_ms <= now_ms)
+    });
+    own.map(|mail| mail.id).take(TAKEN_MAX).collect()
+}
+
+pub(crate) fn fill_in(state: &dyn StateRead, site_id: &str, reply: &mut ClubReply) {
+    reply.templates = tables::rows(state, &keys::template(site_id, "")).collect();
+    reply.mails_waiting = tables::walk(state, &keys::waiting(site_id))
+        .map(|_| 1)
+        .sum();
+    let failed = keys::failed(site_id);
+    let failed = tables::rows(state, &failed)
+        .take(FAILED_MAX)
+        .map(|id| tables::must(find(state, id)));
+    reply.mails_failed = failed.collect();
+}
+
+/// The club's own text for an email, if it has one.
+pub(crate) fn template(state: &dyn StateRead, mail: &MemberMail) -> Option<MailTemplate> {
+    let key = match mail.kind() {
+        MailKind::News => text(keys::NEWS, &mail.about),
+        kind => keys::template(&mail.site_id, &kind.word()),
+    };
+    tables::read(state, &key)
+}

@@ -1,0 +1,59 @@
+//! Who sends a mail, and when.
+//!
+//! The keepers that can read its address and send mail stand in a ring. The mail's id elects the
+//! first; after a try it is the one behind who has tried. Each further one may take it a little
+//! later, and the order of the blocks lets only one have it.
+
+use dctrl_proto::mail::Lane;
+use dctrl_proto::v1::{DataKeeper, MemberMail};
+
+use crate::StateRead;
+use crate::identity::club_records;
+use crate::identity::persons::{self, keepers};
+use crate::jobs::executors::{self, First};
+
+/// How much later than the one before it a successor may take a mail.
+const TURN_MS: u64 = 15_000;
+
+/// From when on a node may take a mail; never, if it is not in the ring. `all` are the
+/// federation's keepers.
+pub(super) fn from_ms(
+    state: &dyn StateRead,
+    all: &[DataKeeper],
+    mail: &MemberMail,
+    node: &str,
+) -> Option<u64> {
+    let person = persons::person(state, &mail.member_id);
+    let serves = |one: &DataKeeper| {
+        one.mail_sites.is_empty()
+            || mail.site_id.is_empty()
+            || one.mail_sites.contains(&mail.site_id)
+    };
+    let able = all
+        .iter()
+        .filter(|one| one.sends_mail && serves(one) && keepers::holds(one, &person));
+    let ring: Vec<&str> = able.map(|one| one.node.as_str()).collect();
+    let first = First::Last {
+        node: &mail.sender,
+        has_failed: true,
+        or: mail.id,
+    };
+    Some(mail.due_ms + executors::rank(state, &ring, first, node)? * TURN_MS)
+}
+
+/// `at_ms`, or the end of the club's quiet hours in which that lies.
+pub(super) fn after_quiet(state: &dyn StateRead, mail: &MemberMail, at_ms: u64) -> u64 {
+    let Some(club) =
+        club_records::find(state, &mail.site_id).filter(|_| mail.kind().lane() != Lane::Urgent)
+    else {
+        return at_ms;
+    };
+    let zone = club.clocks();
+    let (day, hour) = zone.clock(at_ms);
+    let into = |hour| (hour + 24 - club.quiet_from) % 24;
+    if into(hour) >= into(club.quiet_until) {
+        return at_ms;
+    }
+    zone.at_ms(day.plus(hour >= club.quiet_until), club.quiet_until)
+        .max(at_ms)
+}

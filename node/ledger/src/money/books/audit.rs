@@ -1,0 +1,99 @@
+//! Whether entries and accounts balance, and no account is where it cannot be.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::v1::{Account, JournalEntry};
+
+use crate::StateRead;
+use crate::core::audit::{Change, Findings, Sums};
+use crate::core::tables;
+use crate::money::books::{self, keys};
+use crate::money::tabs;
+
+/// Looks at an entry or an account that a block has changed.
+///
+/// # Panics
+/// When an account is where it cannot be.
+pub(super) fn look(change: &Change<'_>, sums: &mut Sums) {
+    if change.is_of(keys::ACCOUNTS) {
+        let balance = |account: Option<Account>| account.map_or(0, |one| one.balance_sats);
+        let (now, name) = (balance(change.now()), keys::parse_account(change.key));
+        let moved = now - balance(change.before());
+        sums.add("all balances", moved);
+        on_the_chain(name, moved, sums);
+        if let Some(problem) = problem(change.state(), name, now) {
+            panic!("{problem}");
+        }
+    } else if change.is_of(keys::JOURNAL)
+        && let Some(entry) = change.now()
+    {
+        sums.add("all entries", entry_sum(&entry));
+    }
+}
+
+/// What the books have on the chain is what payments have brought, less what payouts
+/// have taken: those features add theirs to the same sums.
+fn on_the_chain(name: &str, sats: i64, sums: &mut Sums) {
+    for account in [books::BITCOIN, books::UNCONFIRMED] {
+        if account == name {
+            sums.add(account, -sats);
+        }
+    }
+}
+
+fn entry_sum(entry: &JournalEntry) -> i64 {
+    let amounts = entry.postings.iter().map(|posting| posting.amount_sats);
+    amounts.sum()
+}
+
+/// What is wrong with an account's balance, if anything.
+fn problem(state: &dyn StateRead, name: &str, balance_sats: i64) -> Option<String> {
+    let holds = if let Some(member_id) = name.strip_prefix(books::TABS) {
+        let limit = tabs::tab(state, member_id).credit_limit_sats;
+        balance_sats <= books::signed(limit)
+    } else if name.starts_with("liability:") || name.starts_with("income:") {
+        balance_sats <= 0
+    } else {
+        balance_sats >= 0 || !name.starts_with("asset:")
+    };
+    (!holds).then(|| format!("Account {name} cannot be at {balance_sats} sats."))
+}
+
+/// Audits the journal, and the accounts that follow from it.
+pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
+    for (name, balance) in accounts_follow_from_the_journal(state, found) {
+        on_the_chain(&name, balance, &mut found.sums);
+        if let Some(problem) = problem(state, &name, balance) {
+            found.expect(false, || problem);
+        }
+    }
+}
+
+fn accounts_follow_from_the_journal(
+    state: &dyn StateRead,
+    found: &mut Findings,
+) -> BTreeMap<String, i64> {
+    let mut balances = BTreeMap::<String, i64>::new();
+    for (number, entry) in (1..).zip(tables::rows::<JournalEntry>(state, keys::JOURNAL)) {
+        found.expect(entry.number == number, || {
+            format!("Entry {number} is missing.")
+        });
+        found.expect(entry_sum(&entry) == 0, || {
+            format!("Entry {number} does not balance.")
+        });
+        for posting in entry.postings {
+            *balances.entry(posting.account).or_default() += posting.amount_sats;
+        }
+    }
+    balances.retain(|_, balance| *balance != 0);
+    let kept: BTreeMap<String, i64> = tables::rows::<Account>(state, keys::ACCOUNTS)
+        .map(|account| (account.name, account.balance_sats))
+        .collect();
+    found.expect(kept == balances, || {
+        format!("The accounts {kept:?} do not follow from the journal {balances:?}.")
+    });
+    found.expect(balances.values().sum::<i64>() == 0, || {
+        "The trial balance is not 0.".to_owned()
+    });
+    balances
+}

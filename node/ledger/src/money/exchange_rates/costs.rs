@@ -1,0 +1,85 @@
+//! Prices in satoshi or in a currency, wherever they stand.
+
+use dctrl_proto::currency::{DECIMALS_MAX, decimals_of};
+use dctrl_proto::v1::product::Price;
+use dctrl_proto::v1::{Cost, Refusal};
+
+use crate::StateRead;
+use crate::core::ids;
+use crate::core::money::SATS_MAX;
+use crate::core::refuse::{ensure, invalid, precond, unavailable};
+use crate::core::scope::View;
+use crate::money::exchange_rates::{keys, rates};
+
+/// What a contract asks for a month at most, in sats or minor units: so no invoice overflows.
+pub(crate) const MONTH_MAX: u64 = 10_000_000_000;
+
+/// Refuses what is no price.
+pub(crate) fn check<'c>(at: &str, cost: Option<&'c Cost>) -> Result<&'c Cost, Refusal> {
+    let cost = cost.filter(|cost| cost.sats == 0 || cost.fiat.is_none());
+    let cost =
+        cost.ok_or_else(|| invalid("product.price", at, "A price is in sats or in a currency."))?;
+    check_price(&format!("{at}."), "", Some(&cost.price()))?;
+    Ok(cost)
+}
+
+/// In whatever it is counted.
+pub(crate) fn units(cost: &Cost) -> u64 {
+    cost.fiat
+        .as_ref()
+        .map_or(cost.sats, |fiat| fiat.minor_units)
+}
+
+/// Refuses a currency of which no node reports a rate: nothing could be sold for it.
+pub(crate) fn require_known(state: &dyn StateRead, at: &str, cost: &Cost) -> Result<(), Refusal> {
+    let Some(fiat) = &cost.fiat else {
+        return Ok(());
+    };
+    ensure(
+        state.get(&keys::price_votes(&fiat.currency)).is_some(),
+        || {
+            let message = format!("No node reports a price of a bitcoin in {}.", fiat.currency);
+            invalid("currency.unknown", format!("{at}.fiat.currency"), message)
+        },
+    )
+}
+
+/// What it is now.
+pub(crate) fn in_sats(view: &View<'_>, price: &Price) -> Result<u64, Refusal> {
+    let fiat = match price {
+        Price::PriceSats(sats) => return Ok(*sats),
+        Price::PriceFiat(fiat) => fiat,
+    };
+    let currency = &fiat.currency;
+    let rate = rates::fresh_median(view, currency).ok_or_else(|| {
+        let message = format!("There is no fresh price of a bitcoin in {currency}.");
+        unavailable("price.stale", message)
+    })?;
+    rates::in_sats(fiat, rate, view.policy().price_spread_bps)
+        .ok_or_else(|| precond("product.price", "The price is more than there is."))
+}
+
+/// Checks a price in itself. Its fields begin with `at`, and those of its forms with `form` then.
+pub(crate) fn check_price(at: &str, form: &str, price: Option<&Price>) -> Result<(), Refusal> {
+    let positive = |field: &str, holds: bool| {
+        ensure(holds, || {
+            let message = "A price is more than nothing and at most what there is.";
+            invalid("product.price", format!("{at}{field}"), message)
+        })
+    };
+    match price {
+        Some(Price::PriceSats(sats)) => {
+            positive(&format!("{form}sats"), (1..=SATS_MAX).contains(sats))
+        }
+        Some(Price::PriceFiat(fiat)) => {
+            ids::currency(&format!("{at}{form}fiat.currency"), &fiat.currency)?;
+            ensure(decimals_of(fiat) <= DECIMALS_MAX, || {
+                let field = format!("{at}{form}fiat.decimals");
+                let message = format!("A price has at most {DECIMALS_MAX} decimals.");
+                invalid("product.price", field, message)
+            })?;
+            positive(&format!("{form}fiat.minor_units"), fiat.minor_units > 0)
+        }
+        None => positive("price", false),
+    }
+}

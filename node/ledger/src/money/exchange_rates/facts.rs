@@ -1,0 +1,22 @@
+//! What is told of rates.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Rate, RateAgreed};
+
+use crate::core::audience::Audience;
+use crate::core::facts::{Fact, Source};
+use crate::core::tables;
+use crate::money::exchange_rates::keys;
+
+pub(crate) const RATES: Source = Source {
+    number: 1,
+    topic: "price.",
+    audience: Audience::Everybody,
+    table: keys::RATES,
+    fact: |_, key, value| Some(rate(tables::decode(key, value))),
+};
+
+pub(crate) fn rate(rate: Rate) -> Fact {
+    let topic = format!("price.{}", rate.currency);
+    Fact::new(topic, Event::Rate(RateAgreed { rate: Some(rate) }))
+}

@@ -1,0 +1,103 @@
+//! Payments in the books: each outpoint is counted once, and what was counted
+//! and then vanished is found again.
+//!
+//! A counted payment stands in `asset:bitcoin` while the chain has it, in
+//! `asset:unconfirmed` while it waits for a block, and is taken from its payer
+//! while it is in neither.
+
+use dctrl_proto::v1::PaymentState::{self, Confirmed, Final, Reorged, Seen};
+use dctrl_proto::v1::{Payment, Policy};
+
+use crate::core::feature;
+use crate::core::money::COINBASE_DEPTH;
+use crate::core::scope::Scope;
+use crate::money::tabs::purse::{self, Purse};
+use crate::money::{books, tabs};
+
+/// Where a counted payment stands; nowhere when it has vanished.
+pub(crate) fn account(state: PaymentState) -> Option<&'static str> {
+    match state {
+        Confirmed | Final => Some(books::BITCOIN),
+        Seen | Reorged => Some(books::UNCONFIRMED),
+        _ => None,
+    }
+}
+
+/// Brings the books in line with a payment to a member's own address. It
+/// counts when it is deep, and never before.
+pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &mut Payment) {
+    let purse = Purse::tab(&payment.member_id);
+    if tabs::top_up(scope, payment.address_index).is_some_and(|one| one.for_dues) {
+        payment.booked |= is_deep(scope.policy(), payment);
+        for feature in feature::all() {
+            (feature.dues_payment_changed)(scope, before, payment);
+        }
+    } else if payment.booked {
+        let (from, to) = (account(before.state()), account(payment.state()));
+        moved(scope, &purse, payment, from, to);
+    } else if is_deep(scope.policy(), payment) {
+        payment.booked = true;
+        let from = standing(payment);
+        give(scope, payment, "top-up", from, &purse);
+    }
+}
+
+/// A counted payment of a purse moves between chain, mempool and nowhere.
+pub(crate) fn moved(
+    scope: &mut Scope<'_>,
+    purse: &Purse,
+    payment: &Payment,
+    from: Option<&str>,
+    to: Option<&str>,
+) {
+    let sats = payment.amount_sats;
+    match (from, to) {
+        (Some(from), Some(to)) if from != to => {
+            let reference = reference(payment);
+            books::transfer(scope, &reference, "moved in the chain", to, from, sats);
+        }
+        (Some(from), None) => {
+            let text = "gone from the chain";
+            purse::take_back(scope, &reference(payment), text, from, purse, sats);
+        }
+        (None, Some(to)) => give(scope, payment, "back in the chain", to, purse),
+        _ => {}
+    }
+}
+
+pub(crate) fn give(
+    scope: &mut Scope<'_>,
+    payment: &Payment,
+    text: &str,
+    from: &str,
+    purse: &Purse,
+) {
+    let sats = payment.amount_sats;
+    purse::give(scope, &reference(payment), text, from, purse, sats);
+}
+
+pub(crate) fn reference(payment: &Payment) -> String {
+    let outpoint = payment.outpoint.clone().unwrap_or_default();
+    format!("{}:{}", hex::encode(&outpoint.txid), outpoint.vout)
+}
+
+pub(crate) fn standing(payment: &Payment) -> &'static str {
+    account(payment.state()).expect("what counts is in the chain or the mempool")
+}
+
+/// Whether the payment is deep enough for its amount.
+pub(crate) fn is_deep(policy: &Policy, payment: &Payment) -> bool {
+    let least = if payment.coinbase { COINBASE_DEPTH } else { 0 };
+    match payment.state() {
+        Final => true,
+        Confirmed => payment.confirmations >= depth(policy, payment.amount_sats).max(least),
+        _ => false,
+    }
+}
+
+/// Confirmations that an amount needs.
+fn depth(policy: &Policy, sats: u64) -> u32 {
+    let rule = policy.depths.iter().find(|rule| sats <= rule.sats_max);
+    rule.or(policy.depths.last())
+        .map_or(policy.final_depth, |rule| rule.confirmations)
+}

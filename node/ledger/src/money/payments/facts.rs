@@ -1,0 +1,58 @@
+//! What is told of payments and of the chain.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{ChainTip, Payment, PaymentChanged, PaymentState, TipAgreed};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::tables;
+use crate::money::payments::keys;
+use crate::money::vend_records;
+
+pub(crate) const TIP: Source = Source {
+    number: 0,
+    topic: "chain",
+    audience: Audience::Everybody,
+    table: keys::TIP,
+    fact: |_, key, value| {
+        let agreed: ChainTip = tables::decode(key, value);
+        (!agreed.hash.is_empty()).then(|| tip(agreed))
+    },
+};
+
+pub(crate) const PAYMENTS: Source = Source {
+    number: 11,
+    topic: "payment",
+    audience: Audience::Member(whose),
+    table: keys::PAYMENTS,
+    fact: |_, key, value| {
+        let seen: Payment = tables::decode(key, value);
+        (seen.state() != PaymentState::Reported).then(|| payment(seen))
+    },
+};
+
+/// The member's whose tab it fills, or those of the vend that it pays.
+fn whose(state: &dyn StateRead, event: &Event) -> Whose {
+    let payment = match event {
+        Event::Payment(changed) => changed.payment.as_ref(),
+        _ => None,
+    };
+    match payment.map(|one| vend_records::find(state, &one.vend_id)) {
+        Some(Ok(vend)) => vend_records::whose(&vend),
+        _ => Whose::of(payment.map(|one| &one.member_id), ""),
+    }
+}
+
+pub(crate) fn tip(tip: ChainTip) -> Fact {
+    let agreed = TipAgreed {
+        height: tip.height,
+        hash: tip.hash,
+    };
+    Fact::new("chain", Event::Tip(agreed))
+}
+
+pub(crate) fn payment(payment: Payment) -> Fact {
+    let payment = Some(payment);
+    Fact::new("payment", Event::Payment(PaymentChanged { payment }))
+}

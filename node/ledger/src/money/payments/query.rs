@@ -1,0 +1,69 @@
+//! Reads of payments and of the chain.
+
+use dctrl_proto::v1::{ChainTip, Outpoint, Payment, Refusal, Vend};
+
+use crate::StateRead;
+use crate::core::audience::Reader;
+use crate::core::page::{Page, bad_cursor, between, filtered};
+use crate::core::tables;
+use crate::identity::visibility;
+use crate::money::payments::{facts, keys};
+use crate::money::vend_records;
+
+/// The agreed best block; height 0 without hash where there is none yet.
+#[must_use]
+pub fn chain_tip(state: &dyn StateRead) -> ChainTip {
+    super::tip(state)
+}
+
+/// One payment, if any node has reported it.
+#[must_use]
+pub fn payment(state: &dyn StateRead, outpoint: &Outpoint) -> Option<Payment> {
+    super::find(state, outpoint)
+}
+
+/// The payments that `reader` may see, by outpoint; only those to vends of `machine_id`
+/// unless it is empty. The cursor is `txid:vout`.
+///
+/// # Errors
+/// INVALID for a cursor that is no outpoint.
+pub fn payments(
+    state: &dyn StateRead,
+    reader: &Reader,
+    limit: usize,
+    after: &str,
+    machine_id: &str,
+) -> Result<Page<Payment>, Refusal> {
+    let after = match (after, between(keys::PAYMENTS, after)) {
+        ("", _) => None,
+        (_, Some(place)) => Some(place),
+        (text, None) => Some(keys::payment(&parse_outpoint(text)?)),
+    };
+    let row = |key: &[u8], value: &[u8]| tables::decode::<Payment>(key, value);
+    let keep = |payment: &Payment| {
+        let of = |vend: Vend| vend.machine_id == machine_id;
+        let of_machine =
+            machine_id.is_empty() || vend_records::find(state, &payment.vend_id).is_ok_and(of);
+        of_machine && visibility::shows(state, reader, || facts::payment(payment.clone()))
+    };
+    let cursor = |payment: &Payment| {
+        let outpoint = payment.outpoint.clone().unwrap_or_default();
+        format!("{}:{}", hex::encode(&outpoint.txid), outpoint.vout)
+    };
+    Ok(filtered(
+        state,
+        keys::PAYMENTS,
+        after,
+        limit,
+        row,
+        keep,
+        cursor,
+    ))
+}
+
+fn parse_outpoint(text: &str) -> Result<Outpoint, Refusal> {
+    let (txid, vout) = text.split_once(':').ok_or_else(bad_cursor)?;
+    let txid = hex::decode(txid).map_err(|_| bad_cursor())?;
+    let vout = vout.parse().map_err(|_| bad_cursor())?;
+    Ok(Outpoint { txid, vout })
+}

@@ -1,0 +1,67 @@
+//! `payout.allow`: the list of addresses that may be paid.
+
+use dctrl_proto::v1::{AllowedAddress, PayoutAllow, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, exhausted, exists, not_found};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{address, ids};
+use crate::money::payouts::{self, keys};
+
+/// Longest list.
+const ROWS_MAX: usize = 1_000;
+
+impl Action for PayoutAllow {
+    type Plan = ();
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::text("name", &self.name)
+    }
+
+    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<(), Refusal> {
+        let network = address::network(view.genesis)?;
+        address::script(&self.address, network, "payout.address", "address")?;
+        let known = view
+            .state
+            .get(&keys::payout_allowed(&self.address))
+            .is_some();
+        if self.remove {
+            return ensure(known, || {
+                not_found("payout.allow_list", "The address is not on the list.")
+            });
+        }
+        ensure(!known, || {
+            exists("payout.allow_list", "The address is on the list.")
+        })?;
+        let rows = view.state.scan(keys::PAYOUT_ALLOWED, None, ROWS_MAX);
+        ensure(rows.len() < ROWS_MAX, || {
+            exhausted(
+                "payout.allow_list",
+                format!("The list has {ROWS_MAX} addresses."),
+            )
+        })
+    }
+
+    fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let key = keys::payout_allowed(&self.address);
+        let how = if self.remove {
+            scope.delete(key);
+            "was taken off"
+        } else {
+            let rules = payouts::rules(scope.view().genesis);
+            let said = scope.rules() > 0;
+            let row = AllowedAddress {
+                address: self.address.clone(),
+                name: self.name,
+                added_by: caller.principal.encode(),
+                usable_from_ms: scope.time_ms() + rules.allow_delay_ms,
+                added_at_ms: if said { scope.time_ms() } else { 0 },
+            };
+            scope.put(key, &row);
+            "came onto"
+        };
+        payouts::list_changed(scope, &self.address, how);
+        self.address
+    }
+}

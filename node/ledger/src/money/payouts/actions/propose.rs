@@ -1,0 +1,95 @@
+//! `payout.propose`: pay these recipients from the federation's wallet, or make
+//! one coin of its small ones.
+
+use dctrl_proto::v1::{FederationPart, Payout, PayoutPropose, PayoutTier, PayoutVersion, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{decided, ids};
+use crate::money::payouts::{self, Source, keys};
+
+/// What the guard has found out: whom it pays, the tier, and the transaction.
+pub(crate) struct Proposed {
+    source: Source,
+    tier: PayoutTier,
+    version: PayoutVersion,
+}
+
+impl Action for PayoutPropose {
+    type Plan = Proposed;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::text("purpose", &self.purpose)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Proposed, Refusal> {
+        decided::require_running(view, FederationPart::Payouts)?;
+        Proposed::new(view, caller, payouts::source(view, self)?, self.consolidate)
+    }
+
+    fn execute(self, plan: Proposed, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        plan.carry_out(scope, caller, self.purpose)
+    }
+}
+
+impl Proposed {
+    pub(crate) fn new(
+        view: &View<'_>,
+        caller: &Caller,
+        source: Source,
+        consolidate: bool,
+    ) -> Result<Self, Refusal> {
+        let tier = if consolidate {
+            payouts::require_consolidation(view, caller)?
+        } else {
+            payouts::require_proposal(view, caller, &source)?
+        };
+        payouts::require_free_id(view, caller)?;
+        let draw = [caller.action_id[30], caller.action_id[31]];
+        let version = if consolidate {
+            payouts::consolidation(view, draw)?
+        } else {
+            payouts::first(view, &source.recipients, draw)?
+        };
+        payouts::require_cover(view, &source, version.fee_sats)?;
+        Ok(Self {
+            source,
+            tier,
+            version,
+        })
+    }
+
+    /// Returns the payout's id.
+    pub(crate) fn carry_out(
+        self,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+        purpose: String,
+    ) -> String {
+        let Self {
+            source,
+            tier,
+            version,
+        } = self;
+        let mut payout = Payout {
+            purpose,
+            amount_sats: source.recipients.iter().map(|one| one.amount_sats).sum(),
+            recipients: source.recipients,
+            accounts: source.accounts,
+            approvals_needed: tier.approvals,
+            delay_ms: tier.delay_ms,
+            ..payouts::new(scope, caller)
+        };
+        let id = payout.id.clone();
+        payouts::take_day(scope, &payout);
+        payouts::lock(scope, &mut payout, &version);
+        let paid = payout.amount_sats;
+        payouts::reserve(scope, &mut payout, paid, version.fee_sats, "proposed");
+        payout.versions.push(version);
+        let newest = keys::payout_newest(payout.proposed_at_ms, &id);
+        scope.put_bytes(newest, id.as_bytes());
+        payouts::save(scope, payout, "Proposed; the transaction is fixed.");
+        id
+    }
+}

@@ -1,0 +1,22 @@
+//! What is told of payouts.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Payout, PayoutChanged};
+
+use crate::core::audience::Audience;
+use crate::core::facts::{Fact, Source};
+use crate::core::tables;
+use crate::money::payouts::keys;
+
+pub(crate) const PAYOUTS: Source = Source {
+    number: 12,
+    topic: "payout",
+    audience: Audience::Officers,
+    table: keys::PAYOUTS,
+    fact: |_, key, value| Some(payout(tables::decode(key, value))),
+};
+
+pub(crate) fn payout(payout: Payout) -> Fact {
+    let payout = Some(payout);
+    Fact::new("payout", Event::Payout(PayoutChanged { payout }))
+}

@@ -1,0 +1,239 @@
+//! The revenue that operators share: what accrues with each sale, and who is
+//! owed it.
+//!
+//! The shares of a site are in its contract, in thousandths; by rules that know no
+//! contracts, in the genesis. A sale is cut into
+//! whole satoshi: everybody gets the lower whole number, and what that leaves of
+//! the shared part goes, one satoshi each, to those who lost the largest
+//! fractions; of equal ones to the first in the list. So the parts of a sale
+//! add up to the shared part exactly, on every node.
+//!
+//! In the books a share is an expense that is owed to its member until a payout
+//! pays it off.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::v1::{ContractSplit, Genesis, Payout, Refusal, Share, SiteShares, Vend};
+use dctrl_wallet::parse_address;
+
+use super::splits;
+use crate::core::refuse::invalid;
+use crate::core::scope::{Scope, View};
+use crate::core::{address, feature};
+use crate::identity::machine_records;
+use crate::money::books;
+use crate::money::tabs::purse::{self, Purse};
+
+/// The whole of a sale, in thousandths.
+const WHOLE: u64 = 1_000;
+/// Sites with shares of their own, and shares of one site.
+const SITES_MAX: usize = 100;
+pub(crate) const SHARES_MAX: usize = 20;
+
+pub(crate) fn rows(genesis: &Genesis) -> &[SiteShares] {
+    genesis.payouts.as_ref().map_or(&[], |rules| &rules.shares)
+}
+
+/// Those of the genesis, for as long as no contracts stand in their place.
+fn founded<'v>(view: &View<'v>) -> &'v [SiteShares] {
+    let rows = rows(view.genesis);
+    if rows.is_empty() || splits::are_adopted(view.state) {
+        &[]
+    } else {
+        rows
+    }
+}
+
+/// How what a site sells is shared.
+fn of_site(view: &View<'_>, site: &str) -> ContractSplit {
+    splits::of(view.state, site).unwrap_or_else(|| {
+        let rows = founded(view);
+        let own = rows.iter().find(|row| row.site == site);
+        let row = own.or_else(|| rows.iter().find(|row| row.site.is_empty()));
+        ContractSplit {
+            shares: row.map(|row| row.shares.clone()).unwrap_or_default(),
+            ..ContractSplit::default()
+        }
+    })
+}
+
+/// The address of each member who has a share.
+fn sharers(view: &View<'_>) -> BTreeMap<String, String> {
+    let founded = founded(view).iter().flat_map(|row| row.shares.clone());
+    founded
+        .chain(splits::shares(view.state))
+        .map(|share| (share.member_id, share.address))
+        .collect()
+}
+
+/// Who gets how much of `sats`, in the order of the list.
+fn cut(shares: &[Share], sats: u64) -> Vec<u64> {
+    let exact = |share: &Share| sats * u64::from(share.per_mille);
+    let shared: u64 = shares.iter().map(exact).sum::<u64>() / WHOLE;
+    let mut parts: Vec<u64> = shares.iter().map(|share| exact(share) / WHOLE).collect();
+    let left = shared - parts.iter().sum::<u64>();
+    let mut by_fraction: Vec<usize> = (0..shares.len()).collect();
+    by_fraction.sort_by_key(|at| WHOLE - exact(&shares[*at]) % WHOLE);
+    for at in by_fraction.into_iter().zip(0..left).map(|(at, _)| at) {
+        parts[at] += 1;
+    }
+    parts
+}
+
+/// A sale is shared.
+pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: u64) {
+    let site = machine_records::find(scope, &vend.machine_id).map_or(String::new(), |one| one.site);
+    accrue_at(scope, &site, &vend.id, "shares of a sale", sats);
+}
+
+/// What a site has earned is shared.
+pub(crate) fn accrue_at(scope: &mut Scope<'_>, site: &str, reference: &str, text: &str, sats: u64) {
+    let ContractSplit {
+        mut shares,
+        budget_per_mille,
+        ..
+    } = of_site(&scope.view(), site);
+    let members: Vec<String> = shares.iter().map(|share| share.member_id.clone()).collect();
+    shares.push(Share {
+        per_mille: budget_per_mille,
+        ..Share::default()
+    });
+    let parts = cut(&shares, sats);
+    let accounts: Vec<String> = members
+        .iter()
+        .map(|id| books::share(id))
+        .chain([books::budget(site)])
+        .collect();
+    let mut postings = vec![(books::SHARED, books::signed(parts.iter().sum()))];
+    postings.extend(
+        accounts
+            .iter()
+            .zip(&parts)
+            .map(|(account, sats)| (account.as_str(), -books::signed(*sats))),
+    );
+    books::post(scope, reference, text, &postings);
+    for (member_id, sats) in members.iter().zip(parts) {
+        for feature in feature::all() {
+            (feature.share_accrued)(scope, reference, member_id, sats);
+        }
+    }
+}
+
+/// What is owed to each member who has a share: the account, the address, and
+/// the satoshi, by member.
+pub(crate) fn accrued(view: &View<'_>) -> Vec<(String, String, u64)> {
+    let owed = |(member, address): (String, String)| {
+        let account = books::share(&member);
+        let sats = u64::try_from(-books::balance_sats(view.state, &account)).unwrap_or_default();
+        (account, address, sats)
+    };
+    sharers(view).into_iter().map(owed).collect()
+}
+
+/// What has accrued to those of these members who have no share any more goes onto their tab,
+/// where no later payout of shares would find it.
+pub(crate) fn release(scope: &mut Scope<'_>, member_ids: impl Iterator<Item = String>) {
+    let staying = sharers(&scope.view());
+    for member_id in member_ids.filter(|id| !staying.contains_key(id)) {
+        onto_tab(scope, &member_id);
+    }
+}
+
+/// A payout has taken shares, or given them back: of who has none any more that concerns the
+/// tab, where the rest of them went.
+pub(super) fn square(scope: &mut Scope<'_>, payout: &Payout) {
+    let members = payout
+        .accounts
+        .iter()
+        .filter_map(|account| account.strip_prefix(books::SHARES));
+    release(scope, members.map(str::to_owned));
+}
+
+/// Moves all that a member is owed as shares, or has had too much of them.
+fn onto_tab(scope: &mut Scope<'_>, member_id: &str) {
+    let (account, tab) = (books::share(member_id), Purse::tab(member_id));
+    let text = "shares of who has none any more";
+    let balance = books::account(scope, &account).balance_sats;
+    let sats = balance.unsigned_abs();
+    match balance {
+        0 => {}
+        ..0 => purse::give(scope, member_id, text, &account, &tab, sats),
+        _ => purse::take_back(scope, member_id, text, &account, &tab, sats),
+    }
+}
+
+/// What is wrong with a genesis's shares.
+pub(crate) fn check(genesis: &Genesis) -> Vec<Refusal> {
+    let mut problems = Vec::new();
+    let mut wrong = |field: String, message: &str| {
+        problems.push(invalid("payout.shares", field, message));
+    };
+    let rows = rows(genesis);
+    if rows.len() > SITES_MAX {
+        wrong(
+            "payouts.shares".to_owned(),
+            "At most 100 sites have shares.",
+        );
+    }
+    let network = address::network(genesis);
+    let mut addresses: BTreeMap<&str, &str> = BTreeMap::new();
+    for (number, row) in rows.iter().enumerate() {
+        let at = format!("payouts.shares[{number}]");
+        if rows[..number].iter().any(|before| before.site == row.site) {
+            wrong(format!("{at}.site"), "Each site has one row.");
+        }
+        let sum: u64 = row.shares.iter().map(|one| u64::from(one.per_mille)).sum();
+        let some = row.shares.iter().all(|share| share.per_mille > 0);
+        if row.shares.len() > SHARES_MAX || !some || sum > WHOLE {
+            let message = "At most 20 shares of 1 or more, together at most 1000.";
+            wrong(format!("{at}.shares"), message);
+        }
+        for (place, share) in row.shares.iter().enumerate() {
+            let at = format!("{at}.shares[{place}]");
+            let member = &share.member_id;
+            let known = genesis.members.iter().any(|one| one.id == *member);
+            let twice = row.shares[..place]
+                .iter()
+                .any(|one| one.member_id == *member);
+            if !known || twice {
+                let message = "Each is a member of the genesis, and named once.";
+                wrong(format!("{at}.member_id"), message);
+            }
+            let payable = network
+                .as_ref()
+                .is_ok_and(|network| parse_address(&share.address, *network).is_ok());
+            let before = addresses.insert(member.as_str(), share.address.as_str());
+            if !payable || before.is_some_and(|other| other != share.address.as_str()) {
+                let message = "An address of the network, the same wherever the member is named.";
+                wrong(format!("{at}.address"), message);
+            }
+        }
+    }
+    problems
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shares(per_mille: &[u32]) -> Vec<Share> {
+        let share = |per_mille: &u32| Share {
+            per_mille: *per_mille,
+            ..Share::default()
+        };
+        per_mille.iter().map(share).collect()
+    }
+
+    #[test]
+    fn parts_add_up_to_the_shared_part_and_the_largest_fractions_are_rounded_up() {
+        assert_eq!(cut(&shares(&[333, 333, 334]), 100), [33, 33, 34]);
+        assert_eq!(cut(&shares(&[500, 500]), 3), [2, 1]);
+        assert_eq!(cut(&shares(&[100, 250, 50]), 1_501), [150, 375, 75]);
+        assert_eq!(cut(&shares(&[]), 5), Vec::<u64>::new());
+        for sats in 0..2_000 {
+            let shares = shares(&[17, 333, 250, 1]);
+            let sum: u64 = cut(&shares, sats).iter().sum();
+            assert_eq!(sum, sats * 601 / WHOLE);
+        }
+    }
+}

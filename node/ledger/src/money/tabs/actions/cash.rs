@@ -1,0 +1,115 @@
+//! `tab.cash`: record that a member has paid in cash, or was paid.
+//!
+//! Besides a payment on the chain this is all that makes a balance. Nobody
+//! records for themselves, and what one person may record in a day is bounded.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Refusal, TabCash};
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::money::{self, DAY_MS};
+use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::spent::Cap;
+use crate::identity::sites::rights;
+use crate::identity::{foreign_members, members};
+use crate::money::books;
+use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::{self, keys, payable};
+
+fn cap(policy: &dctrl_proto::v1::Policy) -> Cap {
+    Cap {
+        period_ms: DAY_MS,
+        before: 0,
+        sats_max: money::cash_day_sats_max(policy),
+    }
+}
+
+/// Where an entry is counted. All who record by a site's roles share one day, since the site can
+/// make as many of them as it likes.
+fn day(state: &dyn StateRead, caller: &Caller, by: &str) -> Vec<u8> {
+    let action = TabCash::ACTION;
+    match rights::tops(state, by, action.permission).first() {
+        Some(site) if caller.require_role(action.signers).is_err() => {
+            keys::cash_day(&format!("site/{site}"))
+        }
+        _ => keys::cash_day(by),
+    }
+}
+
+/// The till of whoever records.
+fn till(member_id: &str) -> String {
+    format!("{}{member_id}", books::CASH)
+}
+
+/// What is in a till.
+fn in_till(state: &dyn StateRead, member_id: &str) -> u64 {
+    let till = books::account(state, &till(member_id)).balance_sats;
+    u64::try_from(till).unwrap_or_default()
+}
+
+impl Action for TabCash {
+    /// Who records.
+    type Plan = String;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("member_id", &self.member_id)?;
+        ids::text("reason", &self.reason)?;
+        ensure(!self.reason.is_empty(), || {
+            invalid("tab.reason", "reason", "A cash entry needs a reason.")
+        })?;
+        tabs::amount(self.sats)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+        let by = caller.member_id()?.to_owned();
+        ensure(by != self.member_id, || {
+            denied("tab.own", "Nobody records cash for themselves.")
+        })?;
+        members::require(view.state, &self.member_id)?;
+        foreign_members::require_ours(view.state, &self.member_id)?;
+        let most = money::cash_sats_max(view.policy());
+        ensure(self.sats <= most, || {
+            exhausted("tab.cash_max", format!("One entry is at most {most} sats."))
+        })?;
+        let cap = cap(view.policy());
+        let key = day(view.state, caller, &by);
+        ensure(
+            cap.allows(view.state, &key, view.time_ms, self.sats),
+            || {
+                let message = format!("You may record {} sats a day.", cap.sats_max);
+                exhausted("tab.cash_day", message)
+            },
+        )?;
+        if self.paid_out {
+            payable::require(view, &self.member_id, &by, self.sats)?;
+            tabs::owns(view.state, &Purse::tab(&self.member_id), self.sats)?;
+            let has = in_till(view.state, &by);
+            ensure(self.sats <= has, || {
+                precond("tab.till", format!("Your till has {has} sats."))
+            })?;
+        } else {
+            tabs::has_room(view.state, &self.member_id, self.sats)?;
+        }
+        Ok(by)
+    }
+
+    fn execute(self, by: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let cap = cap(scope.policy());
+        cap.add(scope, day(scope, caller, &by), self.sats);
+        payable::count(scope, &self.member_id, &by, self.sats, self.paid_out);
+        let (purse, till) = (Purse::tab(&self.member_id), till(&by));
+        let id = &self.member_id;
+        if self.paid_out {
+            let text = format!("cash paid out: {}", self.reason);
+            purse::spend(scope, id, &text, &purse, &till, self.sats);
+        } else {
+            let text = format!("cash paid in: {}", self.reason);
+            purse::give(scope, id, &text, &till, &purse, self.sats);
+        }
+        self.member_id
+    }
+}

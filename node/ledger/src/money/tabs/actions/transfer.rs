@@ -1,0 +1,56 @@
+//! `tab.transfer`: give another member what one has.
+
+use dctrl_proto::v1::{MemberStatus, Refusal, TabTransfer};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{denied, ensure, invalid, not_found};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::{foreign_members, members};
+use crate::money::tabs;
+use crate::money::tabs::purse::{self, Purse};
+
+impl Action for TabTransfer {
+    /// Who gives.
+    type Plan = String;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("to_member_id", &self.to_member_id)?;
+        ids::text("text", &self.text)?;
+        tabs::amount(self.sats)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+        let from = caller.member_id()?.to_owned();
+        ensure(from != self.to_member_id, || {
+            let message = "It is on your own tab already.";
+            invalid("tab.self", "to_member_id", message)
+        })?;
+        let to = members::find(view.state, &self.to_member_id).ok_or_else(|| {
+            let message = format!("There is no member {}.", self.to_member_id);
+            not_found("member", message)
+        })?;
+        ensure(to.status() == MemberStatus::Active, || {
+            denied("member.status", "The other membership is not active.")
+        })?;
+        foreign_members::require_ours(view.state, &self.to_member_id)?;
+        members::limits::require(view, caller, self.sats)?;
+        tabs::owns(view.state, &Purse::tab(&from), self.sats)?;
+        tabs::has_room(view.state, &self.to_member_id, self.sats)?;
+        Ok(from)
+    }
+
+    fn execute(self, from: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        members::limits::count(scope, caller, self.sats);
+        let text = format!(
+            "transfer from {from} to {}: {}",
+            self.to_member_id, self.text
+        );
+        let (from, to) = (Purse::Tab(from), Purse::tab(&self.to_member_id));
+        let between = from.credit();
+        purse::give(scope, &self.to_member_id, &text, &between, &to, self.sats);
+        tabs::tell(scope, &from);
+        self.to_member_id
+    }
+}

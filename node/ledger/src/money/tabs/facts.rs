@@ -1,0 +1,68 @@
+//! What is told of tabs, top-ups and refunds.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Member, Refund, RefundChanged, TabChanged, TabView, TopUp, TopUpIssued};
+
+use crate::core::audience::{Audience, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::tables;
+use crate::identity::members;
+use crate::money::tabs::{self, keys};
+
+pub(crate) const TABS: Source = Source {
+    number: 5,
+    topic: "tab",
+    audience: Audience::Member(|_, event| match event {
+        Event::Tab(it) => {
+            let tab = it.tab.as_ref().and_then(|view| view.tab.as_ref());
+            Whose::of(tab.map(|tab| &tab.member_id), "")
+        }
+        _ => Whose::Members(Vec::new()),
+    }),
+    table: members::keys::MEMBERS,
+    fact: |state, key, value| {
+        let holder: Member = tables::decode(key, value);
+        Some(tab(tabs::view(state, &holder.id)))
+    },
+};
+
+pub(crate) const TOP_UPS: Source = Source {
+    number: 10,
+    topic: "topup",
+    audience: Audience::Member(|_, event| match event {
+        Event::TopUp(it) => Whose::of(it.top_up.as_ref().map(|one| &one.member_id), ""),
+        _ => Whose::Members(Vec::new()),
+    }),
+    table: keys::TOP_UPS,
+    fact: |_, key, value| Some(top_up(tables::decode(key, value))),
+};
+
+pub(crate) const REFUNDS: Source = Source {
+    number: 13,
+    topic: "refund",
+    audience: Audience::Member(|_, event| {
+        let refund = match event {
+            Event::Refund(it) => it.refund.as_ref(),
+            _ => None,
+        };
+        // Of a guest's claim only who asked is known.
+        let asked_by = refund.map_or("", |one| &one.asked_by);
+        Whose::of(refund.map(|one| &one.member_id), asked_by)
+    }),
+    table: keys::REFUNDS,
+    fact: |_, key, value| Some(refund(tables::decode(key, value))),
+};
+
+pub(crate) fn tab(tab: TabView) -> Fact {
+    Fact::new("tab", Event::Tab(TabChanged { tab: Some(tab) }))
+}
+
+pub(crate) fn top_up(top_up: TopUp) -> Fact {
+    let top_up = Some(top_up);
+    Fact::new("topup", Event::TopUp(TopUpIssued { top_up }))
+}
+
+pub(crate) fn refund(refund: Refund) -> Fact {
+    let refund = Some(refund);
+    Fact::new("refund", Event::Refund(RefundChanged { refund }))
+}

@@ -1,0 +1,52 @@
+//! Refunds as rows: kept, told, and which of them still wait.
+
+use dctrl_proto::v1::{Refund, RefundState};
+
+use crate::StateRead;
+use crate::core::audit::Findings;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::money::tabs::{facts, keys};
+use crate::money::{books, payouts};
+
+/// Keeps a refund and tells of it.
+pub(crate) fn save(scope: &mut Scope<'_>, refund: Refund) {
+    let open = keys::refund_open(refund.height, &refund.id);
+    if refund.state() == RefundState::RefundOpen {
+        scope.put_bytes(open, refund.id.as_bytes());
+    } else {
+        scope.delete(open);
+    }
+    scope.put(keys::refund(&refund.id), &refund);
+    scope.tell(facts::refund(refund));
+}
+
+/// The refunds that wait for a payout, those that have waited longest first.
+pub(crate) fn open(state: &dyn StateRead, limit: usize) -> impl Iterator<Item = Refund> {
+    let ids = state.scan(keys::REFUNDS_OPEN, None, limit);
+    ids.into_iter().map(move |(_, id)| {
+        let key = keys::refund(&String::from_utf8_lossy(&id));
+        tables::read(state, &key).expect("an indexed refund is there")
+    })
+}
+
+/// Whether what each refund sets aside is in the books.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    for refund in tables::rows::<Refund>(state, keys::REFUNDS) {
+        let set_aside = match refund.state() {
+            RefundState::RefundOpen => true,
+            RefundState::RefundInPayout => {
+                payouts::audit::reserves_nothing(state, &refund.payout_id)
+            }
+            _ => false,
+        };
+        let sats = if set_aside { refund.sats } else { 0 };
+        let kept = -books::balance_sats(state, &books::refund(&refund.id));
+        found.expect(kept == books::signed(sats), || {
+            format!(
+                "{kept} sats are set aside for refund {}, not {sats}.",
+                refund.id
+            )
+        });
+    }
+}

@@ -1,0 +1,91 @@
+//! `product.set`: add a product or change its name or price.
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{EarlierProduct, Product, ProductSet, Refusal, Slot};
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{aborted, denied, ensure, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::machine_records;
+use crate::identity::sites::{self, rights};
+use crate::money::exchange_rates::costs;
+use crate::vending::catalogue::{self, facts, keys, owner};
+
+/// Checks a product's record in itself.
+pub(crate) fn check_product(at: &str, product: &Product) -> Result<(), Refusal> {
+    ids::id(&format!("{at}.id"), &product.id)?;
+    ids::text(&format!("{at}.name"), &product.name)?;
+    costs::check_price(&format!("{at}."), "price_", product.price.as_ref())
+}
+
+impl Action for ProductSet {
+    type Plan = Product;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let product = self.product.as_ref().ok_or_else(|| {
+            let message = "The product is missing.";
+            invalid("product", "product", message)
+        })?;
+        check_product("product", product)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Product, Refusal> {
+        let product = next_version(view.state, self)?;
+        if sites::exist(view.state) {
+            owner::require(view.state, caller, &product.id)?;
+            require_all_sellers(view.state, caller, &product.id)?;
+        }
+        Ok(product)
+    }
+
+    fn execute(self, product: Product, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let id = product.id.clone();
+        if self.expected_version == 0 {
+            owner::claim(scope, caller.member_id().unwrap_or_default(), &id);
+        }
+        save_product(scope, product);
+        id
+    }
+}
+
+/// A product has one price, so that whoever changes it does so wherever it is sold.
+fn require_all_sellers(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<(), Refusal> {
+    for slot in catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(state, id) {
+        let site = machine_records::find(state, &slot.machine_id)?.site;
+        rights::require(state, caller, ProductSet::ACTION, &site).map_err(|_| {
+            let message = "This takes the permission `prices` at each site that sells it. Make \
+                           a product of your own, or have the operators decide.";
+            denied("site.permission", message)
+        })?;
+    }
+    Ok(())
+}
+
+/// The product as it would be.
+pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result<Product, Refusal> {
+    let mut product = change.product.clone().unwrap_or_default();
+    let version = catalogue::product(state, &product.id).map_or(0, |known| known.version);
+    ensure(change.expected_version == version, || {
+        let expected = change.expected_version;
+        let message = format!("The product is at version {version}, not {expected}.");
+        aborted("product.version", message)
+    })?;
+    product.version = version + 1;
+    Ok(product)
+}
+
+/// Keeps a product, and tells.
+pub(crate) fn save_product(scope: &mut Scope<'_>, product: Product) {
+    if let Some(before) = catalogue::product(scope, &product.id).filter(|_| scope.rules() > 0) {
+        let earlier = EarlierProduct {
+            product: Some(before),
+            until_ms: scope.time_ms(),
+        };
+        keys::EARLIER.add(scope, &product.id, &earlier);
+    }
+    scope.put(keys::product(&product.id), &product);
+    scope.tell(facts::product(product));
+}

@@ -1,0 +1,45 @@
+//! A product that a site has made is its own: no other one prices it, or has a say in its price
+//! by selling it. A decision on it makes it everybody's.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::Refusal;
+
+use crate::StateRead;
+use crate::core::caller::Caller;
+use crate::core::refuse::{denied, ensure};
+use crate::core::scope::Scope;
+use crate::identity::sites::{self, rights};
+use crate::vending::catalogue::keys;
+
+/// Refuses who would change or sell another site's product.
+pub(super) fn require(
+    state: &dyn StateRead,
+    caller: &Caller,
+    product_id: &str,
+) -> Result<(), Refusal> {
+    let owner = state.get(&keys::owner(product_id));
+    let Some(owner) = owner.and_then(|id| sites::find(state, &String::from_utf8_lossy(&id))) else {
+        return Ok(());
+    };
+    ensure(
+        rights::tops(state, caller.member_id()?, Permission::Prices).contains(&owner.id),
+        || {
+            denied(
+                "product.site",
+                "This product is another site's: make one of your own.",
+            )
+        },
+    )
+}
+
+/// A new product is that of its maker's first site, if they have one.
+pub(super) fn claim(scope: &mut Scope<'_>, member_id: &str, product_id: &str) {
+    if let Some(site) = rights::tops(scope, member_id, Permission::Prices).first() {
+        scope.put_bytes(keys::owner(product_id), site.as_bytes());
+    }
+}
+
+/// It is everybody's from now on.
+pub(crate) fn release(scope: &mut Scope<'_>, product_id: &str) {
+    scope.delete(keys::owner(product_id));
+}

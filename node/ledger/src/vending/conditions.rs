@@ -1,0 +1,93 @@
+//! What the sensors, readers and drivers of each machine said last.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Condition, Machine, MachineReport, Reading};
+
+use crate::StateRead;
+use crate::core::audience::Audience;
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{self, Feature};
+use crate::core::keys::text;
+use crate::core::money::HOUR_MS;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::jobs::email;
+
+pub(crate) const CONDITIONS: &[u8] = b"condition/";
+const READINGS_MAX: usize = 128;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "conditions",
+    tables: &[&[CONDITIONS]],
+    facts: &[Source {
+        number: 24,
+        topic: "condition.",
+        audience: Audience::Machine,
+        table: CONDITIONS,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    ..Feature::NONE
+};
+
+fn fact(condition: Condition) -> Fact {
+    Fact::new(
+        format!("condition.{}", condition.machine_id),
+        Event::Condition(condition),
+    )
+}
+
+pub(crate) fn of(state: &dyn StateRead, machine_id: &str) -> Condition {
+    let kept = tables::read(state, &text(CONDITIONS, machine_id));
+    Condition {
+        machine_id: machine_id.to_owned(),
+        ..kept.unwrap_or_default()
+    }
+}
+
+/// Keeps it, and tells if it has changed.
+pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
+    let before = of(scope, &condition.machine_id);
+    if condition != before {
+        for feature in feature::all() {
+            (feature.condition_changed)(scope, &before, &condition);
+        }
+        scope.put(text(CONDITIONS, &condition.machine_id), &condition);
+        scope.tell(fact(condition));
+    }
+}
+
+/// Another agent may have other sensors.
+pub(crate) fn forget_readings(scope: &mut Scope<'_>, machine_id: &str) {
+    save(
+        scope,
+        Condition {
+            readings: Vec::new(),
+            ..of(scope, machine_id)
+        },
+    );
+}
+
+/// Takes in a report that has words. A sensor's alarm is mailed once an hour at most.
+pub(crate) fn read(scope: &mut Scope<'_>, machine: &Machine, report: &MachineReport) {
+    let mut condition = of(scope, &machine.id);
+    let readings = &mut condition.readings;
+    let (at, before) = match readings.binary_search_by(|one| one.sensor.cmp(&report.sensor)) {
+        Ok(at) => (at, readings.remove(at)),
+        Err(at) if readings.len() < READINGS_MAX => (at, Reading::default()),
+        Err(_) => return,
+    };
+    let mut reading = Reading {
+        sensor: report.sensor.clone(),
+        value: report.value,
+        words: report.words.clone(),
+        alarm: report.alarm,
+        time_ms: report.observed_at_ms.min(scope.time_ms()),
+        mailed_ms: before.mailed_ms,
+    };
+    if reading.alarm && !before.alarm && scope.time_ms() >= before.mailed_ms + HOUR_MS {
+        reading.mailed_ms = scope.time_ms();
+        email::officers::alarm(scope, machine, &reading.words);
+    }
+    readings.insert(at, reading);
+    save(scope, condition);
+}

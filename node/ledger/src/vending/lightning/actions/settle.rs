@@ -1,0 +1,48 @@
+//! `lightning.settle`: an operator pays from the tab what shares have not paid off.
+
+use dctrl_proto::v1::{LightningSettle, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::members;
+use crate::money::tabs;
+use crate::money::tabs::purse::{self, Purse};
+use crate::vending::lightning::{debt, takers};
+
+impl Action for LightningSettle {
+    type Plan = String;
+
+    fn check(&self) -> Result<(), Refusal> {
+        tabs::amount(self.sats)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+        let id = caller.member_id()?;
+        let owed = debt::owed_sats(view.state, id);
+        ensure(self.sats <= owed, || {
+            precond(
+                "lightning.debt",
+                format!("You owe {owed} sats, not {}.", self.sats),
+            )
+        })?;
+        members::limits::require(view, caller, self.sats)?;
+        tabs::owns(view.state, &Purse::tab(id), self.sats)?;
+        Ok(id.to_owned())
+    }
+
+    fn execute(self, id: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        members::limits::count(scope, caller, self.sats);
+        purse::spend(
+            scope,
+            &id,
+            "Lightning settled",
+            &Purse::tab(&id),
+            &debt::owed(&id),
+            self.sats,
+        );
+        takers::refresh(scope, &id);
+        id
+    }
+}

@@ -1,0 +1,102 @@
+//! Machines: who they are, and what their agents say.
+
+mod actions {
+    pub(super) mod accept;
+    pub(super) mod heartbeat;
+    pub(super) mod receipt;
+    pub(super) mod report;
+    pub(super) mod reset;
+    pub(super) mod set;
+}
+pub(crate) mod facts;
+pub(crate) mod keys;
+pub(crate) mod query;
+pub(crate) mod sellable;
+
+use dctrl_proto::order::NO_RECEIPT;
+use dctrl_proto::v1::{
+    Genesis, Machine, MachineAccept, MachineHeartbeat, MachineReceipt, MachineReport, MachineReset,
+    MachineSet, Refusal,
+};
+
+use crate::core::caller::{Principal, hold_key};
+use crate::core::feature::Feature;
+use crate::core::genesis::{Problems, Unique};
+use crate::core::index::Derived;
+use crate::core::refuse::{ensure, precond};
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::identity::machine_records;
+use actions::set::check_machine;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "machines",
+    tables: &[keys::TABLES],
+    actions: &[
+        action::<MachineAccept>(),
+        action::<MachineHeartbeat>(),
+        action::<MachineReceipt>(),
+        action::<MachineReport>(),
+        action::<MachineReset>(),
+        action::<MachineSet>(),
+    ],
+    facts: &[facts::MACHINES],
+    check,
+    found,
+    derived: &[
+        Derived::Index(&machine_records::BY_SITE),
+        Derived::Index(&machine_records::BY_CURVE_KEY),
+    ],
+    watched: &[machine_records::MACHINES],
+    ..Feature::NONE
+};
+
+/// Incarnation of a machine that never lost its journal.
+pub(crate) const FIRST_INCARNATION: u32 = 1;
+
+/// Keeps the machine and tells.
+pub(crate) fn save(scope: &mut Scope<'_>, machine: Machine) {
+    scope.put(machine_records::key(&machine.id), &machine);
+    scope.tell(facts::machine(machine));
+}
+
+/// Refuses a machine's word from before it lost its journal.
+fn same_incarnation(machine: &Machine, incarnation: u32) -> Result<(), Refusal> {
+    ensure(machine.incarnation == incarnation, || {
+        let (id, current) = (&machine.id, machine.incarnation);
+        let message = format!("Machine {id} is at incarnation {current}, not {incarnation}.");
+        precond("machine.incarnation", message)
+    })
+}
+
+fn check(genesis: &Genesis, problems: &mut Problems) {
+    problems.size("machines", genesis.machines.len());
+    let mut ids = Unique::default();
+    for (index, machine) in genesis.machines.iter().enumerate() {
+        let at = format!("machines[{index}]");
+        problems.take(check_machine(&at, machine));
+        problems.take(ids.claim("genesis.duplicate", machine.id.as_bytes(), at + ".id"));
+    }
+}
+
+fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
+    for machine in &genesis.machines {
+        let who = Principal::Machine(machine.id.clone());
+        hold_key(scope, &who, &[], &machine.key);
+        scope.put(machine_records::key(&machine.id), &fresh(machine));
+    }
+}
+
+/// A machine as people describe it; what the ledger decides starts anew.
+fn fresh(described: &Machine) -> Machine {
+    Machine {
+        id: described.id.clone(),
+        site: described.site.clone(),
+        key: described.key.clone(),
+        curve_key: described.curve_key.clone(),
+        enabled: described.enabled,
+        incarnation: described.incarnation.max(FIRST_INCARNATION),
+        last_receipt_hash: NO_RECEIPT.to_vec(),
+        ..Machine::default()
+    }
+}

@@ -1,0 +1,66 @@
+//! `machine.report`: a numbered sensor event, each exactly once and in order.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Machine, MachineReport, MachineReported, Refusal};
+
+use crate::core::caller::Caller;
+use crate::core::refuse::{ensure, exists, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{feature, ids};
+use crate::identity::machine_records;
+use crate::vending::machines::same_incarnation;
+use crate::vending::{cash, conditions};
+
+impl Action for MachineReport {
+    type Plan = Machine;
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("machine_id", &self.machine_id)?;
+        ids::text("words", &self.words)?;
+        if let Some(passage) = self.passage.as_ref().filter(|one| !one.fob_id.is_empty()) {
+            ids::bytes32("passage.fob_id", &passage.fob_id)?;
+        }
+        if let Some(cash) = &self.cash {
+            ids::currency("cash.currency", &cash.currency)?;
+            ids::id_or_none("cash.vend_id", &cash.vend_id)?;
+        }
+        ids::id("sensor", &self.sensor)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
+        caller.require_own(&self.machine_id)?;
+        let machine = machine_records::find(view.state, &self.machine_id)?;
+        same_incarnation(&machine, self.incarnation)?;
+        let last = machine.last_report_number;
+        ensure(self.number > last, || {
+            let message = format!("Report {} was taken in before.", self.number);
+            exists("machine.report_number", message)
+        })?;
+        ensure(self.number - last == 1, || {
+            let message = format!("Report {} was expected, not {}.", last + 1, self.number);
+            precond("machine.report_number", message)
+        })?;
+        Ok(machine)
+    }
+
+    fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
+        machine.last_report_number = self.number;
+        scope.put(machine_records::key(&machine.id), &machine);
+        if !self.words.is_empty() {
+            conditions::read(scope, &machine, &self);
+        }
+        if let Some(passage) = &self.passage {
+            for feature in feature::all() {
+                (feature.access_reported)(scope, &machine.id, passage, self.observed_at_ms);
+            }
+        }
+        if let Some(moved) = &self.cash {
+            cash::moved(scope, &machine.id, moved, self.observed_at_ms);
+        }
+        let topic = format!("machine.{}.report", machine.id);
+        let reported = MachineReported { report: Some(self) };
+        scope.emit(&topic, Event::Report(reported));
+        machine.id
+    }
+}

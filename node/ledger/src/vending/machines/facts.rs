@@ -1,0 +1,23 @@
+//! What is told of machines.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Machine, MachineChanged};
+
+use crate::core::audience::Audience;
+use crate::core::facts::{Fact, Source};
+use crate::core::tables;
+use crate::identity::machine_records;
+
+pub(crate) const MACHINES: Source = Source {
+    number: 7,
+    topic: "machine.",
+    audience: Audience::Machine,
+    table: machine_records::MACHINES,
+    fact: |_, key, value| Some(machine(tables::decode(key, value))),
+};
+
+pub(crate) fn machine(machine: Machine) -> Fact {
+    let topic = format!("machine.{}.status", machine.id);
+    let machine = Some(machine);
+    Fact::new(topic, Event::Machine(MachineChanged { machine }))
+}

@@ -1,0 +1,135 @@
+//! Reads of machines.
+
+use dctrl_proto::v1::{Machine, MachineView, Refusal};
+
+use crate::StateRead;
+use crate::core::audience::Reader;
+use crate::core::page::{Page, kept_by_id};
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::sites::{self, rights};
+use crate::identity::{machine_records, visibility};
+use crate::vending::catalogue::query::slots;
+use crate::vending::conditions;
+use crate::vending::machines::{facts, sellable};
+
+/// Machines by id, each with its slots and why it cannot be sold from; only `machine_id`
+/// unless it is empty. What a machine is busy with is shown to whoever may follow it.
+/// `now_ms` tells how old a heartbeat is; consensus time where it is later.
+#[must_use]
+pub fn machines(
+    state: &dyn StateRead,
+    reader: &Reader,
+    limit: usize,
+    after: &str,
+    machine_id: &str,
+    now_ms: u64,
+) -> Page<MachineView> {
+    let is_known = |machine: &Machine| is_known(state, reader, machine);
+    let page = match machine_id {
+        "" => kept_by_id(
+            state,
+            machine_records::MACHINES,
+            limit,
+            after,
+            is_known,
+            |one: &Machine| one.id.clone(),
+        ),
+        id => Page {
+            rows: machine_records::find(state, id)
+                .into_iter()
+                .filter(is_known)
+                .collect(),
+            next: String::new(),
+        },
+    };
+    Page {
+        rows: views(state, reader, page.rows, now_ms),
+        next: page.next,
+    }
+}
+
+/// Like [`machines`], but only those at these very sites. `with_unowned` adds the machines whose
+/// place is not a site.
+#[must_use]
+pub fn machines_at(
+    state: &dyn StateRead,
+    reader: &Reader,
+    mut site_ids: Vec<String>,
+    with_unowned: bool,
+    now_ms: u64,
+) -> Vec<MachineView> {
+    if with_unowned {
+        site_ids.extend(sites::query::unowned_places(state));
+    }
+    let ids = sites::query::machine_ids(state, &site_ids);
+    let found = ids
+        .iter()
+        .map(|id| tables::must(machine_records::find(state, id)));
+    let known = found.filter(|machine| is_known(state, reader, machine));
+    views(state, reader, known.collect(), now_ms)
+}
+
+/// The machines that may follow the bus. A door that is switched off has to hear of that, or it
+/// would go on opening by its list.
+pub fn listening_machines(state: &dyn StateRead) -> impl Iterator<Item = Machine> {
+    let listens =
+        move |one: &Machine| one.enabled || machine_records::door(state, &one.id).is_some();
+    tables::rows(state, machine_records::MACHINES).filter(listens)
+}
+
+fn is_known(state: &dyn StateRead, reader: &Reader, machine: &Machine) -> bool {
+    match reader {
+        Reader::Officer => true,
+        Reader::Machine(own) if *own == machine.id => true,
+        _ => rights::is_shown(state, reader.member_id(), &machine.site),
+    }
+}
+
+fn views(
+    state: &dyn StateRead,
+    reader: &Reader,
+    machines: Vec<Machine>,
+    now_ms: u64,
+) -> Vec<MachineView> {
+    let scope = Scope::open(state, 0, now_ms);
+    let view = scope.view();
+    let show = |mut machine: Machine| {
+        let door = machine_records::door(state, &machine.id);
+        let works = match door {
+            Some(_) => sellable::require_alive(&view, &machine),
+            None => sellable::require(&view, &machine),
+        };
+        let not_sellable = match works {
+            Ok(()) => String::new(),
+            Err(refusal) => refusal.message,
+        };
+        let follows = visibility::shows(state, reader, || facts::machine(machine.clone()));
+        if !follows {
+            machine.outstanding_vend.clear();
+            machine.queue.clear();
+        }
+        MachineView {
+            slots: slots(state, &machine.id),
+            not_sellable,
+            door: door.map(|door| {
+                if follows {
+                    door
+                } else {
+                    machine_records::public_door(door)
+                }
+            }),
+            condition: follows.then(|| conditions::of(state, &machine.id)),
+            machine: Some(machine),
+        }
+    };
+    machines.into_iter().map(show).collect()
+}
+
+/// One machine's record.
+///
+/// # Errors
+/// NOTFOUND.
+pub fn machine(state: &dyn StateRead, id: &str) -> Result<Machine, Refusal> {
+    machine_records::find(state, id)
+}

@@ -1,0 +1,193 @@
+//! What a product costs: a site's price lists by day and class, and the [`quote`] for a buyer.
+//!
+//! What everybody pays is posted in each slot, so that a machine shows what a quote asks for and
+//! needs to know no list. What a member pays less is found when they buy.
+
+pub(crate) mod member;
+pub(crate) mod query;
+pub(crate) mod quote;
+mod set;
+
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Cost, Machine, PriceList, PriceListSet};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::deadlines::Queue;
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::keys::text;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::{club_records, machine_records, sites};
+use crate::vending::catalogue;
+use crate::vending::programs::due;
+use crate::vending::programs::rule::{self, Rule};
+
+const LISTS: &[u8] = b"price-list/";
+const TURNS: &[u8] = b"price-list-turn/";
+const TURN_TIMES: &[u8] = b"price-list-turn-at/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "price_lists",
+    tables: &[&[LISTS, TURNS, TURN_TIMES]],
+    actions: &[action::<PriceListSet>()],
+    facts: &[Source {
+        number: 29,
+        topic: "prices",
+        audience: Audience::Member(|_, event| match event {
+            Event::Prices(it) => Whose::Circle(Circle::people(&it.site_id)),
+            _ => Whose::Circle(Circle::default()),
+        }),
+        table: LISTS,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    deadlines: &[&DAYS],
+    conclude: follow_machines,
+    blocks_site_removal: &[SiteBlocker::any(7, "price lists", |state, id| {
+        !of(state, id).is_empty()
+    })],
+    ..Feature::NONE
+};
+
+/// By site: when a list begins or ends next.
+static DAYS: Queue = Queue {
+    table: TURNS,
+    times: Some(TURN_TIMES),
+    fire: post,
+};
+
+fn fact(list: PriceList) -> Fact {
+    Fact::new("prices", Event::Prices(list))
+}
+
+/// Without an id, what those of a site begin with.
+fn key(site_id: &str, id: &str) -> Vec<u8> {
+    text(LISTS, &format!("{site_id}/{id}"))
+}
+
+/// A site's own.
+pub(crate) fn of(state: &dyn StateRead, site_id: &str) -> Vec<PriceList> {
+    tables::rows(state, &key(site_id, "")).collect()
+}
+
+fn exist(state: &dyn StateRead) -> bool {
+    !state.scan(LISTS, None, 1).is_empty()
+}
+
+/// For each class the list that counts at a site now.
+fn holding(state: &dyn StateRead, site_id: &str, time_ms: u64) -> Vec<PriceList> {
+    let mut found: Vec<PriceList> = Vec::new();
+    for site in sites::lineage(state, site_id) {
+        let mut own = of(state, &site.id);
+        if own.is_empty() {
+            continue;
+        }
+        let today = club_records::zone(state, &site.id).day(time_ms).to_string();
+        own.retain(|one| {
+            one.from_on <= today && (one.until_on.is_empty() || today <= one.until_on)
+        });
+        own.sort_by(|one, other| other.from_on.cmp(&one.from_on));
+        for list in own {
+            if !found.iter().any(|one| one.class == list.class) {
+                found.push(list);
+            }
+        }
+    }
+    found
+}
+
+fn listed(list: &PriceList, product_id: &str) -> Option<Cost> {
+    list.prices
+        .iter()
+        .find(|one| one.product_id == product_id)?
+        .price
+        .clone()
+}
+
+fn for_everybody(lists: &[PriceList], product_id: &str) -> Option<Cost> {
+    listed(lists.iter().find(|list| list.class.is_empty())?, product_id)
+}
+
+/// What everybody pays for a product at a site now, if a list says it.
+pub(crate) fn posted(
+    state: &dyn StateRead,
+    site_id: &str,
+    product_id: &str,
+    time_ms: u64,
+) -> Option<Cost> {
+    for_everybody(&holding(state, site_id, time_ms), product_id)
+}
+
+/// That waits for the end of the block, and for room in it. Before protocol version 2 it waited
+/// only where a program has a say.
+fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
+    if scope.is_bounded() || rule::sets_prices(scope, machine) {
+        due::mark(scope, &machine.id);
+    } else {
+        post_by(scope, machine, None);
+    }
+}
+
+/// Posts what the lists say, or a rule makes of that; in how many slots.
+pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Rule>) -> usize {
+    let (lists, slots) = (
+        holding(scope, &machine.site, scope.time_ms()),
+        catalogue::query::slots(scope, &machine.id),
+    );
+    let count = slots.len();
+    for mut slot in slots {
+        let mut price = for_everybody(&lists, &slot.product_id);
+        if let Some(rule) = rule {
+            price = rule.post(scope, &slot, price);
+        }
+        if slot.price != price {
+            slot.price = price;
+            catalogue::stock::save(scope, slot);
+        }
+    }
+    count
+}
+
+/// Posts today's prices at a site and below it, and looks again when they turn.
+pub(crate) fn post(scope: &mut Scope<'_>, site_id: &str) {
+    for machine in sites::machines_below(scope, site_id) {
+        post_at(scope, &machine);
+    }
+    let (zone, lists) = (club_records::zone(scope, site_id), of(scope, site_id));
+    let turns = lists.iter().flat_map(|one| {
+        [
+            Day::parse(&one.from_on),
+            Day::parse(&one.until_on).map(|day| day.plus(1)),
+        ]
+    });
+    let next_ms = turns
+        .flatten()
+        .map(|day| zone.at_ms(day, 0))
+        .filter(|at_ms| *at_ms > scope.time_ms())
+        .min();
+    DAYS.set(scope, site_id, next_ms);
+}
+
+/// The days of a club's site, and of those below, begin at other times now.
+pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &str) {
+    for site in sites::subtree(scope, site_id) {
+        if !of(scope, &site.id).is_empty() {
+            post(scope, &site.id);
+        }
+    }
+}
+
+/// A machine that has moved has the prices of its new site.
+fn follow_machines(scope: &mut Scope<'_>) {
+    for key in scope.changed(machine_records::MACHINES) {
+        let before = tables::read::<Machine>(scope.overlay().base(), &key).map(|one| one.site);
+        if let Some(now) =
+            tables::read(scope, &key).filter(|now: &Machine| before.as_ref() != Some(&now.site))
+        {
+            post_at(scope, &now);
+        }
+    }
+}

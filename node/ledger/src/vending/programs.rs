@@ -1,0 +1,169 @@
+//! Members' programs: which version runs at a site, and what it is told.
+//!
+//! A fault never refuses a sale: it leaves the list price, and is noted in the program's record.
+
+mod actions {
+    pub(super) mod report;
+    pub(super) mod switch;
+}
+mod alerts;
+pub(crate) mod deploy;
+pub(crate) mod due;
+pub(crate) mod promotion;
+pub(crate) mod query;
+pub(crate) mod rule;
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Program, ProgramReport, ProgramSwitch, Refusal};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Whose};
+use crate::core::deadlines::Queue;
+use crate::core::facts::{Fact, Source};
+use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::keys::text;
+use crate::core::money::HOUR_MS;
+use crate::core::refuse::not_found;
+use crate::core::registry::action;
+use crate::core::scope::Scope;
+use crate::core::{ids, tables};
+use crate::identity::{club_records, sites};
+
+const PROGRAMS: &[u8] = b"program/";
+const MODULES: &[u8] = b"program-module/";
+const REGULARS: &[u8] = b"program-regular/";
+const TURNS: &[u8] = b"program-turn/";
+const TURN_TIMES: &[u8] = b"program-turn-at/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "programs",
+    tables: &[
+        &[PROGRAMS, MODULES, REGULARS, TURNS, TURN_TIMES],
+        due::TABLES,
+    ],
+    actions: &[action::<ProgramReport>(), action::<ProgramSwitch>()],
+    facts: &[Source {
+        number: 32,
+        topic: "program",
+        audience: Audience::Member(|_, event| match event {
+            Event::Program(it) => Whose::Circle(Circle::staff(&it.site_id)),
+            _ => Whose::Circle(Circle::default()),
+        }),
+        table: PROGRAMS,
+        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    }],
+    deadlines: &[&HOURS, &due::NEXT_BLOCK, &due::MACHINES],
+    conclude: due::work,
+    blocks_site_removal: &[SiteBlocker::any(10, "programs", |state, id| {
+        !at(state, id).is_empty()
+    })],
+    ..Feature::NONE
+};
+
+/// By site: when its programs are told something else by time alone.
+static HOURS: Queue = Queue {
+    table: TURNS,
+    times: Some(TURN_TIMES),
+    fire: run_site,
+};
+
+fn fact(program: Program) -> Fact {
+    Fact::new("program", Event::Program(program))
+}
+
+fn key(site_id: &str, id: &str) -> Vec<u8> {
+    text(PROGRAMS, &format!("{site_id}/{id}"))
+}
+
+fn module_key(program: &Program, version: u32) -> Vec<u8> {
+    text(
+        MODULES,
+        &format!("{}/{}/{version}", program.site_id, program.id),
+    )
+}
+
+/// What executors call its runs beside the chain.
+fn errand(program: &Program) -> String {
+    format!("program {}/{}", program.site_id, program.id)
+}
+
+fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
+    ids::id("site_id", site_id)?;
+    ids::id("id", id)
+}
+
+fn find(state: &dyn StateRead, site_id: &str, id: &str) -> Result<Program, Refusal> {
+    tables::read(state, &key(site_id, id))
+        .ok_or_else(|| not_found("program", format!("Site {site_id} has no program {id}.")))
+}
+
+pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Program> {
+    tables::rows(state, &key(site_id, "")).collect()
+}
+
+pub(crate) fn exist(state: &dyn StateRead) -> bool {
+    !state.scan(PROGRAMS, None, 1).is_empty()
+}
+
+fn save(scope: &mut Scope<'_>, program: &Program) {
+    scope.put(key(&program.site_id, &program.id), program);
+    scope.tell(fact(program.clone()));
+}
+
+/// Another version runs from now on, and knows nothing of the one before.
+fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
+    let Program {
+        site_id,
+        id,
+        versions,
+        turn,
+        ..
+    } = program;
+    // No turn of one that had this name before.
+    let turn = (turn + 1).max(scope.height() << 20);
+    let program = Program {
+        site_id,
+        id,
+        version,
+        versions,
+        turn,
+        due_ms: scope.time_ms(),
+        ..Program::default()
+    };
+    crate::jobs::executors::results::forget(scope, &errand(&program));
+    save(scope, &program);
+    run_site(scope, &program.site_id);
+}
+
+/// All rules are to run for the machines at a site and below it.
+fn run_site(scope: &mut Scope<'_>, site_id: &str) {
+    due::mark_below(scope, site_id);
+    plan(scope, site_id);
+}
+
+/// The next full hour, or the end of memos before it.
+fn plan(scope: &mut Scope<'_>, site_id: &str) {
+    let now_ms = scope.time_ms();
+    let zone = club_records::zone(scope, site_id);
+    // Some zones are a half or a quarter of an hour off.
+    let next_ms =
+        now_ms + HOUR_MS - (now_ms - zone.at_ms(zone.day(now_ms), 0).min(now_ms)) % HOUR_MS;
+    let running = at(scope, site_id).into_iter().filter(|one| one.version > 0);
+    let ends = running.map(|one| {
+        Some(one.memos_end_ms())
+            .filter(|end_ms| *end_ms > now_ms)
+            .map_or(next_ms, |end_ms| end_ms.min(next_ms))
+    });
+    HOURS.set(scope, site_id, ends.min());
+}
+
+/// The hours of a club's site, and of those below, are others now.
+pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &str) {
+    let all = tables::rows(scope, PROGRAMS).map(|one: Program| one.site_id);
+    let below = all.filter(|id| sites::lineage(scope, id).any(|site| site.id == site_id));
+    for id in below.collect::<BTreeSet<_>>() {
+        run_site(scope, &id);
+    }
+}

@@ -1,0 +1,144 @@
+//! The machines whose rules have to run. Actions only put them in line, and the end of each block
+//! takes so many that nobody can make a block slow.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::v1::{Machine, Site, Slot};
+use prost::Message;
+
+use super::rule::{Rule, on_hand};
+use super::{alerts, exist};
+use crate::StateRead;
+use crate::core::deadlines::Queue;
+use crate::core::keys::text;
+use crate::core::scope::Scope;
+use crate::core::{budget, tables};
+use crate::identity::{machine_records, sites};
+use crate::vending::{catalogue, conditions, prices};
+
+/// By machine: the height since which it waits. Protocol version 2 has [`MACHINES`] instead.
+const DUE: &[u8] = b"program-due/";
+const MORE: &[u8] = b"program-more/";
+const WAITING: &[u8] = b"machine-prices/";
+const WAITING_TIMES: &[u8] = b"machine-prices-at/";
+const MORE_TIMES: &[u8] = b"program-more-at/";
+pub(super) const TABLES: &[&[u8]] = &[DUE, MORE, MORE_TIMES, WAITING, WAITING_TIMES];
+
+/// Runs in one block; the machine with which they are reached is finished.
+const RUNS_MAX: usize = 256;
+/// What compiling a module counts for.
+const MODULE_RUNS: usize = 16;
+
+/// The work of one run, so that a queue has room for [`RUNS_MAX`] of them.
+const RUN_WORK: u64 = budget::QUEUE_WORK / RUNS_MAX as u64;
+
+/// By machine: its prices have to be posted, and its rules have to run.
+pub(super) static MACHINES: Queue = Queue {
+    table: WAITING,
+    times: Some(WAITING_TIMES),
+    fire: |scope, machine_id| {
+        let runs = run(scope, machine_id);
+        scope.charge(RUN_WORK * runs as u64);
+    },
+};
+
+/// Calls for another block while machines wait.
+pub(super) static NEXT_BLOCK: Queue = Queue {
+    table: MORE,
+    times: Some(MORE_TIMES),
+    fire: |_, _| {},
+};
+
+pub(crate) fn mark(scope: &mut Scope<'_>, machine_id: &str) {
+    if scope.is_bounded() {
+        return MACHINES.enqueue(scope, machine_id);
+    }
+    let key = text(DUE, machine_id);
+    if scope.get(&key).is_none() {
+        scope.put_bytes(key, &scope.height().to_be_bytes());
+    }
+}
+
+pub(super) fn mark_below(scope: &mut Scope<'_>, site_id: &str) {
+    for machine in sites::machines_below(scope, site_id) {
+        mark(scope, &machine.id);
+    }
+}
+
+/// The names of the rows of which this block has changed what `told` takes from them.
+fn changed<M: Message + Default, T: PartialEq>(
+    scope: &Scope<'_>,
+    table: &[u8],
+    told: fn(M) -> T,
+) -> Vec<String> {
+    let differs = |key: &Vec<u8>| {
+        tables::read(scope, key).map(told) != tables::read(scope.overlay().base(), key).map(told)
+    };
+    let keys = scope.changed(table).into_iter().filter(differs);
+    keys.map(|key| String::from_utf8_lossy(&key[table.len()..]).into_owned())
+        .collect()
+}
+
+fn mark_changed(scope: &mut Scope<'_>) {
+    let slots = changed(scope, catalogue::keys::SLOTS, |it: Slot| {
+        (on_hand(&it), it.capacity, it.product_id, it.price)
+    });
+    let mut ids: BTreeSet<String> = slots
+        .iter()
+        .filter_map(|name| Some(name.split_once('/')?.0.to_owned()))
+        .collect();
+    ids.extend(changed(
+        scope,
+        conditions::CONDITIONS,
+        |it: dctrl_proto::v1::Condition| it.readings,
+    ));
+    ids.extend(changed(scope, machine_records::MACHINES, |it: Machine| {
+        it.site
+    }));
+    let products = changed(
+        scope,
+        catalogue::keys::PRODUCTS,
+        |it: dctrl_proto::v1::Product| it.price,
+    );
+    for id in products {
+        let slots = catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(scope, &id);
+        ids.extend(slots.into_iter().map(|one| one.machine_id));
+    }
+    ids.iter().for_each(|id| mark(scope, id));
+    for site_id in changed(scope, sites::keys::SITES, |it: Site| it.parent) {
+        mark_below(scope, &site_id);
+    }
+}
+
+/// Concludes a block.
+pub(super) fn work(scope: &mut Scope<'_>) {
+    if scope.rules() == 0 {
+        return;
+    }
+    if exist(scope) {
+        mark_changed(scope);
+    }
+    MACHINES.fire_due(scope);
+    let mut due: Vec<_> = tables::walk(scope, DUE)
+        .map(|(key, height)| (height, key))
+        .collect();
+    due.sort();
+    let mut runs = 0;
+    for (_, key) in due {
+        if runs >= RUNS_MAX {
+            return NEXT_BLOCK.set(scope, "all", Some(scope.time_ms() + 1));
+        }
+        runs += run(scope, &String::from_utf8_lossy(&key[DUE.len()..]));
+        scope.delete(key);
+    }
+}
+
+/// Posts a machine's prices and runs its alert rules. Returns how many runs that counts for.
+fn run(scope: &mut Scope<'_>, machine_id: &str) -> usize {
+    let Ok(machine) = machine_records::find(scope, machine_id) else {
+        return 0;
+    };
+    let rule = Rule::for_prices(scope, &machine, scope.time_ms());
+    let slots = prices::post_by(scope, &machine, rule.as_ref());
+    rule.map_or(1, |_| MODULE_RUNS + slots) + MODULE_RUNS * alerts::run(scope, &machine)
+}

@@ -1,0 +1,79 @@
+//! `route.set`: the machines of one round.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::{Refusal, Route, RouteSet};
+
+use crate::core::caller::Caller;
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, exhausted, exists, invalid, not_found};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::identity::sites::rights;
+use crate::vending::restocking::ROUTES;
+
+const STOPS_MAX: usize = 100;
+const ROUTES_MAX: usize = 256;
+
+impl Action for RouteSet {
+    type Plan = ();
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("id", &self.id)?;
+        let unique: BTreeSet<&String> = self.machine_ids.iter().collect();
+        ensure(
+            unique.len() == self.machine_ids.len() && unique.len() <= STOPS_MAX,
+            || {
+                invalid(
+                    "route.machines",
+                    "machine_ids",
+                    format!("A route has {STOPS_MAX} machines at most, each once."),
+                )
+            },
+        )?;
+        unique.iter().try_for_each(|id| ids::id("machine_ids", id))
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let fills = |id: &String| rights::machine(view.state, caller, Self::ACTION, id).map(drop);
+        self.machine_ids.iter().try_for_each(fills)?;
+        match tables::read::<Route>(view.state, &text(ROUTES, &self.id)) {
+            // One is enough: the others may have been moved away.
+            Some(before) => ensure(
+                before.machine_ids.iter().any(|id| fills(id).is_ok()),
+                || exists("route.id", "Others have a route of this name."),
+            ),
+            None if self.machine_ids.is_empty() => Err(not_found(
+                "route",
+                format!("There is no route {}.", self.id),
+            )),
+            None => ensure(
+                view.state.scan(ROUTES, None, ROUTES_MAX).len() < ROUTES_MAX,
+                || {
+                    exhausted(
+                        "route.count",
+                        format!("A federation has {ROUTES_MAX} routes at most."),
+                    )
+                },
+            ),
+        }
+    }
+
+    fn execute(self, (): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let key = text(ROUTES, &self.id);
+        if self.machine_ids.is_empty() {
+            scope.delete(key);
+        } else {
+            scope.put(
+                key,
+                &Route {
+                    id: self.id.clone(),
+                    machine_ids: self.machine_ids,
+                },
+            );
+        }
+        self.id
+    }
+}

@@ -1,0 +1,80 @@
+//! Goods on their way from one slot to another. They leave what the first has received, and keep
+//! their lots.
+
+use dctrl_proto::v1::Shipment;
+use dctrl_proto::v1::bus_body::Event;
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Circle, Reader, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::index::Index;
+use crate::core::keys::text;
+use crate::core::scope::Scope;
+use crate::core::tables;
+use crate::identity::visibility;
+
+/// Shipments by the sites from which and to which they go.
+pub(super) static BY_SITE: Index = Index {
+    name: "shipments-by-site",
+    table: TABLE,
+    groups: |key, value| {
+        let row: Shipment = tables::decode(key, value);
+        vec![row.from_site_id, row.to_site_id]
+    },
+};
+
+pub(super) const TABLE: &[u8] = b"shipment/";
+const SHOWN_MAX: usize = 200;
+
+pub(super) const SHIPMENTS: Source = Source {
+    number: 28,
+    topic: "shipment",
+    audience: Audience::Member(|_, event| {
+        let people_of = match event {
+            Event::Shipment(it) => vec![it.from_site_id.clone(), it.to_site_id.clone()],
+            _ => Vec::new(),
+        };
+        Whose::Circle(Circle {
+            people_of,
+            ..Circle::default()
+        })
+    }),
+    table: TABLE,
+    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+};
+
+fn fact(shipment: Shipment) -> Fact {
+    Fact::new("shipment", Event::Shipment(shipment))
+}
+
+pub(super) fn find(state: &dyn StateRead, id: &str) -> Option<Shipment> {
+    tables::read(state, &text(TABLE, id))
+}
+
+/// Whether any is on its way to or from a site.
+pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
+    !BY_SITE.first::<Shipment>(state, site_id, 1).is_empty()
+}
+
+/// Those to or from a site; all, without one.
+pub(crate) fn shown(state: &dyn StateRead, reader: &Reader, site_id: &str) -> Vec<Shipment> {
+    let is_meant = |one: &Shipment| {
+        site_id.is_empty() || one.from_site_id == site_id || one.to_site_id == site_id
+    };
+    let all = tables::rows(state, TABLE).filter(is_meant);
+    all.filter(|one| visibility::shows(state, reader, || fact(one.clone())))
+        .take(SHOWN_MAX)
+        .collect()
+}
+
+/// Keeps it for as long as something is on its way, and tells.
+pub(super) fn save(scope: &mut Scope<'_>, shipment: Shipment) -> String {
+    let (id, key) = (shipment.id.clone(), text(TABLE, &shipment.id));
+    if shipment.lots.is_empty() {
+        scope.delete(key);
+    } else {
+        scope.put(key, &shipment);
+    }
+    scope.tell(fact(shipment));
+    id
+}

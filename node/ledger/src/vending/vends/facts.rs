@@ -1,0 +1,25 @@
+//! What is told of vends.
+
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Vend, VendChanged};
+
+use crate::core::audience::{Audience, Whose};
+use crate::core::facts::{Fact, Source};
+use crate::core::tables;
+use crate::money::vend_records;
+
+pub(crate) const VENDS: Source = Source {
+    number: 9,
+    topic: "vend.",
+    audience: Audience::Sale(|_, event| match event {
+        Event::Vend(VendChanged { vend: Some(vend) }) => vend_records::whose(vend),
+        _ => Whose::Members(Vec::new()),
+    }),
+    table: vend_records::VENDS,
+    fact: |_, key, value| Some(vend(tables::decode(key, value))),
+};
+
+pub(crate) fn vend(vend: Vend) -> Fact {
+    let topic = format!("vend.{}", vend.machine_id);
+    Fact::new(topic, Event::Vend(VendChanged { vend: Some(vend) }))
+}

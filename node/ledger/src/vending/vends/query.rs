@@ -1,0 +1,155 @@
+//! Reads of vends.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Refusal, Vend};
+
+use crate::StateRead;
+use crate::core::audience::Reader;
+use crate::core::cache::Cached;
+use crate::core::page::{Page, bad_cursor, between, cursor_between, filtered, from_id, page_rows};
+use crate::core::tables;
+use crate::identity::{sites, visibility};
+use crate::money::vend_records;
+use crate::vending::vends::recent::RecentVends;
+use crate::vending::vends::{facts, keys};
+
+/// One vend.
+///
+/// # Errors
+/// NOTFOUND.
+pub fn vend(state: &dyn StateRead, id: &str) -> Result<Vend, Refusal> {
+    vend_records::find(state, id)
+}
+
+/// One vend as `reader` may find it; a hidden one is answered like one that is not there.
+///
+/// # Errors
+/// NOTFOUND.
+pub fn found_vend(state: &dyn StateRead, reader: &Reader, id: &str) -> Result<Vend, Refusal> {
+    let vend = vend_records::find(state, id)?;
+    let fact = facts::vend(vend.clone());
+    match visibility::finds(state, reader, &fact.topic, &fact.event) {
+        true => Ok(vend),
+        false => Err(vend_records::no_vend(id)),
+    }
+}
+
+/// The vends that `reader` may see, the newest first; only those of `machine_id` unless
+/// it is empty. The cursor is a vend's id.
+///
+/// # Errors
+/// INVALID for a cursor that is no vend.
+pub fn vends(
+    state: &dyn StateRead,
+    reader: &Reader,
+    limit: usize,
+    after: &str,
+    machine_id: &str,
+) -> Result<Page<Vend>, Refusal> {
+    if let ("", Some(member_id)) = (after, reader.member_id()) {
+        return Ok(first_page(state, reader, member_id, limit, machine_id));
+    }
+    let after = match (after, between(vend_records::VENDS_NEWEST, after)) {
+        ("", _) => None,
+        (_, Some(place)) => Some(place),
+        (id, None) => {
+            let vend = vend_records::find(state, id).map_err(|_| bad_cursor())?;
+            Some(vend_records::newest_key(vend.address_index))
+        }
+    };
+    let row = |_: &[u8], id: &[u8]| {
+        let id = String::from_utf8_lossy(id);
+        tables::must(vend_records::find(state, &id))
+    };
+    let keep = |vend: &Vend| is_wanted(state, reader, machine_id, vend);
+    let cursor = |vend: &Vend| vend.id.clone();
+    Ok(filtered(
+        state,
+        vend_records::VENDS_NEWEST,
+        after,
+        limit,
+        row,
+        keep,
+        cursor,
+    ))
+}
+
+/// The first page of [`vends`] for a member, which reads no vend that is hidden from them.
+fn first_page(
+    state: &dyn StateRead,
+    reader: &Reader,
+    member_id: &str,
+    limit: usize,
+    machine_id: &str,
+) -> Page<Vend> {
+    let tended = match reader {
+        Reader::Staff(_) => {
+            let site_ids = sites::query::permitting(state, member_id, Permission::Read);
+            sites::query::machine_ids(state, &site_ids)
+        }
+        _ => BTreeSet::new(),
+    };
+    let (recent, limit) = (RecentVends::of(state), page_rows(limit));
+    let rows: Vec<Vend> = (recent.vends.values().rev())
+        .filter(|one| machine_id.is_empty() || one.machine_id == machine_id)
+        .filter(|one| {
+            one.member_ids.iter().any(|id| id == member_id) || tended.contains(&one.machine_id)
+        })
+        .filter_map(|one| vend_records::find(state, &one.id).ok())
+        .filter(|vend| is_wanted(state, reader, machine_id, vend))
+        .take(limit)
+        .collect();
+    let oldest = recent.vends.keys().next().copied().unwrap_or_default();
+    let next = match rows.last() {
+        Some(last) if last.address_index == oldest && !recent.has_older => String::new(),
+        Some(last) if last.address_index == oldest || rows.len() == limit => last.id.clone(),
+        last if recent.has_older => {
+            let shown = last.map_or(vend_records::VENDS_NEWEST.to_vec(), |last| {
+                vend_records::newest_key(last.address_index)
+            });
+            cursor_between(
+                vend_records::VENDS_NEWEST,
+                &vend_records::newest_key(oldest),
+                &shown,
+            )
+        }
+        _ => String::new(),
+    };
+    Page { rows, next }
+}
+
+fn is_wanted(state: &dyn StateRead, reader: &Reader, machine_id: &str, vend: &Vend) -> bool {
+    let of_machine = machine_id.is_empty() || vend.machine_id == machine_id;
+    of_machine && visibility::shows(state, reader, || facts::vend(vend.clone()))
+}
+
+/// Vends whose end nobody knows and that `reader` may see, by id; only those of
+/// `machine_id` unless it is empty.
+#[must_use]
+pub fn uncertain(
+    state: &dyn StateRead,
+    reader: &Reader,
+    limit: usize,
+    after: &str,
+    machine_id: &str,
+) -> Page<Vend> {
+    let after = from_id(keys::UNCERTAIN, after);
+    let row = |key: &[u8], _: &[u8]| {
+        let id = String::from_utf8_lossy(&key[keys::UNCERTAIN.len()..]).into_owned();
+        tables::must(vend_records::find(state, &id))
+    };
+    let keep = |vend: &Vend| is_wanted(state, reader, machine_id, vend);
+    let cursor = |vend: &Vend| vend.id.clone();
+    filtered(state, keys::UNCERTAIN, after, limit, row, keep, cursor)
+}
+
+/// That there is no vend with an id may be shown to anybody: ids cannot be guessed.
+pub(super) fn require_proof(
+    state: &dyn StateRead,
+    reader: &Reader,
+    id: &str,
+) -> Result<(), Refusal> {
+    vend_records::find(state, id).map_or(Ok(()), |_| found_vend(state, reader, id).map(drop))
+}
