@@ -2,6 +2,7 @@
 
 mod files;
 mod imports;
+mod layers;
 mod top_level;
 
 use std::{fmt, path::PathBuf};
@@ -36,6 +37,7 @@ pub(crate) fn run(place: &Place) -> Result<()> {
     let tracked = tracked(place)?;
     let mut findings = imports::check(place)?;
     findings.extend(top_level::check(&tracked));
+    findings.extend(layers::check(&place.root, &tracked)?);
     for path in &tracked {
         // A deleted file is still listed until the deletion is committed.
         if let Ok(text) = std::fs::read_to_string(place.root.join(path)) {
