@@ -56,11 +56,3 @@ fn features_and_indexes_each_have_a_name_of_their_own() {
         );
     }
 }
-
-#[test]
-fn each_kind_of_record_has_its_own_position_in_the_refusal_to_remove_a_site() {
-    let blockers = FEATURES.iter().flat_map(|it| it.blocks_site_removal);
-    let mut positions: Vec<u8> = blockers.map(|blocker| blocker.position).collect();
-    positions.sort_unstable();
-    assert!(positions.is_sorted_by(|a, b| a < b), "{positions:?}");
-}

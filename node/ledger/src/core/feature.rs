@@ -174,3 +174,25 @@ pub(crate) fn tables() -> impl Iterator<Item = &'static [u8]> {
     let theirs = all().flat_map(|feature| feature.tables);
     theirs.copied().flatten().chain(keys::TABLES).copied()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_refusal_to_remove_a_site_lists_its_records_in_the_released_order() {
+        let mut blockers: Vec<_> = all().flat_map(|it| it.blocks_site_removal).collect();
+        blockers.sort_by_key(|blocker| blocker.position);
+        assert!(blockers.is_sorted_by(|one, next| one.position < next.position));
+        let name = |blocker: &&SiteBlocker| match blocker.records {
+            Records::Any(name, _) => name,
+            Records::Each(_) => "each by name",
+        };
+        assert_eq!(
+            blockers.iter().map(name).collect::<Vec<_>>().join(", "),
+            "the records of its club, each by name, a budget, contracts, retired assets, \
+             goods on their way, lists, price lists, messages, webhooks, programs, add-ons, \
+             files, a chain, partners to which it is open"
+        );
+    }
+}
