@@ -162,7 +162,7 @@ fn save(scope: &mut Scope<'_>, caller: &Caller, mut asset: Asset, what: String) 
     let (id, time_ms) = (asset.id.clone(), scope.time_ms());
     asset.history.push(AssetStep {
         time_ms,
-        member_id: caller.member_id().unwrap_or_default().to_owned(),
+        member_id: caller.signing_member().id.clone(),
         what,
     });
     asset

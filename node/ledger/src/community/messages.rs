@@ -140,11 +140,7 @@ fn require_writer(view: &View<'_>, caller: &Caller, site_id: &str) -> Result<(),
 fn save(scope: &mut Scope<'_>, caller: &Caller, message: SiteMessage) -> String {
     let time_ms = message.time_ms;
     if message.removed_by.is_empty() {
-        WRITTEN.add(
-            scope,
-            text(WRITERS, caller.member_id().unwrap_or_default()),
-            1,
-        );
+        WRITTEN.add(scope, text(WRITERS, &caller.signing_member().id), 1);
     }
     scope.put(key(&message.site_id, time_ms), &message);
     scope.tell(fact(message));

@@ -250,6 +250,12 @@ impl Caller {
             .ok_or_else(|| denied("action.role", "This is for members."))
     }
 
+    /// The signer's record, for actions that only members may sign.
+    pub(crate) fn signing_member(&self) -> &Member {
+        let member = self.member.as_ref();
+        member.expect("the registry lets only members do this")
+    }
+
     /// The node's seat, for actions that only nodes may sign.
     pub(crate) fn node(&self) -> u32 {
         match self.principal {

@@ -120,7 +120,8 @@ fn require_room(
     name: &str,
     bytes: u64,
 ) -> Result<(), Refusal> {
-    let top = sites::lineage(state, site_id).last().unwrap_or_default();
+    let top = sites::lineage(state, site_id).last();
+    let top = top.ok_or_else(|| sites::unknown(site_id))?;
     let (mut used, mut count) = (bytes, 1);
     for site in sites::subtree(state, &top.id) {
         for file in tables::rows::<SiteFile>(state, &key(&site.id, "")) {

@@ -111,7 +111,8 @@ pub(crate) fn names(state: &dyn StateRead) -> BTreeMap<u32, String> {
 
 /// The name of the node that has signed.
 pub(crate) fn name(state: &dyn StateRead, caller: &Caller) -> String {
-    names(state).remove(&caller.node()).unwrap_or_default()
+    let name = names(state).remove(&caller.node());
+    name.expect("only present nodes hold a key")
 }
 
 fn found(scope: &mut Scope<'_>, genesis: &Genesis) {

@@ -80,8 +80,8 @@ pub(crate) fn require_no_peer(
     caller: &Caller,
     member_id: &str,
 ) -> Result<(), Refusal> {
-    let member = members::find(state, member_id).unwrap_or_default();
-    let is_peer = has_role(&member, Role::Operator) || has_role(&member, Role::Copayer);
+    let is_peer = members::find(state, member_id)
+        .is_some_and(|it| has_role(&it, Role::Operator) || has_role(&it, Role::Copayer));
     ensure(!is_peer || caller.member_id()? == member_id, || {
         denied(
             "member.together",

@@ -18,13 +18,14 @@ pub(crate) mod query;
 pub(crate) mod rights;
 
 use dctrl_proto::v1::{
-    Genesis, Machine, Site, SiteGrant, SiteLeave, SiteOwner, SiteRemove, SiteSet,
+    Genesis, Machine, Refusal, Site, SiteGrant, SiteLeave, SiteOwner, SiteRemove, SiteSet,
 };
 
 use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
 use crate::core::index::{Derived, Index};
+use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
@@ -62,6 +63,11 @@ static BY_PARENT: Index = Index {
 /// The site with this id.
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Site> {
     tables::read(state, &keys::site(id))
+}
+
+/// The refusal for a site that does not exist or is hidden.
+pub(crate) fn unknown(id: &str) -> Refusal {
+    not_found("site", format!("There is no site {id}."))
 }
 
 /// All sites, by id.

@@ -52,6 +52,12 @@ pub(crate) fn find(state: &dyn StateRead, outpoint: &Outpoint) -> Option<Payment
     tables::read(state, &keys::payment(outpoint))
 }
 
+/// The outpoint of a payment that the ledger has made.
+pub(crate) fn outpoint_of(payment: &Payment) -> &Outpoint {
+    let outpoint = payment.outpoint.as_ref();
+    outpoint.expect("a payment has its outpoint")
+}
+
 /// The agreed best block.
 pub(crate) fn tip(state: &dyn StateRead) -> ChainTip {
     tables::read(state, keys::TIP).unwrap_or_default()
@@ -169,22 +175,14 @@ fn keep_report(scope: &mut Scope<'_>, payment: &Payment) {
 }
 
 fn forget_reports(scope: &mut Scope<'_>, payment: &Payment) {
-    let outpoint = payment
-        .outpoint
-        .as_ref()
-        .expect("a payment has its outpoint");
+    let outpoint = outpoint_of(payment);
     for vote in &payment.votes {
         scope.delete(keys::reported(vote.node, outpoint));
     }
 }
 
 fn payment_key(payment: &Payment) -> Vec<u8> {
-    keys::payment(
-        payment
-            .outpoint
-            .as_ref()
-            .expect("a payment has its outpoint"),
-    )
+    keys::payment(outpoint_of(payment))
 }
 
 /// Whether more than the votes changed.
@@ -204,10 +202,7 @@ fn is_changed(before: &Payment, after: &Payment) -> bool {
 
 /// A payment that is believed for the first time finds its vend or member.
 fn attach(scope: &mut Scope<'_>, payment: &mut Payment) {
-    let outpoint = payment
-        .outpoint
-        .clone()
-        .expect("a payment has its outpoint");
+    let outpoint = outpoint_of(payment).clone();
     let index = payment.address_index;
     if let Some(vend_id) = vend_records::at_address(scope, index) {
         scope.put(keys::payment_of_vend(&vend_id, &outpoint), &outpoint);
@@ -223,10 +218,7 @@ fn attach(scope: &mut Scope<'_>, payment: &mut Payment) {
 /// Payments whose confirmations still count are looked at with every tip,
 /// and they and those that are only seen when the nodes change.
 fn keep_index(scope: &mut Scope<'_>, payment: &Payment) {
-    let outpoint = payment
-        .outpoint
-        .as_ref()
-        .expect("a payment has its outpoint");
+    let outpoint = outpoint_of(payment);
     for (key, states) in [
         (
             keys::seen(outpoint),

@@ -160,11 +160,10 @@ pub(crate) fn require_free_id(view: &View<'_>, caller: &Caller) -> Result<(), Re
 
 /// A payout that this caller has just ordered, empty.
 pub(crate) fn new(scope: &Scope<'_>, caller: &Caller) -> Payout {
-    let member = caller.member.as_ref();
     let threshold = scope.wallet().threshold();
     Payout {
         id: id_of(caller),
-        creator: member.map(|member| member.id.clone()).unwrap_or_default(),
+        creator: caller.signing_member().id.clone(),
         proposed_at_ms: scope.time_ms(),
         expires_at_ms: scope.time_ms() + rules(scope.view().genesis).proposal_ms,
         signatures_needed: u32::try_from(threshold).expect("a wallet has few keys"),

@@ -146,3 +146,8 @@ fn fresh_slot(described: &Slot) -> Slot {
         ..Slot::default()
     }
 }
+
+/// The product that a slot sells.
+pub(crate) fn product_in(state: &dyn StateRead, slot: &Slot) -> Product {
+    product(state, &slot.product_id).expect("a slot names a product, and products stay")
+}

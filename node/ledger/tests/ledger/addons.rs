@@ -183,6 +183,14 @@ fn put(all: &mut Federation, by: u8, name: &str, more: Value) -> String {
 }
 
 #[test]
+fn no_file_fits_at_a_site_that_does_not_exist() {
+    let all = with_cameras();
+    let fits = |site_id| query::file_fits(&all.state, site_id, "a", 1).map_err(|it| it.rule);
+    assert_eq!(fits("hall"), Ok(()));
+    assert_eq!(fits("nowhere"), Err("site".to_owned()));
+}
+
+#[test]
 fn a_file_is_for_whom_it_is_shown_to() {
     let mut all = with_cameras();
     assert_eq!(grant(&mut all, OPERATOR, "hall", "bob", &["member"]), "");

@@ -82,9 +82,10 @@ pub fn club(
         visibility::shows(state, reader, || facts::club(club.clone())),
         || club_records::unknown(site_id),
     )?;
+    let site = sites::find(state, site_id).ok_or_else(|| club_records::unknown(site_id))?;
     let mut reply = ClubReply {
         height: tables::meta(state).height,
-        name: sites::find(state, site_id).unwrap_or_default().name,
+        name: site.name,
         keepers: keepers::of_club(state, Some(&club)),
         club: Some(club),
         ..ClubReply::default()

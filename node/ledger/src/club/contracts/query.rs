@@ -64,7 +64,8 @@ pub fn contracts(
         _ => keys::CONTRACTS.to_vec(),
     };
     let row = |key: &[u8], _: &[u8]| {
-        contracts::find(state, &String::from_utf8_lossy(&key[table.len()..])).unwrap_or_default()
+        contracts::find(state, &String::from_utf8_lossy(&key[table.len()..]))
+            .expect("an indexed contract is there")
     };
     let keep = |one: &Contract| {
         (site_id.is_empty() || one.site_id == *site_id)

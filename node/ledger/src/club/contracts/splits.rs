@@ -8,19 +8,13 @@ use crate::money::payouts::{shares, splits};
 
 /// Its present version holds from now on.
 pub(super) fn begin(scope: &mut Scope<'_>, contract: &Contract) {
-    let (key, terms) = (
-        splits::key(&contract.site_id),
-        contract
-            .current
-            .clone()
-            .unwrap_or_default()
-            .terms
-            .unwrap_or_default(),
-    );
+    let key = splits::key(&contract.site_id);
+    let current = contract.current.as_ref();
+    let terms = current.expect("a version has just begun").says();
     let before: ContractSplit = tables::read(scope, &key).unwrap_or_default();
     let split = ContractSplit {
         contract_id: contract.id.clone(),
-        shares: terms.shares,
+        shares: terms.shares.clone(),
         budget_per_mille: terms.budget_per_mille,
         since_height: scope.height(),
     };

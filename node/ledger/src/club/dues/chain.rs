@@ -39,7 +39,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment)
     let (id, sats) = (&payment.member_id, payment.amount_sats);
     let [from, to] =
         [before, payment].map(|one| payments::account(one.state()).filter(|_| one.booked));
-    let key = outpoint(keys::COMING, &payment.outpoint.clone().unwrap_or_default());
+    let key = outpoint(keys::COMING, payments::outpoint_of(payment));
     let came: u64 = tables::read(scope, &key).unwrap_or_default();
     let comes = if !payment.booked && payments::account(payment.state()).is_some() {
         sats

@@ -117,7 +117,8 @@ pub fn promises(
         asked.limit.min(CHANGES_MAX)
     };
     let row = |key: &[u8], id: &[u8]| {
-        tasks::row(state, &list.id, &tables::decode::<String>(key, id)).unwrap_or_default()
+        tasks::row(state, &list.id, &tables::decode::<String>(key, id))
+            .expect("an indexed task is there")
     };
     let is_news = |one: &Promise| one.state() != PromiseState::Gone || one.revision > began;
     let revision = |one: &Promise| one.revision.to_string();

@@ -77,11 +77,14 @@ pub(crate) fn require_allowed(
     })
 }
 
+/// What the partner last said of a guest.
+fn projection(guest: &Guest) -> &Projection {
+    let projection = guest.projection.as_ref();
+    projection.expect("a guest is made from a projection")
+}
+
 fn save(scope: &mut Scope<'_>, guest: Guest) {
-    let key = keys::guest(
-        &guest.partner_id,
-        &guest.projection.clone().unwrap_or_default().member_id,
-    );
+    let key = keys::guest(&guest.partner_id, &projection(&guest).member_id);
     if tables::read(scope, &key).as_ref() != Some(&guest) {
         scope.put(key, &guest);
         scope.tell(facts::guest(guest));
@@ -242,7 +245,7 @@ pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
 /// Brings role and purse in line with what is known of a guest, and keeps that.
 pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
     seat(scope, partner, &guest);
-    let told = guest.projection.clone().unwrap_or_default();
+    let told = projection(&guest).clone();
     let own = purse::own_sats(scope, &Purse::tab(&guest.member_id));
     let lacks = told
         .purse_sats

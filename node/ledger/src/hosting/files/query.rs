@@ -49,7 +49,7 @@ pub fn files(state: &dyn StateRead) -> impl Iterator<Item = SiteFile> {
 /// Whether `file.put` would take so many bytes, whoever signs it.
 ///
 /// # Errors
-/// The name, or the quota.
+/// If the name is invalid, the site does not exist, or the quota is exceeded.
 pub fn file_fits(
     state: &dyn StateRead,
     site_id: &str,

@@ -8,7 +8,7 @@ use dctrl_proto::v1::{Machine, MemberStatus, Refusal, Site};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
-use crate::core::refuse::{denied, ensure, not_found};
+use crate::core::refuse::{denied, ensure};
 use crate::core::scope::View;
 use crate::identity::sites::{self, lineage, people};
 use crate::identity::{foreign_members, machine_records, members};
@@ -166,7 +166,7 @@ pub(crate) fn known_site(
     id: &str,
 ) -> Result<Site, Refusal> {
     let site = sites::find(state, id).filter(|_| knows(state, caller, id));
-    site.ok_or_else(|| not_found("site", format!("There is no site {id}.")))
+    site.ok_or_else(|| sites::unknown(id))
 }
 
 /// For the staff's part in an action that all members sign. A key that is not for the desk would

@@ -25,7 +25,7 @@ pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
             _ => Reader::Anybody,
         },
         Some(Principal::Member(id)) => {
-            let member = members::find(state, &id).unwrap_or_default();
+            let member = tables::must(members::require(state, &id));
             if limits(&member, key)
                 .is_some_and(|limits| is_over(&limits, tables::meta(state).time_ms))
             {

@@ -6,6 +6,7 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Addon, Machine, MailKind, Payout, PayoutState, Release, Vend, Webhook};
 
 use crate::core::scope::Scope;
+use crate::core::tables;
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, members};
 use crate::jobs::email;
@@ -28,9 +29,7 @@ pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, pay
 
 /// Those who can decide an uncertain vend.
 pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
-    let site_id = machine_records::find(scope, &vend.machine_id)
-        .unwrap_or_default()
-        .site;
+    let site_id = tables::must(machine_records::find(scope, &vend.machine_id)).site;
     for id in in_charge(scope, &site_id, Permission::Resolve) {
         email::post(scope, &id, "", MailKind::Uncertain, &vend.id);
     }

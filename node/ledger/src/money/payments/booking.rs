@@ -77,7 +77,7 @@ pub(crate) fn give(
 }
 
 pub(crate) fn reference(payment: &Payment) -> String {
-    let outpoint = payment.outpoint.clone().unwrap_or_default();
+    let outpoint = super::outpoint_of(payment);
     format!("{}:{}", hex::encode(&outpoint.txid), outpoint.vout)
 }
 

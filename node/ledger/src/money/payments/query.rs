@@ -47,7 +47,7 @@ pub fn payments(
         of_machine && visibility::shows(state, reader, || facts::payment(payment.clone()))
     };
     let cursor = |payment: &Payment| {
-        let outpoint = payment.outpoint.clone().unwrap_or_default();
+        let outpoint = super::outpoint_of(payment);
         format!("{}:{}", hex::encode(&outpoint.txid), outpoint.vout)
     };
     Ok(filtered(

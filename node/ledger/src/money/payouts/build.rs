@@ -1,18 +1,15 @@
 //! The transactions of a payout: pure functions of the state.
 
-use dctrl_proto::v1::{
-    Payout, PayoutKind, PayoutMeta, PayoutRecipient, PayoutRules, PayoutVersion, Refusal,
-};
+use dctrl_proto::v1::{Payout, PayoutKind, PayoutRecipient, PayoutRules, PayoutVersion, Refusal};
 use dctrl_wallet::{Coin, Plan, PlanError, Recipient, Terms, fee_sats, plan_over};
 use prost::Message;
 
 use super::rules::rules;
 use super::{VERSION_BYTES_MAX, VERSIONS_BYTES_MAX, VERSIONS_MAX, child, coins, current, fees};
+use crate::core::address;
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::scope::View;
-use crate::core::{address, tables};
 use crate::money::payments;
-use crate::money::payouts::keys;
 
 /// What nodes demand for passing on a replacement, for 1000 virtual bytes of
 /// it (BIP-125, Bitcoin Core's incremental relay fee).
@@ -52,7 +49,7 @@ pub(crate) fn consolidation(view: &View<'_>, draw: [u8; 2]) -> Result<PayoutVers
 /// rate was found.
 fn first_terms(view: &View<'_>, draw: [u8; 2]) -> (Terms, String) {
     let (fee_rate, note) = fees::rate(view);
-    let meta: PayoutMeta = tables::read(view.state, keys::PAYOUT_META).unwrap_or_default();
+    let meta = super::rules::counters(view.state);
     let rules = rules(view.genesis);
     let terms = Terms {
         recipients: Vec::new(),

@@ -10,8 +10,8 @@
 //! Absent: children of children, whose own fee can be raised instead.
 
 use dctrl_proto::v1::{
-    PaymentView, Payout, PayoutInput, PayoutKind, PayoutMeta, PayoutOrigin, PayoutParent,
-    PayoutVersion, Refusal,
+    PaymentView, Payout, PayoutInput, PayoutKind, PayoutOrigin, PayoutParent, PayoutVersion,
+    Refusal,
 };
 use dctrl_wallet::{Coin, Parent, Terms};
 
@@ -49,13 +49,12 @@ pub(crate) fn liftable(
         precond("payout.change", message)
     })?;
     let change = change_of(version);
-    let outpoint = change.outpoint.clone().unwrap_or_default();
-    let holder = view.state.get(&keys::coin_locked(&outpoint));
-    ensure(holder.is_none(), || {
-        let id = String::from_utf8_lossy(&holder.unwrap_or_default()).into_owned();
+    let lock = keys::coin_locked(coins::outpoint_of(&change));
+    if let Some(holder) = view.state.get(&lock) {
+        let id = String::from_utf8_lossy(&holder);
         let message = format!("{id} lifts it already: raise the fee of that.");
-        exists("payout.child", message)
-    })?;
+        return Err(exists("payout.child", message));
+    }
     let parent = PayoutParent {
         payout_id: payout.id.clone(),
         version: version.number,
@@ -97,7 +96,7 @@ pub(crate) fn child(
         let message = format!("The rate must be above {pays} and at most {most}, not {fee_rate}.");
         precond("payout.fee_rate", message)
     })?;
-    let meta: PayoutMeta = tables::read(view.state, keys::PAYOUT_META).unwrap_or_default();
+    let meta = super::rules::counters(view.state);
     let terms = Terms {
         recipients: Vec::new(),
         fee_rate,

@@ -26,16 +26,16 @@ const COINS_MAX: usize = 2_000;
 
 /// A payment has changed: it is a coin while it is counted and in a block.
 pub(crate) fn payment_changed(scope: &mut Scope<'_>, payment: &Payment) {
-    let outpoint = payment.outpoint.clone().unwrap_or_default();
+    let outpoint = payments::outpoint_of(payment);
     let in_block = matches!(
         payment.state(),
         PaymentState::Confirmed | PaymentState::Final
     );
-    let spent = scope.get(&keys::coin_spent(&outpoint)).is_some();
+    let spent = scope.get(&keys::coin_spent(outpoint)).is_some();
     if payment.booked && in_block && !spent {
-        scope.put(keys::coin(&outpoint), &outpoint);
+        scope.put(keys::coin(outpoint), outpoint);
     } else {
-        scope.delete(keys::coin(&outpoint));
+        scope.delete(keys::coin(outpoint));
     }
 }
 
@@ -45,6 +45,11 @@ pub(super) fn spendable(state: &dyn StateRead) -> Vec<Coin> {
     coins.sort_by_key(|coin| (Reverse(coin.sats), coin.outpoint));
     coins.truncate(COINS_MAX);
     coins
+}
+
+/// The outpoint of an input that the ledger has chosen.
+pub(super) fn outpoint_of(input: &PayoutInput) -> &Outpoint {
+    input.outpoint.as_ref().expect("an input has its outpoint")
 }
 
 /// The coins that are deep enough and held by no payout.
@@ -111,9 +116,10 @@ pub(super) fn move_change(
 
 /// The wallet's own form of an input.
 pub(super) fn coin(input: &PayoutInput) -> Coin {
-    let outpoint = input.outpoint.clone().unwrap_or_default();
+    let outpoint = outpoint_of(input);
     let mut txid: [u8; 32] = outpoint
         .txid
+        .as_slice()
         .try_into()
         .expect("an outpoint was checked for its length");
     txid.reverse();
@@ -155,8 +161,8 @@ pub(super) fn display(txid: &Txid) -> Vec<u8> {
 /// When another payout holds one.
 pub(crate) fn lock(scope: &mut Scope<'_>, payout: &mut Payout, version: &PayoutVersion) {
     for input in &version.inputs {
-        let outpoint = input.outpoint.clone().unwrap_or_default();
-        let key = keys::coin_locked(&outpoint);
+        let outpoint = outpoint_of(input);
+        let key = keys::coin_locked(outpoint);
         let holder = scope.get(&key);
         assert!(
             holder.is_none_or(|holder| holder == payout.id.as_bytes()),
@@ -165,7 +171,7 @@ pub(crate) fn lock(scope: &mut Scope<'_>, payout: &mut Payout, version: &PayoutV
         scope.put_bytes(key, payout.id.as_bytes());
         let known = payout.origins.iter().any(|one| one.txid == outpoint.txid);
         if !known {
-            payout.origins.extend(origin(scope, input, &outpoint));
+            payout.origins.extend(origin(scope, input, outpoint));
         }
     }
     payout.origins.sort_by(|a, b| a.txid.cmp(&b.txid));
@@ -197,16 +203,16 @@ pub(super) fn unlock(scope: &mut Scope<'_>, payout: &Payout) {
 
 /// Lets go of one coin.
 pub(super) fn release(scope: &mut Scope<'_>, input: &PayoutInput) {
-    let outpoint = input.outpoint.clone().unwrap_or_default();
-    scope.delete(keys::coin_locked(&outpoint));
+    let outpoint = outpoint_of(input);
+    scope.delete(keys::coin_locked(outpoint));
 }
 
 /// All coins that any of its transactions spends, by outpoint.
 pub(super) fn inputs(payout: &Payout) -> BTreeMap<(Vec<u8>, u32), PayoutInput> {
     let all = payout.versions.iter().flat_map(|version| &version.inputs);
     all.map(|input| {
-        let outpoint = input.outpoint.clone().unwrap_or_default();
-        ((outpoint.txid, outpoint.vout), input.clone())
+        let outpoint = outpoint_of(input);
+        ((outpoint.txid.clone(), outpoint.vout), input.clone())
     })
     .collect()
 }
@@ -218,10 +224,10 @@ pub(super) fn spend<'i>(
     inputs: impl Iterator<Item = &'i PayoutInput>,
 ) {
     for input in inputs {
-        let outpoint = input.outpoint.clone().unwrap_or_default();
-        scope.delete(keys::coin(&outpoint));
-        scope.delete(keys::change_coin(&outpoint));
-        scope.put_bytes(keys::coin_spent(&outpoint), payout_id.as_bytes());
+        let outpoint = outpoint_of(input);
+        scope.delete(keys::coin(outpoint));
+        scope.delete(keys::change_coin(outpoint));
+        scope.put_bytes(keys::coin_spent(outpoint), payout_id.as_bytes());
     }
 }
 
@@ -229,12 +235,12 @@ pub(super) fn spend<'i>(
 /// Whether the books still count it: a payment's money follows the payment
 /// itself, and comes back with it, but settled change has nothing else.
 pub(super) fn vanish(scope: &mut Scope<'_>, payout_id: &str, input: &PayoutInput) -> bool {
-    let outpoint = input.outpoint.clone().unwrap_or_default();
-    let counted = scope.get(&keys::change_coin(&outpoint)).is_some();
+    let outpoint = outpoint_of(input);
+    let counted = scope.get(&keys::change_coin(outpoint)).is_some();
     if counted {
         spend(scope, payout_id, std::iter::once(input));
     } else {
-        scope.delete(keys::coin(&outpoint));
+        scope.delete(keys::coin(outpoint));
     }
     counted
 }

@@ -37,11 +37,11 @@ fn take(scope: &mut Scope<'_>, payout: &mut Payout, seen: &PayoutSpend) -> Strin
     let mut lost = 0;
     let mut gone = 0;
     for input in coins::inputs(payout).values() {
-        let outpoint = input.outpoint.clone().unwrap_or_default();
-        if seen.spends.contains(&outpoint) {
+        let outpoint = coins::outpoint_of(input);
+        if seen.spends.contains(outpoint) {
             coins::spend(scope, &payout.id, std::iter::once(input));
             lost += input.amount_sats;
-        } else if seen.gone.contains(&outpoint) {
+        } else if seen.gone.contains(outpoint) {
             gone += input.amount_sats;
             if coins::vanish(scope, &payout.id, input) {
                 lost += input.amount_sats;

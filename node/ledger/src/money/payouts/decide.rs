@@ -8,9 +8,8 @@ use crate::core::scope::Scope;
 
 /// What a member has just decided.
 pub(crate) fn decided(scope: &Scope<'_>, caller: &Caller, reason: &str) -> PayoutDecision {
-    let member = caller.member.as_ref();
     PayoutDecision {
-        member_id: member.map(|member| member.id.clone()).unwrap_or_default(),
+        member_id: caller.signing_member().id.clone(),
         height: scope.height(),
         time_ms: scope.time_ms(),
         reason: reason.to_owned(),

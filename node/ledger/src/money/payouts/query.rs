@@ -149,7 +149,7 @@ pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
     let change = tables::rows(state, keys::CHANGE_COINS)
         .map(|it: ChangeCoin| (it.outpoint, it.amount_sats, Chain::Change, it.address_index));
     let coin = |(outpoint, sats, chain, index): (Option<Outpoint>, _, _, _)| {
-        let outpoint = outpoint.unwrap_or_default();
+        let outpoint = outpoint.expect("a coin has its outpoint");
         let holder = state
             .get(&keys::coin_locked(&outpoint))
             .and_then(|id| payouts::find(state, &String::from_utf8_lossy(&id)).ok());

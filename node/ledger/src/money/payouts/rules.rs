@@ -11,6 +11,7 @@ use dctrl_wallet::Wallet;
 
 use super::source::Source;
 use super::{OPEN_MAX, RECIPIENTS_MAX, UNAPPROVED_PER_MEMBER_MAX, is_over, keep};
+use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
@@ -289,7 +290,7 @@ pub(crate) fn require_own(payout: &Payout, caller: &Caller) -> Result<(), Refusa
 
 /// What was proposed within 24 hours.
 fn day(view: &View<'_>) -> Vec<PayoutSpent> {
-    let meta: PayoutMeta = tables::read(view.state, keys::PAYOUT_META).unwrap_or_default();
+    let meta = counters(view.state);
     let since_ms = view.time_ms.saturating_sub(DAY_MS);
     let recent = |one: &PayoutSpent| one.at_ms > since_ms;
     meta.day.into_iter().filter(recent).collect()
@@ -297,14 +298,14 @@ fn day(view: &View<'_>) -> Vec<PayoutSpent> {
 
 /// Takes the next index for change; none is ever taken twice.
 pub(super) fn take_change_index(scope: &mut Scope<'_>) {
-    let mut meta: PayoutMeta = tables::read(scope, keys::PAYOUT_META).unwrap_or_default();
+    let mut meta = counters(scope);
     meta.next_change_index += 1;
     scope.put(keys::PAYOUT_META.to_vec(), &meta);
 }
 
 /// Counts a new payout, and takes its index for change.
 pub(crate) fn take_day(scope: &mut Scope<'_>, payout: &Payout) {
-    let mut meta: PayoutMeta = tables::read(scope, keys::PAYOUT_META).unwrap_or_default();
+    let mut meta = counters(scope);
     meta.day = day(&scope.view());
     // What pays nobody must not push out what counts.
     if payout.amount_sats > 0 {
@@ -323,7 +324,12 @@ pub(crate) fn take_day(scope: &mut Scope<'_>, payout: &Payout) {
 /// A payout that came to nothing does not count.
 pub(super) fn give_back_day(scope: &mut Scope<'_>, payout: &Payout) {
     debug_assert!(!is_over(payout));
-    let mut meta: PayoutMeta = tables::read(scope, keys::PAYOUT_META).unwrap_or_default();
+    let mut meta = counters(scope);
     meta.day.retain(|one| one.payout_id != payout.id);
     scope.put(keys::PAYOUT_META.to_vec(), &meta);
+}
+
+/// The counters of payouts, which are all zero before the first one.
+pub(super) fn counters(state: &dyn StateRead) -> PayoutMeta {
+    tables::read(state, keys::PAYOUT_META).unwrap_or_default()
 }

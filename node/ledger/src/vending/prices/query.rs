@@ -40,8 +40,7 @@ pub fn prices(
             .iter()
             .flat_map(|id| catalogue::query::slots(state, id))
         {
-            let offered =
-                slot.offers(&catalogue::product(state, &slot.product_id).unwrap_or_default());
+            let offered = slot.offers(&catalogue::product_in(state, &slot));
             let usual = offered
                 .price
                 .as_ref()

@@ -111,9 +111,7 @@ pub(crate) fn count(scope: &mut Scope<'_>, vend: &Vend) {
     if vend.member_id.is_empty() || !exist(scope) {
         return;
     }
-    let site_id = machine_records::find(scope, &vend.machine_id)
-        .unwrap_or_default()
-        .site;
+    let site_id = tables::must(machine_records::find(scope, &vend.machine_id)).site;
     let program = having(scope, &site_id, Entry::Promotion).next();
     if let Some(program) = program {
         let key = key(&program, &site_id, &vend.member_id);

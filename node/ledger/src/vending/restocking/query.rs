@@ -24,9 +24,7 @@ fn stop(state: &dyn StateRead, machine: Machine, now_ms: u64, is_whole: bool) ->
         let lots = Lots::of(state, &slot);
         let expired = lots.units(|lot| is_past(lot, today));
         PickSlot {
-            product_name: catalogue::product(state, &slot.product_id)
-                .unwrap_or_default()
-                .name,
+            product_name: catalogue::product_in(state, &slot).name,
             expired,
             bring: slot.capacity - slot.stock - slot.held + expired,
             lots: if is_whole { lots.0 } else { Vec::new() },

@@ -25,7 +25,7 @@ impl Action for ContractDecline {
     }
 
     fn execute(self, mut contract: Contract, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let by = caller.member_id().unwrap_or_default();
+        let by = &caller.signing_member().id;
         let words = format!(
             "{by} has turned down version {}. {}",
             self.version, self.reason

@@ -186,7 +186,7 @@ impl Action for ContractPropose {
         scope: &mut Scope<'_>,
         caller: &Caller,
     ) -> String {
-        let (id, by) = (contract.id.clone(), caller.member_id().unwrap_or_default());
+        let (id, by) = (contract.id.clone(), &caller.signing_member().id);
         PROPOSED.add(scope, text(keys::PROPOSALS, by), 1);
         contracts::drop_proposed(
             scope,

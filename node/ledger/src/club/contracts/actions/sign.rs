@@ -134,12 +134,7 @@ impl Action for ContractSign {
                 version.number, version.from_on
             );
             agree(&mut contract, version);
-            contracts::write(
-                scope,
-                &contract,
-                caller.member_id().unwrap_or_default(),
-                &words,
-            );
+            contracts::write(scope, &contract, &caller.signing_member().id, &words);
         } else {
             contract.proposed = Some(version);
         }

@@ -44,7 +44,7 @@ impl Action for DuesDecide {
         scope: &mut Scope<'_>,
         caller: &Caller,
     ) -> String {
-        let by = caller.member_id().unwrap_or_default();
+        let by = &caller.signing_member().id;
         if self.waive {
             money::waive(scope, &mut invoice, &format!("Waived by {by}."));
         } else {

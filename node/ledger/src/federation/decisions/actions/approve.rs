@@ -33,7 +33,7 @@ impl Action for DecisionApprove {
 
     /// Whether it takes effect shows at the end of the block.
     fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let by = caller.member_id().unwrap_or_default().to_owned();
+        let by = caller.signing_member().id.clone();
         open::approve(scope, open, &by);
         self.decision_id
     }

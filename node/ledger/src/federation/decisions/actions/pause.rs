@@ -38,7 +38,7 @@ impl Action for FederationPause {
         let mut rules = decided::present(scope);
         rules.paused.push(FederationPaused {
             part: self.part,
-            by: caller.member_id().unwrap_or_default().to_owned(),
+            by: caller.signing_member().id.clone(),
             reason: self.reason,
             height: scope.height(),
             time_ms: scope.time_ms(),

@@ -110,7 +110,7 @@ impl Action for ReleasePublish {
     }
 
     fn execute(self, stages: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let publisher_id = caller.member_id().unwrap_or_default();
+        let publisher_id = &caller.signing_member().id;
         let last = releases::all(scope, publisher_id, &self.addon_id).pop();
         let release = Release {
             publisher_id: publisher_id.to_owned(),

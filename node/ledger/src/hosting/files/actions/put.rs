@@ -47,7 +47,7 @@ impl Action for FilePut {
             node,
             shown_to,
         } = self;
-        let put_by = caller.member_id().unwrap_or_default().to_owned();
+        let put_by = caller.signing_member().id.clone();
         let file = SiteFile {
             site_id,
             name: name.clone(),

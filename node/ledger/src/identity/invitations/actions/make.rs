@@ -40,6 +40,6 @@ impl Action for InvitationMake {
     }
 
     fn execute(self, invitation: Invitation, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        issue::carry_out(scope, invitation, caller.member_id().unwrap_or_default())
+        issue::carry_out(scope, invitation, &caller.signing_member().id)
     }
 }

@@ -39,7 +39,7 @@ impl Action for KeyAdd {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
         caller.require_full()?;
         let new = self.key.clone().unwrap_or_default();
-        let mut member = caller.member.clone().unwrap_or_default();
+        let mut member = caller.signing_member().clone();
         if let Some(limits) = &new.limits {
             ensure(!is_over(limits, view.time_ms), || {
                 let message = "That is over already.";

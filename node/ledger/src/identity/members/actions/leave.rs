@@ -62,7 +62,7 @@ impl Action for MemberLeave {
         for row in rows {
             people::save(scope, row);
         }
-        let mut member = caller.member.clone().unwrap_or_default();
+        let mut member = caller.signing_member().clone();
         member.set_status(MemberStatus::Left);
         let id = member.id.clone();
         members::save(scope, member);

@@ -23,7 +23,7 @@ impl Action for KeyRevoke {
         if caller.key[..] != self.key[..] {
             caller.require_full()?;
         }
-        let mut member = caller.member.clone().unwrap_or_default();
+        let mut member = caller.signing_member().clone();
         if member.key == self.key {
             // The next one takes its place.
             let full = member

@@ -102,7 +102,7 @@ impl Action for MemberSet {
         let is_new = members::find(scope, &id).is_none();
         members::save(scope, member);
         if is_new {
-            people::welcome(scope, caller.member_id().unwrap_or_default(), &id);
+            people::welcome(scope, &caller.signing_member().id, &id);
         }
         id
     }

@@ -44,7 +44,7 @@ impl Action for ProductSet {
     fn execute(self, product: Product, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let id = product.id.clone();
         if self.expected_version == 0 {
-            owner::claim(scope, caller.member_id().unwrap_or_default(), &id);
+            owner::claim(scope, &caller.signing_member().id, &id);
         }
         save_product(scope, product);
         id
