@@ -63,4 +63,9 @@ mod tests {
         assert_eq!((of(6).one_honest(), of(6).quorum()), (2, 5));
         assert_eq!((of(10).one_honest(), of(10).quorum()), (4, 7));
     }
+
+    #[test]
+    fn more_than_half_decide_and_one_who_is_gone_holds_up_nothing_where_there_are_three() {
+        assert_eq!([1, 2, 3, 4, 5, 7].map(majority), [1, 2, 2, 3, 3, 4]);
+    }
 }
