@@ -1,0 +1,78 @@
+//! One node, running on threads of this process.
+
+use std::{
+    fs::File,
+    path::{Path, PathBuf},
+    thread::{self, JoinHandle},
+};
+
+use tokio::sync::oneshot;
+
+use crate::wait_until;
+
+/// The stack of a program's main thread. Unoptimised code needs more than a test thread has.
+pub(crate) const MAIN_STACK_BYTES: usize = 8 << 20;
+
+/// A running node. Dropping it stops it.
+pub(crate) struct Node {
+    lock_file: PathBuf,
+    stop: Option<oneshot::Sender<()>>,
+    thread: Option<JoinHandle<Result<(), String>>>,
+}
+
+impl Node {
+    /// Starts the node without waiting for it.
+    pub(crate) fn start(settings: &Path) -> Self {
+        let config = dctrl_node::config::load(settings)
+            .unwrap_or_else(|error| panic!("the node's settings are wrong: {error}"));
+        let lock_file = config.data.join("dctrl.lock");
+        let (stop, stopped) = oneshot::channel();
+        let run = move || {
+            let runtime = tokio::runtime::Builder::new_multi_thread()
+                .worker_threads(2)
+                .enable_all()
+                .build()
+                .map_err(|error| error.to_string())?;
+            let stopped = async move { stopped.await.unwrap_or_default() };
+            let ended = runtime.block_on(dctrl_node::run(config, stopped));
+            ended.map_err(|error| error.to_string())
+        };
+        let thread = thread::Builder::new().stack_size(MAIN_STACK_BYTES);
+        Self {
+            lock_file,
+            stop: Some(stop),
+            thread: Some(thread.spawn(run).expect("a thread for the node")),
+        }
+    }
+
+    /// Panics with the reason if the node has ended by itself.
+    pub(crate) fn assert_running(&mut self) {
+        if let Some(thread) = self.thread.take_if(|thread| thread.is_finished()) {
+            panic!("the node has ended: {:?}", thread.join());
+        }
+    }
+
+    /// Tells the node to stop, without waiting for it.
+    pub(crate) fn begin_stop(&mut self) {
+        self.stop = None;
+    }
+}
+
+impl Drop for Node {
+    fn drop(&mut self) {
+        self.begin_stop();
+        if let Some(ended) = self.thread.take().map(JoinHandle::join) {
+            let is_clean = matches!(ended, Ok(Ok(())));
+            assert!(
+                is_clean || thread::panicking(),
+                "the node did not stop cleanly: {ended:?}"
+            );
+            // Some of its threads end a moment later, and keep the store open until then.
+            if let (true, Ok(file)) = (is_clean, File::open(&self.lock_file)) {
+                wait_until("the store to close", || {
+                    file.try_lock().map_err(|error| error.to_string())
+                });
+            }
+        }
+    }
+}

@@ -1,0 +1,23 @@
+//! Pages, commands and REST, tested against a federation in this process.
+
+#![allow(
+    clippy::unwrap_used,
+    reason = "this is test code, outside a test module"
+)]
+
+mod chain;
+mod club;
+mod commands;
+mod community;
+mod contracts;
+mod doors;
+mod hosting;
+mod members;
+mod partners;
+mod redaction;
+mod rest;
+mod restock;
+mod routes;
+mod shop;
+mod sign_in;
+mod tabs;

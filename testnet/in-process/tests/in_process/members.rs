@@ -1,0 +1,101 @@
+//! Becoming a member, pairing browsers, and what operators do about people.
+
+use dctrl_in_process::{Federation, snapshot};
+
+#[test]
+fn a_newcomer_becomes_a_member_buys_and_pairs_a_second_browser() {
+    let federation = Federation::start();
+    let machine = federation.start_machine();
+    let operator = federation.operator();
+    snapshot!("me_signed_out", federation.browser().open("/me"));
+
+    let mut phone = federation.user("bob").browser();
+    snapshot!("me_unknown_key", phone.open("/me"));
+    phone.submit_near("I want to become one", "Show a code", &[]);
+    let code = phone.text_of("code").to_lowercase();
+    let mut admin = operator.browser();
+    snapshot!("admin_home", admin.open("/desk"));
+    admin.submit("Go on", &[("The code", &code)]);
+    snapshot!("admin_new_member", admin);
+    admin
+        .submit("Make them a member", &[("Id", "Bob!"), ("Name", "Bob")])
+        .assert_shows("\n! ")
+        .submit("Make them a member", &[("Id", "bob"), ("Name", "Bob")]);
+
+    phone.reload().follow("Buy on the tab");
+    snapshot!("me_buy_without_money", phone.submit("Club-Mate", &[]));
+    operator.cli("tab cash bob --sats 10000 --reason cash");
+    phone.submit("Club-Mate", &[]);
+    snapshot!("me_after_a_purchase", phone.wait_for("Take it"));
+    assert_eq!(machine.pulses(), 1);
+
+    let mut tablet = federation.user("tablet").browser();
+    tablet
+        .open("/me")
+        .submit("Show a code", &[("Your member id", "bob")]);
+    snapshot!("me_pairing_code", tablet);
+    phone
+        .submit("Go on", &[("The code", "AAAA-AAAA")])
+        .assert_shows("No browser that wants to be yours")
+        .submit("Go on", &[("The code", &tablet.text_of("code"))]);
+    snapshot!("me_allow_browser", phone);
+    phone.submit("Allow it", &[("What is it", "tablet"), ("How many", "100")]);
+    tablet.open("/me/buy/m1").submit("Club-Mate", &[]);
+    snapshot!(
+        "me_buy_over_the_limit",
+        tablet.assert_shows("100 sats a day")
+    );
+
+    phone.submit_near("tablet", "Revoke", &[]);
+    tablet.open("/me").assert_shows("Let this browser in");
+    assert_eq!(machine.pulses(), 1);
+}
+
+#[test]
+fn an_invitation_counts_once_and_roles_and_suspensions_apply_at_once() {
+    let federation = Federation::start();
+    federation.add_site();
+    let mut admin = federation.operator().browser();
+    snapshot!("admin_people", admin.open("/desk/people"));
+    snapshot!("menu_of_an_operator", admin.menus());
+    admin.submit("Go on", &[("As", "member"), ("Good for", "a month")]);
+    snapshot!("admin_invitation", admin.submit("Make the link", &[]));
+    let link = admin.text_of("link");
+
+    snapshot!("join_without_scripts", federation.browser().open(&link));
+    let mut phone = federation.user("bob").browser();
+    snapshot!("join", phone.open(&link));
+    phone
+        .submit("Join", &[("Choose an id", "alice"), ("What shall", "Al")])
+        .assert_shows("\n! ")
+        .submit(
+            "Join",
+            &[("Choose an id", "Bob"), ("What shall", "Bob <b>Müller</b>")],
+        )
+        .assert_shows("# Bob <b>Müller</b>\nbob · member at alpha");
+    snapshot!("menu_of_a_member", phone.menus());
+    admin.open(&link).assert_shows("has been used");
+
+    let cash = [
+        ("Member id", "bob"),
+        ("How many", "900"),
+        ("What", "1 euro"),
+    ];
+    admin
+        .open("/desk/people")
+        .submit_near("A member pays in", "Record it", &cash)
+        .assert_shows("That is done");
+    snapshot!("admin_denied", phone.open("/desk"));
+    let role = [("Member id", "bob"), ("Is from now on", "restocker")];
+    admin
+        .submit("Change it", &role)
+        .assert_shows("bob: restocker");
+    snapshot!("admin_home_of_a_restocker", phone.reload());
+    snapshot!("menu_of_a_restocker", phone.menus());
+
+    admin
+        .submit("Suspend a member", &[("Member id", "bob")])
+        .assert_shows("That is done");
+    phone.open("/me").assert_shows("membership is suspended");
+    assert_eq!(phone.text_of("balance"), "900 sats");
+}
