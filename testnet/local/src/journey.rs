@@ -54,7 +54,7 @@ pub enum Name {
     Lightning,
     /// Somebody becomes a member and buys on the tab. Twin: a browser that was signed out
     Member,
-    /// An invitation, a password and a code. Twins: a refresh token used twice; ten wrong passwords
+    /// An invitation, a password and a code. Twins: a sealed vault; a forgotten password
     SignIn,
     /// Invoice, reminder, lock, pay, unlock. Twins: a stale price locks nobody; a sender of mail dies
     Dues,
@@ -64,7 +64,7 @@ pub enum Name {
     Restock,
     /// A contract's shares become a payout, signed with Electrum and `dctrl`. Twin: a changed PSBT
     Split,
-    /// A chore list on two phones, one offline; the reward is on the tab. Twin: two claim at once
+    /// A chore list on two phones, one offline; the reward is on the tab. Twin: a claim comes too late
     Chores,
     /// A price rule in WebAssembly is decided on and sells. Twin: it loops, and the list price holds
     Program,

@@ -252,14 +252,6 @@ impl Browser<'_> {
         .await
     }
 
-    /// What a button's form would send.
-    pub(super) async fn form_of(&self, button: &str) -> Result<String> {
-        self.read(button).await?;
-        let script = "return `${new URLSearchParams(new FormData(document.querySelector(arguments[0]).form))}`";
-        let sent = self.client.execute(script, vec![json!(button)]).await?;
-        sent.as_str().map(str::to_owned).context("there is no form")
-    }
-
     /// As it sends them.
     pub(super) async fn cookies(&self) -> Result<String> {
         let all = self.client.get_all_cookies().await?;
@@ -276,10 +268,6 @@ impl Browser<'_> {
             .execute("return JSON.stringify(localStorage)", Vec::new())
             .await?
             .to_string())
-    }
-
-    pub(super) async fn forget_cookie(&self, name: &str) -> Result<()> {
-        Ok(self.client.delete_cookie(name).await?)
     }
 
     /// Touches something, and says after how many milliseconds `css` was there.

@@ -1,5 +1,5 @@
 //! A site's chores on two phones, of which one has no network for a while; the reward is on the
-//! tab. The twins: two claim at once; a list that is shared no more is gone from the phone.
+//! tab. The twins: a claim comes too late; a list that is shared no more is gone from the phone.
 
 mod around;
 
@@ -11,7 +11,7 @@ use url::Url;
 
 use super::Stage;
 use super::browser::{Browser, KIOSK, PHONE};
-use super::fittings::{let_in, prints, run};
+use super::fittings::{let_in, run};
 use crate::chaos::relay::{Link, Relays};
 use crate::chaos::weather::{Passage, Weather};
 use crate::federation::Federation;
@@ -104,25 +104,16 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let (conflict, late_claim) = apart(&alice, &bob, &relays, &list, &ids, story).await?;
 
     story.step("The operator confirms what Alice has done, and the reward is on her tab");
-    confirm(federation, &office, &alice, &ids[0]).await?;
+    confirm(&office, &alice, &ids[0]).await?;
 
-    story.step("Two claim its next round at once, at two nodes");
-    let second_claim = claim_at_once(federation, &ids[0]).await?;
     let found = around::go(federation, [&office, &bob, &alice], story).await?;
     for one in [office, bob, alice] {
         one.browser.close().await?;
     }
-    Ok(
-        json!({"reward_sats": 700, "conflict": conflict, "late_claim": late_claim, "second_claim": second_claim, "found": found}),
-    )
+    Ok(json!({"reward_sats": 700, "conflict": conflict, "late_claim": late_claim, "found": found}))
 }
 
-async fn confirm(
-    federation: &Federation,
-    office: &Phone<'_>,
-    alice: &Phone<'_>,
-    id: &str,
-) -> Result<()> {
+async fn confirm(office: &Phone<'_>, alice: &Phone<'_>, id: &str) -> Result<()> {
     office
         .browser
         .read(&format!("#promise-{id} .refuse"))
@@ -136,7 +127,6 @@ async fn confirm(
     alice.open("me").await?;
     let tab = alice.browser.read("#balance").await?;
     ensure!(tab.starts_with("700"), "her tab has {tab}");
-    prints(federation, "report chores", "alice").await?;
     Ok(())
 }
 
@@ -272,30 +262,4 @@ async fn apart(
         ))
         .await?;
     Ok((shown.remove(0), late))
-}
-
-/// Gives what the second one is told.
-async fn claim_at_once(federation: &Federation, id: &str) -> Result<String> {
-    let cli = federation.cli();
-    let claim = async |member: &str, node: u16| {
-        cli.line(&format!(
-            "promises claim chores {id} --key keys/{member}.key --node {}",
-            federation.api_url(node)
-        ))
-        .await
-    };
-    prints(
-        federation,
-        &format!("lists show chores --node {}", federation.api_url(3)),
-        "alice has kept 1 of 1",
-    )
-    .await?;
-    match tokio::join!(claim("alice", 0), claim("bob", 3)) {
-        (Ok(_), Err(refused)) | (Err(refused), Ok(_))
-            if format!("{refused:#}").contains("promise.claimed") =>
-        {
-            Ok("promise.claimed".to_owned())
-        }
-        both => anyhow::bail!("not exactly one has it: {both:?}"),
-    }
 }

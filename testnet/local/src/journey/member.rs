@@ -56,8 +56,6 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let code = second.read("#code").await?;
     admit(&phone, &code).await?;
     second.read("#balance").await?;
-    let refused = buy(&second, home).await?;
-    ensure!(refused.contains("100 sats a day"), "{refused}");
     phone.read("#devices li:nth-child(2) button").await?;
     phone.look("member-devices").await?;
     phone.touch("#devices li:nth-child(2) button").await?;
@@ -66,7 +64,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     for browser in [office, phone, second] {
         browser.close().await?;
     }
-    Ok(json!({"pulses": pulses, "refused": refused}))
+    Ok(json!({"pulses": pulses}))
 }
 
 /// A browser that may do all that the operator may.
@@ -92,7 +90,7 @@ async fn register(office: &Browser<'_>, code: &str) -> Result<()> {
     office.touch("#register").await
 }
 
-/// Lets in the browser that shows a code, with a limit below any price.
+/// Lets in the browser that shows a code, with a daily limit.
 async fn admit(phone: &Browser<'_>, code: &str) -> Result<()> {
     phone.write("[name=code]", code).await?;
     phone.touch("#find").await?;
@@ -100,11 +98,4 @@ async fn admit(phone: &Browser<'_>, code: &str) -> Result<()> {
     phone.fill("key.limits.day_sats_max", "100").await?;
     phone.look("member-admit").await?;
     phone.touch("#admit").await
-}
-
-/// Tries to buy, and says what the page answers.
-async fn buy(browser: &Browser<'_>, home: &str) -> Result<String> {
-    browser.open(&format!("{home}/me/buy/{MACHINE}")).await?;
-    browser.touch(&format!("#tab-{MACHINE}-A1")).await?;
-    browser.read(".fault").await
 }

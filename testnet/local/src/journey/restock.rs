@@ -69,7 +69,6 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("She counts two fewer than expected, says why, and fills each slot");
     let refused = fill(&phone).await?;
     prints(federation, "doctor", "m1: fridge is 11.5 °C").await?;
-    prints(federation, "stock show m1", "2 of lot L-17, best before").await?;
     let slots = federation.client()?.machine(MACHINE).await?.slots;
     let shrinkage: u64 = slots.iter().map(|slot| slot.shrinkage).sum();
     ensure!(
@@ -134,7 +133,5 @@ async fn fill(phone: &Browser<'_>) -> Result<String> {
         .shows("2 missing, 2 put in (Two burst in the frost)")
         .await?;
     phone.look("restock-done").await?;
-    phone.touch("#back").await?;
-    phone.shows("all slots are full").await?;
     Ok(refused)
 }

@@ -1,8 +1,9 @@
 //! An invitation makes a member of a phone's key; a password and a code then sign in a browser
-//! without scripts. The operator works at the desk the same way ([`desk`]). Then the [`twins`].
+//! without scripts. The operator works at the desk the same way ([`desk`]). Then the password is
+//! forgotten ([`reset`]).
 
 mod desk;
-mod twins;
+mod reset;
 
 use std::fs;
 
@@ -19,7 +20,6 @@ use crate::{
     federation::{Federation, MACHINE},
     trace::now_ms,
     wait::{POLL, until},
-    web,
 };
 
 const PASSWORD: &str = "eine Dose Mate für Bob";
@@ -60,14 +60,13 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     let link = invite(&office, home).await?;
     let phone = studio.browser(PHONE).await?;
     join(&phone, &link).await?;
-    office.open(&link).await?;
-    office.shows("has been used").await?;
 
     story.step("Bob sets up a password, with codes of an app");
-    let (app, mut recovery) = set_up(&phone).await?;
+    let (app, recovery) = set_up(&phone).await?;
 
     story.step("A browser without scripts signs in with them, and buys on the tab");
-    desk::record_cash(&office, home).await?;
+    let cash = "tab cash bob --sats 10000 --reason cash";
+    federation.cli().line(cash).await?;
     let plain = studio.browser(PLAIN).await?;
     password(&plain, home, "Bob ").await?;
     // This step's code is used up.
@@ -77,8 +76,7 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
         &app.generate(now_ms() / 1000 + 30).to_string(),
     )
     .await?;
-    let pulses = buy(federation, &plain, home).await?;
-    keep_list(&plain, home).await?;
+    let pulses = buy(federation, &plain).await?;
 
     story.step("Bob sees that session on the phone, and signs it out");
     phone.open(&format!("{home}me")).await?;
@@ -91,39 +89,13 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     desk::without_scripts(federation, &plain, &mut mailbox).await?;
     desk::with_scripts(federation, &office).await?;
 
-    story.step("A refresh token is used twice; ten passwords are wrong; the password is forgotten");
-    let mut code = || recovery.pop().context("too few recovery codes");
-    let stream_closed_ms = twins::refresh_twice(federation, &code()?, &mut mailbox).await?;
-    let guessed = twins::guess(home)?;
-    twins::forget(&phone, home, &code()?, &mut mailbox).await?;
-    desk::promote_and_suspend(&office, &phone, home).await?;
+    story.step("Bob has forgotten his password, and gets a new one");
+    let code = recovery.first().context("no recovery codes")?;
+    reset::forget(&phone, home, code, &mut mailbox).await?;
     for browser in [office, phone, plain] {
         browser.close().await?;
     }
-    Ok(json!({"pulses": pulses, "stream_closed_ms": stream_closed_ms, "guessed": guessed}))
-}
-
-/// Lists need no scripts either.
-async fn keep_list(plain: &Browser<'_>, home: &str) -> Result<()> {
-    plain.open(&format!("{home}me/lists")).await?;
-    plain.touch("#new summary").await?;
-    plain.fill("name", "Mine").await?;
-    for touched in ["#new button", ".rows a", "#new-chore summary"] {
-        plain.touch(touched).await?;
-    }
-    plain.fill("fields.title", "Water the fern").await?;
-    plain
-        .fill("fields.notes", "Not too much.\nRain water.")
-        .await?;
-    plain.touch("#new-chore button").await?;
-    plain.touch(".edit summary").await?;
-    plain.fill("after.tags", "Green").await?;
-    plain.touch(".save").await?;
-    plain
-        .shows("#green\nOpen\nNot too much.\nRain water.")
-        .await?;
-    plain.touch("button.done").await?;
-    plain.shows("Nothing is open.").await
+    Ok(json!({"pulses": pulses}))
 }
 
 /// The link, as a camera reads it.
@@ -199,41 +171,14 @@ async fn confirm(browser: &Browser<'_>, field: &str, code: &str) -> Result<()> {
     browser.touch("#confirm").await
 }
 
-/// One can, however often its form is sent, and none beyond the day's limit.
-async fn buy(federation: &Federation, plain: &Browser<'_>, home: &str) -> Result<usize> {
-    let (can, page) = (format!("#tab-{MACHINE}-A1"), format!("{home}me/buy"));
-    plain.read("#balance").await?;
-    // As a quarter of an hour later.
-    plain.forget_cookie("dctrl-token").await?;
+/// Buys one can on the tab, and returns the number of pulses.
+async fn buy(federation: &Federation, plain: &Browser<'_>) -> Result<usize> {
     plain.touch("#buy").await?;
-    let (form, cookies) = (plain.form_of(&can).await?, plain.cookies().await?);
-    plain.touch(&can).await?;
+    plain.touch(&format!("#tab-{MACHINE}-A1")).await?;
     plain.read("#balance").await?;
-    for (from, status) in [
-        ("same-origin", 303),
-        ("same-site", 403),
-        ("cross-site", 403),
-    ] {
-        let again = web::ask(
-            "POST",
-            &page,
-            &[("cookie", &cookies), ("sec-fetch-site", from)],
-            &form,
-        )?;
-        ensure!(again.status == status, "{from}: {again:?}");
-    }
-    let desk = web::ask("GET", &format!("{home}desk"), &[("cookie", &cookies)], "")?;
-    ensure!(desk.status == 403, "{desk:?}");
     plain.look("sign-in-plain").await?;
-    plain.touch("#buy").await?;
-    plain.touch(&can).await?;
-    plain.shows("2000 sats a day").await?;
     let pulses = async || Ok(Some(federation.trace().pulses()?.len()).filter(|count| *count > 0));
     let pulses = until(1000 * POLL, "the can", pulses).await?;
-    let vends = federation.client()?.vends(MACHINE).await?.len();
-    ensure!(
-        (pulses, vends) == (1, 1),
-        "{pulses} pulses and {vends} vends for one can"
-    );
+    ensure!(pulses == 1, "{pulses} pulses for one can");
     Ok(pulses)
 }

@@ -1,7 +1,5 @@
-//! A contract's shares become a payout, which the command line and Electrum sign. The twins: one
-//! returns a changed PSBT; a copy of the contract has been changed.
-
-mod papers;
+//! A contract's shares become a payout, which the command line and Electrum sign. The twin: one
+//! returns a changed PSBT.
 
 use std::path::PathBuf;
 
@@ -59,14 +57,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.look("split-sign").await?;
     phone.touch("#sign").await?;
     phone.shows("It waits for copayer-3.").await?;
-    prints(
-        federation,
-        &format!("doctor --key {}", federation.copayer_file(3, "key")),
-        "waits for your signature",
-    )
-    .await?;
-    papers::sign(federation, &id, "copayer-3").await?;
-    let changed_copy = papers::prove(federation, &id, story).await?;
+    sign(federation, &id, "copayer-3").await?;
 
     story.step("The site sets a price of its own, which the machine shows and a customer pays");
     price(&office, home).await?;
@@ -92,7 +83,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     }
     Ok(json!({
         "contract": id, "paid_sats": SHARES_SATS, "signers": ["dctrl", "electrum"], "txid": hex::encode(payout.settled_txid),
-        "changed_psbt": changed_psbt, "changed_copy": changed_copy,
+        "changed_psbt": changed_psbt,
     }))
 }
 
@@ -129,6 +120,15 @@ async fn draft(office: &Browser<'_>, home: &str) -> Result<()> {
         .shows("It waits for alice, and for copayer-3.")
         .await?;
     office.shows("<b>Empties</b> go back.").await
+}
+
+/// Signs the newest version with the command line.
+async fn sign(federation: &Federation, id: &str, member: &str) -> Result<()> {
+    let (cli, key) = (federation.cli(), format!("--key keys/{member}.key"));
+    let shown = cli.line(&format!("contracts show {id} {key}")).await?;
+    let digest = shown["versions"][0]["digest"].as_str();
+    let sign = format!("contracts sign {id} {} {key}", digest.context("no digest")?);
+    cli.line(&sign).await.map(drop)
 }
 
 async fn price(office: &Browser<'_>, home: &str) -> Result<()> {

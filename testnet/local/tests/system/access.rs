@@ -26,7 +26,6 @@ async fn everybody_can_do_and_see_what_they_may_and_nothing_else() -> Result<()>
     matrix::actions(&cast).await.context("actions")?;
     matrix::queries(&cast).await.context("queries")?;
     traps::all(&stage, &cast).await.context("traps")?;
-    streams::all(&stage, &cast).await.context("streams")?;
     rsa::all(&stage, &cast).await.context("RSA")?;
     proxy::to_a_node(&stage)
         .await

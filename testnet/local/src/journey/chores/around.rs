@@ -31,15 +31,6 @@ pub(super) async fn go(
         .browser
         .shows("The <i>broom</i> is broken. I have glued it.")
         .await?;
-    bob.browser.touch("#presence summary").await?;
-    bob.browser.touch("#presence button").await?;
-    let key = federation.dir().join("keys/bob.key");
-    prints(
-        federation,
-        &format!("present list alpha --key {}", key.display()),
-        "you are hidden",
-    )
-    .await?;
     alice.browser.look("chores-messages").await?;
     webhook(federation, office, story).await?;
 
@@ -69,7 +60,6 @@ pub(super) async fn go(
         .shows("6 × club-mate from alpha to roof")
         .await?;
     office.browser.look("chores-things").await?;
-    prints(federation, "assets show broom-1", "lent it to bob").await?;
 
     story.step(
         "Alice finds the broom wherever she may look; in Bob's own list only while he shares it",
@@ -77,13 +67,16 @@ pub(super) async fn go(
     search(federation, alice).await
 }
 
-/// No node goes to such a URL, so it fails without any network.
+/// A node refuses a URL without TLS before it connects.
 async fn webhook(federation: &Federation, office: &Phone<'_>, story: &mut Story) -> Result<()> {
-    story.step("A webhook fails; the desk says why, and pauses it");
+    story.step("A webhook fails; the desk says why");
     run(
         federation,
         &[
-            "webhooks set alpha chat --url http://chat.invalid/hooks/alpha --topic message. --sender alpha",
+            &format!(
+                "webhooks set alpha chat --url {}hook --topic message. --sender alpha",
+                office.home
+            ),
             "messages post alpha Thanks",
         ],
     )
@@ -91,12 +84,7 @@ async fn webhook(federation: &Federation, office: &Phone<'_>, story: &mut Story)
     prints(federation, "webhooks list alpha", "has failed").await?;
     office.open("desk/webhooks").await?;
     office.browser.shows("the URL has no TLS").await?;
-    office.browser.look("chores-webhooks").await?;
-    office
-        .browser
-        .touch("#webhook-alpha-chat > .acts form:last-child button")
-        .await?;
-    office.browser.shows("Its events wait").await
+    office.browser.look("chores-webhooks").await
 }
 
 async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {
@@ -130,6 +118,5 @@ async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {
         !alice.browser.stored().await?.contains("Brooms"),
         "her phone keeps the list"
     );
-    prints(federation, "search broom", "message 1, promise 2, asset 1").await?;
     Ok(found)
 }

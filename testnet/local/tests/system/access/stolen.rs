@@ -80,7 +80,7 @@ pub(super) async fn disk(stage: &Stage, cast: &Cast) -> Result<()> {
     );
     bus.set_subscribe(b"")?;
     bus.recv_multipart(0)?;
-    let (token, _) = streams::token(stage, Machine, "").await?;
+    let token = streams::token(stage, Machine).await?;
     let stream = streams::follow(stage, &token).await?;
     opens_its_own_machine_only(stage, cast, &door).await?;
     let tabs = || {

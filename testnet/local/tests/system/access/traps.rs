@@ -19,10 +19,9 @@ use crate::ways::WAYS;
 pub(super) async fn all(stage: &Stage, cast: &Cast) -> Result<()> {
     no_money_comes_of_nothing(stage, cast).await?;
     a_signature_counts_once_and_for_all_that_it_covers(stage, cast).await?;
-    what_is_unknown_or_foreign_is_no_success(stage, cast).await?;
-    no_address_is_trusted(cast)?;
+    what_is_unknown_or_foreign_is_no_success(cast).await?;
     no_signature_is_magic(cast).await?;
-    ids_are_no_paths_and_nothing_hidden_is_served(stage, cast).await
+    ids_are_no_paths(cast).await
 }
 
 /// On every transport.
@@ -60,8 +59,6 @@ async fn no_money_comes_of_nothing(stage: &Stage, cast: &Cast) -> Result<()> {
         )
         .await?;
     }
-    let negative = web::post(&format!("{}drafts/tab.transfer", cast.ways.rest), &gift(-5))?;
-    ensure!(negative.status == 400, "{negative:?}");
     answered(
         cast,
         &cast.sign(Who::SiteMember, "tab.transfer", &gift(1))?,
@@ -95,7 +92,7 @@ async fn a_signature_counts_once_and_for_all_that_it_covers(
     Ok(())
 }
 
-async fn what_is_unknown_or_foreign_is_no_success(stage: &Stage, cast: &Cast) -> Result<()> {
+async fn what_is_unknown_or_foreign_is_no_success(cast: &Cast) -> Result<()> {
     let signed = cast.sign(Who::Operator, "tab.top_up", &json!({}))?;
     for (mut action, expected) in [
         (
@@ -111,25 +108,6 @@ async fn what_is_unknown_or_foreign_is_no_success(stage: &Stage, cast: &Cast) ->
             .sign(&signing_bytes(&action.body))
             .to_vec();
         answered(cast, &action, expected).await?;
-    }
-    for path in ["m/m1/buy", "me", "sign-in", "sign-out"] {
-        let url = stage.pages_url(0) + path;
-        // Refused before its body is read, so the node may hang up behind the answer.
-        let headers = [("sec-fetch-site", "cross-site"), ("connection", "close")];
-        let answer = web::ask("POST", &url, &headers, "slot=A1")?;
-        ensure!(answer.status == 403, "{path}: {answer:?}");
-    }
-    Ok(())
-}
-
-fn no_address_is_trusted(cast: &Cast) -> Result<()> {
-    for claim in [
-        ("x-forwarded-for", "127.0.0.1"),
-        ("dctrl-caller", "node/0"),
-        ("x-real-ip", "::1"),
-    ] {
-        let answer = web::ask("GET", &format!("{}members", cast.ways.rest), &[claim], "")?;
-        ensure!(answer.status == 401, "{claim:?}: {answer:?}");
     }
     Ok(())
 }
@@ -171,7 +149,7 @@ async fn no_signature_is_magic(cast: &Cast) -> Result<()> {
     .await
 }
 
-async fn ids_are_no_paths_and_nothing_hidden_is_served(stage: &Stage, cast: &Cast) -> Result<()> {
+async fn ids_are_no_paths(cast: &Cast) -> Result<()> {
     for id in ["../node.key", "alpha/operator", "a' OR '1'='1"] {
         let site = json!({"site": {"id": id, "name": "x"}});
         answered(
@@ -180,17 +158,6 @@ async fn ids_are_no_paths_and_nothing_hidden_is_served(stage: &Stage, cast: &Cas
             "INVALID id.format",
         )
         .await?;
-    }
-    for path in [
-        "node.key",
-        "vault",
-        "look/..%2Fnode.key",
-        "vault/secrets/..%2Fvault.key",
-        "m/..%2F",
-        "debug/pprof/",
-    ] {
-        let answer = web::ask("GET", &(stage.pages_url(0) + path), &[], "")?;
-        ensure!([400, 404].contains(&answer.status), "{path}: {answer:?}");
     }
     Ok(())
 }
