@@ -5,12 +5,13 @@
 //! a program that reads lines finds that mark in the name of the first column. So
 //! the mark is only in the form for spreadsheets, wherever it is written to.
 
-use std::fmt::Write;
-
+use csv::{Terminator, WriterBuilder};
 use dctrl_proto::calendar::Day;
 use jiff::Timestamp;
 
 use crate::format::money;
+
+const IN_MEMORY: &str = "writing to memory cannot fail";
 
 /// Columns that hold a time.
 const TIMES: [&str; 2] = ["time", "proposed"];
@@ -59,23 +60,29 @@ pub struct Dialect {
     /// being asked to, ISO 8601's date is the only one that means the same in every
     /// country.
     pub spreadsheet: bool,
-    /// What stands between two cells.
-    pub separator: char,
+    /// The ASCII character between two cells.
+    pub separator: u8,
 }
 
 impl Dialect {
     /// The table, under its headings.
     pub fn table(self, headings: &[&str], rows: impl Iterator<Item = Vec<Cell>>) -> String {
-        let mut table = String::new();
-        if self.spreadsheet {
-            table.push('\u{feff}');
-        }
+        let mark = if self.spreadsheet { "\u{feff}" } else { "" };
+        let mut writer = WriterBuilder::new()
+            .delimiter(self.separator)
+            .terminator(Terminator::CRLF)
+            // Quotes every cell with a comma, whatever the separator is, so that a spreadsheet
+            // that also splits at commas keeps the cell whole.
+            .comment(Some(b','))
+            .flexible(true)
+            .from_writer(Vec::from(mark));
         let headings = headings.iter().flat_map(|heading| self.heading(heading));
-        self.line(&mut table, headings);
+        writer.write_record(headings).expect(IN_MEMORY);
         for row in rows {
-            self.line(&mut table, row.into_iter().flat_map(|cell| self.cell(cell)));
+            let cells = row.into_iter().flat_map(|cell| self.cell(cell));
+            writer.write_record(cells).expect(IN_MEMORY);
         }
-        table
+        String::from_utf8_lossy(&writer.into_inner().expect(IN_MEMORY)).into_owned()
     }
 
     fn heading(self, name: &str) -> Vec<String> {
@@ -95,7 +102,7 @@ impl Dialect {
             Cell::Number(number) => vec![number.to_string()],
             Cell::Decimal(units, decimals) => {
                 let (sign, whole, part) = money::parts(units, decimals);
-                let has_comma = self.spreadsheet && self.separator == ';';
+                let has_comma = self.spreadsheet && self.separator == b';';
                 vec![format!(
                     "{sign}{whole}{}",
                     if has_comma {
@@ -129,22 +136,6 @@ impl Dialect {
         let is_value = !text.contains(char::is_alphabetic) || text.parse::<f64>().is_ok();
         is_formula || (self.spreadsheet && has_digits && (is_value || names_a_month(text)))
     }
-
-    fn line(self, table: &mut String, cells: impl Iterator<Item = String>) {
-        let separator = self.separator;
-        for (number, cell) in cells.enumerate() {
-            if number > 0 {
-                table.push(separator);
-            }
-            if cell.contains([separator, ',', '"', '\r', '\n']) {
-                // Writing to a string cannot fail.
-                let _ = write!(table, "\"{}\"", cell.replace('"', "\"\""));
-            } else {
-                table.push_str(&cell);
-            }
-        }
-        table.push_str("\r\n");
-    }
 }
 
 /// Whether the only word is a month, as in `März 2026` or `jan1`.
@@ -164,7 +155,7 @@ mod tests {
 
     const PIPE: Dialect = Dialect {
         spreadsheet: false,
-        separator: ',',
+        separator: b',',
     };
     const PERSON: Dialect = Dialect {
         spreadsheet: true,
@@ -223,7 +214,7 @@ mod tests {
     #[test]
     fn a_cell_with_a_separator_is_quoted_whichever_it_is() {
         let semicolon = Dialect {
-            separator: ';',
+            separator: b';',
             ..PIPE
         };
         let texts = ["a;b", "c,d", "say \"e\""];
@@ -237,7 +228,7 @@ mod tests {
         let row = || std::iter::once(vec![Cell::Decimal(-5, 2), Cell::Decimal(1500, 0)]);
         assert!(PERSON.table(&[], row()).ends_with("\n-0.05,1500\r\n"));
         let german = Dialect {
-            separator: ';',
+            separator: b';',
             ..PERSON
         };
         assert!(german.table(&[], row()).ends_with("\n\"-0,05\";1500\r\n"));

@@ -11,7 +11,7 @@ const HEADINGS: &str = "member_id number name mail phone address born_on iban no
 
 /// Writes the members as CSV for a spreadsheet.
 #[must_use]
-pub fn export(all: &[MembershipView], separator: char) -> String {
+pub fn export(all: &[MembershipView], separator: u8) -> String {
     let headings: Vec<&str> = HEADINGS.split(' ').collect();
     Dialect {
         spreadsheet: true,

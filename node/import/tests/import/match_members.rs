@@ -113,7 +113,7 @@ fn the_same_list_again_and_the_own_export_change_nothing() {
             .iter()
             .all(|(_, action)| action.is_none())
     );
-    for separator in [',', ';'] {
+    for separator in *b",;" {
         let again = plan_import(
             &dctrl_import::members::export(&imported(), separator),
             &imported(),

@@ -86,11 +86,11 @@ pub enum Separator {
 }
 
 impl Separator {
-    pub(crate) fn sign(self) -> char {
+    pub(crate) fn sign(self) -> u8 {
         match self {
-            Self::Comma => ',',
-            Self::Semicolon => ';',
-            Self::Tab => '\t',
+            Self::Comma => b',',
+            Self::Semicolon => b';',
+            Self::Tab => b'\t',
         }
     }
 }

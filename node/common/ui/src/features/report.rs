@@ -63,7 +63,7 @@ pub fn spreadsheet(report: &Report) -> String {
         report,
         Dialect {
             spreadsheet: true,
-            separator: ',',
+            separator: b',',
         },
     )
 }

@@ -73,7 +73,7 @@ fn books() -> Books {
 fn csv(name: &str, books: &Books) -> String {
     let dialect = Dialect {
         spreadsheet: false,
-        separator: ',',
+        separator: b',',
     };
     table(name, books, dialect)
 }
