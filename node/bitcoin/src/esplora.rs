@@ -7,6 +7,10 @@
 //!
 //! The API pushes nothing. New blocks are met when the tip is asked, and the
 //! mempool is compared every few seconds.
+//!
+//! The crate `esplora-client` is not used. It reads a response of any length into memory and follows
+//! redirects, and its blocking client has no setting for either. Here `http` limits the length and
+//! follows none; the calls themselves are one line each.
 
 mod http;
 

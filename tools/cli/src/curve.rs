@@ -1,9 +1,15 @@
-//! Who answers at a port of a node: a client of ZMTP 3 (RFC 23) with CURVE
-//! (RFC 26), for questions to one node and for the reason where it is silent.
+//! Find out who answers at a node's port, or why nobody does, for `dctrl federation check`.
+//! This is a minimal client of ZMTP 3 (RFC 23) with CURVE (RFC 26); `dryoc` does the encryption.
 //!
-//! A socket of libzmq tries again and again and tells nobody why. Here each step
-//! is taken once: after [`knock`] the holder of the expected key has answered,
-//! which anybody may find out, and after [`Welcome::enter`] it has let us in.
+//! [`knock`] runs the first half of the handshake, which proves that the server holds the expected
+//! key and needs no key of our own. [`Welcome::enter`] runs the second half, in which the server
+//! admits or refuses our key.
+//!
+//! The crate `zmq` is not used, because libzmq cannot stop after the first half or report that it
+//! succeeded. Without a key that the node admits, it could not confirm a port at all. Its monitor
+//! also shows the same events for a node that refuses our key as for another program that stays
+//! silent, and the same for a node with the wrong key as for another program that hangs up. The
+//! check gives different advice in each of these cases.
 //!
 //! Deliberately absent: sockets that last, subscriptions, and messages in parts.
 

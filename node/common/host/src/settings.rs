@@ -13,6 +13,12 @@
 //! Relative paths in the file count from the file's own folder, those in the
 //! environment from the working folder.
 //!
+//! Parsing is done by `toml` and `serde`. Configuration crates such as `figment` and `confique` are
+//! not used for the rest, because they stop at the first value that does not deserialize: an
+//! operator would have to start the program once for each mistake. Reporting all of them, with the
+//! nearest name for a misspelt key, needs the table of keys and the checks, which are most of this
+//! module.
+//!
 //! Deliberately absent: several files, includes, secrets and hot reloading.
 
 mod check;

@@ -4,6 +4,13 @@
 //! needed for showing it, so what a camera invents next is left out, too. Compressed pixels
 //! are copied as they are. A walk takes time and memory in proportion to the file.
 //!
+//! The crate `image` reads the Exif orientation and decodes the pixels. The containers are parsed
+//! here, because `img-parts` would leave metadata in: it treats all of a JPEG after the first scan
+//! header as pixels, including later comments and the previews or videos that phones append. It
+//! also does not look into the frames of an animated WebP, and does not read GIF. Decoding and
+//! encoding again would lose quality and animation, and a file's digest would then depend on the
+//! encoder's version.
+//!
 //! Deliberately absent: a search for what somebody hides in pixels or a colour profile.
 
 mod gif;

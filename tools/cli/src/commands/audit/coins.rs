@@ -1,4 +1,7 @@
 //! Whether the coins that the books count are unspent in the chain, as the auditor sees it.
+//!
+//! The two calls to bitcoind are plain HTTP requests. The client of `bitcoincore-rpc` has no TLS: it
+//! accepts an `https://` URL and then sends the password unencrypted.
 
 use std::{collections::BTreeMap, path::PathBuf, time::Duration};
 
