@@ -289,6 +289,7 @@ pub const SCHEMA: &[Key] = &[
     CHAIN[6],
     CHAIN[7],
     CHAIN[8],
+    CHAIN[9],
     LIGHTNING[0],
     LIGHTNING[1],
     LIGHTNING[2],

@@ -10,8 +10,11 @@
 //! block may be shown before all of it is known; [`ChainSource::follow`] says then that
 //! it must be asked for again.
 //!
-//! Deliberately absent: TLS. A server elsewhere is reached through a tunnel.
+//! The crate `electrum-client` is not used. It reads lines of any length and queues any number of
+//! header notifications, so a hostile server could fill the node's memory. Its timeout is for one
+//! read, not for a call; it cannot wait for a notification; and it cannot pin a certificate.
 
+mod connection;
 mod headers;
 mod hints;
 mod histories;
@@ -19,7 +22,7 @@ mod link;
 mod news;
 mod session;
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 
 use bitcoin::block::Header;
 use dctrl_proto::{decimal::minor_units, v1::PaymentDoubts};
@@ -32,6 +35,7 @@ use super::{
     client::{Client, found},
     sent, spv,
 };
+use connection::Endpoint;
 pub use hints::ElectrumHints;
 use histories::script_hash;
 use link::Books;
@@ -48,17 +52,11 @@ const TRANSACTIONS_MAX: usize = 10_000;
 pub struct ElectrumConfig {
     /// The setting that holds what follows, such as `chain.backend[1]`.
     pub key: String,
-    /// Such as `tcp://127.0.0.1:50001`.
+    /// `ssl://HOST:PORT` with TLS, or `tcp://HOST:PORT` without.
     pub url: String,
-}
-
-impl ElectrumConfig {
-    /// Host and port.
-    fn address(&self) -> Option<&str> {
-        self.url
-            .strip_prefix("tcp://")
-            .filter(|address| address.contains(':'))
-    }
+    /// A PEM file with the one certificate that an `ssl://` server may show. Without it, a public
+    /// authority must have issued the server's certificate for its host name.
+    pub certificate: Option<PathBuf>,
 }
 
 /// One who asks an Electrum server, over a connection that others share.
@@ -81,12 +79,8 @@ impl Electrum {
         config: &ElectrumConfig,
         link: Option<Arc<Link>>,
     ) -> Result<Self, ChainError> {
-        if config.address().is_none() {
-            return Err(ChainError::Config {
-                field: format!("{}.url", config.key),
-                problem: format!("{} is not tcp://HOST:PORT", config.url),
-            });
-        }
+        // Wrong settings are refused at the start, not at the first call.
+        Endpoint::new(config)?;
         let link = link.unwrap_or_else(|| Arc::new(Link::new(config)));
         let reader = link.news.register();
         Ok(Self { link, reader })

@@ -1,7 +1,6 @@
 //! An operator's own LND, by its REST API: hold invoices, and a look at its channels.
 
 mod link;
-mod pinned;
 
 use std::path::PathBuf;
 

@@ -21,6 +21,8 @@ pub struct ChainBackend {
     pub kind: String,
     /// URL of its service.
     pub url: Option<String>,
+    /// The certificate that an `ssl://` Electrum server must show.
+    pub certificate: Option<PathBuf>,
     /// Cookie file of the RPC.
     pub cookie: Option<PathBuf>,
     /// User, with `password`.
@@ -106,11 +108,18 @@ impl ChainBackend {
     fn backend(&self, at: &str) -> Result<Backend, ChainError> {
         let needed = || unfit(format!("{at}.url"), "is required");
         let url = self.url.clone().ok_or_else(needed)?;
+        if self.certificate.is_some() && self.kind != "electrum" {
+            return Err(unfit(
+                format!("{at}.certificate"),
+                "is only for an Electrum server",
+            ));
+        }
         match self.kind.as_str() {
             "simulated" => Ok(Backend::Simulated { url }),
             "electrum" => Ok(Backend::Electrum(ElectrumConfig {
                 key: at.to_owned(),
                 url,
+                certificate: self.certificate.clone(),
             })),
             "esplora" => Ok(Backend::Esplora(EsploraConfig {
                 key: at.to_owned(),
@@ -152,8 +161,10 @@ fn unfit(field: impl Into<String>, problem: &str) -> ChainError {
 
 const _: () = assert!(BACKENDS_MAX >= 2, "one backend cannot replace another");
 
-const URL: &str =
-    "URL of the RPC, the Esplora API or the simulated chain; tcp://HOST:PORT of Electrum.";
+const URL: &str = "URL of the RPC, the Esplora API or the simulated chain; ssl://HOST:PORT or \
+                   tcp://HOST:PORT of Electrum.";
+const CERTIFICATE: &str = "PEM file with the certificate of an ssl:// Electrum server that has signed \
+                           its own. No other certificate is then accepted.";
 const COOKIE: &str = "Cookie file of bitcoind's RPC.";
 const USER: &str = "User of the RPC, where there is no cookie, or of the Esplora server.";
 const PASSWORD: &str = "Password of that user.";
@@ -167,6 +178,7 @@ const SEQUENCE: &str = "Endpoint of bitcoind's -zmqpubsequence, which may be the
 const ROW: &[Key] = &[
     Key::required("kind", Kind::Choice(KINDS), "What it is."),
     Key::required("url", Kind::Text, URL),
+    Key::optional("certificate", Kind::Path, CERTIFICATE),
     Key::optional("cookie", Kind::Path, COOKIE),
     Key::optional("user", Kind::Text, USER),
     Key::optional("password", Kind::Text, PASSWORD),
@@ -176,7 +188,7 @@ const ROW: &[Key] = &[
 ];
 
 /// The keys of `[chain]`.
-pub(super) const KEYS: [Key; 9] = [
+pub(super) const KEYS: [Key; 10] = [
     Key::required(
         "chain.backend",
         Kind::ChoiceOrTables(KINDS, ROW),
@@ -184,6 +196,7 @@ pub(super) const KEYS: [Key; 9] = [
          of preference, each with all its keys.",
     ),
     Key::optional("chain.url", Kind::Text, URL),
+    Key::optional("chain.certificate", Kind::Path, CERTIFICATE),
     Key::optional("chain.cookie", Kind::Path, COOKIE),
     Key::optional("chain.user", Kind::Text, USER),
     Key::optional("chain.password", Kind::Text, PASSWORD),

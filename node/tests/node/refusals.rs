@@ -60,6 +60,10 @@ fn several_backends_are_rows_and_each_fault_is_named_by_its_row() {
     let config = load(&format!("{simulated}{locked}")).unwrap();
     let told = config.chain.backends().unwrap_err().to_string();
     assert!(told.contains("chain.backend[1].cookie"), "{told}");
+    let pinned = "certificate = \"server.crt\"\n";
+    let config = load(&format!("{electrum}{pinned}{simulated}{pinned}")).unwrap();
+    let error = config.chain.backends().unwrap_err().to_string();
+    assert!(error.contains("chain.backend[1].certificate"), "{error}");
     let unknown = load(&simulated.replace("simulated", "floppy")).unwrap_err();
     assert!(unknown.to_string().contains("chain.backend[0].kind"));
     let single = config::load(&write_config(folder.path(), GOOD)).unwrap();

@@ -206,6 +206,7 @@ impl Server {
         ElectrumConfig {
             key: "chain".to_owned(),
             url: format!("tcp://{}", self.address),
+            certificate: None,
         }
     }
 

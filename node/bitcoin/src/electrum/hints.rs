@@ -49,8 +49,8 @@ impl ElectrumHints {
             Ok(Tended::Slow) => (SLOW_DELAY, true),
             Ok(Tended::Busy) => (BUSY_DELAY, false),
             Err(error) => {
-                let address = self.link.address();
-                tracing::debug!(address, %error, "no notices");
+                let url = self.link.url();
+                tracing::debug!(url, %error, "no notices");
                 (REOPEN_DELAY, false)
             }
         };

@@ -34,7 +34,7 @@ const SILENCE_MAX: Duration = Duration::from_secs(10);
 /// The connection and what is known by it.
 #[derive(Debug)]
 pub(crate) struct Link {
-    address: String,
+    config: ElectrumConfig,
     desk: Mutex<Desk>,
     pub(super) news: News,
 }
@@ -80,14 +80,14 @@ impl Link {
     /// Nobody is connected yet.
     pub(crate) fn new(config: &ElectrumConfig) -> Self {
         Self {
-            address: config.address().unwrap_or_default().to_owned(),
+            config: config.clone(),
             desk: Mutex::default(),
             news: News::default(),
         }
     }
 
-    pub(super) fn address(&self) -> &str {
-        &self.address
+    pub(super) fn url(&self) -> &str {
+        &self.config.url
     }
 
     /// Works with the server, whose newest block is known and whose notices have been
@@ -160,7 +160,7 @@ impl Link {
             let why = "it has limited what one client may ask, and is left alone for a while";
             return Err(ChainError::Unreachable(why.to_owned()));
         }
-        let mut session = Session::open(&self.address)?;
+        let mut session = Session::open(&self.config)?;
         // Who still indexes tells its newest block, and answers nothing else.
         session.call("server.ping", json!([]))?;
         desk.books.headers.forget();

@@ -4,14 +4,10 @@
 //! ElectrumX counts what a session costs it. Behind a soft limit it answers ever more
 //! slowly, and at a hard one it ends the connection; what was spent is given back
 //! within hours. So fewer calls are under way at once while answers take long.
-//!
-//! Own code, though there is a crate (`electrum-client`): that one reads lines
-//! without a bound, keeps notices without a bound, and cannot wait for one.
 
 use std::{
     collections::BTreeMap,
-    io::{ErrorKind, Read, Write},
-    net::{TcpStream, ToSocketAddrs},
+    net::TcpStream,
     time::{Duration, Instant},
 };
 
@@ -20,19 +16,18 @@ use serde_json::{Value, json};
 
 use super::{
     super::{ChainError, words::brief},
+    ElectrumConfig,
+    connection::{Connection, Endpoint},
     histories::SCRIPTS_MAX,
 };
 
 /// How long the calls that are under way at once may take together.
 const CALL_TIMEOUT: Duration = Duration::from_secs(20);
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Longest line, bytes: a history as long as servers give, or a transaction as
 /// large as a block, in hex.
 const LINE_BYTES_MAX: usize = 16 << 20;
 /// Shortest wait for bytes.
 const READ_MIN: Duration = Duration::from_millis(1);
-/// Bytes read at once.
-const CHUNK_BYTES: usize = 64 << 10;
 /// Calls that are under way at once.
 pub(super) const AT_ONCE_MAX: usize = 100;
 /// Where those take longer than this, half as many are asked next, and twice as many
@@ -59,7 +54,7 @@ pub(super) struct Notices {
 
 #[derive(Debug)]
 pub(super) struct Session {
-    stream: TcpStream,
+    connection: Connection,
     buffer: Vec<u8>,
     /// Bytes of the buffer that are known to hold no end of a line.
     searched: usize,
@@ -87,21 +82,13 @@ struct Answer {
 }
 
 impl Session {
-    /// Connects and agrees on a version.
-    pub(super) fn open(address: &str) -> Result<Self, ChainError> {
-        let unreachable =
-            |error: std::io::Error| ChainError::Unreachable(format!("{address}: {error}"));
-        let mut places = address.to_socket_addrs().map_err(unreachable)?;
-        let place = places
-            .next()
-            .ok_or_else(|| ChainError::Unreachable(format!("{address}: no such host")))?;
-        let stream = TcpStream::connect_timeout(&place, CONNECT_TIMEOUT).map_err(unreachable)?;
-        stream.set_nodelay(true).map_err(unreachable)?;
-        stream
-            .set_write_timeout(Some(CALL_TIMEOUT))
-            .map_err(unreachable)?;
+    /// Connects and agrees on a version. The certificate file is read each time, so a renewed one
+    /// needs no restart.
+    pub(super) fn open(config: &ElectrumConfig) -> Result<Self, ChainError> {
+        let endpoint =
+            Endpoint::new(config).map_err(|error| ChainError::Unreachable(error.to_string()))?;
         let mut session = Self {
-            stream,
+            connection: endpoint.connect()?,
             buffer: Vec::new(),
             searched: 0,
             number: 0,
@@ -141,7 +128,7 @@ impl Session {
 
     /// The same connection, to be waited for.
     pub(super) fn stream(&self) -> Result<TcpStream, ChainError> {
-        self.stream.try_clone().map_err(unreachable)
+        self.connection.socket().try_clone().map_err(unreachable)
     }
 
     /// Asks once.
@@ -194,9 +181,7 @@ impl Session {
             let fill = json!([0, FILL_HEADERS]);
             self.request(&mut text, "blockchain.block.headers", &fill);
         }
-        self.stream
-            .write_all(text.as_bytes())
-            .map_err(unreachable)?;
+        self.connection.send(text.as_bytes()).map_err(unreachable)?;
         let mut answers = BTreeMap::new();
         while answers.len() < params.len() {
             let Some(line) = self.line(deadline)? else {
@@ -284,27 +269,11 @@ impl Session {
             if std::mem::replace(&mut has_read, true) && left.is_zero() {
                 return Ok(None);
             }
-            self.stream
-                .set_read_timeout(Some(left.max(READ_MIN)))
+            self.connection
+                .receive(&mut self.buffer, left.max(READ_MIN))
                 .map_err(unreachable)?;
-            let mut chunk = [0; CHUNK_BYTES];
-            match self.stream.read(&mut chunk) {
-                Ok(0) => {
-                    return Err(ChainError::Unreachable(
-                        "the server ended the connection".to_owned(),
-                    ));
-                }
-                Ok(count) => {
-                    self.heard = Instant::now();
-                    self.buffer
-                        .extend_from_slice(chunk.get(..count).unwrap_or_default());
-                }
-                Err(error)
-                    if matches!(
-                        error.kind(),
-                        ErrorKind::WouldBlock | ErrorKind::TimedOut | ErrorKind::Interrupted
-                    ) => {}
-                Err(error) => return Err(unreachable(error)),
+            if self.buffer.len() > self.searched {
+                self.heard = Instant::now();
             }
         }
     }

@@ -19,7 +19,7 @@ mod esplora;
 mod simulated;
 mod watcher;
 
-use dctrl_bitcoin::{Backend, BitcoindConfig, ElectrumConfig, EsploraConfig, Hash};
+use dctrl_bitcoin::{Backend, BitcoindConfig, EsploraConfig, Hash};
 
 use bitcoind::Bitcoind;
 use watcher::{Watcher, faulty};
@@ -218,28 +218,21 @@ fn an_esplora_server_over_a_real_bitcoind_conforms() {
     conforms(&bitcoind, Backend::Esplora(config));
 }
 
-fn over_electrumx(conforms: fn(&dyn World, Backend)) {
-    let bitcoind = Bitcoind::start();
-    let electrumx = electrumx::ElectrumX::start(&bitcoind);
-    let config = ElectrumConfig {
-        key: "chain".to_owned(),
-        url: electrumx.url(),
-    };
-    conforms(&bitcoind, Backend::Electrum(config));
-}
-
 #[test]
 #[ignore = "needs bitcoind and ElectrumX: run by cargo xtask test"]
 fn a_real_electrumx_over_a_real_bitcoind_conforms() {
-    over_electrumx(|world, backend| {
-        follows_a_payment_among_thousands(world, &mut Watcher::new(&backend));
-        conforms_in_short(world, backend);
-    });
+    let bitcoind = Bitcoind::start();
+    let electrumx = electrumx::ElectrumX::start(&bitcoind);
+    let over_tls = Backend::Electrum(electrumx.over_tls());
+    follows_a_payment_among_thousands(&bitcoind, &mut Watcher::new(&over_tls));
+    conforms_in_short(&bitcoind, Backend::Electrum(electrumx.over_tcp()));
 }
 
 /// A minute or more: ElectrumX polls its bitcoind and keeps short answers back.
 #[test]
 #[ignore = "on request: needs bitcoind and ElectrumX, and a minute"]
 fn a_real_electrumx_over_a_real_bitcoind_conforms_in_full() {
-    over_electrumx(conforms);
+    let bitcoind = Bitcoind::start();
+    let electrumx = electrumx::ElectrumX::start(&bitcoind);
+    conforms(&bitcoind, Backend::Electrum(electrumx.over_tcp()));
 }

@@ -6,7 +6,8 @@
 //! refused is a problem after RFC 9457 ([`problem`]); pages hear of changes by [`live`].
 //! Other protocols get the same by [`serve_streams`], by [`mutual`] TLS, or an [`Entrance`] alone.
 //!
-//! Requests to other servers are configured by [`outgoing`].
+//! Requests to other servers are configured by [`outgoing`]; [`pinned`] trusts a server's own
+//! certificate.
 //!
 //! Deliberately absent: routes.
 
@@ -17,6 +18,7 @@ mod limits;
 pub mod live;
 pub mod mutual;
 pub mod outgoing;
+pub mod pinned;
 pub mod problem;
 mod rate;
 mod room;

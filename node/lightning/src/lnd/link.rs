@@ -2,6 +2,7 @@
 
 use std::{cell::Cell, error::Error, fs, io::Read, path::Path};
 
+use dctrl_http::pinned;
 use reqwest::{
     blocking::Client,
     header::{HeaderMap, HeaderValue},
@@ -9,7 +10,7 @@ use reqwest::{
 };
 use serde_json::Value;
 
-use super::{Settings, pinned};
+use super::Settings;
 use crate::{
     LightningError,
     backend::{CALL_TIMEOUT, refused},
@@ -41,7 +42,8 @@ impl Link {
             ..
         } = &self.settings;
         let at = |file: &Path, error: &dyn Error| refused(format!("{}: {error}", file.display()));
-        let tls = pinned::config(certificate).map_err(|error| at(certificate, &*error))?;
+        let tls = pinned::config(certificate, "lightning.certificate")
+            .map_err(|error| at(certificate, &*error))?;
         let bytes = fs::read(macaroon).map_err(|error| at(macaroon, &error))?;
         let digits = String::from_utf8_lossy(&bytes).replace(['\u{feff}', ' ', '\r', '\n'], "");
         let mut macaroon = HeaderValue::try_from(hex::encode(hex::decode(digits).unwrap_or(bytes)))

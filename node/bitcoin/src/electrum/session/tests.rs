@@ -1,17 +1,25 @@
 //! Against a server of a few lines that says what it is told to say.
 
 use std::{
-    io::{BufRead, BufReader},
+    io::{BufRead, BufReader, Write},
     net::TcpListener,
 };
 
-use super::*;
+use super::{super::connection::CHUNK_BYTES, *};
+
+fn config(listener: &TcpListener) -> ElectrumConfig {
+    ElectrumConfig {
+        key: "chain".to_owned(),
+        url: format!("tcp://{}", listener.local_addr().unwrap()),
+        certificate: None,
+    }
+}
 
 /// A server that answers the handshake and then each line with what `answer`
 /// makes of its number.
-fn server(answer: impl Fn(u64) -> String + Send + 'static) -> String {
+fn server(answer: impl Fn(u64) -> String + Send + 'static) -> ElectrumConfig {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-    let address = listener.local_addr().unwrap().to_string();
+    let address = config(&listener);
     std::thread::spawn(move || {
         let (mut stream, _) = listener.accept().unwrap();
         let lines = BufReader::new(stream.try_clone().unwrap()).lines();
@@ -80,7 +88,7 @@ fn nonsense_and_silence_end_the_session_with_a_reason() {
     let said = session.call("test", json!([]));
     assert!(matches!(said, Err(ChainError::Malformed { .. })));
     let nobody = TcpListener::bind("127.0.0.1:0").unwrap();
-    let address = nobody.local_addr().unwrap().to_string();
+    let address = config(&nobody);
     drop(nobody);
     let refused = Session::open(&address);
     assert!(matches!(refused.err(), Some(ChainError::Unreachable(_))));
@@ -100,7 +108,7 @@ fn a_line_without_end_is_cut_off() {
 #[test]
 fn a_server_that_pads_its_answers_is_asked_for_enough_to_send_at_once() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-    let address = listener.local_addr().unwrap().to_string();
+    let address = config(&listener);
     let server = std::thread::spawn(move || {
         let (mut stream, _) = listener.accept().unwrap();
         let mut lines = BufReader::new(stream.try_clone().unwrap()).lines();

@@ -5,13 +5,16 @@ use std::{
     time::{Duration, Instant},
 };
 
+use dctrl_bitcoin::ElectrumConfig;
+
 use crate::conformance::bitcoind::{Bitcoind, free_ports};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
 pub(crate) struct ElectrumX {
-    _data: tempfile::TempDir,
+    data: tempfile::TempDir,
     port: u16,
+    tls_port: u16,
     child: Child,
 }
 
@@ -20,7 +23,14 @@ impl ElectrumX {
         let program = std::env::var_os("DCTRL_ELECTRUMX")
             .expect("DCTRL_ELECTRUMX is not set: run this test by `cargo xtask test`");
         let data = tempfile::tempdir().unwrap();
-        let [port, rpc_port] = free_ports();
+        let [port, tls_port, rpc_port] = free_ports();
+        let own = rcgen::generate_simple_self_signed([]).unwrap();
+        let (certificate, key) = (
+            data.path().join("server.crt"),
+            data.path().join("server.key"),
+        );
+        std::fs::write(&certificate, own.cert.pem()).unwrap();
+        std::fs::write(&key, own.signing_key.serialize_pem()).unwrap();
         let child = Command::new(program)
             .env("COIN", "Bitcoin")
             .env("NET", "regtest")
@@ -29,8 +39,12 @@ impl ElectrumX {
             .env("DAEMON_URL", bitcoind.url())
             .env(
                 "SERVICES",
-                format!("tcp://127.0.0.1:{port},rpc://127.0.0.1:{rpc_port}"),
+                format!(
+                    "tcp://127.0.0.1:{port},ssl://127.0.0.1:{tls_port},rpc://127.0.0.1:{rpc_port}"
+                ),
             )
+            .env("SSL_CERTFILE", certificate)
+            .env("SSL_KEYFILE", key)
             .env("DAEMON_POLL_INTERVAL_BLOCKS", "200")
             .env("DAEMON_POLL_INTERVAL_MEMPOOL", "200")
             .env("PEER_DISCOVERY", "")
@@ -40,20 +54,34 @@ impl ElectrumX {
             .spawn()
             .unwrap();
         let electrumx = Self {
-            _data: data,
+            data,
             port,
+            tls_port,
             child,
         };
         let deadline = Instant::now() + PATIENCE;
-        while std::net::TcpStream::connect(("127.0.0.1", port)).is_err() {
+        let is_closed = |port| std::net::TcpStream::connect(("127.0.0.1", port)).is_err();
+        while is_closed(port) || is_closed(tls_port) {
             assert!(Instant::now() < deadline, "ElectrumX does not answer");
             std::thread::sleep(Duration::from_millis(100));
         }
         electrumx
     }
 
-    pub(crate) fn url(&self) -> String {
-        format!("tcp://127.0.0.1:{}", self.port)
+    pub(crate) fn over_tcp(&self) -> ElectrumConfig {
+        ElectrumConfig {
+            key: "chain".to_owned(),
+            url: format!("tcp://127.0.0.1:{}", self.port),
+            certificate: None,
+        }
+    }
+
+    pub(crate) fn over_tls(&self) -> ElectrumConfig {
+        ElectrumConfig {
+            url: format!("ssl://127.0.0.1:{}", self.tls_port),
+            certificate: Some(self.data.path().join("server.crt")),
+            ..self.over_tcp()
+        }
     }
 }
 

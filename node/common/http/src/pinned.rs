@@ -1,4 +1,8 @@
-//! TLS with exactly one certificate. LND's is its own authority, which rustls refuses otherwise.
+//! TLS to a server that must show exactly one certificate.
+//!
+//! LND and most Electrum servers sign their own certificate. Adding it as a root would not work:
+//! rustls refuses a server certificate that is also an authority, or that does not name the host.
+//! A pinned certificate is accepted whatever its names and dates are.
 
 use std::{error::Error, path::Path, sync::Arc};
 
@@ -9,15 +13,19 @@ use tokio_rustls::rustls::{
     pki_types::{CertificateDer, ServerName, UnixTime, pem::PemObject},
 };
 
-/// Trusts whoever holds the key of the certificate in a PEM file, and nobody else.
-pub(super) fn config(file: &Path) -> Result<ClientConfig, Box<dyn Error>> {
+/// Trusts whoever holds the key of the certificate in a PEM file, and nobody else. Error messages
+/// refer to the file by the name of its `setting`.
+///
+/// # Errors
+/// The file cannot be read or holds no certificate.
+pub fn config(file: &Path, setting: &str) -> Result<ClientConfig, Box<dyn Error>> {
     let text = std::fs::read_to_string(file)?;
     let certificate =
         CertificateDer::from_pem_slice(text.trim_start_matches('\u{feff}').as_bytes());
     let provider = crypto::ring::default_provider();
     let pinned = Pinned {
-        certificate: certificate
-            .map_err(|_| "this is no certificate in PEM, such as LND's tls.cert")?,
+        certificate: certificate.map_err(|_| "this is no certificate in PEM")?,
+        setting: setting.to_owned(),
         algorithms: provider.signature_verification_algorithms,
     };
     Ok(ClientConfig::builder_with_provider(Arc::new(provider))
@@ -30,6 +38,7 @@ pub(super) fn config(file: &Path) -> Result<ClientConfig, Box<dyn Error>> {
 #[derive(Debug)]
 struct Pinned {
     certificate: CertificateDer<'static>,
+    setting: String,
     algorithms: WebPkiSupportedAlgorithms,
 }
 
@@ -43,9 +52,8 @@ impl ServerCertVerifier for Pinned {
         _: UnixTime,
     ) -> Result<ServerCertVerified, rustls::Error> {
         if *shown != self.certificate {
-            return Err(rustls::Error::General(
-                "another certificate than lightning.certificate".to_owned(),
-            ));
+            let message = format!("another certificate than {}", self.setting);
+            return Err(rustls::Error::General(message));
         }
         Ok(ServerCertVerified::assertion())
     }
