@@ -38,7 +38,8 @@ use std::sync::Arc;
 use bitcoin::Network;
 use dctrl_auth::Identity;
 use dctrl_client::follow::{Federation, Rosters};
-use dctrl_client::subscriber::{Common, Health, Running, StartError};
+use dctrl_client::subscriber::Common;
+use dctrl_client::worker::{Health, Running, StartError};
 use dctrl_proto::genesis::simulated_chain_genesis;
 use dctrl_proto::v1::Genesis;
 use dctrl_ui::components::{

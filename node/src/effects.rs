@@ -13,14 +13,15 @@ use dctrl_bitcoin::{
     payout::{self, PayoutConfig},
 };
 use dctrl_client::follow::{Federation, FederationError, Rosters, RostersError};
-use dctrl_client::subscriber::{Common, Running, Seat};
+use dctrl_client::subscriber::{Common, Seat};
+use dctrl_client::worker::Running;
 use dctrl_engine::{
     admission::wall_clock_ms,
     membership::Membership,
     stopping::{self, Shutdown},
 };
 use dctrl_ledger::query;
-use dctrl_lightning::teller;
+use dctrl_lightning::invoice_worker;
 use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
 use dctrl_store::Store;
 use dctrl_workers::{
@@ -372,12 +373,12 @@ impl<'a> Settings<'a> {
         let Some(kind) = lightning::kind(self.config, &genesis.network)? else {
             return Ok(None);
         };
-        let config = teller::Config {
+        let config = invoice_worker::Config {
             kind,
             name: genesis.name.clone(),
             low_sats: self.config.lightning.low_sats,
         };
-        let started = teller::start(self.common.clone(), config);
+        let started = invoice_worker::start(self.common.clone(), config);
         Ok(Some(started.map_err(dctrl_workers::StartError::from)?))
     }
 

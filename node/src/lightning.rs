@@ -5,10 +5,10 @@ use std::path::Path;
 use anyhow::Context;
 use dctrl_bitcoin::{Backend, Credentials};
 use dctrl_lightning::{
+    invoice_worker::Kind,
     ldk::{self, Login, Source},
     lnd::{self, Lnd},
     manage::{self, Done},
-    teller::Kind,
 };
 use dctrl_proto::v1::Genesis;
 use thiserror::Error;

@@ -14,7 +14,7 @@ use dctrl_api::{
     node_client::{NodeClient, outside, unavailable},
 };
 use dctrl_auth::Identity;
-use dctrl_client::subscriber::Health;
+use dctrl_client::worker::Health;
 use dctrl_engine::stopping;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_vault::{Asker, Keeper, Secret};

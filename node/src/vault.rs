@@ -7,7 +7,7 @@ use std::{io, sync::Arc};
 
 use dctrl_api::Gateway;
 use dctrl_auth::Identity;
-use dctrl_client::subscriber::Health;
+use dctrl_client::worker::Health;
 use dctrl_engine::admission::wall_clock_ms;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};

@@ -6,7 +6,8 @@ use std::time::{Duration, Instant};
 
 use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_client::follow::{Door, DoorError};
-use dctrl_client::subscriber::{Common, Running, StartError, Stop};
+use dctrl_client::subscriber::Common;
+use dctrl_client::worker::{Running, StartError, Stop};
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::fob::WRONG_PIN;
 use dctrl_proto::v1::{

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use dctrl_client::subscriber::Running;
+use dctrl_client::worker::Running;
 
 use super::ScreenError;
 use super::desk::Desk;

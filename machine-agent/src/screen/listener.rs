@@ -4,8 +4,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use dctrl_client::follow::{Follower, Position};
-use dctrl_client::subscriber::frames::{Feed, Told};
-use dctrl_client::subscriber::{AT_REST, Common, Health, Running, StartError, Stop};
+use dctrl_client::subscriber::Common;
+use dctrl_client::subscriber::frames::{Feed, Update};
+use dctrl_client::worker::{Health, IDLE_MAX, Running, StartError, Stop};
 
 use super::desk::Desk;
 
@@ -66,9 +67,9 @@ fn hear(mut feed: Feed, missed: impl Fn() -> Option<Follower>, desk: &Desk, stop
                 catch_up(follower, desk, stop);
             }
         }
-        match feed.next(AT_REST) {
-            Ok(Some(Told::Fact(body))) => desk.hear(body, false),
-            Ok(Some(Told::Frame(frame))) => desk.hear(frame.body, true),
+        match feed.next(IDLE_MAX) {
+            Ok(Some(Update::Fact(body))) => desk.hear(body, false),
+            Ok(Some(Update::Frame(frame))) => desk.hear(frame.body, true),
             Ok(None) => {}
             // The health says why.
             Err(_) => return,

@@ -11,7 +11,7 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::middleware::map_response;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
-use dctrl_client::subscriber::Running;
+use dctrl_client::worker::Running;
 use dctrl_http::{Place, is_from_here, live};
 use dctrl_ui::components::{
     accent::Accent,

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use crossterm::event::{self, Event, KeyCode, KeyEventKind, KeyModifiers};
 use crossterm::{cursor, execute, queue, style, terminal};
-use dctrl_client::subscriber::{Running, Stop};
+use dctrl_client::worker::{Running, Stop};
 use dctrl_ui::{
     components::{checkout::Checkout, pictures::Pictures, qr, stage::Step},
     features::vend,

@@ -11,7 +11,6 @@
 
 use std::{
     collections::BTreeMap,
-    sync::mpsc::{Receiver, RecvTimeoutError},
     time::{Duration, Instant},
 };
 
@@ -23,7 +22,7 @@ use super::{
 };
 
 /// How often all backends are asked.
-const CHECK_EVERY: Duration = Duration::from_secs(5);
+pub(super) const CHECK_EVERY: Duration = Duration::from_secs(5);
 /// Blocks that one backend may be behind another one while they arrive.
 const LAG_BLOCKS_MAX: u32 = 2;
 /// Below a tip blocks are no longer expected to change: a contradiction there
@@ -66,24 +65,14 @@ impl Checker {
         }
     }
 
-    /// Works until `go_on` says no. A message on `poke` asks for a look at once;
-    /// `news` is told that the second backend shows something new.
-    pub(super) fn run(mut self, poke: &Receiver<()>, go_on: &dyn Fn() -> bool, news: &dyn Fn()) {
-        while go_on() {
-            if self.round(go_on) {
-                news();
-            }
-            match poke.recv_timeout(CHECK_EVERY) {
-                Ok(()) | Err(RecvTimeoutError::Timeout) => {}
-                Err(RecvTimeoutError::Disconnected) => break,
-            }
-        }
+    /// No more rounds will follow.
+    pub(super) fn finish(&self) {
         self.board.look_after(false);
     }
 
     /// Asks every backend once and compares; whether the second one shows
     /// something new.
-    fn round(&mut self, go_on: &dyn Fn() -> bool) -> bool {
+    pub(super) fn round(&mut self, go_on: &dyn Fn() -> bool) -> bool {
         let tips: Vec<Option<Tip>> = (0..self.board.len()).map(|one| self.probe(one)).collect();
         for (index, tip) in tips.iter().enumerate() {
             if let Some(tip) = tip {

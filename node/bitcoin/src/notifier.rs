@@ -21,18 +21,15 @@ mod staging;
 
 use std::{
     path::PathBuf,
-    sync::{
-        Arc,
-        mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel},
-    },
+    sync::mpsc::{Receiver, SyncSender, sync_channel},
     time::{Duration, Instant},
 };
 
 use bitcoin::Network;
 use dctrl_client::follow::Door;
-use dctrl_client::subscriber::{
-    AT_REST, Common, Health, Running, StartError as NotStarted, Stop,
-    frames::{self, Told},
+use dctrl_client::subscriber::{Common, frames::Update};
+use dctrl_client::worker::{
+    Context, Error, Health, IDLE_MAX, Next, Running, StartError as NotStarted, Stop, Waker, Worker,
 };
 
 use super::{
@@ -43,11 +40,9 @@ use super::{
 use news::News;
 use staging::Staging;
 
-/// Frames and hints that wait for the notifier. When it is full the bus
-/// follower and the hint reader wait; ZeroMQ then drops, and numbers show it.
-const EVENTS_WAITING_MAX: usize = 1_024;
-/// Events taken together before the backend is asked.
-const EVENTS_PER_TURN: usize = 512;
+/// Hints that wait for the notifier. When the queue is full the hint readers wait;
+/// ZeroMQ then drops, and sequence numbers show it.
+const HINTS_WAITING_MAX: usize = 1_024;
 /// After an error of the backend it is left alone for this long at first.
 const BACKOFF_MIN: Duration = Duration::from_millis(500);
 const BACKOFF_MAX: Duration = Duration::from_secs(30);
@@ -109,44 +104,39 @@ impl ChainNotifierConfig {
 /// until it does, and checks its network then.
 pub fn start(common: Common, config: ChainNotifierConfig) -> Result<Running, StartError> {
     let (adaptor, hints, confirmed) = prepare(&common.context, &config)?;
-    let health = Health::default();
-    let mut running = Running::new("chain-notifier", health.clone());
-    let (events, received) = sync_channel(EVENTS_WAITING_MAX);
-    let stop = running.stop_flag();
-    let feed = common.feed(&["vend.", "topup", "payment", "chain"], &health, &stop)?;
-    let woken = events.clone();
-    // Where the queue is full, whoever empties it looks at the flag.
-    stop.wakes(move || drop(woken.try_send(Event::Stop)));
-    running.spawn({
-        let events = events.clone();
-        move || {
-            let told = |told| Some(Event::Told(Box::new(told)));
-            frames::pass(feed, &events, told, || Event::CaughtUp);
-        }
-    })?;
+    let mut running = Running::new("chain-notifier", Health::default());
+    let (sender, received) = sync_channel(HINTS_WAITING_MAX);
     let cross = Cross::default();
-    let poke = check::start(&mut running, &config, &cross, &events)?;
-    for hints in hints {
-        let (events, stop) = (events.clone(), stop.clone());
-        running.spawn(move || pass_hints(hints, &events, &stop))?;
-    }
+    let notifier_waker = check::NotifierWaker::default();
+    let checker = check::start(&mut running, &config, &cross, &notifier_waker)?;
+    let now = Instant::now();
     let notifier = Notifier {
         door: common.door(),
-        staging: Staging::new(common, sight(&config))
+        staging: Staging::new(common.clone(), sight(&config))
             .checked_by(cross.clone(), config.backends.board()),
         cross,
         shown: View::default(),
-        poke,
+        checker,
         adaptor,
-        health,
+        hints: received,
+        health: running.health(),
         config,
         confirmed,
-        caught_up: false,
+        // The first step asks the backend.
+        news: News::Told,
+        ask_at: now,
+        asked_at: now,
+        scan_at: now,
         behind_since: None,
         newcomer_at: None,
         failures: 0,
     };
-    running.spawn(move || notifier.run(&received, &stop))?;
+    let waker = running.start_on_bus(&common, &["vend.", "topup", "payment", "chain"], notifier)?;
+    for hints in hints {
+        let (sender, waker, stop) = (sender.clone(), waker.clone(), running.stop_flag());
+        running.spawn(move || pass_hints(hints, &sender, &waker, &stop))?;
+    }
+    notifier_waker.get_or_init(|| waker);
     Ok(running)
 }
 
@@ -176,24 +166,14 @@ fn sight(config: &ChainNotifierConfig) -> Sight {
     Sight::new(config.network, cursor, config.rescan_blocks)
 }
 
-enum Event {
-    Told(Box<Told>),
-    /// Everything that the bus had to tell of the past has come.
-    CaughtUp,
-    Hint(Hint),
-    /// A second backend shows something new.
-    Compared,
-    /// There is a reason to look at the stop flag.
-    Stop,
-}
-
-fn pass_hints(mut hints: Hints, events: &SyncSender<Event>, stop: &Stop) {
+fn pass_hints(mut hints: Hints, sender: &SyncSender<Hint>, notifier: &Waker, stop: &Stop) {
     stop.wakes(hints.waker());
     while !stop.is_set() {
-        if let Some(hint) = hints.next(AT_REST)
-            && events.send(Event::Hint(hint)).is_err()
-        {
-            return;
+        if let Some(hint) = hints.next(IDLE_MAX) {
+            if sender.send(hint).is_err() {
+                return;
+            }
+            notifier.wake();
         }
     }
 }
@@ -201,6 +181,7 @@ fn pass_hints(mut hints: Hints, events: &SyncSender<Event>, stop: &Stop) {
 struct Notifier {
     config: ChainNotifierConfig,
     adaptor: ChainAdaptor,
+    hints: Receiver<Hint>,
     door: Door,
     health: Health,
     staging: Staging,
@@ -208,74 +189,66 @@ struct Notifier {
     /// What was shown last to be compared.
     shown: View,
     /// Asks for a comparison, where there are several backends.
-    poke: Option<SyncSender<()>>,
+    checker: Option<Waker>,
     /// The backend's block 0 was seen to be the federation's.
     confirmed: bool,
-    caught_up: bool,
+    /// What has come since the last step.
+    news: News,
+    /// When the backend is asked next, and when it was asked last.
+    ask_at: Instant,
+    asked_at: Instant,
+    /// When the whole mempool is compared next.
+    scan_at: Instant,
     behind_since: Option<Instant>,
     /// When the last payment came.
     newcomer_at: Option<Instant>,
     failures: u32,
 }
 
+impl Worker for Notifier {
+    fn update(&mut self, update: Update) {
+        self.news = self.news.max(News::told(match update {
+            Update::Fact(body) => self.staging.fact(&body),
+            Update::Frame(frame) => self.staging.frame(&frame.body),
+        }));
+    }
+
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        let mut news = std::mem::replace(&mut self.news, News::Nothing);
+        for hint in self.hints.try_iter().take(HINTS_WAITING_MAX) {
+            news = news.max(News::hinted(self.staging.sight.hint(hint)));
+        }
+        self.ask_at = match self.failures {
+            0 if news > News::Nothing => Instant::now() + self.quiet(),
+            0 => self.ask_at,
+            _ => news.during_backoff(self.ask_at, self.asked_at),
+        };
+        let now = Instant::now();
+        if now >= self.scan_at {
+            self.staging.sight.compare_mempool();
+        }
+        if now >= self.ask_at {
+            let scanning = self.staging.sight.compares_mempool();
+            self.ask_at = now + self.ask(context);
+            self.asked_at = now;
+            if scanning && !self.staging.sight.compares_mempool() {
+                self.scan_at = now + self.config.mempool_every;
+            }
+        }
+        self.hand_in();
+        // Whoever has just paid does not wait for those before them.
+        if self.failures == 0 {
+            let (now, every) = (Instant::now(), self.pause());
+            if self.staging.sight.watch.recheck_newcomers(now, every) {
+                self.ask_at = now;
+            }
+        }
+        let wait = self.ask_at.saturating_duration_since(Instant::now());
+        Ok(Next::After(wait.min(self.staging.due_in().unwrap_or(wait))))
+    }
+}
+
 impl Notifier {
-    fn run(mut self, events: &Receiver<Event>, stop: &Arc<Stop>) {
-        let mut ask_at = Instant::now();
-        let mut asked_at = ask_at;
-        let mut scan_at = ask_at;
-        while !stop.is_set() {
-            let wait = self.wait(ask_at);
-            match events.recv_timeout(wait) {
-                Ok(event) => {
-                    let mut news = self.take(event);
-                    let more = std::iter::from_fn(|| events.try_recv().ok());
-                    for event in more.take(EVENTS_PER_TURN) {
-                        news = news.max(self.take(event));
-                    }
-                    ask_at = match self.failures {
-                        0 if news > News::Nothing => Instant::now() + self.quiet(),
-                        0 => ask_at,
-                        _ => news.during_backoff(ask_at, asked_at),
-                    };
-                }
-                Err(RecvTimeoutError::Timeout) => {}
-                Err(RecvTimeoutError::Disconnected) => return,
-            }
-            let now = Instant::now();
-            if now >= scan_at {
-                self.staging.sight.compare_mempool();
-            }
-            if self.caught_up && now >= ask_at {
-                let scanning = self.staging.sight.compares_mempool();
-                ask_at = now + self.ask(stop);
-                asked_at = now;
-                if scanning && !self.staging.sight.compares_mempool() {
-                    scan_at = now + self.config.mempool_every;
-                }
-            }
-            self.hand_in();
-            // Whoever has just paid does not wait for those before them.
-            if self.caught_up && self.failures == 0 {
-                let (now, every) = (Instant::now(), self.pause());
-                if self.staging.sight.watch.recheck_newcomers(now, every) {
-                    ask_at = now;
-                }
-            }
-        }
-    }
-
-    /// How long nothing needs to be done unless something happens.
-    fn wait(&self, ask_at: Instant) -> Duration {
-        let mut wait = AT_REST;
-        if self.caught_up {
-            wait = wait.min(ask_at.saturating_duration_since(Instant::now()));
-        }
-        if let Some(due) = self.staging.due_in() {
-            wait = wait.min(due);
-        }
-        wait
-    }
-
     /// How long to wait for more of what makes the notifier look back: one look
     /// serves all.
     fn quiet(&mut self) -> Duration {
@@ -291,25 +264,9 @@ impl Notifier {
         }
     }
 
-    /// Whether there is a reason to ask the backend.
-    fn take(&mut self, event: Event) -> News {
-        match event {
-            Event::Told(told) => News::told(match *told {
-                Told::Fact(body) => self.staging.fact(&body),
-                Told::Frame(frame) => self.staging.frame(&frame.body),
-            }),
-            Event::CaughtUp => {
-                self.caught_up = true;
-                News::Told
-            }
-            Event::Hint(hint) => News::hinted(self.staging.sight.hint(hint)),
-            Event::Compared | Event::Stop => News::Nothing,
-        }
-    }
-
     /// Asks the backend, and tells how long to leave it alone.
-    fn ask(&mut self, stop: &Stop) -> Duration {
-        match self.refresh(stop) {
+    fn ask(&mut self, context: &Context) -> Duration {
+        match self.refresh(context) {
             Ok(()) => {
                 self.failures = 0;
                 self.health.clear("backend");
@@ -341,7 +298,7 @@ impl Notifier {
         }
     }
 
-    fn refresh(&mut self, stop: &Stop) -> Result<(), ChainError> {
+    fn refresh(&mut self, context: &Context) -> Result<(), ChainError> {
         if !self.confirmed {
             self.staging
                 .sight
@@ -352,8 +309,8 @@ impl Notifier {
         let refreshed = self
             .staging
             .sight
-            .refresh(&self.adaptor, &|| !stop.is_set());
-        if let Some(poke) = &self.poke {
+            .refresh(&self.adaptor, &|| context.keep_going());
+        if let Some(checker) = &self.checker {
             let watch = &mut self.staging.sight.watch;
             let (view, went_back) = (watch.view(), watch.take_went_back());
             self.config
@@ -368,8 +325,7 @@ impl Notifier {
             self.cross.show_first(fresh, view.clone(), went_back);
             if self.shown != view {
                 self.shown = view;
-                // One that waits already covers this one.
-                let _ = poke.try_send(());
+                checker.wake();
             }
         }
         refreshed

@@ -25,27 +25,20 @@ mod place;
 pub mod view;
 mod walk;
 
-use std::{
-    sync::{
-        Arc,
-        mpsc::{Receiver, RecvTimeoutError, sync_channel},
-    },
-    time::{Duration, Instant},
-};
+use std::time::{Duration, Instant};
 
 use dctrl_client::follow::Door;
 use dctrl_client::subscriber::{
-    AT_REST, Common, Health, Running, Stop,
-    frames::{self, Told},
+    Common,
+    frames::Update,
     outbox::{Ended, Outbox},
 };
-use dctrl_proto::v1::{FeeObserve, Payout, PayoutObserve, bus_body::Event as BusEvent};
+use dctrl_client::worker::{Context, Error, Health, Next, Running, Worker};
+use dctrl_proto::v1::{FeeObserve, PayoutObserve, bus_body::Event as BusEvent};
 
 use crate::{Backends, ChainAdaptor, ChainError, Hash, Sent, StartError};
 use view::{Order, Payouts};
 
-/// Payouts that wait for the broadcaster.
-const EVENTS_WAITING_MAX: usize = 256;
 /// How often the backend is asked while a payout is open.
 const ASK_EVERY: Duration = Duration::from_secs(2);
 /// How long the backend is left alone after an error.
@@ -78,50 +71,17 @@ impl PayoutConfig {
     }
 }
 
-/// Starts the effect.
+/// Starts the broadcaster.
 ///
 /// # Errors
 /// The configuration is unusable. A backend that does not answer yet is none:
 /// its network is checked before anything is said or sent.
 pub fn start(common: Common, config: PayoutConfig) -> Result<Running, StartError> {
-    let health = Health::default();
-    let mut running = Running::new("payout", health.clone());
-    let (events, received) = sync_channel(EVENTS_WAITING_MAX);
-    let stop = running.stop_flag();
-    let feed = common.feed(&["payout"], &health, &stop)?;
-    let woken = events.clone();
-    stop.wakes(move || drop(woken.try_send(Event::Stop)));
-    running.spawn(move || frames::pass(feed, &events, told, || Event::CaughtUp))?;
-    running.spawn(move || {
-        // The simulated chain's client has a runtime of its own, which must be
-        // made and dropped on this thread.
-        match ChainAdaptor::new(&config.backends) {
-            Ok(adaptor) => {
-                let door = common.door();
-                Broadcaster::new(common, config, adaptor, door, health).run(&received, &stop);
-            }
-            Err(error) => health.raise("backend", format!("payouts are not sent: {error}")),
-        }
-    })?;
+    let mut running = Running::new("payout", Health::default());
+    let (adaptor, door) = (ChainAdaptor::new(&config.backends)?, common.door());
+    let broadcaster = Broadcaster::new(common.clone(), config, adaptor, door, running.health());
+    running.start_on_bus(&common, &["payout"], broadcaster)?;
     Ok(running)
-}
-
-enum Event {
-    Payout(Box<Payout>),
-    /// Everything that the bus had to tell of the past has come.
-    CaughtUp,
-    /// There is a reason to look at the stop flag.
-    Stop,
-}
-
-/// What a fact or frame has to tell.
-fn told(told: Told) -> Option<Event> {
-    match told.into_body().event {
-        Some(BusEvent::Payout(changed)) => {
-            Some(Event::Payout(Box::new(changed.payout.unwrap_or_default())))
-        }
-        _ => None,
-    }
 }
 
 /// What is on its way to the ledger.
@@ -141,9 +101,28 @@ struct Broadcaster {
     outbox: Outbox<Subject>,
     /// The backend's block 0 was seen to be the federation's.
     confirmed: bool,
-    caught_up: bool,
+    /// When the backend is asked next.
+    ask_at: Instant,
     fee_at: Instant,
     said_fee: Option<u64>,
+}
+
+impl Worker for Broadcaster {
+    fn update(&mut self, update: Update) {
+        if let Some(BusEvent::Payout(changed)) = update.into_body().event
+            && self.payouts.told(changed.payout.unwrap_or_default())
+        {
+            self.ask_at = Instant::now();
+        }
+    }
+
+    fn step(&mut self, _: &Context) -> Result<Next, Error> {
+        if Instant::now() >= self.ask_at {
+            self.ask_at = Instant::now() + self.ask();
+        }
+        self.hand_in();
+        Ok(Next::After(self.wait()))
+    }
 }
 
 impl Broadcaster {
@@ -163,57 +142,19 @@ impl Broadcaster {
             health,
             outbox: Outbox::default(),
             confirmed: false,
-            caught_up: false,
+            ask_at: Instant::now(),
             fee_at: Instant::now(),
             said_fee: None,
         }
     }
 
-    fn run(mut self, events: &Receiver<Event>, stop: &Arc<Stop>) {
-        let mut ask_at = Instant::now();
-        while !stop.is_set() {
-            match events.recv_timeout(self.wait(ask_at)) {
-                Ok(Event::Payout(payout)) => {
-                    if self.payouts.told(*payout) {
-                        ask_at = Instant::now();
-                    }
-                    // More may wait; the backend is asked once for all.
-                    if self.drain(events) {
-                        ask_at = Instant::now();
-                    }
-                }
-                Ok(Event::CaughtUp) => self.caught_up = true,
-                Ok(Event::Stop) | Err(RecvTimeoutError::Timeout) => {}
-                Err(RecvTimeoutError::Disconnected) => return,
-            }
-            if self.caught_up && Instant::now() >= ask_at {
-                ask_at = Instant::now() + self.ask();
-            }
-            self.hand_in();
-        }
-    }
-
-    fn drain(&mut self, events: &Receiver<Event>) -> bool {
-        let mut news = false;
-        while let Ok(event) = events.try_recv() {
-            match event {
-                Event::Payout(payout) => news |= self.payouts.told(*payout),
-                Event::CaughtUp => self.caught_up = true,
-                Event::Stop => {}
-            }
-        }
-        news
-    }
-
-    /// How long nothing needs to be done unless something is told.
-    fn wait(&self, ask_at: Instant) -> Duration {
-        let mut wait = AT_REST;
-        if self.caught_up && !self.payouts.is_empty() {
-            wait = wait.min(ask_at.saturating_duration_since(Instant::now()));
-        }
-        if self.caught_up {
-            wait = wait.min(self.fee_at.saturating_duration_since(Instant::now()));
-        }
+    /// How long nothing needs to be done unless an update comes.
+    fn wait(&self) -> Duration {
+        let due = match self.payouts.is_empty() {
+            true => self.fee_at.max(self.ask_at),
+            false => self.ask_at,
+        };
+        let mut wait = due.saturating_duration_since(Instant::now());
         if let Some(due_ms) = self.outbox.due_ms() {
             let left_ms = due_ms.saturating_sub((self.common.clock)());
             wait = wait.min(Duration::from_millis(left_ms));

@@ -7,7 +7,7 @@ use crate::ChainError;
 pub enum StartError {
     /// It cannot take part in the federation.
     #[error(transparent)]
-    Subscriber(#[from] dctrl_client::subscriber::StartError),
+    Subscriber(#[from] dctrl_client::worker::StartError),
     /// The bitcoin backend belongs to another network or cannot be used.
     #[error("chain backend: {0}")]
     Chain(#[from] ChainError),

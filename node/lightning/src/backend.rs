@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// A payment hash, or its preimage.
 pub type Hash = [u8; 32];
 
-/// Longest wait for a node's answer: less than a stop waits for the teller.
+/// Longest wait for a node's answer: less than a stop waits for the invoice worker.
 pub(crate) const CALL_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Why something was not done.

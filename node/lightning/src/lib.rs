@@ -1,6 +1,6 @@
 //! Hold, claim and return Lightning payments as the ledger says.
 //!
-//! - [`teller`]: follows the ledger's invoices, does what each needs, and reports it,
+//! - [`invoice_worker`]: follows the ledger's invoices, does what each needs, and reports it,
 //! - [`Backend`]: all that it needs of a Lightning node,
 //! - [`ldk`]: the one that is built in, and [`lnd`]: an operator's own,
 //! - [`manage`]: what the operator does by hand, and how that is told.
@@ -11,9 +11,9 @@
 //! Deliberately absent: any key of the federation's wallet.
 
 mod backend;
+pub mod invoice_worker;
 pub mod ldk;
 pub mod lnd;
 pub mod manage;
-pub mod teller;
 
 pub use backend::{Backend, Channel, ChannelState, Hash, Hold, LightningError, Liquidity, Wanted};

@@ -6,7 +6,8 @@ use dctrl_ui::format::{money::sats, number::grouped};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    Backend, Channel, ChannelState, LightningError, Liquidity, backend::refused, ldk, teller::Kind,
+    Backend, Channel, ChannelState, LightningError, Liquidity, backend::refused,
+    invoice_worker::Kind, ldk,
 };
 
 /// What `dctrl lightning` asks for, with what was typed.

@@ -5,16 +5,14 @@
 //! roster. The block that the first `time.tick` brings moves the deadline,
 //! which cancels the ticks of the others.
 
-use std::{
-    sync::{Arc, Condvar, Mutex, PoisonError},
-    time::Duration,
-};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use dctrl_client::follow::Door;
 use dctrl_client::subscriber::{
-    Common, Health, Running, Stop,
+    Common,
     outbox::{Desk, Outbox},
 };
+use dctrl_client::worker::{Context, Error, Health, Next, Running, Waker, Worker};
 use dctrl_proto::v1::TimeTick;
 
 use crate::StartError;
@@ -23,21 +21,15 @@ use crate::StartError;
 pub const STAGGER_MS: u64 = 500;
 /// A deadline that stands although this node ticked is ticked for again.
 const AGAIN_AFTER_MS: u64 = 5_000;
-/// The clock may jump, so no wait is longer.
-const WAIT_MAX: Duration = Duration::from_secs(30);
 /// Turns without a door after which it is said.
 const DOOR_FAILURES: u32 = 3;
 
-/// Tells the effect when the ledger's next deadline is.
+/// Passes the ledger's next deadline to the worker.
 #[derive(Clone, Debug, Default)]
 pub struct DeadlineHandle {
-    shared: Arc<Shared>,
-}
-
-#[derive(Debug, Default)]
-struct Shared {
-    state: Mutex<Deadline>,
-    changed: Condvar,
+    deadline: Arc<Mutex<Deadline>>,
+    /// Missing in the worker's own copy.
+    waker: Option<Waker>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -64,8 +56,7 @@ impl DeadlineHandle {
             state.next_ms = next_ms;
             // A block has passed; whoever still waits asks again.
             state.wanted_ms = None;
-            state.version += 1;
-            self.shared.changed.notify_all();
+            self.changed(&mut state);
         }
     }
 
@@ -76,34 +67,23 @@ impl DeadlineHandle {
         let mut state = self.lock();
         if state.wanted_ms.is_none() {
             state.wanted_ms = Some(at_ms);
-            state.version += 1;
-            self.shared.changed.notify_all();
+            self.changed(&mut state);
         }
     }
 
-    /// Ends a wait as a changed deadline does.
-    fn wake(&self) {
-        self.lock().version += 1;
-        self.shared.changed.notify_all();
+    fn changed(&self, deadline: &mut Deadline) {
+        deadline.version += 1;
+        if let Some(waker) = &self.waker {
+            waker.wake();
+        }
     }
 
     fn get(&self) -> Deadline {
         *self.lock()
     }
 
-    fn wait(&self, known: Deadline, timeout: Duration) {
-        let state = self.lock();
-        if *state == known {
-            // A wake-up without cause only costs one look at the clock.
-            let _ = self.shared.changed.wait_timeout(state, timeout);
-        }
-    }
-
-    fn lock(&self) -> std::sync::MutexGuard<'_, Deadline> {
-        self.shared
-            .state
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+    fn lock(&self) -> MutexGuard<'_, Deadline> {
+        self.deadline.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -146,43 +126,45 @@ impl Ticker {
     }
 }
 
-/// Starts the effect.
+/// Starts the worker.
 ///
 /// # Errors
 /// The system refused a thread.
 pub fn start(common: Common) -> Result<(Running, DeadlineHandle), StartError> {
-    let handle = DeadlineHandle::default();
-    let health = Health::default();
-    let mut running = Running::new("deadlines", health.clone());
-    let (stop, deadlines) = (running.stop_flag(), handle.clone());
-    let door = common.door();
-    running.spawn(move || run(&common, &door, &deadlines, &health, &stop))?;
+    let mut handle = DeadlineHandle::default();
+    let mut running = Running::new("deadlines", Health::default());
+    handle.waker = Some(running.start(Deadlines {
+        door: common.door(),
+        common,
+        handle: handle.clone(),
+        ticker: Ticker::default(),
+        outbox: Outbox::default(),
+    })?);
     Ok((running, handle))
 }
 
-fn run(common: &Common, door: &Door, handle: &DeadlineHandle, health: &Health, stop: &Stop) {
-    let mut ticker = Ticker::default();
-    let mut outbox = Outbox::default();
-    let woken = handle.clone();
-    stop.wakes(move || woken.wake());
-    while !stop.is_set() {
-        let deadline = handle.get();
+struct Deadlines {
+    common: Common,
+    door: Door,
+    handle: DeadlineHandle,
+    ticker: Ticker,
+    outbox: Outbox<()>,
+}
+
+impl Worker for Deadlines {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        let (common, ticker, outbox) = (&self.common, &mut self.ticker, &mut self.outbox);
         // The node may have joined meanwhile, or others gone.
         ticker.stagger_ms = STAGGER_MS * u64::from(common.own_index().unwrap_or(0));
-        turn(common, door, &mut ticker, &mut outbox, deadline);
+        turn(common, &self.door, ticker, outbox, self.handle.get());
         if outbox.failures() >= DOOR_FAILURES {
-            health.raise("door", "no node takes ticks");
+            context.health().raise("door", "no node takes ticks");
         } else {
-            health.clear("door");
+            context.health().clear("door");
         }
-        let due_ms = [ticker.due_ms(), outbox.due_ms()]
-            .into_iter()
-            .flatten()
-            .min();
-        let wait = due_ms.map_or(WAIT_MAX, |due_ms| {
-            Duration::from_millis(due_ms.saturating_add(1).saturating_sub((common.clock)()))
-        });
-        handle.wait(deadline, wait.min(WAIT_MAX));
+        let due_ms = ticker.due_ms().into_iter().chain(outbox.due_ms()).min();
+        let passed_ms = due_ms.map(|due_ms| due_ms.saturating_add(1));
+        Ok(Next::at(passed_ms, (common.clock)()))
     }
 }
 
@@ -210,6 +192,7 @@ mod tests {
     use std::{
         cell::Cell,
         sync::atomic::{AtomicU64, Ordering},
+        time::Duration,
     };
 
     use dctrl_client::follow::DoorError;
@@ -303,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn the_effect_stops_soon_though_it_waits_for_a_far_deadline() {
+    fn the_worker_stops_soon_though_it_waits_for_a_far_deadline() {
         let common = dctrl_client::subscriber::testing::common(Arc::new(|| 0));
         let (running, handle) = start(common).unwrap();
         handle.set_next_deadline(Some(u64::MAX));

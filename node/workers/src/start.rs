@@ -5,7 +5,7 @@
 pub enum StartError {
     /// It cannot take part in the federation.
     #[error(transparent)]
-    Subscriber(#[from] dctrl_client::subscriber::StartError),
+    Subscriber(#[from] dctrl_client::worker::StartError),
     /// A file of the effect cannot be used.
     #[error("{path}: {source}")]
     File {

@@ -1,7 +1,9 @@
 //! Claims about what one fault of the backend does to the other payouts.
 
+use std::sync::Arc;
+
 use dctrl_client::subscriber::testing::common;
-use dctrl_proto::v1::PayoutVersion;
+use dctrl_proto::v1::{Payout, PayoutVersion};
 
 use super::*;
 use crate::{
@@ -74,4 +76,14 @@ fn a_backend_of_another_network_is_given_nothing() {
     broadcaster.config.genesis_hash = Hash([9; 32]);
     assert_eq!(broadcaster.ask(), AFTER_ERROR);
     assert!(backend.with(|fake| fake.taken.is_empty()));
+}
+
+#[test]
+fn a_fee_rate_that_is_overdue_waits_for_a_failing_backend_without_spinning() {
+    let mut broadcaster = broadcaster(&Shared::default());
+    broadcaster.config.genesis_hash = Hash([9; 32]);
+    broadcaster.ask_at = Instant::now() + broadcaster.ask();
+    assert!(broadcaster.wait() > AFTER_ERROR / 2);
+    broadcaster.payouts = Payouts::new(broadcaster.common.seat.clone(), 0);
+    assert!(broadcaster.wait() > AFTER_ERROR / 2);
 }

@@ -8,7 +8,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_client::subscriber::{Health, Stop};
+use dctrl_client::worker::{Health, Stop};
 
 use super::{COMMAND, Settings};
 

@@ -1,4 +1,7 @@
-//! EventLogger: the thread that writes the log.
+//! The worker that writes the event log.
+//!
+//! Other workers begin with the current state. This one needs every frame after the end of its log,
+//! so it has a follower of its own and waits for frames inside its step.
 
 use std::{
     path::PathBuf,
@@ -6,7 +9,8 @@ use std::{
 };
 
 use dctrl_client::follow::{Follower, Position};
-use dctrl_client::subscriber::{AT_REST, Common, Health, Running, StartError as NotStarted, Stop};
+use dctrl_client::subscriber::Common;
+use dctrl_client::worker::{self, Context, Error, Health, IDLE_MAX, Next, Running, Worker};
 
 use super::{
     assemble::Assembly,
@@ -22,8 +26,6 @@ const BATCH_MAX: usize = 512;
 const HOLE_MAX: Duration = Duration::from_secs(15);
 /// How often it is looked whether a hole is that old.
 const HOLE_LOOK: Duration = Duration::from_millis(250);
-/// How long to wait after an error of the disk.
-const RETRY_AFTER: Duration = Duration::from_secs(5);
 
 /// Why frames are missing.
 const FORGOTTEN: &str = "the nodes that are followed do not keep these blocks any more";
@@ -54,71 +56,68 @@ impl EventLoggerConfig {
 /// The log is damaged or cannot be opened, or the bus cannot be followed.
 pub fn start(common: Common, config: EventLoggerConfig) -> Result<Running, StartError> {
     let writer = Writer::open(&common, &config)?;
-    let health = Health::default();
-    let mut running = Running::new("event-logger", health.clone());
-    let stop = running.stop_flag();
-    running.spawn(move || run(&common, &config, writer, &health, &stop))?;
+    let mut running = Running::new("event-logger", Health::default());
+    running.stop_flag().wakes_follower(&writer.follower);
+    running.start(Logger {
+        common,
+        config,
+        writer: Some(writer),
+        hole_after: None,
+    })?;
     Ok(running)
 }
 
-fn run(
-    common: &Common,
-    config: &EventLoggerConfig,
-    mut writer: Writer,
-    health: &Health,
-    stop: &Stop,
-) {
-    stop.wakes_follower(&writer.follower);
-    while !stop.is_set() {
-        let turned = writer.turn(stop, health);
-        // A trouble has an alert of its own.
-        health.asks();
-        match turned {
-            Ok(()) => {
-                health.clear("log");
-                continue;
+struct Logger {
+    common: Common,
+    config: EventLoggerConfig,
+    /// Missing after a failure: only what is on the disk says where to go on.
+    writer: Option<Writer>,
+    /// The height of the log's end, if missing frames were the failure.
+    hole_after: Option<u64>,
+}
+
+impl Logger {
+    /// A node that was removed receives only public frames, so its log cannot go on.
+    fn require_seat(&self) -> Result<(), Error> {
+        match self.hole_after {
+            Some(height) if (self.common.seat)().is_none() => Err(Error::Alert(format!(
+                "this node has no seat: its log ends at {height}"
+            ))),
+            _ => Ok(()),
+        }
+    }
+}
+
+impl Worker for Logger {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        let failed = |error| Error::Alert(format!("events are not logged: {error}"));
+        self.require_seat()?;
+        self.hole_after = None;
+        let mut writer = match self.writer.take() {
+            Some(writer) => writer,
+            None => {
+                let writer = Writer::open(&self.common, &self.config).map_err(failed)?;
+                context.stop_flag().wakes_follower(&writer.follower);
+                writer
             }
-            // Who has left the nodes is told only what everybody is, and the log has all
-            // or ends.
-            Err(Trouble::Hole) if (common.seat)().is_none() => {
-                let after = writer.assembly.last();
-                let ended = format!("this node has no seat: its log ends at {}", after.height);
-                health.raise("log", ended);
-                while (common.seat)().is_none() {
-                    if stop.wait(RETRY_AFTER) {
-                        return;
-                    }
-                }
+        };
+        let outcome = writer.turn(context);
+        // A failure has an alert of its own, and is no lag.
+        context.health().waiting();
+        match outcome {
+            Ok(()) => {
+                self.writer = Some(writer);
+                Ok(Next::After(Duration::ZERO))
             }
             Err(Trouble::Hole) => {
-                let after = writer.assembly.last();
-                health.raise(
-                    "log",
-                    format!("frames after {} are missing: asking anew", after.height),
-                );
+                let height = writer.assembly.last().height;
+                self.hole_after = Some(height);
+                self.require_seat()?;
+                Err(Error::Alert(format!(
+                    "frames after {height} are missing: asking anew"
+                )))
             }
-            Err(Trouble::Start(error)) => {
-                health.raise("log", format!("events are not logged: {error}"));
-                if stop.wait(RETRY_AFTER) {
-                    return;
-                }
-            }
-        }
-        // What is on the disk, and nothing else, says where to go on.
-        loop {
-            match Writer::open(common, config) {
-                Ok(again) => {
-                    writer = again;
-                    stop.wakes_follower(&writer.follower);
-                    break;
-                }
-                Err(error) => {
-                    health.raise("log", format!("events are not logged: {error}"));
-                    if stop.wait(RETRY_AFTER) {
-                        return;
-                    }
-                }
-            }
+            Err(Trouble::Start(error)) => Err(failed(error)),
         }
     }
 }
@@ -158,17 +157,18 @@ impl Writer {
     }
 
     /// Writes and syncs what comes together.
-    fn turn(&mut self, stop: &Stop, health: &Health) -> Result<(), Trouble> {
+    fn turn(&mut self, context: &Context) -> Result<(), Trouble> {
+        let health = context.health();
         let mut wait = if self.assembly.has_hole() {
             HOLE_LOOK
         } else {
-            AT_REST
+            IDLE_MAX
         };
         let mut written = 0;
-        while written < BATCH_MAX && !stop.is_set() {
-            health.asks();
+        while written < BATCH_MAX && context.keep_going() {
+            health.waiting();
             let frame = self.follower.next(wait);
-            let lost = |error| Trouble::Start(NotStarted::Follow(error).into());
+            let lost = |error| Trouble::Start(worker::StartError::Follow(error).into());
             let Some(frame) = frame.map_err(lost)? else {
                 if let Some(forgotten) = self.follower.forgotten() {
                     self.pass_over(forgotten.go_on)?;
@@ -178,14 +178,14 @@ impl Writer {
                 break;
             };
             wait = Duration::ZERO;
-            health.takes(frame.body.height);
+            health.received(frame.body.height);
             if !self.assembly.take(frame) {
                 return Err(Trouble::Hole);
             }
             written += self.write()?;
         }
         if written > 0 {
-            health.takes(self.assembly.last().height);
+            health.received(self.assembly.last().height);
             self.log.sync()?;
         }
         if written > 0 || !self.assembly.has_hole() {

@@ -1,14 +1,9 @@
-//! MachineNotifier: the thread that follows the machines.
+//! The worker that follows the machines and keeps their alerts.
 
-use std::{
-    path::PathBuf,
-    time::{Duration, Instant},
-};
+use std::{path::PathBuf, time::Duration};
 
-use dctrl_client::subscriber::{
-    Common, Health, Running, Stop,
-    frames::{Feed, Lost},
-};
+use dctrl_client::subscriber::{Clock, Common, frames::Update};
+use dctrl_client::worker::{Context, Error, Health, Next, Running, Worker};
 
 use super::{
     alerts::{AlertFile, Alerts},
@@ -16,8 +11,8 @@ use super::{
 };
 use crate::StartError;
 
-/// How often silence is looked for.
-const LOOK_EVERY: Duration = Duration::from_secs(5);
+/// How often it checks for machines that have fallen silent.
+const CHECK_EVERY: Duration = Duration::from_secs(5);
 
 /// How the notifier works.
 #[derive(Clone, Debug)]
@@ -40,61 +35,40 @@ pub fn start(
         path: config.file.clone(),
         source,
     })?;
-    let (health, alerts) = (Health::default(), Alerts::default());
-    let mut running = Running::new("machine-notifier", health.clone());
-    let (stop, shown) = (running.stop_flag(), alerts.clone());
-    let feed = common.feed(&["machine.", "condition.", "vend."], &health, &stop)?;
+    let alerts = Alerts::default();
     let notifier = Notifier {
-        common,
+        clock: common.clock.clone(),
         config,
+        // A sensor's last report is in no state, but the alert that it raised is in the file.
+        view: View::with_sensors(file.open_alerts()),
         file,
-        alerts: shown,
-        health,
+        alerts: alerts.clone(),
     };
-    running.spawn(move || notifier.run(feed, &stop))?;
+    let mut running = Running::new("machine-notifier", Health::default());
+    running.start_on_bus(&common, &["machine.", "condition.", "vend."], notifier)?;
     Ok((running, alerts))
 }
 
 struct Notifier {
-    common: Common,
+    clock: Clock,
     config: MachineNotifierConfig,
+    view: View,
     file: AlertFile,
     alerts: Alerts,
-    health: Health,
 }
 
-impl Notifier {
-    fn run(mut self, mut feed: Feed, stop: &Stop) {
-        // A sensor's last report is in no state, but what was made of it is.
-        let mut view = View::with_sensors(self.file.open_alerts());
-        let mut look_at = Instant::now();
-        while !stop.is_set() {
-            let rest = look_at.saturating_duration_since(Instant::now());
-            let changed = match feed.next(rest) {
-                Ok(Some(told)) => {
-                    view.take(told.body());
-                    true
-                }
-                Ok(None) => false,
-                Err(Lost) => return,
-            };
-            // Before everything is known, old troubles would be news.
-            if feed.is_caught_up() && (changed || Instant::now() >= look_at) {
-                look_at = Instant::now() + LOOK_EVERY;
-                self.look(&view);
-            }
-        }
+impl Worker for Notifier {
+    fn update(&mut self, update: Update) {
+        self.view.take(update.body());
     }
 
-    fn look(&mut self, view: &View) {
-        let now_ms = (self.common.clock)();
-        let alerts = view.alerts(now_ms, self.config.heartbeat_ms_max);
-        match self.file.update(&alerts, now_ms) {
-            Ok(()) => self.health.clear("file"),
-            Err(error) => self
-                .health
-                .raise("file", format!("{}: {error}", self.config.file.display())),
-        }
+    fn step(&mut self, _: &Context) -> Result<Next, Error> {
+        let now_ms = (self.clock)();
+        let alerts = self.view.alerts(now_ms, self.config.heartbeat_ms_max);
+        let written = self.file.update(&alerts, now_ms);
         self.alerts.set(alerts);
+        written
+            .map_err(|error| Error::Alert(format!("{}: {error}", self.config.file.display())))?;
+        Ok(Next::After(CHECK_EVERY))
     }
 }

@@ -1,13 +1,18 @@
-//! PriceNotifier: polls the sources and says this node's price.
+//! Two workers: one polls the price sources, the other reports this node's price to the ledger.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{
+    collections::BTreeMap,
+    sync::{Arc, Mutex, PoisonError},
+    time::Duration,
+};
 
 use dctrl_client::follow::Door;
 use dctrl_client::subscriber::{
-    Common, Health, Running, Stop,
-    frames::{Feed, Lost},
+    Clock, Common,
+    frames::Update,
     outbox::{Desk, Ended, Outbox},
 };
+use dctrl_client::worker::{Context, Error, Health, Next, Running, Waker, Worker};
 use dctrl_proto::v1::{PriceObserve, bus_body::Event};
 
 use super::{
@@ -47,30 +52,29 @@ pub struct PriceNotifierConfig {
 /// The configuration contradicts itself, or the bus cannot be followed.
 pub fn start(common: Common, config: PriceNotifierConfig) -> Result<Running, StartError> {
     check(&config)?;
-    let door = common.door();
-    let health = Health::default();
-    let mut running = Running::new("price-notifier", health.clone());
-    let stop = running.stop_flag();
-    let feed = common.feed(&["price."], &health, &stop)?;
-    let (prices, said) = (Prices::default(), Said::default());
-    if config.sources.is_empty() {
-        let speaker = Speaker::new(common, config, health, said);
-        running.spawn(move || speaker.run(feed, &door, &stop, None))?;
-        return Ok(running);
-    }
-    let speaker = Speaker::new(common.clone(), config.clone(), health.clone(), said);
-    let (prices_in, prices_out) = std::sync::mpsc::sync_channel(SOURCES_MAX);
-    let waker = feed.waker();
-    let out = move |price| {
-        let taken = prices_in.send(price).is_ok();
-        waker.wake();
-        taken
+    let mut running = Running::new("price-notifier", Health::default());
+    let polled = Polled::default();
+    let reporter = Reporter {
+        door: common.door(),
+        polled: polled.clone(),
+        speaker: Speaker::new(
+            common.clone(),
+            config.clone(),
+            running.health(),
+            Said::new(),
+        ),
     };
-    running.spawn({
-        let stop = stop.clone();
-        move || poll(&common, &config, prices, &health, out, &stop)
-    })?;
-    running.spawn(move || speaker.run(feed, &door, &stop, Some(&prices_out)))?;
+    let reporter = running.start_on_bus(&common, &["price."], reporter)?;
+    if !config.sources.is_empty() {
+        running.start(Poller {
+            clock: common.clock,
+            config,
+            agent: source::agent(),
+            prices: Prices::default(),
+            polled,
+            reporter,
+        })?;
+    }
     Ok(running)
 }
 
@@ -105,36 +109,62 @@ fn check(config: &PriceNotifierConfig) -> Result<(), StartError> {
 /// A price and how many sources stand behind it, by currency.
 type Price = (String, Option<(u64, u32)>);
 
-/// Polls all sources, each currency's verdict after each round.
-fn poll(
-    common: &Common,
-    config: &PriceNotifierConfig,
-    mut prices: Prices,
-    health: &Health,
-    out: impl Fn(Price) -> bool,
-    stop: &Stop,
-) {
-    let agent = source::agent();
-    loop {
-        for source in &config.sources {
-            if stop.is_set() {
-                return;
+/// The result of the newest poll, until the reporter takes it.
+type Polled = Arc<Mutex<Vec<Price>>>;
+
+/// Polls all sources on a thread of its own, so that a slow one delays no report.
+struct Poller {
+    clock: Clock,
+    config: PriceNotifierConfig,
+    agent: ureq::Agent,
+    prices: Prices,
+    polled: Polled,
+    reporter: Waker,
+}
+
+impl Worker for Poller {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        let (limits, health) = (self.config.limits, context.health());
+        for source in &self.config.sources {
+            if !context.keep_going() {
+                return Ok(Next::Idle);
             }
-            let now_ms = (common.clock)();
-            if prices.paused(&source.name, now_ms) {
-                continue;
-            }
-            let answer = source::fetch(&agent, source);
-            prices.take(source, answer, now_ms, config.limits, health);
-        }
-        for verdict in prices.verdicts((common.clock)(), config.limits, health) {
-            if !out(verdict) {
-                return;
+            let now_ms = (self.clock)();
+            if !self.prices.paused(&source.name, now_ms) {
+                let answer = source::fetch(&self.agent, source);
+                self.prices.take(source, answer, now_ms, limits, health);
             }
         }
-        if stop.wait(config.poll_every) {
-            return;
+        let verdicts = self.prices.verdicts((self.clock)(), limits, health);
+        *self.polled.lock().unwrap_or_else(PoisonError::into_inner) = verdicts;
+        self.reporter.wake();
+        Ok(Next::Pause(self.config.poll_every))
+    }
+}
+
+/// Connects the [`Speaker`] to the bus, the poller and the node.
+struct Reporter {
+    door: Door,
+    polled: Polled,
+    speaker: Speaker,
+}
+
+impl Worker for Reporter {
+    fn update(&mut self, update: Update) {
+        self.speaker.agreed(update.body().event.as_ref());
+    }
+
+    fn step(&mut self, _: &Context) -> Result<Next, Error> {
+        let polled =
+            std::mem::take(&mut *self.polled.lock().unwrap_or_else(PoisonError::into_inner));
+        for (currency, price) in polled {
+            match price {
+                Some(price) => self.speaker.prices.insert(currency, price),
+                None => self.speaker.prices.remove(&currency),
+            };
         }
+        self.speaker.turn(&self.door);
+        Ok(Next::After(self.speaker.rest()))
     }
 }
 
@@ -231,7 +261,7 @@ impl Spoken {
 
 type Said = BTreeMap<String, Spoken>;
 
-/// Says prices; owns the bus and the door.
+/// Decides which prices to report, and when.
 struct Speaker {
     common: Common,
     config: PriceNotifierConfig,
@@ -254,34 +284,6 @@ impl Speaker {
             said,
             prices,
             outbox: Outbox::default(),
-        }
-    }
-
-    fn run(
-        mut self,
-        mut feed: Feed,
-        door: &Door,
-        stop: &Stop,
-        prices: Option<&std::sync::mpsc::Receiver<Price>>,
-    ) {
-        while !stop.is_set() {
-            match feed.next(self.rest()) {
-                Ok(Some(told)) => {
-                    self.agreed(told.body().event.as_ref());
-                    continue;
-                }
-                Ok(None) => {}
-                Err(Lost) => return,
-            }
-            for (currency, price) in prices.into_iter().flat_map(|it| it.try_iter()) {
-                match price {
-                    Some(price) => self.prices.insert(currency, price),
-                    None => self.prices.remove(&currency),
-                };
-            }
-            if feed.is_caught_up() {
-                self.turn(door);
-            }
         }
     }
 

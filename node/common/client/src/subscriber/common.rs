@@ -6,16 +6,17 @@ use crate::follow::{Door, Federation, Follower, FollowerConfig, Position, Roster
 use dctrl_auth::Identity;
 use dctrl_consensus::PublicKey;
 
-use crate::subscriber::{Health, StartError, Stop, frames::Feed};
+use crate::subscriber::frames::Feed;
+use crate::worker::{Health, StartError, Stop};
 
 /// The present time, milliseconds since the Unix epoch.
 pub type Clock = Arc<dyn Fn() -> u64 + Send + Sync>;
 
 /// The seat by which the ledger names the identity's node, where it is one. It
-/// may be given while the effects run.
+/// may be given while the workers run.
 pub type Seat = Arc<dyn Fn() -> Option<u32> + Send + Sync>;
 
-/// What every effect needs to take part in the federation.
+/// What every subscriber needs to take part in the federation.
 #[derive(Clone)]
 pub struct Common {
     /// The process's ZeroMQ context.

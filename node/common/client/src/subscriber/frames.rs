@@ -1,4 +1,4 @@
-//! What an effect is told: the facts of its node first, then what happens.
+//! The updates that a subscriber receives: its node's current records, then what happens.
 //!
 //! A [`Feed`] reads the ledger's present state at its node's door, page by page,
 //! and follows the frames from the height of the first page on. So a start does
@@ -6,25 +6,25 @@
 //! forgotten. Pages may come from later states, and the frames between tell
 //! again of what came before: whoever takes the newest that is told of each thing
 //! ends with the state, and acts only from [`Feed::is_caught_up`] on. Where the
-//! nodes have forgotten what comes next (a node that took over a state, an effect
+//! nodes have forgotten what comes next (a node that took over a state, a worker
 //! that ran alone and stood still), the facts are read again.
 //!
-//! No certificate covers facts. An effect speaks for its own node, so it may
+//! No certificate covers facts. A worker speaks for its own node, so it may
 //! believe that one; where it runs alone, it believes the nodes it is told to
 //! follow.
 
 use std::{
     collections::VecDeque,
-    sync::{Arc, mpsc::SyncSender},
+    sync::Arc,
     time::{Duration, Instant},
 };
 
 use crate::follow::{Door, Follower, Position, Verified, Waker};
 use dctrl_proto::v1::{BusBody, GetFacts};
 
-use crate::subscriber::{AT_REST, Health, Stop};
+use crate::worker::{Health, Stop};
 
-/// How often an effect looks whether it has been told everything.
+/// How often a worker looks whether it has been told everything.
 const CATCH_UP_LOOK: Duration = Duration::from_millis(250);
 /// How long a page may take.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -33,19 +33,19 @@ const PAGE_AGAIN: Duration = Duration::from_millis(500);
 /// Pages that did not come after which it is said.
 const PAGE_FAILURES: u32 = 6;
 /// Where frames up to the last page do not come for so long, because the nodes
-/// cannot certify them now, an effect acts on the facts alone.
+/// cannot certify them now, a worker acts on the facts alone.
 const GIVE_UP_AFTER: Duration = Duration::from_secs(10);
 
-/// One thing that an effect is told.
+/// One thing that a subscriber learns.
 #[derive(Debug)]
-pub enum Told {
+pub enum Update {
     /// How something is; its height is that of the state.
     Fact(BusBody),
     /// What has happened.
     Frame(Verified),
 }
 
-impl Told {
+impl Update {
     /// What it says.
     #[must_use]
     pub fn body(&self) -> &BusBody {
@@ -137,18 +137,18 @@ impl Feed {
     ///
     /// # Errors
     /// ZeroMQ is gone.
-    pub fn next(&mut self, rest: Duration) -> Result<Option<Told>, Lost> {
-        self.health.asks();
+    pub fn next(&mut self, rest: Duration) -> Result<Option<Update>, Lost> {
+        self.health.waiting();
         let next = self.take(rest)?;
-        Ok(next.inspect(|told| self.health.takes(told.body().height)))
+        Ok(next.inspect(|update| self.health.received(update.body().height)))
     }
 
-    fn take(&mut self, rest: Duration) -> Result<Option<Told>, Lost> {
+    fn take(&mut self, rest: Duration) -> Result<Option<Update>, Lost> {
         if self.page.is_empty() && self.reading.is_some() {
             self.read_page();
         }
         if let Some(fact) = self.page.pop_front() {
-            return Ok(Some(Told::Fact(fact)));
+            return Ok(Some(Update::Fact(fact)));
         }
         // On a busy bus there is never nothing.
         if self.reading.is_none() && !self.caught_up {
@@ -172,7 +172,7 @@ impl Feed {
         if next.is_none() {
             self.look();
         }
-        Ok(next.map(Told::Frame))
+        Ok(next.map(Update::Frame))
     }
 
     /// Whether what has come is all, or the way on is lost.
@@ -247,32 +247,6 @@ impl Feed {
         };
         self.door.prefer_next();
         self.stop.wait(PAGE_AGAIN);
-    }
-}
-
-/// Hands on what `event_of` makes of what is told, and `caught_up` once that is
-/// all there was, until the effect stops.
-pub fn pass<E>(
-    mut feed: Feed,
-    events: &SyncSender<E>,
-    event_of: impl Fn(Told) -> Option<E>,
-    caught_up: impl Fn() -> E,
-) {
-    let mut said = false;
-    let stop = feed.stop.clone();
-    while !stop.is_set() {
-        let event = match feed.next(AT_REST) {
-            Ok(Some(told)) => event_of(told),
-            Ok(None) if said || !feed.is_caught_up() => None,
-            Ok(None) => {
-                said = true;
-                Some(caught_up())
-            }
-            Err(Lost) => return,
-        };
-        if event.is_some_and(|event| events.send(event).is_err()) {
-            return;
-        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::{
     atomic::{AtomicBool, Ordering},
-    mpsc::sync_channel,
+    mpsc::{Sender, channel},
 };
 
 use crate::follow::{Rosters, testing::FakeFederation, testing::Vice};
@@ -10,6 +10,7 @@ use dctrl_proto::v1::{BlockApplied, Evidence, bus_body::Event};
 
 use super::*;
 use crate::subscriber::{Common, testing::common};
+use crate::worker::{Context, Error, Next, Running, Worker};
 
 const DEADLINE: Duration = Duration::from_secs(20);
 
@@ -38,15 +39,32 @@ fn state(fake: &FakeFederation, height: u64, details: &[&str]) {
     fake.state_facts(height, details.iter().map(fact).collect());
 }
 
-fn feed(fake: &FakeFederation) -> Feed {
-    let common = Common {
+fn connect(fake: &FakeFederation) -> Common {
+    Common {
         rosters: Rosters::of(&fake.federation),
         federation: fake.federation.clone(),
         ..common(Arc::new(|| 0))
-    };
-    common
+    }
+}
+
+fn feed(fake: &FakeFederation) -> Feed {
+    connect(fake)
         .feed(&["a"], &Health::default(), &Arc::default())
         .unwrap()
+}
+
+/// At each step it reports how many updates it has had.
+struct Counter(usize, Sender<usize>);
+
+impl Worker for Counter {
+    fn update(&mut self, _: Update) {
+        self.0 += 1;
+    }
+
+    fn step(&mut self, _: &Context) -> Result<Next, Error> {
+        self.1.send(self.0).unwrap();
+        Ok(Next::Idle)
+    }
 }
 
 /// What is told until the feed has caught up and said so much.
@@ -105,7 +123,6 @@ fn an_effect_whose_node_jumps_ahead_reads_the_facts_again_and_goes_on() {
 fn a_bus_that_is_never_still_does_not_keep_an_effect_from_beginning() {
     let fake = Arc::new(FakeFederation::start(4, |_| {}));
     state(&fake, 0, &["at first"]);
-    let feed = feed(&fake);
     let over = Arc::new(AtomicBool::new(false));
     let busy = std::thread::spawn({
         let (fake, over) = (fake.clone(), over.clone());
@@ -115,13 +132,31 @@ fn a_bus_that_is_never_still_does_not_keep_an_effect_from_beginning() {
             }
         }
     });
-    let (events, received) = sync_channel(1);
-    let stop = feed.stop.clone();
-    let passing = std::thread::spawn(move || pass(feed, &events, |_| None, || "caught up"));
-    let said = received.recv_timeout(DEADLINE);
+    let (steps, received) = channel();
+    let mut running = Running::new("test", Health::default());
+    running
+        .start_on_bus(&connect(&fake), &["a"], Counter(0, steps))
+        .unwrap();
+    let first_step = received.recv_timeout(DEADLINE);
     over.store(true, Ordering::Relaxed);
     busy.join().unwrap();
-    stop.set();
-    passing.join().unwrap();
-    assert_eq!(said, Ok("caught up"));
+    running.join();
+    assert!(first_step.unwrap() >= 1);
+}
+
+#[test]
+fn a_worker_steps_once_it_knows_the_state_and_again_after_a_frame_or_a_wake_up() {
+    let fake = FakeFederation::start(4, |_| {});
+    state(&fake, 0, &["one", "two", "three"]);
+    let (steps, received) = channel();
+    let mut running = Running::new("test", Health::default());
+    let waker = running
+        .start_on_bus(&connect(&fake), &["a"], Counter(0, steps))
+        .unwrap();
+    assert_eq!(received.recv_timeout(DEADLINE), Ok(3));
+    block(&fake);
+    assert_eq!(received.recv_timeout(DEADLINE), Ok(4));
+    waker.wake();
+    assert_eq!(received.recv_timeout(DEADLINE), Ok(4));
+    running.join();
 }

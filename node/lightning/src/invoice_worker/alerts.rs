@@ -1,6 +1,6 @@
 //! What the operator is told, before buyers notice.
 
-use dctrl_client::subscriber::Health;
+use dctrl_client::worker::Health;
 use dctrl_proto::v1::LightningNode;
 use dctrl_ui::format::money::sats;
 

@@ -1,4 +1,4 @@
-//! What is wrong with an effect at present, one sentence for each cause.
+//! What is wrong with a worker at present, one sentence for each cause, and how far it lags.
 
 use std::{
     collections::BTreeMap,
@@ -10,7 +10,7 @@ use std::{
 #[derive(Clone, Debug, Default)]
 pub struct Health {
     troubles: Arc<Mutex<BTreeMap<String, String>>>,
-    /// The height of the last event that was taken, and since when no other is asked for.
+    /// The height of the last event that was taken, and since when the worker is busy.
     pace: Arc<Mutex<(u64, Option<Instant>)>>,
 }
 
@@ -43,17 +43,22 @@ impl Health {
         }
     }
 
-    /// The effect waits for an event.
-    pub fn asks(&self) {
+    /// The worker waits for an event.
+    pub fn waiting(&self) {
         self.pace.lock().unwrap_or_else(PoisonError::into_inner).1 = None;
     }
 
-    /// It has been given one of this height.
-    pub fn takes(&self, height: u64) {
+    /// The worker has received an event of this height.
+    pub fn received(&self, height: u64) {
         *self.pace.lock().unwrap_or_else(PoisonError::into_inner) = (height, Some(Instant::now()));
     }
 
-    /// The height of its last event, and for how long it has not asked for the next.
+    /// The worker begins a step, or another part of one.
+    pub(super) fn busy(&self) {
+        self.pace.lock().unwrap_or_else(PoisonError::into_inner).1 = Some(Instant::now());
+    }
+
+    /// The height of its last event, and for how long it has been busy without progress.
     #[must_use]
     pub fn lag(&self) -> (u64, Duration) {
         let (height, since) = *self.pace.lock().unwrap_or_else(PoisonError::into_inner);
@@ -73,12 +78,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_effect_lags_from_taking_an_event_until_it_asks_again() {
+    fn a_worker_lags_from_receiving_an_event_until_it_waits_again() {
         let health = Health::default();
-        health.takes(7);
+        health.received(7);
         std::thread::sleep(Duration::from_millis(2));
         assert!(health.lag().1 >= Duration::from_millis(2));
-        health.asks();
+        health.waiting();
         assert_eq!(health.lag(), (7, Duration::ZERO));
     }
 

@@ -1,4 +1,4 @@
-//! How a subscriber is started, and how it is stopped.
+//! Starting and stopping the threads of a worker.
 
 use std::{
     collections::VecDeque,
@@ -7,18 +7,22 @@ use std::{
     time::{Duration, Instant},
 };
 
+use tokio::{
+    runtime::Handle,
+    sync::{Notify, watch},
+};
+
+use super::{Context, Health, Waker, Worker, runner};
 use crate::follow::Follower;
+use crate::subscriber::{Common, frames::Feed};
 
-use crate::subscriber::Health;
-
-/// Longest wait of an effect that has nothing to do. What happens, and a stop,
-/// wake it.
-pub const AT_REST: Duration = Duration::from_secs(60);
+/// Blocks that follow each other faster than this wake a worker once.
+const BLOCK_GAP_MIN: Duration = Duration::from_millis(100);
 
 /// What a stop wakes at most.
 const WAKES_MAX: usize = 16;
 
-/// Why a subscriber did not start. Both are the operator's to mend.
+/// Why a worker did not start.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
     /// The bus could not be joined.
@@ -29,7 +33,7 @@ pub enum StartError {
     Thread(std::io::Error),
 }
 
-/// An effect at work. Dropping it asks it to stop; [`Running::join`] waits.
+/// The threads that share one name and one [`Health`]. Dropping it asks it to stop; [`Running::join`] waits.
 pub struct Running {
     name: &'static str,
     stop: Arc<Stop>,
@@ -38,34 +42,34 @@ pub struct Running {
 }
 
 impl Running {
-    /// The effect's name, for logs.
+    /// The name in logs and in the node's status.
     #[must_use]
     pub fn name(&self) -> &'static str {
         self.name
     }
 
-    /// Present troubles of the effect.
+    /// Present troubles of the worker.
     #[must_use]
     pub fn health(&self) -> Health {
         self.health.clone()
     }
 
-    /// Asks the effect to stop and returns at once.
+    /// Asks the worker to stop and returns at once.
     pub fn stop(&self) {
         self.stop.set();
     }
 
-    /// Stops the effect and waits for its threads.
+    /// Stops the worker and waits for its threads.
     pub fn join(mut self) {
         self.stop.set();
         for thread in self.threads.drain(..) {
             if thread.join().is_err() {
-                tracing::error!(effect = self.name, "a thread of the effect panicked");
+                tracing::error!(worker = self.name, "a thread panicked");
             }
         }
     }
 
-    /// Nothing runs yet: see [`Self::spawn`].
+    /// Nothing runs yet: see [`Self::start`] and [`Self::start_on_bus`].
     #[must_use]
     pub fn new(name: &'static str, health: Health) -> Self {
         Self {
@@ -82,7 +86,65 @@ impl Running {
         self.stop.clone()
     }
 
-    /// Adds one thread to the effect.
+    /// Runs a worker on a new thread, and returns what wakes it.
+    ///
+    /// # Errors
+    /// The system gives no thread.
+    pub fn start(&mut self, worker: impl Worker) -> Result<Waker, StartError> {
+        self.run(worker, None)
+    }
+
+    /// Like [`Self::start`], for a worker that gets the current records of `topics` and then their
+    /// frames. Its first step comes when it has caught up.
+    ///
+    /// # Errors
+    /// The bus cannot be followed, or the system gives no thread.
+    pub fn start_on_bus(
+        &mut self,
+        common: &Common,
+        topics: &[&str],
+        worker: impl Worker,
+    ) -> Result<Waker, StartError> {
+        let feed = common.feed(topics, &self.health, &self.stop)?;
+        self.run(worker, Some(feed))
+    }
+
+    /// Like [`Self::start`], for a worker inside the node that reads the store. `blocks` changes
+    /// with each new block. Call it inside an async runtime.
+    ///
+    /// # Errors
+    /// The system gives no thread.
+    pub fn start_on_blocks<T: Send + Sync + 'static>(
+        &mut self,
+        mut blocks: watch::Receiver<T>,
+        worker: impl Worker,
+    ) -> Result<(), StartError> {
+        let (waker, stop) = (self.start(worker)?, self.stop_flag());
+        tokio::spawn(async move {
+            while blocks.changed().await.is_ok() && !stop.is_set() {
+                waker.wake();
+                tokio::time::sleep(BLOCK_GAP_MIN).await;
+            }
+        });
+        Ok(())
+    }
+
+    fn run(&mut self, worker: impl Worker, feed: Option<Feed>) -> Result<Waker, StartError> {
+        let (name, waker) = (self.name, Waker::new(feed.as_ref().map(Feed::waker)));
+        let context = Context {
+            health: self.health(),
+            stop: self.stop_flag(),
+            waker: waker.clone(),
+            is_on_bus: feed.is_some(),
+            runtime: Handle::try_current().ok(),
+        };
+        let on_stop = waker.clone();
+        self.stop.wakes(move || on_stop.wake());
+        self.spawn(move || runner::run(name, worker, feed, &context))?;
+        Ok(waker)
+    }
+
+    /// Adds a plain thread, for code that blocks on a socket, a device or a child process.
     ///
     /// # Errors
     /// The system gives no thread.
@@ -107,6 +169,8 @@ impl Drop for Running {
 pub struct Stop {
     state: Mutex<Stopping>,
     changed: Condvar,
+    /// The same for async code.
+    notify: Notify,
 }
 
 #[derive(Default)]
@@ -124,9 +188,19 @@ impl Stop {
             wake();
         }
         self.changed.notify_all();
+        self.notify.notify_waiters();
     }
 
-    /// Whether the effect shall end.
+    /// Returns once the flag is set.
+    pub(super) async fn stopped(&self) {
+        // Made first, so that a stop between the check and the wait is not missed.
+        let notified = self.notify.notified();
+        if !self.is_set() {
+            notified.await;
+        }
+    }
+
+    /// Whether the worker shall end.
     #[must_use]
     pub fn is_set(&self) -> bool {
         self.lock().stopped
@@ -152,7 +226,7 @@ impl Stop {
         self.wakes(move || waker.wake());
     }
 
-    /// Waits at most `timeout`; true when the effect shall stop.
+    /// Waits at most `timeout`; true when the worker shall stop.
     pub fn wait(&self, timeout: Duration) -> bool {
         let until = Instant::now() + timeout;
         let mut state = self.lock();
@@ -202,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stopped_effect_joins_without_waiting_out_its_timeout() {
+    fn a_stopped_worker_joins_without_waiting_out_its_timeout() {
         let mut running = Running::new("test", Health::default());
         let stop = running.stop_flag();
         running

@@ -1,4 +1,4 @@
-//! The thread between the ledger and the Lightning node.
+//! The worker between the ledger and the Lightning node.
 //!
 //! It keeps nothing. At each turn it compares the two, so that after a crash of either side it
 //! goes on where they stand.
@@ -11,11 +11,13 @@ use std::{
     time::{Duration, Instant},
 };
 
+use dctrl_client::follow::Door;
 use dctrl_client::subscriber::{
-    Common, Health, Running, StartError, Stop,
-    frames::{Feed, Lost},
+    Common,
+    frames::Update,
     outbox::{Ended, Outbox},
 };
+use dctrl_client::worker::{Context, Error, Health, Next, Running, StartError, Worker};
 use dctrl_proto::{
     lightning::{INVOICES_TOPIC, NODES_TOPIC},
     v1::{
@@ -41,7 +43,7 @@ pub enum Kind {
     Lnd(Lnd),
 }
 
-/// How the teller works.
+/// How the worker works.
 pub struct Config {
     /// Which Lightning node.
     pub kind: Kind,
@@ -51,33 +53,29 @@ pub struct Config {
     pub low_sats: u64,
 }
 
-/// Starts the teller, and the Lightning node where that is built in.
+/// Starts the worker, and the Lightning node where that is built in.
 ///
 /// # Errors
 /// The bus cannot be followed, or the system gives no thread.
 pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
-    let health = Health::default();
-    let mut running = Running::new("lightning", health.clone());
-    let stop = running.stop_flag();
-    let feed = common.feed(&[NODES_TOPIC, INVOICES_TOPIC], &health, &stop)?;
-    let (backend, poll): (Box<dyn Backend>, _) = match config.kind {
-        Kind::Lnd(lnd) => (Box::new(lnd), POLL),
+    let mut running = Running::new("lightning", Health::default());
+    let (backend, poll, built_in): (Box<dyn Backend>, _, _) = match config.kind {
+        Kind::Lnd(lnd) => (Box::new(lnd), POLL, None),
         Kind::Ldk(settings) => {
             let client = ldk::Client::new(&settings.folder);
-            let (stop, health, waker) = (stop.clone(), health.clone(), feed.waker());
-            running.spawn(move || ldk::supervise(&settings, &stop, &health, &|| waker.wake()))?;
-            (Box::new(client), AGAIN)
+            (Box::new(client), AGAIN, Some(settings))
         }
     };
-    let teller = Teller {
+    let worker = InvoiceWorker {
         counter: Counter {
             backend,
             secret: common.identity.seed(),
             cluster: common.federation.cluster,
             name: config.name,
         },
-        common,
-        health,
+        door: common.door(),
+        common: common.clone(),
+        health: running.health(),
         low_sats: config.low_sats,
         poll,
         terms: None,
@@ -87,7 +85,11 @@ pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
         measure_at: Instant::now(),
         outbox: Outbox::default(),
     };
-    running.spawn(move || teller.run(feed, &stop))?;
+    let waker = running.start_on_bus(&common, &[NODES_TOPIC, INVOICES_TOPIC], worker)?;
+    if let Some(settings) = built_in {
+        let (stop, health) = (running.stop_flag(), running.health());
+        running.spawn(move || ldk::supervise(&settings, &stop, &health, &|| waker.wake()))?;
+    }
     Ok(running)
 }
 
@@ -97,8 +99,9 @@ enum Subject {
     Liquidity,
 }
 
-struct Teller {
+struct InvoiceWorker {
     common: Common,
+    door: Door,
     counter: Counter,
     health: Health,
     low_sats: u64,
@@ -113,37 +116,29 @@ struct Teller {
     outbox: Outbox<Subject>,
 }
 
-impl Teller {
-    fn run(mut self, mut feed: Feed, stop: &Stop) {
-        let door = self.common.door();
-        let mut rest = AGAIN;
-        while !stop.is_set() {
-            match feed.next(rest) {
-                // All that has come is heard before anything is done.
-                Ok(Some(told)) => {
-                    self.hear(told.into_body().event);
-                    rest = Duration::ZERO;
-                }
-                Ok(None) if feed.is_caught_up() => {
-                    let pause = self.serve(stop);
-                    self.measure();
-                    for (subject, ended) in self.outbox.work((self.common.clock)(), &door) {
-                        if let (Subject::Invoice(id), Ended::Refused(refusal)) = (subject, ended) {
-                            self.refused(id, &refusal);
-                        }
-                    }
-                    rest = self.measure_at.saturating_duration_since(Instant::now());
-                    if !self.invoices.is_empty() || !self.outbox.is_empty() {
-                        rest = rest.min(pause);
-                    }
-                }
-                Ok(None) => rest = AGAIN,
-                Err(Lost) => return,
-            }
-        }
+impl Worker for InvoiceWorker {
+    fn update(&mut self, update: Update) {
+        self.apply(update.into_body().event);
     }
 
-    fn hear(&mut self, event: Option<Event>) {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        let pause = self.serve(context);
+        self.measure();
+        for (subject, ended) in self.outbox.work((self.common.clock)(), &self.door) {
+            if let (Subject::Invoice(id), Ended::Refused(refusal)) = (subject, ended) {
+                self.refused(id, &refusal);
+            }
+        }
+        let mut wait = self.measure_at.saturating_duration_since(Instant::now());
+        if !self.invoices.is_empty() || !self.outbox.is_empty() {
+            wait = wait.min(pause);
+        }
+        Ok(Next::After(wait))
+    }
+}
+
+impl InvoiceWorker {
+    fn apply(&mut self, event: Option<Event>) {
         let is_own = |seat| Some(seat) == (self.common.seat)();
         match event {
             Some(Event::LightningNode(changed)) => {
@@ -175,7 +170,7 @@ impl Teller {
 
     /// Does what invoices need, unless a report is on its way; returns when to go on. Those that
     /// only wait come last and take turns, so that a slow node keeps no buyer waiting for them.
-    fn serve(&mut self, stop: &Stop) -> Duration {
+    fn serve(&mut self, context: &Context) -> Duration {
         let (mut trouble, mut pause, since) = (None, self.poll, Instant::now());
         let is_urgent = |it: &LightningInvoice| {
             matches!(
@@ -186,7 +181,7 @@ impl Teller {
         let mut all: Vec<_> = self.invoices.iter().collect();
         all.sort_by_key(|(id, invoice)| (!is_urgent(invoice), **id <= self.looked_at));
         let mut has_looked = false;
-        for (id, invoice) in all.into_iter().take_while(|_| !stop.is_set()) {
+        for (id, invoice) in all.into_iter().take_while(|_| context.keep_going()) {
             if !is_urgent(invoice) {
                 if std::mem::replace(&mut has_looked, true) && since.elapsed() > POLL {
                     pause = Duration::ZERO;
