@@ -14,7 +14,9 @@ use std::{
 };
 
 use dctrl_host::settings::{Detours, Key, Kind, SettingsError};
-use dctrl_workers::{biller::Biller, mail::MailConfig, webhook::Courier};
+use dctrl_workers::{
+    biller::Biller, email::MailConfig, partners::Partners, webhook::WebhookClient,
+};
 use serde::Deserialize;
 
 use chain::KEYS as CHAIN;
@@ -32,7 +34,7 @@ pub use web::Web;
 
 pub use dctrl_engine::side_chains::ChainsConfig;
 
-pub use crate::{frames::Frames, partners::Partners};
+pub use crate::frames::Frames;
 
 /// Prefix of environment variables that override the file.
 pub const ENV_PREFIX: &str = "DCTRL_NODE";
@@ -70,7 +72,7 @@ pub struct Config {
     /// Further chains.
     pub chains: ChainsConfig,
     /// Where webhooks may go.
-    pub webhooks: Courier,
+    pub webhooks: WebhookClient,
     /// Containers and micro-VMs.
     pub addons: Addons,
     /// The bytes of files.

@@ -2,21 +2,17 @@
 
 use std::{io, path::PathBuf, sync::Arc};
 
-use dctrl_api::{Gateway, NodeClient, Service};
+use dctrl_api::{Gateway, Service};
 use dctrl_auth::Identity;
 use dctrl_engine::{rpc::ReadPiece, space::Space};
 use dctrl_hosting::{
-    Hosting, PIECE_BYTES, Parts,
-    blobs::Shelf,
-    database,
-    jobs::{addons, off_chain, replication},
-    metrics,
+    Hosting, PIECE_BYTES, Parts, blobs::Shelf, database, jobs::replication, metrics,
     runtimes::Runtimes,
 };
 use dctrl_http::{HttpError, Place};
 use dctrl_telemetry::{Journal, Retention, Sink, SinkError};
 use thiserror::Error;
-use tokio::{sync::watch, task::JoinSet};
+use tokio::sync::watch;
 
 use crate::{config::Config, pages::Open};
 
@@ -38,7 +34,6 @@ pub enum HostingError {
 pub(crate) struct Working {
     pub(crate) hosting: Arc<Hosting>,
     sink: Option<Sink>,
-    tasks: JoinSet<()>,
 }
 
 pub(crate) fn check(config: &Config) -> Result<(), HostingError> {
@@ -110,22 +105,7 @@ pub(crate) fn start(
             owner,
         ),
     });
-    let client = Arc::new(NodeClient::new(gateway.clone(), Arc::clone(identity)));
-    let mut tasks = JoinSet::new();
-    tasks.spawn(replication::keep(Arc::clone(&client), Arc::clone(&hosting)));
-    tasks.spawn(addons::tend(
-        Arc::clone(&client),
-        Arc::clone(&hosting),
-        config.addons.sites.clone(),
-    ));
-    if config.webhooks.send {
-        tasks.spawn(off_chain::run(client, config.webhooks.clone()));
-    }
-    Ok(Working {
-        hosting,
-        sink,
-        tasks,
-    })
+    Ok(Working { hosting, sink })
 }
 
 impl Working {
@@ -147,8 +127,7 @@ impl Working {
     }
 
     /// Containers go on without the node.
-    pub(crate) async fn stop(mut self) {
-        self.tasks.shutdown().await;
+    pub(crate) async fn stop(self) {
         let sink = async {
             if let Some(sink) = self.sink {
                 sink.stop().await;

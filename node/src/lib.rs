@@ -11,15 +11,12 @@ pub mod config;
 mod control;
 pub mod crash;
 pub mod db;
-mod effects;
 pub mod exit;
 mod frames;
 mod hosting;
 pub mod lightning;
 pub mod log_folder;
-mod office;
 mod pages;
-mod partners;
 mod play_money;
 mod previous;
 pub mod read_only;
@@ -27,10 +24,10 @@ mod run;
 mod signals;
 pub mod vault;
 pub mod void;
-mod webhooks;
+mod workers;
 
-pub use effects::{EffectKind, run_effect};
 pub use run::{RunError, check, fill_bulk, run, run_filled, vouch};
+pub use workers::on_bus::{WorkerKind, run_worker};
 
 /// Ends at SIGTERM or Ctrl-C; a second one ends the process at once.
 pub async fn shutdown() {

@@ -12,7 +12,7 @@ use dctrl_bench_node::{fill::Fill, opaque};
 use dctrl_engine::{crash_report::CrashReport, stopping::UNSTOPPED};
 use dctrl_host::process::{log_through, write_manual};
 use dctrl_node::{
-    RunError, backup, config, db, exit, fill_bulk, lightning, run, run_effect, run_filled,
+    RunError, backup, config, db, exit, fill_bulk, lightning, run, run_filled, run_worker,
     shutdown, vault::command::VaultCommand,
 };
 use dctrl_telemetry::{Journal, Redacting};
@@ -239,7 +239,7 @@ enum EffectName {
     Log,
 }
 
-impl From<EffectName> for dctrl_node::EffectKind {
+impl From<EffectName> for dctrl_node::WorkerKind {
     fn from(name: EffectName) -> Self {
         match name {
             EffectName::Chain => Self::Chain,
@@ -376,7 +376,7 @@ async fn perform(command: Command) -> anyhow::Result<()> {
         Command::Manual { share } => write_manual(Arguments::command(), &share)?,
         Command::Settings => print!("{}", dctrl_host::settings::document(config::SCHEMA)),
         Command::Effect { effect, config } => {
-            ended(run_effect(effect.into(), config::load(&config)?, shutdown()).await)?;
+            ended(run_worker(effect.into(), config::load(&config)?, shutdown()).await)?;
         }
         Command::VerifyLog { dir } => verify_log(&dir)?,
         Command::Opaque(arguments) => opaque::run(arguments.config(), shutdown()).await?,

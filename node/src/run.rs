@@ -10,6 +10,7 @@ use std::{
 use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, ServeError, TlsFiles};
 use dctrl_auth::{Identity, KeyFileError};
 use dctrl_bench_node::fill::{Fill, NodeFiles, fill};
+use dctrl_client::worker::Health;
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};
 use dctrl_engine::{
     admission::Admission,
@@ -42,13 +43,15 @@ use tokio::sync::watch;
 
 use crate::{
     config::{Config, Readers},
-    effects::{self, Effects, EffectsError},
     frames::{self, FramesError},
     hosting::{self, HostingError},
-    office::Office,
     pages::{Pages, PagesError},
     previous,
-    vault::{self, VaultError},
+    vault::{self, StartedVault, VaultError},
+    workers::{
+        on_blocks,
+        on_bus::{self, BusWorkers, WorkersError},
+    },
 };
 
 /// Why the node did not start, or ended by itself.
@@ -93,9 +96,9 @@ pub enum RunError {
     /// The vault or the mail.
     #[error(transparent)]
     Vault(#[from] VaultError),
-    /// A notifier.
+    /// A worker.
     #[error(transparent)]
-    Effects(#[from] EffectsError),
+    Workers(#[from] WorkersError),
     /// These were asked to stop and did not in their time. All that was
     /// acknowledged is on disk.
     #[error(
@@ -189,8 +192,8 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     let identity = Identity::load(&config.key)?;
     let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
     dctrl_ledger::genesis(&membership.genesis).map_err(BootError::Genesis)?;
-    config.price.sources().map_err(EffectsError::from)?;
-    crate::lightning::kind(config, &membership.genesis.network).map_err(EffectsError::from)?;
+    config.price.sources().map_err(WorkersError::from)?;
+    crate::lightning::kind(config, &membership.genesis.network).map_err(WorkersError::from)?;
     Pages::new(config)?;
     frames::place(config)?;
     hosting::check(config)?;
@@ -240,8 +243,10 @@ struct Rooms {
     api: ApiConfig,
     pages: Option<Pages>,
     frames: Option<Place>,
-    office: Option<Office>,
-    effects: Effects,
+    vault: Option<StartedVault>,
+    /// The alerts of all workers that are not on the bus.
+    health: Health,
+    bus_workers: BusWorkers,
     bus: Arc<Bus>,
     engine: Engine,
     renewal: Renewal,
@@ -305,7 +310,7 @@ impl Node {
             self.chains.clone(),
         );
         let bus = Arc::new(self.start_bus(&zap, door)?);
-        let effects = effects::start(
+        let bus_workers = on_bus::start(
             &self.config,
             &self.membership,
             &self.identity,
@@ -318,8 +323,8 @@ impl Node {
             signatures,
             publisher: Publisher::start(bus.clone(), self.store.clone(), final_height)?,
             progress: progress_sender,
-            next_deadline: effects.deadline_setter(),
-            new_roster: effects.roster_setter(),
+            next_deadline: bus_workers.deadline_setter(),
+            new_roster: bus_workers.roster_setter(),
             machines,
             admission: admission.clone(),
             detours: self.config.net.dial.clone(),
@@ -329,16 +334,18 @@ impl Node {
         let handle = engine.handle();
         let renewal = self.renewal(handle.clone());
         let engine = engine.start(network, ledger, Meters::default(), self.keeping()?)?;
-        let mut gateway = self.gateway(&admission, progress, summary, roster, &effects, handle);
+        let mut gateway = self.gateway(&admission, progress, summary, roster, &bus_workers, handle);
+        let health = on_blocks::health(&mut gateway);
         Ok(Rooms {
             shelf,
             admission,
-            office: vault::start(&self.config, &self.identity, &mut gateway)?,
+            vault: vault::start(&self.config, &mut gateway, &health)?,
+            health,
             gateway,
             api: self.api_config(),
             pages: Pages::new(&self.config)?,
             frames: frames::place(&self.config)?,
-            effects,
+            bus_workers,
             bus,
             engine,
             renewal,
@@ -464,7 +471,7 @@ impl Node {
         progress: watch::Receiver<Progress>,
         summary: Arc<Mutex<Summary>>,
         roster: Arc<Mutex<Roster>>,
-        effects: &Effects,
+        bus_workers: &BusWorkers,
         pipeline: PipelineHandle,
     ) -> Gateway {
         let admission = admission.clone();
@@ -472,9 +479,9 @@ impl Node {
             summary,
             roster,
             me: PublicKey(self.identity.public_key()),
-            alerts: effects.alerts(),
-            chain: effects.chain(),
-            actors: effects.lags(),
+            alerts: bus_workers.alerts(),
+            chain: bus_workers.chain(),
+            actors: bus_workers.lags(),
             space: self.disk_space.space(),
             crash: CrashReport::in_folder(&self.config.log.dir),
             damage: self.damage.clone(),
@@ -494,7 +501,7 @@ impl Node {
                 Arc::new(move |id| admission.holds(id))
             },
             submit: Arc::new(move |action| admission.submit(action)),
-            expire: effects.deadline_wish(),
+            expire: bus_workers.deadline_wish(),
             progress,
             live: Arc::new(move || views.read()),
             window: Arc::new(move |events_max| pipeline.window(events_max)),

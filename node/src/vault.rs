@@ -1,4 +1,4 @@
-//! The node's vault, between the ledger and the mail.
+//! Starts the node's vault, and connects it to the ledger and to the email workers.
 
 pub(crate) mod ask;
 pub mod command;
@@ -6,21 +6,20 @@ pub mod command;
 use std::{io, sync::Arc};
 
 use dctrl_api::Gateway;
-use dctrl_auth::Identity;
-use dctrl_client::worker::Health;
+use dctrl_client::worker::{Health, StartError};
 use dctrl_engine::admission::wall_clock_ms;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};
 use dctrl_vault::{
     Keeper, Kept, Secret, Vault,
-    sign_in::{Letter, Outside},
+    sign_in::{AccountEmail, Outside},
 };
 use dctrl_workers::biller::BillerError;
-use dctrl_workers::mail::{self, Mail, MailError, Mailer, Server};
+use dctrl_workers::email::{self, AccountMailer, MailError, Server};
 use thiserror::Error;
 use tokio::runtime::Handle;
 
-use crate::{config::Config, office::Office};
+use crate::config::Config;
 
 /// Why the settings make no vault.
 #[derive(Debug, Error)]
@@ -37,6 +36,21 @@ pub enum VaultError {
     /// The system.
     #[error("the vault has no thread: {0}")]
     Thread(#[from] io::Error),
+    /// The worker for emails about signing in.
+    #[error(transparent)]
+    Mailer(#[from] StartError),
+}
+
+/// What workers need of a vault that has started.
+pub(crate) struct StartedVault {
+    pub(crate) vault: Keeper,
+    pub(crate) mail_server: Option<Server>,
+}
+
+/// The address of this node's pages, for links in emails.
+pub(crate) fn pages_url(config: &Config) -> String {
+    let url = config.web.url.as_deref().unwrap_or_default();
+    url.trim().trim_end_matches('/').to_owned()
 }
 
 /// Checks the settings, and gives the mail server if there is one.
@@ -74,11 +88,10 @@ pub(crate) fn check(config: &Config) -> Result<Option<Server>, VaultError> {
 /// machine from selling.
 pub(crate) fn start(
     config: &Config,
-    identity: &Arc<Identity>,
     gateway: &mut Gateway,
-) -> Result<Option<Office>, VaultError> {
-    let server = check(config)?;
-    let mailer = server.clone().map(Mailer::start).transpose()?;
+    health: &Health,
+) -> Result<Option<StartedVault>, VaultError> {
+    let mail_server = check(config)?;
     let Some(files) = config.vault.files() else {
         return Ok(None);
     };
@@ -92,43 +105,34 @@ pub(crate) fn start(
     {
         tracing::error!(%refusal, "the vault stays sealed");
     }
+    let name = gateway.facts.genesis.name.clone();
+    let mailer = |server| AccountMailer::start(server, name, pages_url(config), health.clone());
     let around = Around {
         gateway: gateway.clone(),
-        mailer: mailer.clone(),
-        url: config.web.url.clone().unwrap_or_default(),
+        mailer: mail_server.clone().map(mailer).transpose()?,
     };
     let keeper = Keeper::start(Kept::new(vault, around))?;
-    let (asked, health) = (keeper.clone(), Health::default());
+    let asked = keeper.clone();
     gateway.details = Some(Arc::new(move |who, persons| {
         Handle::current().block_on(
             asked.ask(move |kept, now| kept.vault.unsealed()?.details(&who, &persons, now)),
         )
     }));
-    let office = Office::new(
-        config,
-        gateway.clone(),
-        Arc::clone(identity),
-        keeper.clone(),
-        server,
-        health.clone(),
-    );
     let (live, asked) = (Arc::clone(&gateway.live), keeper.clone());
     gateway.live = Arc::new(move || {
         let mut status = live();
         status.alerts.extend(asked.trouble());
-        status.alerts.extend(health.troubles());
-        status
-            .alerts
-            .extend(mailer.as_ref().and_then(Mailer::trouble));
         status
     });
-    Ok(Some(office))
+    Ok(Some(StartedVault {
+        vault: keeper,
+        mail_server,
+    }))
 }
 
 struct Around {
     gateway: Gateway,
-    mailer: Option<Mailer>,
-    url: String,
+    mailer: Option<AccountMailer>,
 }
 
 impl Outside for Around {
@@ -164,7 +168,7 @@ impl Outside for Around {
 
     fn check_address(&self, address: &str) -> Result<(), Refusal> {
         let message = match &self.mailer {
-            Some(_) if mail::is_address(address) => return Ok(()),
+            Some(_) if email::is_address(address) => return Ok(()),
             Some(_) => "This takes a mail address, such as bob@example.org.",
             None => "This node sends no mail.",
         };
@@ -176,20 +180,10 @@ impl Outside for Around {
         ))
     }
 
-    fn mail(&self, letter: Letter, password: Option<Secret>) {
+    fn mail(&self, email: AccountEmail, password: Option<Secret>) {
         let Some(mailer) = &self.mailer else {
             return tracing::warn!("a member expects a mail, but the settings have no `mail.host`");
         };
-        mailer.send(&Mail {
-            to: &letter.to,
-            subject: &format!("{}: {}", self.gateway.facts.genesis.name, letter.subject),
-            text: letter.text.expose(),
-            is_urgent: letter.is_urgent,
-            password: password.as_ref().map(Secret::expose),
-        });
-    }
-
-    fn url(&self) -> String {
-        self.url.trim().trim_end_matches('/').to_owned()
+        mailer.send(&email, password.as_ref());
     }
 }

@@ -2,7 +2,7 @@
 //! own, so that the main one waits for none of them.
 
 mod engine;
-mod tend;
+mod worker;
 
 use std::{
     collections::BTreeMap,
@@ -20,7 +20,7 @@ use serde::Deserialize;
 use crate::{admission::wall_clock_ms, pipeline::PipelineHandle};
 
 pub use engine::Founder;
-pub use tend::Tending;
+pub use worker::SideChainWorker;
 
 /// The keys of `[chains]`.
 #[derive(Debug, Clone, Deserialize)]

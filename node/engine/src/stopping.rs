@@ -5,7 +5,7 @@
 //! 2. *In flight*: what was taken gets its order, its certificate and with that
 //!    its answer, where the federation gives them within [`IN_FLIGHT`].
 //! 3. *API*: calls that wait end, connections close.
-//! 4. *Followers*: each effect notes its place and ends.
+//! 4. *Followers*: each worker on the bus notes its place and ends.
 //! 5. *Pipeline*: all that was performed is made durable, the network is left.
 //! 6. *Bus and door*.
 //!
@@ -16,6 +16,7 @@
 use std::time::{Duration, Instant};
 
 use dctrl_api::Progress;
+use dctrl_client::worker::Running;
 use tokio::sync::watch;
 
 use crate::admission::Admission;
@@ -69,6 +70,14 @@ impl Shutdown {
             self.late.push(actor.to_owned());
         }
         acknowledged
+    }
+
+    /// Asks all these workers to stop at once, then waits for each.
+    pub async fn stop_workers(&mut self, workers: Vec<Running>) {
+        workers.iter().for_each(Running::stop);
+        for worker in workers {
+            self.ask(worker.name(), ACTOR, move || worker.join()).await;
+        }
     }
 
     /// Those who did not stop in their time.

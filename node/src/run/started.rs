@@ -2,37 +2,34 @@
 
 use std::{future::Future, time::Duration};
 
-use dctrl_api::{Api, NodeClient};
+use dctrl_api::Api;
+use dctrl_client::worker::Running;
 use dctrl_engine::{
     engine::EngineError,
     hint,
     pipeline::PipelineError,
     scrub,
-    side_chains::Tending,
     stopping::{self, Shutdown},
 };
 use dctrl_host::process::Watchdog;
 use dctrl_ledger::query;
 use dctrl_proto::rules::NEWEST;
+use dctrl_vault::Keeper;
 use tokio::{sync::oneshot, task::JoinHandle};
 
 use super::{Rooms, RunError};
-use crate::{
-    control, frames, hosting,
-    office::{self, Office},
-    pages, partners, webhooks,
-};
+use crate::{control, frames, hosting, pages, workers::on_blocks::Starter};
 
 /// A node at work.
 pub(super) struct Started {
     pub(super) rooms: Rooms,
     pub(super) stop_api: oneshot::Sender<()>,
     pub(super) api: Api,
-    pub(super) office: Option<office::Working>,
+    pub(super) jobs: Vec<Running>,
     pub(super) listeners: Vec<pages::Open>,
-    pub(super) webhooks: Option<webhooks::Sending>,
+    pub(super) partner_calls: Option<Running>,
     pub(super) hosting: hosting::Working,
-    pub(super) chains: Option<Tending>,
+    pub(super) chains: Option<Running>,
     pub(super) hints: JoinHandle<()>,
     pub(super) renewal: JoinHandle<()>,
     pub(super) disk_space: JoinHandle<()>,
@@ -41,27 +38,30 @@ pub(super) struct Started {
 }
 
 impl Rooms {
-    /// For TLS frames and for partners, where the settings have them.
-    fn listeners(&self, client: NodeClient) -> Result<Vec<pages::Open>, RunError> {
-        let frames = self
-            .frames
-            .as_ref()
-            .map(|place| frames::open(place, self.gateway.clone()));
-        let partners = self
-            .config
-            .partners
-            .listen
-            .map(|listen| partners::open(listen, client).map_err(RunError::Partners));
-        Ok(frames
-            .transpose()?
-            .into_iter()
-            .chain(partners.transpose()?)
-            .collect())
+    /// For pages and for TLS frames, if the settings have them.
+    async fn listeners(
+        &mut self,
+        working: &hosting::Working,
+        keeper: Option<Keeper>,
+    ) -> Result<Vec<pages::Open>, RunError> {
+        let mut all = Vec::new();
+        if let Some(pages) = self.pages.take() {
+            let (identity, hosting) = (self.renewal.identity.clone(), working.hosting.clone());
+            all.push(
+                pages
+                    .open(self.gateway.clone(), identity, keeper, hosting)
+                    .await?,
+            );
+        }
+        if let Some(place) = &self.frames {
+            all.push(frames::open(place, self.gateway.clone())?);
+        }
+        Ok(all)
     }
 
     /// Opens the API, the last room.
     pub(super) async fn serve(mut self) -> Result<Started, RunError> {
-        let keeper = self.office.as_ref().map(|office| office.vault.clone());
+        let keeper = self.vault.as_ref().map(|started| started.vault.clone());
         let (stop_api, stopped) = oneshot::channel();
         let stopped = async {
             // A dropped sender asks for the same.
@@ -84,30 +84,29 @@ impl Rooms {
         );
         let api = dctrl_api::serve_beside(routes, self.api.clone(), self.gateway.clone(), stopped)
             .await?;
-        let pages = match self.pages.take() {
-            Some(pages) => Some(
-                pages
-                    .open(
-                        self.gateway.clone(),
-                        identity.clone(),
-                        keeper.clone(),
-                        working.hosting.clone(),
-                    )
-                    .await?,
-            ),
-            None => None,
+        let mut listeners = self.listeners(&working, keeper.clone()).await?;
+        let starter = Starter {
+            config: &self.config,
+            gateway: &self.gateway,
+            identity: &identity,
+            health: &self.health,
         };
-        let client = || NodeClient::new(self.gateway.clone(), identity.clone());
-        let others = self.listeners(client())?;
-        let courier = self.config.webhooks.clone();
+        let partners = self
+            .config
+            .partners
+            .listen
+            .map(|listen| starter.partners(listen));
+        let (partners, partner_calls) = partners.transpose()?.unzip();
+        listeners.extend(partners.into_iter().chain(metrics));
+        let chains = self
+            .founder
+            .take()
+            .map(|founder| starter.side_chains(self.chains.clone(), founder));
         let progress = self.gateway.progress.clone();
         Ok(Started {
-            office: self.office.take().map(Office::start),
-            webhooks: courier.send.then(|| webhooks::start(client(), courier)),
-            chains: self
-                .founder
-                .take()
-                .map(|founder| Tending::start(self.chains.clone(), founder, client())),
+            jobs: starter.jobs(self.vault.as_ref(), &working.hosting)?,
+            partner_calls,
+            chains: chains.transpose()?,
             hosting: working,
             hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
@@ -121,7 +120,7 @@ impl Rooms {
             rooms: self,
             stop_api,
             api,
-            listeners: pages.into_iter().chain(others).chain(metrics).collect(),
+            listeners,
         })
     }
 }
@@ -159,20 +158,13 @@ impl Started {
     /// The phases of [`stopping`].
     pub(super) async fn stop(self) -> Result<(), RunError> {
         let mut shutdown = Shutdown::default();
-        if let Some(office) = self.office {
-            office.stop().await;
-        }
-        if let Some(webhooks) = self.webhooks {
-            webhooks.stop().await;
-        }
+        shutdown.stop_workers(self.jobs).await;
         self.hosting.stop().await;
-        if let Some(chains) = self.chains {
-            chains.stop().await;
-        }
+        shutdown.stop_workers(Vec::from_iter(self.chains)).await;
         let Rooms {
             gateway,
             admission,
-            effects,
+            bus_workers,
             bus,
             engine,
             ..
@@ -186,6 +178,9 @@ impl Started {
         }
         // The receiver is gone only when the API has ended.
         let _ = self.stop_api.send(());
+        shutdown
+            .stop_workers(Vec::from_iter(self.partner_calls))
+            .await;
         for listener in self.listeners {
             listener.stop(&mut shutdown).await;
         }
@@ -195,7 +190,7 @@ impl Started {
         self.disk_space.abort();
         self.scrub.abort();
         self.control.abort();
-        effects.stop(&mut shutdown).await;
+        bus_workers.stop(&mut shutdown).await;
         let stop = move || engine.stop();
         let engine = shutdown.ask("pipeline", stopping::ACTOR, stop).await;
         shutdown

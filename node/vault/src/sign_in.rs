@@ -4,9 +4,9 @@
 //! own with limits (`enrol`). Who shows both factors (`password`, `factor`) gets a session: tokens
 //! of that key, and its signature under what they ask for (`session`).
 
+mod email;
 mod enrol;
 mod factor;
-mod letters;
 mod password;
 mod session;
 
@@ -18,8 +18,8 @@ use dctrl_proto::v1::{Refusal, RefusalCode::Unauth, SignedAction};
 use serde::{Deserialize, Serialize};
 
 use crate::{Secret, Unsealed};
+pub use email::{AccountEmail, EmailReason, MAIL_PASSWORD_PATH};
 pub use enrol::{Application, Step};
-pub use letters::Letter;
 pub use password::Challenge;
 pub use session::{Overview, SESSION_LIFE, SessionView, Tokens, Unsigned};
 
@@ -49,9 +49,7 @@ pub trait Outside: Send {
     /// Why not.
     fn check_address(&self, address: &str) -> Result<(), Refusal>;
     /// Sends a mail without waiting for it, with the mail server's password if there is one.
-    fn mail(&self, letter: Letter, password: Option<Secret>);
-    /// The URL of this node's pages, for links in mails.
-    fn url(&self) -> String;
+    fn mail(&self, email: AccountEmail, password: Option<Secret>);
 }
 
 /// Something that happened to an account.

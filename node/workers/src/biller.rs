@@ -1,6 +1,8 @@
 //! Ask an outside biller to collect an invoice. Only its plain word counts: an error, a timeout
 //! and an answer that is not understood are all silence.
 
+mod worker;
+
 use std::net::IpAddr;
 use std::time::Duration;
 
@@ -10,7 +12,9 @@ use serde_json::json;
 use thiserror::Error;
 use ureq::http::Uri;
 
-const PATIENCE: Duration = Duration::from_secs(20);
+pub use worker::BillingWorker;
+
+const TIMEOUT: Duration = Duration::from_secs(20);
 const ANSWER_BYTES_MAX: u64 = 64 << 10;
 
 /// Whom the node asks, and for which clubs.
@@ -80,7 +84,7 @@ impl Biller {
         token: Option<&str>,
     ) -> Result<Answer, BillerError> {
         let config = ureq::Agent::config_builder()
-            .timeout_global(Some(PATIENCE))
+            .timeout_global(Some(TIMEOUT))
             .http_status_as_error(false);
         let agent = config.max_redirects(0).proxy(None).build().new_agent();
         let key = format!("{}.{}", hex::encode(&cluster[..8]), invoice.id);

@@ -1,32 +1,26 @@
-//! Tell the world and do what the ledger ordered.
+//! A node's background work. Each job is a [`Worker`](dctrl_client::worker::Worker); the README
+//! lists them and says how to add one.
 //!
-//! Every effect is an ordinary subscriber of the bus: see `dctrl_client::subscriber`, whose
-//! `start(Common, config) -> Running` each of them has:
-//!
-//! - [`price`]: watches exchanges for rates,
-//! - [`machine`]: turns what machines say into alerts,
-//! - [`event_logger`]: keeps a hash-chained copy of everything,
-//! - [`deadlines`]: asks for a block when a deadline of the ledger has passed.
-//!
-//! [`mail`], [`biller`] and [`webhook`] follow nothing: they send what they are handed.
-//!
-//! Bitcoin has a crate of its own, `dctrl_bitcoin`. Times are milliseconds since the
-//! Unix epoch, prices are hundredths of the currency for one bitcoin; there are no
-//! floats.
-//!
-//! Deliberately absent: any decision about money or machines. An effect
-//! reports what it sees; the ledger counts the votes.
+//! Times are milliseconds since the Unix epoch, and prices are hundredths of the currency for one
+//! bitcoin. Workers decide nothing about money or machines: they do what the ledger ordered, and
+//! report what they see.
 
 pub mod biller;
+pub mod custody;
 pub mod deadlines;
+pub mod email;
 pub mod event_logger;
 pub mod machine;
-pub mod mail;
+pub mod partners;
 pub mod price;
 pub mod webhook;
 
 mod crash;
+mod secrets;
 mod start;
 
 pub use crash::CRASH_POINTS;
 pub use start::StartError;
+
+/// How long an email or a webhook event that is on its way may delay a stop, to be reported.
+const STOP_GRACE: std::time::Duration = std::time::Duration::from_secs(2);

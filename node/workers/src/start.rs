@@ -1,12 +1,12 @@
-//! Why an effect does not start.
+//! Why a worker does not start.
 
-/// Why an effect did not start. All of these are the operator's to mend.
+/// Why a worker did not start. All of these are the operator's to mend.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
     /// It cannot take part in the federation.
     #[error(transparent)]
     Subscriber(#[from] dctrl_client::worker::StartError),
-    /// A file of the effect cannot be used.
+    /// A file of the worker cannot be used.
     #[error("{path}: {source}")]
     File {
         /// The file or folder.

@@ -1,9 +1,12 @@
-//! One try to hand an event to a webhook's receiver, after Standard Webhooks.
+//! Delivers events to webhooks, following the Standard Webhooks specification. [`WebhookSender`]
+//! decides what is due, and [`WebhookClient`] makes the requests.
 //!
 //! The URL comes from an operator of some site, and the network is that of this node's operator.
 //! So a node goes only to public addresses and only by TLS, unless its own settings say otherwise.
 
+mod delivery;
 mod public;
+mod sender;
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -13,13 +16,14 @@ use serde_json::json;
 use ureq::{Agent, Error, http::Uri, unversioned::transport::DefaultConnector};
 
 use public::OnlyPublic;
+pub use sender::WebhookSender;
 
 /// For the whole of one try.
-pub const PATIENCE: Duration = Duration::from_secs(15);
+pub const TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The keys of `[webhooks]`.
 #[derive(Clone, Debug, Deserialize)]
-pub struct Courier {
+pub struct WebhookClient {
     /// Whether this node sends any.
     pub send: bool,
     /// `HOST:PORT` of receivers that may be in the own network, and without TLS.
@@ -67,7 +71,7 @@ impl Message {
     }
 }
 
-impl Courier {
+impl WebhookClient {
     /// Posts it once, and follows no redirect. `sign` is given the time of this try.
     ///
     /// # Errors
@@ -134,7 +138,7 @@ impl Courier {
         let port = url.port_u16().unwrap_or(if is_tls { 443 } else { 80 });
         let place = format!("{}:{port}", url.host().unwrap_or_default());
         let config = Agent::config_builder()
-            .timeout_global(Some(PATIENCE))
+            .timeout_global(Some(TIMEOUT))
             .http_status_as_error(false)
             .max_redirects(0)
             .proxy(None)
@@ -188,7 +192,7 @@ mod tests {
             id: "msg_1".into(),
             body: "{}".into(),
         };
-        Courier {
+        WebhookClient {
             send: true,
             private: private.to_vec(),
         }

@@ -13,6 +13,5 @@ pub mod components;
 pub mod csv;
 pub mod features;
 pub mod format;
-pub mod letter;
 pub mod parse;
 pub mod terminal;

@@ -3,41 +3,76 @@
 use std::{path::PathBuf, sync::Arc, time::Duration};
 
 use dctrl_api::NodeClient;
+use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query;
 use dctrl_proto::v1::{Addon, AddonHealth, AddonReport, Release, TimeTick, manifest};
-use tokio::time::sleep;
 
 use crate::{
     Hosting,
     runtimes::{Cage, Condition, Health, Spec},
 };
 
-const PAUSE: Duration = Duration::from_millis(500);
+/// How often the add-ons are checked while there are any.
+const CHECK_EVERY: Duration = Duration::from_millis(500);
 /// After a tick that was not ordered.
-const PAUSE_LONG: Duration = Duration::from_secs(2);
+const TICK_RETRY: Duration = Duration::from_secs(2);
 const LAST_LINES: u32 = 20;
 const WORDS_BYTES_MAX: usize = 200;
 
 type Word = (AddonHealth, String);
 
-/// Runs the add-ons of these sites that name this node, and reports their status.
-pub async fn tend(client: Arc<NodeClient>, hosting: Arc<Hosting>, sites: Vec<String>) {
-    let (runtimes, mut progress) = (
-        &hosting.parts.runtimes,
-        client.service.gateway().progress.clone(),
-    );
-    // A node that catches up would start what was removed long ago. Its own tick shows that it has.
-    while !sites.is_empty() && client.act(&TimeTick {}).await.is_err() {
-        sleep(PAUSE_LONG).await;
+/// The worker that runs this node's add-ons. New blocks wake it.
+pub struct AddonWorker {
+    client: NodeClient,
+    hosting: Arc<Hosting>,
+    sites: Vec<String>,
+    is_caught_up: bool,
+    /// What the runtimes were last asked to run.
+    wanted: Option<Vec<Spec>>,
+}
+
+impl Worker for AddonWorker {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        context.block_on(async {
+            // A node that is catching up would start what was removed long ago. Once its own tick
+            // is ordered, it has caught up.
+            if !self.is_caught_up && self.client.act(&TimeTick {}).await.is_err() {
+                return Ok(Next::Pause(TICK_RETRY));
+            }
+            self.is_caught_up = true;
+            let own = self.client.read(query::addons_of).await;
+            for report in self.reconcile(&own) {
+                self.submit(report).await;
+            }
+            Ok(if own.is_empty() {
+                Next::Idle
+            } else {
+                Next::After(CHECK_EVERY)
+            })
+        })
     }
-    let mut wanted: Option<Vec<Spec>> = None;
-    loop {
-        progress.mark_unchanged();
-        let own = client.read(query::addons_of).await;
-        let (mut specs, mut words) = (Vec::new(), Vec::new());
+}
+
+impl AddonWorker {
+    /// Only add-ons of these `sites` are run.
+    #[must_use]
+    pub fn new(client: NodeClient, hosting: Arc<Hosting>, sites: Vec<String>) -> Self {
+        Self {
+            client,
+            hosting,
+            is_caught_up: sites.is_empty(),
+            sites,
+            wanted: None,
+        }
+    }
+
+    /// Has the runtimes run what the ledger wants, and returns what the ledger does not know yet.
+    fn reconcile(&mut self, own: &[(Addon, Release)]) -> Vec<AddonReport> {
+        let runtimes = &self.hosting.parts.runtimes;
+        let (mut specs, mut reports) = (Vec::new(), Vec::new());
         let conditions = runtimes.conditions();
-        for (addon, release) in &own {
-            let word = match spec(&hosting, &sites, addon, release) {
+        for (addon, release) in own {
+            let word = match spec(&self.hosting, &self.sites, addon, release) {
                 Ok(spec) => {
                     let condition = conditions
                         .get(&spec.name)
@@ -48,7 +83,7 @@ pub async fn tend(client: Arc<NodeClient>, hosting: Arc<Hosting>, sites: Vec<Str
                 Err(word) => {
                     // What it had runs on until the files are here.
                     let name = format!("{}/{}", addon.site_id, addon.id);
-                    let before = wanted.iter().flatten().find(|one| one.name == name);
+                    let before = self.wanted.iter().flatten().find(|one| one.name == name);
                     specs.extend(
                         before
                             .filter(|_| word.0 == AddonHealth::Unavailable)
@@ -57,37 +92,38 @@ pub async fn tend(client: Arc<NodeClient>, hosting: Arc<Hosting>, sites: Vec<Str
                     Some(word)
                 }
             };
-            words.extend(
+            reports.extend(
                 word.filter(|(health, _)| *health != addon.health())
                     .map(|word| report(addon, word)),
             );
         }
-        if wanted.as_ref() != Some(&specs) {
+        if self.wanted.as_ref() != Some(&specs) {
             runtimes.want(specs.clone());
-            wanted = Some(specs);
+            self.wanted = Some(specs);
         }
-        for report in words {
-            tracing::info!(site = report.site_id, addon = report.id, health = ?report.health(), report.words, "an add-on fares otherwise");
-            if report.health() == AddonHealth::Failing {
-                // Its own log is gone when it is rolled back.
-                let name = format!("{}/{}", report.site_id, report.id);
-                for line in runtimes
-                    .log(&name, LAST_LINES)
-                    .await
-                    .unwrap_or_default()
-                    .lines()
-                {
-                    tracing::warn!(addon = name, line, "an add-on that fails has written");
-                }
+        reports
+    }
+
+    async fn submit(&self, report: AddonReport) {
+        tracing::info!(site = report.site_id, addon = report.id, health = ?report.health(), report.words, "an add-on fares otherwise");
+        if report.health() == AddonHealth::Failing {
+            // Its own log is gone when it is rolled back.
+            let name = format!("{}/{}", report.site_id, report.id);
+            for line in self
+                .hosting
+                .parts
+                .runtimes
+                .log(&name, LAST_LINES)
+                .await
+                .unwrap_or_default()
+                .lines()
+            {
+                tracing::warn!(addon = name, line, "an add-on that fails has written");
             }
-            if let Err(refusal) = client.act(&report).await {
-                tracing::debug!(%refusal, "that was not taken");
-            }
         }
-        if own.is_empty() && progress.changed().await.is_err() {
-            return;
+        if let Err(refusal) = self.client.act(&report).await {
+            tracing::debug!(%refusal, "that was not taken");
         }
-        sleep(PAUSE).await;
     }
 }
 

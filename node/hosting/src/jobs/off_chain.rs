@@ -7,52 +7,76 @@ use std::{
 };
 
 use dctrl_api::node_client::{NodeClient, outside};
+use dctrl_client::worker::{Context, Error, Jobs, Next, Worker};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{Memo, Program, ProgramReport};
 use dctrl_wasm::{ANSWER_BYTES_MAX, Module, World};
-use dctrl_workers::webhook::Courier;
-use tokio::{task::JoinSet, time::sleep};
+use dctrl_workers::webhook::WebhookClient;
+use tokio::time::sleep;
 
-/// Between two looks. A turn is taken that much late, too, so that consensus time has come.
-const PAUSE_MS: u64 = 500;
+/// A turn is taken this much later than the own clock allows, so that consensus time has come too.
+const CLOCK_MARGIN_MS: u64 = 500;
 const AT_ONCE_MAX: usize = 4;
 /// Before a turn whose report did nothing is taken again.
 const AGAIN: Duration = Duration::from_secs(3);
 
-/// Runs the off-chain part of scripts whenever it is this node's turn.
-pub async fn run(client: Arc<NodeClient>, courier: Courier) {
-    let mut progress = client.service.gateway().progress.clone();
-    let (mut busy, mut turns) = (BTreeSet::new(), JoinSet::new());
-    loop {
-        while let Some(Ok(name)) = turns.try_join_next() {
-            busy.remove(&name);
-        }
-        progress.mark_unchanged();
-        let mut all = client.read(query::programs_of).await;
-        all.sort_by_key(|(turn_ms, _)| *turn_ms);
-        if all.is_empty() && progress.changed().await.is_err() {
-            return;
-        }
-        for (turn_ms, program) in all {
-            let name = (program.site_id.clone(), program.id.clone());
-            if turn_ms + PAUSE_MS <= now_ms()
-                && busy.len() < AT_ONCE_MAX
-                && busy.insert(name.clone())
-            {
-                let (client, courier) = (Arc::clone(&client), courier.clone());
-                turns.spawn(async move {
-                    turn(&client, courier, program).await;
-                    sleep(AGAIN).await;
-                    name
-                });
-            }
-        }
-        sleep(Duration::from_millis(PAUSE_MS)).await;
+/// A program's site and id.
+type Key = (String, String);
+
+/// The worker that runs programs off-chain. New blocks wake it.
+pub struct ProgramWorker {
+    client: Arc<NodeClient>,
+    http: WebhookClient,
+    busy: BTreeSet<Key>,
+    turns: Jobs<Key>,
+}
+
+impl Worker for ProgramWorker {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        context.block_on(async { Ok(self.start_due(context).await) })
     }
 }
 
-async fn turn(client: &NodeClient, courier: Courier, program: Program) {
+impl ProgramWorker {
+    /// Programs make their requests with `http`.
+    #[must_use]
+    pub fn new(client: NodeClient, http: WebhookClient) -> Self {
+        Self {
+            client: Arc::new(client),
+            http,
+            busy: BTreeSet::new(),
+            turns: Jobs::default(),
+        }
+    }
+
+    async fn start_due(&mut self, context: &Context) -> Next {
+        for key in self.turns.finished() {
+            self.busy.remove(&key);
+        }
+        let mut all = self.client.read(query::programs_of).await;
+        all.sort_by_key(|(turn_ms, _)| *turn_ms);
+        let now = now_ms();
+        for (turn_ms, program) in all {
+            let due_ms = turn_ms + CLOCK_MARGIN_MS;
+            if due_ms > now {
+                return Next::at(Some(due_ms), now);
+            }
+            let key = (program.site_id.clone(), program.id.clone());
+            if self.busy.len() < AT_ONCE_MAX && self.busy.insert(key.clone()) {
+                let (client, http) = (Arc::clone(&self.client), self.http.clone());
+                self.turns.spawn(context, async move {
+                    turn(&client, http, program).await;
+                    sleep(AGAIN).await;
+                    key
+                });
+            }
+        }
+        Next::Idle
+    }
+}
+
+async fn turn(client: &NodeClient, http: WebhookClient, program: Program) {
     let asked = program.clone();
     let Some((module, world)) = client
         .read(move |state, _| query::program_run(state, &asked, now_ms()))
@@ -60,18 +84,18 @@ async fn turn(client: &NodeClient, courier: Courier, program: Program) {
     else {
         return;
     };
-    if let Ok(report) = outside(move || report(&program, &module, world, courier)).await
+    if let Ok(report) = outside(move || report(&program, &module, world, http)).await
         && let Err(refusal) = client.act(&report).await
     {
         tracing::debug!(%refusal, "a program's wishes were not taken");
     }
 }
 
-fn report(program: &Program, module: &[u8], world: World, courier: Courier) -> ProgramReport {
+fn report(program: &Program, module: &[u8], world: World, http: WebhookClient) -> ProgramReport {
     let (terms, (troubles, heard)) = (program.terms(), mpsc::channel());
     let ask = Box::new(move |url: &str| {
         let answer = if terms.allows(url) {
-            courier.get(url, ANSWER_BYTES_MAX)
+            http.get(url, ANSWER_BYTES_MAX)
         } else {
             Err("the URL is none of those that were decided on")
         };

@@ -9,13 +9,13 @@ use std::{
 use dctrl_api::{Gateway, NodeClient};
 use dctrl_auth::Identity;
 use dctrl_client::follow::{Door, Federation};
+use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_host::{clock::now_ms, settings::Detours};
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     program::digest as sha256,
-    v1::{GetPiece, SiteFile},
+    v1::{GetPiece, SiteFile, TopicCursor},
 };
-use tokio::time::{sleep, timeout};
 
 use crate::{
     Fetch, Hosting, PIECE_BYTES,
@@ -27,6 +27,7 @@ const KEEPERS: usize = 2;
 const PIECE_PATIENCE: Duration = Duration::from_secs(10);
 /// For all pieces from one node.
 const FILE_PATIENCE: Duration = Duration::from_secs(600);
+/// The shortest time between two rounds.
 const PAUSE: Duration = Duration::from_secs(1);
 /// Between two rounds, where no file changes.
 const ROUND: Duration = Duration::from_secs(60);
@@ -99,51 +100,80 @@ fn whole(door: &Door, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
     (sha256(&all) == digest).then_some(all)
 }
 
-/// Fetches the files that this node must hold, and deletes those that nothing refers to.
-pub async fn keep(client: Arc<NodeClient>, hosting: Arc<Hosting>) {
-    let mut progress = client.service.gateway().progress.clone();
-    let (mut told, mut round, mut verified) = (Default::default(), Instant::now(), Instant::now());
-    loop {
-        let now = client
-            .read(|state, _| ["file", "addon"].map(|topic| query::last_told(state, topic)))
-            .await;
-        if now != told || round.elapsed() >= ROUND {
-            let (shelf, verifies) = (hosting.parts.shelf.clone(), verified.elapsed() >= VERIFY);
-            if verifies {
-                verified = Instant::now();
-                let shelf = shelf.clone();
-                drop(tokio::task::spawn_blocking(move || {
-                    shelf
-                        .list()
-                        .unwrap_or_default()
-                        .iter()
-                        .for_each(|one| drop(shelf.verify(&one.digest)))
-                }));
+/// The worker that fetches and deletes files. New blocks wake it.
+pub struct ReplicationWorker {
+    client: NodeClient,
+    hosting: Arc<Hosting>,
+    /// The last events about files and add-ons, as of the last round.
+    seen: [Option<TopicCursor>; 2],
+    round_at: Instant,
+    verified_at: Instant,
+}
+
+impl Worker for ReplicationWorker {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        context.block_on(async {
+            let newest = self
+                .client
+                .read(|state, _| ["file", "addon"].map(|topic| query::last_told(state, topic)));
+            let (newest, left) = (newest.await, ROUND.saturating_sub(self.round_at.elapsed()));
+            if newest == self.seen && !left.is_zero() {
+                return Ok(Next::After(left));
             }
-            let is_pressed = hosting
-                .shelf_bytes()
-                .await
-                .is_ok_and(|bytes| bytes > hosting.parts.shelf_bytes_max / 4 * 3);
-            let (begun, mut missing) = (Instant::now(), 0);
-            for file in client
-                .read(move |state, node| sweep(state, node, &shelf, is_pressed))
-                .await
-            {
-                // What has failed is passed over for a while, so the next round comes further.
-                missing +=
-                    usize::from(begun.elapsed() < ROUND && hosting.have(&file).await.is_err());
-            }
-            if missing > 0 {
-                tracing::warn!(
-                    missing,
-                    "files that this node is to keep are not here: no node gives them, or there is no room"
-                );
-            }
-            (told, round) = (now, Instant::now());
+            self.round().await;
+            (self.seen, self.round_at) = (newest, Instant::now());
+            Ok(Next::Pause(PAUSE))
+        })
+    }
+}
+
+impl ReplicationWorker {
+    /// A worker for the files of `hosting`.
+    #[must_use]
+    pub fn new(client: NodeClient, hosting: Arc<Hosting>) -> Self {
+        Self {
+            client,
+            hosting,
+            seen: Default::default(),
+            round_at: Instant::now(),
+            verified_at: Instant::now(),
         }
-        sleep(PAUSE).await;
-        if matches!(timeout(ROUND, progress.changed()).await, Ok(Err(_))) {
-            return;
+    }
+
+    async fn round(&mut self) {
+        let (client, hosting) = (&self.client, &self.hosting);
+        let (shelf, verifies) = (
+            hosting.parts.shelf.clone(),
+            self.verified_at.elapsed() >= VERIFY,
+        );
+        if verifies {
+            self.verified_at = Instant::now();
+            let shelf = shelf.clone();
+            drop(tokio::task::spawn_blocking(move || {
+                shelf
+                    .list()
+                    .unwrap_or_default()
+                    .iter()
+                    .for_each(|one| drop(shelf.verify(&one.digest)))
+            }));
+        }
+        let is_pressed = hosting
+            .shelf_bytes()
+            .await
+            .is_ok_and(|bytes| bytes > hosting.parts.shelf_bytes_max / 4 * 3);
+        let (begun, mut missing) = (Instant::now(), 0);
+        for file in client
+            .read(move |state, node| sweep(state, node, &shelf, is_pressed))
+            .await
+        {
+            // What has failed is passed over for a while, so the next round comes further.
+            missing += usize::from(begun.elapsed() < ROUND && hosting.have(&file).await.is_err());
+        }
+        if missing > 0 {
+            tracing::warn!(
+                missing,
+                "files that this node is to keep are not here: no node gives them, or there is no room"
+            );
         }
     }
 }

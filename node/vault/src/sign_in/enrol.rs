@@ -9,7 +9,7 @@ use dctrl_proto::v1::{KeyRevoke, Refusal};
 
 use super::factor::{Factor, wrong_code};
 use super::password::Hashed;
-use super::{Account, SignIn, letters, too_late, typed_id};
+use super::{Account, EmailReason, SignIn, too_late, typed_id};
 use crate::Secret;
 
 /// Seconds in which it must be finished.
@@ -185,7 +185,7 @@ impl SignIn<'_> {
                     key: before.identity().public_key().to_vec(),
                 },
             );
-            self.mail(letters::changed(&before));
+            self.mail(&before, EmailReason::PasswordChanged);
         }
         Ok(codes)
     }

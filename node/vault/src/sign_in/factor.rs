@@ -6,7 +6,7 @@ use dctrl_proto::v1::RefusalCode::{Exhausted, Unauth};
 use serde::{Deserialize, Serialize};
 use totp_rs::{Builder, Totp};
 
-use super::{Account, SignIn, letters};
+use super::{Account, EmailReason, SignIn};
 use crate::Secret;
 
 /// Wrong codes in a row that lock an account.
@@ -98,7 +98,7 @@ impl SignIn<'_> {
             None => format!("{:08}", u64::from_le_bytes(random()) % 100_000_000).into(),
         };
         self.note(&account.member_id, "code mailed")?;
-        self.mail(letters::code(account, &code));
+        self.mail(account, EmailReason::Code(code.clone()));
         self.pending
             .codes
             .insert(account.seed.name(), (self.now + CODE_LIFE, code));
@@ -142,7 +142,7 @@ impl SignIn<'_> {
         if account.factor.wrong.is_multiple_of(TRIES_MAX) {
             let doublings = (account.factor.wrong / TRIES_MAX - 1).min(DOUBLINGS_MAX);
             account.factor.locked_until = self.now + (LOCK << doublings);
-            self.mail(letters::guessed(account));
+            self.mail(account, EmailReason::WrongCodes);
         }
         self.record(account, "wrong code")?;
         Err(wrong_code())

@@ -7,7 +7,7 @@ use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Exhausted, Invalid, Unauth};
 use serde::{Deserialize, Serialize};
 
-use super::{SignIn, letters, typed_id};
+use super::{EmailReason, SignIn, typed_id};
 use crate::Secret;
 use crate::cipher::Salt;
 
@@ -174,7 +174,7 @@ impl SignIn<'_> {
         };
         self.note(&id, "link for a new password mailed")?;
         let ticket = Secret::from(format!("{id}.{}", Secret::fresh().expose()));
-        self.mail(letters::reset(&account, &self.outside.url(), &ticket));
+        self.mail(&account, EmailReason::PasswordReset(ticket.clone()));
         self.pending
             .resets
             .insert(id, (self.now + RESET_LIFE, ticket));
@@ -206,7 +206,7 @@ impl SignIn<'_> {
         }
         self.record(&mut account, "password changed")?;
         self.forget_begun(id);
-        self.mail(letters::changed(&account));
+        self.mail(&account, EmailReason::PasswordChanged);
         Ok(())
     }
 

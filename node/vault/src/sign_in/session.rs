@@ -16,7 +16,7 @@ use dctrl_proto::v1::{
 use ring::hmac;
 use serde::{Deserialize, Serialize};
 
-use super::{Access, Account, SignIn, letters, too_late};
+use super::{Access, Account, EmailReason, SignIn, too_late};
 use crate::Secret;
 
 const DAY: u64 = 24 * 60 * 60;
@@ -302,7 +302,7 @@ impl SignIn<'_> {
         if turn != session.turn && !is_repeated {
             self.end(&mut account, id);
             self.record(&mut account, "a copied session was ended")?;
-            self.mail(letters::copied(&account));
+            self.mail(&account, EmailReason::SessionCopied);
             let message =
                 "This refresh token was used before, so its session has ended: sign in again.";
             return Err(Refusal::rule(Unauth, "session.reused", message));

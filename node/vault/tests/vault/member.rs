@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use dctrl_proto::v1::{Refusal, SignedAction};
-use dctrl_vault::sign_in::{Application, Letter, Outside, SignIn, Step, Tokens};
+use dctrl_vault::sign_in::{AccountEmail, Application, EmailReason, Outside, SignIn, Step, Tokens};
 use dctrl_vault::{Kept, Secret};
 use tempfile::{TempDir, tempdir};
 
@@ -17,7 +17,7 @@ pub(crate) struct Heard {
     pub(crate) revoked: String,
     /// Their bodies as text.
     pub(crate) actions: String,
-    pub(crate) letters: Vec<Letter>,
+    pub(crate) emails: Vec<AccountEmail>,
 }
 
 #[derive(Clone, Default)]
@@ -48,11 +48,8 @@ impl Outside for World {
     fn check_address(&self, _: &str) -> Result<(), Refusal> {
         Ok(())
     }
-    fn mail(&self, letter: Letter, _: Option<Secret>) {
-        self.get().letters.push(letter);
-    }
-    fn url(&self) -> String {
-        "https://mate.example.org".into()
+    fn mail(&self, email: AccountEmail, _: Option<Secret>) {
+        self.get().emails.push(email);
     }
 }
 
@@ -111,23 +108,20 @@ impl Bob {
         self.kept.sign_in(self.now).unwrap()
     }
 
-    pub(crate) fn last_letter(&self) -> Letter {
-        self.world.get().letters.last().unwrap().clone()
+    pub(crate) fn last_email(&self) -> AccountEmail {
+        self.world.get().emails.last().unwrap().clone()
     }
 
     /// The code or the ticket in the last mail.
     pub(crate) fn mailed(&self) -> String {
-        let letter = self.last_letter();
-        letter
-            .text
-            .expose()
-            .lines()
-            .nth(4)
-            .unwrap()
-            .rsplit('=')
-            .next()
-            .unwrap()
-            .to_owned()
+        let email = self.last_email();
+        assert_eq!((&*email.to, &*email.member_id), ("bob@example.org", "bob"));
+        match email.reason {
+            EmailReason::Code(secret) | EmailReason::PasswordReset(secret) => {
+                secret.expose().to_owned()
+            }
+            other => panic!("{other:?} has no code"),
+        }
     }
 
     /// Of an app whose clock is so many seconds ahead, or the last that was mailed.

@@ -2,6 +2,7 @@
 
 use dctrl_proto::action;
 use dctrl_proto::v1::RefusalCode;
+use dctrl_vault::sign_in::EmailReason;
 use dctrl_vault::sign_in::{Application, Step, Unsigned};
 use dctrl_vault::{Keeper, Kept};
 
@@ -110,7 +111,7 @@ fn six_wrong_codes_lock_for_longer_each_time_and_the_member_is_told() {
         for _ in 0..6 {
             assert_eq!(rule(bob.at().open(&ticket, "", "a test")), "factor.wrong");
         }
-        assert_eq!(bob.last_letter().subject, "Too many wrong codes");
+        assert_eq!(bob.last_email().reason, EmailReason::WrongCodes);
         bob.restart();
         bob.now += minutes * MINUTE - 1;
         assert_eq!(rule(bob.with_code(&bob.code(0))), "factor.tries");
@@ -142,7 +143,7 @@ fn a_refresh_token_that_comes_again_ends_its_session_and_no_other() {
     let ends = [&second, &third, &other].map(|shown| rule(bob.at().refresh(shown, true)));
     assert_eq!(ends, ["session.reused", "session.ended", ""]);
     assert!(bob.world.get().actions.contains(id));
-    assert_eq!(bob.last_letter().subject, "You were signed out");
+    assert_eq!(bob.last_email().reason, EmailReason::SessionCopied);
 }
 
 #[test]
@@ -245,7 +246,7 @@ fn a_new_password_is_nothing_until_the_member_allows_its_key_with_limits() {
     assert_eq!(rule(bob.at().confirm(&ticket, "")), "password.key");
     bob.world.get().has_limits = Some(false);
     assert_eq!(rule(bob.at().step(&ticket)), "password.limits");
-    assert!(bob.world.get().letters.is_empty());
+    assert!(bob.world.get().emails.is_empty());
     bob.world.get().has_limits = Some(true);
     let session = bob.at().refresh(&session, false).unwrap().refresh;
     bob.set_up(false);

@@ -3,6 +3,7 @@
 mod statement;
 
 use clap::Subcommand;
+use dctrl_email_templates as templates;
 use dctrl_proto::v1::{
     Club, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesTransfer, MembershipReply,
     MembershipView,
@@ -10,7 +11,7 @@ use dctrl_proto::v1::{
 use dctrl_ui::{
     features::dues,
     format::money,
-    letter, parse,
+    parse,
     terminal::{
         table::{Table, printable},
         text::or_dash,
@@ -238,7 +239,7 @@ fn one(reply: &MembershipReply) -> String {
     let ways = view
         .payable()
         .last()
-        .and_then(|newest| letter::of_invoice(&club, &view, newest).remove("how_to_pay"));
+        .and_then(|newest| templates::invoice_values(&club, &view, newest).remove("how_to_pay"));
     let ways: String = ways
         .iter()
         .flat_map(|text| text.lines())

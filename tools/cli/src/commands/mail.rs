@@ -7,11 +7,11 @@ use dctrl_host::clock::now_ms;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
+use dctrl_email_templates as templates;
 use dctrl_proto::v1::{
     ClubReply, DuesInvoice, MailChoose, MailKind, MailNews, MailTemplate, MailTemplateSet,
     MembershipView,
 };
-use dctrl_ui::letter;
 
 use crate::context::Context;
 use crate::failure::Failure;
@@ -138,7 +138,7 @@ pub(crate) async fn run(context: &mut Context, command: MailCommand) -> Result<(
                 .iter()
                 .find(|one| one.kind() == kind && !reset)
                 .cloned();
-            let template = new.or(own).unwrap_or_else(|| letter::standard(kind));
+            let template = new.or(own).unwrap_or_else(|| templates::standard(kind));
             if how.preview {
                 return preview(context, reply, &template, how.html);
             }
@@ -248,7 +248,7 @@ fn preview(
         address: "ADDRESS".to_owned(),
         ..DuesInvoice::default()
     };
-    let mut values = letter::of_invoice(&club, &MembershipView::default(), &invoice);
+    let mut values = templates::invoice_values(&club, &MembershipView::default(), &invoice);
     values.extend([
         ("name", "Alex Example".to_owned()),
         ("club", reply.name),
@@ -256,7 +256,7 @@ fn preview(
     ]);
     let opt_out = (!template.kind().is_essential()).then_some("https://example.org/mail/off");
     context.out.show(
-        &letter::write(template, &values, opt_out),
+        &templates::render(template, &values, opt_out),
         |it| match html {
             true => format!("{}\n", it.html),
             false => format!("Subject: {}\n\n{}", it.subject, it.text),

@@ -27,6 +27,25 @@ pub fn mails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
     own.map(|mail| mail.id).take(TAKEN_MAX).collect()
 }
 
+/// The earliest time at which [`mails_due`] can name a mail without a new block, if it names none
+/// at `now_ms`.
+#[must_use]
+pub fn next_mail_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u64> {
+    let all = persons::keepers::of_club(state, None);
+    let mut times_ms = Vec::new();
+    for lane in [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane) {
+        for mail in tables::rows(state, &lane).map(|id| tables::must(find(state, id))) {
+            // A lane is ordered by time, so no later mail can come earlier.
+            if mail.due_ms > now_ms {
+                times_ms.push(mail.due_ms);
+                break;
+            }
+            times_ms.extend(turn::from_ms(state, &all, &mail, node));
+        }
+    }
+    times_ms.into_iter().min()
+}
+
 pub(crate) fn fill_in(state: &dyn StateRead, site_id: &str, reply: &mut ClubReply) {
     reply.templates = tables::rows(state, &keys::template(site_id, "")).collect();
     reply.mails_waiting = tables::walk(state, &keys::waiting(site_id))

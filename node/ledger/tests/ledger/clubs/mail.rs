@@ -47,6 +47,18 @@ fn one_keeper_has_a_mail_and_the_next_one_only_after_its_lease() {
 }
 
 #[test]
+fn a_node_knows_when_it_has_to_check_the_outbox_again() {
+    let mut club = club();
+    let next_ms = |club: &Federation, node| query::next_mail_ms(&club.state, node, club.now_ms);
+    let turn_ms = next_ms(&club, "node-0").unwrap();
+    let due = |at_ms| query::mails_due(&club.state, "node-0", at_ms);
+    assert_eq!((due(turn_ms - 1), due(turn_ms)), (vec![], vec![1]));
+    assert_eq!(next_ms(&club, "node-3"), None, "it sends no mail");
+    race(&mut club);
+    assert_eq!(next_ms(&club, "node-0"), Some(mail(&club, 1).due_ms));
+}
+
+#[test]
 fn one_that_is_put_off_waits_ever_longer_is_given_up_and_forgotten() {
     let mut club = club();
     for (node, wait) in [(1, 15_000), (0, 30_000), (1, 60_000)] {

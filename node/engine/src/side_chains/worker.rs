@@ -1,9 +1,10 @@
-//! Keeps the further chains in line with the main one: starts and stops them, tells them the
-//! machines, and anchors them.
+//! Keeps the side chains in line with the main chain: starts and stops them, passes on the keys of
+//! their machines, and anchors them.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use dctrl_api::NodeClient;
+use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::{
     query::{self, ChainDuty},
     side,
@@ -14,22 +15,21 @@ use dctrl_proto::{
     v1::{ChainsAnchor, NodeRoster, SignedAction},
 };
 use prost::Message;
-use tokio::{
-    sync::oneshot,
-    task::{JoinHandle, spawn_blocking},
-    time::{sleep, timeout},
-};
+use tokio::task::spawn_blocking;
 
 use super::{Chains, Entrance, Founder};
 use crate::{admission::wall_clock_ms, engine::Engine};
 
-const PAUSE: Duration = Duration::from_secs(1);
+/// How often running side chains are checked: their blocks do not wake this worker.
+const CHECK_EVERY: Duration = Duration::from_secs(1);
+/// How long all side chains may take to stop; less than the node waits for a worker.
+const STOP_GRACE: Duration = Duration::from_secs(4);
 /// Before a chain that has failed is started again, and before what was said is said again.
 const AGAIN_MS: u64 = 10_000;
 
-/// One chain, as this task knows it.
+/// One chain, as this worker knows it.
 #[derive(Default)]
-struct Tended {
+struct Supervised {
     engine: Option<Engine>,
     /// Where its nodes were reached when it started.
     endpoints: Vec<String>,
@@ -39,83 +39,74 @@ struct Tended {
     waits_ms: Option<u64>,
 }
 
-/// The task.
-pub struct Tending {
-    stop: oneshot::Sender<()>,
-    task: JoinHandle<()>,
+/// The worker for side chains. New blocks wake it.
+pub struct SideChainWorker {
+    supervisor: Supervisor,
+    all: BTreeMap<String, Supervised>,
 }
 
-struct Tender {
+struct Supervisor {
     chains: Chains,
     founder: Arc<Founder>,
     client: NodeClient,
 }
 
-impl Tending {
-    /// Starts and stops side chains as the ledger says.
-    pub fn start(chains: Chains, founder: Founder, client: NodeClient) -> Self {
-        let (stop, stopped) = oneshot::channel();
+impl SideChainWorker {
+    /// A worker that starts side chains with `founder`, and lists them in `chains`.
+    #[must_use]
+    pub fn new(chains: Chains, founder: Founder, client: NodeClient) -> Self {
         let founder = Arc::new(founder);
-        let tender = Tender {
-            chains,
-            founder,
-            client,
-        };
-        let task = tokio::spawn(async move {
-            let mut all = BTreeMap::new();
-            tokio::select! {
-                () = tender.run(&mut all) => {}
-                _ = stopped => {}
-            }
-            for (name, mut one) in all {
-                tender.stop(&name, &mut one).await;
-            }
-        });
-        Self { stop, task }
-    }
-
-    /// Stops all side chains.
-    pub async fn stop(self) {
-        drop(self.stop);
-        let _ = timeout(crate::stopping::ACTOR, self.task).await;
+        Self {
+            supervisor: Supervisor {
+                chains,
+                founder,
+                client,
+            },
+            all: BTreeMap::new(),
+        }
     }
 }
 
-impl Tender {
-    async fn run(&self, all: &mut BTreeMap<String, Tended>) {
-        let (mut progress, key) = (
-            self.client.service.gateway().progress.clone(),
-            self.client.identity.public_key(),
-        );
-        loop {
-            progress.mark_unchanged();
-            let read = self
-                .client
-                .read(move |state, _| (query::chains_of(state, &key), query::roster(state)));
-            let (mut duties, present) = read.await;
-            duties.retain(|duty| !duty.chain.closed);
-            for (name, mut one) in Vec::from_iter(all.extract_if(.., |name, _| {
-                duties.iter().all(|duty| duty.chain.name != *name)
-            })) {
-                self.stop(&name, &mut one).await;
+impl Worker for SideChainWorker {
+    fn step(&mut self, context: &Context) -> Result<Next, Error> {
+        context.block_on(async { Ok(self.supervisor.reconcile(&mut self.all).await) })
+    }
+
+    fn finish(&mut self, context: &Context) {
+        context.block_on_with_grace(STOP_GRACE, async {
+            for (name, one) in &mut self.all {
+                self.supervisor.stop(name, one).await;
             }
-            for duty in &duties {
-                self.tend(
-                    all.entry(duty.chain.name.clone()).or_default(),
-                    duty,
-                    &present,
-                )
-                .await;
-            }
-            if duties.is_empty() && progress.changed().await.is_err() {
-                return;
-            }
-            sleep(PAUSE).await;
+        });
+    }
+}
+
+impl Supervisor {
+    async fn reconcile(&self, all: &mut BTreeMap<String, Supervised>) -> Next {
+        let key = self.client.identity.public_key();
+        let read = self
+            .client
+            .read(move |state, _| (query::chains_of(state, &key), query::roster(state)));
+        let (mut duties, present) = read.await;
+        duties.retain(|duty| !duty.chain.closed);
+        for (name, mut one) in Vec::from_iter(all.extract_if(.., |name, _| {
+            duties.iter().all(|duty| duty.chain.name != *name)
+        })) {
+            self.stop(&name, &mut one).await;
+        }
+        for duty in &duties {
+            let one = all.entry(duty.chain.name.clone()).or_default();
+            self.supervise(one, duty, &present).await;
+        }
+        if duties.is_empty() {
+            Next::Idle
+        } else {
+            Next::Pause(CHECK_EVERY)
         }
     }
 
     /// Says why it had ended by itself.
-    async fn stop(&self, name: &str, one: &mut Tended) -> Option<String> {
+    async fn stop(&self, name: &str, one: &mut Supervised) -> Option<String> {
         self.chains.all().remove(name);
         let engine = one.engine.take()?;
         spawn_blocking(move || engine.stop())
@@ -125,7 +116,7 @@ impl Tender {
             .map(|error| error.to_string())
     }
 
-    async fn tend(&self, one: &mut Tended, duty: &ChainDuty, present: &NodeRoster) {
+    async fn supervise(&self, one: &mut Supervised, duty: &ChainDuty, present: &NodeRoster) {
         let (name, now_ms) = (&duty.chain.name, wall_clock_ms());
         if one.engine.as_ref().is_some_and(Engine::has_ended) {
             let why = self.stop(name, one).await.unwrap_or_default();
@@ -159,12 +150,12 @@ impl Tender {
                 .insert(name.clone(), started.map_err(|error| format!("{error:#}")));
         }
         if let Some(entrance) = self.chains.entrance(name) {
-            self.tell(one, duty, &entrance);
+            self.announce_machines(one, duty, &entrance);
             self.anchor(one, duty, &entrance).await;
         }
     }
 
-    fn tell(&self, one: &mut Tended, duty: &ChainDuty, entrance: &Entrance) {
+    fn announce_machines(&self, one: &mut Supervised, duty: &ChainDuty, entrance: &Entrance) {
         let (identity, now_ms) = (&self.client.identity, wall_clock_ms());
         if now_ms < one.said_ms + AGAIN_MS {
             return;
@@ -187,7 +178,7 @@ impl Tender {
         }
     }
 
-    async fn anchor(&self, one: &mut Tended, duty: &ChainDuty, entrance: &Entrance) {
+    async fn anchor(&self, one: &mut Supervised, duty: &ChainDuty, entrance: &Entrance) {
         let anchored = duty.chain.anchor.as_ref().map_or(0, |it| it.height);
         let newest = || {
             let state = entrance.store.snapshot();

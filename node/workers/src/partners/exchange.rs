@@ -29,13 +29,13 @@ use tokio::{
 use tonic::Request;
 
 /// For a whole call, in which each side orders an action.
-pub(super) const PATIENCE: Duration = Duration::from_secs(12);
+pub(super) const CALL_TIMEOUT: Duration = Duration::from_secs(12);
 /// For a connection, and for what a caller has to say.
-const PROMPT: Duration = Duration::from_secs(3);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 /// Leaves room for an action's envelope.
 const DELIVERED_BYTES_MAX: usize = ACTION_BYTES_MAX - 1_024;
 
-pub(super) struct Carrier {
+pub(super) struct Exchange {
     pub(super) client: NodeClient,
     /// Shows everything.
     own: Service,
@@ -49,7 +49,7 @@ async fn send(stream: &mut Box<dyn Stream>, said: &PartnerExchange) -> Result<()
     stream.flush().await.map_err(unavailable)
 }
 
-async fn hear(stream: &mut Box<dyn Stream>) -> Result<PartnerExchange, Refusal> {
+async fn receive(stream: &mut Box<dyn Stream>) -> Result<PartnerExchange, Refusal> {
     let length = stream.read_u32().await.map_err(unavailable)? as usize;
     let unfit = |why: &str| Refusal::rule(RefusalCode::Invalid, "origin.frame", why);
     if length > ACTION_BYTES_MAX {
@@ -60,7 +60,7 @@ async fn hear(stream: &mut Box<dyn Stream>) -> Result<PartnerExchange, Refusal> 
     PartnerExchange::decode(bytes.as_slice()).map_err(|_| unfit("The frame is no exchange."))
 }
 
-impl Carrier {
+impl Exchange {
     pub(super) fn new(client: NodeClient, tls: Mutual) -> Self {
         let own = Service::new(
             client.service.gateway().clone(),
@@ -143,7 +143,7 @@ impl Carrier {
         endpoint: &str,
         known: &mut u64,
     ) -> Result<(), Refusal> {
-        let met = timeout(PROMPT, self.tls.connect(endpoint))
+        let met = timeout(REQUEST_TIMEOUT, self.tls.connect(endpoint))
             .await
             .map_err(unavailable)?;
         let (mut stream, key) = met.map_err(unavailable)?;
@@ -153,21 +153,21 @@ impl Carrier {
             &self.said(partner.cluster(), &theirs, *known).await?,
         )
         .await?;
-        let heard = hear(&mut stream).await?;
-        *known = heard.roster_known;
-        if let Some(deliver) = heard.deliver.filter(|it| it.origin == partner.cluster()) {
+        let received = receive(&mut stream).await?;
+        *known = received.roster_known;
+        if let Some(deliver) = received.deliver.filter(|it| it.origin == partner.cluster()) {
             self.deliver(&deliver).await?;
         }
-        heard.refusal.map_or(Ok(()), Err)
+        received.refusal.map_or(Ok(()), Err)
     }
 
     pub(super) async fn answer(self: Arc<Self>, (mut stream, key): Met) {
         let talk = async {
-            let heard = timeout(PROMPT, hear(&mut stream))
+            let received = timeout(REQUEST_TIMEOUT, receive(&mut stream))
                 .await
                 .map_err(unavailable)?;
             let reply = self
-                .reply(heard, key)
+                .reply(received, key)
                 .await
                 .unwrap_or_else(|refusal| PartnerExchange {
                     refusal: Some(refusal),
@@ -176,20 +176,20 @@ impl Carrier {
             send(&mut stream, &reply).await?;
             stream.shutdown().await.map_err(unavailable)
         };
-        if let Ok(Err(refusal)) = timeout(PATIENCE, talk).await {
+        if let Ok(Err(refusal)) = timeout(CALL_TIMEOUT, talk).await {
             tracing::debug!(%refusal, "a partner's call broke off");
         }
     }
 
     async fn reply(
         &self,
-        heard: Result<PartnerExchange, Refusal>,
+        received: Result<PartnerExchange, Refusal>,
         key: [u8; 32],
     ) -> Result<PartnerExchange, Refusal> {
-        let heard = heard?;
-        let deliver = heard.deliver.unwrap_or_default();
+        let received = received?;
+        let deliver = received.deliver.unwrap_or_default();
         self.meet(&deliver.origin, &deliver.steps, key).await?;
-        if heard.destination != self.client.cluster() {
+        if received.destination != self.client.cluster() {
             return Err(Refusal::rule(
                 RefusalCode::Unauth,
                 "origin.destination",
@@ -199,7 +199,7 @@ impl Carrier {
         let refusal = self.deliver(&deliver).await.err();
         let theirs = self.meet(&deliver.origin, &[], key).await?;
         let said = self
-            .said(&deliver.origin, &theirs, heard.roster_known)
+            .said(&deliver.origin, &theirs, received.roster_known)
             .await?;
         Ok(PartnerExchange { refusal, ..said })
     }

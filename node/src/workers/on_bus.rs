@@ -1,7 +1,5 @@
-//! Which effects run beside this node, and with what.
-//!
-//! All of them are ordinary subscribers of the bus. They run inside the node
-//! by default; [`run_effect`] runs one alone, by the same code.
+//! The workers that follow the bus. They run inside the node by default; [`run_worker`] runs one in
+//! a process of its own, for `dctrl-node effect`.
 
 use std::{future::Future, path::PathBuf, str::FromStr, sync::Arc, time::Duration};
 
@@ -15,11 +13,7 @@ use dctrl_bitcoin::{
 use dctrl_client::follow::{Federation, FederationError, Rosters, RostersError};
 use dctrl_client::subscriber::{Common, Seat};
 use dctrl_client::worker::Running;
-use dctrl_engine::{
-    admission::wall_clock_ms,
-    membership::Membership,
-    stopping::{self, Shutdown},
-};
+use dctrl_engine::{admission::wall_clock_ms, membership::Membership, stopping::Shutdown};
 use dctrl_ledger::query;
 use dctrl_lightning::invoice_worker;
 use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
@@ -38,9 +32,12 @@ use crate::{
     run::{RunError, blocking},
 };
 
-/// An effect that can run alone.
+/// The stem of the files in which the workers inside a node remember the rosters.
+const ROSTERS_FILE: &str = "effects";
+
+/// A worker that can run alone.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum EffectKind {
+pub enum WorkerKind {
     /// ChainNotifier.
     Chain,
     /// PriceNotifier.
@@ -51,9 +48,9 @@ pub enum EffectKind {
     Log,
 }
 
-/// Why the effects did not start.
+/// Why the workers did not start.
 #[derive(Debug, Error)]
-pub enum EffectsError {
+pub enum WorkersError {
     /// The genesis does not say where the nodes are.
     #[error(transparent)]
     Federation(#[from] FederationError),
@@ -75,7 +72,7 @@ pub enum EffectsError {
     /// The settings of Lightning.
     #[error(transparent)]
     Lightning(#[from] lightning::Unfit),
-    /// An effect refused.
+    /// A worker refused.
     #[error(transparent)]
     Start(#[from] dctrl_workers::StartError),
     /// What watches the chain refused.
@@ -83,8 +80,8 @@ pub enum EffectsError {
     ChainStart(#[from] dctrl_bitcoin::StartError),
 }
 
-/// The running effects.
-pub(crate) struct Effects {
+/// The running workers.
+pub(crate) struct BusWorkers {
     running: Vec<Running>,
     deadlines: DeadlineHandle,
     alerts: Alerts,
@@ -93,21 +90,21 @@ pub(crate) struct Effects {
     seat: Seat,
 }
 
-impl Effects {
+impl BusWorkers {
     /// How each bitcoin backend stands, one sentence each.
     pub(crate) fn chain(&self) -> Arc<dyn Fn() -> Vec<String> + Send + Sync> {
         let board = self.chain.clone();
         Arc::new(move || board.sentences())
     }
 
-    /// Tells the deadline effect when consensus time alone changes something.
+    /// Tells the deadline worker when consensus time alone changes something.
     pub(crate) fn deadline_setter(&self) -> Box<dyn Fn(Option<u64>) + Send> {
         let handle = self.deadlines.clone();
         Box::new(move |next_ms| handle.set_next_deadline(next_ms))
     }
 
-    /// Tells the effects where the nodes are now. Those of a node that has just joined know only the
-    /// nodes of the genesis, which may all be gone. A removed node's effects are not told, so that
+    /// Tells the workers where the nodes are now. Those of a node that has just joined know only the
+    /// nodes of the genesis, which may all be gone. A removed node's workers are not told, so that
     /// they read its last blocks first.
     pub(crate) fn roster_setter(&self) -> Box<dyn Fn(&NodeRoster) + Send> {
         let (rosters, seat) = (self.rosters.clone(), self.seat.clone());
@@ -124,7 +121,7 @@ impl Effects {
         Arc::new(move |at_ms| handle.want(at_ms))
     }
 
-    /// What needs a person: machines' alerts and the effects' own troubles.
+    /// What needs a person: machines' alerts and the workers' own troubles.
     pub(crate) fn alerts(&self) -> Arc<dyn Fn() -> Vec<String> + Send + Sync> {
         let alerts = self.alerts.clone();
         let chain = self.chain.clone();
@@ -161,27 +158,19 @@ impl Effects {
 
     /// Asks all of them to stop, and each to acknowledge.
     pub(crate) async fn stop(self, shutdown: &mut Shutdown) {
-        for effect in &self.running {
-            effect.stop();
-        }
-        for effect in self.running {
-            let name = effect.name();
-            shutdown
-                .ask(name, stopping::ACTOR, move || effect.join())
-                .await;
-        }
+        shutdown.stop_workers(self.running).await;
     }
 }
 
 /// The nodes and this one among them, as far as they are known.
-struct Place {
+struct Nodes {
     federation: Federation,
     /// In `federation.nodes`.
     me: Option<usize>,
     seat: Seat,
 }
 
-/// What all effects of one node share.
+/// What all workers of one node share.
 struct Settings<'a> {
     config: &'a Config,
     membership: &'a Membership,
@@ -190,7 +179,7 @@ struct Settings<'a> {
     backends: Backends,
 }
 
-/// Starts all effects of a node.
+/// Starts all workers of a node.
 ///
 /// # Errors
 /// The first that refuses.
@@ -200,35 +189,35 @@ pub(crate) fn start(
     identity: &Arc<Identity>,
     context: &zmq::Context,
     store: Store,
-) -> Result<Effects, EffectsError> {
+) -> Result<BusWorkers, WorkersError> {
     let (key, curve_public) = (identity.public_key(), identity.curve_public());
     let roster = query::roster(&store.snapshot());
     let rules = query::rules(&store.snapshot());
     let federation = Federation::from_genesis(&membership.genesis)?.at_present(&roster)?;
     let federation = federation.dialled(|named| config.net.dial.lead(named));
-    let mut nodes = federation.nodes.iter();
-    let place = Place {
-        me: nodes.position(|node| node.curve_public == curve_public),
+    let mut all = federation.nodes.iter();
+    let nodes = Nodes {
+        me: all.position(|node| node.curve_public == curve_public),
         federation,
         seat: Arc::new(move || query::seat_of(&store.snapshot(), &key)),
     };
-    let mut settings = Settings::new(config, membership, identity, context, "effects", place)?;
+    let mut settings = Settings::new(config, membership, identity, context, ROSTERS_FILE, nodes)?;
     // What operators have decided since the genesis.
     settings.policy = rules.policy.unwrap_or_default();
-    // It may know more than was told when the effects ran last.
+    // It may know more than was told when the workers ran last.
     settings.common.rosters.learn(&roster);
     let (machine, alerts) = settings.machine()?;
-    let (deadline_effect, deadlines) = deadlines::start(settings.common.clone())?;
+    let (deadline_worker, deadlines) = deadlines::start(settings.common.clone())?;
     let mut running = vec![
         settings.log()?,
         settings.chain()?,
         settings.price()?,
         machine,
-        deadline_effect,
+        deadline_worker,
     ];
     running.extend(settings.payout()?);
     running.extend(settings.lightning()?);
-    Ok(Effects {
+    Ok(BusWorkers {
         running,
         deadlines,
         alerts,
@@ -238,30 +227,26 @@ pub(crate) fn start(
     })
 }
 
-/// Runs one effect beside a node until `stop` ends.
+/// Runs one worker beside a node until `stop` ends.
 ///
 /// # Errors
 /// Keys, genesis or configuration that do not fit.
-pub async fn run_effect(
-    kind: EffectKind,
+pub async fn run_worker(
+    kind: WorkerKind,
     config: Config,
     stop: impl Future<Output = ()>,
 ) -> Result<(), RunError> {
     let running = blocking(move || start_one(kind, &config)).await?;
     stop.await;
-    running.stop();
     let mut shutdown = Shutdown::default();
-    let name = running.name();
-    shutdown
-        .ask(name, stopping::ACTOR, move || running.join())
-        .await;
+    shutdown.stop_workers(vec![running]).await;
     match shutdown.late() {
         late if late.is_empty() => Ok(()),
         late => Err(RunError::Unstopped(late)),
     }
 }
 
-fn start_one(kind: EffectKind, config: &Config) -> Result<Running, RunError> {
+fn start_one(kind: WorkerKind, config: &Config) -> Result<Running, RunError> {
     let identity = Arc::new(Identity::load(&config.key)?);
     let membership = Membership::load(&config.genesis, &identity, config.gossip.join)?;
     let context = zmq::Context::new();
@@ -270,18 +255,18 @@ fn start_one(kind: EffectKind, config: &Config) -> Result<Running, RunError> {
     // Without the ledger it is known of a node of the genesis only. Another one
     // says again what it said before its restart, which does no harm.
     let me = membership.me.map(|me| me.0);
-    let federation = Federation::from_genesis(&membership.genesis).map_err(EffectsError::from)?;
-    let place = Place {
+    let federation = Federation::from_genesis(&membership.genesis).map_err(WorkersError::from)?;
+    let nodes = Nodes {
         me: me.map(usize::from),
         federation: federation.dialled(|named| config.net.dial.lead(named)),
         seat: Arc::new(move || me.map(u32::from)),
     };
-    let settings = Settings::new(config, &membership, &identity, &context, &name, place)?;
+    let settings = Settings::new(config, &membership, &identity, &context, &name, nodes)?;
     Ok(match kind {
-        EffectKind::Chain => settings.chain()?,
-        EffectKind::Price => settings.price()?,
-        EffectKind::Machine => settings.machine()?.0,
-        EffectKind::Log => settings.log()?,
+        WorkerKind::Chain => settings.chain()?,
+        WorkerKind::Price => settings.price()?,
+        WorkerKind::Machine => settings.machine()?.0,
+        WorkerKind::Log => settings.log()?,
     })
 }
 
@@ -292,15 +277,15 @@ impl<'a> Settings<'a> {
         identity: &Arc<Identity>,
         context: &zmq::Context,
         name: &str,
-        place: Place,
-    ) -> Result<Self, EffectsError> {
+        nodes: Nodes,
+    ) -> Result<Self, WorkersError> {
         let folder = &config.log.dir;
         std::fs::create_dir_all(folder).map_err(|source| RostersError::File {
             path: folder.clone(),
             source,
         })?;
         let rosters = Rosters::open(
-            &place.federation,
+            &nodes.federation,
             &folder.join(format!("{name}.{}", log_folder::ROSTERS_SUFFIX)),
         )?;
         Ok(Self {
@@ -310,13 +295,13 @@ impl<'a> Settings<'a> {
                 context: context.clone(),
                 rosters,
                 // A node that has no seat follows all that have one.
-                nodes: match place.me {
+                nodes: match nodes.me {
                     Some(me) => vec![me],
-                    None => (0..place.federation.nodes.len()).collect(),
+                    None => (0..nodes.federation.nodes.len()).collect(),
                 },
-                federation: place.federation,
+                federation: nodes.federation,
                 identity: identity.clone(),
-                seat: place.seat,
+                seat: nodes.seat,
                 clock: Arc::new(wall_clock_ms),
             },
             backends: config.chain.backends()?,
@@ -324,17 +309,17 @@ impl<'a> Settings<'a> {
         })
     }
 
-    /// A file or folder of this node's effects.
+    /// A file or folder of this node's workers.
     fn file(&self, name: &str) -> PathBuf {
         self.config.log.dir.join(name)
     }
 
-    fn log(&self) -> Result<Running, EffectsError> {
+    fn log(&self) -> Result<Running, WorkersError> {
         let config = EventLoggerConfig::new(self.file(log_folder::EVENTS));
         Ok(event_logger::start(self.common.clone(), config)?)
     }
 
-    fn machine(&self) -> Result<(Running, Alerts), EffectsError> {
+    fn machine(&self) -> Result<(Running, Alerts), WorkersError> {
         let config = MachineNotifierConfig {
             file: self.file(log_folder::ALERTS),
             heartbeat_ms_max: u64::from(self.policy.heartbeat_ms_max),
@@ -342,7 +327,7 @@ impl<'a> Settings<'a> {
         Ok(machine::start(self.common.clone(), config)?)
     }
 
-    fn price(&self) -> Result<Running, EffectsError> {
+    fn price(&self) -> Result<Running, WorkersError> {
         let price = &self.config.price;
         let fixed = price.fixed.iter().map(|text| FixedRate::from_str(text));
         let config = PriceNotifierConfig {
@@ -359,7 +344,7 @@ impl<'a> Settings<'a> {
     }
 
     /// Where the genesis allows payouts.
-    fn payout(&self) -> Result<Option<Running>, EffectsError> {
+    fn payout(&self) -> Result<Option<Running>, WorkersError> {
         if self.membership.genesis.payouts.is_none() {
             return Ok(None);
         }
@@ -368,7 +353,7 @@ impl<'a> Settings<'a> {
     }
 
     /// Where the settings name a Lightning node.
-    fn lightning(&self) -> Result<Option<Running>, EffectsError> {
+    fn lightning(&self) -> Result<Option<Running>, WorkersError> {
         let genesis = &self.membership.genesis;
         let Some(kind) = lightning::kind(self.config, &genesis.network)? else {
             return Ok(None);
@@ -382,17 +367,17 @@ impl<'a> Settings<'a> {
         Ok(Some(started.map_err(dctrl_workers::StartError::from)?))
     }
 
-    fn chain_genesis(&self) -> Result<Hash, EffectsError> {
+    fn chain_genesis(&self) -> Result<Hash, WorkersError> {
         let hash = self.membership.genesis.chain_genesis_hash.as_slice();
         <[u8; 32]>::try_from(hash)
             .map(Hash)
-            .map_err(|_| EffectsError::Network("chain_genesis_hash has not 32 bytes".into()))
+            .map_err(|_| WorkersError::Network("chain_genesis_hash has not 32 bytes".into()))
     }
 
-    fn chain(&self) -> Result<Running, EffectsError> {
+    fn chain(&self) -> Result<Running, WorkersError> {
         let genesis = &self.membership.genesis;
         let network = Network::from_str(&genesis.network)
-            .map_err(|error| EffectsError::Network(error.to_string()))?;
+            .map_err(|error| WorkersError::Network(error.to_string()))?;
         let hash = self.chain_genesis()?;
         let mut config = ChainNotifierConfig::new(self.backends.clone(), network, hash);
         config.cursor = Some(self.file(log_folder::CURSOR));

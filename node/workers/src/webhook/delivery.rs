@@ -1,42 +1,44 @@
-//! One look at a webhook, and all that is then to be sent.
+//! Checks one webhook, and sends all its events if it is this node's turn.
 //!
-//! HTTP cannot take an event and tell the ledger in one step. So each is reported before the next
-//! goes out: a sender that dies leaves one in doubt, which its successor sends under the same id.
+//! Posting an event and reporting it to the ledger cannot be one step. So each is reported before the
+//! next goes out: a node that dies leaves one in doubt, which the next node sends under the same id.
 
 use std::{
     sync::Arc,
     time::{Duration, Instant},
 };
 
-use dctrl_api::{
-    inbox,
-    node_client::{outside, unavailable},
-};
+use dctrl_api::inbox;
+use dctrl_api::node_client::{NodeClient, outside, unavailable};
 use dctrl_auth::webhook::Secret;
-use dctrl_engine::admission::wall_clock_ms;
+use dctrl_client::worker::Stop;
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::{inbox::Owner, query};
 use dctrl_proto::{
     position::Cursor,
     v1::{BusBody, BusFrame, Refusal, RefusalCode, Webhook, WebhookReport, WebhookTake},
     webhook::{LEASE_MS, TURN_MS},
 };
-use dctrl_workers::webhook::{Message, PATIENCE};
 use tokio::time::sleep;
 
-use super::Sender;
+use super::{Message, TIMEOUT, WebhookClient};
 
-/// After what has not worked.
-const REST: Duration = Duration::from_secs(1);
+/// The wait after a failure.
+const RETRY: Duration = Duration::from_secs(1);
 /// Of a lease, what is kept for the report.
 const MARGIN: Duration = Duration::from_secs(5);
 /// After so many blocks without an event the ledger's cursor is moved on, before nodes forget them.
 const QUIET_BLOCKS: u64 = 1_000;
 
-pub(super) struct Turn {
-    pub(super) sender: Arc<Sender>,
+pub(super) struct Delivery {
+    pub(super) client: Arc<NodeClient>,
+    pub(super) http: WebhookClient,
+    pub(super) stop: Arc<Stop>,
     pub(super) hook: Webhook,
     /// Up to here there is nothing to send.
     pub(super) after: Cursor,
+    /// When this node may send the next event, if it has to leave it to others for now.
+    pub(super) due_ms: u64,
 }
 
 enum Next {
@@ -46,35 +48,41 @@ enum Next {
     Nothing,
 }
 
-impl Turn {
-    /// Leaves a due event to the others for `wait_ms`. Says up to where there is nothing to send.
-    pub(super) async fn run(mut self, wait_ms: u64) -> Cursor {
+impl Delivery {
+    /// Leaves a due event to the others for `wait_ms`. Returns `after` and `due_ms`.
+    pub(super) async fn run(mut self, wait_ms: u64) -> (Cursor, u64) {
         if let Err(refusal) = self.send_all(wait_ms).await {
             tracing::debug!(%refusal, id = self.hook.id, "a webhook waits");
-            sleep(REST).await;
+            sleep(RETRY).await;
         }
-        self.after
+        (self.after, self.due_ms)
     }
 
     async fn send_all(&mut self, wait_ms: u64) -> Result<(), Refusal> {
         let mut next = self.next(self.after, true).await?;
         let hook = &self.hook;
         // Who knows that it would fail lets all others go first.
-        let is_able = !matches!(next, Next::Lost) && self.sender.courier.may_go(&hook.url);
+        let is_able = !matches!(next, Next::Lost) && self.http.may_go(&hook.url);
         let later_ms = wait_ms
             + if is_able {
                 0
             } else {
                 hook.senders.len() as u64 * TURN_MS
             };
-        let is_due = match &next {
-            Next::Event(event) => event.0.time_ms.max(hook.due_ms) + later_ms <= wall_clock_ms(),
-            Next::Lost => hook.due_ms + later_ms <= wall_clock_ms(),
+        let due_ms = match &next {
+            Next::Event(event) => event.0.time_ms.max(hook.due_ms) + later_ms,
+            Next::Lost => hook.due_ms + later_ms,
             // What another has failed at is nothing to send.
-            Next::Nothing if hook.failures > 0 || hook.taken => true,
-            Next::Nothing => self.after.height - hook.after_height >= QUIET_BLOCKS + wait_ms / 100,
+            Next::Nothing if hook.failures > 0 || hook.taken => 0,
+            Next::Nothing
+                if self.after.height - hook.after_height >= QUIET_BLOCKS + wait_ms / 100 =>
+            {
+                0
+            }
+            Next::Nothing => return Ok(()),
         };
-        if !is_due {
+        if due_ms > now_ms() {
+            self.due_ms = due_ms;
             return Ok(());
         }
         let (
@@ -83,17 +91,14 @@ impl Turn {
                 site_id, id, turn, ..
             },
         ) = (Instant::now(), self.hook.clone());
-        self.sender
-            .client
-            .act(&WebhookTake { site_id, id, turn })
-            .await?;
+        self.client.act(&WebhookTake { site_id, id, turn }).await?;
         let before = self.hook.clone();
         loop {
             self.hook = self.own(turn + 1).await?;
             // An operator may have changed it, and nobody begins what a successor could overtake.
             let may_send = !self.hook.paused
                 && (self.hook.topics == before.topics && self.hook.cursor() <= self.after)
-                && held.elapsed() + PATIENCE + MARGIN < Duration::from_millis(LEASE_MS);
+                && held.elapsed() + TIMEOUT + MARGIN < Duration::from_millis(LEASE_MS);
             let mut report = if may_send {
                 self.send(next).await?
             } else {
@@ -104,7 +109,7 @@ impl Turn {
                 report = self.report(self.hook.cursor());
             }
             next = Next::Nothing;
-            if report.is_delivered() && !*self.sender.stopped.borrow() {
+            if report.is_delivered() && !self.stop.is_set() {
                 let sent = Cursor {
                     height: report.height,
                     sub_index: report.sub_index,
@@ -113,7 +118,7 @@ impl Turn {
                 report.more = matches!(next, Next::Event(_));
             }
             held = Instant::now();
-            self.tell(&report).await?;
+            self.submit(&report).await?;
             if !report.more {
                 return Ok(());
             }
@@ -127,7 +132,7 @@ impl Turn {
     /// The webhook as it is, while it is this node's.
     async fn own(&self, turn: u64) -> Result<Webhook, Refusal> {
         let (site_id, id) = (self.hook.site_id.clone(), self.hook.id.clone());
-        let read = self.sender.client.read(move |state, node| {
+        let read = self.client.read(move |state, node| {
             query::webhook(state, &site_id, &id)
                 .filter(|now| now.taken && now.turn == turn && now.sender == node)
         });
@@ -139,7 +144,7 @@ impl Turn {
     async fn next(&mut self, mut after: Cursor, remember: bool) -> Result<Next, Refusal> {
         loop {
             let (store, hook) = (
-                self.sender.client.service.gateway().store.clone(),
+                self.client.service.gateway().store.clone(),
                 self.hook.clone(),
             );
             let read = move || {
@@ -186,21 +191,21 @@ impl Turn {
             trouble: format!("{:.64}: {why}", self.hook.sender),
             ..self.report(self.hook.cursor())
         };
-        let (told, frame) = match next {
+        let (body, frame) = match next {
             Next::Event(event) => *event,
             Next::Lost => return Ok(failed("the blocks behind the cursor are forgotten")),
             Next::Nothing => return Ok(self.report(self.after)),
         };
-        let Some(secret) = Secret::unwrapped(&self.hook, &self.sender.client.identity) else {
+        let Some(secret) = Secret::unwrapped(&self.hook, &self.client.identity) else {
             return Ok(failed("the secret cannot be unwrapped"));
         };
-        let (courier, url, message) = (
-            self.sender.courier.clone(),
+        let (http, url, message) = (
+            self.http.clone(),
             self.hook.url.clone(),
-            Message::new(&self.hook, &told, &frame),
+            Message::new(&self.hook, &body, &frame),
         );
         let posted = outside(move || {
-            courier.post(&url, &message, |time_s| {
+            http.post(&url, &message, |time_s| {
                 secret.sign(&message.id, time_s, &message.body)
             })
         });
@@ -208,25 +213,25 @@ impl Turn {
             Ok(reply) => WebhookReport {
                 code: reply.code.into(),
                 retry_after_s: reply.retry_after_s,
-                ..self.report(Cursor::of(&told))
+                ..self.report(Cursor::of(&body))
             },
             Err(why) => failed(why),
         })
     }
 
     /// Until the ledger has an answer to it.
-    async fn tell(&self, report: &WebhookReport) -> Result<(), Refusal> {
+    async fn submit(&self, report: &WebhookReport) -> Result<(), Refusal> {
         loop {
-            match self.sender.client.act(report).await {
+            match self.client.act(report).await {
                 Err(refusal)
                     if matches!(
                         refusal.code(),
                         RefusalCode::Unavailable | RefusalCode::Exhausted
                     ) =>
                 {
-                    sleep(REST).await
+                    sleep(RETRY).await
                 }
-                told => return told,
+                answer => return answer,
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Which mail is next: two lanes, and a wait for those that have failed.
+//! Which email about signing in goes next: two lanes, and a wait for those that have failed.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -15,13 +15,13 @@ pub(super) struct Waiting<M> {
     tries: u32,
 }
 
-pub(super) struct Outbox<M> {
+pub(super) struct Queue<M> {
     /// The urgent one first; in each by when they are due, then as they came.
     lanes: [BTreeMap<(Instant, u64), Waiting<M>>; 2],
     count: u64,
 }
 
-impl<M> Outbox<M> {
+impl<M> Queue<M> {
     pub(super) fn new() -> Self {
         Self {
             lanes: Default::default(),
@@ -80,31 +80,31 @@ mod tests {
 
     #[test]
     fn a_code_overtakes_a_full_lane_and_does_not_hold_it_up_when_it_fails() {
-        let (mut outbox, now) = (Outbox::new(), Instant::now());
-        assert!((0..LANE_MAX).all(|_| outbox.add("news", false, now)));
-        assert!(!outbox.add("news", false, now) && outbox.add("code", true, now));
-        let first = outbox.take(now).unwrap();
+        let (mut queue, now) = (Queue::new(), Instant::now());
+        assert!((0..LANE_MAX).all(|_| queue.add("news", false, now)));
+        assert!(!queue.add("news", false, now) && queue.add("code", true, now));
+        let first = queue.take(now).unwrap();
         assert_eq!(first.mail, "code");
-        outbox.again(first, now);
-        assert_eq!(outbox.take(now).unwrap().mail, "news");
+        queue.again(first, now);
+        assert_eq!(queue.take(now).unwrap().mail, "news");
         assert_eq!(
-            outbox.take(now + Duration::from_secs(2)).unwrap().mail,
+            queue.take(now + Duration::from_secs(2)).unwrap().mail,
             "code"
         );
     }
 
     #[test]
     fn a_mail_that_always_fails_is_given_up() {
-        let (mut outbox, begun) = (Outbox::new(), Instant::now());
+        let (mut queue, begun) = (Queue::new(), Instant::now());
         let mut now = begun;
-        outbox.add((), true, now);
+        queue.add((), true, now);
         for _ in 0..TRIES_MAX {
-            now += outbox.wait(now);
-            let waiting = outbox.take(now).unwrap();
-            outbox.again(waiting, now);
+            now += queue.wait(now);
+            let waiting = queue.take(now).unwrap();
+            queue.again(waiting, now);
         }
         assert_eq!(
-            ((now - begun).as_secs(), outbox.wait(now)),
+            ((now - begun).as_secs(), queue.wait(now)),
             (1022, Duration::MAX)
         );
     }

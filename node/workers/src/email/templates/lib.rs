@@ -1,23 +1,22 @@
-//! Mail to members: the standard words, and a template as text and HTML.
+//! The standard wording of the emails that the ledger orders, and how a template becomes text and
+//! HTML.
+//!
+//! This is a crate of its own because `dctrl mail` shows previews, and must not link a node.
 
-use dctrl_proto::mail::fill;
-use maud::DOCTYPE;
 use std::collections::BTreeMap;
 
+use dctrl_proto::mail::fill;
 use dctrl_proto::v1::{Billing, Club, DuesInvoice, MailKind, MailTemplate, MembershipView};
-use maud::{Markup, html};
-
-use crate::{
-    features::dues,
-    format::{date, money},
-};
+use dctrl_ui::features::dues;
+use dctrl_ui::format::{date, money};
+use maud::{DOCTYPE, Markup, html};
 
 /// What a template's placeholders stand for.
 pub type Values = BTreeMap<&'static str, String>;
 
-/// A mail as it is read.
+/// An email as its recipient reads it.
 #[derive(Clone, Debug, serde::Serialize)]
-pub struct Letter {
+pub struct Rendered {
     /// One line.
     pub subject: String,
     /// Plain.
@@ -26,7 +25,7 @@ pub struct Letter {
     pub html: String,
 }
 
-/// The words where a club has none of its own.
+/// The template that is used if a club has none of its own.
 #[must_use]
 pub fn standard(kind: MailKind) -> MailTemplate {
     let (subject, text) = match kind {
@@ -72,9 +71,10 @@ pub fn standard(kind: MailKind) -> MailTemplate {
     }
 }
 
-/// What a mail about an invoice can say. It asks for earlier open ones, too: they are paid first.
+/// The values for an email about an invoice. It asks for earlier open invoices too, because payments
+/// settle those first.
 #[must_use]
-pub fn of_invoice(club: &Club, view: &MembershipView, invoice: &DuesInvoice) -> Values {
+pub fn invoice_values(club: &Club, view: &MembershipView, invoice: &DuesInvoice) -> Values {
     let membership = view.membership.clone().unwrap_or_default();
     let all = view
         .payable()
@@ -124,9 +124,9 @@ pub fn of_invoice(club: &Club, view: &MembershipView, invoice: &DuesInvoice) -> 
     ])
 }
 
-/// Fills in a template that was checked. Where such mail can be ended, the link stands below.
+/// Fills in a template that was checked. An opt-out link goes at the end.
 #[must_use]
-pub fn write(template: &MailTemplate, values: &Values, opt_out: Option<&str>) -> Letter {
+pub fn render(template: &MailTemplate, values: &Values, opt_out: Option<&str>) -> Rendered {
     let filled = |text| {
         fill(text, |name| {
             Some(values.get(name).map_or("", String::as_str))
@@ -147,7 +147,7 @@ pub fn write(template: &MailTemplate, values: &Values, opt_out: Option<&str>) ->
             }
         }
     };
-    Letter {
+    Rendered {
         subject,
         text: text + "\n",
         html: html.into_string(),
@@ -166,29 +166,4 @@ fn linked(line: &str) -> Markup {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_placeholder_has_a_value_and_a_name_stays_text() {
-        let mut values = of_invoice(
-            &Club::default(),
-            &MembershipView::default(),
-            &DuesInvoice::default(),
-        );
-        values.extend(
-            ["name", "club", "link", "what"].map(|name| (name, "<b>{open}\r\nBcc: x".to_owned())),
-        );
-        for kind in (1..).map_while(|number| MailKind::try_from(number).ok()) {
-            assert_eq!(standard(kind).check(), Ok(()));
-            assert!(
-                kind.placeholders()
-                    .iter()
-                    .all(|name| values.contains_key(name))
-            );
-            let letter = write(&standard(kind), &values, None);
-            assert!(letter.html.contains("Hello &lt;b&gt;{open}") && !letter.html.contains("<b>"));
-            assert!(!letter.subject.contains(['\r', '\n']));
-        }
-    }
-}
+mod tests;

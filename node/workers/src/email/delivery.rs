@@ -1,4 +1,4 @@
-//! One try to send a mail of the ledger's outbox.
+//! The headers and parts of an email from the ledger's outbox, and one attempt to send it.
 
 use std::time::Duration;
 
@@ -10,44 +10,44 @@ use lettre::{Message, Transport};
 use super::Server;
 
 /// For each step. Who gives up on a server that is still scanning a mail sends it twice.
-const PATIENCE: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 /// Answers to the node's own signing in: they say nothing about the mail.
 const NOT_SIGNED_IN: [u32; 4] = [530, 534, 535, 538];
 
 /// A mail in text and HTML.
 #[derive(Clone, Debug, Default)]
-pub struct Owed {
+pub(super) struct Email {
     /// With its angle brackets.
-    pub message_id: String,
+    pub(super) message_id: String,
     /// The reader's name; may be empty.
-    pub name: String,
+    pub(super) name: String,
     /// The address.
-    pub to: String,
+    pub(super) to: String,
     /// One line.
-    pub subject: String,
+    pub(super) subject: String,
     /// Plain.
-    pub text: String,
+    pub(super) text: String,
     /// The same as a document.
-    pub html: String,
+    pub(super) html: String,
     /// Where a POST ends such mail (RFC 8058).
-    pub opt_out: Option<String>,
+    pub(super) opt_out: Option<String>,
     /// CSV files by name.
-    pub tables: Vec<(String, String)>,
+    pub(super) tables: Vec<(String, String)>,
 }
 
 /// Why a mail has not gone out.
 #[derive(Clone, Debug)]
-pub struct Unsent {
+pub(super) struct Unsent {
     /// WAITING where another try may do.
-    pub state: MailState,
+    pub(super) state: MailState,
     /// Of SMTP; 0 for none.
-    pub code: u32,
+    pub(super) code: u32,
     /// For the operator. Never the server's words, which may hold the address.
-    pub why: String,
+    pub(super) why: String,
 }
 
 impl Server {
-    fn message(&self, mail: Owed) -> Option<Message> {
+    fn message(&self, mail: Email) -> Option<Message> {
         let header = |name, value: &str| {
             HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned())
         };
@@ -83,12 +83,12 @@ impl Server {
     ///
     /// # Errors
     /// Where it has not.
-    pub fn deliver(&self, mail: Owed, password: Option<&str>) -> Result<(), Unsent> {
+    pub(super) fn deliver(&self, mail: Email, password: Option<&str>) -> Result<(), Unsent> {
         let unsent = |state, code, why| Unsent { state, code, why };
         let message = self
             .message(mail)
             .ok_or_else(|| unsent(MailState::Bounced, 0, "its address is none".to_owned()))?;
-        let connection = self.connection(password).timeout(Some(PATIENCE));
+        let connection = self.connection(password).timeout(Some(TIMEOUT));
         let Err(error) = connection.build().send(&message) else {
             return Ok(());
         };
@@ -118,7 +118,61 @@ impl Server {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mail::MailConfig;
+    use crate::email::MailConfig;
+
+    #[test]
+    fn an_email_has_exactly_these_headers_and_parts() {
+        let config = MailConfig {
+            host: "localhost".into(),
+            from: "club@example.org".into(),
+            ..MailConfig::default()
+        };
+        let email = Email {
+            message_id: "<7.00@dctrl.invalid>".into(),
+            name: "Bob".into(),
+            to: "bob@example.org".into(),
+            subject: "Fablab: news".into(),
+            text: "text".into(),
+            html: "html".into(),
+            opt_out: Some("https://example.org/off".into()),
+            tables: vec![("income.csv".into(), "a,b".into())],
+        };
+        let message = Server::new(&config).unwrap().message(email).unwrap();
+        let formatted = String::from_utf8(message.formatted()).unwrap();
+        let varies = |line: &str| {
+            ["Date: ", " boundary=", "--"]
+                .iter()
+                .any(|it| line.starts_with(it))
+        };
+        let lines = formatted
+            .lines()
+            .filter(|line| !line.is_empty() && !varies(line));
+        assert_eq!(
+            lines.collect::<Vec<_>>(),
+            [
+                "From: club@example.org",
+                "To: Bob <bob@example.org>",
+                "Message-ID: <7.00@dctrl.invalid>",
+                "Subject: Fablab: news",
+                "Auto-Submitted: auto-generated",
+                "List-Unsubscribe: <https://example.org/off>",
+                "List-Unsubscribe-Post: List-Unsubscribe=One-Click",
+                "MIME-Version: 1.0",
+                "Content-Type: multipart/mixed;",
+                "Content-Type: multipart/alternative;",
+                "Content-Type: text/plain; charset=utf-8",
+                "Content-Transfer-Encoding: 7bit",
+                "text",
+                "Content-Type: text/html; charset=utf-8",
+                "Content-Transfer-Encoding: 7bit",
+                "html",
+                "Content-Disposition: attachment; filename=\"income.csv\"",
+                "Content-Type: text/csv; charset=utf-8",
+                "Content-Transfer-Encoding: 7bit",
+                "a,b",
+            ]
+        );
+    }
 
     #[test]
     fn no_name_adds_a_header_or_a_reader() {
@@ -132,11 +186,11 @@ mod tests {
             "a\" <spy@example.org>, \"b",
             "Müller, Jörg (Kasse) \\",
         ] {
-            let mail = Owed {
+            let mail = Email {
                 name: name.into(),
                 subject: name.into(),
                 to: "eve@example.org".into(),
-                ..Owed::default()
+                ..Email::default()
             };
             let message = Server::new(&config).unwrap().message(mail).expect(name);
             assert_eq!(

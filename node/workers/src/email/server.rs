@@ -1,33 +1,20 @@
-//! Send mail by SMTP, what somebody waits for before all else.
-//!
-//! A mail that the server does not take now is tried again, ever more rarely; one that it refuses
-//! is given up. Both are told to the operator until a mail goes out again.
-//!
-//! Deliberately absent: a disk. These mails hold codes, and are of use for minutes. Those that the
-//! ledger [`owed`] go by a connection of their own, so no code waits for them.
-
-mod outbox;
-pub mod owed;
+//! The mail server's settings, and how to connect to it.
 
 use std::io;
 use std::net::IpAddr;
 use std::path::PathBuf;
-use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use lettre::message::{Mailbox, header::ContentType};
 use lettre::transport::smtp::authentication::Credentials;
 use lettre::transport::smtp::client::{Certificate, Tls, TlsParameters};
 use lettre::transport::smtp::{self, SmtpTransportBuilder};
-use lettre::{Address, Message, SmtpTransport, Transport};
+use lettre::{Address, Message, SmtpTransport};
 use serde::Deserialize;
 use thiserror::Error;
 
-use outbox::{LANE_MAX, Outbox};
-
 /// How long the server may take for each step.
-const PATIENCE: Duration = Duration::from_secs(15);
+const TIMEOUT: Duration = Duration::from_secs(15);
 
 /// How the way to the server is protected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -79,18 +66,13 @@ pub enum MailError {
     Tls(#[from] smtp::Error),
 }
 
-/// One mail.
-pub struct Mail<'m> {
-    /// The address.
-    pub to: &'m str,
-    /// Its subject.
-    pub subject: &'m str,
-    /// Plain text.
-    pub text: &'m str,
-    /// Somebody waits for it.
-    pub is_urgent: bool,
+/// A plain-text email.
+pub(super) struct Mail<'m> {
+    pub(super) to: &'m str,
+    pub(super) subject: &'m str,
+    pub(super) text: &'m str,
     /// Of the server's user.
-    pub password: Option<&'m str>,
+    pub(super) password: Option<&'m str>,
 }
 
 /// Whether mail can be addressed so.
@@ -104,7 +86,7 @@ pub fn is_address(text: &str) -> bool {
 pub struct Server {
     transport: SmtpTransportBuilder,
     user: Option<String>,
-    from: Mailbox,
+    pub(super) from: Mailbox,
 }
 
 impl Server {
@@ -128,7 +110,7 @@ impl Server {
         };
         let transport = SmtpTransport::builder_dangerous(host)
             .tls(tls)
-            .timeout(Some(PATIENCE));
+            .timeout(Some(TIMEOUT));
         Ok(Self {
             transport: transport.port(config.port.unwrap_or(port)),
             user: config.user.clone(),
@@ -139,7 +121,7 @@ impl Server {
         })
     }
 
-    fn connection(&self, password: Option<&str>) -> SmtpTransportBuilder {
+    pub(super) fn connection(&self, password: Option<&str>) -> SmtpTransportBuilder {
         let mut transport = self.transport.clone();
         if let Some((user, password)) = self.user.clone().zip(password) {
             transport = transport.credentials(Credentials::new(user, password.to_owned()));
@@ -147,7 +129,7 @@ impl Server {
         transport
     }
 
-    fn prepare(&self, mail: &Mail<'_>) -> Option<Ready> {
+    pub(super) fn prepare(&self, mail: &Mail<'_>) -> Option<Ready> {
         let unique: [u8; 16] = ring::rand::generate(&ring::rand::SystemRandom::new())
             .ok()?
             .expose();
@@ -166,100 +148,15 @@ impl Server {
     }
 }
 
-type Ready = (SmtpTransport, Message);
-
-#[derive(Clone, Default)]
-struct Trouble(Arc<Mutex<Option<String>>>);
-
-impl Trouble {
-    fn set(&self, why: Option<&str>) {
-        if let Some(why) = why {
-            tracing::warn!(why, "a mail did not go out");
-        }
-        let alert = why.map(|why| format!("A mail did not go out: {why}"));
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = alert;
-    }
-}
-
-/// Hands mail to a thread, which ends with the last clone.
-#[derive(Clone)]
-pub struct Mailer {
-    server: Server,
-    mails: SyncSender<(Ready, bool)>,
-    trouble: Trouble,
-}
-
-impl Mailer {
-    /// Starts the thread.
-    ///
-    /// # Errors
-    /// Where the system has none.
-    pub fn start(server: Server) -> io::Result<Self> {
-        let (mails, coming) = mpsc::sync_channel(LANE_MAX);
-        let trouble = Trouble::default();
-        let told = trouble.clone();
-        std::thread::Builder::new()
-            .name("mail".to_owned())
-            .spawn(move || deliver(&coming, &told))?;
-        Ok(Self {
-            server,
-            mails,
-            trouble,
-        })
-    }
-
-    /// Takes a mail without waiting.
-    pub fn send(&self, mail: &Mail<'_>) {
-        match self
-            .server
-            .prepare(mail)
-            .map(|ready| self.mails.try_send((ready, mail.is_urgent)).is_ok())
-        {
-            Some(true) => {}
-            Some(false) => self.trouble.set(Some("too many wait")),
-            None => self.trouble.set(Some("its address is none")),
-        }
-    }
-
-    /// What needs the operator.
-    #[must_use]
-    pub fn trouble(&self) -> Option<String> {
-        self.trouble
-            .0
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone()
-    }
-}
-
-fn deliver(coming: &Receiver<(Ready, bool)>, trouble: &Trouble) {
-    let mut outbox = Outbox::new();
-    loop {
-        let first = match coming.recv_timeout(outbox.wait(Instant::now())) {
-            Err(RecvTimeoutError::Disconnected) => return,
-            first => first.ok(),
-        };
-        for (ready, is_urgent) in first.into_iter().chain(coming.try_iter()) {
-            if !outbox.add(ready, is_urgent, Instant::now()) {
-                trouble.set(Some("too many wait"));
-            }
-        }
-        let Some(waiting) = outbox.take(Instant::now()) else {
-            continue;
-        };
-        let (transport, message) = &waiting.mail;
-        let error = transport.send(message).err();
-        trouble.set(error.as_ref().map(ToString::to_string).as_deref());
-        if error.is_some_and(|error| !error.is_permanent()) {
-            outbox.again(waiting, Instant::now());
-        }
-    }
-}
+/// An email, and the connection by which it is sent.
+pub(super) type Ready = (SmtpTransport, Message);
 
 #[cfg(test)]
 mod tests {
     use std::io::{BufRead, BufReader, Write};
     use std::net::TcpListener;
+
+    use lettre::Transport;
 
     use super::*;
 
@@ -289,7 +186,6 @@ mod tests {
             to: "bob@example.org",
             subject: "s",
             text: "t",
-            is_urgent: true,
             password: None,
         };
         let (transport, message) = Server::new(&MailConfig { port, ..config() })
@@ -307,6 +203,30 @@ mod tests {
         assert!(
             heard.starts_with("EHLO") && !heard.contains("example.org"),
             "{heard}"
+        );
+    }
+
+    #[test]
+    fn a_plain_email_has_exactly_these_headers() {
+        let mail = Mail {
+            to: "bob@example.org",
+            subject: "Mate: Your code",
+            text: "Hello\n",
+            password: None,
+        };
+        let (_, message) = Server::new(&config()).unwrap().prepare(&mail).unwrap();
+        let id = message.headers().get_raw("Message-ID").unwrap();
+        assert_eq!(&id[33..], "@example.org>");
+        let date = message.headers().get_raw("Date").unwrap();
+        assert_eq!(
+            String::from_utf8(message.formatted())
+                .unwrap()
+                .replace("\r\n", "\n"),
+            format!(
+                "From: Mate <mate@example.org>\nTo: bob@example.org\nMessage-ID: {id}\n\
+                 Subject: Mate: Your code\nContent-Type: text/plain; charset=utf-8\n\
+                 Content-Transfer-Encoding: 7bit\nDate: {date}\n\nHello\n"
+            )
         );
     }
 

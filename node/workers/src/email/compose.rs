@@ -1,5 +1,8 @@
-//! What a mail of the outbox says, as things are when it is sent.
+//! Turns an entry of the ledger's outbox into an email, from the state at the time of sending.
 
+use dctrl_api::NodeClient;
+use dctrl_auth::Identity;
+use dctrl_email_templates::{self as templates, Rendered, Values};
 use dctrl_ledger::StateRead;
 use dctrl_ledger::query;
 use dctrl_proto::mail::message_id;
@@ -7,14 +10,17 @@ use dctrl_proto::v1::{
     GetReportRequest, MailKind, MailTemplate, MemberMail, Payout, Person, PersonalDetails,
     ReportKind, Vend,
 };
-use dctrl_ui::{
-    features::report,
-    format::money,
-    letter::{self, Values},
-};
-use dctrl_workers::mail::owed::Owed;
+use dctrl_ui::{features::report, format::money};
 
-use super::Office;
+use super::delivery::Email;
+
+/// How emails link to this node's pages.
+pub struct Links {
+    /// The address of the pages, without a slash at the end.
+    pub url: String,
+    /// The path at which a member, by id, turns off emails that are not essential.
+    pub opt_out_path: fn(&Identity, &str) -> String,
+}
 
 /// All of a mail that is not personal.
 pub(super) struct Draft {
@@ -47,14 +53,14 @@ pub(super) fn draft(state: &dyn StateRead, node: &str, id: u64) -> Option<Draft>
     };
     let mut values = matter
         .invoice
-        .map(|invoice| letter::of_invoice(&matter.club, &matter.view, &invoice))
+        .map(|invoice| templates::invoice_values(&matter.club, &matter.view, &invoice))
         .unwrap_or_default();
     values.extend([("club", matter.name), ("what", what)]);
     Some(Draft {
         person: query::person(state, &mail.member_id),
         template: matter
             .template
-            .unwrap_or_else(|| letter::standard(mail.kind())),
+            .unwrap_or_else(|| templates::standard(mail.kind())),
         path: matter.view.has_key.then_some(path),
         mail,
         values,
@@ -134,12 +140,18 @@ fn reports(state: &dyn StateRead, mail: &MemberMail, tables: &mut Vec<(String, S
 }
 
 impl Draft {
-    pub(super) fn addressed(mut self, office: &Office, details: PersonalDetails) -> Owed {
+    /// Adds the recipient's name and address, which only the vault can decrypt.
+    pub(super) fn addressed(
+        mut self,
+        client: &NodeClient,
+        links: &Links,
+        details: PersonalDetails,
+    ) -> Email {
         let (id, link) = (&self.mail.member_id, |path: &str| {
-            format!("{}{path}", office.url)
+            format!("{}{path}", links.url)
         });
         let opt_out = (!self.mail.kind().is_essential())
-            .then(|| link(&dctrl_web::opt_out_path(&office.identity, id)));
+            .then(|| link(&(links.opt_out_path)(&client.identity, id)));
         let name = if details.name.is_empty() {
             id
         } else {
@@ -149,13 +161,13 @@ impl Draft {
             ("name", name.clone()),
             ("link", self.path.map(link).unwrap_or_default()),
         ]);
-        let letter::Letter {
+        let Rendered {
             subject,
             text,
             html,
-        } = letter::write(&self.template, &self.values, opt_out.as_deref());
-        Owed {
-            message_id: message_id(&office.cluster(), self.mail.id),
+        } = templates::render(&self.template, &self.values, opt_out.as_deref());
+        Email {
+            message_id: message_id(&client.cluster(), self.mail.id),
             name: details.name,
             to: details.mail,
             subject,
@@ -164,5 +176,39 @@ impl Draft {
             opt_out,
             tables: self.tables,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_payout_and_an_uncertain_vend_are_described_in_exactly_these_words() {
+        let proposed = Payout {
+            id: "p1".to_owned(),
+            creator: "olga".to_owned(),
+            purpose: "Rent".to_owned(),
+            amount_sats: 500,
+            ..Payout::default()
+        };
+        assert_eq!(
+            payout(&proposed),
+            "olga proposes to pay out 500\u{a0}sats: Rent\n\nIt waits for nothing any more. \
+             Check it before you agree:\ndctrl payout review p1"
+        );
+        let vend = Vend {
+            id: "v1".to_owned(),
+            machine_id: "mate".to_owned(),
+            slot: "2".to_owned(),
+            reason: "The power failed.".to_owned(),
+            price_sats: 500,
+            ..Vend::default()
+        };
+        assert_eq!(
+            uncertain(&vend),
+            "Nobody knows whether vend v1 for 500\u{a0}sats has come out. The power failed.\n\n\
+             Look into slot 2 of machine mate, and say it at the desk."
+        );
     }
 }

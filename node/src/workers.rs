@@ -1,0 +1,4 @@
+//! Builds the configuration of each worker from the node's settings, and starts it.
+
+pub(crate) mod on_blocks;
+pub(crate) mod on_bus;

@@ -1,0 +1,130 @@
+//! The workers that read this node's store and are woken by its blocks.
+
+use std::{net::SocketAddr, sync::Arc};
+
+use dctrl_api::{Gateway, NodeClient};
+use dctrl_auth::Identity;
+use dctrl_client::worker::{Health, Running, Worker};
+use dctrl_engine::side_chains::{Chains, Founder, SideChainWorker};
+use dctrl_hosting::Hosting;
+use dctrl_hosting::jobs::{
+    addons::AddonWorker, off_chain::ProgramWorker, replication::ReplicationWorker,
+};
+use dctrl_workers::{
+    biller::BillingWorker,
+    custody::CustodyWorker,
+    email::{Links, OutboxSender},
+    partners,
+    webhook::WebhookSender,
+};
+use tokio::sync::watch;
+
+use crate::{
+    config::Config,
+    pages::Open,
+    run::RunError,
+    vault::{self, StartedVault},
+};
+
+/// A new list of alerts, which the node's status includes from now on.
+pub(crate) fn health(gateway: &mut Gateway) -> Health {
+    let health = Health::default();
+    let (live, shown) = (Arc::clone(&gateway.live), health.clone());
+    gateway.live = Arc::new(move || {
+        let mut status = live();
+        status.alerts.extend(shown.troubles());
+        status
+    });
+    health
+}
+
+/// Starts workers for one node.
+pub(crate) struct Starter<'a> {
+    pub(crate) config: &'a Config,
+    pub(crate) gateway: &'a Gateway,
+    pub(crate) identity: &'a Arc<Identity>,
+    /// Its alerts are shown in the node's status.
+    pub(crate) health: &'a Health,
+}
+
+impl Starter<'_> {
+    /// The workers that stop first, while the node still takes their last reports.
+    pub(crate) fn jobs(
+        &self,
+        vault: Option<&StartedVault>,
+        hosting: &Arc<Hosting>,
+    ) -> Result<Vec<Running>, RunError> {
+        let config = self.config;
+        let mut all = vault.map_or(Ok(Vec::new()), |vault| self.with_vault(vault))?;
+        if config.webhooks.send {
+            let http = || config.webhooks.clone();
+            all.push(self.start("webhooks", WebhookSender::new(self.client(), http()))?);
+            all.push(self.start("programs", ProgramWorker::new(self.client(), http()))?);
+        }
+        let files = ReplicationWorker::new(self.client(), hosting.clone());
+        let addons = AddonWorker::new(self.client(), hosting.clone(), config.addons.sites.clone());
+        all.extend([self.start("files", files)?, self.start("addons", addons)?]);
+        Ok(all)
+    }
+
+    fn with_vault(&self, started: &StartedVault) -> Result<Vec<Running>, RunError> {
+        let (config, vault) = (self.config, || started.vault.clone());
+        let (sends_mail, sites) = (started.mail_server.is_some(), config.mail.sites.clone());
+        let custody = CustodyWorker::new(self.client(), vault(), sends_mail, sites);
+        let mut all = vec![self.start("custody", custody)?];
+        if let Some(server) = started.mail_server.clone() {
+            let sender = OutboxSender {
+                client: self.client(),
+                vault: vault(),
+                server,
+                links: Links {
+                    url: vault::pages_url(config),
+                    opt_out_path: dctrl_web::opt_out_path,
+                },
+            };
+            all.push(self.start("email", sender)?);
+        }
+        if !config.biller.url.is_empty() {
+            let billing = BillingWorker::new(self.client(), vault(), config.biller.clone());
+            all.push(self.start("billing", billing)?);
+        }
+        Ok(all)
+    }
+
+    pub(crate) fn side_chains(
+        &self,
+        chains: Chains,
+        founder: Founder,
+    ) -> Result<Running, RunError> {
+        self.start(
+            "side-chains",
+            SideChainWorker::new(chains, founder, self.client()),
+        )
+    }
+
+    /// The listener that answers partners, and the worker that calls them.
+    pub(crate) fn partners(&self, listen: SocketAddr) -> Result<(Open, Running), RunError> {
+        let (stop, mut stopped) = watch::channel(false);
+        // A dropped sender asks for the same.
+        let shutdown = async move { drop(stopped.changed().await) };
+        let (http, caller) =
+            partners::open(listen, self.client(), shutdown).map_err(RunError::Partners)?;
+        let name = "partners";
+        Ok((
+            Open { name, http, stop },
+            self.start("partner-calls", caller)?,
+        ))
+    }
+
+    fn client(&self) -> NodeClient {
+        NodeClient::new(self.gateway.clone(), self.identity.clone())
+    }
+
+    fn start(&self, name: &'static str, worker: impl Worker) -> Result<Running, RunError> {
+        let mut running = Running::new(name, self.health.clone());
+        let started = running.start_on_blocks(self.gateway.progress.clone(), worker);
+        started
+            .map_err(|error| RunError::Workers(dctrl_workers::StartError::from(error).into()))?;
+        Ok(running)
+    }
+}

@@ -1,0 +1,53 @@
+//! Which emails an account causes. The node words and sends them.
+
+use super::{Account, SignIn};
+use crate::{Asker, Secret};
+
+/// Where the vault keeps the password of the mail server.
+pub const MAIL_PASSWORD_PATH: &str = "mail/password";
+
+/// An email that a member is to get about their account.
+#[derive(Clone, Debug)]
+pub struct AccountEmail {
+    /// The address.
+    pub to: String,
+    /// The member.
+    pub member_id: String,
+    /// Why it is sent.
+    pub reason: EmailReason,
+}
+
+/// Why a member gets an email.
+#[derive(Clone, Debug, PartialEq)]
+pub enum EmailReason {
+    /// They need this code as their second factor.
+    Code(Secret),
+    /// They have asked for a new password, which this ticket lets them choose.
+    PasswordReset(Secret),
+    /// Their password was changed.
+    PasswordChanged,
+    /// Too many codes in a row were wrong.
+    WrongCodes,
+    /// A session was used from two places, and was ended.
+    SessionCopied,
+}
+
+impl SignIn<'_> {
+    /// Has an email sent, if the member has given an address.
+    pub(super) fn mail(&mut self, account: &Account, reason: EmailReason) {
+        if account.address.is_empty() {
+            return;
+        }
+        // If the server needs a password that is missing, it says so and the operator is alerted.
+        let password = self
+            .vault
+            .get(&Asker::Node, MAIL_PASSWORD_PATH, None, self.now);
+        let email = AccountEmail {
+            to: account.address.clone(),
+            member_id: account.member_id.clone(),
+            reason,
+        };
+        self.outside
+            .mail(email, password.ok().map(|kept| kept.value));
+    }
+}

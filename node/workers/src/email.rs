@@ -1,0 +1,21 @@
+//! All emails are worded, composed and sent here. Other crates only say which one is due.
+//!
+//! | what is due | who says so | wording | sent by |
+//! | --- | --- | --- | --- |
+//! | dues, alerts, reports, news | the ledger's outbox | `templates/`, `compose` | [`OutboxSender`] |
+//! | codes and warnings about signing in | the vault | `account` | [`AccountMailer`] |
+//!
+//! Each of the two has its own connection to the [`Server`], so no code waits behind a newsletter.
+
+mod account;
+mod compose;
+mod delivery;
+mod mailer;
+mod outbox;
+mod queue;
+mod server;
+
+pub use compose::Links;
+pub use mailer::AccountMailer;
+pub use outbox::OutboxSender;
+pub use server::{MailConfig, MailError, Security, Server, is_address};
