@@ -7,7 +7,7 @@ use std::{io, sync::Arc};
 
 use dctrl_api::Gateway;
 use dctrl_client::worker::{Health, StartError};
-use dctrl_engine::admission::wall_clock_ms;
+use dctrl_host::clock;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};
 use dctrl_vault::{
@@ -101,7 +101,7 @@ pub(crate) fn start(
     }
     let mut vault = Vault::new(files);
     if let Some(key_file) = &config.vault.key_file
-        && let Err(refusal) = vault.boot(key_file, wall_clock_ms() / 1000)
+        && let Err(refusal) = vault.boot(key_file, clock::now_s())
     {
         tracing::error!(%refusal, "the vault stays sealed");
     }

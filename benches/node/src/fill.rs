@@ -13,7 +13,8 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, anyhow};
 use dctrl_api::Progress;
 use dctrl_auth::{Identity, fresh_request_id};
-use dctrl_engine::admission::{Admission, wall_clock_ms};
+use dctrl_engine::admission::Admission;
+use dctrl_host::clock;
 use dctrl_ledger::{StateRead, audience::Reader, query};
 use dctrl_proto::v1::{MemberSet, RefusalCode, SignedAction};
 use dctrl_store::Store;
@@ -51,7 +52,7 @@ pub fn fill(
         (cluster(&state)?, payload(&state)?)
     };
     let make = |_: u64| {
-        let expires_at_ms = wall_clock_ms() + LIFE_MS;
+        let expires_at_ms = clock::now_ms() + LIFE_MS;
         member.sign_action(&cluster, fresh_request_id(), expires_at_ms, &payload)
     };
     let runtime = Handle::current();

@@ -11,10 +11,11 @@ mod throttle;
 use std::{
     panic::{AssertUnwindSafe, catch_unwind},
     sync::{Arc, OnceLock},
-    time::{Instant, SystemTime, UNIX_EPOCH},
+    time::Instant,
 };
 
 use bytes::Bytes;
+use dctrl_host::clock;
 use dctrl_ledger::{Admitted, Allowance, admit, admit_within, query};
 use dctrl_proto::action::action_id;
 use dctrl_proto::v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, Submitted};
@@ -93,7 +94,7 @@ impl Admission {
         if let Err(refusal) = self.pipeline.has_room(bytes.min(ROOM_BYTES_MAX)) {
             let alone = |action| match query::receipt(&state, &action_id(action)) {
                 Some(_) => {
-                    let admitted = admit(&state, wall_clock_ms(), action)?;
+                    let admitted = admit(&state, clock::now_ms(), action)?;
                     self.hand_on(action, admitted, source)
                 }
                 None => Err(self.closed.get().unwrap_or(&refusal).clone()),
@@ -104,7 +105,7 @@ impl Admission {
         let allowance = matches!(source, Source::Client).then_some(&throttle as &dyn Allowance);
         let admitted = admit_within(
             &state,
-            wall_clock_ms(),
+            clock::now_ms(),
             actions,
             &self.signatures,
             allowance,
@@ -193,16 +194,6 @@ enum Source {
 fn failed() -> Refusal {
     let message = "the node could not look at the action; try again";
     Refusal::rule(RefusalCode::Unavailable, "node.admission", message)
-}
-
-/// Milliseconds since the Unix epoch by this machine's clock.
-#[must_use]
-pub fn wall_clock_ms() -> u64 {
-    SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .map_or(0, |since| {
-            u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
-        })
 }
 
 #[cfg(test)]

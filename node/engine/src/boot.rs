@@ -5,13 +5,14 @@ use dctrl_consensus::{
     Config as CoreConfig, Limits, OrderRule, Ordering, Pace, Profile, Record, RestoreError, Scheme,
     Signer, Timestamp,
 };
+use dctrl_host::clock;
 use dctrl_ledger::{genesis, query};
 use dctrl_pipeline::{Restored, Unusable, restore};
 use dctrl_proto::v1::{Genesis, Refusal};
 use dctrl_store::{Store, StoreError};
 use thiserror::Error;
 
-use crate::{admission::wall_clock_ms, membership::Membership, pipeline::Past};
+use crate::{membership::Membership, pipeline::Past};
 
 /// Why the node's data cannot be used.
 #[derive(Debug, Error)]
@@ -127,7 +128,7 @@ pub fn restore_core(
 ) -> Result<Restored, BootError> {
     let records = store.records()?;
     let records = records.map(|record| record.map(|(number, bytes)| Record { number, bytes }));
-    let now = Timestamp::from_millis(wall_clock_ms());
+    let now = Timestamp::from_millis(clock::now_ms());
     let past = Past(store.snapshot());
     restore(&past, records, config, signer, now).map_err(|error| match error {
         Unusable::Disk(error) => error.into(),

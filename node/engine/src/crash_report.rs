@@ -5,8 +5,9 @@ use std::{
     fs::File,
     io::{self, Write},
     path::{Path, PathBuf},
-    time::SystemTime,
 };
+
+use dctrl_host::clock;
 
 /// The report in a node's log folder, if there is one.
 #[derive(Clone, Debug)]
@@ -31,7 +32,7 @@ impl CrashReport {
 
     /// The first one stays: later faults often follow from it.
     fn write(&self, what: &str) -> io::Result<()> {
-        let time = humantime::format_rfc3339_seconds(SystemTime::now());
+        let time = humantime::format_rfc3339_seconds(clock::now());
         writeln!(
             File::create_new(&self.0)?,
             "dctrl-node {} at {time}\n{what}",

@@ -12,6 +12,7 @@ use std::{sync::Arc, time::Duration};
 use bytes::Bytes;
 use dctrl_api::Progress;
 use dctrl_auth::Identity;
+use dctrl_host::clock;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::{NodeRenew, RosterNode};
 use dctrl_store::Store;
@@ -19,7 +20,6 @@ use prost::Message;
 use tokio::{sync::watch, time::sleep};
 
 use crate::{
-    admission::wall_clock_ms,
     disk::{Disk, DiskError},
     pipeline::PipelineHandle,
 };
@@ -131,7 +131,7 @@ impl Renewal {
         let action = self.identity.sign_action(
             &self.cluster,
             dctrl_auth::fresh_request_id(),
-            wall_clock_ms() + EXPIRY_MS,
+            clock::now_ms() + EXPIRY_MS,
             &renew,
         );
         self.pipeline.entrust(Bytes::from(action.encode_to_vec()));

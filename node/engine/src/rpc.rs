@@ -7,6 +7,7 @@ use std::{
 };
 
 use dctrl_api::{Progress, Question, ReadError, acknowledge};
+use dctrl_host::clock;
 use dctrl_ledger::{audience::Reader, facts, query};
 use dctrl_net::{
     bus,
@@ -21,10 +22,7 @@ use dctrl_proto::v1::{
 use dctrl_store::{Store, StoreError};
 use tokio::{runtime::Handle, sync::watch};
 
-use crate::{
-    admission::{Admission, wall_clock_ms},
-    side_chains::Chains,
-};
+use crate::{admission::Admission, side_chains::Chains};
 
 /// Frames in one reply where the caller names no number, and at most.
 const FRAMES_PER_REPLY_MAX: u32 = 256;
@@ -181,7 +179,7 @@ impl RpcHandler {
     fn hello(&self) -> HelloReply {
         HelloReply {
             cluster: query::meta(&self.store.snapshot()).cluster,
-            clock_ms: wall_clock_ms(),
+            clock_ms: clock::now_ms(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             final_height: self.progress.borrow().final_height,
         }

@@ -11,13 +11,14 @@ use std::{
 };
 
 use dctrl_api::SideStores;
+use dctrl_host::clock;
 use dctrl_ledger::side;
 use dctrl_proto::v1::{ReadingsRecorded, RecordReadings, Refusal, RefusalCode, SideChain};
 use dctrl_store::{Options, Store};
 use prost::Message;
 use serde::Deserialize;
 
-use crate::{admission::wall_clock_ms, pipeline::PipelineHandle};
+use crate::pipeline::PipelineHandle;
 
 pub use engine::Founder;
 pub use worker::SideChainWorker;
@@ -98,7 +99,7 @@ impl Chains {
         let it = self.entrance(&asked.chain).ok_or_else(unknown)?;
         let (state, signed) = (it.store.snapshot(), asked.signed.unwrap_or_default());
         // What is ordered stays so, and its certificate follows.
-        let kept = side::has(&it.chain, &state, wall_clock_ms(), &signed)?;
+        let kept = side::has(&it.chain, &state, clock::now_ms(), &signed)?;
         if !kept {
             it.pipeline.submit(signed.encode_to_vec().into())?;
         }

@@ -4,9 +4,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use dctrl_api::LiveStatus;
 use dctrl_consensus::{ForkProof, PublicKey, Roster, Summary, Timestamp};
+use dctrl_host::clock;
 use dctrl_proto::v1::{ActorLag, PeerStatus};
 
-use crate::{admission::wall_clock_ms, crash_report::CrashReport, scrub::Findings, space::Space};
+use crate::{crash_report::CrashReport, scrub::Findings, space::Space};
 
 /// A peer that was not heard from for this long is shown as unreachable,
 /// milliseconds. Idle nodes still exchange a summary every three seconds.
@@ -76,7 +77,7 @@ impl LiveViews {
 
 /// What a core says of itself and of the others.
 pub fn seen(summary: &Summary, roster: &Roster, me: PublicKey) -> LiveStatus {
-    let now_ms = wall_clock_ms();
+    let now_ms = clock::now_ms();
     // For a moment the one may be of another epoch than the other.
     let known = summary.last_heard.len().min(summary.known.len());
     let rows = roster

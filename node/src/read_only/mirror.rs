@@ -1,15 +1,13 @@
 //! Fetches final blocks and carries each out, so that the copy has nothing but what follows from the
 //! genesis.
 
-use std::{
-    sync::Arc,
-    time::{Duration, SystemTime},
-};
+use std::{sync::Arc, time::Duration};
 
 use anyhow::{Context as _, ensure};
 use dctrl_api::{Gateway, Progress};
 use dctrl_auth::{Identity, token};
 use dctrl_consensus::{BlockHeader, Digest, RosterStep};
+use dctrl_host::clock;
 use dctrl_ledger::{ChangeSet, Changed, replay};
 use dctrl_pipeline::roster_of;
 use dctrl_proto::{
@@ -119,7 +117,7 @@ impl Mirror {
                     ClientTlsConfig::new().ca_certificate(Certificate::from_pem(pem)),
                 )?;
             }
-            let bearer = Bearer::new(move || token::issue(&identity, &cluster, SystemTime::now()));
+            let bearer = Bearer::new(move || token::issue(&identity, &cluster, clock::now()));
             let client = HistoryClient::with_interceptor(endpoint.connect_lazy(), bearer);
             nodes.push((
                 url.clone(),

@@ -13,7 +13,8 @@ use dctrl_bitcoin::{
 use dctrl_client::follow::{Federation, FederationError, Rosters, RostersError};
 use dctrl_client::subscriber::{Common, Seat};
 use dctrl_client::worker::Running;
-use dctrl_engine::{admission::wall_clock_ms, membership::Membership, stopping::Shutdown};
+use dctrl_engine::{membership::Membership, stopping::Shutdown};
+use dctrl_host::clock;
 use dctrl_ledger::query;
 use dctrl_lightning::invoice_worker;
 use dctrl_proto::v1::{ActorLag, NodeRoster, Policy};
@@ -302,7 +303,7 @@ impl<'a> Settings<'a> {
                 federation: nodes.federation,
                 identity: identity.clone(),
                 seat: nodes.seat,
-                clock: Arc::new(wall_clock_ms),
+                clock: Arc::new(clock::now_ms),
             },
             backends: config.chain.backends()?,
             policy: membership.genesis.policy.clone().unwrap_or_default(),

@@ -6,6 +6,7 @@ mod worker;
 use std::net::IpAddr;
 use std::time::Duration;
 
+use dctrl_http::outgoing;
 use dctrl_proto::v1::DuesInvoice;
 use serde::Deserialize;
 use serde_json::json;
@@ -83,10 +84,7 @@ impl Biller {
         invoice: &DuesInvoice,
         token: Option<&str>,
     ) -> Result<Answer, BillerError> {
-        let config = ureq::Agent::config_builder()
-            .timeout_global(Some(TIMEOUT))
-            .http_status_as_error(false);
-        let agent = config.max_redirects(0).proxy(None).build().new_agent();
+        let agent = outgoing::config(TIMEOUT).build().new_agent();
         let key = format!("{}.{}", hex::encode(&cluster[..8]), invoice.id);
         let mut request = agent.post(&self.url).header("idempotency-key", key);
         if let Some(token) = token {

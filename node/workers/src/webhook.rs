@@ -8,8 +8,10 @@ mod delivery;
 mod public;
 mod sender;
 
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, UNIX_EPOCH};
 
+use dctrl_host::clock::now_s;
+use dctrl_http::outgoing;
 use dctrl_proto::v1::{BusBody, BusFrame, Webhook};
 use serde::Deserialize;
 use serde_json::json;
@@ -82,10 +84,7 @@ impl WebhookClient {
         message: &Message,
         sign: impl FnOnce(u64) -> String,
     ) -> Result<Reply, &'static str> {
-        let time_s = SystemTime::now()
-            .duration_since(UNIX_EPOCH)
-            .unwrap_or_default()
-            .as_secs();
+        let time_s = now_s();
         let answer = self
             .agent(url)?
             .post(url)
@@ -137,13 +136,7 @@ impl WebhookClient {
         let is_tls = url.scheme_str() == Some("https");
         let port = url.port_u16().unwrap_or(if is_tls { 443 } else { 80 });
         let place = format!("{}:{port}", url.host().unwrap_or_default());
-        let config = Agent::config_builder()
-            .timeout_global(Some(TIMEOUT))
-            .http_status_as_error(false)
-            .max_redirects(0)
-            .proxy(None)
-            .user_agent("dctrl")
-            .build();
+        let config = outgoing::config(TIMEOUT).build();
         if self
             .private
             .iter()

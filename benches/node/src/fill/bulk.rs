@@ -14,13 +14,13 @@ use bytes::Bytes;
 use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_consensus::{Block, Ed25519Signer, PublicKey};
 use dctrl_engine::{
-    admission::wall_clock_ms,
     boot::{self, BootError},
     disk::Disk,
     engine::{Engine, Idle, Keeping, Network},
     membership::Membership,
     pipeline::{self, PipelineError, PipelineHandle, applied},
 };
+use dctrl_host::clock;
 use dctrl_ledger::{Claim, Signatures, StateRead};
 use dctrl_net::{
     gossip::Peer,
@@ -129,7 +129,7 @@ impl Filling {
         let (cluster, payload) = (super::cluster(&state)?, super::payload(&state)?);
         drop(state);
         for _ in 0..order.actions {
-            let expires_at_ms = wall_clock_ms() + LIFE_MS;
+            let expires_at_ms = clock::now_ms() + LIFE_MS;
             let action = member.sign_action(&cluster, fresh_request_id(), expires_at_ms, &payload);
             self.hand_in(&Bytes::from(action.encode_to_vec()))?;
         }

@@ -10,13 +10,14 @@ use dctrl_engine::{
     pipeline::{PipelineError, applied},
     signatures::ActionSignatures,
 };
+use dctrl_host::clock::now_ns;
 use dctrl_ledger::{ChangeSet, StateRead};
 use dctrl_net::gossip::Peer;
 use dctrl_pipeline::{Application, Execution};
 use dctrl_proto::v1::Genesis;
 use dctrl_store::{Store, StoreError};
 
-use super::report::{Report, now_ns};
+use super::report::Report;
 
 const STATE_DOMAIN: &[u8] = b"dctrl/opaque/state/1\0";
 

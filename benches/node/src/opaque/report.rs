@@ -1,8 +1,6 @@
 //! What the load process is told. Each report is a kind byte, the length of
 //! the rest as u32, and the rest; numbers are little-endian.
 
-use std::time::{SystemTime, UNIX_EPOCH};
-
 use dctrl_consensus::Digest;
 
 /// One report.
@@ -22,15 +20,6 @@ pub(super) enum Report {
     Refused(u64),
     /// The answer to an empty transaction.
     Meters(Vec<u64>),
-}
-
-/// Nanoseconds since the Unix epoch, as the load process counts them.
-pub(super) fn now_ns() -> u64 {
-    SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .map_or(0, |since| {
-            u64::try_from(since.as_nanos()).unwrap_or(u64::MAX)
-        })
 }
 
 impl Report {

@@ -3,7 +3,7 @@
 
 use std::{
     sync::{Arc, Mutex, PoisonError},
-    time::{Duration, Instant, SystemTime, UNIX_EPOCH},
+    time::{Duration, Instant},
 };
 
 use bytes::Bytes;
@@ -11,6 +11,7 @@ use dctrl_consensus::{
     BlockHeader, Certificate, Core, EpochStart, Finish, ForkProof, Install, PublicKey, Recipient,
     RefusalReason, Roster, Summary, Timestamp,
 };
+use dctrl_host::clock::now_ns;
 use dctrl_net::gossip::{Gossip, Peer, To};
 use dctrl_pipeline::{Archive, Clock, Disk, Network, Question, Watch};
 use dctrl_store::{Snapshot, Store};
@@ -93,11 +94,7 @@ impl Around {
 
 impl Clock for Around {
     fn wall(&self) -> Timestamp {
-        let since = SystemTime::now().duration_since(UNIX_EPOCH);
-        let nanoseconds = since.map_or(0, |since| {
-            u64::try_from(since.as_nanos()).unwrap_or(u64::MAX)
-        });
-        Timestamp(nanoseconds)
+        Timestamp(now_ns())
     }
 
     fn steady(&self) -> Duration {

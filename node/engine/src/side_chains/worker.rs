@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use dctrl_api::NodeClient;
 use dctrl_client::worker::{Context, Error, Next, Worker};
+use dctrl_host::clock;
 use dctrl_ledger::{
     query::{self, ChainDuty},
     side,
@@ -18,7 +19,7 @@ use prost::Message;
 use tokio::task::spawn_blocking;
 
 use super::{Chains, Entrance, Founder};
-use crate::{admission::wall_clock_ms, engine::Engine};
+use crate::engine::Engine;
 
 /// How often running side chains are checked: their blocks do not wake this worker.
 const CHECK_EVERY: Duration = Duration::from_secs(1);
@@ -117,7 +118,7 @@ impl Supervisor {
     }
 
     async fn supervise(&self, one: &mut Supervised, duty: &ChainDuty, present: &NodeRoster) {
-        let (name, now_ms) = (&duty.chain.name, wall_clock_ms());
+        let (name, now_ms) = (&duty.chain.name, clock::now_ms());
         if one.engine.as_ref().is_some_and(Engine::has_ended) {
             let why = self.stop(name, one).await.unwrap_or_default();
             tracing::error!(chain = name, why, "a further chain has ended");
@@ -156,7 +157,7 @@ impl Supervisor {
     }
 
     fn announce_machines(&self, one: &mut Supervised, duty: &ChainDuty, entrance: &Entrance) {
-        let (identity, now_ms) = (&self.client.identity, wall_clock_ms());
+        let (identity, now_ms) = (&self.client.identity, clock::now_ms());
         if now_ms < one.said_ms + AGAIN_MS {
             return;
         }
@@ -191,7 +192,7 @@ impl Supervisor {
                 )
                 .ok()?
         };
-        let (Some(certificate), now_ms) = (newest(), wall_clock_ms()) else {
+        let (Some(certificate), now_ms) = (newest(), clock::now_ms()) else {
             one.waits_ms = None;
             return;
         };

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use dctrl_http::outgoing;
 use dctrl_proto::decimal::{DecimalError, minor_units};
 
 use super::{
@@ -107,11 +108,8 @@ pub(super) fn agent() -> ureq::Agent {
 }
 
 fn agent_with(timeout: Duration) -> ureq::Agent {
-    ureq::Agent::config_builder()
-        .timeout_global(Some(timeout))
-        .http_status_as_error(false)
+    outgoing::config(timeout)
         .max_redirects(2)
-        .proxy(None)
         .user_agent(concat!("dctrl/", env!("CARGO_PKG_VERSION")))
         .build()
         .new_agent()
