@@ -1,8 +1,8 @@
 //! Reads member lists and bank statements, and works out what importing them would change.
 //!
 //! - [`members`] and [`bank`] read the files. A messy file gives the same result as a clean one, or
-//! an error that names the cause. A problem with the whole file is a [`SheetError`]. A problem with
-//! one row is reported with that row, and the other rows are still read.
+//!   an error that names the cause. A problem with the whole file is a [`SheetError`]. A problem
+//!   with one row is reported with that row, and the other rows are still read.
 //! - [`matching`] compares the rows with a club's records, and returns the actions to submit.
 //!
 //! Nothing here opens a file, reads a clock, uses the network or prints.
