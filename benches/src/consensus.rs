@@ -6,7 +6,7 @@
 //! moment at which it was due, until the last node has executed its block and
 //! synced it. All clocks are the one of this machine.
 
-mod beside;
+mod against;
 mod histogram;
 mod load;
 mod memory;
@@ -73,10 +73,10 @@ pub struct Arguments {
     pub table: bool,
     /// Take turns with this shell command, which measures another program and prints its rate, and
     /// print the ratios
-    #[arg(long, value_name = "COMMAND", conflicts_with = "table")]
-    pub beside: Option<String>,
+    #[arg(long = "beside", value_name = "COMMAND", conflicts_with = "table")]
+    pub against: Option<String>,
     /// How many turns each has
-    #[arg(long, default_value_t = 3, requires = "beside", value_parser = clap::value_parser!(u16).range(1..=100))]
+    #[arg(long, default_value_t = 3, requires = "against", value_parser = clap::value_parser!(u16).range(1..=100))]
     pub turns: u16,
     /// Keep the nodes' folders and logs
     #[arg(long)]
@@ -144,8 +144,8 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         tokio::task::spawn_blocking(work).await??;
         return Ok(ExitCode::SUCCESS);
     }
-    if let Some(command) = arguments.beside.clone() {
-        let work = move || beside::compare(&command, &arguments, &programs, &mut story);
+    if let Some(command) = arguments.against.clone() {
+        let work = move || against::compare(&command, &arguments, &programs, &mut story);
         let comparison = tokio::task::spawn_blocking(work).await??;
         return Ok(conclude(
             &comparison,

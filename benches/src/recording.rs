@@ -41,7 +41,7 @@ const STEPS_MAX: usize = 20_000_000;
 
 /// What a node was told; [`Input`] without what cannot be copied.
 #[derive(Debug, Clone)]
-enum Told {
+enum RecordedInput {
     Submit(Bytes),
     Receive(NodeIndex, Bytes),
     Wake,
@@ -53,7 +53,7 @@ enum Told {
 #[derive(Debug)]
 pub struct Recording {
     config: Config,
-    told: Vec<(Timestamp, Told)>,
+    told: Vec<(Timestamp, RecordedInput)>,
     /// Transactions that were ordered.
     pub transactions: u64,
     /// Events that the node knew at the end.
@@ -109,11 +109,11 @@ impl Recording {
 /// The federation while it is recorded.
 struct World {
     now: u64,
-    queue: BTreeMap<(u64, u64), (usize, Told)>,
+    queue: BTreeMap<(u64, u64), (usize, RecordedInput)>,
     queued: u64,
     cores: Vec<Core>,
     wake_at: Vec<Option<u64>>,
-    told: Vec<(Timestamp, Told)>,
+    told: Vec<(Timestamp, RecordedInput)>,
     ordered: u64,
 }
 
@@ -130,18 +130,18 @@ impl World {
             ordered: 0,
         };
         for node in 0..world.cores.len() {
-            world.at(BEGIN, node, Told::Wake);
+            world.at(BEGIN, node, RecordedInput::Wake);
         }
         let mut payload = vec![0; TRANSACTION_BYTES];
         for (number, node) in (0..transactions).zip((0..world.cores.len()).cycle()) {
             payload[..8].copy_from_slice(&number.to_be_bytes());
-            let told = Told::Submit(Bytes::copy_from_slice(&payload));
+            let told = RecordedInput::Submit(Bytes::copy_from_slice(&payload));
             world.at(BEGIN + LINK + number * INTERVAL, node, told);
         }
         world
     }
 
-    fn at(&mut self, time: u64, node: usize, told: Told) {
+    fn at(&mut self, time: u64, node: usize, told: RecordedInput) {
         self.queued += 1;
         self.queue.insert((time, self.queued), (node, told));
     }
@@ -152,7 +152,7 @@ impl World {
             return false;
         };
         self.now = time;
-        if matches!(told, Told::Wake) && self.wake_at[node].is_some_and(|due| due > time) {
+        if matches!(told, RecordedInput::Wake) && self.wake_at[node].is_some_and(|due| due > time) {
             // The engine has asked for a later time since.
             return true;
         }
@@ -172,7 +172,11 @@ impl World {
     fn perform(&mut self, node: usize, output: Output) {
         match output {
             Output::Persist(record) => {
-                self.at(self.now + SYNC, node, Told::Persisted(record.number));
+                self.at(
+                    self.now + SYNC,
+                    node,
+                    RecordedInput::Persisted(record.number),
+                );
             }
             Output::Send { to, message } => {
                 let from = index(node);
@@ -182,7 +186,7 @@ impl World {
                         Recipient::One(one) => one == key(target),
                     };
                     if meant {
-                        let told = Told::Receive(from, message.clone());
+                        let told = RecordedInput::Receive(from, message.clone());
                         self.at(self.now + LINK, target, told);
                     }
                 }
@@ -191,11 +195,11 @@ impl World {
                 if node == 0 {
                     self.ordered += block.transactions.len() as u64;
                 }
-                self.at(self.now + SYNC, node, Told::Executed(block.index));
+                self.at(self.now + SYNC, node, RecordedInput::Executed(block.index));
             }
             Output::WakeAt(time) => {
                 self.wake_at[node] = Some(time.0);
-                self.at(time.0.max(self.now + 1), node, Told::Wake);
+                self.at(time.0.max(self.now + 1), node, RecordedInput::Wake);
             }
             // Nobody lies here, so the rest tells nothing.
             _ => {}
@@ -203,16 +207,16 @@ impl World {
     }
 }
 
-fn input(told: &Told) -> Result<Input> {
+fn input(told: &RecordedInput) -> Result<Input> {
     Ok(match told {
-        Told::Submit(bytes) => Input::Submit(bytes.clone()),
-        Told::Receive(from, bytes) => Input::Receive {
+        RecordedInput::Submit(bytes) => Input::Submit(bytes.clone()),
+        RecordedInput::Receive(from, bytes) => Input::Receive {
             from: key(usize::from(from.0)),
             message: message::decode(bytes, &Limits::STANDARD)?.assume_verified(),
         },
-        Told::Wake => Input::Wake,
-        Told::Persisted(through) => Input::Persisted { through: *through },
-        Told::Executed(index) => Input::Executed {
+        RecordedInput::Wake => Input::Wake,
+        RecordedInput::Persisted(through) => Input::Persisted { through: *through },
+        RecordedInput::Executed(index) => Input::Executed {
             index: *index,
             // Equal on all nodes, which is all that the engine cares for.
             outcome: Outcome {

@@ -79,7 +79,7 @@ pub(crate) struct Ask {
 
 /// Who asks: its key, the roster, the epoch, and whether this node is no member.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Standing<'a> {
+pub(crate) struct Requester<'a> {
     pub(crate) key: &'a PublicKey,
     pub(crate) roster: &'a Roster,
     pub(crate) epoch: u64,
@@ -127,7 +127,7 @@ impl CatchUp {
         self.ahead.retain(|peer, _| roster.index_of(peer).is_some());
     }
 
-    fn candidates(&self, standing: Standing<'_>, now: Timestamp) -> Vec<PublicKey> {
+    fn candidates(&self, standing: Requester<'_>, now: Timestamp) -> Vec<PublicKey> {
         let keys = standing.roster.members.iter().map(|member| member.key);
         let stuck = self.behind_until.is_some_and(|until| until <= now);
         let ahead = |key: &PublicKey| {
@@ -153,7 +153,7 @@ impl CatchUp {
     /// Whom to ask now for the block `next` and those behind it.
     pub(crate) fn ask(
         &mut self,
-        standing: Standing<'_>,
+        standing: Requester<'_>,
         next: u64,
         now: Timestamp,
         pace: &Pace,
@@ -333,7 +333,7 @@ mod tests {
 
     /// The roster's first node, without its seat, asks for block 7.
     fn ask(catch_up: &mut CatchUp, roster: &Roster, now: Timestamp) -> Option<Ask> {
-        let standing = Standing {
+        let standing = Requester {
             key: &roster.members[0].key,
             roster,
             epoch: 0,

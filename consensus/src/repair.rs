@@ -12,7 +12,7 @@ use crate::id::{NodeIndex, Timestamp};
 use crate::limits::Pace;
 
 /// How often the wait for one peer doubles.
-const PATIENCE_DOUBLINGS: u32 = 4;
+const TIMEOUT_DOUBLINGS: u32 = 4;
 
 #[derive(Debug, Clone, Copy, Default)]
 struct Want {
@@ -107,7 +107,7 @@ impl Repair {
         };
         let holder = &mut holders[peer];
         let ask_at = if let Some(asked_at) = want.asked_at {
-            let doublings = holder.in_vain.saturating_sub(1).min(PATIENCE_DOUBLINGS);
+            let doublings = holder.in_vain.saturating_sub(1).min(TIMEOUT_DOUBLINGS);
             asked_at.after(pace.request_retry << doublings)
         } else {
             want.ask_at.unwrap_or(now.after(pace.request_grace))

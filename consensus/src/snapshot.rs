@@ -23,7 +23,7 @@
 //! membership; answer questions about what it keeps, and
 //! [`BlocksGone`](crate::message::BlocksGone) where a block is asked for that it
 //! has dropped; perform [`Install`](crate::Install) and say how it went. A liar
-//! is whoever answers otherwise: `consensus/tests/take_over.rs` has twelve.
+//! is whoever answers otherwise: `consensus/tests/consensus/take_over.rs` has twelve.
 //!
 //! Units: bytes. Deliberately absent: what a state consists of. A driver cuts
 //! it into chunks of one length, so that all nodes come to the same manifest.

@@ -41,10 +41,10 @@ use crate::snapshot::{StateAnswer, StateProblem, StateQuestion};
 
 /// Doublings of [`Pace::request_retry`] until an answer of a few kilobytes is
 /// not waited for any more: a second.
-const ANSWER_PATIENCE: u32 = 4;
+const ANSWER_TIMEOUT: u32 = 4;
 /// Doublings of [`Pace::request_retry`] until a chunk is not waited for any
 /// more: four seconds, and twice that after each one that did not come.
-const CHUNK_PATIENCE: u32 = 6;
+const CHUNK_TIMEOUT: u32 = 6;
 /// Further doublings at most: the slowest link that brings a chunk has 13 kB/s.
 const CHUNK_MISSES_MAX: u32 = 4;
 
@@ -181,7 +181,7 @@ impl TakeOver {
         let asked: BTreeSet<_> = others.difference(&self.liars).copied().collect();
         let ask = |&peer: &PublicKey| (peer, StateQuestion::Offers);
         let questions = asked.iter().map(ask).collect();
-        let poll = Poll::new(asked, ground.later(ANSWER_PATIENCE));
+        let poll = Poll::new(asked, ground.later(ANSWER_TIMEOUT));
         let until = poll.until();
         self.phase = Phase::Asking(poll);
         Due {
@@ -232,7 +232,7 @@ impl TakeOver {
     fn end(&mut self, ground: Ground<'_>) {
         self.phase = Phase::Idle;
         self.look_at = None;
-        self.rest_until = ground.later(ANSWER_PATIENCE);
+        self.rest_until = ground.later(ANSWER_TIMEOUT);
     }
 
     /// Takes a member's answer.

@@ -8,7 +8,7 @@
 mod cashier;
 mod entrance;
 mod error;
-mod senses;
+mod input_devices;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
@@ -119,12 +119,15 @@ impl Agent {
         let (journal, durable) = Journal::open(&config.journal, config.journal_bytes_max)?;
         dctrl_host::crash::point("agent.after_journal_open");
         // Behind the journal's lock: two drivers must not speak with one board.
-        let drivers = senses::drivers(config, &to_events).map_err(AgentError::Driver)?;
+        let drivers = input_devices::drivers(config, &to_events).map_err(AgentError::Driver)?;
 
         let rosters = Rosters::open(&federation, &config.journal.join(ROSTERS_FILE))?;
-        let (entrance, fob_key) = (Entrance::open(config, &rosters)?, senses::fob_key(config)?);
+        let (entrance, fob_key) = (
+            Entrance::open(config, &rosters)?,
+            input_devices::fob_key(config)?,
+        );
         let cluster = federation.cluster;
-        let place = screen::Place {
+        let place = screen::ScreenContext {
             config,
             genesis: &genesis,
             context: zmq::Context::new(),
@@ -146,7 +149,7 @@ impl Agent {
         };
 
         let (actions, to_door) = sync_channel(ACTIONS_MAX);
-        let mut others = senses::listen(config, &to_events, &stop)?;
+        let mut others = input_devices::listen(config, &to_events, &stop)?;
         others.push(link::submit(door, to_door, Arc::clone(&stop)));
         let wake_follow = follower.waker();
         let follow = link::follow(follower, to_events, Arc::clone(&stop));
@@ -239,7 +242,7 @@ impl Agent {
             let door_rests = self
                 .entrance
                 .iter()
-                .all(|it| it.keeper.is_at_rest(clock::now().boot_ms));
+                .all(|it| it.doorkeeper.is_at_rest(clock::now().boot_ms));
             let tick = if self.machine.is_at_rest() && door_rests {
                 TICK_AT_REST
             } else {
@@ -395,8 +398,8 @@ fn at_rest(
     config: &Config,
     slots: &BTreeMap<String, SlotLine>,
 ) -> Result<Option<Actuator>, AgentError> {
-    for deed in check::deeds(config, slots)? {
-        tracing::info!("{deed}");
+    for description in check::descriptions(config, slots)? {
+        tracing::info!("{description}");
     }
     for doubt in check::doubts(config, slots)? {
         tracing::warn!("{doubt}");

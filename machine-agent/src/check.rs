@@ -27,7 +27,7 @@ pub fn check(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentErro
     let federation = Federation::from_genesis(&genesis)?;
     config.node_positions(&federation)?;
     let slots = config.slots(&genesis)?;
-    for sentence in deeds(config, &slots)? {
+    for sentence in descriptions(config, &slots)? {
         say(&sentence);
     }
     for doubt in doubts(config, &slots)? {
@@ -94,7 +94,7 @@ fn parts(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentError> {
 ///
 /// # Errors
 /// Lines that contradict each other.
-pub(crate) fn deeds(
+pub(crate) fn descriptions(
     config: &Config,
     slots: &BTreeMap<String, SlotLine>,
 ) -> Result<Vec<String>, ConfigError> {
@@ -103,7 +103,7 @@ pub(crate) fn deeds(
     }
     let lines = config.lines(slots)?;
     let chip = config.actuator.chip.display();
-    let deed = |(name, slot): (&String, &SlotLine)| {
+    let description = |(name, slot): (&String, &SlotLine)| {
         let (line, pulse_ms) = (slot.line, slot.pulse_ms);
         let on = lines[&line];
         let rest = on.other();
@@ -116,7 +116,7 @@ pub(crate) fn deeds(
             on.other()
         )
     });
-    Ok(slots.iter().map(deed).chain(lock).collect())
+    Ok(slots.iter().map(description).chain(lock).collect())
 }
 
 /// What is allowed, but may not be meant.
@@ -183,7 +183,7 @@ mod tests {
         let config = Config::load(&file, std::iter::empty()).unwrap();
         let slots = config.slots(&Genesis::default()).unwrap();
         let doubts = doubts(&config, &slots).unwrap();
-        (deeds(&config, &slots).unwrap(), doubts)
+        (descriptions(&config, &slots).unwrap(), doubts)
     }
 
     #[test]
@@ -194,9 +194,9 @@ mod tests {
                  [[slot]]\nname = \"B7\"\nline = {line}\npulse_ms = 90\n"
             ))
         };
-        let (deeds, doubts) = wired(true, 4);
+        let (descriptions, doubts) = wired(true, 4);
         let expected = "B7: line 4 of /dev/gpiochip-none rests high; low for 90 ms is a vend";
-        assert_eq!(deeds, [expected]);
+        assert_eq!(descriptions, [expected]);
         assert!(doubts.is_empty(), "{doubts:?}");
         assert!(wired(false, 21).1.is_empty());
         for (active_low, line, pull) in [(true, 21, "gpio=21=pu"), (false, 4, "gpio=4=pd")] {

@@ -1,6 +1,6 @@
 //! The agent's settings: `agent.toml`, overridden by `DCTRL_AGENT__…`.
 
-mod hands;
+mod outputs;
 mod parts;
 mod readers;
 mod schema;

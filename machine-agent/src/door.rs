@@ -55,7 +55,7 @@ pub enum Input {
 #[derive(Debug, PartialEq)]
 pub enum Effect {
     /// Ask the federation.
-    Knock {
+    AccessRequest {
         /// About which fob.
         fob_id: Vec<u8>,
         /// By which the answer is known.
@@ -190,7 +190,7 @@ impl Doorkeeper {
             fob_id: fob_id.clone(),
             until_ms: now_ms + self.times.ask_ms,
         });
-        Some(Effect::Knock {
+        Some(Effect::AccessRequest {
             fob_id,
             nonce: self.nonce,
             another: self.is_silent,

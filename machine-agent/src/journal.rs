@@ -31,7 +31,7 @@ use crate::machine::{Durable, Record};
 
 use file::{Found, inspect};
 use line::{CHAIN_START, Chain, encode};
-use tip::{Place, Tip};
+use tip::{SyncedEnd, Tip};
 
 const SUMMARY: Replacement = Replacement {
     mode: 0o600,
@@ -175,7 +175,7 @@ impl Journal {
     }
 
     fn note(&self) -> Result<(), JournalError> {
-        let place = Place {
+        let place = SyncedEnd {
             generation: self.generation,
             length: self.length,
         };
@@ -219,7 +219,7 @@ impl Journal {
 
 /// Refuses a journal that ends before what was noted of it.
 fn refuse_lost_end(folder: &Path, newest: Option<&(Found, PathBuf)>) -> Result<(), JournalError> {
-    let ends = newest.map_or(Place::default(), |(found, _)| Place {
+    let ends = newest.map_or(SyncedEnd::default(), |(found, _)| SyncedEnd {
         generation: found.generation,
         length: found.length,
     });

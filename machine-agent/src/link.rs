@@ -12,10 +12,10 @@ use std::sync::mpsc::{Receiver, SyncSender};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use dctrl_client::follow::{Door, DoorError, FollowError, Follower, FollowerConfig, Position};
+use dctrl_client::follow::{FollowError, Follower, FollowerConfig, Position, RpcClient, RpcError};
 
 use crate::agent::Event;
-use crate::machine::{Place, Sending};
+use crate::machine::{LogPosition, Sending};
 use crate::screen;
 
 /// How long a node may take to take an action.
@@ -36,9 +36,9 @@ const TOO_FEW: &str = "the nodes that are followed have forgotten what comes nex
 
 /// Connects to bus and doors, to go on behind what the journal has dealt with.
 pub(crate) fn connect(
-    place: &screen::Place<'_>,
-    after: Place,
-) -> Result<(Follower, Door), FollowError> {
+    place: &screen::ScreenContext<'_>,
+    after: LogPosition,
+) -> Result<(Follower, RpcClient), FollowError> {
     let follower = Follower::start(FollowerConfig {
         context: place.context.clone(),
         federation: place.federation.clone(),
@@ -54,9 +54,9 @@ pub(crate) fn connect(
     Ok((follower, door(place)))
 }
 
-pub(crate) fn door(place: &screen::Place<'_>) -> Door {
+pub(crate) fn door(place: &screen::ScreenContext<'_>) -> RpcClient {
     let curve_secret = place.identity.curve_secret();
-    Door::connect(
+    RpcClient::connect(
         place.context.clone(),
         &place.federation,
         &place.nodes,
@@ -114,7 +114,7 @@ pub(crate) fn follow(
 /// Hands actions to a door until nobody can send any more. Behind a stop only
 /// what the last vend had to say goes out, and not for long.
 pub(crate) fn submit(
-    door: Door,
+    door: RpcClient,
     actions: Receiver<Sending>,
     stop: Arc<AtomicBool>,
 ) -> JoinHandle<()> {
@@ -140,7 +140,7 @@ pub(crate) fn submit(
 /// A refusal is one node's word, and one that is behind the others does not know
 /// the order yet that is answered: each node is asked then until one takes it. With
 /// anything else the next node is asked the next time.
-fn hand_in(door: &Door, sending: &Sending, timeout: Duration) {
+fn hand_in(door: &RpcClient, sending: &Sending, timeout: Duration) {
     let name = sending.name;
     let deadline = Instant::now() + timeout;
     let nodes = if ANSWERS.contains(&name) {
@@ -161,7 +161,7 @@ fn hand_in(door: &Door, sending: &Sending, timeout: Duration) {
                 }
                 return;
             }
-            Err(DoorError::Refused(refusal)) => {
+            Err(RpcError::Refused(refusal)) => {
                 tracing::warn!(name, %refusal, "a node refused an action");
                 door.prefer_next();
             }

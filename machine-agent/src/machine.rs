@@ -37,7 +37,7 @@ use dctrl_proto::v1::{self, Outcome, SignedAction};
 use crate::clock::Now;
 
 pub use durable::{
-    Begin, Durable, Life, OrderInHand, Place, Record, Report, SettledOrder, Skip, Stage,
+    Begin, Durable, Life, LogPosition, OrderInHand, Record, Report, SettledOrder, Skip, Stage,
 };
 pub(crate) use outgoing::{as_id, shortened};
 pub use served::can_be_ordered;
@@ -393,7 +393,7 @@ impl Machine {
             && self.pending.is_empty()
             && position.height >= self.durable.followed.height + POSITION_EVERY
         {
-            let place = Place {
+            let place = LogPosition {
                 height: position.height,
                 sub_index: position.sub_index,
             };

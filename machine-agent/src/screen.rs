@@ -2,16 +2,16 @@
 //!
 //! The screen trusts no single node. It asks for a price itself, with the machine's own
 //! key, and shows an address only if a quorum has signed it and the federation's wallet
-//! derives the same ([`till`]). It is a subscriber beside the loop that moves the goods,
+//! derives the same ([`checkout`]). It is a subscriber beside the loop that moves the goods,
 //! and can neither hold it up nor give it orders.
 //!
-//! - [`counter`]: what is sold, and why not,
-//! - [`till`]: the purchase at hand, a pure state machine,
+//! - [`catalogue`]: what is sold, and why not,
+//! - [`checkout`]: the purchase at hand, a pure state machine,
 //! - [`pad`]: a fob and its PIN,
 //! - [`codes`]: the claim codes of those who have left,
-//! - [`desk`]: both, and whoever waits for a change,
+//! - [`screen_state`]: both, and whoever waits for a change,
 //! - [`listener`]: hears what the nodes tell,
-//! - [`clerk`]: asks the federation for prices,
+//! - [`quoter`]: asks the federation for prices,
 //! - [`scene`]: what is to be shown,
 //! - [`page`] and [`serve`]: a page for a browser on the machine itself,
 //! - [`terminal`]: the same as text,
@@ -19,18 +19,18 @@
 //!
 //! Deliberately absent: any message to the loop that moves the goods.
 
-mod clerk;
+mod catalogue;
+mod checkout;
 mod codes;
-mod counter;
-mod desk;
 mod keys;
 mod listener;
 mod pad;
 mod page;
+mod quoter;
 mod scene;
+mod screen_state;
 mod serve;
 mod terminal;
-mod till;
 
 use std::str::FromStr;
 use std::sync::Arc;
@@ -51,8 +51,8 @@ use dctrl_wallet::Wallet;
 use crate::clock;
 use crate::config::{Config, ScreenKind};
 use crate::sensor::SensorError;
-use desk::Desk;
-use till::{Moment, Till};
+use checkout::{Checkout, Moment};
+use screen_state::ScreenState;
 
 pub(crate) use keys::Key;
 pub use terminal::restore as restore_terminal;
@@ -86,7 +86,7 @@ pub enum ScreenError {
 /// A screen at work.
 pub(crate) struct Screen {
     pub(crate) running: Running,
-    pub(crate) desk: Arc<Desk>,
+    pub(crate) screen_state: Arc<ScreenState>,
 }
 
 /// How it looks.
@@ -106,7 +106,7 @@ pub(crate) struct Look {
 }
 
 /// What the screen needs of the agent.
-pub(crate) struct Place<'a> {
+pub(crate) struct ScreenContext<'a> {
     pub(crate) config: &'a Config,
     pub(crate) genesis: &'a Genesis,
     pub(crate) context: zmq::Context,
@@ -118,14 +118,14 @@ pub(crate) struct Place<'a> {
 
 /// Starts the screen that the settings name. A machine without one goes on: phones can buy
 /// from it.
-pub(crate) fn start(place: Place<'_>) -> Option<Screen> {
+pub(crate) fn start(place: ScreenContext<'_>) -> Option<Screen> {
     open(place).unwrap_or_else(|error| {
         tracing::error!("there is no screen: {error}");
         None
     })
 }
 
-fn open(place: Place<'_>) -> Result<Option<Screen>, ScreenError> {
+fn open(place: ScreenContext<'_>) -> Result<Option<Screen>, ScreenError> {
     let config = place.config;
     if config.screen == ScreenKind::None {
         return Ok(None);
@@ -137,7 +137,7 @@ fn open(place: Place<'_>) -> Result<Option<Screen>, ScreenError> {
         boot_ms,
         time_ms: wall_ms,
     };
-    let till = Till::new(&config.machine, wallet, &config.journal, now);
+    let checkout = Checkout::new(&config.machine, wallet, &config.journal, now);
     let common = Common {
         context: place.context,
         federation: place.federation,
@@ -150,20 +150,32 @@ fn open(place: Place<'_>) -> Result<Option<Screen>, ScreenError> {
 
     let health = Health::default();
     let mut running = Running::new("screen", health.clone());
-    let (desk, asks) = Desk::new(&config.machine, till, place.genesis);
-    desk.set_up(config);
-    let desk = Arc::new(desk);
-    keys::start(&mut running, config, &desk)?;
-    listener::start(&mut running, &common, &config.machine, &desk, &health)?;
-    clerk::start(&mut running, &common, &config.machine, &desk, asks)?;
+    let (screen_state, asks) = ScreenState::new(&config.machine, checkout, place.genesis);
+    screen_state.set_up(config);
+    let screen_state = Arc::new(screen_state);
+    keys::start(&mut running, config, &screen_state)?;
+    listener::start(
+        &mut running,
+        &common,
+        &config.machine,
+        &screen_state,
+        &health,
+    )?;
+    quoter::start(&mut running, &common, &config.machine, &screen_state, asks)?;
     match config.screen {
         ScreenKind::None => {}
-        ScreenKind::Page => {
-            serve::start(&mut running, config.screen_listen, Arc::clone(&desk), look)?
-        }
-        ScreenKind::Terminal => terminal::start(&mut running, Arc::clone(&desk), look)?,
+        ScreenKind::Page => serve::start(
+            &mut running,
+            config.screen_listen,
+            Arc::clone(&screen_state),
+            look,
+        )?,
+        ScreenKind::Terminal => terminal::start(&mut running, Arc::clone(&screen_state), look)?,
     }
-    Ok(Some(Screen { running, desk }))
+    Ok(Some(Screen {
+        running,
+        screen_state,
+    }))
 }
 
 /// Tries the settings of the screen.

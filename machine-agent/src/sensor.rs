@@ -130,7 +130,7 @@ impl Watch {
     }
 
     /// How long the thread may sleep if nothing happens.
-    fn patience(&self) -> Duration {
+    fn timeout(&self) -> Duration {
         let due = self
             .debouncer
             .due_ms()
@@ -182,7 +182,7 @@ impl Watch {
             for (sensor, level, at) in levels {
                 self.feed(sensor, i64::from(level == Level::High), at);
             }
-            Input::wait(inputs, self.patience())?;
+            Input::wait(inputs, self.timeout())?;
         }
         Ok(())
     }
@@ -199,7 +199,7 @@ impl Watch {
                     self.take_lines(&mut unfinished);
                 }
                 Err(error) if error.kind() == std::io::ErrorKind::WouldBlock => {
-                    waiting::readable([file.as_fd()], self.patience())?;
+                    waiting::readable([file.as_fd()], self.timeout())?;
                 }
                 Err(error) => return Err(error),
             }

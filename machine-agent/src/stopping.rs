@@ -62,9 +62,9 @@ impl Phase {
 
     /// Waits for the end; the phase that is still at work after `patience`.
     #[must_use]
-    pub fn outlasts(&self, patience: Duration) -> Option<&'static str> {
+    pub fn outlasts(&self, timeout: Duration) -> Option<&'static str> {
         let at = self.lock();
-        let waited = self.ended.wait_timeout_while(at, patience, |at| !at.ended);
+        let waited = self.ended.wait_timeout_while(at, timeout, |at| !at.ended);
         let (at, _) = waited.unwrap_or_else(PoisonError::into_inner);
         (!at.ended).then_some(at.name)
     }

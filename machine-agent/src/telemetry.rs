@@ -12,7 +12,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use dctrl_auth::Identity;
-use dctrl_client::follow::Door;
+use dctrl_client::follow::RpcClient;
 use dctrl_proto::action::signing_bytes;
 use dctrl_proto::side::{self, READINGS, READINGS_MAX};
 use dctrl_proto::v1::{Readings, RecordReadings, SideReading, SignedAction};
@@ -23,13 +23,13 @@ use crate::{link, screen};
 const WAITING_MAX: usize = 10_000;
 /// How often the main chain hears of a value that moves without an alarm.
 const MAIN_EVERY_MS: u64 = 15 * 60 * 1000;
-const PATIENCE: Duration = Duration::from_secs(2);
+const TIMEOUT: Duration = Duration::from_secs(2);
 /// After the first time that readings are not kept. It doubles with each, up to 16 s.
 const PAUSE: Duration = Duration::from_millis(250);
 const DOUBLED_MAX: u32 = 6;
 
 /// What the main chain knows of a sensor.
-struct Told {
+struct Reported {
     alarm: bool,
     at_ms: u64,
     /// Newer than that.
@@ -38,13 +38,13 @@ struct Told {
 
 pub(crate) struct Telemetry {
     sender: SyncSender<(SideReading, Instant)>,
-    told: BTreeMap<String, Told>,
+    told: BTreeMap<String, Reported>,
     last_ms: u64,
 }
 
 impl Telemetry {
     /// Where the settings name a chain. Its thread ends with this, and keeps no stop waiting.
-    pub(crate) fn start(place: &screen::Place<'_>, stop: &Arc<AtomicBool>) -> Option<Self> {
+    pub(crate) fn start(place: &screen::ScreenContext<'_>, stop: &Arc<AtomicBool>) -> Option<Self> {
         let chain = place.config.chain.as_ref()?.trim().to_lowercase();
         let (sender, readings) = sync_channel(WAITING_MAX);
         let recorder = Recorder {
@@ -93,7 +93,7 @@ impl Telemetry {
                 None
             }
             _ => {
-                let told = Told {
+                let told = Reported {
                     alarm: report.alarm,
                     at_ms: boot_ms,
                     untold: None,
@@ -115,7 +115,7 @@ impl Telemetry {
             .told
             .values_mut()
             .filter(|told| told.untold.is_some() && told.at_ms + MAIN_EVERY_MS <= boot_ms);
-        let take = |told: &mut Told| {
+        let take = |told: &mut Reported| {
             told.at_ms = boot_ms;
             told.untold.take()
         };
@@ -124,7 +124,7 @@ impl Telemetry {
 }
 
 struct Recorder {
-    door: Door,
+    door: RpcClient,
     identity: Arc<Identity>,
     chain: String,
     id: [u8; 32],
@@ -169,10 +169,10 @@ impl Recorder {
                 chain: chain.clone(),
                 signed: signed.clone(),
             };
-            match self.door.record(record, PATIENCE) {
+            match self.door.record(record, TIMEOUT) {
                 Ok(kept) if kept || tries < 2 => return kept,
                 Ok(_) => last = Some("the chain orders nothing".to_owned()),
-                Err(dctrl_client::follow::DoorError::Refused(refusal))
+                Err(dctrl_client::follow::RpcError::Refused(refusal))
                     if ["chain.time", "action.expired"].contains(&refusal.rule.as_str())
                         && tries > DOUBLED_MAX =>
                 {

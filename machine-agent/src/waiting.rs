@@ -17,11 +17,11 @@ pub(crate) const STOP_LOOK: Duration = Duration::from_millis(500);
 /// Waits for `patience` at most; whether one of `files` has data or an error to give.
 pub(crate) fn readable<'a>(
     files: impl IntoIterator<Item = BorrowedFd<'a>>,
-    patience: Duration,
+    timeout: Duration,
 ) -> io::Result<bool> {
     let asked = |file| PollFd::new(file, PollFlags::POLLIN);
     let mut files: Vec<PollFd> = files.into_iter().map(asked).collect();
-    match ppoll(&mut files, Some(patience.into()), None) {
+    match ppoll(&mut files, Some(timeout.into()), None) {
         Ok(ready) => Ok(ready > 0),
         Err(Errno::EINTR) => Ok(false),
         Err(error) => Err(error.into()),

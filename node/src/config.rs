@@ -21,7 +21,7 @@ use serde::Deserialize;
 
 use chain::KEYS as CHAIN;
 pub use chain::{BackendSetting, Chain, ChainBackend};
-use hosting::KEYS as PREMISES;
+use hosting::KEYS as HOSTING;
 pub use hosting::{Addons, Files, Telemetry};
 use lightning::KEYS as LIGHTNING;
 pub use lightning::Lightning;
@@ -266,22 +266,22 @@ pub const SCHEMA: &[Key] = &[
     VAULT[9],
     VAULT[10],
     VAULT[11],
-    PREMISES[0],
-    PREMISES[1],
-    PREMISES[2],
-    PREMISES[3],
-    PREMISES[4],
-    PREMISES[5],
-    PREMISES[6],
-    PREMISES[7],
-    PREMISES[8],
-    PREMISES[9],
-    PREMISES[10],
-    PREMISES[11],
-    PREMISES[12],
-    PREMISES[13],
-    PREMISES[14],
-    PREMISES[15],
+    HOSTING[0],
+    HOSTING[1],
+    HOSTING[2],
+    HOSTING[3],
+    HOSTING[4],
+    HOSTING[5],
+    HOSTING[6],
+    HOSTING[7],
+    HOSTING[8],
+    HOSTING[9],
+    HOSTING[10],
+    HOSTING[11],
+    HOSTING[12],
+    HOSTING[13],
+    HOSTING[14],
+    HOSTING[15],
     CHAIN[0],
     CHAIN[1],
     CHAIN[2],

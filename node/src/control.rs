@@ -18,7 +18,7 @@ use std::{
 };
 
 use dctrl_store::Store;
-use dctrl_vault::{Keeper, Secret};
+use dctrl_vault::{Secret, VaultHandle};
 use serde::{Deserialize, Serialize};
 use tokio::{
     io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader as Buffered},
@@ -48,7 +48,7 @@ enum Answer {
 }
 
 /// Answers until it is aborted.
-pub(crate) async fn run(data: PathBuf, store: Store, keeper: Option<Keeper>) {
+pub(crate) async fn run(data: PathBuf, store: Store, vault_handle: Option<VaultHandle>) {
     let listener = match listen(&data) {
         Ok(listener) => listener,
         Err(error) => {
@@ -59,9 +59,9 @@ pub(crate) async fn run(data: PathBuf, store: Store, keeper: Option<Keeper>) {
     loop {
         match listener.accept().await {
             Ok((stream, _)) => {
-                let (store, keeper) = (store.clone(), keeper.clone());
+                let (store, vault_handle) = (store.clone(), vault_handle.clone());
                 tokio::spawn(async move {
-                    if let Err(error) = answer(stream, store, keeper).await {
+                    if let Err(error) = answer(stream, store, vault_handle).await {
                         tracing::warn!(%error, "the operator's question was left unanswered");
                     }
                 });
@@ -95,13 +95,13 @@ fn short(data: &Path) -> io::Result<(File, PathBuf)> {
 async fn answer(
     stream: tokio::net::UnixStream,
     store: Store,
-    keeper: Option<Keeper>,
+    vault_handle: Option<VaultHandle>,
 ) -> io::Result<()> {
     let (read, mut write) = stream.into_split();
     let mut lines = Buffered::new(read.take(LINE_BYTES_MAX)).lines();
     let question = Secret::from(lines.next_line().await?.unwrap_or_default());
     let mut held = None;
-    let answer = match (serde_json::from_str(question.expose()), keeper) {
+    let answer = match (serde_json::from_str(question.expose()), vault_handle) {
         (Ok(Question::Backup), _) => match tokio::task::spawn_blocking(move || store.hold()).await?
         {
             Ok(still) => {
@@ -113,8 +113,8 @@ async fn answer(
             }
             Err(error) => Answer::Refused(error.to_string()),
         },
-        (Ok(Question::Vault { what }), Some(keeper)) => {
-            let said = keeper
+        (Ok(Question::Vault { what }), Some(vault_handle)) => {
+            let said = vault_handle
                 .ask(|kept, now| what.answer(&mut kept.vault, now))
                 .await;
             said.map_or_else(

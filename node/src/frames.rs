@@ -3,7 +3,7 @@
 use std::{net::SocketAddr, path::PathBuf, sync::Arc};
 
 use dctrl_api::{Gateway, Service, sockets};
-use dctrl_http::{HttpError, Place};
+use dctrl_http::{Endpoint, HttpError};
 use serde::Deserialize;
 use thiserror::Error;
 use tokio::sync::watch;
@@ -33,7 +33,7 @@ pub enum FramesError {
 }
 
 /// Where it is to be, if anywhere.
-pub(crate) fn place(config: &Config) -> Result<Option<Place>, FramesError> {
+pub(crate) fn endpoint(config: &Config) -> Result<Option<Endpoint>, FramesError> {
     let Frames {
         listen: Some(listen),
         tls_certificate,
@@ -54,13 +54,13 @@ pub(crate) fn place(config: &Config) -> Result<Option<Place>, FramesError> {
     if tls.is_none() && !listen.ip().is_loopback() {
         return Err(HttpError::PlainOutside(listen).into());
     }
-    Ok(Some(Place { listen, tls }))
+    Ok(Some(Endpoint { listen, tls }))
 }
 
-pub(crate) fn open(place: &Place, gateway: Gateway) -> Result<Open, FramesError> {
+pub(crate) fn open(endpoint: &Endpoint, gateway: Gateway) -> Result<Open, FramesError> {
     let (stop, stopped) = watch::channel(false);
     // Strangers come here, whoever may read the API.
-    let http = sockets::serve_frames(place, Arc::new(Service::new(gateway, true, stopped)))?;
+    let http = sockets::serve_frames(endpoint, Arc::new(Service::new(gateway, true, stopped)))?;
     Ok(Open {
         name: "frames",
         http,

@@ -9,7 +9,7 @@ use dctrl_hosting::{
     Hosting, PIECE_BYTES, Parts, blobs::Shelf, database, jobs::replication, metrics,
     runtimes::Runtimes,
 };
-use dctrl_http::{HttpError, Place};
+use dctrl_http::{Endpoint, HttpError};
 use dctrl_telemetry::{Journal, Retention, Sink, SinkError};
 use thiserror::Error;
 use tokio::sync::watch;
@@ -37,7 +37,7 @@ pub(crate) struct Working {
 }
 
 pub(crate) fn check(config: &Config) -> Result<(), HostingError> {
-    metrics_place(config)?;
+    metrics_endpoint(config)?;
     Ok(config
         .database
         .url
@@ -45,7 +45,7 @@ pub(crate) fn check(config: &Config) -> Result<(), HostingError> {
         .map_or(Ok(()), |_| config.database.check())?)
 }
 
-fn metrics_place(config: &Config) -> Result<Option<Place>, HttpError> {
+fn metrics_endpoint(config: &Config) -> Result<Option<Endpoint>, HttpError> {
     let Some(listen) = config.telemetry.listen else {
         return Ok(None);
     };
@@ -56,7 +56,7 @@ fn metrics_place(config: &Config) -> Result<Option<Place>, HttpError> {
         .zip(config.api.tls_key.clone());
     match api.filter(|_| !listen.ip().is_loopback()) {
         None if !listen.ip().is_loopback() => Err(HttpError::PlainOutside(listen)),
-        tls => Ok(Some(Place { listen, tls })),
+        tls => Ok(Some(Endpoint { listen, tls })),
     }
 }
 
@@ -111,14 +111,14 @@ pub(crate) fn start(
 impl Working {
     /// The listener for Prometheus, where the settings have one.
     pub(crate) async fn metrics(&self, config: &Config) -> Result<Option<Open>, HostingError> {
-        let Some(place) = metrics_place(config)? else {
+        let Some(endpoint) = metrics_endpoint(config)? else {
             return Ok(None);
         };
         let router = metrics::router(Arc::clone(&self.hosting), self.sink.clone());
         let (stop, mut stopped) = watch::channel(false);
         // A dropped sender asks for the same.
         let shutdown = async move { drop(stopped.wait_for(|stopped| *stopped).await) };
-        let http = dctrl_http::serve(place, router, shutdown).await?;
+        let http = dctrl_http::serve(endpoint, router, shutdown).await?;
         Ok(Some(Open {
             name: "metrics",
             http,

@@ -15,7 +15,7 @@ use std::{
 };
 
 use dctrl_bitcoin::notifier::cursor;
-use dctrl_client::follow::Places;
+use dctrl_client::follow::NodeEndpoints;
 use dctrl_consensus::RosterChain;
 use dctrl_workers::{event_logger, machine::AlertFile};
 
@@ -74,7 +74,7 @@ fn problem(path: &Path) -> io::Result<Option<String>> {
         (_, Some(ROSTERS_SUFFIX)) => RosterChain::decode(&fs::read(path)?)
             .err()
             .map(|error| format!("it is damaged: {error}")),
-        (_, Some(PLACES_SUFFIX)) => Places::read(path).is_none().then(unreadable),
+        (_, Some(PLACES_SUFFIX)) => NodeEndpoints::read(path).is_none().then(unreadable),
         _ => None,
     })
 }

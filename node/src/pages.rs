@@ -6,12 +6,12 @@ use dctrl_api::{Gateway, Service};
 use dctrl_auth::Identity;
 use dctrl_engine::stopping::{self, Shutdown};
 use dctrl_hosting::Hosting;
-use dctrl_http::{Http, HttpError, Place};
+use dctrl_http::{Endpoint, Http, HttpError};
 use dctrl_ui::components::{
     accent::{Accent, NoColour},
     pictures::{PictureError, Pictures},
 };
-use dctrl_vault::Keeper;
+use dctrl_vault::VaultHandle;
 use dctrl_web::Site;
 use thiserror::Error;
 use tokio::sync::watch;
@@ -43,7 +43,7 @@ pub enum PagesError {
 
 /// The settings of the pages, read and found good.
 pub(crate) struct Pages {
-    place: Place,
+    endpoint: Endpoint,
     accent: Option<Accent>,
     pictures: Pictures,
     url: Option<String>,
@@ -88,7 +88,7 @@ impl Pages {
         let tls = own.or_else(|| api().filter(|_| !listen.ip().is_loopback()));
         let others = others.iter().map(|other| origin(other, "web.others"));
         Ok(Some(Self {
-            place: Place { listen, tls },
+            endpoint: Endpoint { listen, tls },
             accent: accent.map(|text| text.parse()).transpose()?,
             pictures: pictures
                 .map(|folder| Pictures::read(&folder))
@@ -110,7 +110,7 @@ impl Pages {
         self,
         gateway: Gateway,
         identity: Arc<Identity>,
-        keeper: Option<Keeper>,
+        vault_handle: Option<VaultHandle>,
         hosting: Arc<Hosting>,
     ) -> Result<Open, PagesError> {
         let (stop, stopped) = watch::channel(false);
@@ -130,7 +130,7 @@ impl Pages {
             hosting,
             play_money: self.chain_url.map(play_money::payer),
             url: self.url,
-            vault: keeper,
+            vault: vault_handle,
             has_mail: self.has_mail,
             others: self.others,
             accent: self.accent,
@@ -142,8 +142,12 @@ impl Pages {
             // A dropped sender asks for the same.
             let _ = stopped.wait_for(|stopped| *stopped).await;
         };
-        let http =
-            dctrl_http::serve(self.place, dctrl_web::router(site).merge(socket), shutdown).await?;
+        let http = dctrl_http::serve(
+            self.endpoint,
+            dctrl_web::router(site).merge(socket),
+            shutdown,
+        )
+        .await?;
         Ok(Open {
             name: "pages",
             http,

@@ -17,7 +17,7 @@ use dctrl_api::{ApiConfig, Gateway, LiveStatus, NodeFacts, Progress, Service};
 use dctrl_auth::Identity;
 use dctrl_consensus::{Core, Ed25519Signer, PublicKey};
 use dctrl_engine::{boot, membership::Membership, side_chains::Chains, status};
-use dctrl_http::Place;
+use dctrl_http::Endpoint;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{Genesis, Refusal, RefusalCode};
 use dctrl_store::{Options, Store};
@@ -183,7 +183,7 @@ impl ReadOnly {
             Chains::new(data).stores(),
         );
         let (listen, tls) = (self.listen, None);
-        let api = dctrl_api::serve_beside(
+        let api = dctrl_api::serve_with(
             routes,
             ApiConfig {
                 listen,
@@ -196,7 +196,7 @@ impl ReadOnly {
         .await?;
         let routes = dctrl_web::read_only(Arc::new(Service::new(gateway, false, ended.clone())));
         let pages = dctrl_http::serve(
-            Place {
+            Endpoint {
                 listen: self.pages,
                 tls: None,
             },

@@ -1,5 +1,6 @@
 //! Start everything in order, wait, stop everything, intake first.
 
+mod error;
 mod started;
 
 use std::{
@@ -7,8 +8,8 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, ServeError, TlsFiles};
-use dctrl_auth::{Identity, KeyFileError};
+use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, TlsFiles};
+use dctrl_auth::Identity;
 use dctrl_bench_node::fill::{Fill, NodeFiles, fill};
 use dctrl_client::worker::Health;
 use dctrl_consensus::{Ed25519Signer, PublicKey, Roster, Summary};
@@ -16,10 +17,10 @@ use dctrl_engine::{
     admission::Admission,
     boot::{self, BootError},
     crash_report::CrashReport,
-    disk::{Disk, DiskError},
-    engine::{Engine, EngineError, Idle, Keeping, Network},
+    disk::Disk,
+    engine::{Engine, Idle, Keeping, Network},
     machines::Machines,
-    membership::{Membership, MembershipError},
+    membership::Membership,
     pipeline::{self, LedgerApplication, Meters, PipelineHandle, Publisher, Worth},
     renewal::Renewal,
     rpc::RpcHandler,
@@ -30,88 +31,27 @@ use dctrl_engine::{
     status::LiveViews,
 };
 use dctrl_hosting::blobs::Shelf;
-use dctrl_http::Place;
+use dctrl_http::Endpoint;
 use dctrl_ledger::query;
 use dctrl_net::{
-    NetError,
     bus::{Bus, BusConfig},
     zap::{AllowList, Zap},
 };
 use dctrl_store::{Options, Store};
-use thiserror::Error;
 use tokio::sync::watch;
 
+pub use self::error::RunError;
 use crate::{
     config::{Config, Readers},
-    frames::{self, FramesError},
-    hosting::{self, HostingError},
-    pages::{Pages, PagesError},
+    frames, hosting,
+    pages::Pages,
     previous,
-    vault::{self, StartedVault, VaultError},
+    vault::{self, StartedVault},
     workers::{
         on_blocks,
         on_bus::{self, BusWorkers, WorkersError},
     },
 };
-
-/// Why the node did not start, or ended by itself.
-#[derive(Debug, Error)]
-pub enum RunError {
-    /// The key file.
-    #[error(transparent)]
-    Key(#[from] KeyFileError),
-    /// The genesis file.
-    #[error(transparent)]
-    Membership(#[from] MembershipError),
-    /// The data folder.
-    #[error(transparent)]
-    Boot(#[from] BootError),
-    /// The files that tell the disk.
-    #[error(transparent)]
-    Disk(#[from] DiskError),
-    /// The file system does not say how full it is.
-    #[error("the disk cannot be looked after: {0}")]
-    Space(#[source] std::io::Error),
-    /// Consensus, gossip or storage.
-    #[error(transparent)]
-    Engine(#[from] EngineError),
-    /// A ZeroMQ endpoint.
-    #[error(transparent)]
-    Net(#[from] NetError),
-    /// The gRPC endpoint.
-    #[error(transparent)]
-    Api(#[from] ServeError),
-    /// The pages.
-    #[error(transparent)]
-    Pages(#[from] PagesError),
-    /// The listener for other federations.
-    #[error("partners: {0}")]
-    Partners(#[source] dctrl_http::HttpError),
-    /// The listener for TLS frames.
-    #[error(transparent)]
-    Frames(#[from] FramesError),
-    /// Files, metrics or the database.
-    #[error(transparent)]
-    Hosting(#[from] HostingError),
-    /// The vault or the mail.
-    #[error(transparent)]
-    Vault(#[from] VaultError),
-    /// A worker.
-    #[error(transparent)]
-    Workers(#[from] WorkersError),
-    /// These were asked to stop and did not in their time. All that was
-    /// acknowledged is on disk.
-    #[error(
-        "did not stop in time: {}; all that was acknowledged is on disk", .0.join(", ")
-    )]
-    Unstopped(Vec<String>),
-    /// A measurement that cannot be prepared.
-    #[error("cannot fill the node: {0}")]
-    Fill(String),
-    /// A thread panicked, which is a bug.
-    #[error("a thread ended without a reason, see the log: {0}")]
-    Panicked(String),
-}
 
 /// Runs a node until `stop` ends.
 ///
@@ -122,8 +62,8 @@ pub async fn run(
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), RunError> {
     // Opening files and starting threads waits for disks and peers.
-    let rooms = blocking(move || Node::open(config)?.start()).await?;
-    let started = rooms.serve().await?;
+    let parts = blocking(move || Node::open(config)?.start()).await?;
+    let started = parts.serve().await?;
     tracing::info!("ready");
     started.wait(stop).await
 }
@@ -137,14 +77,14 @@ pub async fn run_filled(
     order: Fill,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), RunError> {
-    let rooms = blocking(move || Node::open(config)?.start()).await?;
-    let started = rooms.serve().await?;
+    let parts = blocking(move || Node::open(config)?.start()).await?;
+    let started = parts.serve().await?;
     tracing::info!("ready");
     let (store, admission) = (
-        started.rooms.gateway.store.clone(),
-        started.rooms.admission.clone(),
+        started.parts.gateway.store.clone(),
+        started.parts.admission.clone(),
     );
-    let progress = started.rooms.gateway.progress.clone();
+    let progress = started.parts.gateway.progress.clone();
     let filling = move || fill(&order, &store, &admission, progress).map_err(fill_error);
     match blocking(filling).await {
         Ok(height) => println!("filled, final at height {height}"),
@@ -195,7 +135,7 @@ pub fn check(config: &Config) -> Result<(), RunError> {
     config.price.sources().map_err(WorkersError::from)?;
     crate::lightning::kind(config, &membership.genesis.network).map_err(WorkersError::from)?;
     Pages::new(config)?;
-    frames::place(config)?;
+    frames::endpoint(config)?;
     hosting::check(config)?;
     vault::check(config)?;
     Ok(())
@@ -235,14 +175,14 @@ struct Node {
 }
 
 /// A node at work, except that it does not answer people yet.
-struct Rooms {
+struct Parts {
     config: Config,
     shelf: Shelf,
     gateway: Gateway,
     admission: Admission,
     api: ApiConfig,
     pages: Option<Pages>,
-    frames: Option<Place>,
+    frames: Option<Endpoint>,
     vault: Option<StartedVault>,
     /// The alerts of all workers that are not on the bus.
     health: Health,
@@ -282,7 +222,7 @@ impl Node {
         })
     }
 
-    fn start(self) -> Result<Rooms, RunError> {
+    fn start(self) -> Result<Parts, RunError> {
         let (shelf, engine) = (hosting::open(&self.config)?, self.restore()?);
         engine.handle().refuse_where_full(self.disk_space.space());
         let (progress_sender, progress) = watch::channel(self.progress()?);
@@ -336,7 +276,7 @@ impl Node {
         let engine = engine.start(network, ledger, Meters::default(), self.keeping()?)?;
         let mut gateway = self.gateway(&admission, progress, summary, roster, &bus_workers, handle);
         let health = on_blocks::health(&mut gateway);
-        Ok(Rooms {
+        Ok(Parts {
             shelf,
             admission,
             vault: vault::start(&self.config, &mut gateway, &health)?,
@@ -344,7 +284,7 @@ impl Node {
             gateway,
             api: self.api_config(),
             pages: Pages::new(&self.config)?,
-            frames: frames::place(&self.config)?,
+            frames: frames::endpoint(&self.config)?,
             bus_workers,
             bus,
             engine,
@@ -441,7 +381,7 @@ impl Node {
         let config = BusConfig {
             zap: zap.clone(),
             listen: self.config.bus.listen.clone(),
-            door_listen: self.config.bus.door.clone(),
+            rpc_listen: self.config.bus.door.clone(),
             curve_secret: self.identity.curve_secret(),
         };
         let answer = Box::new(move |caller, request| door.answer(&caller, request));

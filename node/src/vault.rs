@@ -11,7 +11,7 @@ use dctrl_host::clock;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FederationPart, Refusal, RefusalCode, SignedAction};
 use dctrl_vault::{
-    Keeper, Kept, Secret, Vault,
+    Kept, Secret, Vault, VaultHandle,
     sign_in::{AccountEmail, Outside},
 };
 use dctrl_workers::biller::BillerError;
@@ -43,7 +43,7 @@ pub enum VaultError {
 
 /// What workers need of a vault that has started.
 pub(crate) struct StartedVault {
-    pub(crate) vault: Keeper,
+    pub(crate) vault: VaultHandle,
     pub(crate) mail_server: Option<Server>,
 }
 
@@ -111,21 +111,21 @@ pub(crate) fn start(
         gateway: gateway.clone(),
         mailer: mail_server.clone().map(mailer).transpose()?,
     };
-    let keeper = Keeper::start(Kept::new(vault, around))?;
-    let asked = keeper.clone();
+    let vault_handle = VaultHandle::start(Kept::new(vault, around))?;
+    let asked = vault_handle.clone();
     gateway.details = Some(Arc::new(move |who, persons| {
         Handle::current().block_on(
             asked.ask(move |kept, now| kept.vault.unsealed()?.details(&who, &persons, now)),
         )
     }));
-    let (live, asked) = (Arc::clone(&gateway.live), keeper.clone());
+    let (live, asked) = (Arc::clone(&gateway.live), vault_handle.clone());
     gateway.live = Arc::new(move || {
         let mut status = live();
         status.alerts.extend(asked.trouble());
         status
     });
     Ok(Some(StartedVault {
-        vault: keeper,
+        vault: vault_handle,
         mail_server,
     }))
 }

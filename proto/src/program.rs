@@ -2,7 +2,7 @@
 
 use crate::v1::{AddonName, Memo, Program, ProgramTerms, ProgramVersion};
 
-/// How much later than the one before it a successor runs a program beside the chain.
+/// How much later than the one before it a successor runs a program off-chain.
 pub const TURN_MS: u64 = 10_000;
 /// Periods for which memos count.
 const MEMO_PERIODS: u64 = 3;

@@ -39,7 +39,7 @@ use thiserror::Error;
 pub use self::arguments::Arguments;
 use self::{
     application::Opaque,
-    ingress::{Door, Ingress},
+    ingress::{Destination, Ingress},
     meters::{Meters, TimedSigner},
 };
 
@@ -148,11 +148,11 @@ fn start(config: &OpaqueConfig) -> Result<(dctrl_engine::engine::Engine, Ingress
     let listen = SocketAddr::from(([127, 0, 0, 1], port(config, config.index) + 1));
     let signatures = ActionSignatures::default();
     let ledger = genesis.map(|_| signatures.clone());
-    let door = match &ledger {
-        Some(_) => Door::Ledger(Admission::new(store.clone(), engine.handle(), signatures)),
-        None => Door::Opaque(engine.handle()),
+    let destination = match &ledger {
+        Some(_) => Destination::Ledger(Admission::new(store.clone(), engine.handle(), signatures)),
+        None => Destination::Opaque(engine.handle()),
     };
-    let (ingress, reports) = Ingress::start(listen, door, meters.clone())?;
+    let (ingress, reports) = Ingress::start(listen, destination, meters.clone())?;
     let application = Opaque::new(&store, me, ledger, config.label_at, reports);
     let application = application.map_err(BootError::from)?;
     let zap = Zap::start(&zmq::Context::new(), AllowList::new())?;

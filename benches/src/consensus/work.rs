@@ -146,11 +146,11 @@ impl Watch<'_> {
         }
     }
 
-    fn look(&mut self, patience: Duration) -> Result<()> {
-        match self.reports.recv_timeout(patience) {
+    fn look(&mut self, timeout: Duration) -> Result<()> {
+        match self.reports.recv_timeout(timeout) {
             Ok((node, report)) => self.tally.take(node, report),
             Err(RecvTimeoutError::Timeout) => {}
-            Err(RecvTimeoutError::Disconnected) => thread::sleep(patience),
+            Err(RecvTimeoutError::Disconnected) => thread::sleep(timeout),
         }
         if self.sampled.elapsed() >= SAMPLE_EVERY {
             self.sampled = Instant::now();

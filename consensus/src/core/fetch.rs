@@ -6,7 +6,7 @@
 
 use super::epoch::fetched_digest;
 use super::{Core, Stop};
-use crate::catch_up::Standing;
+use crate::catch_up::Requester;
 use crate::certificate::Certificate;
 use crate::final_block::{BlockProblem, FinalBlock};
 use crate::id::{PublicKey, Timestamp};
@@ -34,7 +34,7 @@ impl Core {
             .map_or(self.finality.final_index() + 1, |certificate| {
                 certificate.header.index + 1
             });
-        let standing = Standing {
+        let standing = Requester {
             key: &self.key,
             roster: self.epoch.roster(),
             epoch: self.epoch.start.epoch,

@@ -12,14 +12,14 @@ const PLACES_MIN: usize = 64;
 
 /// One place of the table: four bytes of the id, and the slot plus one (0: free).
 #[derive(Debug, Clone, Copy, Default)]
-struct Place {
+struct Bucket {
     tag: u32,
     taken: u32,
 }
 
 #[derive(Debug, Default)]
 pub(super) struct Index {
-    places: Vec<Place>,
+    places: Vec<Bucket>,
     len: usize,
 }
 
@@ -47,7 +47,7 @@ impl Index {
         // At most half full, so that a free place is near.
         if self.places.len() < 2 * (self.len + 1) {
             let places = (self.places.len() * 2).max(PLACES_MIN);
-            let before = std::mem::replace(&mut self.places, vec![Place::default(); places]);
+            let before = std::mem::replace(&mut self.places, vec![Bucket::default(); places]);
             for slot in before.iter().filter_map(|place| place.taken.checked_sub(1)) {
                 self.put(&id_of(slot), slot);
             }
@@ -64,7 +64,7 @@ impl Index {
             at = (at + 1) & mask;
         }
         let taken = slot + 1;
-        self.places[at] = Place { tag, taken };
+        self.places[at] = Bucket { tag, taken };
     }
 }
 

@@ -30,7 +30,7 @@ use crate::weights::Weights;
 
 /// Where an event stands.
 #[derive(Debug, Clone, Copy)]
-struct Place {
+struct Position {
     round: u32,
     witness: bool,
     /// The event itself or an ancestor of the same round that strongly sees a
@@ -43,7 +43,7 @@ struct Place {
 pub(super) struct Classic {
     coin_frequency: usize,
     sets: Vec<(u64, Weights)>,
-    places: Vec<Place>,
+    places: Vec<Position>,
     /// The witnesses of all rounds.
     witnesses: Vec<Vec<Slot>>,
     /// The round of `open[0]`: all below are handed out.
@@ -118,7 +118,7 @@ impl Classic {
         }
     }
 
-    fn place(&mut self, dag: &Dag, slot: Slot) -> Place {
+    fn place(&mut self, dag: &Dag, slot: Slot) -> Position {
         let vertex = dag.vertex(slot);
         let of = |slot: Slot| self.places[slot as usize];
         let highest = vertex.parents().map(|parent| of(parent).round).max();
@@ -138,7 +138,7 @@ impl Classic {
         };
         let counts = self.weights(dag, u64::from(round)).one(vertex.creator()) > 0;
         let witness = counts && before.is_none_or(|before| before < round);
-        Place {
+        Position {
             round,
             witness,
             basis,
@@ -172,7 +172,7 @@ impl Classic {
         weights.set(creators) >= weights.quorum()
     }
 
-    fn add_witness(&mut self, dag: &Dag, slot: Slot, place: Place) {
+    fn add_witness(&mut self, dag: &Dag, slot: Slot, place: Position) {
         let index = place.round as usize - self.first_open;
         while self.open.len() <= index {
             self.open.push_back(Round {

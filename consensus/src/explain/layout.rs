@@ -13,7 +13,7 @@ use super::graph::Graph;
 #[derive(Debug)]
 pub(super) struct Layout {
     /// Lane and row of each event; row 0 is the oldest.
-    pub(super) places: Vec<Place>,
+    pub(super) places: Vec<GridPosition>,
     /// First lane and number of lanes of each column.
     pub(super) columns: Vec<(usize, usize)>,
     /// How many lanes there are.
@@ -25,7 +25,7 @@ pub(super) struct Layout {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct GridPosition {
     pub(super) lane: usize,
     pub(super) row: usize,
 }
@@ -70,7 +70,7 @@ pub(super) fn layout(graph: &Graph, explanation: &Explanation) -> Layout {
         lanes += width;
     }
     let places = (0..graph.events.len())
-        .map(|at| Place {
+        .map(|at| GridPosition {
             lane: starts[columns[at]].0 + branches[at],
             row: rows[&height(at)],
         })

@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 
 use super::explanation::{EventExplanation, Explanation};
 use super::graph::Graph;
-use super::layout::{Layout, Place, layout};
+use super::layout::{GridPosition, Layout, layout};
 use super::notation::prefix;
 use crate::ordering::Profile;
 
@@ -92,7 +92,7 @@ impl Picture<'_> {
     }
 
     /// The middle of a place; the oldest row is the lowest.
-    fn at(&self, place: Place) -> (usize, usize) {
+    fn at(&self, place: GridPosition) -> (usize, usize) {
         let x = LEFT + place.lane * LANE + LANE / 2;
         let y = MARGIN + (self.layout.rows - 1 - place.row) * ROW + ROW / 2;
         (x, y)

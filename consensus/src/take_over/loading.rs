@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 
-use super::{CHUNK_MISSES_MAX, CHUNK_PATIENCE, Due, Ground};
+use super::{CHUNK_MISSES_MAX, CHUNK_TIMEOUT, Due, Ground};
 use crate::certificate::Certificate;
 use crate::id::{Digest, PublicKey, Timestamp};
 use crate::install::Install;
@@ -97,7 +97,7 @@ impl Loading {
                 self.missing.insert(index);
                 voucher.asked = None;
                 voucher.misses = voucher.misses.saturating_add(1).min(CHUNK_MISSES_MAX);
-                voucher.free_at = ground.later(CHUNK_PATIENCE + voucher.misses);
+                voucher.free_at = ground.later(CHUNK_TIMEOUT + voucher.misses);
             }
         }
         for (peer, voucher) in vouchers {
@@ -109,7 +109,7 @@ impl Loading {
                 && self.unkept.len() < UNKEPT_MAX
                 && let Some(index) = self.missing.pop_first()
             {
-                let until = ground.later(CHUNK_PATIENCE + voucher.misses);
+                let until = ground.later(CHUNK_TIMEOUT + voucher.misses);
                 voucher.asked = Some((index, until));
                 let manifest = *manifest;
                 questions.push((*peer, StateQuestion::Chunk { manifest, index }));

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::loading::{Loading, Voucher};
-use super::{ANSWER_PATIENCE, Due, Ground, Proven};
+use super::{ANSWER_TIMEOUT, Due, Ground, Proven};
 use crate::certificate::{BlockHeader, Certificate, RosterStep};
 use crate::id::{Digest, PublicKey, Timestamp};
 use crate::install::{Install, InstallProgress};
@@ -18,7 +18,7 @@ use crate::snapshot::{
 const STEPS_MAX: usize = 4096;
 /// Questions without an answer after which everybody is asked anew.
 const MISSES_MAX: u32 = 16;
-/// Doublings of the patience at most: half a minute for a megabyte.
+/// Doublings of the timeout at most: half a minute for a megabyte.
 const SLOWEST: u32 = 5;
 
 /// What is being done about the seal.
@@ -176,8 +176,8 @@ impl Plan {
             }
             let turn = self.misses as usize % self.vouchers.len().max(1);
             let (&peer, _) = self.vouchers.iter().nth(turn)?;
-            let patience = ANSWER_PATIENCE + self.misses.min(SLOWEST);
-            self.asked = Some((peer, ground.later(patience)));
+            let timeout = ANSWER_TIMEOUT + self.misses.min(SLOWEST);
+            self.asked = Some((peer, ground.later(timeout)));
             questions.push((peer, self.question()));
         }
         Some(Due {

@@ -6,10 +6,10 @@
 //!
 //! Deliberately absent: a disk. What must outlive the agent is the caller's.
 
-mod desk;
 mod fault;
 mod log;
 mod process;
+mod queues;
 mod run;
 mod supervisor;
 #[cfg(feature = "testing")]
@@ -21,7 +21,7 @@ use std::sync::{Arc, mpsc};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use desk::{Shared, Vend};
+use queues::{Shared, Vend};
 
 /// How long an order may lie until it is seen.
 const LOOK: Duration = Duration::from_millis(10);
@@ -127,15 +127,15 @@ impl Driver {
     /// takes nothing. What is still due is remembered over restarts. Does not
     /// block.
     pub fn accept(&self, due_minor: u32) {
-        let mut desk = self.shared.lock();
-        desk.due_minor = due_minor;
-        desk.due_sent = false;
+        let mut queues = self.shared.lock();
+        queues.due_minor = due_minor;
+        queues.due_sent = false;
     }
 
     /// Gives out cash, at most once, and answers with [`Event::CashOut`]: of 0
     /// if no driver runs. Does not block.
     pub fn pay_out(&self, minor: u32) {
-        self.shared.change(|desk| desk.order_payout(minor));
+        self.shared.change(|queues| queues.order_payout(minor));
     }
 
     /// Moves the goods at most once, and waits for the result. A driver that
@@ -169,7 +169,7 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        self.shared.change(|desk| desk.stopping = true);
+        self.shared.change(|queues| queues.stopping = true);
         let deadline = Instant::now() + STOP_MAX;
         for thread in self.threads.drain(..) {
             while !thread.is_finished() && Instant::now() < deadline {

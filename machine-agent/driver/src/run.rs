@@ -1,14 +1,14 @@
 //! One life of a driver, from the handshake to its end.
 //!
-//! A payout or vend leaves the desk as it is written, and ends with this
+//! A payout or vend leaves the queues as it is written, and ends with this
 //! life: that is why none is ever repeated.
 
 use std::time::{Duration, Instant};
 
-use crate::desk::{Desk, Shared, Vend};
 use crate::fault::Fault;
 use crate::log::Tally;
 use crate::process::{PIPE_BYTES, Process};
+use crate::queues::{Queues, Shared, Vend};
 use crate::supervisor::degrade;
 use crate::wire::{self, Order, Report};
 use crate::{Event, STOP_MAX, Vended};
@@ -72,7 +72,7 @@ impl<'a> Run<'a> {
     /// Returns when the process is reaped.
     pub(crate) fn live(mut self) {
         let fault = self.serve().err();
-        self.shared.change(Desk::disconnect);
+        self.shared.change(Queues::disconnect);
         self.end();
         let status = self.process.reap();
         let reason = match (fault, self.board, status) {
@@ -200,16 +200,16 @@ impl<'a> Run<'a> {
     }
 
     fn order_cash(&mut self) -> Result<(), Fault> {
-        let mut desk = self.shared.lock();
-        if !std::mem::replace(&mut desk.due_sent, true) {
-            let due_minor = desk.due_minor;
+        let mut queues = self.shared.lock();
+        if !std::mem::replace(&mut queues.due_sent, true) {
+            let due_minor = queues.due_minor;
             self.process.send(&Order::Accept { due_minor })?;
         }
         if self.payout.is_none()
-            && let Some(&minor) = desk.payouts.front()
+            && let Some(&minor) = queues.payouts.front()
         {
             self.process.send(&Order::PayOut { minor })?;
-            desk.payouts.pop_front();
+            queues.payouts.pop_front();
             self.payout = Some((minor, Instant::now()));
         }
         Ok(())

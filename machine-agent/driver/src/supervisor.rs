@@ -2,10 +2,10 @@
 
 use std::time::{Duration, Instant};
 
-use crate::desk::Shared;
 use crate::fault::Fault;
 use crate::log::Log;
 use crate::process::Process;
+use crate::queues::Shared;
 use crate::run::Run;
 use crate::{Event, Program};
 
@@ -37,7 +37,7 @@ pub(crate) fn supervise(program: &Program, shared: &Shared) {
         shared.pause(pause);
         pause = (pause * 2).min(PAUSE_MAX);
     }
-    shared.change(|desk| desk.stopped = true);
+    shared.change(|queues| queues.stopped = true);
 }
 
 pub(crate) fn degrade(shared: &Shared, reason: String) {

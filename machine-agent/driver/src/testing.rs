@@ -17,4 +17,4 @@ pub use controller::Controller;
 pub use example::{build_example, build_example_with};
 
 /// How long the simulation waits for a driver that says nothing.
-const PATIENCE: std::time::Duration = std::time::Duration::from_secs(30);
+const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(30);

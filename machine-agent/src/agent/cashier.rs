@@ -55,7 +55,9 @@ impl Agent {
             && self.machine.durable().stage == crate::machine::Stage::Idle
             && self.machine.durable().reports.len() <= BACKLOG_MAX
             && !self.stop.load(Ordering::Relaxed);
-        let due = screen.desk.offer_cash(can.then_some(&cashier.currency));
+        let due = screen
+            .screen_state
+            .offer_cash(can.then_some(&cashier.currency));
         if cashier.due.replace(due) != Some(due) {
             cashier.driver.accept(due);
         }
@@ -69,7 +71,7 @@ impl Agent {
         let vend_id = self
             .screen
             .as_ref()
-            .and_then(|screen| screen.desk.vend_id())
+            .and_then(|screen| screen.screen_state.vend_id())
             .unwrap_or_default();
         let cash = Some(CashMoved {
             currency: cashier.currency.clone(),

@@ -17,7 +17,7 @@ use crate::machine::Report;
 const ORDER_LIFE_MS: u64 = 15_000;
 
 pub(super) struct Entrance {
-    pub(super) keeper: Doorkeeper,
+    pub(super) doorkeeper: Doorkeeper,
     memory: Memory,
     /// Of lock and signal.
     lines: [Option<u32>; 2],
@@ -46,20 +46,20 @@ impl Entrance {
             .sensor
             .iter()
             .find(|row| row.name.eq_ignore_ascii_case(EXIT));
-        let mut keeper = Doorkeeper::new(
+        let mut doorkeeper = Doorkeeper::new(
             times,
             exit.is_some(),
             getrandom::u64().map_err(AgentError::Randomness)?,
         );
         // Only a line tells at the start how it stands.
-        keeper.step(
+        doorkeeper.step(
             0,
             None,
             Input::Exit(exit.is_some_and(|row| row.line.is_some())),
         );
-        keeper.step(0, None, list.map_or(Input::Tick, Input::List));
+        doorkeeper.step(0, None, list.map_or(Input::Tick, Input::List));
         Ok(Some(Self {
-            keeper,
+            doorkeeper,
             memory,
             lines: [door.lock_line, door.signal_line],
             are_on: [false; 2],
@@ -96,14 +96,14 @@ impl Agent {
             .memory
             .time_ms(now, self.machine.time_ms(now))
             .map_err(AgentError::Memory)?;
-        for effect in entrance.keeper.step(now.boot_ms, time_ms, input) {
+        for effect in entrance.doorkeeper.step(now.boot_ms, time_ms, input) {
             let report = match effect {
-                Effect::Knock {
+                Effect::AccessRequest {
                     fob_id,
                     nonce,
                     another,
                 } => {
-                    self.send(self.machine.knock(now, fob_id, nonce, another));
+                    self.send(self.machine.access_request(now, fob_id, nonce, another));
                     None
                 }
                 Effect::Passed(passage) => {
@@ -138,7 +138,7 @@ impl Agent {
                 &self.screen,
                 report.as_ref().and_then(|it| it.passage.as_ref()),
             ) {
-                screen.desk.show_verdict(passage.verdict());
+                screen.screen_state.show_verdict(passage.verdict());
             }
             self.report(report.map(|report| Report {
                 observed_at_ms: time_ms.unwrap_or_default(),
@@ -156,7 +156,7 @@ impl Agent {
         else {
             return Ok(());
         };
-        let wanted = entrance.keeper.lines(clock::now().boot_ms);
+        let wanted = entrance.doorkeeper.lines(clock::now().boot_ms);
         let were = std::mem::replace(&mut entrance.are_on, wanted);
         for ((line, on), was) in entrance.lines.into_iter().zip(wanted).zip(were) {
             if let Some(line) = line.filter(|_| on != was) {

@@ -119,7 +119,7 @@ fn without_a_network_only_the_first_one_waits() {
     assert_eq!(bench.wait(500), passed(1, Verdict::Open, true));
     assert_eq!(bench.tap(3), passed(3, Verdict::Open, true));
     bench.step(Input::Heard);
-    assert!(matches!(bench.tap(3)[..], [Effect::Knock { .. }]));
+    assert!(matches!(bench.tap(3)[..], [Effect::AccessRequest { .. }]));
 }
 
 #[test]

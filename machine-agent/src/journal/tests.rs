@@ -1,7 +1,7 @@
 //! Claims about the journal, by kind of failure.
 
 use super::*;
-use crate::machine::{Begin, Life, Place, Report};
+use crate::machine::{Begin, Life, LogPosition, Report};
 
 const BYTES_MAX: u64 = 1 << 20;
 
@@ -41,7 +41,7 @@ fn records() -> Vec<Record> {
     records.push(Record::Begun { time_ms: 10 });
     records.extend((0..5).map(sensed));
     records.push(Record::Forwarded { number: 8 });
-    records.push(Record::Followed(Place {
+    records.push(Record::Followed(LogPosition {
         height: 9,
         sub_index: 1,
     }));

@@ -19,7 +19,7 @@ const NAME: &str = "tip";
 
 /// The end of the last synced line.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) struct Place {
+pub(super) struct SyncedEnd {
     pub(super) generation: u64,
     pub(super) length: u64,
 }
@@ -34,14 +34,14 @@ impl Tip {
     }
 
     /// Call only when the line is synced.
-    pub(super) fn note(&self, place: Place) -> io::Result<()> {
+    pub(super) fn note(&self, place: SyncedEnd) -> io::Result<()> {
         let (line, _) = encode(&CHAIN_START, &place)?;
         self.0.write_all_at(&line, 0)
     }
 }
 
 /// The last place that was noted.
-pub(super) fn read(folder: &Path) -> Place {
+pub(super) fn read(folder: &Path) -> SyncedEnd {
     let bytes = fs::read(path(folder)).unwrap_or_default();
     let text = decode(&CHAIN_START, &bytes).map(|(text, _)| text);
     text.and_then(|text| serde_json::from_slice(text).ok())

@@ -114,7 +114,7 @@ pub struct Report {
 
 /// A position in the order of the federation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Place {
+pub struct LogPosition {
     /// Height of the block.
     pub height: u64,
     /// Position in the block.
@@ -125,7 +125,7 @@ pub struct Place {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Skip {
     /// The last one.
-    pub to: Place,
+    pub to: LogPosition,
     /// The present incarnation was adopted without them: orders of it may stand in
     /// them that were meant for a journal that is lost.
     pub blind: bool,
@@ -180,9 +180,9 @@ pub enum Record {
         number: u64,
     },
     /// Everything up to here has been dealt with.
-    Followed(Place),
+    Followed(LogPosition),
     /// What was not read up to here is never read: the nodes have forgotten it.
-    Skipped(Place),
+    Skipped(LogPosition),
     /// The federation has told how the machine is behind what was skipped.
     Rejoined {
         /// No order up to this one is carried out any more.
@@ -230,7 +230,7 @@ pub struct Durable {
     /// Reports after it, in order.
     pub reports: VecDeque<Report>,
     /// Where to follow on after a start.
-    pub followed: Place,
+    pub followed: LogPosition,
     /// Blocks were skipped, and how the machine is behind them is not known yet.
     #[serde(default)]
     pub skipped: Option<Skip>,

@@ -190,15 +190,15 @@ impl Machine {
 
     /// A door's question about a fob.
     #[must_use]
-    pub fn knock(&self, now: Now, fob_id: Vec<u8>, nonce: u64, another: bool) -> Sending {
-        let knock = DoorKnock {
+    pub fn access_request(&self, now: Now, fob_id: Vec<u8>, nonce: u64, another: bool) -> Sending {
+        let access_request = DoorKnock {
             machine_id: self.facts.machine_id.clone(),
             fob_id,
             nonce,
         };
         Sending {
             name: DoorKnock::NAME,
-            action: self.sign(now, HEARTBEAT_LIFE_MS, &knock).0,
+            action: self.sign(now, HEARTBEAT_LIFE_MS, &access_request).0,
             another,
         }
     }

@@ -17,7 +17,7 @@
 use dctrl_client::follow::Position;
 use ring::digest::{SHA256, digest};
 
-use super::{Effect, Machine, Place, Record, Stage};
+use super::{Effect, LogPosition, Machine, Record, Stage};
 
 /// Bytes of the mark that tells the words of one run from those of another.
 const MARK_BYTES: usize = 4;
@@ -25,7 +25,7 @@ const MARK_BYTES: usize = 4;
 impl Machine {
     /// The nodes have forgotten what stands up to here.
     pub(super) fn on_skipped(&mut self, to: Position, out: &mut Vec<Effect>) {
-        let place = Place {
+        let place = LogPosition {
             height: to.height,
             sub_index: to.sub_index,
         };

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use dctrl_client::worker::Running;
 
 use super::ScreenError;
-use super::desk::Desk;
+use super::screen_state::ScreenState;
 use crate::config::Config;
 use crate::sensor::{self, Deliver, Source};
 
@@ -50,18 +50,18 @@ impl Key {
 pub(super) fn start(
     running: &mut Running,
     config: &Config,
-    desk: &Arc<Desk>,
+    screen_state: &Arc<ScreenState>,
 ) -> Result<(), ScreenError> {
     let stop = running.stop_flag();
     let ended = Arc::new(AtomicBool::new(false));
     let ends = Arc::clone(&ended);
     stop.wakes(move || ends.store(true, Ordering::Relaxed));
     if let Some(path) = &config.button_lines {
-        let desk = Arc::clone(desk);
+        let screen_state = Arc::clone(screen_state);
         let press: Deliver = Box::new(move |report| {
             // Letting go does nothing.
             if report.value == 1 {
-                desk.press(&Key::named(&report.sensor));
+                screen_state.press(&Key::named(&report.sensor));
             }
             true
         });
@@ -79,13 +79,13 @@ pub(super) fn start(
         chip: config.chip(),
         lines: lines.collect(),
     };
-    let (desk, rows) = (Arc::clone(desk), config.button.clone());
+    let (screen_state, rows) = (Arc::clone(screen_state), config.button.clone());
     let press: Deliver = Box::new(move |report| {
         let row = rows
             .iter()
             .find(|row| report.sensor.parse() == Ok(row.line));
         if let Some(row) = row.filter(|row| (report.value == 1) != row.active_low) {
-            desk.press(&Key::named(&row.does));
+            screen_state.press(&Key::named(&row.does));
         }
         true
     });

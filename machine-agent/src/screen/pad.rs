@@ -7,7 +7,7 @@ use super::keys::Key;
 use dctrl_proto::fob::Tap;
 
 /// So long after the last touch a fob is forgotten: the next one must not buy with it.
-const PATIENCE_MS: u64 = 20_000;
+const TIMEOUT_MS: u64 = 20_000;
 /// A price that has stood for longer may be that of somebody who has gone.
 const OWN_MS: u64 = 30_000;
 const DIGITS: std::ops::RangeInclusive<usize> = 4..=8;
@@ -62,7 +62,7 @@ pub(super) struct Pad {
 
 impl Pad {
     fn go(&mut self, now_ms: u64, state: State) {
-        (self.state, self.until_ms) = (state, now_ms + PATIENCE_MS);
+        (self.state, self.until_ms) = (state, now_ms + TIMEOUT_MS);
     }
 
     pub(super) fn forget(&mut self) {

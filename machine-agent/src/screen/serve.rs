@@ -12,7 +12,7 @@ use axum::middleware::map_response;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use dctrl_client::worker::Running;
-use dctrl_http::{Place, is_from_here, live};
+use dctrl_http::{Endpoint, is_from_here, live};
 use dctrl_ui::components::{
     accent::Accent,
     page::{ICON, ICON_PATH, SCRIPT, SCRIPT_PATH, STYLE, STYLE_PATH, policy},
@@ -21,8 +21,8 @@ use dctrl_ui::components::{
 use tokio::runtime::Builder;
 use tokio::sync::watch;
 
-use super::desk::Desk;
 use super::scene::Scene;
+use super::screen_state::ScreenState;
 use super::{Key, Look, ScreenError, page};
 
 /// Longest form, bytes.
@@ -31,7 +31,7 @@ const FORM_BYTES_MAX: usize = 1024;
 const PRICE_WAIT: Duration = Duration::from_secs(2);
 
 struct Shared {
-    desk: Arc<Desk>,
+    screen_state: Arc<ScreenState>,
     look: Look,
     stopped: watch::Receiver<bool>,
 }
@@ -40,16 +40,16 @@ struct Shared {
 pub(super) fn start(
     running: &mut Running,
     listen: SocketAddr,
-    desk: Arc<Desk>,
+    screen_state: Arc<ScreenState>,
     look: Look,
 ) -> Result<(), ScreenError> {
     let (stop, stopped) = watch::channel(false);
     let shared = Arc::new(Shared {
-        desk,
+        screen_state,
         look,
         stopped: stopped.clone(),
     });
-    let place = Place { listen, tls: None };
+    let place = Endpoint { listen, tls: None };
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let mut ends = stopped;
     let shutdown = async move {
@@ -120,21 +120,23 @@ async fn picture(State(shared): State<Arc<Shared>>, Path(product): Path<String>)
 }
 
 async fn show(State(shared): State<Arc<Shared>>) -> Response {
-    let Shared { desk, look, .. } = &*shared;
+    let Shared {
+        screen_state, look, ..
+    } = &*shared;
     // Before the scene: what changes between the two is shown again.
-    let version = *desk.changes().borrow();
-    let scene = desk.scene(&look.pictures);
+    let version = *screen_state.changes().borrow();
+    let scene = screen_state.scene(&look.pictures);
     let headers = [("content-type", "text/html; charset=utf-8")];
     (
         headers,
-        page::page(&scene, &desk.hint(), look, version).into_string(),
+        page::page(&scene, &screen_state.hint(), look, version).into_string(),
     )
         .into_response()
 }
 
 async fn changes(State(shared): State<Arc<Shared>>, RawQuery(seen): RawQuery) -> Response {
-    let (progress, stopped) = (shared.desk.changes(), shared.stopped.clone());
-    let look = move || std::future::ready(Some(shared.desk.changes().borrow().to_string()));
+    let (progress, stopped) = (shared.screen_state.changes(), shared.stopped.clone());
+    let look = move || std::future::ready(Some(shared.screen_state.changes().borrow().to_string()));
     live::changes(progress, stopped, seen.unwrap_or_default(), look)
 }
 
@@ -151,19 +153,23 @@ async fn field(name: &str, headers: &HeaderMap, body: Body) -> Option<String> {
 
 async fn key(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Body) -> Response {
     if let Some(key) = field("key", &headers, body).await
-        && shared.desk.asks_for_pin()
+        && shared.screen_state.asks_for_pin()
     {
-        shared.desk.press(&Key::named(&key));
+        shared.screen_state.press(&Key::named(&key));
     }
     see()
 }
 
 async fn choose(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Body) -> Response {
     if let Some(slot) = &field("slot", &headers, body).await {
-        let mut changes = shared.desk.changes();
-        if shared.desk.choose(slot) {
-            let asking =
-                |_: &u64| !matches!(shared.desk.scene(&shared.look.pictures), Scene::Asking(_));
+        let mut changes = shared.screen_state.changes();
+        if shared.screen_state.choose(slot) {
+            let asking = |_: &u64| {
+                !matches!(
+                    shared.screen_state.scene(&shared.look.pictures),
+                    Scene::Asking(_)
+                )
+            };
             // The page says that it is on its way, and is told when it is there.
             let _ = tokio::time::timeout(PRICE_WAIT, changes.wait_for(asking)).await;
         }
@@ -173,14 +179,14 @@ async fn choose(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Bod
 
 async fn back(State(shared): State<Arc<Shared>>, headers: HeaderMap) -> Response {
     if is_from_here(&headers) {
-        shared.desk.back();
+        shared.screen_state.back();
     }
     see()
 }
 
 async fn wake(State(shared): State<Arc<Shared>>, headers: HeaderMap) -> Response {
     if is_from_here(&headers) {
-        shared.desk.wake();
+        shared.screen_state.wake();
     }
     see()
 }

@@ -17,8 +17,8 @@ use dctrl_ui::{
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use super::desk::Desk;
 use super::scene::{Sale, Scene};
+use super::screen_state::ScreenState;
 use super::{Key, Look, ScreenError};
 
 /// Between two looks at keys and changes.
@@ -27,7 +27,11 @@ const LOOK: Duration = Duration::from_millis(100);
 const AGAIN: u32 = 10;
 
 /// Draws from a thread of its own.
-pub(super) fn start(running: &mut Running, desk: Arc<Desk>, look: Look) -> Result<(), ScreenError> {
+pub(super) fn start(
+    running: &mut Running,
+    screen_state: Arc<ScreenState>,
+    look: Look,
+) -> Result<(), ScreenError> {
     let stop = running.stop_flag();
     let has_keys = io::stdin().is_terminal();
     TAKEN.store(true, Ordering::Relaxed);
@@ -36,7 +40,7 @@ pub(super) fn start(running: &mut Running, desk: Arc<Desk>, look: Look) -> Resul
     }
     execute!(io::stdout(), terminal::EnterAlternateScreen, cursor::Hide)?;
     running.spawn(move || {
-        if let Err(error) = draw(&desk, &look, &stop, has_keys) {
+        if let Err(error) = draw(&screen_state, &look, &stop, has_keys) {
             tracing::error!(%error, "the terminal is gone");
         }
         restore();
@@ -55,8 +59,8 @@ pub fn restore() {
     }
 }
 
-fn draw(desk: &Desk, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()> {
-    let changes = desk.changes();
+fn draw(screen_state: &ScreenState, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()> {
+    let changes = screen_state.changes();
     let (mut shown, mut looks, mut typed) = (None, 0, String::new());
     while !stop.is_set() {
         let version = *changes.borrow();
@@ -65,9 +69,9 @@ fn draw(desk: &Desk, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()>
             (shown, looks) = (Some(version), 0);
             let size = terminal::window_size().ok().filter(|size| size.rows > 0);
             let size = size.map(|size| (size.columns.into(), size.rows.into()));
-            let text = fitted(desk.scene(&Pictures::default()), look, &typed, size);
+            let text = fitted(screen_state.scene(&Pictures::default()), look, &typed, size);
             // In the empty line below the title, so that a code still fits.
-            let text = text.replacen("\n\n", &format!("\n{}\n", desk.hint()), 1);
+            let text = text.replacen("\n\n", &format!("\n{}\n", screen_state.hint()), 1);
             let mut to = io::stdout().lock();
             queue!(
                 to,
@@ -89,7 +93,7 @@ fn draw(desk: &Desk, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()>
             if key.code == KeyCode::Char('c') && key.modifiers.contains(KeyModifiers::CONTROL) {
                 let _ = kill(Pid::this(), Signal::SIGINT);
             } else {
-                press(desk, key.code, &mut typed);
+                press(screen_state, key.code, &mut typed);
             }
         }
     }
@@ -97,12 +101,12 @@ fn draw(desk: &Desk, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()>
 }
 
 /// Letters and digits are the name of a slot, as far as it was typed.
-fn press(desk: &Desk, code: KeyCode, typed: &mut String) {
+fn press(screen_state: &ScreenState, code: KeyCode, typed: &mut String) {
     let key = match code {
-        KeyCode::Char(digit) if desk.asks_for_pin() => Key::Slot(digit.to_string()),
+        KeyCode::Char(digit) if screen_state.asks_for_pin() => Key::Slot(digit.to_string()),
         KeyCode::Char(letter) if letter.is_ascii_alphanumeric() || letter == '-' => {
             typed.push(letter.to_ascii_uppercase());
-            return desk.wake();
+            return screen_state.wake();
         }
         KeyCode::Backspace if !typed.is_empty() => {
             typed.pop();
@@ -116,7 +120,7 @@ fn press(desk: &Desk, code: KeyCode, typed: &mut String) {
         _ => return,
     };
     typed.clear();
-    desk.press(&key);
+    screen_state.press(&key);
 }
 
 /// A code that is cut off is of no use: a small display shows the address without the invoice.

@@ -2,7 +2,7 @@
 
 use std::time::SystemTime;
 
-use dctrl_auth::token::{self, Holder};
+use dctrl_auth::token::{self, TokenOwner};
 use dctrl_host::clock;
 use dctrl_ledger::{
     StateRead,
@@ -23,7 +23,7 @@ pub(crate) enum Asker {
     /// Everybody who reaches this node may read everything: `api.readers = "everybody"`.
     Trusted,
     /// The holder of a key, as their token has proven.
-    Holder(Holder),
+    TokenOwner(TokenOwner),
     /// Somebody who has shown nothing.
     Stranger,
 }
@@ -42,7 +42,7 @@ impl Asker {
             return Ok(Self::Stranger);
         };
         let now = clock::now();
-        let holder = token::holder_for(audience, token, &gateway.facts.cluster, now)?;
+        let holder = token::owner_for(audience, token, &gateway.facts.cluster, now)?;
         // A stranger's token opens nothing, and takes no room.
         if holder.terms.once
             && let Ok(caller) = query::caller(&gateway.store.snapshot(), &holder.key)
@@ -53,12 +53,12 @@ impl Asker {
             let message = "This token is for one request, and has been used.";
             return Err(Refusal::rule(RefusalCode::Unauth, "token.replay", message));
         }
-        Ok(Self::Holder(holder))
+        Ok(Self::TokenOwner(holder))
     }
 
-    pub(crate) fn holder(&self) -> Option<&Holder> {
+    pub(crate) fn holder(&self) -> Option<&TokenOwner> {
         match self {
-            Self::Holder(holder) => Some(holder),
+            Self::TokenOwner(holder) => Some(holder),
             Self::Trusted | Self::Stranger => None,
         }
     }
@@ -100,10 +100,10 @@ impl Asker {
     /// # Errors
     /// UNAUTH for a token that is revoked.
     pub(crate) fn reader(&self, state: &dyn StateRead) -> Result<Reader, Refusal> {
-        let Holder { key, terms, .. } = match self {
+        let TokenOwner { key, terms, .. } = match self {
             Self::Trusted => return Ok(Reader::Officer),
             Self::Stranger => return Ok(Reader::Anybody),
-            Self::Holder(holder) => holder,
+            Self::TokenOwner(holder) => holder,
         };
         let is_revoked = |id: &str| !id.is_empty() && query::is_revoked(state, key, id);
         if is_revoked(&terms.id) || is_revoked(&terms.session) {

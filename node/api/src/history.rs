@@ -27,7 +27,7 @@ const BYTES_MAX: usize = 1 << 20;
 const STEP_ROWS: usize = 64;
 /// A state that is being read keeps old rows on the disk.
 const READERS_MAX: usize = 2;
-const READER_PATIENCE: Duration = Duration::from_secs(30);
+const READER_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The store of a further chain, by its name, where this node has it. Called on a blocking thread.
 pub type SideStores = Arc<dyn Fn(&str) -> Option<Store> + Send + Sync>;
@@ -157,7 +157,7 @@ impl History for Past {
             let (runtime, to) = (Handle::current(), sender.clone());
             let send = move |rows| {
                 runtime
-                    .block_on(to.send_timeout(Ok(rows), READER_PATIENCE))
+                    .block_on(to.send_timeout(Ok(rows), READER_TIMEOUT))
                     .is_ok()
             };
             let last = async {

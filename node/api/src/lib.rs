@@ -47,5 +47,5 @@ pub use history::{SideStores, with_history};
 pub use node_client::NodeClient;
 pub use presence::Presence;
 pub use read::ReadError;
-pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve, serve_beside};
+pub use serve::{Api, ApiConfig, ServeError, TlsFiles, serve, serve_with};
 pub use service::{Service, Who};

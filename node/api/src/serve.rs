@@ -101,14 +101,14 @@ pub async fn serve(
     gateway: Gateway,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Api, ServeError> {
-    serve_beside(Routes::default(), config, gateway, shutdown).await
+    serve_with(Routes::default(), config, gateway, shutdown).await
 }
 
 /// As [`serve`], beside other services.
 ///
 /// # Errors
 /// As [`serve`].
-pub async fn serve_beside(
+pub async fn serve_with(
     others: Routes,
     config: ApiConfig,
     gateway: Gateway,

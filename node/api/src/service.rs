@@ -14,7 +14,7 @@ pub use who::Who;
 use std::{pin::Pin, sync::Arc};
 
 use dctrl_host::clock::now_ms;
-use dctrl_http::Room;
+use dctrl_http::Capacity;
 use dctrl_ledger::{
     audience::{self, Reader},
     facts, query,
@@ -61,7 +61,7 @@ pub struct Service {
     waiters: Arc<Semaphore>,
     lookups: Semaphore,
     reports: Arc<Semaphore>,
-    streams: Room,
+    streams: Capacity,
     drafts: Drafts,
     finder: Arc<Mutex<Option<Finder>>>,
 }
@@ -79,7 +79,7 @@ impl Service {
             waiters: Arc::new(Semaphore::new(limits::WAITERS_MAX)),
             lookups: Semaphore::new(limits::LOOKUPS_MAX),
             reports: Arc::new(Semaphore::new(1)),
-            streams: Room::new(limits::FOLLOWERS_MAX, limits::FOLLOWERS_EACH_MAX),
+            streams: Capacity::new(limits::FOLLOWERS_MAX, limits::FOLLOWERS_EACH_MAX),
             drafts: Drafts::default(),
             finder: Arc::default(),
         }
@@ -106,7 +106,7 @@ impl Service {
     }
 
     /// Room for streams over HTTP.
-    pub(crate) fn streams(&self) -> &Room {
+    pub(crate) fn streams(&self) -> &Capacity {
         &self.streams
     }
 

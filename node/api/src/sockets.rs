@@ -12,7 +12,7 @@ mod web;
 
 use std::{future::Future, io, sync::Arc};
 
-use dctrl_http::{Client, Rates, Room, Stream};
+use dctrl_http::{Capacity, Client, Rates, Stream};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 
 use crate::{Service, refusal::wrong_field, watched::Watched};
@@ -27,13 +27,13 @@ pub const CALL_BYTES_MAX: usize = 256 << 10;
 struct Shared {
     service: Arc<Service>,
     /// Behind a proxy, the listener cannot tell the addresses apart.
-    connections: Room,
+    connections: Capacity,
     /// For those that have sent a long call.
-    heavy: Room,
+    heavy: Capacity,
     /// For calls that have no answer yet, but for streams.
-    calls: Room,
+    calls: Capacity,
     /// For those that wait for an action: the service has only so many of them.
-    waits: Room,
+    waits: Capacity,
     rates: Rates,
 }
 
@@ -41,10 +41,10 @@ impl Shared {
     fn new(service: Arc<Service>) -> Arc<Self> {
         Arc::new(Self {
             service,
-            connections: Room::new(usize::MAX, 100),
-            heavy: Room::new(512, 16),
-            calls: Room::new(2_048, 256),
-            waits: Room::new(1_024, 50),
+            connections: Capacity::new(usize::MAX, 100),
+            heavy: Capacity::new(512, 16),
+            calls: Capacity::new(2_048, 256),
+            waits: Capacity::new(1_024, 50),
             rates: Rates::default(),
         })
     }

@@ -31,7 +31,7 @@ pub(crate) fn wanted(stage: i32) -> Result<Stage, Status> {
 }
 
 /// The wait that a request asks for.
-pub(crate) fn patience(timeout_ms: u32) -> Result<Duration, Status> {
+pub(crate) fn timeout(timeout_ms: u32) -> Result<Duration, Status> {
     let ms = match timeout_ms {
         0 => limits::WAIT_MS_DEFAULT,
         1..=limits::WAIT_MS_MAX => timeout_ms,
@@ -64,9 +64,9 @@ pub(crate) async fn wait(
     stopped: &watch::Receiver<bool>,
     question: &Question,
     wanted: Stage,
-    patience: Duration,
+    timeout: Duration,
 ) -> Result<Option<SubmitReply>, Status> {
-    let deadline = Instant::now() + patience;
+    let deadline = Instant::now() + timeout;
     let mut progress = gateway.progress.clone();
     let mut stopped = stopped.clone();
     loop {
@@ -105,7 +105,7 @@ fn expire(gateway: &Gateway, question: &Question, stage: Option<Stage>) -> Durat
 }
 
 /// The answer where time was over before the asked stage.
-pub(crate) fn too_late(wanted: Stage, reached: &SubmitReply, patience: Duration) -> Status {
+pub(crate) fn too_late(wanted: Stage, reached: &SubmitReply, timeout: Duration) -> Status {
     let at = reached
         .receipt
         .as_ref()
@@ -116,7 +116,7 @@ pub(crate) fn too_late(wanted: Stage, reached: &SubmitReply, patience: Duration)
         "the action is {}{at}, not {} after {} ms; ask again by its id",
         reached.stage().as_str_name().trim_start_matches("STAGE_"),
         wanted.as_str_name().trim_start_matches("STAGE_"),
-        patience.as_millis(),
+        timeout.as_millis(),
     ))
 }
 

@@ -9,7 +9,7 @@ use std::{
     task::{Context, Poll, ready},
 };
 
-use dctrl_http::{Room, Ticket};
+use dctrl_http::{Capacity, Ticket};
 use tokio::{
     io::{AsyncRead, AsyncWrite, ReadBuf},
     time::{Instant, Sleep, sleep},
@@ -30,7 +30,7 @@ pub(crate) struct Watched<S> {
 
 /// Buffers do not shrink, so the ticket is held to the end.
 struct Weight {
-    room: Room,
+    room: Capacity,
     address: Option<IpAddr>,
     ticket: Option<Ticket>,
     /// Since the last whole message.
@@ -48,7 +48,7 @@ impl<S> Watched<S> {
     }
 
     /// A long message needs a place in this room, or reading fails with `OutOfMemory`.
-    pub(crate) fn weighed(stream: S, room: Room, address: Option<IpAddr>) -> Self {
+    pub(crate) fn weighed(stream: S, room: Capacity, address: Option<IpAddr>) -> Self {
         Self {
             weight: Some(Weight {
                 room,
@@ -175,7 +175,7 @@ mod tests {
 
     #[tokio::test]
     async fn only_so_many_send_long_messages_and_all_send_short_ones() {
-        let (room, mut open) = (Room::new(1, 1), Vec::new());
+        let (room, mut open) = (Capacity::new(1, 1), Vec::new());
         for (bytes, is_taken) in [(40_000, true), (40_000, false), (4_000, true)] {
             let (mut client, server) = duplex(1 << 20);
             let mut server = Watched::weighed(server, room.clone(), None);

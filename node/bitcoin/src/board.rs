@@ -17,7 +17,7 @@ pub(super) const RETRY_AFTER: Duration = Duration::from_secs(10);
 
 /// How one backend stands.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum BackendStatus {
     /// It has not been asked.
     Unasked,
     /// It has answered; its newest block.
@@ -30,7 +30,7 @@ pub enum Standing {
 struct Member {
     key: String,
     what: String,
-    standing: Standing,
+    standing: BackendStatus,
     since: Instant,
 }
 
@@ -57,7 +57,7 @@ impl Board {
         let members = names.into_iter().map(|(key, what)| Member {
             key,
             what,
-            standing: Standing::Unasked,
+            standing: BackendStatus::Unasked,
             since: Instant::now(),
         });
         Self(Arc::new(Mutex::new(Inner {
@@ -69,7 +69,7 @@ impl Board {
     /// How each backend stands, in order of preference: the setting that names
     /// it, and its standing.
     #[must_use]
-    pub fn standings(&self) -> Vec<(String, Standing)> {
+    pub fn standings(&self) -> Vec<(String, BackendStatus)> {
         let inner = self.lock();
         let members = inner.members.iter();
         members
@@ -96,9 +96,9 @@ impl Board {
                 ""
             };
             match &one.standing {
-                Standing::Unasked => format!("{place}: not asked yet"),
-                Standing::Good(tip) => format!("{place}: at block {}{role}", tip.height),
-                Standing::Bad(error) => format!("{place}: {error}"),
+                BackendStatus::Unasked => format!("{place}: not asked yet"),
+                BackendStatus::Good(tip) => format!("{place}: at block {}{role}", tip.height),
+                BackendStatus::Bad(error) => format!("{place}: {error}"),
             }
         })
         .collect()
@@ -110,7 +110,7 @@ impl Board {
         let held = self.held().map(|why| format!("payouts are held: {why}"));
         let inner = self.lock();
         let bad = inner.members.iter().filter_map(|one| match &one.standing {
-            Standing::Bad(error) => Some(format!("{} ({}): {error}", one.key, one.what)),
+            BackendStatus::Bad(error) => Some(format!("{} ({}): {error}", one.key, one.what)),
             _ => None,
         });
         bad.chain(held).collect()
@@ -140,25 +140,25 @@ impl Board {
     }
 
     pub(super) fn good(&self, index: usize, tip: Tip) {
-        self.set(index, Standing::Good(tip));
+        self.set(index, BackendStatus::Good(tip));
     }
 
     /// A backend failed, whoever asked it.
     pub(super) fn bad(&self, index: usize, error: &ChainError) {
-        self.set(index, Standing::Bad(error.clone()));
+        self.set(index, BackendStatus::Bad(error.clone()));
     }
 
-    fn set(&self, index: usize, standing: Standing) {
+    fn set(&self, index: usize, standing: BackendStatus) {
         let mut inner = self.lock();
         let Some(member) = inner.members.get_mut(index) else {
             return;
         };
-        let worked = matches!(member.standing, Standing::Good(_));
+        let worked = matches!(member.standing, BackendStatus::Good(_));
         match &standing {
-            Standing::Bad(error) if member.standing != standing => {
+            BackendStatus::Bad(error) if member.standing != standing => {
                 tracing::warn!(backend = member.key, %error, "a chain backend fails");
             }
-            Standing::Good(tip) if !worked => {
+            BackendStatus::Good(tip) if !worked => {
                 tracing::info!(
                     backend = member.key,
                     height = tip.height,
@@ -194,7 +194,7 @@ impl Board {
         let all = inner.members.iter().enumerate();
         let (resting, ready): (Vec<_>, Vec<_>) = all.partition(|(_, one)| {
             let fresh = inner.checked || one.since.elapsed() < RETRY_AFTER;
-            matches!(one.standing, Standing::Bad(_)) && fresh
+            matches!(one.standing, BackendStatus::Bad(_)) && fresh
         });
         let order = ready.into_iter().chain(resting);
         order.map(|(index, _)| index).collect()
@@ -219,7 +219,7 @@ impl Board {
     pub(super) fn is_good(&self, index: usize) -> bool {
         let inner = self.lock();
         let member = inner.members.get(index);
-        member.is_some_and(|one| matches!(one.standing, Standing::Good(_)))
+        member.is_some_and(|one| matches!(one.standing, BackendStatus::Good(_)))
     }
 
     /// Whether a backend failed so lately that it is left alone. One of
@@ -230,8 +230,8 @@ impl Board {
             .members
             .get(index)
             .is_some_and(|one| match one.standing {
-                Standing::Bad(ChainError::WrongChain { .. }) => true,
-                Standing::Bad(_) => one.since.elapsed() < RETRY_AFTER,
+                BackendStatus::Bad(ChainError::WrongChain { .. }) => true,
+                BackendStatus::Bad(_) => one.since.elapsed() < RETRY_AFTER,
                 _ => false,
             })
     }

@@ -44,7 +44,7 @@ mod words;
 pub use adaptor::ChainAdaptor;
 pub use backends::{BACKENDS_MAX, Backend, Backends};
 pub use bitcoind::{Bitcoind, BitcoindConfig, BitcoindHints, Credentials};
-pub use board::{Board, Standing};
+pub use board::{BackendStatus, Board};
 pub use client::ChainSource;
 pub use crash::CRASH_POINTS;
 pub use electrum::{Electrum, ElectrumConfig, ElectrumHints};

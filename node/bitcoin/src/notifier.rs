@@ -26,7 +26,7 @@ use std::{
 };
 
 use bitcoin::Network;
-use dctrl_client::follow::Door;
+use dctrl_client::follow::RpcClient;
 use dctrl_client::subscriber::{Common, frames::Update};
 use dctrl_client::worker::{
     Context, Error, Health, IDLE_MAX, Next, Running, StartError as NotStarted, Stop, Waker, Worker,
@@ -111,7 +111,7 @@ pub fn start(common: Common, config: ChainNotifierConfig) -> Result<Running, Sta
     let checker = check::start(&mut running, &config, &cross, &notifier_waker)?;
     let now = Instant::now();
     let notifier = Notifier {
-        door: common.door(),
+        rpc: common.rpc(),
         staging: Staging::new(common.clone(), sight(&config))
             .checked_by(cross.clone(), config.backends.board()),
         cross,
@@ -182,7 +182,7 @@ struct Notifier {
     config: ChainNotifierConfig,
     adaptor: ChainAdaptor,
     hints: Receiver<Hint>,
-    door: Door,
+    rpc: RpcClient,
     health: Health,
     staging: Staging,
     cross: Cross,
@@ -333,7 +333,7 @@ impl Notifier {
 
     fn hand_in(&mut self) {
         self.staging.stage();
-        self.staging.work(&self.door);
+        self.staging.work(&self.rpc);
         if self.staging.unreachable() {
             self.health.raise("door", "no node takes observations");
         } else {

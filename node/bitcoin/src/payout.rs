@@ -21,13 +21,13 @@
 //! learned from the node's facts, the bus and the backend at each start.
 
 mod lineage;
-mod place;
+mod locate;
 pub mod view;
 mod walk;
 
 use std::time::{Duration, Instant};
 
-use dctrl_client::follow::Door;
+use dctrl_client::follow::RpcClient;
 use dctrl_client::subscriber::{
     Common,
     frames::Update,
@@ -78,8 +78,8 @@ impl PayoutConfig {
 /// its network is checked before anything is said or sent.
 pub fn start(common: Common, config: PayoutConfig) -> Result<Running, StartError> {
     let mut running = Running::new("payout", Health::default());
-    let (adaptor, door) = (ChainAdaptor::new(&config.backends)?, common.door());
-    let broadcaster = Broadcaster::new(common.clone(), config, adaptor, door, running.health());
+    let (adaptor, rpc) = (ChainAdaptor::new(&config.backends)?, common.rpc());
+    let broadcaster = Broadcaster::new(common.clone(), config, adaptor, rpc, running.health());
     running.start_on_bus(&common, &["payout"], broadcaster)?;
     Ok(running)
 }
@@ -95,7 +95,7 @@ struct Broadcaster {
     common: Common,
     config: PayoutConfig,
     adaptor: ChainAdaptor,
-    door: Door,
+    rpc: RpcClient,
     health: Health,
     payouts: Payouts,
     outbox: Outbox<Subject>,
@@ -130,7 +130,7 @@ impl Broadcaster {
         common: Common,
         config: PayoutConfig,
         adaptor: ChainAdaptor,
-        door: Door,
+        rpc: RpcClient,
         health: Health,
     ) -> Self {
         Self {
@@ -138,7 +138,7 @@ impl Broadcaster {
             common,
             config,
             adaptor,
-            door,
+            rpc,
             health,
             outbox: Outbox::default(),
             confirmed: false,
@@ -267,7 +267,7 @@ impl Broadcaster {
 
     fn hand_in(&mut self) {
         let now_ms = (self.common.clock)();
-        for (subject, ended) in self.outbox.work(now_ms, &self.door) {
+        for (subject, ended) in self.outbox.work(now_ms, &self.rpc) {
             match (subject, ended) {
                 (_, Ended::Applied) => {}
                 (subject, Ended::Refused(refusal)) => {

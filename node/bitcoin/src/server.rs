@@ -1,6 +1,6 @@
 //! Serves the simulated chain over gRPC, for demonstrations and tests.
 
-mod deeds;
+mod chain_changes;
 
 use std::{
     future::Future,
@@ -23,7 +23,7 @@ use tokio::{
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Request, Response, Status, transport::server::TcpIncoming};
 
-use self::deeds::{Deed, Deeds};
+use self::chain_changes::{ChainChange, ChainChanges};
 use super::{Hash, model::SimChain, wire};
 
 /// Notices that wait for a slow watcher. It loses older ones, which it sees
@@ -72,7 +72,7 @@ pub async fn serve(
     let listener = TcpListener::bind(listen)
         .await
         .map_err(|source| ServeError::Listen { listen, source })?;
-    let chain = file.map(Deeds::open).transpose()?;
+    let chain = file.map(ChainChanges::open).transpose()?;
     serve_chain(listener, block_every, chain.unwrap_or_default(), shutdown).await
 }
 
@@ -91,7 +91,7 @@ pub async fn serve_on(
 async fn serve_chain(
     listener: TcpListener,
     block_every: Option<Duration>,
-    chain: (SimChain, Deeds),
+    chain: (SimChain, ChainChanges),
     shutdown: impl Future<Output = ()> + Send,
 ) -> Result<(), ServeError> {
     let (closing, closed) = watch::channel(false);
@@ -139,13 +139,13 @@ async fn mine_regularly(chain: Served, every: Duration) {
 
 #[derive(Clone)]
 struct Served {
-    chain: Arc<Mutex<(SimChain, Deeds)>>,
+    chain: Arc<Mutex<(SimChain, ChainChanges)>>,
     notices: broadcast::Sender<v1::SimNotice>,
     closed: watch::Receiver<bool>,
 }
 
 impl Served {
-    fn new(chain: (SimChain, Deeds), closed: watch::Receiver<bool>) -> Self {
+    fn new(chain: (SimChain, ChainChanges), closed: watch::Receiver<bool>) -> Self {
         Self {
             chain: Arc::new(Mutex::new(chain)),
             notices: broadcast::channel(NOTICES_WAITING_MAX).0,
@@ -153,15 +153,15 @@ impl Served {
         }
     }
 
-    fn lock(&self) -> MutexGuard<'_, (SimChain, Deeds)> {
+    fn lock(&self) -> MutexGuard<'_, (SimChain, ChainChanges)> {
         self.chain.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Changes the chain and tells the watchers, in one critical section so
     /// that notices leave in order.
-    fn change<D: Deed>(&self, deed: &D) -> Result<D::Done, Status> {
-        let (chain, deeds) = &mut *self.lock();
-        let result = deeds.perform(chain, deed);
+    fn change<D: ChainChange>(&self, chain_change: &D) -> Result<D::Done, Status> {
+        let (chain, chain_changes) = &mut *self.lock();
+        let result = chain_changes.perform(chain, chain_change);
         for notice in chain.take_notices() {
             // No watcher at present is no error.
             let _ = self.notices.send(wire::notice(&notice));

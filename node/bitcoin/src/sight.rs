@@ -4,7 +4,7 @@
 //! Frames of the bus and hints of a backend come in; [`Sight::refresh`] asks the
 //! backend for the truth; [`Sight::unsaid`] gives the observations that have
 //! changed since they were last said. Whoever carries them to the ledger says
-//! what became of them. The notifier does that with an outbox at a node's door,
+//! what became of them. The notifier does that with an outbox at a node's RPC socket,
 //! and the simulator does the same over a network that loses what it likes.
 //!
 //! While the backend fails, lags, or lacks a block that the federation has

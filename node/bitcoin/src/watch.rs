@@ -1,11 +1,11 @@
 //! What this node believes about payments to the federation, and which part
 //! of it it has not yet said. Pure: no socket, no clock.
 //!
-//! A payment is somewhere ([`Place`]); a view is what the node says of it. A
+//! A payment is somewhere ([`Location`]); a view is what the node says of it. A
 //! view is said once, and again only after it has changed.
 
-mod beside;
 mod messages;
+mod observers;
 mod rivals;
 mod strays;
 
@@ -31,7 +31,7 @@ pub(super) type Key = (Hash, u32);
 
 /// Where a payment was last found.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum Location {
     /// To be looked for in the mempool.
     #[default]
     Unchecked,
@@ -42,8 +42,8 @@ pub(super) enum Place {
 }
 
 /// No place that is ever said, so that even an absence is news behind it.
-const NEVER_SAID: (Place, PaymentDoubts) = (
-    Place::Unchecked,
+const NEVER_SAID: (Location, PaymentDoubts) = (
+    Location::Unchecked,
     PaymentDoubts {
         unconfirmed_parent: false,
         long_chain: false,
@@ -56,15 +56,15 @@ struct Known {
     address_index: u32,
     amount_sats: u64,
     coinbase: bool,
-    place: Place,
+    place: Location,
     /// What speaks against it while it waits.
     doubts: PaymentDoubts,
     /// What spends the same coins was seen while it waited.
     disputed: bool,
     /// The view that was said last.
-    said: Option<(Place, PaymentDoubts)>,
+    said: Option<(Location, PaymentDoubts)>,
     /// What the ledger has of this node instead, as far as it was told since.
-    told: Option<(Place, PaymentDoubts)>,
+    told: Option<(Location, PaymentDoubts)>,
     /// It was said since this process began, so the bus, which tells of
     /// older views while it catches up, knows nothing newer.
     said_here: bool,
@@ -73,9 +73,9 @@ struct Known {
 
 impl Known {
     /// What there is to say: doubts count only while it waits.
-    fn view(&self) -> (Place, PaymentDoubts) {
+    fn view(&self) -> (Location, PaymentDoubts) {
         match self.place {
-            Place::Mempool => (self.place, self.doubts),
+            Location::Mempool => (self.place, self.doubts),
             place => (place, PaymentDoubts::default()),
         }
     }
@@ -169,8 +169,8 @@ impl Watch {
         }
         for early in self.seen.to_script(&script) {
             let place = match early.block {
-                Some(block) if self.blocks.contains(&block) => Place::Block(block),
-                _ => Place::Unchecked,
+                Some(block) if self.blocks.contains(&block) => Location::Block(block),
+                _ => Location::Unchecked,
             };
             self.found(
                 early.txid,
@@ -190,7 +190,7 @@ impl Watch {
     pub(super) fn see(&mut self, transaction: &Transaction) {
         self.seen.add(transaction, None);
         self.dispute(transaction);
-        self.matches(transaction, Place::Unchecked);
+        self.matches(transaction, Location::Unchecked);
     }
 
     /// The next block of the chain.
@@ -201,7 +201,7 @@ impl Watch {
         };
         for transaction in &block.transactions {
             self.seen.add(transaction, Some(tip));
-            self.matches(transaction, Place::Block(tip));
+            self.matches(transaction, Location::Block(tip));
         }
         self.blocks.push_back(tip);
         if self.blocks.len() > BLOCKS_KEPT {
@@ -218,8 +218,8 @@ impl Watch {
             return;
         };
         for known in self.payments.values_mut() {
-            if known.place == Place::Block(gone) {
-                known.place = Place::Unchecked;
+            if known.place == Location::Block(gone) {
+                known.place = Location::Unchecked;
             }
         }
     }
@@ -249,8 +249,8 @@ impl Watch {
         let known = self.payments.values();
         known
             .filter_map(|known| match known.place {
-                Place::Block(tip) if known.is_final && buried(tip.height) => None,
-                Place::Block(tip) if !self.blocks.contains(&tip) => Some((tip.height, tip.hash)),
+                Location::Block(tip) if known.is_final && buried(tip.height) => None,
+                Location::Block(tip) if !self.blocks.contains(&tip) => Some((tip.height, tip.hash)),
                 _ => None,
             })
             .collect()
@@ -264,8 +264,8 @@ impl Watch {
     /// A block is not in the chain.
     pub(super) fn not_in_chain(&mut self, hash: Hash) {
         for known in self.payments.values_mut() {
-            if matches!(known.place, Place::Block(tip) if tip.hash == hash) {
-                known.place = Place::Unchecked;
+            if matches!(known.place, Location::Block(tip) if tip.hash == hash) {
+                known.place = Location::Unchecked;
             }
         }
     }
@@ -273,8 +273,8 @@ impl Watch {
     /// All unconfirmed payments must be looked for again.
     pub(super) fn recheck(&mut self) {
         for known in self.payments.values_mut() {
-            if known.place == Place::Mempool {
-                known.place = Place::Unchecked;
+            if known.place == Location::Mempool {
+                known.place = Location::Unchecked;
             }
         }
     }
@@ -282,8 +282,8 @@ impl Watch {
     /// A transaction may have left the mempool.
     pub(super) fn removed(&mut self, txid: Hash) {
         for (_, known) in self.payments.range_mut((txid, 0)..=(txid, u32::MAX)) {
-            if known.place == Place::Mempool {
-                known.place = Place::Unchecked;
+            if known.place == Location::Mempool {
+                known.place = Location::Unchecked;
             }
         }
     }
@@ -292,7 +292,7 @@ impl Watch {
     pub(super) fn unchecked(&self) -> BTreeSet<Hash> {
         let unchecked = self.payments.iter();
         unchecked
-            .filter(|(_, known)| known.place == Place::Unchecked)
+            .filter(|(_, known)| known.place == Location::Unchecked)
             .map(|((txid, _), _)| *txid)
             .collect()
     }
@@ -304,10 +304,10 @@ impl Watch {
             self.rivals.forget(txid);
         }
         for (_, known) in self.payments.range_mut((txid, 0)..=(txid, u32::MAX)) {
-            if known.place == Place::Unchecked {
+            if known.place == Location::Unchecked {
                 known.place = match in_mempool {
-                    Some(_) => Place::Mempool,
-                    None => Place::Absent,
+                    Some(_) => Location::Mempool,
+                    None => Location::Absent,
                 };
                 let doubts = in_mempool.unwrap_or_default();
                 known.doubts = PaymentDoubts {
@@ -352,7 +352,7 @@ impl Watch {
             return;
         }
         known.said = Some(own);
-        if matches!(own.0, Place::Block(_)) && !matches!(known.place, Place::Block(_)) {
+        if matches!(own.0, Location::Block(_)) && !matches!(known.place, Location::Block(_)) {
             // An earlier run found it there; whether it still is, is verified.
             known.place = own.0;
             self.unverified = true;
@@ -362,10 +362,10 @@ impl Watch {
     /// What has changed since it was last said.
     pub(super) fn unsaid(&self) -> Vec<(Key, PaymentObserve)> {
         let changed = self.payments.iter().filter(|(_, known)| {
-            known.place != Place::Unchecked
+            known.place != Location::Unchecked
                 && known.said != Some(known.view())
                 // Nobody needs to hear that there is nothing.
-                && (known.said.is_some() || known.place != Place::Absent)
+                && (known.said.is_some() || known.place != Location::Absent)
         });
         changed
             .map(|(key, known)| (*key, observation(*key, known)))
@@ -384,7 +384,7 @@ impl Watch {
     /// what it takes back, or before what others say: then it is said once more.
     pub(super) fn refused(&mut self, key: Key) {
         if let Some(known) = self.payments.get_mut(&key)
-            && matches!(known.said, Some((Place::Absent, _)))
+            && matches!(known.said, Some((Location::Absent, _)))
         {
             known.said = known.told.take();
             known.said_here = false;
@@ -398,13 +398,13 @@ impl Watch {
         }
     }
 
-    fn matches(&mut self, transaction: &Transaction, place: Place) {
+    fn matches(&mut self, transaction: &Transaction, place: Location) {
         for output in &transaction.outputs {
             if let Some(address_index) = self.scripts.get(&output.script).copied() {
                 let Transaction { txid, coinbase, .. } = *transaction;
                 // It may pass by behind the block that holds it.
                 match self.found(txid, coinbase, output, address_index, place) {
-                    Place::Block(_) => self.rivals.forget(txid),
+                    Location::Block(_) => self.rivals.forget(txid),
                     _ => self.rivals.insert(transaction),
                 }
             }
@@ -418,8 +418,8 @@ impl Watch {
         coinbase: bool,
         output: &Output,
         address_index: u32,
-        place: Place,
-    ) -> Place {
+        place: Location,
+    ) -> Location {
         self.make_room();
         let known = self.payments.entry((txid, output.vout)).or_insert(Known {
             address_index,
@@ -428,9 +428,9 @@ impl Watch {
             ..Known::default()
         });
         known.coinbase = coinbase;
-        known.disputed &= !matches!(place, Place::Block(_));
+        known.disputed &= !matches!(place, Location::Block(_));
         // A passing transaction says nothing against a block.
-        if !(matches!(known.place, Place::Block(_)) && place == Place::Unchecked) {
+        if !(matches!(known.place, Location::Block(_)) && place == Location::Unchecked) {
             known.place = place;
         }
         known.place
@@ -441,7 +441,7 @@ impl Watch {
             return;
         }
         let rank = |known: &Known| match known.place {
-            Place::Block(tip) => (!known.is_final, tip.height),
+            Location::Block(tip) => (!known.is_final, tip.height),
             _ => (true, u32::MAX),
         };
         let oldest = self.payments.iter().min_by_key(|(_, known)| rank(known));

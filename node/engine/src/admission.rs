@@ -1,5 +1,5 @@
 //! The way in for actions: the ledger's guard on the latest state, then the
-//! pipeline. The same for gRPC and for the door.
+//! pipeline. The same for gRPC and for the RPC socket.
 //!
 //! Who hands in an action alone waits for nobody. Actions that several hand in
 //! at the same time are guarded together, which costs less than half: one look

@@ -30,7 +30,7 @@ use dctrl_pipeline::frame;
 
 use self::pool::Pool;
 use crate::{
-    inbox::{Complaint, Cost, Inbox, Letters, Taken},
+    inbox::{Complaint, Cost, Inbox, PeerMessages, Taken},
     pipeline::Meter,
 };
 
@@ -102,7 +102,7 @@ struct Decoded {
 
 /// What each thread needs to check.
 #[derive(Clone)]
-struct Desk {
+struct CheckerContext {
     inbox: Inbox,
     rules: Rules,
     took: Arc<Meter>,
@@ -110,7 +110,7 @@ struct Desk {
 
 /// Checks what is in an inbox.
 pub(crate) struct Checker {
-    desk: Desk,
+    checker_context: CheckerContext,
     pool: Pool,
 }
 
@@ -138,14 +138,17 @@ impl Checker {
         sink: impl Sink + 'static,
         wake: impl Fn() + Send + Sync + 'static,
     ) -> std::io::Result<Self> {
-        let desk = Desk { inbox, rules, took };
-        let pool = Pool::start(&desk, threads, sink, wake)?;
-        Ok(Self { desk, pool })
+        let checker_context = CheckerContext { inbox, rules, took };
+        let pool = Pool::start(&checker_context, threads, sink, wake)?;
+        Ok(Self {
+            checker_context,
+            pool,
+        })
     }
 
     /// Where peers' messages are put.
     pub(crate) fn inbox(&self) -> &Inbox {
-        &self.desk.inbox
+        &self.checker_context.inbox
     }
 
     /// Takes what waits: checks what is short and hands it to `sink`, and gives
@@ -156,13 +159,13 @@ impl Checker {
         gathers: bool,
         sink: &mut dyn FnMut(PublicKey, VerifiedMessage, usize),
     ) -> Left {
-        if gathers && let Some(patience) = self.desk.inbox.gathers() {
-            return Left::NothingFor(Some(patience));
+        if gathers && let Some(timeout) = self.checker_context.inbox.gathers() {
+            return Left::NothingFor(Some(timeout));
         }
         for _ in 0..TAKES_PER_TURN_MAX {
-            match self.desk.inbox.take() {
-                Taken::Some(letters) => self.check(letters, sink),
-                Taken::NothingFor(patience) => return Left::NothingFor(patience),
+            match self.checker_context.inbox.take() {
+                Taken::Some(batches) => self.check(batches, sink),
+                Taken::NothingFor(timeout) => return Left::NothingFor(timeout),
             }
         }
         Left::More
@@ -170,17 +173,17 @@ impl Checker {
 
     fn check(
         &self,
-        letters: Vec<Letters>,
+        batches: Vec<PeerMessages>,
         sink: &mut dyn FnMut(PublicKey, VerifiedMessage, usize),
     ) {
-        let bytes = |of: &Letters| of.messages.iter().map(Vec::len).sum::<usize>();
-        if letters.iter().map(bytes).sum::<usize>() > HERE_BYTES_MAX {
-            return self.pool.take(letters);
+        let bytes = |of: &PeerMessages| of.messages.iter().map(Vec::len).sum::<usize>();
+        if batches.iter().map(bytes).sum::<usize>() > HERE_BYTES_MAX {
+            return self.pool.take(batches);
         }
-        let rules = self.desk.rules.present();
-        let decoded = letters.into_iter();
+        let rules = self.checker_context.rules.present();
+        let decoded = batches.into_iter();
         let decoded: Vec<Decoded> = decoded
-            .map(|of| self.desk.decode(of, &rules.limits))
+            .map(|of| self.checker_context.decode(of, &rules.limits))
             .collect();
         let signatures: usize = decoded.iter().map(|of| of.signatures).sum();
         if signatures > HERE_SIGNATURES_MAX {
@@ -190,16 +193,16 @@ impl Checker {
             sink(from, message, bytes);
             true
         };
-        self.desk.check(decoded, &rules, &mut take);
+        self.checker_context.check(decoded, &rules, &mut take);
     }
 }
 
-impl Desk {
-    fn decode(&self, letters: Letters, limits: &Limits) -> Decoded {
-        let from = letters.from;
-        let mut messages = Vec::with_capacity(letters.messages.len());
+impl CheckerContext {
+    fn decode(&self, batches: PeerMessages, limits: &Limits) -> Decoded {
+        let from = batches.from;
+        let mut messages = Vec::with_capacity(batches.messages.len());
         let mut cost = Cost::default();
-        for bytes in letters.messages {
+        for bytes in batches.messages {
             let bytes = Bytes::from(bytes);
             let decode = |part| message::decode_shared(bytes.slice_ref(part), limits);
             let decoded = frame::split(&bytes).and_then(|parts| {

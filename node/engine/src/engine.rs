@@ -1,7 +1,7 @@
 //! The engine: consensus core, gossip, signature checks and storage, started
 //! and stopped together, for whatever application gives the order a meaning.
 //!
-//! Deliberately absent: the ledger, people's doors, effects.
+//! Deliberately absent: the ledger, people's RPC sockets, effects.
 
 use std::{
     sync::{Arc, Mutex},
@@ -26,8 +26,8 @@ use crate::{
     checker::{self, Checker},
     inbox::Inbox,
     pipeline::{
-        self, Around, CommandsEnd, Driver, Keeper, Meters, Ordered, PipelineError, PipelineHandle,
-        States, Views, Worth,
+        self, Around, BatchWriter, CommandsEnd, Driver, Meters, Ordered, PipelineError,
+        PipelineHandle, States, Views, Worth,
     },
 };
 
@@ -177,7 +177,7 @@ impl Idle {
             move || waker.wake(),
         )?;
         let sync = Arc::clone(&meters.sync);
-        let keeper = Keeper::start(self.store.clone(), self.handle.clone(), sync)?;
+        let batch_writer = BatchWriter::start(self.store.clone(), self.handle.clone(), sync)?;
         let states = States::start(&self.store, &self.handle, keeping.blocks, keeping.worth)?;
         let views = Views {
             summary: self.summary.clone(),
@@ -186,7 +186,7 @@ impl Idle {
             set_back: self.handle.set_back(),
             meters,
         };
-        let around = Around::new(self.store, keeper, states, gossip, checks, views);
+        let around = Around::new(self.store, batch_writer, states, gossip, checks, views);
         let rules = Rules {
             cluster: self.config.cluster,
             frame_bytes_max,

@@ -64,7 +64,7 @@ pub(crate) struct Inbox(Arc<Shared>);
 
 /// Messages of one peer, in the order in which they came.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Letters {
+pub(crate) struct PeerMessages {
     pub(crate) from: PublicKey,
     pub(crate) messages: Vec<Vec<u8>>,
 }
@@ -98,7 +98,7 @@ struct Share {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Taken {
     /// The oldest of every peer that may speak.
-    Some(Vec<Letters>),
+    Some(Vec<PeerMessages>),
     /// Nothing for so long, unless something is put in or done.
     NothingFor(Option<Duration>),
 }
@@ -184,11 +184,11 @@ impl State {
             }
             if !share.budget.allows(now) {
                 share.complaints.say(from, &Complaint::BudgetSpent, now);
-                let patience = share.budget.spent_until().saturating_sub(now);
-                next = Some(next.map_or(patience, |next| next.min(patience)));
+                let timeout = share.budget.spent_until().saturating_sub(now);
+                next = Some(next.map_or(timeout, |next| next.min(timeout)));
                 continue;
             }
-            taken.push(Letters {
+            taken.push(PeerMessages {
                 from,
                 messages: share.take(now),
             });
@@ -196,7 +196,7 @@ impl State {
         if taken.is_empty() {
             return Taken::NothingFor(next);
         }
-        self.turn = taken.first().map(|letters| letters.from);
+        self.turn = taken.first().map(|batches| batches.from);
         Taken::Some(taken)
     }
 
@@ -206,8 +206,8 @@ impl State {
         let bytes: usize = waiting().map(|share| share.bytes).sum();
         let silent = |share: &&Share| share.messages.is_empty() && now < share.last + RECENT;
         let pays = bytes <= GATHER_BYTES_MAX && self.shares.values().any(|it| silent(&it));
-        let patience = (oldest + GATHER).saturating_sub(now);
-        (pays && !patience.is_zero()).then_some(patience)
+        let timeout = (oldest + GATHER).saturating_sub(now);
+        (pays && !timeout.is_zero()).then_some(timeout)
     }
 
     /// All peers, beginning behind the one that was first before.

@@ -1,4 +1,4 @@
-//! Which keys may subscribe to the bus and call at the door, and what each may see:
+//! Which keys may subscribe to the bus and call at the RPC socket, and what each may see:
 //! nodes everything, and the machines that the ledger knows what concerns them.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -4,7 +4,7 @@
 //! its network, its disk and its other threads (`around`), and the loop that
 //! polls the network, takes commands and has the core step (`driver`). A short
 //! batch this thread syncs itself, because each change of threads costs a good
-//! part of a layer; a long one the keeper's thread syncs while the next one
+//! part of a layer; a long one the batch writer's thread syncs while the next one
 //! fills. Final events go to the bus from a third thread (`publish`).
 //!
 //! Deliberately absent: any decision about business, which `execute` leaves to
@@ -12,15 +12,15 @@
 //! it.
 
 mod around;
+mod batch_writer;
 mod command;
 mod driver;
 mod execute;
 mod gate;
-mod keeper;
 mod listen;
 mod meter;
 mod past;
-mod places;
+mod permits;
 mod publish;
 mod states;
 
@@ -41,12 +41,12 @@ use dctrl_store::{InstallError, StoreError};
 use thiserror::Error;
 
 pub(crate) use around::{Around, Views};
+pub(crate) use batch_writer::BatchWriter;
 pub(crate) use command::Command;
 pub use command::{COMMANDS_MAX, PipelineHandle};
 pub(crate) use driver::Driver;
 pub(crate) use execute::reached;
 pub use execute::{LedgerApplication, applied, peers_of};
-pub(crate) use keeper::Keeper;
 pub use meter::{Meter, Meters};
 pub(crate) use past::Past;
 pub use publish::Publisher;

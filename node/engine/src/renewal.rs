@@ -44,7 +44,7 @@ async fn next_look(waits: bool, progress: &mut watch::Receiver<Progress>) -> boo
 
 /// How this node's disk stands to the roster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Standing {
+enum DiskStatus {
     /// The node is in no roster.
     Stranger,
     /// The roster names this disk.
@@ -86,8 +86,8 @@ impl Renewal {
             if before.replace(standing) != Some(standing) {
                 self.tell(standing);
             }
-            let waits = matches!(standing, Standing::Waits(_));
-            if let Standing::Waits(incarnation) = standing {
+            let waits = matches!(standing, DiskStatus::Waits(_));
+            if let DiskStatus::Waits(incarnation) = standing {
                 self.ask(incarnation.saturating_add(1));
             }
             let ended = tokio::select! {
@@ -137,17 +137,17 @@ impl Renewal {
         self.pipeline.entrust(Bytes::from(action.encode_to_vec()));
     }
 
-    fn tell(&self, standing: Standing) {
+    fn tell(&self, standing: DiskStatus) {
         let instance = self.instance;
         match standing {
-            Standing::Stranger => tracing::info!("the node is in no roster and follows"),
-            Standing::Seated => tracing::info!(instance, "the roster names this node's disk"),
-            Standing::Waits(_) => tracing::warn!(
+            DiskStatus::Stranger => tracing::info!("the node is in no roster and follows"),
+            DiskStatus::Seated => tracing::info!(instance, "the roster names this node's disk"),
+            DiskStatus::Waits(_) => tracing::warn!(
                 instance,
                 "the roster names another disk of this node; the others are asked to let this \
                  one speak"
             ),
-            Standing::Superseded => tracing::error!(
+            DiskStatus::Superseded => tracing::error!(
                 instance,
                 "a newer disk speaks for this node: this one only follows. Stop one of the two"
             ),
@@ -155,18 +155,18 @@ impl Renewal {
     }
 }
 
-fn standing(state: &dyn StateRead, key: &[u8], instance: u64) -> Standing {
+fn standing(state: &dyn StateRead, key: &[u8], instance: u64) -> DiskStatus {
     let present = query::roster(state);
     let Some(own) = of_key(&present.nodes, key) else {
-        return Standing::Stranger;
+        return DiskStatus::Stranger;
     };
     if own.instance == instance {
-        return Standing::Seated;
+        return DiskStatus::Seated;
     }
     if has_been_seated(state, own.seat, instance) {
-        Standing::Superseded
+        DiskStatus::Superseded
     } else {
-        Standing::Waits(own.incarnation)
+        DiskStatus::Waits(own.incarnation)
     }
 }
 

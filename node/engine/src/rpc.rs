@@ -1,4 +1,4 @@
-//! What the node answers at its door: replay, facts, submission, how far an
+//! What the node answers at its RPC socket: replay, facts, submission, how far an
 //! action has come, rosters, and who it is.
 
 use std::{
@@ -188,8 +188,8 @@ impl RpcHandler {
     /// How far an action has come; waits a little where no other answer does.
     fn action(&self, wanted: &GetActionRequest) -> Result<SubmitReply, Refusal> {
         let question = Question::try_from(wanted)?;
-        let patience = Duration::from_millis(wanted.timeout_ms.into()).min(WAIT_MAX);
-        let deadline = Instant::now() + patience;
+        let timeout = Duration::from_millis(wanted.timeout_ms.into()).min(WAIT_MAX);
+        let deadline = Instant::now() + timeout;
         let waits = match self.waits.try_lock() {
             Ok(waits) => Some(waits),
             // It holds nothing that a panic could have broken.
@@ -223,7 +223,7 @@ impl RpcHandler {
             ReadError::Refused(refusal) => refusal,
             ReadError::Store(error) => unreadable(&error),
             error => {
-                tracing::error!(%error, "what is stored cannot be read for a caller of the door");
+                tracing::error!(%error, "what is stored cannot be read for a caller of the RPC socket");
                 unreadable_now()
             }
         })
@@ -277,7 +277,7 @@ fn unknown_action() -> Refusal {
 }
 
 fn unreadable(error: &StoreError) -> Refusal {
-    tracing::error!(%error, "cannot read the store for a caller of the door");
+    tracing::error!(%error, "cannot read the store for a caller of the RPC socket");
     unreadable_now()
 }
 

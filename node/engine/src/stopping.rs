@@ -7,7 +7,7 @@
 //! 3. *API*: calls that wait end, connections close.
 //! 4. *Followers*: each worker on the bus notes its place and ends.
 //! 5. *Pipeline*: all that was performed is made durable, the network is left.
-//! 6. *Bus and door*.
+//! 6. *Bus and RPC socket*.
 //!
 //! An actor that is stuck keeps the phases behind it from nothing: the store is
 //! closed by whoever holds it last, and all that was acknowledged is on disk
@@ -46,22 +46,22 @@ impl Shutdown {
     pub async fn ask<T: Send + 'static>(
         &mut self,
         actor: &str,
-        patience: Duration,
+        timeout: Duration,
         stop: impl FnOnce() -> T + Send + 'static,
     ) -> Option<T> {
         let asked = tokio::task::spawn_blocking(stop);
-        self.hear(actor, patience, asked).await?.ok()
+        self.hear(actor, timeout, asked).await?.ok()
     }
 
     /// [`Self::ask`] of an actor that is a future.
     pub async fn hear<T>(
         &mut self,
         actor: &str,
-        patience: Duration,
+        timeout: Duration,
         stopped: impl Future<Output = T>,
     ) -> Option<T> {
         let begun = Instant::now();
-        let acknowledged = tokio::time::timeout(patience, stopped).await.ok();
+        let acknowledged = tokio::time::timeout(timeout, stopped).await.ok();
         let took_ms = begun.elapsed().as_millis();
         if acknowledged.is_some() {
             tracing::info!(actor, took_ms, "has stopped");

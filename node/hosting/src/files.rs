@@ -29,9 +29,9 @@ pub const PIECE_BYTES: usize = 512 << 10;
 /// Of uploads that no record names yet.
 const UNNAMED_BYTES_MAX: u64 = 512 << 20;
 /// For a whole upload, and for a place among those that go on.
-const UPLOAD_PATIENCE: Duration = Duration::from_secs(15 * 60);
+const UPLOAD_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 /// For each of its pieces.
-const PIECE_PATIENCE: Duration = Duration::from_secs(60);
+const PIECE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Where a node's pages have a file.
 #[must_use]
@@ -48,7 +48,7 @@ pub fn file_path(site_id: &str, name: &str) -> String {
 }
 
 async fn next(pieces: &mut Streaming<FilePiece>) -> Result<Option<FilePiece>, Refusal> {
-    let piece = timeout(PIECE_PATIENCE, pieces.message())
+    let piece = timeout(PIECE_TIMEOUT, pieces.message())
         .await
         .map_err(|_| too_slow())?;
     piece.map_err(|status| {
@@ -99,7 +99,7 @@ impl Hosting {
             }
             Ok(place)
         };
-        let place = timeout(UPLOAD_PATIENCE, whole)
+        let place = timeout(UPLOAD_TIMEOUT, whole)
             .await
             .map_err(|_| too_slow())??;
         let (node, shelf, shown) = (self.name().await?, self.parts.shelf.clone(), name.clone());

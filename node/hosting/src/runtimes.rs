@@ -1,7 +1,7 @@
-//! Run a site's add-ons in a cage: containers and micro-VMs.
+//! Run a site's add-ons in a sandbox: containers and micro-VMs.
 //!
 //! Whoever decides says what is wanted ([`Runtimes::want`]). What this node's [`Settings`] admit
-//! gets a keeper, one task that makes it run, starts it again when it fails, and tells how it
+//! gets a supervisor, one task that makes it run, starts it again when it fails, and tells how it
 //! fares ([`Runtimes::conditions`]). Nothing here waits for an engine or a hypervisor.
 //!
 //! Deliberately absent: signatures, rights and releases, which are the ledger's; and any way to
@@ -69,7 +69,7 @@ impl Runtimes {
     pub async fn log(&self, name: &str, lines: u32) -> Result<String, RuntimeError> {
         let addon = self.0.admitted(name)?;
         let lines = lines.min(limits::LOG_LINES_MAX) as usize;
-        let written = match addon.spec.cage {
+        let written = match addon.spec.sandbox {
             Cage::Container { .. } => self.0.engine.log(&addon, lines).await?,
             Cage::Machine { .. } => addon.tape.all(),
         };

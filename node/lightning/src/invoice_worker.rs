@@ -4,14 +4,14 @@
 //! goes on where they stand.
 
 mod alerts;
-mod deed;
+mod operation;
 
 use std::{
     collections::BTreeMap,
     time::{Duration, Instant},
 };
 
-use dctrl_client::follow::Door;
+use dctrl_client::follow::RpcClient;
 use dctrl_client::subscriber::{
     Common,
     frames::Update,
@@ -27,7 +27,7 @@ use dctrl_proto::{
 };
 
 use crate::{Backend, LightningError, Liquidity, ldk, lnd::Lnd};
-use deed::{Counter, Report};
+use operation::{Issuer, Report};
 
 /// Pause between two looks at the channels; and while they take nothing, or the node is away.
 const LIQUIDITY_EVERY: Duration = Duration::from_secs(10);
@@ -67,13 +67,13 @@ pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
         }
     };
     let worker = InvoiceWorker {
-        counter: Counter {
+        issuer: Issuer {
             backend,
             secret: common.identity.seed(),
             cluster: common.federation.cluster,
             name: config.name,
         },
-        door: common.door(),
+        rpc: common.rpc(),
         common: common.clone(),
         health: running.health(),
         low_sats: config.low_sats,
@@ -101,8 +101,8 @@ enum Subject {
 
 struct InvoiceWorker {
     common: Common,
-    door: Door,
-    counter: Counter,
+    rpc: RpcClient,
+    issuer: Issuer,
     health: Health,
     low_sats: u64,
     poll: Duration,
@@ -124,7 +124,7 @@ impl Worker for InvoiceWorker {
     fn step(&mut self, context: &Context) -> Result<Next, Error> {
         let pause = self.serve(context);
         self.measure();
-        for (subject, ended) in self.outbox.work((self.common.clock)(), &self.door) {
+        for (subject, ended) in self.outbox.work((self.common.clock)(), &self.rpc) {
             if let (Subject::Invoice(id), Ended::Refused(refusal)) = (subject, ended) {
                 self.refused(id, &refusal);
             }
@@ -195,7 +195,7 @@ impl InvoiceWorker {
             }
             let (outbox, common) = (&mut self.outbox, &self.common);
             // What finds no room in the outbox comes up again.
-            match self.counter.serve(invoice, (common.clock)()) {
+            match self.issuer.serve(invoice, (common.clock)()) {
                 Ok(Some(Report::Issue(said))) => drop(outbox.put(common, subject, &said)),
                 Ok(Some(Report::Hold(said))) => drop(outbox.put(common, subject, &said)),
                 Ok(Some(Report::End(said))) => drop(outbox.put(common, subject, &said)),
@@ -215,7 +215,7 @@ impl InvoiceWorker {
     /// Tells the ledger and the operator what the channels take.
     fn measure(&mut self) {
         if Instant::now() >= self.measure_at {
-            let answer = self.counter.backend.liquidity();
+            let answer = self.issuer.backend.liquidity();
             alerts::set(
                 &self.health,
                 "backend",
@@ -245,7 +245,7 @@ impl InvoiceWorker {
             // Its end stood in blocks that were not read.
             RefusalCode::Notfound => drop(self.invoices.remove(&id)),
             RefusalCode::Invalid => {
-                let said = deed::declined(&id, &refusal.message);
+                let said = operation::declined(&id, &refusal.message);
                 self.outbox.put(&self.common, Subject::Invoice(id), &said);
             }
             _ => tracing::debug!(id, %refusal, "the ledger has gone on meanwhile"),

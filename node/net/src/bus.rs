@@ -1,4 +1,4 @@
-//! Fan certified frames out, and answer requests at the door.
+//! Fan certified frames out, and answer requests at the RPC socket.
 //!
 //! The bus proper is an XPUB: part 0 is the topic in its wire form, part 1 an
 //! encoded `BusFrame`. Topics that say what is now (`machine.<id>.status`,
@@ -9,17 +9,17 @@
 //! Each subscriber has exactly the topics that the allow-list grants its key. What is
 //! refused is said at once on the subscriber's own topic ([`topic::own`]).
 //!
-//! The door is a ROUTER: a caller sends one part, an encoded `DoorRequest`,
+//! The RPC socket is a ROUTER: a caller sends one part, an encoded `DoorRequest`,
 //! and gets one part, an encoded `DoorReply`, for each. A reply that is too long
 //! for one part is refused with `door.reply_bytes`. The caller can then repeat the
 //! request followed by an empty part, and gets the reply in several parts, to be joined.
 //!
 //! The bus may lose frames, to a subscriber that is slow or away: each frame
-//! names the one before it, and the door replays.
+//! names the one before it, and the RPC socket replays.
 
 mod cache;
-mod door;
 mod publisher;
+mod rpc;
 mod stats;
 mod subscriptions;
 
@@ -28,35 +28,35 @@ use dctrl_proto::topic;
 use dctrl_proto::v1::{DoorReply, DoorRequest, TipHint};
 use prost::Message as _;
 
-use self::door::Door;
 use self::publisher::Publisher;
-pub use self::stats::{BusStats, DoorStats, PublishStats};
+use self::rpc::RpcServer;
+pub use self::stats::{BusStats, PublishStats, RpcStats};
 pub use self::subscriptions::refusal;
 use crate::error::NetError;
 pub use crate::monitor::ConnectionStats;
 use crate::zap::Zap;
 
-/// What a node needs to serve the bus and the door.
+/// What a node needs to serve the bus and the RPC socket.
 pub struct BusConfig {
     /// Authenticator of the context; its list says who may subscribe and call.
     pub zap: Zap,
     /// Where subscribers connect, such as `tcp://127.0.0.1:7002`; port `*` for any.
     pub listen: String,
-    /// Where callers of the door connect.
-    pub door_listen: String,
+    /// Where callers of the RPC socket connect.
+    pub rpc_listen: String,
     /// This node's CURVE secret key, raw.
     pub curve_secret: [u8; 32],
 }
 
 /// Answers one request. The first argument is the caller's CURVE public key,
 /// proven by the handshake. Called from several threads at once; the reply's
-/// id is set by the door.
+/// id is set by the RPC socket.
 pub type Answer = Box<dyn Fn([u8; 32], DoorRequest) -> DoorReply + Send + Sync>;
 
-/// The running bus and door. Dropping it stops both.
+/// The running bus and RPC socket. Dropping it stops both.
 pub struct Bus {
     publisher: Publisher,
-    door: Door,
+    rpc: RpcServer,
 }
 
 impl Bus {
@@ -68,12 +68,12 @@ impl Bus {
         let BusConfig {
             zap,
             listen,
-            door_listen,
+            rpc_listen,
             curve_secret,
         } = config;
         let publisher = Publisher::start(zap.clone(), listen, curve_secret)?;
-        let door = Door::start(zap, &door_listen, &curve_secret, answer)?;
-        Ok(Self { publisher, door })
+        let rpc = RpcServer::start(zap, &rpc_listen, &curve_secret, answer)?;
+        Ok(Self { publisher, rpc })
     }
 
     /// Where subscribers connect, with the real port.
@@ -82,10 +82,10 @@ impl Bus {
         self.publisher.endpoint()
     }
 
-    /// Where callers of the door connect, with the real port.
+    /// Where callers of the RPC socket connect, with the real port.
     #[must_use]
     pub fn door_endpoint(&self) -> &str {
-        self.door.endpoint()
+        self.rpc.endpoint()
     }
 
     /// Queues an encoded `BusFrame` under `topic`. Never blocks: where the
@@ -105,7 +105,7 @@ impl Bus {
     pub fn stats(&self) -> BusStats {
         BusStats {
             publish: self.publisher.stats(),
-            door: self.door.stats(),
+            rpc: self.rpc.stats(),
         }
     }
 

@@ -7,30 +7,30 @@
 //! positions change with the roster, and come and go while the others talk on.
 //!
 //! A listener answers each connection now and then, so that the dialler notices
-//! one that leads nowhere (`hearing`). The answer offers a *lane* (`offer`): a
+//! one that leads nowhere (`hearing`). The answer offers a *TLS link* (`offer`): a
 //! TLS connection to the same port (`porter`), which carries the messages from
 //! then on. Its cipher is one that the processor helps with, and no thread of
-//! libzmq stands between it and its user. Without a lane, as with a peer whose
+//! libzmq stands between it and its user. Without a TLS link, as with a peer whose
 //! program knows none, CURVE carries them.
 //!
-//! The owner of [`Gossip`] has the sockets and lanes and polls them. Other
+//! The owner of [`Gossip`] has the sockets and TLS links and polls them. Other
 //! threads have an [`Outlet`], and a [`Waker`] that ends the owner's sleep.
 //!
 //! Delivery is not promised. What waits for a slow or absent peer waits in a
 //! bounded queue that drops the oldest first: consensus asks for what it
 //! lacks, and what is newest helps it most.
 
+mod acceptor;
 mod callers;
 mod dialled;
 mod hearing;
-mod lane;
 mod offer;
 mod outbox;
 mod peers;
-mod porter;
 mod pump;
 mod retry;
 mod stats;
+mod tls_link;
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -38,8 +38,8 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use dctrl_consensus::PublicKey;
 
+use self::acceptor::Acceptor;
 use self::peers::Peers;
-use self::porter::Porter;
 use self::pump::Pump;
 use self::stats::{Counters, count};
 pub use self::stats::{GossipStats, PeerStats};
@@ -50,8 +50,8 @@ use crate::socket::{self, Bounds};
 use crate::wake::{WakeEnd, Waker};
 use crate::zap::{Domain, Zap};
 
-/// Where libzmq listens, for those whom the porter leads on.
-const BEHIND_PORTER: &str = "tcp://127.0.0.1:*";
+/// Where libzmq listens, for those whom the acceptor leads on.
+const BEHIND_ACCEPTOR: &str = "tcp://127.0.0.1:*";
 
 /// What a node needs to gossip.
 pub struct GossipConfig {
@@ -141,7 +141,7 @@ impl Gossip {
         let context = config.zap.context();
         let secret = &config.curve_secret;
         let listen = if config.encrypted {
-            BEHIND_PORTER
+            BEHIND_ACCEPTOR
         } else {
             &config.listen
         };
@@ -156,10 +156,10 @@ impl Gossip {
             counters: Counters::default(),
             waker,
         });
-        let porter = || Porter::start(&config.listen, &listener.endpoint, Arc::clone(&shared));
-        let porter = config.encrypted.then(porter).transpose()?;
+        let acceptor = || Acceptor::start(&config.listen, &listener.endpoint, Arc::clone(&shared));
+        let acceptor = config.encrypted.then(acceptor).transpose()?;
         Ok(Self {
-            pump: Pump::new(listener, porter, wake_end, Arc::clone(&shared)),
+            pump: Pump::new(listener, acceptor, wake_end, Arc::clone(&shared)),
             outlet: Outlet(shared),
         })
     }
@@ -188,23 +188,24 @@ impl Gossip {
         self.pump.flush();
     }
 
-    /// What goes by lanes from now on is sealed with new keys, from which the old ones do not follow.
+    /// What goes by TLS links from now on is sealed with new keys, from which the old ones do not
+    /// follow.
     pub fn renew_keys(&mut self) {
         self.pump.renew_keys();
     }
 
     /// Sleeps until there is work, somebody wakes it, or so much time has
     /// passed; hands `deliver` a bounded number of messages, each with its
-    /// proven sender, and flushes. With no patience it does not sleep.
+    /// proven sender, and flushes. With no timeout it does not sleep.
     ///
     /// # Errors
     /// Where the context of the sockets is gone.
     pub fn turn(
         &mut self,
-        patience: Duration,
+        timeout: Duration,
         deliver: &mut dyn FnMut(PublicKey, Vec<u8>),
     ) -> Result<(), NetError> {
-        self.pump.turn(patience, deliver)
+        self.pump.turn(timeout, deliver)
     }
 
     /// See [`Outlet::set_peers`].

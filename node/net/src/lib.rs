@@ -1,4 +1,4 @@
-//! Carry bytes: gossip and the pub/sub bus over ZeroMQ with CURVE, and lanes of TLS
+//! Carry bytes: gossip and the pub/sub bus over ZeroMQ with CURVE, and TLS links of TLS
 //! beside it.
 //!
 //! Three services, each started from a plain config, and each frees its ports
@@ -7,7 +7,7 @@
 //! - [`zap`] decides which CURVE keys may connect at all, on a thread of its own;
 //! - [`gossip`] carries consensus messages between the nodes, on the thread of
 //!   whoever polls it, with one of its own for handshakes;
-//! - [`bus`] fans certified frames out and answers requests at the door, on
+//! - [`bus`] fans certified frames out and answers requests at the RPC socket, on
 //!   threads of its own.
 //!
 //! Invariants. The sender of a message is the owner of the CURVE key that the

@@ -3,13 +3,13 @@
 /// What every socket of the federation accepts in one part, bytes on the wire.
 pub const WIRE_BYTES_MAX: usize = 1024 * 1024;
 
-/// Longest bus frame, gossip message and part of a door reply, bytes: it must stay
+/// Longest bus frame, gossip message and part of an RPC socket reply, bytes: it must stay
 /// within [`WIRE_BYTES_MAX`] when CURVE has wrapped it.
 pub const FRAME_BYTES_MAX: usize = WIRE_BYTES_MAX - 1024;
 
-/// Longest request at the door, bytes: one action and the fields around it,
+/// Longest request at the RPC socket, bytes: one action and the fields around it,
 /// or a replay request with its topics.
-pub const DOOR_REQUEST_BYTES_MAX: usize = 128 * 1024;
+pub const RPC_REQUEST_BYTES_MAX: usize = 128 * 1024;
 
 /// What CURVE adds to a frame on the wire, rounded up: nonce, authentication
 /// tag, command name and flags.
@@ -63,10 +63,10 @@ pub(crate) const SUBSCRIBER_QUEUE: i32 = 1_000;
 /// Messages that libzmq may hold for one gossip connection, each way.
 pub(crate) const GOSSIP_SOCKET_QUEUE: i32 = 64;
 
-/// Messages that libzmq may hold for one caller of the door, each way: twice
+/// Messages that libzmq may hold for one caller of the RPC socket, each way: twice
 /// the requests that a caller may have open, since libzmq notices only after
 /// half a queue that messages have left it.
-pub(crate) const DOOR_SOCKET_QUEUE: i32 = 2 * DOOR_REQUESTS_PER_KEY_MAX as i32;
+pub(crate) const RPC_SOCKET_QUEUE: i32 = 2 * RPC_REQUESTS_PER_KEY_MAX as i32;
 
 /// Longest message of a subscriber, bytes. Subscriptions are shorter, but the
 /// CURVE handshake is not and counts too.
@@ -104,15 +104,15 @@ pub const CACHE_REPEAT_MS: u64 = 100;
 /// Bytes in the last-value cache.
 pub const CACHED_BYTES_MAX: usize = 64 * FRAME_BYTES_MAX;
 
-/// Requests that wait for a door worker; one more is refused.
-pub const DOOR_QUEUE_MAX: usize = 256;
+/// Requests that wait for an RPC socket worker; one more is refused.
+pub const RPC_QUEUE_MAX: usize = 256;
 
 /// Requests of one caller that wait or are being answered; one more is
-/// refused, so that no caller can close the door for the others.
-pub const DOOR_REQUESTS_PER_KEY_MAX: usize = 16;
+/// refused, so that no caller can close the RPC socket for the others.
+pub const RPC_REQUESTS_PER_KEY_MAX: usize = 16;
 
-/// Threads that answer requests at the door.
-pub const DOOR_WORKERS: usize = 2;
+/// Threads that answer requests at the RPC socket.
+pub const RPC_WORKERS: usize = 2;
 
 /// CURVE keys in one domain of the allow list.
 pub const ALLOWED_KEYS_MAX: usize = 16_384;
@@ -120,8 +120,8 @@ pub const ALLOWED_KEYS_MAX: usize = 16_384;
 /// Messages taken from a socket before the other work of its thread has a turn.
 pub(crate) const RECEIVE_BATCH: usize = 256;
 
-/// Bytes taken from a lane before the other work of its thread has a turn.
-pub(crate) const LANE_READ_BYTES: usize = 256 * 1024;
+/// Bytes taken from a TLS link before the other work of its thread has a turn.
+pub(crate) const TLS_LINK_READ_BYTES: usize = 256 * 1024;
 
 /// Messages handed to one socket before the other work of its thread has a turn.
 pub(crate) const SEND_BATCH: usize = 256;
@@ -140,7 +140,7 @@ pub(crate) const MONITOR_QUEUE: i32 = 10_000;
 const _: () = assert!(ANSWERS_PER_SILENCE >= 2);
 const _: () = assert!(RECONNECT_MS_MIN < RECONNECT_MS_MAX);
 const _: () = assert!(FRAME_BYTES_MAX + CURVE_OVERHEAD_BYTES <= WIRE_BYTES_MAX);
-const _: () = assert!(DOOR_REQUESTS_PER_KEY_MAX < DOOR_QUEUE_MAX);
-const _: () = assert!(DOOR_REQUEST_BYTES_MAX > dctrl_proto::action::ACTION_BYTES_MAX);
+const _: () = assert!(RPC_REQUESTS_PER_KEY_MAX < RPC_QUEUE_MAX);
+const _: () = assert!(RPC_REQUEST_BYTES_MAX > dctrl_proto::action::ACTION_BYTES_MAX);
 const _: () = assert!(PEER_QUEUE_BYTES_MAX >= FRAME_BYTES_MAX);
 const _: () = assert!(PUBLISH_QUEUE_BYTES_MAX >= FRAME_BYTES_MAX);

@@ -32,7 +32,7 @@ const REQUEST_PARTS: usize = 7;
 pub enum Domain {
     /// Nodes among each other.
     Gossip,
-    /// Subscribers of the bus and callers of the door.
+    /// Subscribers of the bus and callers of the RPC socket.
     Bus,
 }
 

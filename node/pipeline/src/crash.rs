@@ -1,4 +1,4 @@
-//! Where a test stops a node between two of its deeds.
+//! Where a test stops a node between two of its operations.
 
 /// The crash points of this crate.
 pub const CRASH_POINTS: &[&str] = &[

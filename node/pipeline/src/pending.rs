@@ -126,7 +126,7 @@ impl<N> Pending<N> {
     }
 
     /// How long it may be left alone.
-    pub(crate) fn patience(&self, clock: &impl Clock, event_wait: Duration) -> Duration {
+    pub(crate) fn timeout(&self, clock: &impl Clock, event_wait: Duration) -> Duration {
         if !self.any {
             return IDLE_WAIT;
         }
@@ -173,26 +173,26 @@ mod tests {
             !pending.is_due(&begun, true, EVENT_WAIT, 0),
             "nothing is in it"
         );
-        assert_eq!(pending.patience(&begun, EVENT_WAIT), IDLE_WAIT);
+        assert_eq!(pending.timeout(&begun, EVENT_WAIT), IDLE_WAIT);
         pending.any = true;
         assert!(pending.is_due(&begun, true, EVENT_WAIT, 0));
         assert!(
             !pending.is_due(&begun, false, Duration::ZERO, 0),
             "events of others"
         );
-        assert_eq!(pending.patience(&begun, Duration::ZERO), LAZY_WAIT);
+        assert_eq!(pending.timeout(&begun, Duration::ZERO), LAZY_WAIT);
         pending.executed.push((1, ()));
         assert!(
             pending.is_due(&begun, false, Duration::ZERO, 0),
             "no event will come"
         );
-        assert_eq!(pending.patience(&begun, EVENT_WAIT), EVENT_WAIT);
+        assert_eq!(pending.timeout(&begun, EVENT_WAIT), EVENT_WAIT);
         let later = At(begun.0 + EVENT_WAIT);
         assert!(
             pending.is_due(&later, false, EVENT_WAIT, 0),
             "it has waited"
         );
-        assert_eq!(pending.patience(&later, EVENT_WAIT), Duration::ZERO);
+        assert_eq!(pending.timeout(&later, EVENT_WAIT), Duration::ZERO);
     }
 
     #[test]

@@ -129,10 +129,10 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
 
     /// How long there is nothing to do unless something comes, or the disk has
     /// made a batch durable.
-    pub fn patience(&mut self, around: &W) -> Duration {
+    pub fn timeout(&mut self, around: &W) -> Duration {
         let longest = match self.in_flight {
             Some(_) => IDLE_WAIT,
-            None => self.filling.patience(around, self.event_wait()),
+            None => self.filling.timeout(around, self.event_wait()),
         };
         let now = self.now(around);
         self.wake_at.map_or(longest, |at| {

@@ -31,7 +31,7 @@ use super::{ReadOnly, progress};
 const PAUSE: Duration = Duration::from_secs(1);
 /// A node that brings nothing rests so many times as long as it took.
 const REST_TIMES: u32 = 5;
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// As much as gRPC can carry: a dishonest node can get a very long block ordered, and that must
 /// not end every replay.
 const ANSWER_BYTES_MAX: usize = u32::MAX as usize;
@@ -102,7 +102,7 @@ impl Mirror {
         for (url, identity) in settings.from.iter().zip(identity.iter().cycle().cloned()) {
             let endpoint = Endpoint::from_shared(url.trim().to_owned())
                 .with_context(|| format!("--from {url}"))?;
-            let mut endpoint = endpoint.timeout(PATIENCE).connect_timeout(PATIENCE / 10);
+            let mut endpoint = endpoint.timeout(TIMEOUT).connect_timeout(TIMEOUT / 10);
             ensure!(
                 matches!(endpoint.uri().scheme_str(), Some("http" | "https")),
                 "--from {url}: it begins with https://"

@@ -14,15 +14,15 @@ use dctrl_engine::{
 use dctrl_host::process::Watchdog;
 use dctrl_ledger::query;
 use dctrl_proto::rules::NEWEST;
-use dctrl_vault::Keeper;
+use dctrl_vault::VaultHandle;
 use tokio::{sync::oneshot, task::JoinHandle};
 
-use super::{Rooms, RunError};
+use super::{Parts, RunError};
 use crate::{control, frames, hosting, pages, workers::on_blocks::Starter};
 
 /// A node at work.
 pub(super) struct Started {
-    pub(super) rooms: Rooms,
+    pub(super) parts: Parts,
     pub(super) stop_api: oneshot::Sender<()>,
     pub(super) api: Api,
     pub(super) jobs: Vec<Running>,
@@ -37,31 +37,31 @@ pub(super) struct Started {
     pub(super) control: JoinHandle<()>,
 }
 
-impl Rooms {
+impl Parts {
     /// For pages and for TLS frames, if the settings have them.
     async fn listeners(
         &mut self,
         working: &hosting::Working,
-        keeper: Option<Keeper>,
+        vault_handle: Option<VaultHandle>,
     ) -> Result<Vec<pages::Open>, RunError> {
         let mut all = Vec::new();
         if let Some(pages) = self.pages.take() {
             let (identity, hosting) = (self.renewal.identity.clone(), working.hosting.clone());
             all.push(
                 pages
-                    .open(self.gateway.clone(), identity, keeper, hosting)
+                    .open(self.gateway.clone(), identity, vault_handle, hosting)
                     .await?,
             );
         }
-        if let Some(place) = &self.frames {
-            all.push(frames::open(place, self.gateway.clone())?);
+        if let Some(endpoint) = &self.frames {
+            all.push(frames::open(endpoint, self.gateway.clone())?);
         }
         Ok(all)
     }
 
     /// Opens the API, the last room.
     pub(super) async fn serve(mut self) -> Result<Started, RunError> {
-        let keeper = self.vault.as_ref().map(|started| started.vault.clone());
+        let vault_handle = self.vault.as_ref().map(|started| started.vault.clone());
         let (stop_api, stopped) = oneshot::channel();
         let stopped = async {
             // A dropped sender asks for the same.
@@ -82,9 +82,9 @@ impl Rooms {
             true,
             self.chains.stores(),
         );
-        let api = dctrl_api::serve_beside(routes, self.api.clone(), self.gateway.clone(), stopped)
-            .await?;
-        let mut listeners = self.listeners(&working, keeper.clone()).await?;
+        let api =
+            dctrl_api::serve_with(routes, self.api.clone(), self.gateway.clone(), stopped).await?;
+        let mut listeners = self.listeners(&working, vault_handle.clone()).await?;
         let starter = Starter {
             config: &self.config,
             gateway: &self.gateway,
@@ -114,10 +114,10 @@ impl Rooms {
             control: tokio::spawn(control::run(
                 self.config.data.clone(),
                 self.gateway.store.clone(),
-                keeper.clone(),
+                vault_handle.clone(),
             )),
             scrub: tokio::spawn(scrub::run(self.gateway.store.clone(), self.damage.clone())),
-            rooms: self,
+            parts: self,
             stop_api,
             api,
             listeners,
@@ -134,11 +134,11 @@ impl Started {
         tokio::pin!(stop);
         tokio::select! {
             () = &mut stop => tracing::info!("stopping"),
-            () = self.rooms.engine.ended() => {
-                let rules = query::meta(&self.rooms.gateway.store.snapshot()).rules;
+            () = self.parts.engine.ended() => {
+                let rules = query::meta(&self.parts.gateway.store.snapshot()).rules;
                 if rules > NEWEST {
                     tracing::error!(rules, newest = NEWEST, "too old to take part; install a newer program");
-                    self.rooms.admission.close(
+                    self.parts.admission.close(
                         "node.too_old",
                         "this node's program is too old to take part; ask another one",
                     );
@@ -161,14 +161,14 @@ impl Started {
         shutdown.stop_workers(self.jobs).await;
         self.hosting.stop().await;
         shutdown.stop_workers(Vec::from_iter(self.chains)).await;
-        let Rooms {
+        let Parts {
             gateway,
             admission,
             bus_workers,
             bus,
             engine,
             ..
-        } = self.rooms;
+        } = self.parts;
         admission.close(
             "node.stopping",
             "this node is stopping and takes no more actions; ask another one",

@@ -23,7 +23,9 @@ use std::io::{self, IoSlice};
 use std::path::{Path, PathBuf};
 
 use self::frame::{Frame, HEADER_BYTES, Kind};
-pub(crate) use self::read::{BlockRow, Place, Record, Replay, Segments, journal_error, read_block};
+pub(crate) use self::read::{
+    BlockRow, EntryLocation, Record, Replay, Segments, journal_error, read_block,
+};
 use self::segment::Segment;
 use self::tip::Tip;
 use crate::options::Options;
@@ -72,7 +74,7 @@ pub(crate) struct Journal {
     last_batch: u64,
     /// Where the records stand that are still needed; the first of them has
     /// the number behind `forgotten`.
-    places: VecDeque<Place>,
+    places: VecDeque<EntryLocation>,
     forgotten: u64,
     sync: bool,
     segment_bytes: usize,
@@ -156,8 +158,8 @@ impl Journal {
 
     /// Where a block of the prepared batch will stand, when these many bytes of
     /// entries are before it.
-    pub(crate) fn place(&self, before: usize, length: usize) -> Place {
-        Place {
+    pub(crate) fn place(&self, before: usize, length: usize) -> EntryLocation {
+        EntryLocation {
             segment: self.current.number,
             offset: (self.current.written + before) as u64,
             length: length as u64,
@@ -177,7 +179,7 @@ impl Journal {
     }
 
     /// Where a record stands that is still needed.
-    pub(crate) fn place_of(&self, record: u64) -> Option<Place> {
+    pub(crate) fn place_of(&self, record: u64) -> Option<EntryLocation> {
         let at = record.checked_sub(self.forgotten + 1)?;
         self.places.get(usize::try_from(at).ok()?).copied()
     }

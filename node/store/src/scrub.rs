@@ -20,7 +20,7 @@ use crate::store::Store;
 /// A pass over a store, and how far it is.
 #[derive(Debug, Default)]
 pub struct Scrub {
-    place: Place,
+    place: Cursor,
 }
 
 /// Whether a pass has come to its end; the next step begins another.
@@ -33,14 +33,14 @@ pub enum Scrubbed {
 }
 
 #[derive(Debug)]
-enum Place {
+enum Cursor {
     /// From this key on of the column at this position.
     Rows { column: usize, from: Vec<u8> },
     /// From this segment on.
     Segments { from: u64 },
 }
 
-impl Default for Place {
+impl Default for Cursor {
     fn default() -> Self {
         Self::Rows {
             column: 0,
@@ -58,30 +58,30 @@ impl Scrub {
     pub fn step(&mut self, store: &Store, bytes_max: usize) -> Result<Scrubbed, Finding> {
         let place = std::mem::take(&mut self.place);
         match place {
-            Place::Rows { column, from } => {
+            Cursor::Rows { column, from } => {
                 let (name, _) = columns::ALL[column];
                 let (next, read) = match rows(store, name, &from, bytes_max) {
                     Ok(next) => (next, Ok(Scrubbed::Part)),
                     Err(finding) => (None, Err(finding)),
                 };
                 self.place = match next {
-                    Some(from) => Place::Rows { column, from },
-                    None if column + 1 < columns::ALL.len() => Place::Rows {
+                    Some(from) => Cursor::Rows { column, from },
+                    None if column + 1 < columns::ALL.len() => Cursor::Rows {
                         column: column + 1,
                         from: Vec::new(),
                     },
-                    None => Place::Segments { from: 0 },
+                    None => Cursor::Segments { from: 0 },
                 };
                 read
             }
-            Place::Segments { from } => {
+            Cursor::Segments { from } => {
                 let journal = store.journal_folder();
                 let current = store.current_segment();
                 let all = Segments::list(journal, 0).map_err(|error| finding("journal", &error))?;
                 let Some(next) = all.next_from(from).filter(|next| *next < current) else {
                     return Ok(Scrubbed::Whole);
                 };
-                self.place = Place::Segments { from: next + 1 };
+                self.place = Cursor::Segments { from: next + 1 };
                 all.check_full(next)
                     .map(|()| Scrubbed::Part)
                     .map_err(|error| finding(&format!("journal segment {next}"), &error))

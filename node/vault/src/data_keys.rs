@@ -35,8 +35,8 @@ pub struct Custody {
     /// That height.
     pub height: u64,
     /// This node; with nothing but its name before it has announced a key.
-    pub keeper: DataKeeper,
-    /// Everybody, with the keepers that lack their key.
+    pub custodian: DataKeeper,
+    /// Everybody, with the data custodians that lack their key.
     pub persons: Vec<(Person, Vec<DataKeeper>)>,
     /// Whether `persons` has only those who changed since the last time. The others' keys stay.
     pub is_partial: bool,
@@ -75,19 +75,19 @@ impl DataKeys {
     }
 
     /// Destroys own keys before the announced one, and makes a new one where that is due.
-    fn renew(&mut self, keeper: &DataKeeper) -> KeeperAnnounce {
-        let at = self.own.iter().position(|own| public(own) == keeper.key);
+    fn renew(&mut self, custodian: &DataKeeper) -> KeeperAnnounce {
+        let at = self.own.iter().position(|own| public(own) == custodian.key);
         self.own.drain(..at.unwrap_or_default());
         if self.own.is_empty()
-            || ((at.is_none() || keeper.owes_renewal) && self.replaces != keeper.key)
+            || ((at.is_none() || custodian.owes_renewal) && self.replaces != custodian.key)
         {
             self.own.push(Secret::fresh());
-            self.replaces.clone_from(&keeper.key);
+            self.replaces.clone_from(&custodian.key);
         }
         KeeperAnnounce {
             key: self.own.last().map(public).unwrap_or_default(),
-            before: keeper.key.clone(),
-            lost: at.is_none() && !keeper.key.is_empty(),
+            before: custodian.key.clone(),
+            lost: at.is_none() && !custodian.key.is_empty(),
             ..KeeperAnnounce::default()
         }
     }
@@ -131,14 +131,14 @@ impl Unsealed {
             next.members.remove(id);
             erased.extend((person.erased_height > before.height).then_some(id));
             let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
-            let is_given = wraps.any(|wrap| wrap.node == custody.keeper.node);
+            let is_given = wraps.any(|wrap| wrap.node == custody.custodian.node);
             if (is_given || before.members.contains_key(id))
                 && let Some((node, key, _)) = before.open(person)
             {
                 let wraps = lacking
                     .iter()
                     .filter(|_| is_given)
-                    .filter_map(|keeper| sealed::wrap(&key, keeper));
+                    .filter_map(|custodian| sealed::wrap(&key, custodian));
                 let wraps = wraps.map(Some).chain(person.handover.then_some(None));
                 shares.extend(wraps.map(|wrap| SharedKey {
                     member_id: id.clone(),
@@ -149,7 +149,7 @@ impl Unsealed {
                     .insert(id.clone(), (node, hex::encode(key).into()));
             }
         }
-        let announce = next.renew(&custody.keeper);
+        let announce = next.renew(&custody.custodian);
         if next != *before || !erased.is_empty() {
             next.height = custody.height;
             self.change(

@@ -3,7 +3,7 @@
 //! A [`Vault`] is one file under AES-256-GCM and an audit log beside it. It holds secrets by
 //! path, the leases by which programs read them, the keys to personal data, and the accounts of
 //! members who sign in at this node ([`sign_in`]). Nothing is answered before the log has it on
-//! disk. One thread touches all of that, and the others ask its [`Keeper`].
+//! disk. One thread touches all of that, and the others ask its [`VaultHandle`].
 //!
 //! Times are seconds since the Unix epoch, and an argument.
 //!
@@ -12,7 +12,7 @@
 mod audit;
 mod cipher;
 mod data_keys;
-mod keeper;
+mod handle;
 mod leases;
 mod lock;
 mod secret;
@@ -22,7 +22,7 @@ mod unsealed;
 mod vault;
 
 pub use data_keys::Custody;
-pub use keeper::{Keeper, Kept};
+pub use handle::{Kept, VaultHandle};
 pub use leases::{Granted, LeaseTerms, LeaseView};
 pub use lock::Locking;
 pub use secret::Secret;

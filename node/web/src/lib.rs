@@ -43,14 +43,14 @@ use axum::{
 use dctrl_api::{Service, rest};
 use dctrl_auth::Identity;
 use dctrl_hosting::Hosting;
-use dctrl_http::Room;
+use dctrl_http::Capacity;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::components::{
     accent::Accent,
     page::{self, STYLE},
     pictures::Pictures,
 };
-use dctrl_vault::Keeper;
+use dctrl_vault::VaultHandle;
 use tokio::sync::watch;
 
 use common::{assets, error::ErrorPage};
@@ -82,7 +82,7 @@ pub struct Site {
     /// The public URL of these pages, for links.
     pub url: Option<String>,
     /// The node's vault. Signing in with a password needs one.
-    pub vault: Option<Keeper>,
+    pub vault: Option<VaultHandle>,
     /// Whether the node sends email.
     pub has_mail: bool,
     /// The URLs of other nodes' pages, for when this node is down.
@@ -100,8 +100,8 @@ struct AppState {
     site: Site,
     style: String,
     policy: HeaderValue,
-    live: Room,
-    hashing_slots: Room,
+    live: Capacity,
+    hashing_slots: Capacity,
     open_quotes: OpenQuotes,
     pairings: PairingRequests,
 }
@@ -115,8 +115,8 @@ pub fn router(site: Site) -> Router {
         style: format!("{STYLE}{style}"),
         // Falls back to a plain policy if another node's URL is not valid in a header.
         policy: policy.unwrap_or_else(|_| HeaderValue::from_static("default-src 'self'")),
-        live: Room::new(LIVE_MAX, LIVE_PER_ADDRESS_MAX),
-        hashing_slots: Room::new(sign_in::HASHING_MAX, sign_in::HASHING_PER_ADDRESS_MAX),
+        live: Capacity::new(LIVE_MAX, LIVE_PER_ADDRESS_MAX),
+        hashing_slots: Capacity::new(sign_in::HASHING_MAX, sign_in::HASHING_PER_ADDRESS_MAX),
         open_quotes: OpenQuotes::default(),
         pairings: PairingRequests::default(),
         site,

@@ -5,7 +5,7 @@ use dctrl_api::node_client::{NodeClient, unavailable};
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query::{self, PersonsSeen};
 use dctrl_proto::v1::{DataKeeper, KeeperAnnounce, PersonShare, Refusal, RefusalCode};
-use dctrl_vault::{Custody, Keeper};
+use dctrl_vault::{Custody, VaultHandle};
 
 /// Keys that one action hands on.
 const SHARES_MAX: usize = 100;
@@ -13,7 +13,7 @@ const SHARES_MAX: usize = 100;
 /// The worker of a data custodian. New blocks wake it.
 pub struct CustodyWorker {
     client: NodeClient,
-    vault: Keeper,
+    vault: VaultHandle,
     sends_mail: bool,
     mail_sites: Vec<String>,
     /// The last state that was dealt with.
@@ -43,7 +43,7 @@ impl CustodyWorker {
     #[must_use]
     pub fn new(
         client: NodeClient,
-        vault: Keeper,
+        vault: VaultHandle,
         sends_mail: bool,
         mail_sites: Vec<String>,
     ) -> Self {
@@ -62,16 +62,16 @@ impl CustodyWorker {
         }
         let (before, sends_mail) = (self.done.clone(), self.sends_mail);
         let read = self.client.read(move |state, node| {
-            // A federation without clubs and mail needs no keeper.
+            // A federation without clubs and mail needs no data custodian.
             (sends_mail || query::persons_changed(state) > 0).then(|| {
-                let keeper = query::keeper(state, node).unwrap_or_else(|| DataKeeper {
+                let custodian = query::custodian(state, node).unwrap_or_else(|| DataKeeper {
                     node: node.to_owned(),
                     ..DataKeeper::default()
                 });
                 let changes = query::person_changes(state, before);
                 let custody = Custody {
                     height: query::meta(state).height,
-                    keeper,
+                    custodian,
                     persons: changes.persons,
                     is_partial: changes.is_partial,
                 };
@@ -85,12 +85,12 @@ impl CustodyWorker {
             self.done = Some(seen);
             return Ok(());
         }
-        let keeper = custody.keeper.clone();
+        let custodian = custody.custodian.clone();
         let (announce, shares) = self
             .vault
             .ask(move |kept, now| kept.vault.unsealed()?.keep_up(&custody, now))
             .await?;
-        if (&keeper.key, keeper.sends_mail, &keeper.mail_sites)
+        if (&custodian.key, custodian.sends_mail, &custodian.mail_sites)
             != (&announce.key, sends_mail, &self.mail_sites)
         {
             self.client

@@ -7,10 +7,10 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use dctrl_client::follow::Door;
+use dctrl_client::follow::RpcClient;
 use dctrl_client::subscriber::{
     Common,
-    outbox::{Desk, Outbox},
+    outbox::{Outbox, Submitter},
 };
 use dctrl_client::worker::{Context, Error, Health, Next, Running, Waker, Worker};
 use dctrl_proto::v1::TimeTick;
@@ -22,7 +22,7 @@ pub const STAGGER_MS: u64 = 500;
 /// A deadline that stands although this node ticked is ticked for again.
 const AGAIN_AFTER_MS: u64 = 5_000;
 /// Turns without a door after which it is said.
-const DOOR_FAILURES: u32 = 3;
+const RPC_FAILURES: u32 = 3;
 
 /// Passes the ledger's next deadline to the worker.
 #[derive(Clone, Debug, Default)]
@@ -134,7 +134,7 @@ pub fn start(common: Common) -> Result<(Running, DeadlineHandle), StartError> {
     let mut handle = DeadlineHandle::default();
     let mut running = Running::new("deadlines", Health::default());
     handle.waker = Some(running.start(Deadlines {
-        door: common.door(),
+        rpc: common.rpc(),
         common,
         handle: handle.clone(),
         ticker: Ticker::default(),
@@ -145,7 +145,7 @@ pub fn start(common: Common) -> Result<(Running, DeadlineHandle), StartError> {
 
 struct Deadlines {
     common: Common,
-    door: Door,
+    rpc: RpcClient,
     handle: DeadlineHandle,
     ticker: Ticker,
     outbox: Outbox<()>,
@@ -156,8 +156,8 @@ impl Worker for Deadlines {
         let (common, ticker, outbox) = (&self.common, &mut self.ticker, &mut self.outbox);
         // The node may have joined meanwhile, or others gone.
         ticker.stagger_ms = STAGGER_MS * u64::from(common.own_index().unwrap_or(0));
-        turn(common, &self.door, ticker, outbox, self.handle.get());
-        if outbox.failures() >= DOOR_FAILURES {
+        turn(common, &self.rpc, ticker, outbox, self.handle.get());
+        if outbox.failures() >= RPC_FAILURES {
             context.health().raise("door", "no node takes ticks");
         } else {
             context.health().clear("door");
@@ -171,7 +171,7 @@ impl Worker for Deadlines {
 /// One look at the clock and the deadline.
 fn turn(
     common: &Common,
-    desk: &dyn Desk,
+    submitter: &dyn Submitter,
     ticker: &mut Ticker,
     outbox: &mut Outbox<()>,
     deadline: Deadline,
@@ -184,7 +184,7 @@ fn turn(
         outbox.put(common, (), &TimeTick {});
     }
     // Whatever becomes of a tick shows in the deadline.
-    outbox.work(now_ms, desk);
+    outbox.work(now_ms, submitter);
 }
 
 #[cfg(test)]
@@ -195,7 +195,7 @@ mod tests {
         time::Duration,
     };
 
-    use dctrl_client::follow::DoorError;
+    use dctrl_client::follow::RpcError;
     use dctrl_proto::v1::{Receipt, SignedAction};
 
     use super::*;
@@ -203,13 +203,13 @@ mod tests {
     #[derive(Default)]
     struct Count(Cell<u32>);
 
-    impl Desk for Count {
-        fn submit(&self, _: &SignedAction) -> Result<Option<Receipt>, DoorError> {
+    impl Submitter for Count {
+        fn submit(&self, _: &SignedAction) -> Result<Option<Receipt>, RpcError> {
             self.0.set(self.0.get() + 1);
             Ok(Some(Receipt::default()))
         }
 
-        fn receipt(&self, _: &[u8; 32]) -> Result<Option<Receipt>, DoorError> {
+        fn receipt(&self, _: &[u8; 32]) -> Result<Option<Receipt>, RpcError> {
             Ok(None)
         }
     }
@@ -221,7 +221,7 @@ mod tests {
         let common = dctrl_client::subscriber::testing::common(Arc::new(move || {
             clock.load(Ordering::SeqCst)
         }));
-        let (desk, handle) = (Count::default(), DeadlineHandle::default());
+        let (submitter, handle) = (Count::default(), DeadlineHandle::default());
         let mut ticker = Ticker {
             stagger_ms,
             ..Ticker::default()
@@ -231,8 +231,8 @@ mod tests {
         for (now_ms, next_ms) in deadlines {
             now.store(*now_ms, Ordering::SeqCst);
             handle.set_next_deadline(*next_ms);
-            turn(&common, &desk, &mut ticker, &mut outbox, handle.get());
-            counts.push(desk.0.get());
+            turn(&common, &submitter, &mut ticker, &mut outbox, handle.get());
+            counts.push(submitter.0.get());
         }
         counts
     }

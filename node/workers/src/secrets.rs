@@ -1,11 +1,11 @@
 //! Reads the passwords and tokens that workers need from the vault.
 
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_vault::{Asker, Keeper, Secret};
+use dctrl_vault::{Asker, Secret, VaultHandle};
 
 /// The secret at `path`, or `None` if the operator has stored none.
 pub(crate) async fn optional(
-    vault: &Keeper,
+    vault: &VaultHandle,
     path: &'static str,
 ) -> Result<Option<Secret>, Refusal> {
     let found =

@@ -11,17 +11,17 @@
 //! time does not, so a seed replays the faults, and not every interleaving.
 //!
 //! Deliberately absent: any look into a node. What is not told at a public
-//! door or in the machine's trace is not judged.
+//! RPC socket or in the machine's trace is not judged.
 
 mod apart;
 mod campaign;
 mod checks;
+mod crash_points;
 mod disks;
 mod flood;
 mod load;
 mod manifest;
 mod nets;
-mod places;
 mod promises;
 pub(crate) mod relay;
 mod report;
@@ -123,7 +123,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
             let means = Means {
                 disks: grounds.disks,
                 nets: grounds.nets,
-                places: &places::of_node(&programs)?,
+                crash_points: &crash_points::of_node(&programs)?,
             };
             Schedule::draw(seed, nodes, arguments.minutes, arguments.theme, &means)
         }

@@ -48,7 +48,7 @@ const READY_LIMIT: Duration = Duration::from_secs(90);
 const NODE_PORTS: u16 = 10;
 const GOSSIP_PORT: u16 = 0;
 const BUS_PORT: u16 = 1;
-const DOOR_PORT: u16 = 2;
+const RPC_PORT: u16 = 2;
 const API_PORT: u16 = 3;
 const PAGES_PORT: u16 = 4;
 /// Where [`Federation::with_frames`] puts them.

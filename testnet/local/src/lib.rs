@@ -36,7 +36,7 @@ mod trace;
 mod wait;
 pub mod web;
 
-pub use chain::{Bitcoind, Chain, ChainKind, Purse, Simulated, Txid};
+pub use chain::{Bitcoind, Chain, ChainKind, Payer, Simulated, Txid};
 pub use cli::{Cli, Said};
 pub use client::{Client, Grpc};
 pub use federation::{Federation, MACHINE, NODE_NAMES, Options, SLOT_EMPTY, SLOT_FIAT, SLOT_SATS};

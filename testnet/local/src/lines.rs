@@ -16,11 +16,11 @@ mod boot;
 mod deaths;
 mod door;
 mod guest;
+mod inputs;
 pub mod inside;
 mod judge;
 mod readers;
 mod refusals;
-mod senses;
 mod stage;
 mod trace;
 
@@ -84,11 +84,11 @@ impl Scene {
     /// Returns what was measured.
     async fn play(self, stage: &mut Stage, image: &boot::Image) -> Result<Value> {
         let figures = match self {
-            Self::Idle => senses::idle(stage).await,
+            Self::Idle => inputs::idle(stage).await,
             Self::Kill => deaths::in_a_pulse(stage).await,
             Self::CrashPoints => deaths::at_each_point(stage).await,
-            Self::Drop => senses::drops(stage).await,
-            Self::Contacts => senses::contacts(stage).await,
+            Self::Drop => inputs::drops(stage).await,
+            Self::Contacts => inputs::contacts(stage).await,
             Self::Readers => readers::read(stage).await,
             Self::Door => door::opens(stage, image).await,
             Self::Refusals => refusals::orders(stage).await,

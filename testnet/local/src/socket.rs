@@ -21,7 +21,7 @@ use tokio_tungstenite::tungstenite::{
 };
 
 /// For each answer.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// How calls travel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,8 +116,8 @@ impl Listeners {
     pub fn open_from(&self, kind: Kind, origin: Option<&str>) -> Result<Socket> {
         let mut stream = TcpStream::connect(self.address(kind))?;
         stream.set_nodelay(true)?;
-        stream.set_read_timeout(Some(PATIENCE))?;
-        stream.set_write_timeout(Some(PATIENCE))?;
+        stream.set_read_timeout(Some(TIMEOUT))?;
+        stream.set_write_timeout(Some(TIMEOUT))?;
         if kind == Kind::Frames {
             let mut tls = ClientConnection::new(Arc::clone(&self.tls), "localhost".try_into()?)?;
             tls.complete_io(&mut stream)?;

@@ -3,7 +3,8 @@
 //! Each orders a block whenever three of its nodes hear each other, and these sign it with real keys;
 //! consensus itself is left to the other worlds. Each node knows only the last block that it has
 //! heard of, and carries that. The way between the two loses, delays, doubles and is cut. One node of
-//! each lies. In every fourth run all nodes of one federation sign made-up letters instead.
+//! each lies. In every fourth run all nodes of one federation sign made-up partner messages
+//! instead.
 
 mod books;
 mod lies;
@@ -172,10 +173,10 @@ impl World {
             self.sides[1 - own].member(member),
             self.sides[1 - own].card()?,
         );
-        let (side, purse) = (&mut self.sides[own], prng.below(8) * 1_000);
+        let (side, prepaid_balance) = (&mut self.sides[own], prng.below(8) * 1_000);
         let by = side.member(member);
         match prng.below(100) {
-            0..12 => side.sign(by, "visit.begin", &json!({"partner_id": "other", "purse_sats": purse, "day_sats": purse * prng.between(1, 4)})),
+            0..12 => side.sign(by, "visit.begin", &json!({"partner_id": "other", "purse_sats": prepaid_balance, "day_sats": prepaid_balance * prng.between(1, 4)})),
             12..14 => side.sign(by, "visit.end", &partner),
             14..18 => side.sign(Party::Operator, "partner.settle", &partner),
             18..21 => side.sign(Party::Operator, "partner.ask", &partner),

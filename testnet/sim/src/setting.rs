@@ -110,12 +110,12 @@ impl Setting {
         }
     }
 
-    /// What the first door of a node makes of bytes from the network.
+    /// What the first RPC socket of a node makes of bytes from the network.
     pub(crate) fn decode(&self, bytes: &[u8]) -> Option<Message> {
         message::decode(bytes, &self.limits).ok()
     }
 
-    /// What the second door, which knows the epoch, lets pass.
+    /// What the second RPC socket, which knows the epoch, lets pass.
     pub(crate) fn verify(&self, message: Message, epoch: &EpochStart) -> Option<VerifiedMessage> {
         message.verify_by(self.scheme(), epoch).ok()
     }

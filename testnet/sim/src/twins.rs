@@ -28,7 +28,7 @@ const HONEST: usize = 3;
 /// A message's way.
 const DELAY: u64 = 10 * MILLISECOND;
 /// Virtual time within which all must be well after the last round.
-const PATIENCE: u64 = 20_000 * MILLISECOND;
+const TIMEOUT: u64 = 20_000 * MILLISECOND;
 /// Cases between two times at which the sum is told of them.
 const BATCH: usize = 4096;
 /// Failing cases that are kept for the report.
@@ -172,7 +172,7 @@ impl Twins {
         }
         let begin = u64::from(self.rounds) * round_length;
         let mut end = begin;
-        while end < begin + PATIENCE {
+        while end < begin + TIMEOUT {
             end += 500 * MILLISECOND;
             lab.run_until(end);
             if settled(&lab, u64::from(self.rounds)) {

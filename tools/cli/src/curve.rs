@@ -29,7 +29,7 @@ use self::{
 pub(crate) use silence::Silence;
 
 /// What a step may take, at most.
-const PATIENCE: Duration = Duration::from_secs(4);
+const TIMEOUT: Duration = Duration::from_secs(4);
 
 /// Number of the first box on each way.
 const FIRST: u64 = 1;
@@ -63,9 +63,9 @@ pub(crate) struct Session {
 /// Who answers there instead, or why nobody does.
 pub(crate) async fn knock(endpoint: &str, server: &[u8; 32]) -> Result<Welcome, Silence> {
     let address = endpoint.strip_prefix("tcp://").unwrap_or(endpoint);
-    let connected = tokio::time::timeout(PATIENCE, TcpStream::connect(address)).await;
+    let connected = tokio::time::timeout(TIMEOUT, TcpStream::connect(address)).await;
     let stream = connected.map_err(|_| Silence::NoAnswer)??;
-    let welcomed = tokio::time::timeout(PATIENCE, hello(stream, server)).await;
+    let welcomed = tokio::time::timeout(TIMEOUT, hello(stream, server)).await;
     // Whoever accepts a connection and says nothing is no node.
     welcomed.map_err(|_| Silence::Stranger)?
 }
@@ -105,7 +105,7 @@ impl Welcome {
     /// # Errors
     /// [`Silence::Shut`] where our key is not let in.
     pub(crate) async fn enter(self, who: &Identity) -> Result<Session, Silence> {
-        let entered = tokio::time::timeout(PATIENCE, self.initiate(who)).await;
+        let entered = tokio::time::timeout(TIMEOUT, self.initiate(who)).await;
         entered.map_err(|_| Silence::Shut)?
     }
 
@@ -142,7 +142,7 @@ impl Session {
     /// # Errors
     /// None came.
     pub(crate) async fn ask(&mut self, message: &[u8]) -> Result<Vec<u8>, Silence> {
-        let answered = tokio::time::timeout(PATIENCE, self.exchange(message)).await;
+        let answered = tokio::time::timeout(TIMEOUT, self.exchange(message)).await;
         answered.map_err(|_| Silence::NoAnswer)?
     }
 

@@ -8,7 +8,7 @@ use clap::{Args, Subcommand};
 use crate::{
     build::{self, Driver, Profile},
     command::become_program,
-    place::Place,
+    project::Project,
     setup,
 };
 
@@ -67,17 +67,17 @@ impl Bench {
     ///
     /// # Errors
     /// Where a preparation fails.
-    pub(crate) fn run(&self, place: &Place) -> Result<()> {
+    pub(crate) fn run(&self, project: &Project) -> Result<()> {
         let (name, arguments) = match self {
-            Self::Vend(vend) => return vend.run(place),
-            Self::Core { arguments } => return build::core_benches(place, arguments),
+            Self::Vend(vend) => return vend.run(project),
+            Self::Core { arguments } => return build::core_benches(project, arguments),
             Self::Consensus { arguments } => ("consensus", arguments),
             Self::Idle { arguments } => ("idle", arguments),
             Self::Restart { arguments } => ("restart", arguments),
             Self::Crowd { arguments } => ("crowd", arguments),
             Self::Pages { arguments } => ("pages", arguments),
         };
-        become_program(driver(place)?.arg(name).args(arguments))
+        become_program(driver(project)?.arg(name).args(arguments))
     }
 }
 
@@ -96,8 +96,8 @@ pub(crate) struct Vend {
 }
 
 impl Vend {
-    fn run(&self, place: &Place) -> Result<()> {
-        let mut command = driver(place)?;
+    fn run(&self, project: &Project) -> Result<()> {
+        let mut command = driver(project)?;
         command.arg("vend");
         command.args(["--vends", &self.vends.to_string()]);
         command.args(["--nodes", &self.nodes.to_string()]);
@@ -109,8 +109,8 @@ impl Vend {
 }
 
 /// Prepared and built.
-fn driver(place: &Place) -> Result<Command> {
-    setup::prepare(place)?;
-    build::federation(place, Profile::Release, Driver::Bench)?;
-    Ok(build::driver(place, Profile::Release, Driver::Bench))
+fn driver(project: &Project) -> Result<Command> {
+    setup::prepare(project)?;
+    build::federation(project, Profile::Release, Driver::Bench)?;
+    Ok(build::driver(project, Profile::Release, Driver::Bench))
 }

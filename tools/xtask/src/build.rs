@@ -11,7 +11,7 @@ use anyhow::Result;
 
 use crate::{
     command::{become_program, execute, say},
-    place::Place,
+    project::Project,
     setup,
 };
 
@@ -35,8 +35,8 @@ impl Profile {
 }
 
 /// Where a profile's programs are.
-pub(crate) fn programs(place: &Place, profile: Profile) -> PathBuf {
-    place.target.join(profile.folder())
+pub(crate) fn programs(project: &Project, profile: Profile) -> PathBuf {
+    project.target.join(profile.folder())
 }
 
 /// `cargo`, the same that runs us, in the root and with our build folder.
@@ -44,12 +44,12 @@ pub(crate) fn programs(place: &Place, profile: Profile) -> PathBuf {
 /// Without what it has told us about this package: build scripts that look at
 /// that (ring's does) would run again whenever somebody uses cargo without us, and
 /// half of the dependencies would be compiled anew with them.
-pub(crate) fn cargo(place: &Place) -> Command {
+pub(crate) fn cargo(project: &Project) -> Command {
     let cargo = env::var_os("CARGO").unwrap_or_else(|| OsString::from("cargo"));
     let mut command = Command::new(cargo);
     command
-        .current_dir(&place.root)
-        .env("CARGO_TARGET_DIR", &place.target);
+        .current_dir(&project.root)
+        .env("CARGO_TARGET_DIR", &project.target);
     for (name, _) in env::vars_os() {
         let told = ["CARGO_PKG_", "CARGO_MANIFEST_"];
         if told
@@ -98,56 +98,56 @@ impl Driver {
 ///
 /// # Errors
 /// Where the build fails.
-pub(crate) fn product(place: &Place, profile: Profile) -> Result<()> {
-    build(place, profile, &PRODUCT)
+pub(crate) fn product(project: &Project, profile: Profile) -> Result<()> {
+    build(project, profile, &PRODUCT)
 }
 
 /// Builds the programs that a federation consists of, and what drives them.
 ///
 /// # Errors
 /// Where the build fails.
-pub(crate) fn federation(place: &Place, profile: Profile, driver: Driver) -> Result<()> {
+pub(crate) fn federation(project: &Project, profile: Profile, driver: Driver) -> Result<()> {
     let targets = [&PRODUCT[..], &["--bin", driver.name()]].concat();
-    build(place, profile, &targets)
+    build(project, profile, &targets)
 }
 
 /// The driver, told where its sister programs are.
-pub(crate) fn driver(place: &Place, profile: Profile, driver: Driver) -> Command {
-    let programs = programs(place, profile);
+pub(crate) fn driver(project: &Project, profile: Profile, driver: Driver) -> Command {
+    let programs = programs(project, profile);
     let mut command = Command::new(programs.join(driver.name()));
     command.arg("--programs").arg(programs);
     command
 }
 
-fn build(place: &Place, profile: Profile, targets: &[&str]) -> Result<()> {
-    execute(&mut command(place, profile, targets))
+fn build(project: &Project, profile: Profile, targets: &[&str]) -> Result<()> {
+    execute(&mut command(project, profile, targets))
 }
 
 /// Announces a build and returns its command. It always has the features of the whole workspace:
 /// with those of a part, cargo would compile the heavy dependencies a second time.
-pub(crate) fn command(place: &Place, profile: Profile, targets: &[&str]) -> Command {
-    if !has_rocksdb(&programs(place, profile)) {
+pub(crate) fn command(project: &Project, profile: Profile, targets: &[&str]) -> Command {
+    if !has_rocksdb(&programs(project, profile)) {
         say("Building; the first build takes about ten minutes on two cores");
     } else {
         say("Building");
     }
-    let mut command = cargo(place);
+    let mut command = cargo(project);
     command.args(["build", "--workspace"]).args(targets);
     if profile == Profile::Release {
         command.arg("--release");
-        command.env("CARGO_ENCODED_RUSTFLAGS", without_paths(place));
+        command.env("CARGO_ENCODED_RUSTFLAGS", without_paths(project));
     }
     command
 }
 
 /// Flags of the compiler, those of the environment too, by which programs do not say in
 /// which folders they were built.
-pub(crate) fn without_paths(place: &Place) -> OsString {
+pub(crate) fn without_paths(project: &Project) -> OsString {
     let mut flags = env::var("RUSTFLAGS").unwrap_or_default();
     flags = flags.split_whitespace().collect::<Vec<_>>().join(SEPARATOR);
     let cargo = env::var_os("CARGO_HOME").map(PathBuf::from);
     let cargo = cargo.or_else(|| Some(PathBuf::from(env::var_os("HOME")?).join(".cargo")));
-    let folders = [(cargo, "cargo"), (Some(place.target.clone()), "target")];
+    let folders = [(cargo, "cargo"), (Some(project.target.clone()), "target")];
     for (folder, name) in folders {
         let Some(folder) = folder else { continue };
         if !flags.is_empty() {
@@ -173,10 +173,10 @@ fn has_rocksdb(folder: &Path) -> bool {
 ///
 /// # Errors
 /// Where the build fails or the simulator cannot be started.
-pub(crate) fn simulator(place: &Place, arguments: &[String]) -> Result<()> {
+pub(crate) fn simulator(project: &Project, arguments: &[String]) -> Result<()> {
     // It needs no RocksDB.
     setup::packages()?;
-    execute(cargo(place).args([
+    execute(cargo(project).args([
         "build",
         "--quiet",
         "--release",
@@ -184,7 +184,7 @@ pub(crate) fn simulator(place: &Place, arguments: &[String]) -> Result<()> {
         "dctrl-sim",
         "--bins",
     ]))?;
-    let programs = programs(place, Profile::Release);
+    let programs = programs(project, Profile::Release);
     become_program(Command::new(programs.join("dctrl-sim")).args(arguments))
 }
 
@@ -192,8 +192,8 @@ pub(crate) fn simulator(place: &Place, arguments: &[String]) -> Result<()> {
 ///
 /// # Errors
 /// Where the build fails or the checker cannot be started.
-pub(crate) fn model(place: &Place, arguments: &[String]) -> Result<()> {
-    execute(cargo(place).args([
+pub(crate) fn model(project: &Project, arguments: &[String]) -> Result<()> {
+    execute(cargo(project).args([
         "build",
         "--quiet",
         "--release",
@@ -202,7 +202,7 @@ pub(crate) fn model(place: &Place, arguments: &[String]) -> Result<()> {
         "--bins",
     ]))?;
     become_program(
-        Command::new(programs(place, Profile::Release).join("dctrl-model")).args(arguments),
+        Command::new(programs(project, Profile::Release).join("dctrl-model")).args(arguments),
     )
 }
 
@@ -210,8 +210,8 @@ pub(crate) fn model(place: &Place, arguments: &[String]) -> Result<()> {
 ///
 /// # Errors
 /// Where the build fails, or the election does not do as it is defined.
-pub(crate) fn election_campaign(place: &Place) -> Result<()> {
-    execute(cargo(place).args([
+pub(crate) fn election_campaign(project: &Project) -> Result<()> {
+    execute(cargo(project).args([
         "test",
         "--release",
         "--package",
@@ -226,14 +226,14 @@ pub(crate) fn election_campaign(place: &Place) -> Result<()> {
 ///
 /// # Errors
 /// Where the build or a bench fails.
-pub(crate) fn core_benches(place: &Place, arguments: &[String]) -> Result<()> {
-    setup::prepare(place)?;
+pub(crate) fn core_benches(project: &Project, arguments: &[String]) -> Result<()> {
+    setup::prepare(project)?;
     execute(
-        cargo(place)
+        cargo(project)
             // Only `benches` has any.
             .args(["bench", "--workspace", "--bench", "*", "--"])
             // As every build for release, so that they share what they compile.
-            .env("CARGO_ENCODED_RUSTFLAGS", without_paths(place))
+            .env("CARGO_ENCODED_RUSTFLAGS", without_paths(project))
             .args(arguments),
     )
 }

@@ -6,7 +6,7 @@ use std::process::Stdio;
 use anyhow::{Context, Result, bail};
 use clap::Args;
 
-use crate::{build, place::Place, setup};
+use crate::{build, project::Project, setup};
 
 /// What the campaign prints before its result.
 const RESULT: &str = "campaign: ";
@@ -30,9 +30,9 @@ impl Corruption {
     ///
     /// # Errors
     /// Where the build fails, or any damage was taken for good or not healed.
-    pub(crate) fn run(&self, place: &Place) -> Result<()> {
-        setup::prepare(place)?;
-        let mut command = build::cargo(place);
+    pub(crate) fn run(&self, project: &Project) -> Result<()> {
+        setup::prepare(project)?;
+        let mut command = build::cargo(project);
         // The development profile: it optimises dependencies too, and is built.
         command
             .args(["test", "--quiet", "--workspace"])

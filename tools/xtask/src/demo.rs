@@ -13,7 +13,7 @@ use clap::{Args, ValueEnum};
 use crate::{
     build::{self, Driver, Profile},
     command::become_program,
-    place::Place,
+    project::Project,
     setup,
 };
 
@@ -69,7 +69,7 @@ impl Demo {
     ///
     /// # Errors
     /// Where the arguments contradict each other or a preparation fails.
-    pub(crate) fn run(&self, place: &Place) -> Result<()> {
+    pub(crate) fn run(&self, project: &Project) -> Result<()> {
         // Refused now and not after a build of many minutes.
         let faults = (self.nodes - 1) / 3;
         ensure!(
@@ -79,17 +79,17 @@ impl Demo {
             self.nodes,
             self.kill
         );
-        setup::prepare(place)?;
+        setup::prepare(project)?;
         let is_real = self.chain == Chain::Bitcoind || self.what == What::Lightning;
         let bitcoind = is_real
-            .then(|| setup::bitcoind::install(place))
+            .then(|| setup::bitcoind::install(project))
             .transpose()?;
         let electrum = match self.what {
-            What::Payout => self.electrum(place),
+            What::Payout => self.electrum(project),
             What::Vend | What::Lightning => None,
         };
-        build::federation(place, Profile::Development, Driver::Testnet)?;
-        let mut command = driver(place, Profile::Development);
+        build::federation(project, Profile::Development, Driver::Testnet)?;
+        let mut command = driver(project, Profile::Development);
         match self.what {
             What::Vend | What::Lightning => {
                 command.arg("demo");
@@ -123,8 +123,8 @@ impl Demo {
 
 impl Demo {
     /// Electrum, where it can be had: without it the demonstration says so.
-    fn electrum(&self, place: &Place) -> Option<PathBuf> {
-        match setup::electrum::install(place) {
+    fn electrum(&self, project: &Project) -> Option<PathBuf> {
+        match setup::electrum::install(project) {
             Ok(python) => Some(python),
             Err(error) => {
                 eprintln!("Electrum cannot be installed, our own signer signs twice: {error:#}");
@@ -138,10 +138,10 @@ impl Demo {
 ///
 /// # Errors
 /// Where a preparation fails.
-pub(crate) fn driven(place: &Place, name: &str, arguments: &[String]) -> Result<()> {
-    setup::prepare(place)?;
-    build::federation(place, Profile::Release, Driver::Testnet)?;
-    let mut command = driver(place, Profile::Release);
+pub(crate) fn driven(project: &Project, name: &str, arguments: &[String]) -> Result<()> {
+    setup::prepare(project)?;
+    build::federation(project, Profile::Release, Driver::Testnet)?;
+    let mut command = driver(project, Profile::Release);
     become_program(command.arg(name).args(arguments))
 }
 
@@ -151,10 +151,10 @@ pub(crate) fn driven(place: &Place, name: &str, arguments: &[String]) -> Result<
 ///
 /// # Errors
 /// Where a preparation fails.
-pub(crate) fn faults(place: &Place, name: &str, arguments: &[String]) -> Result<()> {
-    setup::prepare(place)?;
-    build::federation(place, Profile::Development, Driver::Testnet)?;
-    let mut command = driver(place, Profile::Development);
+pub(crate) fn faults(project: &Project, name: &str, arguments: &[String]) -> Result<()> {
+    setup::prepare(project)?;
+    build::federation(project, Profile::Development, Driver::Testnet)?;
+    let mut command = driver(project, Profile::Development);
     become_program(command.arg(name).args(arguments))
 }
 
@@ -162,55 +162,57 @@ pub(crate) fn faults(place: &Place, name: &str, arguments: &[String]) -> Result<
 ///
 /// # Errors
 /// Where a preparation fails.
-pub(crate) fn lines(place: &Place, mut arguments: Vec<String>) -> Result<()> {
+pub(crate) fn lines(project: &Project, mut arguments: Vec<String>) -> Result<()> {
     if !arguments.iter().any(|one| one == "--help") {
         arguments.push(format!(
             "--guest={}",
-            setup::guest::install(place)?.display()
+            setup::guest::install(project)?.display()
         ));
     }
-    faults(place, "lines", &arguments)
+    faults(project, "lines", &arguments)
 }
 
 /// Prepares, builds and becomes a journey, which reads the rest of its arguments.
 ///
 /// # Errors
 /// Where a preparation fails.
-pub(crate) fn journey(place: &Place, arguments: &[String]) -> Result<()> {
-    setup::prepare(place)?;
+pub(crate) fn journey(project: &Project, arguments: &[String]) -> Result<()> {
+    setup::prepare(project)?;
     if arguments
         .iter()
         .any(|one| ["--list", "--help"].contains(&one.as_str()))
     {
-        build::federation(place, Profile::Development, Driver::Testnet)?;
-        let mut command = driver(place, Profile::Development);
+        build::federation(project, Profile::Development, Driver::Testnet)?;
+        let mut command = driver(project, Profile::Development);
         return become_program(command.arg("journey").args(arguments));
     }
     if arguments.iter().any(|one| one == FOUND) {
         setup::clock();
-        build::federation(place, Profile::Development, Driver::Testnet)?;
-        return become_program(founding(place).args(arguments.iter().filter(|one| *one != FOUND)));
+        build::federation(project, Profile::Development, Driver::Testnet)?;
+        return become_program(
+            founding(project).args(arguments.iter().filter(|one| *one != FOUND)),
+        );
     }
     if arguments.iter().any(|one| one == "upgrade") {
-        build::federation(place, Profile::Development, Driver::Testnet)?;
-        let mut command = driver(place, Profile::Development);
+        build::federation(project, Profile::Development, Driver::Testnet)?;
+        let mut command = driver(project, Profile::Development);
         command.arg("journey").args(arguments);
-        for release in setup::released::install(place)? {
+        for release in setup::released::install(project)? {
             command.arg("--released").arg(release);
         }
         return become_program(&mut command);
     }
-    let axe = setup::browser::install(place)?;
-    build::federation(place, Profile::Development, Driver::Testnet)?;
-    become_program(&mut journeying(place, &axe, arguments)?)
+    let axe = setup::browser::install(project)?;
+    build::federation(project, Profile::Development, Driver::Testnet)?;
+    become_program(&mut journeying(project, &axe, arguments)?)
 }
 
 /// The journey on which nobody sees a page.
 const FOUND: &str = "found";
 
 /// The command that goes on it.
-pub(crate) fn founding(place: &Place) -> Command {
-    let mut command = driver(place, Profile::Development);
+pub(crate) fn founding(project: &Project) -> Command {
+    let mut command = driver(project, Profile::Development);
     command.args(["journey", FOUND]);
     command
 }
@@ -220,33 +222,35 @@ pub(crate) fn founding(place: &Place) -> Command {
 /// # Errors
 /// Where that cannot be had.
 pub(crate) fn journeying<A: AsRef<OsStr>>(
-    place: &Place,
+    project: &Project,
     axe: &Path,
     arguments: &[A],
 ) -> Result<Command> {
-    let mut command = driver(place, Profile::Development);
+    let mut command = driver(project, Profile::Development);
     command.arg("journey").args(arguments);
     command.arg("--axe").arg(axe);
-    command.arg("--pictures").arg(place.target.join("journeys"));
+    command
+        .arg("--pictures")
+        .arg(project.target.join("journeys"));
     let is = |name: &str| arguments.iter().any(|one| one.as_ref() == name);
     if is("dues") {
         setup::needed_clock()?;
     }
     if is("lightning") {
-        setup::bitcoind::install(place)?;
+        setup::bitcoind::install(project)?;
     }
     if is("program") {
         setup::compiler()?;
     }
     if is("split") {
-        command.env("DCTRL_ELECTRUM", setup::electrum::install(place)?);
+        command.env("DCTRL_ELECTRUM", setup::electrum::install(project)?);
     }
     if is("dues") || is("sign-in") {
-        command.env("DCTRL_SMTP", setup::mail::install(place)?);
+        command.env("DCTRL_SMTP", setup::mail::install(project)?);
     }
     Ok(command)
 }
 
-fn driver(place: &Place, profile: Profile) -> Command {
-    build::driver(place, profile, Driver::Testnet)
+fn driver(project: &Project, profile: Profile) -> Command {
+    build::driver(project, profile, Driver::Testnet)
 }

@@ -5,18 +5,18 @@ use anyhow::{Context, Result};
 use crate::{
     build::cargo,
     command::{execute, output, say},
-    place::Place,
+    project::Project,
 };
 
 /// Runs all its checks, and installs it first if it is missing.
 ///
 /// # Errors
 /// If a check fails, or cargo-deny cannot be installed.
-pub(crate) fn run(place: &Place) -> Result<()> {
-    if output(cargo(place).args(["deny", "--version"])).is_err() {
+pub(crate) fn run(project: &Project) -> Result<()> {
+    if output(cargo(project).args(["deny", "--version"])).is_err() {
         say("Compiling cargo-deny once (several minutes)");
-        execute(cargo(place).args(["install", "--locked", "cargo-deny"]))
+        execute(cargo(project).args(["install", "--locked", "cargo-deny"]))
             .context("cargo-deny could not be installed")?;
     }
-    execute(cargo(place).args(["deny", "check"]))
+    execute(cargo(project).args(["deny", "check"]))
 }

@@ -15,7 +15,7 @@ mod corruption;
 mod demo;
 mod deny;
 mod package;
-mod place;
+mod project;
 mod scripts;
 mod setup;
 mod suite;
@@ -25,7 +25,7 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 
-use crate::place::Place;
+use crate::project::Project;
 
 /// Set up, demonstrate, test and tidy DCTRL.
 #[derive(Debug, Parser)]
@@ -88,7 +88,7 @@ enum Command {
     },
     /// Make a Debian package of the three programs, and print where it is.
     Package(package::Package),
-    /// Check the house rules: import table, file sizes, words, top level.
+    /// Check the project rules: import table, file sizes, words, top level.
     Tidy,
     /// Check the format, lints and types of the scripts in Python and JavaScript.
     Scripts,
@@ -118,7 +118,8 @@ enum Extra {
     /// Fetch Exim, the mail server of journeys, into the cache folder.
     Mail,
     /// Fetch Docker Engine, QEMU and a kernel, which tests run add-ons with, into the cache folder.
-    Cages,
+    #[command(alias = "cages")]
+    Sandboxes,
     /// Fetch PostgreSQL into the cache folder, unless it is installed.
     Postgres,
     /// Fetch QEMU and compile a kernel with simulated GPIO lines, into the cache folder.
@@ -181,7 +182,7 @@ enum Campaign {
 
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
-    match Place::find().and_then(|place| run(&place, arguments.command)) {
+    match Project::find().and_then(|project| run(&project, arguments.command)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("error: {error:#}");
@@ -190,68 +191,68 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(place: &Place, command: Command) -> anyhow::Result<()> {
+fn run(project: &Project, command: Command) -> anyhow::Result<()> {
     match command {
-        Command::Setup { extra: None } => setup::prepare(place),
-        Command::Setup { extra: Some(extra) } => fetch(place, &extra),
-        Command::Demo(demo) => demo.run(place),
-        Command::Journey { arguments } => demo::journey(place, &arguments),
-        Command::Test(test) => test.run(place),
-        Command::Bench { what } => what.run(place),
-        Command::Chaos { arguments } => demo::faults(place, "chaos", &arguments),
-        Command::Sim { arguments } => build::simulator(place, &arguments),
-        Command::Model { arguments } => build::model(place, &arguments),
+        Command::Setup { extra: None } => setup::prepare(project),
+        Command::Setup { extra: Some(extra) } => fetch(project, &extra),
+        Command::Demo(demo) => demo.run(project),
+        Command::Journey { arguments } => demo::journey(project, &arguments),
+        Command::Test(test) => test.run(project),
+        Command::Bench { what } => what.run(project),
+        Command::Chaos { arguments } => demo::faults(project, "chaos", &arguments),
+        Command::Sim { arguments } => build::simulator(project, &arguments),
+        Command::Model { arguments } => build::model(project, &arguments),
         Command::Campaign {
             what: Campaign::Election,
-        } => build::election_campaign(place),
+        } => build::election_campaign(project),
         Command::Campaign {
             what: Campaign::Corruption(campaign),
-        } => campaign.run(place),
+        } => campaign.run(project),
         Command::Campaign {
             what: Campaign::Vends { arguments },
-        } => demo::driven(place, "vends", &arguments),
+        } => demo::driven(project, "vends", &arguments),
         Command::Campaign {
             what: Campaign::CrashPoints { arguments },
-        } => demo::faults(place, "crash-points", &arguments),
+        } => demo::faults(project, "crash-points", &arguments),
         Command::Campaign {
             what: Campaign::Reorgs { arguments },
         } => {
-            setup::bitcoind::install(place)?;
-            demo::faults(place, "reorgs", &arguments)
+            setup::bitcoind::install(project)?;
+            demo::faults(project, "reorgs", &arguments)
         }
         Command::Campaign {
             what: Campaign::Lightning { arguments },
         } => {
-            setup::bitcoind::install(place)?;
-            demo::faults(place, "lightning", &arguments)
+            setup::bitcoind::install(project)?;
+            demo::faults(project, "lightning", &arguments)
         }
         Command::Campaign {
             what: Campaign::Lines { arguments },
-        } => demo::lines(place, arguments),
-        Command::Package(package) => package.run(place),
-        Command::Tidy => tidy::run(place),
-        Command::Scripts => scripts::check(place),
-        Command::Deny => deny::run(place),
+        } => demo::lines(project, arguments),
+        Command::Package(package) => package.run(project),
+        Command::Tidy => tidy::run(project),
+        Command::Scripts => scripts::check(project),
+        Command::Deny => deny::run(project),
     }
 }
 
 /// Fetches what is not needed for a build.
-fn fetch(place: &Place, extra: &Extra) -> anyhow::Result<()> {
+fn fetch(project: &Project, extra: &Extra) -> anyhow::Result<()> {
     match extra {
-        Extra::Bitcoind => setup::bitcoind::install(place).map(drop),
-        Extra::Electrum => setup::electrum::install(place).map(drop),
-        Extra::Embit => setup::python::EMBIT.install(place).map(drop),
-        Extra::Electrumx => setup::python::ELECTRUMX.install(place).map(drop),
-        Extra::Grpc => setup::python::GRPC.install(place).map(drop),
-        Extra::Hwi => setup::python::HWI.install(place).map(drop),
-        Extra::Schemathesis => setup::python::SCHEMATHESIS.install(place).map(drop),
-        Extra::Guest => setup::guest::install(place).map(drop),
-        Extra::Cages => setup::cage::engine(place)
-            .and(setup::cage::machine(place))
+        Extra::Bitcoind => setup::bitcoind::install(project).map(drop),
+        Extra::Electrum => setup::electrum::install(project).map(drop),
+        Extra::Embit => setup::python::EMBIT.install(project).map(drop),
+        Extra::Electrumx => setup::python::ELECTRUMX.install(project).map(drop),
+        Extra::Grpc => setup::python::GRPC.install(project).map(drop),
+        Extra::Hwi => setup::python::HWI.install(project).map(drop),
+        Extra::Schemathesis => setup::python::SCHEMATHESIS.install(project).map(drop),
+        Extra::Guest => setup::guest::install(project).map(drop),
+        Extra::Sandboxes => setup::sandbox::engine(project)
+            .and(setup::sandbox::machine(project))
             .map(drop),
-        Extra::Postgres => setup::postgres::install(place).map(drop),
-        Extra::Mail => setup::mail::install(place).map(drop),
-        Extra::Releases => setup::released::install(place).map(drop),
-        Extra::Browser => setup::browser::install(place).map(drop),
+        Extra::Postgres => setup::postgres::install(project).map(drop),
+        Extra::Mail => setup::mail::install(project).map(drop),
+        Extra::Releases => setup::released::install(project).map(drop),
+        Extra::Browser => setup::browser::install(project).map(drop),
     }
 }

@@ -20,7 +20,7 @@ use serde_json::json;
 use crate::{
     build::{self, Driver, Profile},
     command::{execute, say},
-    place::Place,
+    project::Project,
     setup,
 };
 
@@ -50,8 +50,8 @@ impl Package {
     ///
     /// # Errors
     /// Where a preparation, the build or the trial fails.
-    pub(crate) fn run(&self, place: &Place) -> Result<()> {
-        setup::prepare(place)?;
+    pub(crate) fn run(&self, project: &Project) -> Result<()> {
+        setup::prepare(project)?;
         setup::package_tools()?;
         let profile = if self.development {
             Profile::Development
@@ -59,17 +59,17 @@ impl Package {
             Profile::Release
         };
         if self.r#try {
-            build::federation(place, profile, Driver::Testnet)?;
+            build::federation(project, profile, Driver::Testnet)?;
         } else {
-            build::product(place, profile)?;
+            build::product(project, profile)?;
         }
         say("Packing");
-        let mut version = control::Version::find(place)?;
+        let mut version = control::Version::find(project)?;
         if self.development {
             version.text += ".development";
         }
-        let programs = build::programs(place, profile);
-        let package = pack(place, &programs, &version)?;
+        let programs = build::programs(project, profile);
+        let package = pack(project, &programs, &version)?;
         let mut result = json!({
             "ok": true,
             "package": package,
@@ -77,7 +77,7 @@ impl Package {
             "bytes": fs::metadata(&package)?.len(),
         });
         if self.r#try {
-            result["tried"] = trial::run(place, &package, &programs)?;
+            result["tried"] = trial::run(project, &package, &programs)?;
         }
         if self.json {
             println!("{result}");
@@ -89,13 +89,13 @@ impl Package {
 }
 
 /// Makes the package's tree and the file of it.
-fn pack(place: &Place, programs: &Path, version: &control::Version) -> Result<PathBuf> {
-    let folder = place.target.join("package");
+fn pack(project: &Project, programs: &Path, version: &control::Version) -> Result<PathBuf> {
+    let folder = project.target.join("package");
     // Of an earlier version, too: whoever looks for the package finds one.
     empty(&folder)?;
     let root = folder.join("root");
-    tree::fill(place, programs, &root, version)?;
-    control::write(place, &root, version)?;
+    tree::fill(project, programs, &root, version)?;
+    control::write(project, &root, version)?;
     let architecture = control::architecture()?;
     let package = folder.join(format!("dctrl_{}_{architecture}.deb", version.text));
     execute(

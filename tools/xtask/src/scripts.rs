@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use crate::{
     command::{execute, output},
-    place::Place,
+    project::Project,
     setup::python,
 };
 
@@ -18,15 +18,15 @@ const CONFIG: &str = "node/common/ui/deno.json";
 ///
 /// # Errors
 /// If one has a fault, or the programs that check them cannot be fetched.
-pub(crate) fn check(place: &Place) -> Result<()> {
-    let program = python::READERS.install(place)?;
+pub(crate) fn check(project: &Project) -> Result<()> {
+    let program = python::READERS.install(project)?;
     let run = |arguments: &[&str], scripts: &[&str]| {
         let mut command = Command::new(&program);
-        command.current_dir(&place.root).arg("-m");
+        command.current_dir(&project.root).arg("-m");
         execute(command.args(arguments).args(scripts))
     };
-    pages(place, &program.with_file_name("deno"))?;
-    let scripts = listed(place, &["*.py"])?;
+    pages(project, &program.with_file_name("deno"))?;
+    let scripts = listed(project, &["*.py"])?;
     let scripts: Vec<&str> = scripts.iter().map(String::as_str).collect();
     if scripts.is_empty() {
         return Ok(());
@@ -44,10 +44,10 @@ pub(crate) fn check(place: &Place) -> Result<()> {
 }
 
 /// Files of these kinds that git knows or would add.
-fn listed(place: &Place, kinds: &[&str]) -> Result<Vec<String>> {
+fn listed(project: &Project, kinds: &[&str]) -> Result<Vec<String>> {
     let listed = output(
         Command::new("git")
-            .current_dir(&place.root)
+            .current_dir(&project.root)
             .args([
                 "ls-files",
                 "--cached",
@@ -57,22 +57,24 @@ fn listed(place: &Place, kinds: &[&str]) -> Result<Vec<String>> {
             ])
             .args(kinds),
     )?;
-    let there = listed.lines().filter(|path| place.root.join(path).exists());
+    let there = listed
+        .lines()
+        .filter(|path| project.root.join(path).exists());
     Ok(there.map(str::to_owned).collect())
 }
 
 /// What browsers run.
-fn pages(place: &Place, deno: &Path) -> Result<()> {
+fn pages(project: &Project, deno: &Path) -> Result<()> {
     let run = |arguments: &[&str], files: &[String]| {
         let mut command = Command::new(deno);
-        command.current_dir(&place.root).env("NO_COLOR", "1");
+        command.current_dir(&project.root).env("NO_COLOR", "1");
         command
             .args(arguments)
             .args(["--quiet", "--config", CONFIG]);
         execute(command.args(files))
     };
-    let scripts = listed(place, &["*.js"])?;
-    run(&["fmt", "--check"], &listed(place, &["*.js", "*.css"])?)?;
+    let scripts = listed(project, &["*.js"])?;
+    run(&["fmt", "--check"], &listed(project, &["*.js", "*.css"])?)?;
     run(&["lint"], &scripts)?;
     run(&["check"], &scripts)
 }

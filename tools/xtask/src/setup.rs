@@ -5,7 +5,6 @@
 
 pub(crate) mod bitcoind;
 pub(crate) mod browser;
-pub(crate) mod cage;
 pub(crate) mod electrum;
 pub(crate) mod guest;
 pub(crate) mod mail;
@@ -13,6 +12,7 @@ pub(crate) mod postgres;
 pub(crate) mod python;
 pub(crate) mod released;
 mod rocksdb;
+pub(crate) mod sandbox;
 
 use std::{collections::BTreeSet, path::Path, process::Command};
 
@@ -20,7 +20,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::{
     command::{execute, exists, output, say},
-    place::Place,
+    project::Project,
 };
 
 /// A package that the build needs, and why.
@@ -64,9 +64,9 @@ const NEEDS: [Need; 7] = [
 ///
 /// # Errors
 /// Where something cannot be installed or compiled.
-pub(crate) fn prepare(place: &Place) -> Result<()> {
+pub(crate) fn prepare(project: &Project) -> Result<()> {
     packages()?;
-    rocksdb::install(place)
+    rocksdb::install(project)
 }
 
 /// Installs what is missing.

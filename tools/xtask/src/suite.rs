@@ -22,7 +22,7 @@ use self::{
     stages::{Context, Level, Pace, STAGES, Stage},
     summary::StageResult,
 };
-use crate::{command::say, place::Place, setup};
+use crate::{command::say, project::Project, setup};
 
 /// Arguments of `cargo xtask test`.
 #[derive(Debug, Args)]
@@ -47,7 +47,7 @@ impl Test {
     /// # Errors
     /// If the machine cannot be prepared, a name matches nothing, or a check fails. In CI, also if
     /// a check had to be skipped.
-    pub(crate) fn run(&self, place: &Place) -> Result<()> {
+    pub(crate) fn run(&self, project: &Project) -> Result<()> {
         if self.list {
             for stage in STAGES {
                 println!("{:13} {:16} {}", stage.name, stage.level, stage.about);
@@ -55,13 +55,13 @@ impl Test {
             return Ok(());
         }
         let start = Instant::now();
-        setup::prepare(place)?;
-        let context = Context::new(place)?;
+        setup::prepare(project)?;
+        let context = Context::new(project)?;
         let plan = self.plan(&context)?;
-        let runner = Runner::new(place)?;
+        let runner = Runner::new(project)?;
         let results = run_plan(&runner, plan);
         runner.save_durations();
-        summary::print(&results, start.elapsed(), place.in_ci)
+        summary::print(&results, start.elapsed(), project.in_ci)
     }
 
     /// The checks to run, by stage.

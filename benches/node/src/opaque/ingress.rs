@@ -24,7 +24,7 @@ use super::{meters::Meters, report::Report};
 
 /// Where transactions go.
 #[derive(Clone)]
-pub(super) enum Door {
+pub(super) enum Destination {
     /// To consensus, whatever they are.
     Opaque(PipelineHandle),
     /// Through the ledger's guard, as in a node; those that came together are
@@ -32,7 +32,7 @@ pub(super) enum Door {
     Ledger(Admission),
 }
 
-impl Door {
+impl Destination {
     /// Hands in what came together; gives how many were refused.
     fn submit(&self, transactions: Vec<Bytes>) -> u64 {
         let count = transactions.len();
@@ -82,7 +82,7 @@ impl Ingress {
     /// Listens; gives the way for reports.
     pub(super) fn start(
         listen: SocketAddr,
-        door: Door,
+        destination: Destination,
         meters: Meters,
     ) -> io::Result<(Self, SyncSender<Report>)> {
         let listener = TcpListener::bind(listen)?;
@@ -100,7 +100,7 @@ impl Ingress {
                     let served = stream.and_then(|stream| {
                         stream.set_nodelay(true)?;
                         *lock(&current) = Some(stream.try_clone()?);
-                        serve(stream, &door, &meters, &own)
+                        serve(stream, &destination, &meters, &own)
                     });
                     *lock(&current) = None;
                     if let Err(error) = served {
@@ -139,7 +139,7 @@ fn lock(connection: &Connection) -> std::sync::MutexGuard<'_, Option<TcpStream>>
 /// Takes transactions until the stream ends.
 fn serve(
     mut stream: TcpStream,
-    door: &Door,
+    destination: &Destination,
     meters: &Meters,
     reports: &SyncSender<Report>,
 ) -> io::Result<()> {
@@ -162,7 +162,7 @@ fn serve(
                 transactions.push(transaction);
             }
         }
-        let refused = door.submit(transactions);
+        let refused = destination.submit(transactions);
         rest = Bytes::copy_from_slice(&bytes);
         if refused > 0 {
             let _ = reports.try_send(Report::Refused(refused));

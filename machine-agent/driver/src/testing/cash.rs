@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::Instant;
 
-use super::PATIENCE;
+use super::TIMEOUT;
 use super::bus::{Bus, Mishap};
 use super::changer::COINS;
 use super::line::Line;
@@ -156,7 +156,7 @@ impl CashBus {
             if awaited(&bus) {
                 return Some(bus);
             }
-            if bus.unplugged || bus.polls >= last_poll || began.elapsed() > PATIENCE {
+            if bus.unplugged || bus.polls >= last_poll || began.elapsed() > TIMEOUT {
                 return None;
             }
             drop(bus);

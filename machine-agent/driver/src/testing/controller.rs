@@ -4,7 +4,7 @@ use std::io;
 use std::thread;
 use std::time::Instant;
 
-use super::PATIENCE;
+use super::TIMEOUT;
 use super::line::{ACK, Line, RET, Word, checksum};
 use crate::LOOK;
 
@@ -54,7 +54,7 @@ impl Controller {
     /// Polls until the device has something to say.
     pub fn news(&mut self) -> io::Result<Vec<u8>> {
         let began = Instant::now();
-        while began.elapsed() < PATIENCE {
+        while began.elapsed() < TIMEOUT {
             let answer = self.ask(&[POLL])?;
             if !answer.is_empty() {
                 return Ok(answer);
@@ -75,7 +75,7 @@ impl Controller {
     fn answer(&mut self) -> io::Result<Vec<u8>> {
         let mut data = Vec::new();
         loop {
-            match self.line.read(PATIENCE)? {
+            match self.line.read(TIMEOUT)? {
                 Word::Plain(byte) if data.len() < DATA_BYTES_MAX => data.push(byte),
                 Word::Marked(sum) if sum == checksum(&data) => return Ok(data),
                 word => return Err(io::Error::other(format!("{word:02X?} after {data:02X?}"))),

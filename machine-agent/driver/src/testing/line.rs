@@ -10,7 +10,7 @@ use nix::pty::{PtyMaster, grantpt, posix_openpt, ptsname_r, unlockpt};
 use nix::sys::stat::Mode;
 use nix::sys::termios::{SetArg, cfmakeraw, tcgetattr, tcsetattr};
 
-use super::PATIENCE;
+use super::TIMEOUT;
 
 pub(super) const ACK: u8 = 0x00;
 pub(super) const RET: u8 = 0xAA;
@@ -53,9 +53,9 @@ impl Line {
     /// Fails with `WouldBlock` if nothing comes within `wait`.
     pub(super) fn read(&mut self, wait: Duration) -> io::Result<Word> {
         match self.byte(wait)? {
-            0xFF => match self.byte(PATIENCE)? {
+            0xFF => match self.byte(TIMEOUT)? {
                 0xFF => Ok(Word::Plain(0xFF)),
-                0x00 => self.byte(PATIENCE).map(Word::Marked),
+                0x00 => self.byte(TIMEOUT).map(Word::Marked),
                 _ => Err(io::Error::new(ErrorKind::InvalidData, "a wrong escape")),
             },
             byte => Ok(Word::Plain(byte)),

@@ -7,12 +7,12 @@ use crate::rig::{EXAMPLE, Rig, program, until};
 
 const FILLED: [u8; 5] = [20; 5];
 
-struct Till {
+struct Checkout {
     rig: Rig,
     bus: CashBus,
 }
 
-impl Till {
+impl Checkout {
     fn with(tubes: [u8; 5]) -> Self {
         let bus = CashBus::start().unwrap();
         bus.fill_tubes(tubes);
@@ -52,122 +52,125 @@ impl Till {
 
 #[test]
 fn cash_is_taken_while_something_is_due_and_change_is_given() {
-    let till = Till::with(FILLED);
-    assert!(!till.bus.insert_coin(50));
-    till.rig.driver.accept(220);
+    let checkout = Checkout::with(FILLED);
+    assert!(!checkout.bus.insert_coin(50));
+    checkout.rig.driver.accept(220);
     for minor in [50, 50, 500] {
-        till.takes(minor);
+        checkout.takes(minor);
     }
-    assert_eq!(till.enabled(), []);
-    till.pays(380, 380);
-    till.is_in_order();
+    assert_eq!(checkout.enabled(), []);
+    checkout.pays(380, 380);
+    checkout.is_in_order();
 }
 
 #[test]
 fn nothing_is_taken_for_which_there_is_no_change() {
-    let till = Till::with([0; 5]);
-    till.pays(100, 0);
-    till.rig.driver.accept(200);
-    until(|| till.enabled() == [10, 20, 50, 100, 200]);
-    till.takes(20);
-    assert_eq!(till.enabled(), [10, 20, 50, 100, 200]);
-    till.takes(100);
-    till.takes(50);
-    assert_eq!(till.enabled(), [10, 20, 50, 100, 200]);
-    till.pays(1000, 170);
-    until(|| till.enabled() == [10, 20]);
-    till.is_in_order();
+    let checkout = Checkout::with([0; 5]);
+    checkout.pays(100, 0);
+    checkout.rig.driver.accept(200);
+    until(|| checkout.enabled() == [10, 20, 50, 100, 200]);
+    checkout.takes(20);
+    assert_eq!(checkout.enabled(), [10, 20, 50, 100, 200]);
+    checkout.takes(100);
+    checkout.takes(50);
+    assert_eq!(checkout.enabled(), [10, 20, 50, 100, 200]);
+    checkout.pays(1000, 170);
+    until(|| checkout.enabled() == [10, 20]);
+    checkout.is_in_order();
 }
 
 #[test]
 fn change_is_found_where_the_largest_coin_misleads() {
-    let till = Till::with([0, 3, 1, 0, 0]);
-    till.pays(60, 60);
-    till.pays(u32::MAX, 50);
-    till.is_in_order();
+    let checkout = Checkout::with([0, 3, 1, 0, 0]);
+    checkout.pays(60, 60);
+    checkout.pays(u32::MAX, 50);
+    checkout.is_in_order();
 }
 
 #[test]
 fn neither_noise_nor_a_lost_ack_changes_the_credit() {
     // The tube of 100 is full, so the reports of these coins are all alike.
-    let till = Till::with([20, 20, 20, 50, 20]);
-    till.rig.driver.accept(10_000);
+    let checkout = Checkout::with([20, 20, 20, 50, 20]);
+    checkout.rig.driver.accept(10_000);
     for minor in [20, 100, 100, 500, 500] {
-        till.bus.plan(&[Mishap::Noise; 4]);
-        till.bus.plan(&[Mishap::LostAck; 3]);
-        till.takes(minor);
+        checkout.bus.plan(&[Mishap::Noise; 4]);
+        checkout.bus.plan(&[Mishap::LostAck; 3]);
+        checkout.takes(minor);
     }
-    till.is_in_order();
+    checkout.is_in_order();
 }
 
 #[test]
 fn a_late_note_goes_back_and_a_late_coin_counts() {
-    let till = Till::with(FILLED);
-    till.bus.slip_in(500);
-    till.bus.slip_in(20);
-    till.bus.settle();
-    assert_eq!(till.rig.next(), Event::CashIn { minor: 20 });
-    till.is_in_order();
+    let checkout = Checkout::with(FILLED);
+    checkout.bus.slip_in(500);
+    checkout.bus.slip_in(20);
+    checkout.bus.settle();
+    assert_eq!(checkout.rig.next(), Event::CashIn { minor: 20 });
+    checkout.is_in_order();
 }
 
 #[test]
 fn a_troubled_payout_says_what_really_fell() {
-    let till = Till::with(FILLED);
+    let checkout = Checkout::with(FILLED);
     for mishap in [
         Mishap::DispenseRefused,
         Mishap::DispenseUnanswered,
         Mishap::ResetAfterCoin,
     ] {
-        till.bus.plan(&[mishap]);
-        till.pays(250, 250);
+        checkout.bus.plan(&[mishap]);
+        checkout.pays(250, 250);
     }
-    till.bus
+    checkout
+        .bus
         .plan(&[Mishap::ResetAfterCoin, Mishap::ResetBeforeCoin]);
-    till.pays(250, 200);
-    till.is_in_order();
+    checkout.pays(250, 200);
+    checkout.is_in_order();
 }
 
 #[test]
 fn other_tubes_stand_in_for_a_jammed_one() {
-    let till = Till::with(FILLED);
-    till.bus.plan(&[Mishap::TubeJam]);
-    till.rig.driver.pay_out(200);
-    till.rig.is_degraded("tube of the coin changer is jammed");
-    assert!((0..2).any(|_| till.rig.next() == Event::CashOut { minor: 200 }));
-    assert_eq!(till.bus.paid_out(), 200);
+    let checkout = Checkout::with(FILLED);
+    checkout.bus.plan(&[Mishap::TubeJam]);
+    checkout.rig.driver.pay_out(200);
+    checkout
+        .rig
+        .is_degraded("tube of the coin changer is jammed");
+    assert!((0..2).any(|_| checkout.rig.next() == Event::CashOut { minor: 200 }));
+    assert_eq!(checkout.bus.paid_out(), 200);
 }
 
 #[test]
 fn a_jammed_or_missing_changer_degrades_until_it_is_back() {
-    let till = Till::with(FILLED);
-    till.rig.driver.accept(100);
-    till.takes(10);
-    till.bus.jam(true);
-    till.rig.is_degraded("a coin is jammed");
-    assert_eq!(till.enabled(), []);
-    till.bus.unplug(true);
-    till.bus.jam(false);
-    till.rig.is_degraded("the coin changer does not answer");
-    till.pays(50, 0);
-    till.bus.unplug(false);
-    till.rig.becomes_healthy();
-    till.takes(500);
-    till.is_in_order();
+    let checkout = Checkout::with(FILLED);
+    checkout.rig.driver.accept(100);
+    checkout.takes(10);
+    checkout.bus.jam(true);
+    checkout.rig.is_degraded("a coin is jammed");
+    assert_eq!(checkout.enabled(), []);
+    checkout.bus.unplug(true);
+    checkout.bus.jam(false);
+    checkout.rig.is_degraded("the coin changer does not answer");
+    checkout.pays(50, 0);
+    checkout.bus.unplug(false);
+    checkout.rig.becomes_healthy();
+    checkout.takes(500);
+    checkout.is_in_order();
 }
 
 #[test]
 fn acceptance_ends_with_the_agent_and_the_next_driver_tells_a_last_coin() {
-    let till = Till::with(FILLED);
-    till.rig.driver.accept(100);
-    till.takes(10);
-    let Till { rig, bus } = till;
+    let checkout = Checkout::with(FILLED);
+    checkout.rig.driver.accept(100);
+    checkout.takes(10);
+    let Checkout { rig, bus } = checkout;
     drop(rig);
     until(|| !bus.takes(10) && !bus.takes(500));
     bus.slip_in(20);
     let rig = Rig::start(program(&EXAMPLE, bus.arguments()));
     assert_eq!(rig.next(), Event::CashIn { minor: 20 });
     rig.becomes_healthy();
-    Till { rig, bus }.is_in_order();
+    Checkout { rig, bus }.is_in_order();
 }
 
 #[test]

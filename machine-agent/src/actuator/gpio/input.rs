@@ -65,11 +65,11 @@ impl Input {
     }
 
     /// Sleeps until one of `inputs` may have changed, for `patience` at most.
-    pub(crate) fn wait(inputs: &[Self], patience: Duration) -> Result<(), String> {
-        let patience = inputs
+    pub(crate) fn wait(inputs: &[Self], timeout: Duration) -> Result<(), String> {
+        let timeout = inputs
             .iter()
-            .fold(patience, |most, input| input.unwatched(most));
-        let waited = waiting::readable(inputs.iter().filter_map(Self::file), patience);
+            .fold(timeout, |most, input| input.unwatched(most));
+        let waited = waiting::readable(inputs.iter().filter_map(Self::file), timeout);
         waited.map(|_| ()).map_err(|error| error.to_string())
     }
 

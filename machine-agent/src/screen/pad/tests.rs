@@ -26,7 +26,7 @@ fn a_fob_pays_once_and_not_for_who_comes_later() {
     assert_eq!(pad.prompt(), None);
     pad.follow(5, None);
     pad.tap(6, tap());
-    assert_eq!(price(&mut pad, 6 + PATIENCE_MS, "v3"), None);
+    assert_eq!(price(&mut pad, 6 + TIMEOUT_MS, "v3"), None);
 }
 
 #[test]

@@ -18,7 +18,7 @@ const EXPIRED: &str = "action.expired";
 impl Service {
     pub(super) async fn hand_in(&self, request: SubmitRequest) -> Answer<SubmitReply> {
         let wanted = stage::wanted(request.wait_for)?;
-        let patience = stage::patience(request.timeout_ms)?;
+        let timeout = stage::timeout(request.timeout_ms)?;
         let action = request.action.ok_or_else(|| {
             refusal::invalid(
                 "submit.action",
@@ -42,7 +42,7 @@ impl Service {
             Err(refused) if refused.rule == EXPIRED => (Stage::Final, Some(refused)),
             Err(refused) => return Err(refusal::status(&refused)),
         };
-        let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, patience);
+        let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, timeout);
         match (reached.await?, refused) {
             (Some(reached), _) if reached.stage() >= wanted => Ok(Response::new(reached)),
             (_, Some(refused)) => Err(refusal::status(&refused)),
@@ -52,7 +52,7 @@ impl Service {
                 if reached.stage() >= wanted {
                     Ok(Response::new(reached))
                 } else {
-                    Err(stage::too_late(wanted, &reached, patience))
+                    Err(stage::too_late(wanted, &reached, timeout))
                 }
             }
         }
@@ -61,10 +61,10 @@ impl Service {
     pub(super) async fn how_far(&self, request: GetActionRequest) -> Answer<SubmitReply> {
         let question = Question::try_from(&request).map_err(|refused| refusal::status(&refused))?;
         let wanted = stage::wanted(request.wait_for)?;
-        let patience = stage::patience(request.timeout_ms)?;
+        let timeout = stage::timeout(request.timeout_ms)?;
         let _waiter = self.waiter()?;
         // An action that is not ordered here may still be on its way from another node.
-        let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, patience);
+        let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, timeout);
         match reached.await? {
             None => {
                 let message = "This node does not know such an action.";
@@ -75,7 +75,7 @@ impl Service {
                 )))
             }
             Some(reached) if reached.stage() < wanted => {
-                Err(stage::too_late(wanted, &reached, patience))
+                Err(stage::too_late(wanted, &reached, timeout))
             }
             Some(reached) => Ok(Response::new(reached)),
         }

@@ -9,7 +9,7 @@ use tonic::{Request, Response, Status};
 use super::{Answer, EVERYTHING, Service};
 use crate::refusal;
 
-const PATIENCE: Duration = Duration::from_secs(4);
+const TIMEOUT: Duration = Duration::from_secs(4);
 
 impl Service {
     pub(super) async fn proven(&self, request: Request<GetProofRequest>) -> Answer<RowProof> {
@@ -33,7 +33,7 @@ impl Service {
                 .is_ok()
         };
         // The store says whether it has come.
-        let _ = tokio::time::timeout(PATIENCE, is_final).await;
+        let _ = tokio::time::timeout(TIMEOUT, is_final).await;
         let found = self
             .read(move |snapshot| Ok(snapshot.certificate(height)?))
             .await?;

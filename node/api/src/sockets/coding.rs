@@ -68,7 +68,7 @@ impl Body {
     /// Who reads JSON cannot read a frame's bytes, and is given what they tell, too.
     pub(super) fn frame(&self, frame: &BusFrame) -> Self {
         #[derive(Serialize)]
-        struct Told<'f> {
+        struct Decoded<'f> {
             #[serde(flatten)]
             frame: &'f BusFrame,
             told: BusBody,
@@ -77,7 +77,7 @@ impl Body {
             return self.reply(frame);
         };
         let told = BusBody::decode(frame.body.as_slice()).unwrap_or_default();
-        Self::Json(to_raw_value(&Told { frame, told }).ok())
+        Self::Json(to_raw_value(&Decoded { frame, told }).ok())
     }
 }
 

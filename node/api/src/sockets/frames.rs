@@ -2,7 +2,7 @@
 
 use std::{io, sync::Arc};
 
-use dctrl_http::{Http, HttpError, Place, Stream, serve_streams};
+use dctrl_http::{Endpoint, Http, HttpError, Stream, serve_streams};
 use tokio::io::AsyncWriteExt;
 use tokio_stream::StreamExt;
 use tokio_util::codec::{FramedRead, LengthDelimitedCodec, LengthDelimitedCodecError};
@@ -21,7 +21,7 @@ const BUFFER_BYTES: usize = 1024;
 ///
 /// # Errors
 /// The address, or the files of TLS.
-pub fn serve_frames(place: &Place, service: Arc<Service>) -> Result<Http, HttpError> {
+pub fn serve_frames(endpoint: &Endpoint, service: Arc<Service>) -> Result<Http, HttpError> {
     let (mut stopped, shared) = (service.stopped(), Shared::new(service));
     let talk = move |stream, client| {
         let codec = LengthDelimitedCodec::builder()
@@ -36,8 +36,8 @@ pub fn serve_frames(place: &Place, service: Arc<Service>) -> Result<Http, HttpEr
     };
     // A dropped sender asks for the same.
     let shutdown = async move { drop(stopped.wait_for(|stopped| *stopped).await) };
-    let served = serve_streams(place, talk, shutdown)?;
-    tracing::info!(address = %served.address(), tls = place.tls.is_some(), "frames listen");
+    let served = serve_streams(endpoint, talk, shutdown)?;
+    tracing::info!(address = %served.address(), tls = endpoint.tls.is_some(), "frames listen");
     Ok(served)
 }
 

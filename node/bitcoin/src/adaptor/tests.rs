@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::{
-    Standing,
+    BackendStatus,
     fakes::{Shared, adaptor},
     model::genesis_hash,
 };
@@ -64,7 +64,7 @@ fn a_backend_of_another_network_is_refused_by_its_key() {
         panic!("{refused:?}");
     };
     assert_eq!(key, "chain.backend[0]");
-    assert!(matches!(board.standings()[0].1, Standing::Bad(_)));
+    assert!(matches!(board.standings()[0].1, BackendStatus::Bad(_)));
     assert!(matches!(
         height(&adaptor),
         Err(ChainError::WrongChain { .. })

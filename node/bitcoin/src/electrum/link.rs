@@ -23,7 +23,7 @@ use super::{
 };
 
 /// Whoever asks waits so long for what is not known yet; then the server warms up.
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 /// A server that refuses to do more for us, or hardly answers, is left alone for this.
 const REST: Duration = Duration::from_secs(60);
 /// A server that slows down is asked for more of the histories after this.
@@ -35,12 +35,12 @@ const SILENCE_MAX: Duration = Duration::from_secs(10);
 #[derive(Debug)]
 pub(crate) struct Link {
     config: ElectrumConfig,
-    desk: Mutex<Desk>,
+    connection: Mutex<Connection>,
     pub(super) news: News,
 }
 
 #[derive(Debug, Default)]
-struct Desk {
+struct Connection {
     session: Option<Session>,
     rests_until: Option<Instant>,
     books: Books,
@@ -81,7 +81,7 @@ impl Link {
     pub(crate) fn new(config: &ElectrumConfig) -> Self {
         Self {
             config: config.clone(),
-            desk: Mutex::default(),
+            connection: Mutex::default(),
             news: News::default(),
         }
     }
@@ -96,7 +96,7 @@ impl Link {
         &self,
         work: impl FnOnce(&mut Books, &mut Session) -> Result<T, ChainError>,
     ) -> Result<T, ChainError> {
-        self.work_at(&mut self.desk(), work)
+        self.work_at(&mut self.connection(), work)
     }
 
     /// The same once all histories are known.
@@ -105,7 +105,7 @@ impl Link {
         work: impl FnOnce(&mut Books, &mut Session) -> Result<T, ChainError>,
     ) -> Result<T, ChainError> {
         self.work(|books, session| {
-            let until = Instant::now() + PATIENCE;
+            let until = Instant::now() + TIMEOUT;
             self.read_histories(books, session, until)?;
             work(books, session)
         })
@@ -113,12 +113,12 @@ impl Link {
 
     /// Hears what the server says, and goes on asking for what is not known.
     pub(super) fn tend(&self) -> Result<Tended, ChainError> {
-        let mut desk = match self.desk.try_lock() {
-            Ok(desk) => desk,
+        let mut connection = match self.connection.try_lock() {
+            Ok(connection) => connection,
             Err(TryLockError::WouldBlock) => return Ok(Tended::Busy),
-            Err(TryLockError::Poisoned(desk)) => desk.into_inner(),
+            Err(TryLockError::Poisoned(connection)) => connection.into_inner(),
         };
-        self.work_at(&mut desk, |books, session| {
+        self.work_at(&mut connection, |books, session| {
             let read = self.read_histories(books, session, Instant::now());
             match read {
                 Ok(()) => Ok(Tended::Done),
@@ -131,40 +131,43 @@ impl Link {
 
     fn work_at<T>(
         &self,
-        desk: &mut Desk,
+        connection: &mut Connection,
         work: impl FnOnce(&mut Books, &mut Session) -> Result<T, ChainError>,
     ) -> Result<T, ChainError> {
-        let mut session = match desk.session.take() {
+        let mut session = match connection.session.take() {
             Some(session) if session.is_alive() => session,
-            _ => self.open(desk)?,
+            _ => self.open(connection)?,
         };
-        let books = &mut desk.books;
+        let books = &mut connection.books;
         let done = self
             .hear(books, &mut session)
             .and_then(|()| work(books, &mut session));
         if session.is_limited() {
-            desk.rests_until = Some(Instant::now() + REST);
+            connection.rests_until = Some(Instant::now() + REST);
         }
         let lies = matches!(done, Err(ChainError::Unproven { .. }));
         if session.is_alive() && !session.is_limited() && !lies {
-            desk.session = Some(session);
+            connection.session = Some(session);
         } else {
             self.news.connected(None);
         }
         done
     }
 
-    fn open(&self, desk: &mut Desk) -> Result<Session, ChainError> {
+    fn open(&self, connection: &mut Connection) -> Result<Session, ChainError> {
         self.news.connected(None);
-        if desk.rests_until.is_some_and(|until| Instant::now() < until) {
+        if connection
+            .rests_until
+            .is_some_and(|until| Instant::now() < until)
+        {
             let why = "it has limited what one client may ask, and is left alone for a while";
             return Err(ChainError::Unreachable(why.to_owned()));
         }
         let mut session = Session::open(&self.config)?;
         // Who still indexes tells its newest block, and answers nothing else.
         session.call("server.ping", json!([]))?;
-        desk.books.headers.forget();
-        desk.books.histories.forget_subscriptions();
+        connection.books.headers.forget();
+        connection.books.histories.forget_subscriptions();
         self.news.connected(Some(session.stream()?));
         Ok(session)
     }
@@ -222,7 +225,9 @@ impl Link {
         Ok(())
     }
 
-    fn desk(&self) -> MutexGuard<'_, Desk> {
-        self.desk.lock().unwrap_or_else(PoisonError::into_inner)
+    fn connection(&self) -> MutexGuard<'_, Connection> {
+        self.connection
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 }

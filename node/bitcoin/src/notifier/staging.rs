@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use dctrl_client::subscriber::{
     Common,
-    outbox::{Desk, Ended, Outbox},
+    outbox::{Ended, Outbox, Submitter},
 };
 use dctrl_proto::v1::BusBody;
 
@@ -18,8 +18,8 @@ use super::super::{
 /// Blocks that a restart looks through again, because a quote may reach this
 /// node only after the block that pays it.
 const SETTLED_DEPTH: usize = 6;
-/// Turns without a door after which it is said.
-const DOOR_FAILURES: u32 = 3;
+/// Turns without an RPC socket after which it is said.
+const RPC_FAILURES: u32 = 3;
 
 pub(super) struct Staging {
     common: Common,
@@ -95,9 +95,9 @@ impl Staging {
         }
     }
 
-    pub(super) fn work(&mut self, desk: &dyn Desk) {
+    pub(super) fn work(&mut self, submitter: &dyn Submitter) {
         let now_ms = (self.common.clock)();
-        for (subject, ended) in self.outbox.work(now_ms, desk) {
+        for (subject, ended) in self.outbox.work(now_ms, submitter) {
             match ended {
                 Ended::Applied => {}
                 Ended::Refused(refusal) => {
@@ -118,7 +118,7 @@ impl Staging {
     }
 
     pub(super) fn unreachable(&self) -> bool {
-        self.outbox.failures() >= DOOR_FAILURES
+        self.outbox.failures() >= RPC_FAILURES
     }
 
     /// A block up to which everything has been said and applied, once for each.

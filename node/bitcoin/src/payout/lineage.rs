@@ -14,14 +14,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::v1::{Payout, PayoutOrigin};
 
-use super::view::Place;
+use super::view::OutputId;
 use super::walk::REORGANISED_MAX;
 use crate::{ChainSource, Hash};
 
 /// What each transaction that made an input spends, as far as it is known.
 #[derive(Debug, Default)]
 pub(super) struct Lineage {
-    spends: BTreeMap<Hash, BTreeSet<Place>>,
+    spends: BTreeMap<Hash, BTreeSet<OutputId>>,
 }
 
 impl Lineage {
@@ -37,7 +37,7 @@ impl Lineage {
                 continue;
             }
             if !origin.spends.is_empty() {
-                let spends = origin.spends.iter().filter_map(super::place::of);
+                let spends = origin.spends.iter().filter_map(super::locate::of);
                 self.spends.insert(txid, spends.collect());
             } else if may_vanish(payout, origin) {
                 self.read_block(payout, origin, source);
@@ -75,7 +75,7 @@ impl Lineage {
     }
 
     /// Everything that the known transactions spend.
-    pub(super) fn coins(&self) -> impl Iterator<Item = Place> {
+    pub(super) fn coins(&self) -> impl Iterator<Item = OutputId> {
         self.spends.values().flatten().copied()
     }
 
@@ -83,11 +83,11 @@ impl Lineage {
     /// it spends what their own one spends.
     pub(super) fn gone(
         &self,
-        inputs: &BTreeSet<Place>,
+        inputs: &BTreeSet<OutputId>,
         txid: Hash,
-        spends: &[Place],
-    ) -> BTreeSet<Place> {
-        let takes = |(origin, of): &(&Hash, &BTreeSet<Place>)| {
+        spends: &[OutputId],
+    ) -> BTreeSet<OutputId> {
+        let takes = |(origin, of): &(&Hash, &BTreeSet<OutputId>)| {
             **origin != txid && spends.iter().any(|place| of.contains(place))
         };
         let rivals = self.spends.iter().filter(takes);

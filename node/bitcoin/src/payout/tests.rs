@@ -34,8 +34,8 @@ fn broadcaster(backend: &Shared) -> Broadcaster {
     let config = PayoutConfig::new(unused, genesis_hash());
     let common = common(Arc::new(|| NOW_MS));
     let (adaptor, _) = adaptor(std::slice::from_ref(backend));
-    let door = common.door();
-    let mut made = Broadcaster::new(common, config, adaptor, door, Health::default());
+    let rpc = common.rpc();
+    let mut made = Broadcaster::new(common, config, adaptor, rpc, Health::default());
     for (id, transaction) in [("p1", 1), ("p2", 2), ("p3", 3)] {
         made.payouts.told(ready(id, transaction));
     }

@@ -15,13 +15,13 @@ use dctrl_proto::v1::{
 
 use super::{
     lineage::Lineage,
-    place::{outpoints, place},
+    locate::{outpoints, place},
     walk::Walk,
 };
 use crate::{ChainError, ChainSource, Hash, Tip};
 
 /// An output: its transaction, and its position there.
-pub(super) type Place = (Hash, u32);
+pub(super) type OutputId = (Hash, u32);
 
 /// Payouts watched at most; the ledger has fewer open.
 const PAYOUTS_MAX: usize = 256;
@@ -97,7 +97,7 @@ impl Payouts {
         let vote = payout.votes.iter().find(|vote| Some(vote.node) == own);
         let said = vote.and_then(|vote| vote.spend.clone());
         if let Some(known) = self.open.get_mut(&payout.id) {
-            let before: BTreeSet<Place> = inputs(&known.payout).collect();
+            let before: BTreeSet<OutputId> = inputs(&known.payout).collect();
             if inputs(&payout).any(|input| !before.contains(&input)) {
                 // A later transaction may spend more coins.
                 self.walk.back_to(payout.chain_height);
@@ -138,7 +138,7 @@ impl Payouts {
     /// The backend gives no answer; then nothing has changed here.
     pub fn look(&mut self, adaptor: &dyn ChainSource) -> Result<(), ChainError> {
         let tip = adaptor.tip()?;
-        let mut wanted: BTreeSet<Place> = BTreeSet::new();
+        let mut wanted: BTreeSet<OutputId> = BTreeSet::new();
         for watched in self.open.values_mut() {
             if let Some(settled) = in_its_block(&watched.payout, tip, adaptor)? {
                 watched.seen = Some(settled);
@@ -301,7 +301,7 @@ fn is_buried(watched: &Watched, tip_height: u32) -> bool {
         })
 }
 
-pub(super) fn inputs(payout: &Payout) -> impl Iterator<Item = Place> {
+pub(super) fn inputs(payout: &Payout) -> impl Iterator<Item = OutputId> {
     payout.versions.iter().flat_map(outpoints)
 }
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::view::Place;
+use super::view::OutputId;
 use crate::{Block, ChainError, ChainSource, Hash, Tip};
 
 /// Blocks that are kept; a payout that is open for longer is looked for in the
@@ -19,7 +19,7 @@ pub(super) const REORGANISED_MAX: u32 = 100;
 pub(super) struct Found {
     pub(super) tip: Tip,
     pub(super) txid: Hash,
-    pub(super) inputs: Vec<Place>,
+    pub(super) inputs: Vec<OutputId>,
 }
 
 /// The blocks that have been looked through, ascending without gaps.
@@ -52,7 +52,7 @@ impl Walk {
     pub(super) fn on(
         &mut self,
         adaptor: &dyn ChainSource,
-        wanted: &BTreeSet<Place>,
+        wanted: &BTreeSet<OutputId>,
     ) -> Result<(), ChainError> {
         let tip = adaptor.tip()?;
         while let Some((last, _)) = self.blocks.last() {
@@ -86,7 +86,7 @@ impl Walk {
     }
 }
 
-fn found(block: &Block, wanted: &BTreeSet<Place>) -> Vec<Found> {
+fn found(block: &Block, wanted: &BTreeSet<OutputId>) -> Vec<Found> {
     let tip = Tip {
         height: block.height,
         hash: block.hash,

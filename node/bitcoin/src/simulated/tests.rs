@@ -10,7 +10,7 @@ use tokio::net::{TcpListener, TcpStream};
 use super::{super::server, *};
 
 /// Longest wait for something that must happen.
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 /// So short that the test is.
 const SHORT: Duration = Duration::from_millis(300);
 
@@ -85,8 +85,8 @@ async fn carry(
 #[test]
 fn a_half_open_connection_is_given_up_for_a_new_one() {
     let path = Path::start();
-    let client = Simulated::with_times(&path.url, SHORT, PATIENCE).unwrap();
-    let deadline = Instant::now() + PATIENCE;
+    let client = Simulated::with_times(&path.url, SHORT, TIMEOUT).unwrap();
+    let deadline = Instant::now() + TIMEOUT;
     // On a busy machine a sound connection may take longer than it is given, too.
     let answers = || {
         while client.tip().is_err() {
@@ -104,12 +104,12 @@ fn a_half_open_connection_is_given_up_for_a_new_one() {
 #[test]
 fn a_stream_of_notices_that_is_half_open_is_opened_anew() {
     let path = Path::start();
-    let client = Simulated::with_times(&path.url, PATIENCE, SHORT).unwrap();
+    let client = Simulated::with_times(&path.url, TIMEOUT, SHORT).unwrap();
     let Ok(Hints::Simulated(mut hints)) = client::Client::hints(&client, &zmq::Context::new())
     else {
         panic!("no hints");
     };
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     for _ in 0..2 {
         while !matches!(hints.next(SHORT), Some(Hint::Gap { .. })) {
             assert!(Instant::now() < deadline, "no stream was opened");
@@ -137,7 +137,7 @@ fn spends_nothing(inputs: u32) -> Vec<u8> {
 #[test]
 fn a_transaction_of_the_most_coins_is_judged_like_a_small_one() {
     let path = Path::start();
-    let client = Simulated::with_times(&path.url, PATIENCE, PATIENCE).unwrap();
+    let client = Simulated::with_times(&path.url, TIMEOUT, TIMEOUT).unwrap();
     for inputs in [1, 100] {
         let raw = spends_nothing(inputs);
         let sent = client::Client::broadcast(&client, &raw).unwrap();

@@ -2,29 +2,29 @@
 
 use dctrl_proto::v1::{Outpoint, PaymentDoubts, PaymentObserve, PaymentView};
 
-use super::{Hash, Key, Known, Place, Tip};
+use super::{Hash, Key, Known, Location, Tip};
 
 pub(super) fn key(outpoint: &Outpoint) -> Option<Key> {
     Some((Hash::from_slice(&outpoint.txid)?, outpoint.vout))
 }
 
-pub(super) fn place(view: PaymentView, height: u32, hash: &[u8]) -> Option<Place> {
+pub(super) fn place(view: PaymentView, height: u32, hash: &[u8]) -> Option<Location> {
     match view {
-        PaymentView::InMempool => Some(Place::Mempool),
-        PaymentView::InBlock => Some(Place::Block(Tip {
+        PaymentView::InMempool => Some(Location::Mempool),
+        PaymentView::InBlock => Some(Location::Block(Tip {
             height,
             hash: Hash::from_slice(hash)?,
         })),
-        PaymentView::Absent => Some(Place::Absent),
+        PaymentView::Absent => Some(Location::Absent),
         PaymentView::Unspecified => None,
     }
 }
 
 pub(super) fn observation(key: Key, known: &Known) -> PaymentObserve {
     let (view, block) = match known.place {
-        Place::Mempool => (PaymentView::InMempool, None),
-        Place::Block(tip) => (PaymentView::InBlock, Some(tip)),
-        Place::Absent | Place::Unchecked => (PaymentView::Absent, None),
+        Location::Mempool => (PaymentView::InMempool, None),
+        Location::Block(tip) => (PaymentView::InBlock, Some(tip)),
+        Location::Absent | Location::Unchecked => (PaymentView::Absent, None),
     };
     PaymentObserve {
         outpoint: Some(Outpoint {

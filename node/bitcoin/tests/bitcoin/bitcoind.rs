@@ -20,7 +20,7 @@ use dctrl_bitcoin::{
 use dctrl_proto::v1::PaymentDoubts;
 
 /// How long bitcoind may take for anything, on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 const REGTEST: &str = "0f9188f13cb7b2c71f2a335e3a4fc328bf5beb436012afca590b1a11466e2206";
 
 struct Bitcoind {
@@ -145,7 +145,7 @@ impl Drop for Bitcoind {
 }
 
 fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         if let Some(found) = look() {
             return found;
@@ -177,7 +177,7 @@ fn a_real_bitcoind_tells_blocks_payments_replacements_and_reorganisations() {
     assert_eq!(adaptor.check_genesis(hash(REGTEST)), Ok(()));
 
     let mut hints = adaptor.hints(&zmq::Context::new()).unwrap().remove(0);
-    assert!(matches!(hints.next(PATIENCE), Some(Hint::Gap { .. })));
+    assert!(matches!(hints.next(TIMEOUT), Some(Hint::Gap { .. })));
     // A subscription takes a moment, so blocks are mined until one is told.
     until("a block is told", || {
         bitcoind.mine(1);

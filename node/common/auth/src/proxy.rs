@@ -127,7 +127,7 @@ impl Receiver {
         now: SystemTime,
         whose: impl FnOnce(&str) -> Result<CallerReply, Refusal>,
     ) -> Result<CallerReply, Refusal> {
-        let holder = token::holder_for(&self.audience, &shown.token, &self.cluster, now)?;
+        let holder = token::owner_for(&self.audience, &shown.token, &self.cluster, now)?;
         let forged = || {
             refusal(
                 "message.signature",

@@ -1,4 +1,4 @@
-//! Personal data under a key of its own, and that key wrapped for keepers: `person.proto`.
+//! Personal data under a key of its own, and that key wrapped for data custodians: `person.proto`.
 
 use dctrl_proto::v1::{
     DataKeeper, PersonalDetails, Refusal, RefusalCode, SealedDetails, WrappedKey,
@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 
 use crate::{curve_public_of, random};
 
-/// A data key, or the secret key of a keeper.
+/// A data key, or the secret key of a data custodian.
 pub type Key = Zeroizing<[u8; 32]>;
 
 /// What is sealed for one member opens in no other's record.
@@ -22,10 +22,10 @@ fn cipher(key: &Key, member_id: &str) -> (LessSafeKey, Aad<String>) {
     )
 }
 
-/// Seals a member's details under a fresh key, which only these keepers can unwrap.
+/// Seals a member's details under a fresh key, which only these data custodians can unwrap.
 ///
 /// # Errors
-/// What is wrong with the details, or that there is no keeper.
+/// What is wrong with the details, or that there is no data custodian.
 pub fn seal(
     member_id: &str,
     details: PersonalDetails,
@@ -36,7 +36,7 @@ pub fn seal(
     let (key, nonce) = (Key::new(random()), random::<NONCE_LEN>());
     let wraps: Vec<_> = keepers
         .iter()
-        .filter_map(|keeper| wrap(&key, keeper))
+        .filter_map(|custodian| wrap(&key, custodian))
         .collect();
     if wraps.is_empty() {
         let message = "No keeper has an unsealed vault yet, so personal data cannot be kept.";
@@ -70,20 +70,25 @@ pub fn open(member_id: &str, sealed: &[u8], key: &Key) -> Option<PersonalDetails
         .map(PersonalDetails::tidied)
 }
 
-/// Nothing for a keeper whose key is none.
+/// Nothing for a data custodian whose key is none.
 #[must_use]
-pub fn wrap(key: &Key, keeper: &DataKeeper) -> Option<WrappedKey> {
+pub fn wrap(key: &Key, custodian: &DataKeeper) -> Option<WrappedKey> {
     let mut wrapped = vec![0; 80];
-    crypto_box_seal(&mut wrapped, &**key, keeper.key.as_slice().try_into().ok()?).ok()?;
+    crypto_box_seal(
+        &mut wrapped,
+        &**key,
+        custodian.key.as_slice().try_into().ok()?,
+    )
+    .ok()?;
     Some(WrappedKey {
-        node: keeper.node.clone(),
-        key: keeper.key.clone(),
+        node: custodian.node.clone(),
+        key: custodian.key.clone(),
         wrapped,
         generation: 0,
     })
 }
 
-/// The data key, for the keeper with this secret key.
+/// The data key, for the data custodian with this secret key.
 #[must_use]
 pub fn unwrap(wrap: &WrappedKey, secret: &Key) -> Option<Key> {
     let mut key = Key::default();

@@ -122,7 +122,7 @@ fn signed(identity: &Identity, payload: &str, footer: &str, implicit: &str) -> S
 
 /// Who made a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Holder {
+pub struct TokenOwner {
     /// The public key.
     pub key: [u8; 32],
     /// The token counts until then.
@@ -135,20 +135,20 @@ pub struct Holder {
 ///
 /// # Errors
 /// UNAUTH, with a rule that says what is wrong with it.
-pub fn holder(token: &str, cluster: &[u8; 32], now: SystemTime) -> Result<Holder, Refusal> {
-    holder_for("", token, cluster, now)
+pub fn holder(token: &str, cluster: &[u8; 32], now: SystemTime) -> Result<TokenOwner, Refusal> {
+    owner_for("", token, cluster, now)
 }
 
 /// [`holder`] of a token for the service with this name.
 ///
 /// # Errors
 /// As [`holder`].
-pub fn holder_for(
+pub fn owner_for(
     audience: &str,
     token: &str,
     cluster: &[u8; 32],
     now: SystemTime,
-) -> Result<Holder, Refusal> {
+) -> Result<TokenOwner, Refusal> {
     let token = parsed(token)?;
     // Whom it claims to be from says with which key it is to be verified.
     let claims: Claims = serde_json::from_slice(token.untrusted_payload()).map_err(|error| {
@@ -184,7 +184,7 @@ pub fn holder_for(
         let message = "A token's `jti` and `sid` are up to 32 characters of a-z, 0-9 and '-'.";
         return Err(refusal("token.form", message));
     }
-    Ok(Holder {
+    Ok(TokenOwner {
         key,
         until: in_time(&claims, now)? + SKEW_MAX,
         terms: Terms {

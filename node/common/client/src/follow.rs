@@ -1,8 +1,8 @@
 //! Follow the federation's bus: subscribe, verify, replay, submit.
 //!
-//! The client side of a node's bus and door, for effects and machine agents.
+//! The client side of a node's bus and RPC socket, for effects and machine agents.
 //! [`Follower`] hands out each certified frame once, in order per topic;
-//! [`Door`] hands in signed actions. Both speak CurveZMQ with pinned server
+//! [`RpcClient`] hands in signed actions. Both speak CurveZMQ with pinned server
 //! keys and move to the next node when one does not answer.
 //!
 //! Invariants
@@ -15,7 +15,7 @@
 //! - Nothing is waited for that nobody has: where a quorum of those that are
 //!   followed has forgotten what comes next, [`Follower::forgotten`] says so and
 //!   from where on there is something. Whoever follows decides what to do:
-//!   [`Follower::skip_to`], after reading facts ([`Door::facts`]) or without.
+//!   [`Follower::skip_to`], after reading facts ([`RpcClient::facts`]) or without.
 //! - An event of any length is delivered. One that is too long for the bus is
 //!   replayed in several message parts, and verified like any other.
 //! - Every buffer is bounded. What finds no room is dropped and counted, and
@@ -27,13 +27,13 @@
 mod bell;
 mod counters;
 mod crash;
-mod door;
 mod federation;
 mod follower;
-mod places;
+mod node_endpoints;
 mod position;
 mod replay;
 mod rosters;
+mod rpc;
 pub mod sequence;
 mod socket;
 #[cfg(any(test, feature = "testing"))]
@@ -45,10 +45,10 @@ pub mod verify;
 pub use bell::{Bell, Waker};
 pub use counters::Counters;
 pub use crash::CRASH_POINTS;
-pub use door::{Door, DoorError};
 pub use federation::{Federation, FederationError, NodeEndpoint};
 pub use follower::{FollowError, Follower, FollowerConfig};
-pub use places::Places;
+pub use node_endpoints::NodeEndpoints;
 pub use position::{Position, Verified};
 pub use replay::Forgotten;
 pub use rosters::{Rosters, RostersError, StepError};
+pub use rpc::{RpcClient, RpcError};

@@ -15,22 +15,22 @@ use tokio::{
     net::{TcpListener, TcpSocket, TcpStream},
 };
 
-use crate::{Room, Ticket, client::household, limits};
+use crate::{Capacity, Ticket, client::household, limits};
 
 /// Connections of all listeners together.
-static FILES: LazyLock<(usize, Room)> = LazyLock::new(|| {
+static FILES: LazyLock<(usize, Capacity)> = LazyLock::new(|| {
     let (soft, hard) = getrlimit(Resource::RLIMIT_NOFILE).unwrap_or((1024, 1024));
     let wanted = hard.min(limits::FILES_WANTED).max(soft);
     let limit = setrlimit(Resource::RLIMIT_NOFILE, wanted, hard).map_or(soft, |()| wanted);
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
     let spare = limit - (limit / 2).min(limits::FILES_KEPT);
-    (spare, Room::new(spare, spare))
+    (spare, Capacity::new(spare, spare))
 });
 
 /// A listener.
 pub struct Entrance {
     listener: TcpListener,
-    room: Room,
+    capacity: Capacity,
 }
 
 /// A connection; its room is free again when this is dropped.
@@ -59,7 +59,7 @@ impl Entrance {
         let all_max = limits::CONNECTIONS_MAX.min(FILES.0 / 3 * 2);
         Ok(Self {
             listener: socket.listen(limits::BACKLOG)?,
-            room: Room::new(all_max, each_max),
+            capacity: Capacity::new(all_max, each_max),
         })
     }
 
@@ -78,7 +78,8 @@ impl Entrance {
                 Ok((stream, peer)) => {
                     // A proxy on this computer stands for many.
                     let address = Some(household(peer.ip())).filter(|_| !peer.ip().is_loopback());
-                    if let (Some(own), Some(file)) = (self.room.enter(address), FILES.1.enter(None))
+                    if let (Some(own), Some(file)) =
+                        (self.capacity.enter(address), FILES.1.enter(None))
                     {
                         let _ = stream.set_nodelay(true);
                         return Admitted {

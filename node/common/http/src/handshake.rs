@@ -31,12 +31,12 @@ static APART: LazyLock<Option<Handle>> = LazyLock::new(|| {
 pub(crate) async fn accept(
     tls: &TlsAcceptor,
     stream: Admitted,
-    patience: Duration,
+    timeout: Duration,
 ) -> io::Result<Box<TlsStream<Admitted>>> {
     let tls = tls.clone();
     let shake = async move {
         Ok(Box::new(
-            tokio::time::timeout(patience, tls.accept(stream)).await??,
+            tokio::time::timeout(timeout, tls.accept(stream)).await??,
         ))
     };
     APART

@@ -2,7 +2,7 @@
 //!
 //! Whoever brings routes gets a server that no single client can hold up: a time for
 //! each part of a request ([`limits`]), as much for one address as for another
-//! ([`rate`], [`room`]), and TLS wherever somebody could listen ([`tls`]). What is
+//! ([`rate`], [`capacity`]), and TLS wherever somebody could listen ([`tls`]). What is
 //! refused is a problem after RFC 9457 ([`problem`]); pages hear of changes by [`live`].
 //! Other protocols get the same by [`serve_streams`], by [`mutual`] TLS, or an [`Entrance`] alone.
 //!
@@ -11,6 +11,7 @@
 //!
 //! Deliberately absent: routes.
 
+mod capacity;
 mod client;
 mod entrance;
 mod handshake;
@@ -21,7 +22,6 @@ pub mod outgoing;
 pub mod pinned;
 pub mod problem;
 mod rate;
-mod room;
 mod streams;
 mod tls;
 
@@ -36,16 +36,16 @@ use tokio::{sync::watch, task::JoinHandle, time::timeout};
 use tokio_rustls::{TlsAcceptor, rustls};
 use tower_service::Service as _;
 
+pub use capacity::{Capacity, Ticket};
 pub use client::{Client, is_from_here};
 pub use entrance::{Admitted, Entrance};
-use limits::Patience;
+use limits::Timeouts;
 pub use rate::Rates;
-pub use room::{Room, Ticket};
 pub use streams::{Stream, serve_streams};
 
 /// Where a server listens, and as whom.
 #[derive(Clone, Debug)]
-pub struct Place {
+pub struct Endpoint {
     /// Port 0 takes any free one.
     pub listen: SocketAddr,
     /// PEM files of the certificate chain and its key; needed where `listen` is not a
@@ -53,7 +53,7 @@ pub struct Place {
     pub tls: Option<(PathBuf, PathBuf)>,
 }
 
-impl Place {
+impl Endpoint {
     fn open(
         &self,
         protocols: &[&[u8]],
@@ -133,27 +133,27 @@ impl Http {
 /// # Errors
 /// [`HttpError`], for everything that can be wrong before the first request.
 pub async fn serve(
-    place: Place,
+    endpoint: Endpoint,
     routes: Router,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Http, HttpError> {
-    serve_with(place, routes, limits::PATIENCE, shutdown).await
+    serve_with(endpoint, routes, limits::TIMEOUTS, shutdown).await
 }
 
 async fn serve_with(
-    place: Place,
+    endpoint: Endpoint,
     routes: Router,
-    patience: Patience,
+    timeouts: Timeouts,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Http, HttpError> {
-    let (entrance, address, tls) = place.open(&[b"http/1.1"])?;
+    let (entrance, address, tls) = endpoint.open(&[b"http/1.1"])?;
     tracing::info!(%address, tls = tls.is_some(), "pages listen");
     let door = Arc::new(Door {
         routes,
         tls,
-        patience,
+        timeouts,
         rates: Rates::default(),
-        waiting: Room::new(limits::REQUESTS_MAX, limits::REQUESTS_EACH_MAX),
+        waiting: Capacity::new(limits::REQUESTS_MAX, limits::REQUESTS_EACH_MAX),
     });
     let task = tokio::spawn(accept(entrance, door, shutdown));
     Ok(Http { address, task })
@@ -163,9 +163,9 @@ async fn serve_with(
 struct Door {
     routes: Router,
     tls: Option<TlsAcceptor>,
-    patience: Patience,
+    timeouts: Timeouts,
     rates: Rates,
-    waiting: Room,
+    waiting: Capacity,
 }
 
 async fn accept(
@@ -200,7 +200,7 @@ impl Door {
         let peer = stream.peer;
         match self.tls.clone() {
             None => self.talk(Box::new(stream), peer, open).await,
-            Some(tls) => match handshake::accept(&tls, stream, self.patience.head).await {
+            Some(tls) => match handshake::accept(&tls, stream, self.timeouts.head).await {
                 Ok(stream) => self.talk(stream, peer, open).await,
                 Err(error) => tracing::debug!(%error, "a client does not agree on TLS in time"),
             },
@@ -208,7 +208,7 @@ impl Door {
     }
 
     async fn talk(self: Arc<Self>, stream: Box<dyn Stream>, peer: SocketAddr, mut open: Watcher) {
-        let head = self.patience.head;
+        let head = self.timeouts.head;
         let awaited = Awaited {
             _watcher: open.clone(),
         };
@@ -245,7 +245,7 @@ impl Door {
         }
         request.extensions_mut().insert(client);
         let mut routes = self.routes.clone();
-        match timeout(self.patience.answer, routes.call(request)).await {
+        match timeout(self.timeouts.answer, routes.call(request)).await {
             Ok(Ok(response)) => response,
             Ok(Err(never)) => match never {},
             Err(_) => {

@@ -24,7 +24,7 @@ pub(crate) const REQUESTS_EACH_MAX: usize = 50;
 
 /// How long a client may take.
 #[derive(Clone, Copy)]
-pub(crate) struct Patience {
+pub(crate) struct Timeouts {
     /// For the head of a request, and before it for TLS.
     pub(crate) head: Duration,
     /// From then on until there is an answer.
@@ -32,7 +32,7 @@ pub(crate) struct Patience {
 }
 
 /// The longest wait that the API offers is two minutes.
-pub(crate) const PATIENCE: Patience = Patience {
+pub(crate) const TIMEOUTS: Timeouts = Timeouts {
     head: Duration::from_secs(10),
     answer: Duration::from_secs(150),
 };

@@ -46,7 +46,7 @@ pub struct Mutual {
 
 /// Takes whoever signs the handshake with the key that they show.
 #[derive(Debug)]
-struct Holder;
+struct AnyKeyVerifier;
 
 type Verdict<T> = Result<T, rustls::Error>;
 
@@ -95,7 +95,7 @@ macro_rules! holder {
     };
 }
 
-impl ServerCertVerifier for Holder {
+impl ServerCertVerifier for AnyKeyVerifier {
     fn verify_server_cert(
         &self,
         _: &CertificateDer<'_>,
@@ -110,7 +110,7 @@ impl ServerCertVerifier for Holder {
     holder!();
 }
 
-impl ClientCertVerifier for Holder {
+impl ClientCertVerifier for AnyKeyVerifier {
     fn root_hint_subjects(&self) -> &[DistinguishedName] {
         &[]
     }
@@ -151,7 +151,7 @@ impl Mutual {
             .with_protocol_versions(&[&TLS13]);
         let mut server = server
             .map_err(HttpError::Tls)?
-            .with_client_cert_verifier(Arc::new(Holder))
+            .with_client_cert_verifier(Arc::new(AnyKeyVerifier))
             .with_cert_resolver(Arc::new(AlwaysResolvesServerRawPublicKeys::new(
                 Arc::clone(&key),
             )));
@@ -161,7 +161,7 @@ impl Mutual {
         let mut client = client
             .map_err(HttpError::Tls)?
             .dangerous()
-            .with_custom_certificate_verifier(Arc::new(Holder))
+            .with_custom_certificate_verifier(Arc::new(AnyKeyVerifier))
             .with_client_cert_resolver(Arc::new(AlwaysResolvesClientRawPublicKeys::new(key)));
         client.resumption = Resumption::disabled();
         Ok(Self {
@@ -214,7 +214,7 @@ impl Mutual {
                 if rates.allow(Client::of(stream.peer.ip(), &axum::http::HeaderMap::new())) {
                     let (tls, talk) = (tls.clone(), Arc::clone(&talk));
                     open.spawn(async move {
-                        let stream = handshake::accept(&tls, stream, limits::PATIENCE.head).await?;
+                        let stream = handshake::accept(&tls, stream, limits::TIMEOUTS.head).await?;
                         let key = key_of(stream.get_ref().1)?;
                         talk((stream, key)).await;
                         io::Result::Ok(())

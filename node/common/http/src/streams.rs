@@ -13,7 +13,7 @@ use tokio::{
 };
 use tokio_rustls::TlsAcceptor;
 
-use crate::{Admitted, Client, Http, HttpError, Place, Rates, handshake, limits};
+use crate::{Admitted, Client, Endpoint, Http, HttpError, Rates, handshake, limits};
 
 /// A connection, with TLS or without.
 pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
@@ -24,11 +24,11 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> Stream for S {}
 /// # Errors
 /// [`HttpError`], for everything that can be wrong before the first connection.
 pub fn serve_streams<F: Future<Output = ()> + Send + 'static>(
-    place: &Place,
+    endpoint: &Endpoint,
     talk: impl Fn(Box<dyn Stream>, Client) -> F + Send + Sync + 'static,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) -> Result<Http, HttpError> {
-    let (entrance, address, tls) = place.open(&[])?;
+    let (entrance, address, tls) = endpoint.open(&[])?;
     let (talk, rates, failed) = (
         Arc::new(talk),
         Rates::default(),
@@ -70,7 +70,7 @@ async fn secured(
         return Some(Box::new(stream));
     };
     let peer = stream.peer;
-    match handshake::accept(&tls, stream, limits::PATIENCE.head).await {
+    match handshake::accept(&tls, stream, limits::TIMEOUTS.head).await {
         Ok(stream) => Some(stream),
         Err(error) => {
             // Ever more rarely, so that strangers cannot fill the log.

@@ -9,8 +9,8 @@ use tokio::{
 
 use super::*;
 
-fn place() -> Place {
-    Place {
+fn endpoint() -> Endpoint {
+    Endpoint {
         listen: SocketAddr::from(([127, 0, 0, 1], 0)),
         tls: None,
     }
@@ -21,11 +21,11 @@ async fn server(routes: Router) -> (Http, oneshot::Sender<()>) {
     let stopped = async {
         let _ = stopped.await;
     };
-    let patience = Patience {
+    let timeouts = Timeouts {
         head: Duration::from_millis(200),
         answer: Duration::from_millis(200),
     };
-    let http = serve_with(place(), routes, patience, stopped).await;
+    let http = serve_with(endpoint(), routes, timeouts, stopped).await;
     (http.unwrap(), stop)
 }
 
@@ -69,9 +69,9 @@ async fn whoever_never_ends_a_body_is_told_so() {
 
 #[tokio::test]
 async fn nothing_is_served_in_clear_to_the_network() {
-    let outside = Place {
+    let outside = Endpoint {
         listen: SocketAddr::from(([0, 0, 0, 0], 0)),
-        ..place()
+        ..endpoint()
     };
     let refused = serve(outside, Router::new(), async {}).await;
     assert!(matches!(refused, Err(HttpError::PlainOutside(_))));
@@ -79,9 +79,9 @@ async fn nothing_is_served_in_clear_to_the_network() {
     let files = ["certificate.pem", "key.pem"].map(|name| folder.path().join(name));
     std::fs::write(&files[0], "no certificate").unwrap();
     let [certificate, key] = files;
-    let unfit = Place {
+    let unfit = Endpoint {
         tls: Some((certificate.clone(), key)),
-        ..place()
+        ..endpoint()
     };
     match serve(unfit, Router::new(), async {}).await {
         Err(HttpError::TlsFile { path, .. }) => assert_eq!(path, certificate),
@@ -97,9 +97,9 @@ async fn a_phone_that_knows_the_certificate_talks_in_secret() {
     std::fs::write(&files[0], made.cert.pem()).unwrap();
     std::fs::write(&files[1], made.signing_key.serialize_pem()).unwrap();
     let [certificate, key] = files;
-    let secret = Place {
+    let secret = Endpoint {
         tls: Some((certificate, key)),
-        ..place()
+        ..endpoint()
     };
     let routes = Router::new().route("/", get(|| async { "hello" }));
     let (_stop, stopped) = oneshot::channel::<()>();

@@ -11,8 +11,8 @@ use std::{
 
 use dctrl_consensus::ROSTER_MEMBERS_MAX;
 
-use super::{Decoded, Desk, Sink};
-use crate::inbox::Letters;
+use super::{CheckerContext, Decoded, Sink};
+use crate::inbox::PeerMessages;
 
 /// Threads that check: more than this many cores are better used by the
 /// pipeline and the store.
@@ -26,7 +26,7 @@ const SHORT_SIGNATURES_MAX: usize = 64;
 const JOBS_MAX: usize = 2 * ROSTER_MEMBERS_MAX;
 
 enum Job {
-    Letters(Vec<Letters>),
+    PeerMessages(Vec<PeerMessages>),
     Decoded(Vec<Decoded>),
 }
 
@@ -39,21 +39,21 @@ pub(super) struct Pool {
 
 /// What each of them needs.
 struct Worker<S, W> {
-    desk: Desk,
+    checker_context: CheckerContext,
     sink: Arc<S>,
     wake: Arc<W>,
 }
 
 impl Pool {
     pub(super) fn start(
-        desk: &Desk,
+        checker_context: &CheckerContext,
         threads: usize,
         sink: impl Sink + 'static,
         wake: impl Fn() + Send + Sync + 'static,
     ) -> std::io::Result<Self> {
         let (sink, wake) = (Arc::new(sink), Arc::new(wake));
         let worker = || Worker {
-            desk: desk.clone(),
+            checker_context: checker_context.clone(),
             sink: Arc::clone(&sink),
             wake: Arc::clone(&wake),
         };
@@ -81,8 +81,8 @@ impl Pool {
         Ok(())
     }
 
-    pub(super) fn take(&self, letters: Vec<Letters>) {
-        self.give(Job::Letters(letters));
+    pub(super) fn take(&self, batches: Vec<PeerMessages>) {
+        self.give(Job::PeerMessages(batches));
     }
 
     pub(super) fn take_decoded(&self, decoded: Vec<Decoded>) {
@@ -120,13 +120,13 @@ impl<S: Sink, W: Fn()> Worker<S, W> {
         loop {
             let job = jobs.lock().unwrap_or_else(PoisonError::into_inner).recv();
             let Ok(job) = job else { return };
-            let rules = self.desk.rules.present();
+            let rules = self.checker_context.rules.present();
             let decoded = match job {
                 Job::Decoded(decoded) => decoded,
-                Job::Letters(letters) => {
-                    let letters = letters.into_iter();
-                    letters
-                        .map(|of| self.desk.decode(of, &rules.limits))
+                Job::PeerMessages(batches) => {
+                    let batches = batches.into_iter();
+                    batches
+                        .map(|of| self.checker_context.decode(of, &rules.limits))
                         .collect()
                 }
             };
@@ -148,9 +148,9 @@ impl<S: Sink, W: Fn()> Worker<S, W> {
     }
 
     fn check(&self, decoded: Vec<Decoded>) {
-        let rules = self.desk.rules.present();
+        let rules = self.checker_context.rules.present();
         let mut sink = |from, message, bytes| (self.sink)(from, message, bytes);
-        if self.desk.check(decoded, &rules, &mut sink) {
+        if self.checker_context.check(decoded, &rules, &mut sink) {
             (self.wake)();
         }
     }

@@ -78,9 +78,9 @@ fn checked(threads: usize, sent: &[(u16, Message)], good: usize) -> Vec<Vec<Mess
         checker.inbox().put(from, message.encode().to_vec());
     }
     loop {
-        let patience = match checker.take(false, &mut here) {
+        let timeout = match checker.take(false, &mut here) {
             Left::More => continue,
-            Left::NothingFor(patience) => patience,
+            Left::NothingFor(timeout) => timeout,
         };
         let came: usize = out
             .lock()
@@ -89,8 +89,8 @@ fn checked(threads: usize, sent: &[(u16, Message)], good: usize) -> Vec<Vec<Mess
             .map(Vec::len)
             .sum();
         let rest = Duration::from_millis(if came < good { 20_000 } else { 500 });
-        let waits = patience.unwrap_or(rest);
-        if wakes.recv_timeout(waits).is_err() && patience.is_none() {
+        let waits = timeout.unwrap_or(rest);
+        if wakes.recv_timeout(waits).is_err() && timeout.is_none() {
             break;
         }
     }

@@ -15,9 +15,9 @@ fn put(state: &mut State, from: u16, bytes: usize, now: Duration) {
     state.put(peer(from), vec![0; bytes], now);
 }
 
-fn take(state: &mut State, now: Duration) -> Vec<Letters> {
+fn take(state: &mut State, now: Duration) -> Vec<PeerMessages> {
     match state.take(now) {
-        Taken::Some(letters) => letters,
+        Taken::Some(batches) => batches,
         Taken::NothingFor(_) => Vec::new(),
     }
 }
@@ -36,10 +36,10 @@ fn a_share_is_bounded_in_messages_and_in_bytes() {
     let mut bytes = [0; 10];
     for _ in 0..1000 {
         now += Duration::from_millis(10);
-        for letters in take(&mut state, now) {
-            messages[number(&letters.from)] += letters.messages.len();
-            bytes[number(&letters.from)] += letters.messages.iter().map(Vec::len).sum::<usize>();
-            state.done(letters.from, Cost::default(), now);
+        for batches in take(&mut state, now) {
+            messages[number(&batches.from)] += batches.messages.len();
+            bytes[number(&batches.from)] += batches.messages.iter().map(Vec::len).sum::<usize>();
+            state.done(batches.from, Cost::default(), now);
         }
     }
     assert_eq!(messages[0], PEER_MESSAGES_MAX);
@@ -54,9 +54,9 @@ fn nothing_more_of_a_peer_is_taken_while_some_is_out_and_the_order_stays() {
         put(&mut state, 0, size, now);
     }
     let mut sizes = Vec::new();
-    while let [letters] = &take(&mut state, now)[..] {
-        assert!(letters.messages.len() <= TAKEN_MESSAGES_MAX);
-        sizes.extend(letters.messages.iter().map(Vec::len));
+    while let [batches] = &take(&mut state, now)[..] {
+        assert!(batches.messages.len() <= TAKEN_MESSAGES_MAX);
+        sizes.extend(batches.messages.iter().map(Vec::len));
         assert!(take(&mut state, now).is_empty(), "the rest waits");
         put(&mut state, 1, 7, now);
         let other = take(&mut state, now);
@@ -71,19 +71,19 @@ fn nothing_more_of_a_peer_is_taken_while_some_is_out_and_the_order_stays() {
 fn a_peer_that_spent_its_budget_waits_and_says_how_long() {
     let inbox = Inbox::new();
     inbox.put(peer(0), vec![1]);
-    let Taken::Some(letters) = inbox.take() else {
+    let Taken::Some(batches) = inbox.take() else {
         panic!("something waits")
     };
-    assert_eq!(letters.len(), 1);
+    assert_eq!(batches.len(), 1);
     assert_eq!(inbox.take(), Taken::NothingFor(None));
     inbox.put(peer(0), vec![2]);
     let begun = Instant::now();
     assert!(inbox.done(peer(0), Cost::bad_signature()), "more waits");
-    let Taken::NothingFor(Some(patience)) = inbox.take() else {
+    let Taken::NothingFor(Some(timeout)) = inbox.take() else {
         panic!("it pays first")
     };
     // What has passed since then was paid.
-    let debt = patience + begun.elapsed();
+    let debt = timeout + begun.elapsed();
     assert!(debt > Duration::from_millis(500), "{debt:?}");
 }
 
@@ -97,8 +97,8 @@ fn peers_come_and_go_and_their_shares_are_bounded_in_number() {
     let mut state = State::default();
     for number in 0..10 * PEERS_MAX {
         assert!(state.put(key(number), vec![1], Duration::ZERO));
-        for letters in take(&mut state, Duration::ZERO) {
-            state.done(letters.from, Cost::default(), Duration::ZERO);
+        for batches in take(&mut state, Duration::ZERO) {
+            state.done(batches.from, Cost::default(), Duration::ZERO);
         }
     }
     assert_eq!(state.shares.len(), PEERS_MAX);
@@ -165,9 +165,9 @@ fn honest_delays(flood: bool) -> Vec<Duration> {
             put(&mut state, 2, LENGTH, now);
             put(&mut state, 3, LENGTH, now);
         }
-        let letters = take(&mut state, now);
-        now += letters.iter().map(work).sum::<Duration>();
-        for of in &letters {
+        let batches = take(&mut state, now);
+        now += batches.iter().map(work).sum::<Duration>();
+        for of in &batches {
             let mut cost = Cost::signatures(of.messages.len());
             if of.from == peer(3) {
                 cost += Cost::bad_signature();
@@ -177,7 +177,7 @@ fn honest_delays(flood: bool) -> Vec<Duration> {
                 delays.extend(sent.drain(..of.messages.len()).map(|at| (at, now - at)));
             }
         }
-        if letters.is_empty() {
+        if batches.is_empty() {
             now += Duration::from_micros(1);
         }
     }
@@ -189,11 +189,11 @@ fn honest_delays(flood: bool) -> Vec<Duration> {
 
 /// How long a thread is busy with these: to find a bad signature takes some
 /// halving.
-fn work(letters: &Letters) -> Duration {
-    let signatures = if letters.from == peer(3) { 3 } else { 1 };
+fn work(batches: &PeerMessages) -> Duration {
+    let signatures = if batches.from == peer(3) { 3 } else { 1 };
     let mut each = Cost::reading(LENGTH);
     each += Cost::signatures(signatures);
-    each.time() * u32::try_from(letters.messages.len()).unwrap_or(u32::MAX)
+    each.time() * u32::try_from(batches.messages.len()).unwrap_or(u32::MAX)
 }
 
 #[test]

@@ -17,7 +17,7 @@ use dctrl_pipeline::{Archive, Clock, Disk, Network, Question, Watch};
 use dctrl_store::{Snapshot, Store};
 use tokio::sync::Notify;
 
-use super::{Keeper, Meters, PipelineError, States, gate::Gate, past::Filling};
+use super::{BatchWriter, Meters, PipelineError, States, gate::Gate, past::Filling};
 use crate::checker;
 
 /// What the pipeline shows of itself.
@@ -35,7 +35,7 @@ pub(crate) struct Views {
 pub(crate) struct Around {
     begun: Instant,
     store: Store,
-    keeper: Keeper,
+    batch_writer: BatchWriter,
     pub(super) states: States,
     pub(super) gossip: Gossip,
     /// Where peers' messages are checked.
@@ -52,7 +52,7 @@ pub(crate) struct Around {
 impl Around {
     pub(crate) fn new(
         store: Store,
-        keeper: Keeper,
+        batch_writer: BatchWriter,
         states: States,
         gossip: Gossip,
         checks: checker::Rules,
@@ -61,7 +61,7 @@ impl Around {
         Self {
             begun: Instant::now(),
             store,
-            keeper,
+            batch_writer,
             states,
             gossip,
             checks,
@@ -138,20 +138,20 @@ impl Disk for Around {
     }
 
     fn keep(&mut self, batch: Filling) -> Result<(), PipelineError> {
-        Ok(self.keeper.keep_here(batch.0)?)
+        Ok(self.batch_writer.keep_here(batch.0)?)
     }
 
     fn keep_aside(&mut self, batch: Filling, checkpoint: bool) -> Result<(), PipelineError> {
-        self.keeper.keep(batch.0, checkpoint);
+        self.batch_writer.keep(batch.0, checkpoint);
         Ok(())
     }
 
     fn is_kept(&mut self) -> Result<bool, PipelineError> {
-        Ok(self.keeper.has_ended()?)
+        Ok(self.batch_writer.has_ended()?)
     }
 
     fn wait(&mut self) -> Result<(), PipelineError> {
-        Ok(self.keeper.wait()?)
+        Ok(self.batch_writer.wait()?)
     }
 
     fn take_over(&mut self, finish: &Finish) -> Result<(), PipelineError> {

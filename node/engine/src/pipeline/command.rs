@@ -18,7 +18,7 @@ use tokio::sync::Notify;
 
 use super::{
     gate::Gate,
-    places::{Place, Places},
+    permits::{Permit, Permits},
 };
 use crate::space::Space;
 
@@ -37,7 +37,7 @@ pub enum Command {
         from: PublicKey,
         message: Box<VerifiedMessage>,
         /// Given back when the message was taken.
-        place: Place,
+        permit: Permit,
     },
     /// Show the latest events of the graph.
     Window {
@@ -56,7 +56,7 @@ impl Command {
     /// How many bytes it brings.
     pub(super) fn bytes(&self) -> usize {
         match self {
-            Self::Receive { place, .. } => place.bytes(),
+            Self::Receive { permit, .. } => permit.bytes(),
             Self::Entrust(action) => action.len(),
             Self::Window { .. } | Self::SpeakFrom(_) | Self::Stop => 0,
         }
@@ -69,7 +69,7 @@ pub struct PipelineHandle {
     sender: SyncSender<Command>,
     /// Ends the sleep of the pipeline, which is in the poll of the network.
     waker: Arc<Waker>,
-    places: Places,
+    permits: Permits,
     /// Whether consensus takes actions now.
     gate: Arc<Gate>,
     set_back: Arc<Notify>,
@@ -80,7 +80,7 @@ impl PipelineHandle {
         Self {
             sender,
             waker,
-            places: Places::default(),
+            permits: Permits::default(),
             gate: Arc::new(Gate::new(limits)),
             set_back: Arc::default(),
         }
@@ -193,11 +193,11 @@ impl PipelineHandle {
     /// already, so that the peer's own share of the inbox fills. False when the
     /// pipeline has ended.
     pub(crate) fn receive(&self, from: PublicKey, message: VerifiedMessage, bytes: usize) -> bool {
-        let place = self.places.wait(bytes);
+        let permit = self.permits.wait(bytes);
         let sent = self.sender.send(Command::Receive {
             from,
             message: Box::new(message),
-            place,
+            permit,
         });
         self.wake();
         sent.is_ok()

@@ -65,11 +65,11 @@ impl<A: Ordered> Driver<A> {
             self.watchdog.turn();
             self.listen()?;
             let mut outputs = Vec::new();
-            let letters = self.take_letters();
+            let batches = self.take_batches();
             // Before any other step: an event made in this turn carries them.
             self.take_actions(&mut outputs);
             self.take_from_states(&mut outputs);
-            for (from, message) in letters {
+            for (from, message) in batches {
                 outputs.extend(self.receive(from, message));
             }
             let stop = self.take_commands(&commands, &mut outputs);
@@ -84,13 +84,13 @@ impl<A: Ordered> Driver<A> {
     }
 
     /// How long there is nothing to do unless something comes.
-    pub(super) fn patience(&mut self) -> Duration {
+    pub(super) fn timeout(&mut self) -> Duration {
         let rests = self.around.rests;
         if !self.around.views.gate.rest(rests) || std::mem::take(&mut self.more) {
             return Duration::ZERO;
         }
-        let longest = self.pipeline.patience(&self.around);
-        let longest = longest.min(self.watchdog.patience());
+        let longest = self.pipeline.timeout(&self.around);
+        let longest = longest.min(self.watchdog.timeout());
         self.peers_wait.map_or(longest, |peers| peers.min(longest))
     }
 
@@ -133,13 +133,13 @@ impl<A: Ordered> Driver<A> {
             Command::Receive {
                 from,
                 message,
-                place,
+                permit,
             } => {
                 outputs.extend(self.receive(from, *message));
-                drop(place);
+                drop(permit);
             }
             Command::Window { events_max, reply } => {
-                // Whoever asked may have lost patience.
+                // Whoever asked may have lost timeout.
                 let _ = reply.try_send(self.pipeline.core().window(events_max));
             }
             Command::Entrust(action) => {

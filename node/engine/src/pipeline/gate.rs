@@ -39,20 +39,20 @@ pub(crate) struct Gate {
     rests: AtomicBool,
     /// The disk; nothing where nobody looks after it.
     space: OnceLock<Space>,
-    room: Room,
+    room: Capacity,
     /// The room while it is overrun.
-    short: Room,
+    short: Capacity,
     /// When there last was none.
     refused: Mutex<Option<Instant>>,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Room {
+struct Capacity {
     actions: usize,
     bytes: usize,
 }
 
-impl Room {
+impl Capacity {
     fn holds(self, actions: usize, bytes: usize) -> bool {
         actions <= self.actions && bytes <= self.bytes
     }
@@ -75,11 +75,11 @@ impl Gate {
             space: OnceLock::new(),
             // What a sealed epoch did not order goes back to the pool, and
             // must find room beside what has been taken since.
-            room: Room {
+            room: Capacity {
                 actions: limits.pool_transactions_max / 2,
                 bytes: limits.pool_bytes_max / 2,
             },
-            short: Room {
+            short: Capacity {
                 actions: OVERRUN_EVENTS * limits.event_transactions_max,
                 bytes: OVERRUN_EVENTS * limits.event_bytes_max,
             },

@@ -16,21 +16,21 @@ impl<A: Ordered> Driver<A> {
     /// Sleeps until there is something to do, and puts what peers sent into
     /// the inbox.
     pub(super) fn listen(&mut self) -> Result<(), PipelineError> {
-        let patience = self.patience();
+        let timeout = self.timeout();
         let inbox = self.checker.inbox();
         let mut deliver = |from, bytes| inbox.put(from, bytes);
-        Ok(self.around.gossip.turn(patience, &mut deliver)?)
+        Ok(self.around.gossip.turn(timeout, &mut deliver)?)
     }
 
     /// What peers sent and is short, checked; the rest comes as commands.
-    pub(super) fn take_letters(&mut self) -> Vec<(PublicKey, VerifiedMessage)> {
+    pub(super) fn take_batches(&mut self) -> Vec<(PublicKey, VerifiedMessage)> {
         let mut checked = Vec::new();
         let mut sink = |from, message, _bytes| checked.push((from, message));
         // Nothing is made before the last of them is there.
         let gathers = self.pipeline.core().expects_event();
         match self.checker.take(gathers, &mut sink) {
             Left::More => self.more = true,
-            Left::NothingFor(patience) => self.peers_wait = patience,
+            Left::NothingFor(timeout) => self.peers_wait = timeout,
         }
         checked
     }

@@ -203,7 +203,7 @@ fn spec(
         revision: release.time_ms,
         memory_mib: manifest.memory_mib,
         cpu_percent: manifest.cpu_percent,
-        cage,
+        sandbox: cage,
     })
 }
 

@@ -1,4 +1,4 @@
-//! Runs programs beside the chain when it is this node's turn, and signs what they wish.
+//! Runs programs off-chain when it is this node's turn, and signs what they wish.
 
 use std::{
     collections::BTreeSet,
@@ -107,7 +107,7 @@ fn report(program: &Program, module: &[u8], world: World, http: WebhookClient) -
         turn: program.turn,
         ..ProgramReport::default()
     };
-    match Module::new(module).map(|module| module.run_beside(world, ask)) {
+    match Module::new(module).map(|module| module.run_off_chain(world, ask)) {
         Ok(Ok(outcome)) => {
             report.words = outcome.words;
             report.memos = outcome

@@ -8,7 +8,7 @@ use std::{
 
 use dctrl_api::{Gateway, NodeClient};
 use dctrl_auth::Identity;
-use dctrl_client::follow::{Door, Federation};
+use dctrl_client::follow::{Federation, RpcClient};
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_host::{clock::now_ms, settings::Detours};
 use dctrl_ledger::{StateRead, query};
@@ -23,10 +23,10 @@ use crate::{
 };
 
 /// Beside the node that has taken a file.
-const KEEPERS: usize = 2;
-const PIECE_PATIENCE: Duration = Duration::from_secs(10);
+const COPIES: usize = 2;
+const PIECE_TIMEOUT: Duration = Duration::from_secs(10);
 /// For all pieces from one node.
-const FILE_PATIENCE: Duration = Duration::from_secs(600);
+const FILE_TIMEOUT: Duration = Duration::from_secs(600);
 /// The shortest time between two rounds.
 const PAUSE: Duration = Duration::from_secs(1);
 /// Between two rounds, where no file changes.
@@ -62,7 +62,7 @@ pub fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detours) -> 
         others.sort_by_cached_key(|(_, node)| rank(digest, first, &node.name));
         others.into_iter().find_map(|(at, _)| {
             whole(
-                &Door::connect(context.clone(), &federation, &[at], identity.curve_secret()),
+                &RpcClient::connect(context.clone(), &federation, &[at], identity.curve_secret()),
                 digest,
                 bytes,
             )
@@ -70,29 +70,29 @@ pub fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detours) -> 
     })
 }
 
-fn whole(door: &Door, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
+fn whole(rpc: &RpcClient, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
     // One byte tells whether the record has the right size.
     let last = GetPiece {
         digest: digest.to_vec(),
         offset: bytes.checked_sub(1)?,
     };
-    door.piece(last, PIECE_PATIENCE)
+    rpc.piece(last, PIECE_TIMEOUT)
         .ok()
         .filter(|end| end.len() == 1)?;
     let (mut all, begun) = (Vec::new(), Instant::now());
     for offset in (0..bytes).step_by(PIECE_BYTES) {
         all.extend(
-            door.piece(
+            rpc.piece(
                 GetPiece {
                     digest: digest.to_vec(),
                     offset,
                 },
-                PIECE_PATIENCE,
+                PIECE_TIMEOUT,
             )
             .ok()?,
         );
         if all.len() as u64 != bytes.min(offset + PIECE_BYTES as u64)
-            || begun.elapsed() > FILE_PATIENCE
+            || begun.elapsed() > FILE_TIMEOUT
         {
             return None;
         }
@@ -193,7 +193,7 @@ fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf, is_pressed: bool) -> 
                 .iter()
                 .filter(|other| rank(&file.digest, &file.node, other) < own)
                 .count()
-                <= KEEPERS
+                <= COPIES
     });
     let spared = own.iter().chain(others.iter().filter(|_| !is_pressed));
     let named: BTreeSet<_> = spared

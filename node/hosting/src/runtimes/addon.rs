@@ -1,4 +1,4 @@
-//! One revision of one add-on: what its keeper writes and everybody else reads.
+//! One revision of one add-on: what its supervisor writes and everybody else reads.
 
 use std::{
     net::SocketAddr,

@@ -52,11 +52,11 @@ impl<'a> Quota<'a> {
 
     /// Takes the add-on's share, unless it is refused.
     pub(crate) fn admit(&mut self, spec: &Spec) -> Result<(), Refusal> {
-        let least = match &spec.cage {
+        let least = match &spec.sandbox {
             Cage::Container { .. } => CONTAINER_MIB_MIN,
             Cage::Machine { .. } => MACHINE_MIB_MIN,
         };
-        allowed(self.settings, &spec.cage)?;
+        allowed(self.settings, &spec.sandbox)?;
         // To an engine 0 means no limit.
         if spec.memory_mib < least || spec.cpu_percent == 0 {
             return Err(Refusal::Small(least));
@@ -72,7 +72,7 @@ impl<'a> Quota<'a> {
     }
 }
 
-fn allowed(settings: &Settings, cage: &Cage) -> Result<(), Refusal> {
+fn allowed(settings: &Settings, sandbox: &Cage) -> Result<(), Refusal> {
     let Cage::Container {
         image,
         environment,
@@ -80,7 +80,7 @@ fn allowed(settings: &Settings, cage: &Cage) -> Result<(), Refusal> {
         health_path,
         network,
         ..
-    } = cage
+    } = sandbox
     else {
         return Ok(());
     };

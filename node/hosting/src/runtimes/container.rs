@@ -1,11 +1,11 @@
-//! The keeper of a container: it starts it, looks after it, and starts it again.
+//! The supervisor of a container: it starts it, looks after it, and starts it again.
 //!
 //! The engine itself restarts nothing, so that every death is counted. A container that died is
 //! started again rather than made anew, which keeps its log.
 
-mod cage;
 mod engine;
-mod errands;
+mod jobs;
+mod sandbox;
 mod stock;
 
 use std::{
@@ -27,7 +27,7 @@ use crate::runtimes::{
     proxy,
 };
 
-/// Until it is dismissed. What is unwanted then goes by the next keeper, or by the sweep.
+/// Until it is dismissed. What is unwanted then goes by the next supervisor, or by the sweep.
 pub(crate) async fn keep(engine: &Engine, addon: &Addon) {
     let keeping = async {
         loop {
@@ -53,7 +53,7 @@ async fn run(engine: &Engine, addon: &Addon) -> Result<Infallible, Trouble> {
         port,
         health_path,
         ..
-    } = &addon.spec.cage
+    } = &addon.spec.sandbox
     else {
         return Err(Trouble::Gone);
     };

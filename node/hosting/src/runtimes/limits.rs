@@ -22,14 +22,14 @@ pub(crate) const BACK_OFF_MAX: Duration = Duration::from_secs(60);
 /// How long a container may be deaf, or answer 503, after its start.
 pub(crate) const WARM_UP: Duration = Duration::from_secs(60);
 /// For the answer to a health check.
-pub(crate) const CHECK_PATIENCE: Duration = Duration::from_secs(5);
+pub(crate) const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
 /// Failed checks in a row that make a container failing.
 pub(crate) const STRIKES_MAX: u32 = 3;
 
 /// For an answer of the engine.
-pub(crate) const ENGINE_PATIENCE: Duration = Duration::from_secs(30);
+pub(crate) const ENGINE_TIMEOUT: Duration = Duration::from_secs(30);
 /// For a whole image.
-pub(crate) const PULL_PATIENCE: Duration = Duration::from_secs(30 * 60);
+pub(crate) const PULL_TIMEOUT: Duration = Duration::from_secs(30 * 60);
 /// From SIGTERM to SIGKILL. A container has nothing to save.
 pub(crate) const STOP_GRACE_S: i32 = 1;
 /// Processes and threads of a container.
@@ -44,16 +44,16 @@ pub(crate) const LOG_LINES_MAX: u32 = 10_000;
 /// Of a log that is asked for, and of what is kept of a console.
 pub(crate) const LOG_BYTES_MAX: usize = 256 << 10;
 /// Commands and logs that the engine is asked for at one time.
-pub(crate) const ERRANDS_MAX: usize = 16;
+pub(crate) const JOBS_MAX: usize = 16;
 /// How long a command is listened to.
-pub(crate) const EXEC_PATIENCE: Duration = Duration::from_secs(30);
+pub(crate) const EXEC_TIMEOUT: Duration = Duration::from_secs(30);
 /// Of its output.
 pub(crate) const EXEC_BYTES_MAX: usize = 256 << 10;
 
 /// Between two searches for a hypervisor.
 pub(crate) const SEARCH_AGAIN: Duration = Duration::from_secs(30);
 /// For a hypervisor to tell its version, or to take its orders.
-pub(crate) const HYPERVISOR_PATIENCE: Duration = Duration::from_secs(20);
+pub(crate) const HYPERVISOR_TIMEOUT: Duration = Duration::from_secs(20);
 /// Of an answer of Firecracker.
 pub(crate) const FAULT_BYTES_MAX: usize = 4 << 10;
 /// Processors of a micro-VM; Firecracker has no more.
@@ -70,7 +70,7 @@ pub(crate) const CONNECTIONS_MAX: usize = 256;
 /// Open connections to one, so that it cannot take those of the others.
 pub(crate) const CONNECTIONS_EACH_MAX: usize = 64;
 /// From a request, with its body, to the head of the answer.
-pub(crate) const HEAD_PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const HEAD_TIMEOUT: Duration = Duration::from_secs(60);
 /// Of the head of an answer.
 pub(crate) const HEAD_BYTES_MAX: usize = 64 << 10;
 /// Silence that ends a tunnel or a streamed answer.
@@ -79,4 +79,4 @@ pub(crate) const IDLE_MAX: Duration = Duration::from_secs(10 * 60);
 pub(crate) const TUNNEL_LIFE: Duration = Duration::from_secs(60 * 60);
 
 const _: () = assert!(CONNECTIONS_EACH_MAX < CONNECTIONS_MAX);
-const _: () = assert!(HEAD_PATIENCE.as_secs() < IDLE_MAX.as_secs());
+const _: () = assert!(HEAD_TIMEOUT.as_secs() < IDLE_MAX.as_secs());

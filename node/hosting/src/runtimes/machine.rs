@@ -1,4 +1,4 @@
-//! The keeper of a micro-VM: it starts a hypervisor, records its console, and ends it in time.
+//! The supervisor of a micro-VM: it starts a hypervisor, records its console, and ends it in time.
 
 mod firecracker;
 mod hall;

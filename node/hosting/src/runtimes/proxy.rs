@@ -25,9 +25,7 @@ use tokio::{
 use crate::runtimes::{
     Cage, RuntimeError,
     addon::Addon,
-    limits::{
-        CHECK_PATIENCE, CONNECTIONS_MAX, HEAD_BYTES_MAX, HEAD_PATIENCE, IDLE_MAX, TUNNEL_LIFE,
-    },
+    limits::{CHECK_TIMEOUT, CONNECTIONS_MAX, HEAD_BYTES_MAX, HEAD_TIMEOUT, IDLE_MAX, TUNNEL_LIFE},
 };
 
 /// Who asks for what.
@@ -55,7 +53,7 @@ impl Proxy {
         request: Request,
     ) -> Result<Response, RuntimeError> {
         let name = addon.spec.name.clone();
-        if !matches!(addon.spec.cage, Cage::Container { port: 1.., .. }) {
+        if !matches!(addon.spec.sandbox, Cage::Container { port: 1.., .. }) {
             return Err(RuntimeError::Wrong(format!(
                 "The add-on {name} has no pages."
             )));
@@ -72,11 +70,7 @@ impl Proxy {
         };
         let failed =
             |why: &str| RuntimeError::Upstream(format!("The add-on {name} {why}: see its log."));
-        let answer = timeout(
-            HEAD_PATIENCE,
-            exchange(addon, pages, request, (own, shared)),
-        )
-        .await;
+        let answer = timeout(HEAD_TIMEOUT, exchange(addon, pages, request, (own, shared))).await;
         let answer = answer.map_err(|_| failed("does not answer in time"))?;
         let mut answer = answer.map_err(|error| failed(&format!("gives no answer ({error})")))?;
         let upgraded = answer.status() == StatusCode::SWITCHING_PROTOCOLS;
@@ -164,5 +158,5 @@ pub(crate) async fn check(pages: SocketAddr, path: &str) -> Option<StatusCode> {
         let status = async move { Some(sender.send_request(request).await.ok()?.status()) };
         tokio::join!(status, connection).0
     };
-    timeout(CHECK_PATIENCE, asking).await.ok()?
+    timeout(CHECK_TIMEOUT, asking).await.ok()?
 }

@@ -34,7 +34,8 @@ struct Book {
     told: bool,
     stopped: bool,
     addons: BTreeMap<String, Arc<Addon>>,
-    /// By stem. A keeper holds it for life, so the next one begins when the last has cleared up.
+    /// By stem. A supervisor holds it for life, so the next one begins when the last has cleared
+    /// up.
     turns: BTreeMap<String, Arc<Turn<()>>>,
     chores: Vec<AbortHandle>,
 }
@@ -111,7 +112,7 @@ impl Roster {
                 _ = addon.dismissed() => return,
                 turn = turn.lock() => turn,
             };
-            match addon.spec.cage {
+            match addon.spec.sandbox {
                 Cage::Container { .. } => container::keep(&engine, &addon).await,
                 Cage::Machine { .. } => machine::keep(&hall, &addon).await,
             }
@@ -134,7 +135,7 @@ impl Roster {
         }
     }
 
-    /// Dismisses all keepers; their turns are free when they are done.
+    /// Dismisses all supervisors; their turns are free when they are done.
     pub(crate) fn stop(&self) -> Vec<Arc<Turn<()>>> {
         let mut book = lock(&self.book);
         (book.told, book.stopped) = (false, true);
@@ -145,11 +146,11 @@ impl Roster {
         book.turns.values().cloned().collect()
     }
 
-    /// Whether no add-on in such a cage is to bear this stem.
+    /// Whether no add-on in such a sandbox is to bear this stem.
     fn is_unwanted(&self, stem: &str, holds: fn(&Cage) -> bool) -> bool {
         let book = lock(&self.book);
         let claims = |addon: &Arc<Addon>| {
-            addon.stem == stem && holds(&addon.spec.cage) && addon.health() != Health::Refused
+            addon.stem == stem && holds(&addon.spec.sandbox) && addon.health() != Health::Refused
         };
         book.told && !book.addons.values().any(claims)
     }
@@ -170,9 +171,9 @@ async fn sweep(roster: Weak<Roster>) {
         let unwanted = |stem: &str, holds: fn(&Cage) -> bool| {
             (roster.upgrade()).is_some_and(|it| it.is_unwanted(stem, holds))
         };
-        hall.sweep(|stem| unwanted(stem, |cage| matches!(cage, Cage::Machine { .. })));
-        let swept =
-            engine.sweep(|stem| unwanted(stem, |cage| matches!(cage, Cage::Container { .. })));
+        hall.sweep(|stem| unwanted(stem, |sandbox| matches!(sandbox, Cage::Machine { .. })));
+        let swept = engine
+            .sweep(|stem| unwanted(stem, |sandbox| matches!(sandbox, Cage::Container { .. })));
         if let Err(error) = swept.await {
             tracing::debug!(%error, "unwanted containers are left for later");
         }

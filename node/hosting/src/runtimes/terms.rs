@@ -7,7 +7,7 @@ use serde::Deserialize;
 use thiserror::Error;
 use tokio::sync::mpsc;
 
-/// What the keeper of a node allows on it.
+/// What the supervisor of a node allows on it.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(default)]
 pub struct Settings {
@@ -56,7 +56,7 @@ pub struct Spec {
     /// Its share of the processor, 100 being one core.
     pub cpu_percent: u32,
     /// What it is, and what holds it.
-    pub cage: Cage,
+    pub sandbox: Cage,
 }
 
 /// What holds an add-on.

@@ -1,4 +1,4 @@
-//! The cages as a node uses them: without any, with a real Docker Engine, and with a real QEMU.
+//! The sandboxs as a node uses them: without any, with a real Docker Engine, and with a real QEMU.
 //!
 //! The tests with real programs are skipped, and say so, if `DCTRL_DOCKER` or
 //! `DCTRL_MICROVM` is not set: not every machine lets an engine run.
@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 
 use dctrl_hosting::runtimes::{Cage, Condition, Health, Runtimes, Spec};
 
-const PATIENCE: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Asks until there is an answer; an error is what was seen instead.
 async fn eventually<T>(mut ask: impl AsyncFnMut() -> Result<T, String>) -> T {
@@ -22,7 +22,7 @@ async fn eventually<T>(mut ask: impl AsyncFnMut() -> Result<T, String>) -> T {
     loop {
         match ask().await {
             Ok(answer) => return answer,
-            Err(seen) => assert!(began.elapsed() < PATIENCE, "still {seen}"),
+            Err(seen) => assert!(began.elapsed() < TIMEOUT, "still {seen}"),
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
@@ -48,7 +48,7 @@ fn container(name: &str, image: &str, script: &str, pages: (u16, &str), network:
         revision: 1,
         memory_mib: 32,
         cpu_percent: 20,
-        cage: Cage::Container {
+        sandbox: Cage::Container {
             image: image.to_owned(),
             command: ["sh", "-c", script].map(String::from).into(),
             environment: vec!["GREETING=good day".to_owned()],

@@ -66,7 +66,7 @@ pub(crate) fn exist(state: &dyn StateRead) -> bool {
 
 pub(crate) fn save(scope: &mut Scope<'_>, club: Club) {
     scope.put(text(club_records::CLUBS, &club.site_id), &club);
-    scope.tell(facts::club(club));
+    scope.emit_record(facts::club(club));
 }
 
 fn former(site_id: &str, member_id: &str) -> Vec<u8> {
@@ -146,7 +146,7 @@ pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
         );
         persons::keepers::settle(scope, persons::person(scope, id));
     }
-    scope.tell(facts::membership(now.clone()));
+    scope.emit_record(facts::membership(now.clone()));
     reports::log::membership(scope, &before, now);
     terms::follow_family(scope, &before, now);
 }

@@ -196,7 +196,7 @@ fn save(scope: &mut Scope<'_>, mut contract: Contract) {
         scope.put(key, &contract.id);
     }
     scope.put(keys::contract(&contract.id), &contract);
-    scope.tell(fact(contract));
+    scope.emit_record(fact(contract));
 }
 
 /// Tells all who answer for it by mail, but for who has done the thing.

@@ -1,7 +1,7 @@
 //! Doors: who may enter where.
 
 mod actions {
-    pub(super) mod knock;
+    pub(super) mod access_request;
     pub(super) mod open;
     pub(super) mod set;
 }

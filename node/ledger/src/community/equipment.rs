@@ -172,6 +172,6 @@ fn save(scope: &mut Scope<'_>, caller: &Caller, mut asset: Asset, what: String) 
         .map(|day| club_records::zone(scope, &asset.site_id).at_ms(day.plus(1), REMINDING_HOUR));
     OVERDUE.set(scope, &id, overdue_ms.filter(|at_ms| *at_ms > time_ms));
     scope.put(text(ASSETS, &id), &asset);
-    scope.tell(fact(asset));
+    scope.emit_record(fact(asset));
     id
 }

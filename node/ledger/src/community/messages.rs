@@ -143,6 +143,6 @@ fn save(scope: &mut Scope<'_>, caller: &Caller, message: SiteMessage) -> String 
         WRITTEN.add(scope, text(WRITERS, &caller.signing_member().id), 1);
     }
     scope.put(key(&message.site_id, time_ms), &message);
-    scope.tell(fact(message));
+    scope.emit_record(fact(message));
     time_ms.to_string()
 }

@@ -117,7 +117,7 @@ fn save(scope: &mut Scope<'_>, list: &PromiseList, mut promise: Promise) {
     scope.put(keys::clock(&list.id), &clock);
     scope.put(keys::change(&list.id, promise.revision), &promise.id);
     scope.put(keys::promise(&list.id, &promise.id), &promise);
-    scope.tell(fact(promise));
+    scope.emit_record(fact(promise));
 }
 
 /// Nothing is left of it, so that a cursor from before its last change is too old.

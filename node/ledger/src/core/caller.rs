@@ -212,7 +212,7 @@ impl Caller {
     }
 
     /// Whether the signer can use their offices with this key.
-    pub(crate) fn is_at_desk(&self) -> bool {
+    pub(crate) fn has_admin_key(&self) -> bool {
         self.limits.as_ref().is_none_or(|limits| limits.desk)
     }
 

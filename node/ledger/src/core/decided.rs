@@ -21,7 +21,7 @@ pub(crate) fn present(state: &dyn StateRead) -> FederationRules {
 /// Keeps what was decided, and tells: it holds from the next block on.
 pub(crate) fn keep(scope: &mut Scope<'_>, rules: FederationRules) {
     scope.put(keys::DECIDED.to_vec(), &rules);
-    scope.tell(told(rules));
+    scope.emit_record(told(rules));
 }
 
 pub(crate) const RULES: Source = Source {

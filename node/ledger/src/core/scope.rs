@@ -357,7 +357,7 @@ impl<'s> Scope<'s> {
     }
 
     /// Tells how a thing is now.
-    pub(crate) fn tell(&mut self, fact: Fact) {
+    pub(crate) fn emit_record(&mut self, fact: Fact) {
         self.emit(&fact.topic, fact.event);
     }
 

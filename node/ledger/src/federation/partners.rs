@@ -1,9 +1,9 @@
 //! Other federations, whose members are guests here while ours are guests there.
 //!
 //! Two ledgers cannot change at once. So each writes numbered [`letters`] into one row of its own
-//! state, and the other takes that row when its proof holds ([`origin`]): each letter is carried out
-//! once and in its order, whoever carries it and however late. On that rest [`calls`] with their
-//! deadlines, [`visits`] of our members, [`guests`], and [`money`].
+//! state, and the other takes that row when its proof holds ([`origin`]): each partner message is
+//! carried out once and in its order, whoever carries it and however late. On that rest [`calls`]
+//! with their deadlines, [`visits`] of our members, [`guests`], and [`money`].
 
 mod actions {
     pub(super) mod contract;
@@ -89,9 +89,9 @@ fn save(scope: &mut Scope<'_>, partner: &Partner) {
         return;
     }
     scope.put(keys::partner(&partner.id), partner);
-    scope.tell(facts::partner(partner.clone()));
+    scope.emit_record(facts::partner(partner.clone()));
     if before.as_ref().map(facts::reciprocal) != Some(facts::reciprocal(partner)) {
-        scope.tell(facts::reciprocal(partner));
+        scope.emit_record(facts::reciprocal(partner));
     }
 }
 

@@ -71,6 +71,6 @@ pub(crate) fn running(state: &dyn StateRead) -> impl Iterator<Item = SideChain> 
 fn save(scope: &mut Scope<'_>, chain: SideChain) -> String {
     let name = chain.name.clone();
     scope.put(text(CHAINS, &name), &chain);
-    scope.tell(fact(chain));
+    scope.emit_record(fact(chain));
     name
 }

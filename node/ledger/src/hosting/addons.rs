@@ -56,7 +56,7 @@ pub(crate) static FEATURE: Feature = Feature {
         },
         releases::SOURCE,
     ],
-    deadlines: &[&rollout::PATIENCE],
+    deadlines: &[&rollout::TIMEOUT],
     realign: lose_nodes,
     blocks_site_removal: &[SiteBlocker::any(11, "add-ons", |state, id| {
         !at(state, id).is_empty()
@@ -113,7 +113,7 @@ fn following(state: &dyn StateRead, publisher_id: &str, id: &str) -> Vec<Addon> 
 
 fn save(scope: &mut Scope<'_>, addon: &Addon) {
     scope.put(key(&addon.site_id, &addon.id), addon);
-    scope.tell(fact(addon.clone()));
+    scope.emit_record(fact(addon.clone()));
 }
 
 /// It is to run this release from now on.
@@ -141,7 +141,7 @@ pub(crate) fn boots_from(state: &dyn StateRead, site_id: &str, digest: &[u8]) ->
 
 fn remove(scope: &mut Scope<'_>, addon: &Addon) {
     scope.delete(key(&addon.site_id, &addon.id));
-    scope.tell(fact(Addon {
+    scope.emit_record(fact(Addon {
         removed: true,
         ..addon.clone()
     }));

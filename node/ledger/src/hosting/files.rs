@@ -141,8 +141,8 @@ fn require_room(
     })
 }
 
-fn tell_gone(scope: &mut Scope<'_>, file: SiteFile) {
-    scope.tell(fact(SiteFile {
+fn emit_removal(scope: &mut Scope<'_>, file: SiteFile) {
+    scope.emit_record(fact(SiteFile {
         removed: true,
         ..file
     }));

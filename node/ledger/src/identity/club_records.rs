@@ -63,7 +63,7 @@ pub(crate) fn require_staff(
     caller: &Caller,
     member_id: &str,
 ) -> Result<(), Refusal> {
-    rights::require_at_desk(
+    rights::require_admin_key(
         state,
         caller,
         &site_of(state, member_id),

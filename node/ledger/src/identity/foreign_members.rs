@@ -44,7 +44,7 @@ pub(crate) fn require_ours(state: &dyn StateRead, member_id: &str) -> Result<(),
     })
 }
 
-/// Refuses a guest's purse where they are not welcome.
+/// Refuses a guest's prepaid balance where they are not welcome.
 pub(crate) fn require_welcome(
     state: &dyn StateRead,
     member_id: &str,

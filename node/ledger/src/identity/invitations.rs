@@ -74,7 +74,7 @@ fn unknown() -> Refusal {
 
 fn save(scope: &mut Scope<'_>, issued: IssuedInvitation) {
     scope.put(text(INVITATIONS, &issued.id), &issued);
-    scope.tell(fact(issued));
+    scope.emit_record(fact(issued));
 }
 
 /// Ends a guest's, and keeps nothing of it, since a partner can send any number. An empty key is none.
@@ -85,7 +85,7 @@ pub(crate) fn forget(scope: &mut Scope<'_>, key: &[u8]) {
         scope.delete(text(INVITATIONS, &issued.id));
         scope.delete(text(ACCEPTED, &format!("{}/{}", issued.id, issued.made_by)));
         drop_key(scope, key);
-        scope.tell(fact(IssuedInvitation {
+        scope.emit_record(fact(IssuedInvitation {
             cancelled: true,
             ..issued
         }));

@@ -8,7 +8,7 @@
 //!
 //! The roster stays the same within a block. At the block's end [`settle`]
 //! makes one next roster of everything that was approved or left; it counts
-//! from the next block on, whose first deed is to realign: votes of nodes
+//! from the next block on, whose first operation is to realign: votes of nodes
 //! that are gone are dropped, and what is left is counted anew.
 //!
 //! A node is named by its seat, a number that is never given twice, so that
@@ -43,7 +43,7 @@ pub(crate) use change::{applied_to, require_enough};
 pub(crate) use check::{check_change, require_free};
 pub(crate) use heard::require_heard;
 pub(crate) use proposals::{
-    AHEAD_MS_MAX, PER_PROPOSER_MAX, PROPOSALS_MAX, all, approve, close, find, open, tell,
+    AHEAD_MS_MAX, PER_PROPOSER_MAX, PROPOSALS_MAX, all, approve, close, emit_record, find, open,
     waits_for, withdraw_approvals,
 };
 pub(crate) use settle::{leave, renew, renewed_ms, staying};

@@ -25,13 +25,13 @@ use crate::identity::{club_records, members};
 pub(crate) use actions::set::{keep_sealed, require_sealed};
 
 pub(crate) const PERSONS: &[u8] = b"person/";
-const KEEPERS: &[u8] = b"keeper/";
-/// The height of the last block that gave keepers something to do.
+const CUSTODIANS: &[u8] = b"keeper/";
+/// The height of the last block that gave data custodians something to do.
 const CHANGED: &[u8] = b"persons-changed";
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "persons",
-    tables: &[&[PERSONS, KEEPERS, CHANGED]],
+    tables: &[&[PERSONS, CUSTODIANS, CHANGED]],
     actions: &[
         action::<KeeperAnnounce>(),
         action::<PersonErase>(),
@@ -53,10 +53,10 @@ pub fn person(state: &dyn StateRead, member_id: &str) -> Person {
 
 pub(crate) fn save(scope: &mut Scope<'_>, person: &Person) {
     scope.put(text(PERSONS, &person.member_id), person);
-    wake_keepers(scope);
+    wake_custodians(scope);
 }
 
-fn wake_keepers(scope: &mut Scope<'_>) {
+fn wake_custodians(scope: &mut Scope<'_>) {
     let height = scope.height();
     scope.put(CHANGED.to_vec(), &height);
 }

@@ -96,7 +96,7 @@ pub(crate) fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
 
 pub(crate) fn save(scope: &mut Scope<'_>, site: Site) {
     scope.put(keys::site(&site.id), &site);
-    scope.tell(facts::site(site, false));
+    scope.emit_record(facts::site(site, false));
 }
 
 fn check(genesis: &Genesis, problems: &mut Problems) {

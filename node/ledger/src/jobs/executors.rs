@@ -1,7 +1,7 @@
 //! Who does what must be done once in the world: mail, webhooks, broadcasts, programs, anchors and
 //! the post to partners.
 //!
-//! Those who can do an errand stand in a ring. The order of the blocks says who is first, and each
+//! Those who can do a job stand in a ring. The order of the blocks says who is first, and each
 //! successor may act a little later. What they did comes back as signed actions; where these must
 //! agree, [`results`] counts them. Who was found wrong stands last for a day.
 
@@ -25,7 +25,7 @@ const RECENT_MAX: usize = 16;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "executors",
-    tables: &[&[FAULTS, results::ERRANDS]],
+    tables: &[&[FAULTS, results::JOBS]],
     facts: &[Source {
         number: 36,
         topic: "faults",
@@ -94,7 +94,7 @@ pub(crate) fn rank_of_all(state: &dyn StateRead, drawn: u64, node: &str) -> Opti
     rank(state, &ring, First::Drawn(drawn), node)
 }
 
-/// The seats of all nodes in the order of their lots, for an errand that keeps its own list.
+/// The seats of all nodes in the order of their lots, for a job that keeps its own list.
 pub(crate) fn by_lot(
     state: &dyn StateRead,
     seats: &[u32],
@@ -142,10 +142,10 @@ pub(crate) fn blame(
         time_ms,
     });
     scope.put(key, &faults);
-    scope.tell(fact(faults));
+    scope.emit_record(fact(faults));
 }
 
-/// A successor takes an errand that `node` had taken.
+/// A successor takes a job that `node` had taken.
 pub(crate) fn lapsed(scope: &mut Scope<'_>, node: &str, errand: &str) {
     blame(scope, node, errand, ExecutorFaultKind::Silent, Vec::new());
 }

@@ -139,7 +139,7 @@ pub(crate) fn keep(scope: &mut Scope<'_>, before: &Payment, payment: Payment) {
     scope.put(payment_key(&payment), &payment);
     payouts::payment_changed(scope, &payment);
     if is_changed(before, &payment) {
-        scope.tell(facts::payment(payment));
+        scope.emit_record(facts::payment(payment));
     }
 }
 

@@ -13,7 +13,7 @@ pub(crate) mod claims;
 pub(crate) mod facts;
 pub(crate) mod keys;
 mod payable;
-pub(crate) mod purse;
+pub(crate) mod prepaid_balance;
 pub(crate) mod query;
 pub(crate) mod refunds;
 
@@ -31,7 +31,7 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
-use crate::money::tabs::purse::Purse;
+use crate::money::tabs::prepaid_balance::PrepaidBalance;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "tabs",
@@ -66,9 +66,9 @@ pub(crate) fn tab(state: &dyn StateRead, member_id: &str) -> Tab {
 /// A tab as people see it.
 pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> TabView {
     let tab = tab(state, member_id);
-    let purse = Purse::tab(member_id);
-    let balance_sats = purse::balance_sats(state, &purse);
-    let debt_sats = purse::debt_sats(state, &purse);
+    let prepaid_balance = PrepaidBalance::tab(member_id);
+    let balance_sats = prepaid_balance::balance_sats(state, &prepaid_balance);
+    let debt_sats = prepaid_balance::debt_sats(state, &prepaid_balance);
     let limit = i64::try_from(tab.credit_limit_sats).unwrap_or(i64::MAX);
     let available = balance_sats.saturating_add(limit);
     TabView {
@@ -84,17 +84,17 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> TabView {
 }
 
 /// Tells how a member's tab is now.
-pub(crate) fn tell(scope: &mut Scope<'_>, purse: &Purse) {
-    if let Purse::Tab(member_id) = purse {
+pub(crate) fn emit_record(scope: &mut Scope<'_>, prepaid_balance: &PrepaidBalance) {
+    if let PrepaidBalance::Tab(member_id) = prepaid_balance {
         let tab = view(scope, member_id);
-        scope.tell(facts::tab(tab));
+        scope.emit_record(facts::tab(tab));
     }
 }
 
 /// Keeps a tab and tells.
 pub(crate) fn save(scope: &mut Scope<'_>, tab: &Tab) {
     scope.put(keys::tab(&tab.member_id), tab);
-    tell(scope, &Purse::tab(&tab.member_id));
+    emit_record(scope, &PrepaidBalance::tab(&tab.member_id));
 }
 
 /// Refuses an amount that is none.
@@ -106,8 +106,11 @@ pub(crate) fn amount(sats: u64) -> Result<(), Refusal> {
 }
 
 /// Refuses who owes for a payment that vanished.
-pub(crate) fn not_frozen(state: &dyn StateRead, purse: &Purse) -> Result<(), Refusal> {
-    let debt = purse::debt_sats(state, purse);
+pub(crate) fn not_frozen(
+    state: &dyn StateRead,
+    prepaid_balance: &PrepaidBalance,
+) -> Result<(), Refusal> {
+    let debt = prepaid_balance::debt_sats(state, prepaid_balance);
     ensure(debt == 0, || {
         let message = format!("{debt} sats of payments that vanished are owed first.");
         denied("tab.frozen", message)
@@ -115,9 +118,13 @@ pub(crate) fn not_frozen(state: &dyn StateRead, purse: &Purse) -> Result<(), Ref
 }
 
 /// Refuses to give away more than there is; a credit limit is for buying.
-pub(crate) fn owns(state: &dyn StateRead, purse: &Purse, sats: u64) -> Result<(), Refusal> {
-    not_frozen(state, purse)?;
-    let own = purse::own_sats(state, purse);
+pub(crate) fn owns(
+    state: &dyn StateRead,
+    prepaid_balance: &PrepaidBalance,
+    sats: u64,
+) -> Result<(), Refusal> {
+    not_frozen(state, prepaid_balance)?;
+    let own = prepaid_balance::own_sats(state, prepaid_balance);
     ensure(sats <= own, || {
         precond("tab.balance", format!("There are {own} sats, not {sats}."))
     })
@@ -125,7 +132,7 @@ pub(crate) fn owns(state: &dyn StateRead, purse: &Purse, sats: u64) -> Result<()
 
 /// Refuses to buy for more than balance and credit limit give.
 pub(crate) fn can_spend(state: &dyn StateRead, member_id: &str, sats: u64) -> Result<(), Refusal> {
-    not_frozen(state, &Purse::tab(member_id))?;
+    not_frozen(state, &PrepaidBalance::tab(member_id))?;
     let available = view(state, member_id).available_sats;
     ensure(sats <= available, || {
         let message = format!("{available} sats can be spent, not {sats}.");
@@ -135,7 +142,7 @@ pub(crate) fn can_spend(state: &dyn StateRead, member_id: &str, sats: u64) -> Re
 
 /// Refuses more on one tab than there will ever be.
 pub(crate) fn has_room(state: &dyn StateRead, member_id: &str, sats: u64) -> Result<(), Refusal> {
-    let balance = purse::balance_sats(state, &Purse::tab(member_id));
+    let balance = prepaid_balance::balance_sats(state, &PrepaidBalance::tab(member_id));
     let after = balance.saturating_add(i64::try_from(sats).unwrap_or(i64::MAX));
     ensure(u64::try_from(after).unwrap_or_default() <= SATS_MAX, || {
         precond("tab.overflow", "That is more than there will ever be.")
@@ -176,14 +183,14 @@ pub(crate) fn issue(scope: &mut Scope<'_>, member_id: &str) {
         ..tab(scope, member_id)
     };
     save(scope, &tab);
-    scope.tell(facts::top_up(top_up));
+    scope.emit_record(facts::top_up(top_up));
 }
 
 /// Tells of the newest address once more.
 pub(crate) fn issued(scope: &mut Scope<'_>, member_id: &str) {
     let newest = tab(scope, member_id).address_index;
     if let Some(top_up) = top_up(scope, newest) {
-        scope.tell(facts::top_up(top_up));
+        scope.emit_record(facts::top_up(top_up));
     }
 }
 
@@ -198,8 +205,8 @@ pub(crate) fn used(scope: &mut Scope<'_>, member_id: &str, address_index: u32) {
 
 /// A payment that was trusted has vanished: none of the member's is trusted
 /// any more.
-pub(crate) fn withdraw_zero_conf(scope: &mut Scope<'_>, purse: &Purse) {
-    if let Purse::Tab(member_id) = purse {
+pub(crate) fn withdraw_zero_conf(scope: &mut Scope<'_>, prepaid_balance: &PrepaidBalance) {
+    if let PrepaidBalance::Tab(member_id) = prepaid_balance {
         let mut tab = tab(scope, member_id);
         tab.zero_conf_withdrawn = true;
         save(scope, &tab);

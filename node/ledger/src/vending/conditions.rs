@@ -52,7 +52,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
             (feature.condition_changed)(scope, &before, &condition);
         }
         scope.put(text(CONDITIONS, &condition.machine_id), &condition);
-        scope.tell(fact(condition));
+        scope.emit_record(fact(condition));
     }
 }
 

@@ -57,7 +57,7 @@ pub(crate) const FIRST_INCARNATION: u32 = 1;
 /// Keeps the machine and tells.
 pub(crate) fn save(scope: &mut Scope<'_>, machine: Machine) {
     scope.put(machine_records::key(&machine.id), &machine);
-    scope.tell(facts::machine(machine));
+    scope.emit_record(facts::machine(machine));
 }
 
 /// Refuses a machine's word from before it lost its journal.

@@ -84,7 +84,7 @@ fn module_key(program: &Program, version: u32) -> Vec<u8> {
     )
 }
 
-/// What executors call its runs beside the chain.
+/// What executors call its runs off-chain.
 fn errand(program: &Program) -> String {
     format!("program {}/{}", program.site_id, program.id)
 }
@@ -109,7 +109,7 @@ pub(crate) fn exist(state: &dyn StateRead) -> bool {
 
 fn save(scope: &mut Scope<'_>, program: &Program) {
     scope.put(key(&program.site_id, &program.id), program);
-    scope.tell(fact(program.clone()));
+    scope.emit_record(fact(program.clone()));
 }
 
 /// Another version runs from now on, and knows nothing of the one before.

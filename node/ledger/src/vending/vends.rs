@@ -184,5 +184,5 @@ pub(crate) fn note(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) {
 /// Keeps the vend and tells, without a step.
 pub(crate) fn save(scope: &mut Scope<'_>, vend: &Vend) {
     scope.put(vend_records::key(&vend.id), vend);
-    scope.tell(facts::vend(vend.clone()));
+    scope.emit_record(facts::vend(vend.clone()));
 }

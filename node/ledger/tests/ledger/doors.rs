@@ -84,8 +84,8 @@ fn expect(all: &mut Federation, number: u128, verdict: Verdict) {
 
 #[test]
 fn whatever_takes_a_right_away_closes_the_door() {
-    type Deed = fn(&mut Federation);
-    let deeds: [(Verdict, Deed); 9] = [
+    type Operation = fn(&mut Federation);
+    let operations: [(Verdict, Operation); 9] = [
         (Verdict::Revoked, |all| all.does(BOB, "fob.revoke", id(1))),
         (Verdict::Locked, Federation::lock_bob),
         (Verdict::Suspended, |all| {
@@ -116,10 +116,10 @@ fn whatever_takes_a_right_away_closes_the_door() {
             all.does(OPERATOR, "machine.set", off);
         }),
     ];
-    for (verdict, deed) in deeds {
+    for (verdict, operation) in operations {
         let mut all = hall();
         expect(&mut all, 1, Verdict::Open);
-        deed(&mut all);
+        operation(&mut all);
         expect(&mut all, 1, verdict);
     }
 }

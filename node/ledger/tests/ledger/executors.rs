@@ -1,4 +1,4 @@
-//! Results that must agree, with a program beside the chain as the errand.
+//! Results that must agree, with a program off-chain as the job.
 
 use dctrl_ledger::query;
 use dctrl_proto::program::TURN_MS;

@@ -7,7 +7,7 @@ use crate::{Ask, Fault, Outcome, World, limits};
 /// Belongs to one run.
 pub(crate) struct Host {
     world: World,
-    /// Beside the chain only.
+    /// Off-chain only.
     ask: Option<Ask>,
     asks: usize,
     pub(crate) outcome: Outcome,

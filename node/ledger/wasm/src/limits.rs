@@ -14,8 +14,8 @@ pub(crate) const STACK_BYTES_MAX: usize = 64 << 10;
 pub(crate) const LOCALS_MAX: u64 = 256;
 /// About an instruction each. A price rule runs for each slot, while sales wait.
 pub(crate) const FUEL: u64 = 50_000;
-/// Beside the chain nobody waits.
-pub(crate) const FUEL_BESIDE: u64 = 20_000_000;
+/// Off-chain nobody waits.
+pub(crate) const FUEL_OFF_CHAIN: u64 = 20_000_000;
 /// What a call of the host costs.
 pub(crate) const CALL_FUEL: u64 = 100;
 /// Of a sensor or a memo.

@@ -16,11 +16,11 @@ pub enum Entry {
     /// Whether a machine needs somebody.
     Alert,
     /// What runs at one node, and may ask the outside.
-    Beside,
+    OffChain,
 }
 
 impl Entry {
-    const ALL: [Self; 4] = [Self::Price, Self::Promotion, Self::Alert, Self::Beside];
+    const ALL: [Self; 4] = [Self::Price, Self::Promotion, Self::Alert, Self::OffChain];
 
     /// Of the export.
     #[must_use]
@@ -154,15 +154,15 @@ impl Module {
         self.call(entry, Host::new(world, None), limits::FUEL)
     }
 
-    /// Runs [`Entry::Beside`].
+    /// Runs [`Entry::OffChain`].
     ///
     /// # Errors
     /// Why it has no answer.
-    pub fn run_beside(&self, world: World, ask: Ask) -> Result<Outcome, Fault> {
+    pub fn run_off_chain(&self, world: World, ask: Ask) -> Result<Outcome, Fault> {
         self.call(
-            Entry::Beside,
+            Entry::OffChain,
             Host::new(world, Some(ask)),
-            limits::FUEL_BESIDE,
+            limits::FUEL_OFF_CHAIN,
         )
     }
 

@@ -36,7 +36,7 @@ pub enum Text {
     Slot = 3,
 }
 
-/// Gets a URL, for a run beside the chain.
+/// Gets a URL, for a run off-chain.
 pub type Ask = Box<dyn FnMut(&str) -> Option<Vec<u8>>>;
 
 /// All that a run can know.

@@ -175,10 +175,10 @@ fn the_fuel_reaches_for_exactly_so_many_rounds() {
 }
 
 #[test]
-fn beside_the_chain_it_asks_a_few_times_and_wishes() {
+fn off_chain_it_asks_a_few_times_and_wishes() {
     let ask = "(call $ask (i32.const 0) (i32.const 4) (i32.const 8) (i32.const 8))";
     let beside = |body: &str| {
-        with(body).run_beside(
+        with(body).run_off_chain(
             World::default(),
             Box::new(|url| (url == "cold").then(|| vec![7])),
         )

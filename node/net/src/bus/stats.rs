@@ -1,16 +1,16 @@
-//! Counters of the bus and the door.
+//! Counters of the bus and the RPC socket.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use crate::monitor::{ConnectionCounters, ConnectionStats};
 
-/// What the bus and the door did since they started.
+/// What the bus and the RPC socket did since they started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BusStats {
     /// The bus.
     pub publish: PublishStats,
-    /// The door.
-    pub door: DoorStats,
+    /// The RPC socket.
+    pub rpc: RpcStats,
 }
 
 /// What the bus did since it started.
@@ -38,9 +38,9 @@ pub struct PublishStats {
     pub connections: ConnectionStats,
 }
 
-/// What the door did since it started.
+/// What the RPC socket did since it started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct DoorStats {
+pub struct RpcStats {
     /// Requests that were handed to the node.
     pub accepted: u64,
     /// Messages that were no request.
@@ -74,7 +74,7 @@ pub(super) struct PublishCounters {
 }
 
 #[derive(Default)]
-pub(super) struct DoorCounters {
+pub(super) struct RpcCounters {
     pub(super) accepted: AtomicU64,
     pub(super) malformed: AtomicU64,
     pub(super) busy: AtomicU64,
@@ -110,9 +110,9 @@ impl PublishCounters {
     }
 }
 
-impl DoorCounters {
-    pub(super) fn read(&self) -> DoorStats {
-        DoorStats {
+impl RpcCounters {
+    pub(super) fn read(&self) -> RpcStats {
+        RpcStats {
             accepted: of(&self.accepted),
             malformed: of(&self.malformed),
             busy: of(&self.busy),

@@ -84,7 +84,7 @@ impl Subscriptions {
     }
 }
 
-/// What a subscriber, or a caller of the door, is told where it may have nothing of what
+/// What a subscriber, or a caller of the RPC socket, is told where it may have nothing of what
 /// it asks for.
 #[must_use]
 pub fn refusal(asked: &str, grants: &[String]) -> Refusal {

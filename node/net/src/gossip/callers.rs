@@ -1,4 +1,4 @@
-//! What peers send: over CURVE, and on the lanes that they have opened.
+//! What peers send: over CURVE, and on the TLS links that they have opened.
 
 use std::collections::BTreeMap;
 use std::io::{self, ErrorKind};
@@ -8,11 +8,11 @@ use std::time::Instant;
 use dctrl_consensus::PublicKey;
 
 use super::Shared;
+use super::acceptor::Acceptor;
 use super::hearing::Answered;
-use super::lane::Lane;
 use super::peers::{Link, Table};
-use super::porter::Porter;
 use super::stats::count;
+use super::tls_link::TlsLink;
 use crate::limits;
 use crate::received::{Received, receive};
 use crate::socket::Listener;
@@ -28,9 +28,9 @@ pub(super) struct Callers {
     /// By CURVE key.
     links: BTreeMap<[u8; 32], Arc<Link>>,
     /// One of each peer at most.
-    pub(super) lanes: Vec<(Arc<Link>, Lane)>,
+    pub(super) tls_links: Vec<(Arc<Link>, TlsLink)>,
     answered: Answered,
-    answered_on_lanes: Answered,
+    answered_on_tls_links: Answered,
     shared: Arc<Shared>,
 }
 
@@ -39,9 +39,9 @@ impl Callers {
         Self {
             listener,
             links: BTreeMap::new(),
-            lanes: Vec::new(),
+            tls_links: Vec::new(),
             answered: Answered::default(),
-            answered_on_lanes: Answered::default(),
+            answered_on_tls_links: Answered::default(),
             shared,
         }
     }
@@ -51,36 +51,39 @@ impl Callers {
         let by_curve = |link: &Arc<Link>| (link.peer.curve_public, Arc::clone(link));
         self.links = table.iter().map(|entry| by_curve(&entry.link)).collect();
         let stays = |link: &Arc<Link>| self.links.values().any(|it| Arc::ptr_eq(it, link));
-        self.lanes.retain(|(link, _)| stays(link));
+        self.tls_links.retain(|(link, _)| stays(link));
         self.answered.keep(|key| self.links.contains_key(key));
-        self.answered_on_lanes
+        self.answered_on_tls_links
             .keep(|key| self.links.contains_key(key));
     }
 
-    /// Takes over the lanes that the porter has left.
+    /// Takes over the TLS links that the acceptor has left.
     pub(super) fn welcome(&mut self) {
         for (curve, link) in &self.links {
-            if let Some(lane) = link.incoming.take() {
-                self.lanes.retain(|(other, _)| !Arc::ptr_eq(other, link));
-                self.lanes.push((Arc::clone(link), lane));
-                self.answered_on_lanes.keep(|key| key != curve);
+            if let Some(tls_link) = link.incoming.take() {
+                self.tls_links
+                    .retain(|(other, _)| !Arc::ptr_eq(other, link));
+                self.tls_links.push((Arc::clone(link), tls_link));
+                self.answered_on_tls_links.keep(|key| key != curve);
             }
         }
     }
 
-    /// Reads once from each lane that has more, or for which `is_ready` says so, in their order.
-    pub(super) fn read_lanes(
+    /// Reads once from each TLS link that has more, or for which `is_ready` says so, in their
+    /// order.
+    pub(super) fn read_tls_links(
         &mut self,
         mut is_ready: impl FnMut() -> bool,
         buffer: &mut [u8],
         deliver: Deliver<'_>,
     ) {
-        let (shared, answered) = (&self.shared, &mut self.answered_on_lanes);
-        self.lanes.retain_mut(|(link, lane)| {
-            if !is_ready() && !lane.has_more() {
+        let (shared, answered) = (&self.shared, &mut self.answered_on_tls_links);
+        self.tls_links.retain_mut(|(link, tls_link)| {
+            if !is_ready() && !tls_link.has_more() {
                 return true;
             }
-            let Err(error) = read_lane(shared, answered, link, lane, buffer, deliver) else {
+            let Err(error) = read_tls_link(shared, answered, link, tls_link, buffer, deliver)
+            else {
                 return true;
             };
             if error.kind() == ErrorKind::FileTooLarge {
@@ -96,19 +99,19 @@ impl Callers {
     /// Takes a bounded number of messages that came over CURVE; true where more may wait.
     pub(super) fn read_socket(
         &mut self,
-        porter: Option<&Porter>,
+        acceptor: Option<&Acceptor>,
         deliver: Deliver<'_>,
     ) -> zmq::Result<bool> {
         for _ in 0..limits::RECEIVE_BATCH {
             match receive(&self.listener.socket, PARTS)? {
-                Some(received) => self.take(received, porter, deliver),
+                Some(received) => self.take(received, acceptor, deliver),
                 None => return Ok(false),
             }
         }
         Ok(true)
     }
 
-    fn take(&mut self, mut received: Received, porter: Option<&Porter>, deliver: Deliver<'_>) {
+    fn take(&mut self, mut received: Received, acceptor: Option<&Acceptor>, deliver: Deliver<'_>) {
         let counters = &self.shared.counters;
         let sender = if self.shared.encrypted {
             received.sender_key()
@@ -135,7 +138,7 @@ impl Callers {
         let (now, silence_max) = (Instant::now(), self.shared.unanswered_max);
         let peer = link.peer.curve_public;
         if self.answered.is_due(peer, connection, now, silence_max) {
-            let answer = porter.map(|porter| porter.offer(link).encode());
+            let answer = acceptor.map(|acceptor| acceptor.offer(link).encode());
             // Who has gone, or reads nothing, goes without.
             let socket = &self.listener.socket;
             let begun = socket.send(&**connection, zmq::SNDMORE | zmq::DONTWAIT);
@@ -145,16 +148,16 @@ impl Callers {
     }
 }
 
-fn read_lane(
+fn read_tls_link(
     shared: &Shared,
     answered: &mut Answered,
     link: &Link,
-    lane: &mut Lane,
+    tls_link: &mut TlsLink,
     buffer: &mut [u8],
     deliver: Deliver<'_>,
 ) -> io::Result<()> {
     let peer = link.peer.curve_public;
-    lane.receive(buffer, shared.frame_bytes_max, &mut |frame| {
+    tls_link.receive(buffer, shared.frame_bytes_max, &mut |frame| {
         if !shared.peers.allows(&peer) {
             count(&shared.counters.unknown_sender);
         } else if frame.is_empty() {
@@ -166,9 +169,9 @@ fn read_lane(
     })?;
     // Also amid a frame, which may take long on a slow link.
     if answered.is_due(peer, &[], Instant::now(), shared.unanswered_max) {
-        lane.flush()?;
-        if !lane.is_full() {
-            lane.send(&[])?;
+        tls_link.flush()?;
+        if !tls_link.is_full() {
+            tls_link.send(&[])?;
         }
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! The way to one peer: by its lane where there is one, and else by CURVE.
+//! The way to one peer: by its TLS link where there is one, and else by CURVE.
 
 use std::io;
 use std::sync::Arc;
@@ -9,23 +9,23 @@ use tokio::task::JoinHandle;
 use zmq::Socket;
 
 use super::Shared;
+use super::acceptor::Acceptor;
 use super::hearing::Hearing;
-use super::lane::Lane;
 use super::offer::Offer;
 use super::peers::Link;
-use super::porter::Porter;
 use super::retry::Retry;
 use super::stats::count;
+use super::tls_link::TlsLink;
 use crate::limits;
 
 pub(super) struct Dialled {
     pub(super) link: Arc<Link>,
     pub(super) socket: Socket,
-    pub(super) lane: Option<Lane>,
+    pub(super) tls_link: Option<TlsLink>,
     /// The last one that was not taken up.
     offer: Option<Offer>,
     retry: Retry,
-    /// Who opens a lane, or has tried to.
+    /// Who opens a TLS link, or has tried to.
     opening: Option<JoinHandle<()>>,
     /// Of whichever carries the messages.
     hearing: Hearing,
@@ -39,7 +39,7 @@ impl Dialled {
         Self {
             link,
             socket,
-            lane: None,
+            tls_link: None,
             offer: None,
             retry: Retry::new(Instant::now(), shared.unanswered_max),
             opening: None,
@@ -51,31 +51,31 @@ impl Dialled {
 
     /// Hands the peer as much as its connection takes now.
     pub(super) fn flush(&mut self, now: Instant) {
-        if let Some(lane) = self.link.outgoing.take() {
-            self.go_by(Some(lane));
+        if let Some(tls_link) = self.link.outgoing.take() {
+            self.go_by(Some(tls_link));
         }
 
-        if let Err(error) = self.flush_lane(now) {
-            self.lose_lane(&error);
+        if let Err(error) = self.flush_tls_link(now) {
+            self.lose_tls_link(&error);
         }
-        if self.lane.is_none() {
+        if self.tls_link.is_none() {
             self.flush_socket(now);
         }
     }
 
-    fn flush_lane(&mut self, now: Instant) -> io::Result<()> {
-        let (Some(lane), outbox) = (&mut self.lane, &self.link.outbox) else {
+    fn flush_tls_link(&mut self, now: Instant) -> io::Result<()> {
+        let (Some(tls_link), outbox) = (&mut self.tls_link, &self.link.outbox) else {
             return Ok(());
         };
-        lane.flush()?;
+        tls_link.flush()?;
         for _ in 0..limits::SEND_BATCH {
-            if lane.is_full() {
+            if tls_link.is_full() {
                 self.hearing.sent(now);
                 break;
             }
             let Some(frame) = outbox.pop() else { break };
             self.hearing.sent(now);
-            if let Err(error) = lane.send(&frame) {
+            if let Err(error) = tls_link.send(&frame) {
                 outbox.put_back(frame);
                 return Err(error);
             }
@@ -101,57 +101,59 @@ impl Dialled {
 
     /// Reads the peer's answers over CURVE, and takes up an offer. True where the socket has more
     /// to say, or takes what waits.
-    pub(super) fn ask(&mut self, porter: Option<&Porter>) -> zmq::Result<bool> {
+    pub(super) fn ask(&mut self, acceptor: Option<&Acceptor>) -> zmq::Result<bool> {
         for _ in 0..limits::RECEIVE_BATCH {
             let Ok(answer) = self.socket.recv_msg(zmq::DONTWAIT) else {
                 break;
             };
-            if self.lane.is_none() {
+            if self.tls_link.is_none() {
                 self.hearing.heard(Instant::now());
                 self.offer = Offer::decode(&answer);
             }
         }
-        if let Some(porter) = porter
-            && self.lane.is_none()
+        if let Some(acceptor) = acceptor
+            && self.tls_link.is_none()
             && self.opening.as_ref().is_none_or(JoinHandle::is_finished)
             && let Some(offer) = self.offer.take_if(|_| self.retry.tries(Instant::now()))
         {
-            self.opening = Some(porter.dial(Arc::clone(&self.link), offer));
+            self.opening = Some(acceptor.dial(Arc::clone(&self.link), offer));
         }
         let events = self.socket.get_events()?;
-        let waits = self.lane.is_none() && !self.link.outbox.is_empty();
+        let waits = self.tls_link.is_none() && !self.link.outbox.is_empty();
         self.unasked = events.contains(zmq::POLLIN);
         Ok(self.unasked || (waits && events.contains(zmq::POLLOUT)))
     }
 
-    /// Reads the peer's answers on the lane.
+    /// Reads the peer's answers on the TLS link.
     pub(super) fn hear(&mut self, buffer: &mut [u8]) {
-        let Some(lane) = &mut self.lane else { return };
+        let Some(tls_link) = &mut self.tls_link else {
+            return;
+        };
         let mut heard = |_| self.hearing.heard(Instant::now());
-        if let Err(error) = lane.receive(buffer, 0, &mut heard) {
-            self.lose_lane(&error);
+        if let Err(error) = tls_link.receive(buffer, 0, &mut heard) {
+            self.lose_tls_link(&error);
         }
     }
 
-    fn lose_lane(&mut self, error: &io::Error) {
-        tracing::debug!(peer = ?self.link.peer.key, %error, "a lane has ended");
+    fn lose_tls_link(&mut self, error: &io::Error) {
+        tracing::debug!(peer = ?self.link.peer.key, %error, "a TLS link has ended");
         self.retry.ended(Instant::now(), false);
         self.go_by(None);
     }
 
-    fn go_by(&mut self, lane: Option<Lane>) {
-        let shown = &self.link.outbox.counters.lane;
-        shown.store(lane.is_some(), Ordering::Relaxed);
-        (self.lane, self.offer) = (lane, None);
+    fn go_by(&mut self, tls_link: Option<TlsLink>) {
+        let shown = &self.link.outbox.counters.tls_link;
+        shown.store(tls_link.is_some(), Ordering::Relaxed);
+        (self.tls_link, self.offer) = (tls_link, None);
         self.hearing = Hearing::new(Instant::now(), self.shared.unanswered_max);
     }
 
-    /// What has swallowed a lane has swallowed the connection beside it, too.
+    /// What has swallowed a TLS link has swallowed the connection beside it, too.
     pub(super) fn give_up_silent(&mut self, now: Instant) {
-        if !self.hearing.is_lost(now) || (self.unasked && self.lane.is_none()) {
+        if !self.hearing.is_lost(now) || (self.unasked && self.tls_link.is_none()) {
             return;
         }
-        if self.lane.is_some() {
+        if self.tls_link.is_some() {
             self.retry.ended(now, true);
         }
         count(&self.link.outbox.counters.lost);

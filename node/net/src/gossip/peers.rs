@@ -15,9 +15,9 @@ use dctrl_consensus::PublicKey;
 use zmq::Socket;
 
 use super::Peer;
-use super::lane::Lane;
 use super::offer::{self, Ticket};
 use super::outbox::Outbox;
+use super::tls_link::TlsLink;
 use crate::error::NetError;
 use crate::limits::{self, PEERS_MAX};
 use crate::socket::{self, Bounds, curve_public};
@@ -27,11 +27,11 @@ use crate::zap::{Domain, Zap};
 pub(super) struct Link {
     pub(super) peer: Peer,
     pub(super) outbox: Outbox,
-    /// What it shows to open a lane to here.
+    /// What it shows to open a TLS link to here.
     pub(super) ticket: Ticket,
     pub(super) dealer: Handover<Socket>,
-    pub(super) outgoing: Handover<Lane>,
-    pub(super) incoming: Handover<Lane>,
+    pub(super) outgoing: Handover<TlsLink>,
+    pub(super) incoming: Handover<TlsLink>,
 }
 
 /// A connection on its way to the gossip thread. A newer one takes its place.

@@ -15,11 +15,11 @@ use nix::sys::time::TimeSpec;
 use zmq::Socket;
 
 use super::Shared;
+use super::acceptor::Acceptor;
 use super::callers::{Callers, Deliver};
 use super::dialled::Dialled;
-use super::lane::Lane;
 use super::peers::{Link, Table};
-use super::porter::Porter;
+use super::tls_link::TlsLink;
 use crate::error::NetError;
 use crate::limits;
 use crate::socket::Listener;
@@ -28,13 +28,13 @@ use crate::wake::WakeEnd;
 pub(super) struct Pump {
     callers: Callers,
     /// None where nothing is encrypted.
-    porter: Option<Porter>,
+    acceptor: Option<Acceptor>,
     /// The table that `dialled` and `callers` were made from.
     table: Table,
     dialled: Vec<Dialled>,
     /// The listener may hold messages of which its file does not tell.
     unread: bool,
-    /// What lanes are read into.
+    /// What TLS links are read into.
     buffer: Vec<u8>,
     wake_end: WakeEnd,
     shared: Arc<Shared>,
@@ -43,17 +43,17 @@ pub(super) struct Pump {
 impl Pump {
     pub(super) fn new(
         listener: Listener,
-        porter: Option<Porter>,
+        acceptor: Option<Acceptor>,
         wake_end: WakeEnd,
         shared: Arc<Shared>,
     ) -> Self {
         Self {
             callers: Callers::new(listener, Arc::clone(&shared)),
-            porter,
+            acceptor,
             table: Table::default(),
             dialled: Vec::new(),
             unread: true,
-            buffer: vec![0; limits::LANE_READ_BYTES],
+            buffer: vec![0; limits::TLS_LINK_READ_BYTES],
             wake_end,
             shared,
         }
@@ -61,8 +61,8 @@ impl Pump {
 
     /// Where it listens, with the real port.
     pub(super) fn endpoint(&self) -> &str {
-        let porter = self.porter.as_ref();
-        porter.map_or(&self.callers.listener.endpoint, |it| &it.endpoint)
+        let acceptor = self.acceptor.as_ref();
+        acceptor.map_or(&self.callers.listener.endpoint, |it| &it.endpoint)
     }
 
     /// Takes over the sockets of new peers, and closes those of peers that
@@ -87,22 +87,23 @@ impl Pump {
 
     /// Sleeps until there is work, at most so long, and does a bounded amount
     /// of it.
-    pub(super) fn turn(
-        &mut self,
-        patience: Duration,
-        deliver: Deliver<'_>,
-    ) -> Result<(), NetError> {
+    pub(super) fn turn(&mut self, timeout: Duration, deliver: Deliver<'_>) -> Result<(), NetError> {
         self.flush();
         self.callers.welcome();
         let now = Instant::now();
-        let outgoing = self.dialled.iter().filter_map(|it| it.lane.as_ref());
-        let mut lanes = self.callers.lanes.iter().map(|it| &it.1).chain(outgoing);
-        let mut busy = self.unread || lanes.any(Lane::has_more);
+        let outgoing = self.dialled.iter().filter_map(|it| it.tls_link.as_ref());
+        let mut tls_links = self
+            .callers
+            .tls_links
+            .iter()
+            .map(|it| &it.1)
+            .chain(outgoing);
+        let mut busy = self.unread || tls_links.any(TlsLink::has_more);
         for dialled in self.dialled.iter_mut().filter(|dialled| dialled.unasked) {
-            busy |= dialled.ask(self.porter.as_ref())?;
+            busy |= dialled.ask(self.acceptor.as_ref())?;
         }
-        let patience = if busy { Duration::ZERO } else { patience };
-        let mut ready = self.sleep(self.patience(patience))?.into_iter();
+        let timeout = if busy { Duration::ZERO } else { timeout };
+        let mut ready = self.sleep(self.timeout(timeout))?.into_iter();
         let mut is_ready = || ready.next() == Some(true);
         let (woken, counted, readable) = (is_ready(), is_ready(), is_ready());
         if woken {
@@ -114,17 +115,18 @@ impl Pump {
         }
         for dialled in &mut self.dialled {
             dialled.unasked |= is_ready();
-            if let Some(lane) = &dialled.lane
-                && (is_ready() || lane.has_more())
+            if let Some(tls_link) = &dialled.tls_link
+                && (is_ready() || tls_link.has_more())
             {
                 dialled.hear(&mut self.buffer);
             }
             // Behind the answers, which may have waited while this thread was held up.
             dialled.give_up_silent(now);
         }
-        self.callers.read_lanes(is_ready, &mut self.buffer, deliver);
+        self.callers
+            .read_tls_links(is_ready, &mut self.buffer, deliver);
         if readable || self.unread {
-            self.unread = self.callers.read_socket(self.porter.as_ref(), deliver)?;
+            self.unread = self.callers.read_socket(self.acceptor.as_ref(), deliver)?;
         }
         if woken {
             self.flush();
@@ -132,8 +134,9 @@ impl Pump {
         Ok(())
     }
 
-    /// Which are ready: waker, monitor, listener, each peer's socket and lane, the callers' lanes.
-    fn sleep(&self, patience: Duration) -> Result<Vec<bool>, NetError> {
+    /// Which are ready: waker, monitor, listener, each peer's socket and TLS link, the callers' TLS
+    /// links.
+    fn sleep(&self, timeout: Duration) -> Result<Vec<bool>, NetError> {
         let listener = &self.callers.listener;
         let readable = |file| PollFd::new(file, PollFlags::POLLIN);
         let mut files = Vec::with_capacity(3 + 3 * self.dialled.len());
@@ -142,16 +145,16 @@ impl Pump {
         files.push(readable(file(&listener.socket)?));
         for dialled in &self.dialled {
             files.push(readable(file(&dialled.socket)?));
-            if let Some(lane) = &dialled.lane {
+            if let Some(tls_link) = &dialled.tls_link {
                 let mut wanted = PollFlags::POLLIN;
-                let waits = lane.is_full() || !dialled.link.outbox.is_empty();
+                let waits = tls_link.is_full() || !dialled.link.outbox.is_empty();
                 wanted.set(PollFlags::POLLOUT, waits);
-                files.push(PollFd::new(lane.file(), wanted));
+                files.push(PollFd::new(tls_link.file(), wanted));
             }
         }
-        let lanes = self.callers.lanes.iter();
-        files.extend(lanes.map(|(_, lane)| readable(lane.file())));
-        match ppoll(&mut files, Some(TimeSpec::from_duration(patience)), None) {
+        let tls_links = self.callers.tls_links.iter();
+        files.extend(tls_links.map(|(_, tls_link)| readable(tls_link.file())));
+        match ppoll(&mut files, Some(TimeSpec::from_duration(timeout)), None) {
             Ok(_) | Err(Errno::EINTR) => {}
             Err(error) => return Err(io::Error::from(error).into()),
         }
@@ -159,22 +162,25 @@ impl Pump {
     }
 
     /// No longer than until a peer is to be refused.
-    fn patience(&self, patience: Duration) -> Duration {
+    fn timeout(&self, timeout: Duration) -> Duration {
         let leaves = self.table.iter().filter_map(|entry| entry.leaves_at).min();
         let leaves = leaves.map(|at| at.saturating_duration_since(Instant::now()));
-        leaves.map_or(patience, |leaves| patience.min(leaves))
+        leaves.map_or(timeout, |leaves| timeout.min(leaves))
     }
 
     pub(super) fn renew_keys(&mut self) {
-        let lanes = self.dialled.iter_mut().filter_map(|it| it.lane.as_mut());
-        lanes.for_each(Lane::renew_keys);
+        let tls_links = self
+            .dialled
+            .iter_mut()
+            .filter_map(|it| it.tls_link.as_mut());
+        tls_links.for_each(TlsLink::renew_keys);
     }
 
     /// Closes all connections and frees the port.
     pub(super) fn close(&mut self) {
-        self.porter = None;
+        self.acceptor = None;
         self.dialled.clear();
-        self.callers.lanes.clear();
+        self.callers.tls_links.clear();
         self.callers.listener.close();
     }
 

@@ -1,5 +1,5 @@
-//! When a lane is tried again. Where something on the way lets lanes begin and then spoils them, CURVE
-//! must carry the messages nearly all the time.
+//! When a TLS link is tried again. Where something on the way lets TLS links begin and then spoils
+//! them, CURVE must carry the messages nearly all the time.
 //!
 //! All times are in parts or multiples of the silence after which a connection is lost: 15 s.
 
@@ -8,8 +8,8 @@ use std::time::{Duration, Instant};
 /// Tries in one silence at most.
 const TRIES_MAX: u32 = 15;
 
-/// The least pause behind a lane that fell silent, the longest pause, and after how long a lane has
-/// proved sound.
+/// The least pause behind a TLS link that fell silent, the longest pause, and after how long a TLS
+/// link has proved sound.
 const AFTER_SILENCE: u32 = 4;
 const PAUSE_MAX: u32 = 40;
 const SOUND_AFTER: u32 = 8;
@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lanes_that_fail_are_tried_ever_more_seldom_until_one_lasts() {
+    fn tls_links_that_fail_are_tried_ever_more_seldom_until_one_lasts() {
         let (mut now, second) = (Instant::now(), Duration::from_secs(1));
         let mut retry = Retry::new(now, 15 * second);
         assert!(retry.tries(now) && !retry.tries(now));

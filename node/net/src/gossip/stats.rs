@@ -33,8 +33,8 @@ pub struct PeerStats {
     pub key: PublicKey,
     /// It was removed, and is still served for a while.
     pub leaving: bool,
-    /// Messages go to it by a lane, and not by CURVE.
-    pub lane: bool,
+    /// Messages go to it by a TLS link, and not by CURVE.
+    pub tls_link: bool,
     /// Messages that wait for it.
     pub queued: usize,
     /// Messages handed to an authenticated connection.
@@ -59,7 +59,7 @@ pub(super) struct Counters {
 
 #[derive(Default)]
 pub(super) struct PeerCounters {
-    pub(super) lane: AtomicBool,
+    pub(super) tls_link: AtomicBool,
     pub(super) sent: AtomicU64,
     pub(super) dropped: AtomicU64,
     pub(super) received: AtomicU64,
@@ -91,7 +91,7 @@ impl PeerCounters {
         PeerStats {
             key,
             leaving,
-            lane: self.lane.load(Ordering::Relaxed),
+            tls_link: self.tls_link.load(Ordering::Relaxed),
             queued,
             sent: of(&self.sent),
             dropped: of(&self.dropped),

@@ -19,11 +19,11 @@ fn start(zap: &Zap) -> Bus {
     start_at(zap, "tcp://127.0.0.1:*", "tcp://127.0.0.1:*")
 }
 
-fn start_at(zap: &Zap, listen: &str, door_listen: &str) -> Bus {
+fn start_at(zap: &Zap, listen: &str, rpc_listen: &str) -> Bus {
     let config = BusConfig {
         zap: zap.clone(),
         listen: listen.to_owned(),
-        door_listen: door_listen.to_owned(),
+        rpc_listen: rpc_listen.to_owned(),
         curve_secret: secret(NODE),
     };
     Bus::start(config, Box::new(|_, _| DoorReply::default())).unwrap()
@@ -285,11 +285,11 @@ fn garbage_on_either_port_leaves_the_bus_alive() {
 fn a_stopped_bus_starts_again_on_the_same_ports() {
     let zap = zap(&[ALICE]);
     // Nobody else takes these while nobody listens there.
-    let (listen, door_listen) = (free_endpoint(), free_endpoint());
-    let first = start_at(&zap, &listen, &door_listen);
+    let (listen, rpc_listen) = (free_endpoint(), free_endpoint());
+    let first = start_at(&zap, &listen, &rpc_listen);
     let alice = subscribe(&first, ALICE, &["block"]);
     first.stop();
-    let second = start_at(&zap, &listen, &door_listen);
+    let second = start_at(&zap, &listen, &rpc_listen);
     assert_eq!(second.endpoint(), listen);
     await_return(&alice, || second.stats().publish.subscriptions == 1);
     publish(&second, "block", "again");

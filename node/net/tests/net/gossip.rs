@@ -16,7 +16,7 @@ use dctrl_net::zap::{Domain, Zap};
 use zmq::Context;
 
 use crate::support::{
-    PATIENCE, client, eventually, free_endpoint, public, secret, throw_garbage, zap,
+    TIMEOUT, client, eventually, free_endpoint, public, secret, throw_garbage, zap,
 };
 
 pub(crate) const A: PublicKey = PublicKey([0; 32]);
@@ -56,7 +56,7 @@ pub(crate) fn config(me: PublicKey, endpoints: &[String]) -> GossipConfig {
         curve_secret: secret(me.0[0]),
         peers: peers.map(|(key, endpoint)| peer(key, endpoint)).collect(),
         linger: LINGER,
-        unanswered_max: PATIENCE,
+        unanswered_max: TIMEOUT,
         frame_bytes_max: FRAME_BYTES_MAX,
         encrypted: true,
     }
@@ -80,7 +80,7 @@ pub(crate) fn start_with(config: GossipConfig) -> Node {
             let _ = sender.send((from, bytes));
         };
         while !stopped.load(Ordering::SeqCst) {
-            gossip.turn(PATIENCE, &mut deliver).unwrap();
+            gossip.turn(TIMEOUT, &mut deliver).unwrap();
         }
     });
     Node {
@@ -124,7 +124,7 @@ impl Node {
     }
 
     pub(crate) fn expect(&self, from: PublicKey, message: &[u8]) {
-        let (sender, bytes) = self.inbox.recv_timeout(PATIENCE).unwrap();
+        let (sender, bytes) = self.inbox.recv_timeout(TIMEOUT).unwrap();
         assert_eq!((sender, &bytes[..]), (from, message));
     }
 
@@ -259,7 +259,7 @@ fn malformed_and_oversize_messages_are_counted_and_not_delivered() {
     a.send(vec![0; FRAME_BYTES_MAX + 1], 0).unwrap();
     eventually("a little too long is counted", || b.stats().oversize == 1);
     a.send(vec![0; FRAME_BYTES_MAX], 0).unwrap();
-    let (_, whole) = b.inbox.recv_timeout(PATIENCE).unwrap();
+    let (_, whole) = b.inbox.recv_timeout(TIMEOUT).unwrap();
     assert_eq!(whole.len(), FRAME_BYTES_MAX);
     a.send(vec![0; 2 * FRAME_BYTES_MAX], 0).unwrap();
     eventually("far too long is cut off", || {

@@ -12,7 +12,7 @@ use dctrl_net::wake;
 
 use crate::gossip::{A, B, config, peer, start_with};
 use crate::relay::Relay;
-use crate::support::{PATIENCE, eventually, free_endpoint};
+use crate::support::{TIMEOUT, eventually, free_endpoint};
 
 /// More messages than the sender's and the receiver's queues and all buffers of
 /// the kernel between them hold.
@@ -100,7 +100,7 @@ fn a_connection_that_swallows_everything_is_dialled_anew() {
     dialling.peers = vec![peer(A, &relay.endpoint)];
     let dialling = start_with(dialling);
     dialling.send(b"before");
-    assert_eq!(listening.inbox.recv_timeout(PATIENCE).unwrap().1, b"before");
+    assert_eq!(listening.inbox.recv_timeout(TIMEOUT).unwrap().1, b"before");
     let (lost, connections) = (dialling.stats().peers[0].lost, relay.connections());
     relay.swallow();
     eventually("a message arrives by another connection", || {

@@ -3,15 +3,15 @@
 #[cfg(test)]
 mod bus;
 #[cfg(test)]
-mod door;
-#[cfg(test)]
 mod gossip;
-#[cfg(test)]
-mod lanes;
 mod lost_peers;
 #[cfg(test)]
 mod peers;
 #[cfg(test)]
 mod relay;
 #[cfg(test)]
+mod rpc;
+#[cfg(test)]
 mod support;
+#[cfg(test)]
+mod tls_links;

@@ -10,7 +10,7 @@ use dctrl_net::zap::{AllowList, Domain, Zap};
 use zmq::{Context, Socket, SocketType};
 
 /// Longest wait for something that must happen.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A secret key for each name.
 pub(crate) fn secret(name: u8) -> [u8; 32] {
@@ -46,14 +46,14 @@ pub(crate) fn client(kind: SocketType, me: u8, server: u8) -> Socket {
     socket.set_curve_publickey(&public(me)).unwrap();
     socket.set_curve_secretkey(&secret(me)).unwrap();
     socket.set_curve_serverkey(&public(server)).unwrap();
-    socket.set_rcvtimeo(PATIENCE.as_millis() as i32).unwrap();
-    socket.set_sndtimeo(PATIENCE.as_millis() as i32).unwrap();
+    socket.set_rcvtimeo(TIMEOUT.as_millis() as i32).unwrap();
+    socket.set_sndtimeo(TIMEOUT.as_millis() as i32).unwrap();
     socket
 }
 
 /// Polls until `condition` holds.
 pub(crate) fn eventually(claim: &str, mut condition: impl FnMut() -> bool) {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     while !condition() {
         assert!(Instant::now() < deadline, "not in time: {claim}");
         std::thread::sleep(Duration::from_millis(2));

@@ -16,14 +16,14 @@ use crate::limits::SEGMENT_BYTES;
 
 /// Where a block's entry stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct EntryLocation {
     pub(crate) segment: u64,
     pub(crate) offset: u64,
     /// Of the block.
     pub(crate) length: u64,
 }
 
-impl Place {
+impl EntryLocation {
     pub(crate) fn encode(self) -> [u8; 24] {
         let mut bytes = [0; 24];
         bytes[..8].copy_from_slice(&self.segment.to_be_bytes());
@@ -50,8 +50,8 @@ impl Place {
 /// that hold its transactions, and how many of their last bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum BlockRow {
-    Own(Place),
-    OfRecords(Vec<(Place, u64)>),
+    Own(EntryLocation),
+    OfRecords(Vec<(EntryLocation, u64)>),
 }
 
 /// What a row begins with.
@@ -77,12 +77,12 @@ impl BlockRow {
     pub(crate) fn decode(row: &[u8]) -> Option<Self> {
         let (kind, rest) = row.split_first()?;
         match *kind {
-            OWN => Place::decode(rest).map(Self::Own),
+            OWN => EntryLocation::decode(rest).map(Self::Own),
             OF_RECORDS if rest.len() % PART_BYTES == 0 => {
                 let part = |part: &[u8]| {
                     let (place, bytes) = part.split_at_checked(PART_BYTES - 8)?;
                     let bytes = u64::from_be_bytes(bytes.try_into().ok()?);
-                    Some((Place::decode(place)?, bytes))
+                    Some((EntryLocation::decode(place)?, bytes))
                 };
                 let parts = rest.chunks(PART_BYTES).map(part);
                 parts.collect::<Option<_>>().map(Self::OfRecords)
@@ -146,7 +146,7 @@ fn read_entry(
     folder: &Path,
     kind: Kind,
     height: u64,
-    place: Place,
+    place: EntryLocation,
 ) -> Result<Option<Vec<u8>>, StoreError> {
     let damaged = || StoreError::Damaged {
         what: "block",
@@ -192,7 +192,7 @@ pub(crate) struct Replay {
     pub(crate) last_batch: u64,
     pub(crate) last_record: u64,
     /// Where the records stand, oldest first; none is missing up to the last.
-    pub(super) places: VecDeque<Place>,
+    pub(super) places: VecDeque<EntryLocation>,
 }
 
 /// The segments of a folder, read one after the other.
@@ -378,7 +378,7 @@ fn batches(
     let mut records = Vec::new();
     let mut places = Vec::new();
     while let Some(frame) = parse(segment, &bytes[at..]) {
-        let place = Place {
+        let place = EntryLocation {
             segment,
             offset: at as u64,
             length: frame.payload.len() as u64,

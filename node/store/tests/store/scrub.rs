@@ -10,7 +10,7 @@ use dctrl_store::{Options, Scrub, Scrubbed, Store};
 use tempfile::TempDir;
 
 use crate::chain::{Chain, SEAL};
-use crate::support::{PATIENCE, reopened};
+use crate::support::{TIMEOUT, reopened};
 
 const HEIGHT: u64 = 9;
 
@@ -95,7 +95,7 @@ fn rot_in_a_table_of_rocksdb_is_named_and_the_pass_goes_on() {
         if columns.is_superset(&["blocks", "headers"].into()) {
             return;
         }
-        assert!(begun.elapsed() < PATIENCE, "{found:?}");
+        assert!(begun.elapsed() < TIMEOUT, "{found:?}");
     }
 }
 

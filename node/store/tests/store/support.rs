@@ -17,7 +17,7 @@ use tempfile::TempDir;
 pub(crate) const KEYS: u8 = 20;
 
 /// Longer than files take to be written.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(crate) fn open(folder: &Path) -> Store {
     Store::open(folder, &Options::default()).unwrap()
@@ -28,7 +28,7 @@ pub(crate) fn reopened(folder: &Path, options: &Options) -> Store {
     let begun = Instant::now();
     loop {
         match Store::open(folder, options) {
-            Err(StoreError::InUse { .. }) if begun.elapsed() < PATIENCE => thread::yield_now(),
+            Err(StoreError::InUse { .. }) if begun.elapsed() < TIMEOUT => thread::yield_now(),
             opened => return opened.unwrap(),
         }
     }

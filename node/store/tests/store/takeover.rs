@@ -19,7 +19,7 @@ use tempfile::TempDir;
 use crate::support::{body, certify, fresh, open};
 
 /// The longest wait for a word of the child.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Entries of a state: some short, some long, one longer than two chunks.
 fn entries(height: u64) -> ChangeSet {
@@ -444,7 +444,7 @@ fn kill_after(folder: &Path, word: &str, wait: Duration) -> bool {
             let _ = sender.send(line);
         }
     });
-    while lines.recv_timeout(PATIENCE).expect("the child goes on") != word {}
+    while lines.recv_timeout(TIMEOUT).expect("the child goes on") != word {}
     let end = Instant::now() + wait;
     let mut is_done = false;
     while let Ok(line) = lines.recv_timeout(end.saturating_duration_since(Instant::now())) {

@@ -16,9 +16,9 @@ use super::{
 };
 
 /// For connecting, and for each statement.
-const PATIENCE: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 /// A little less, so that the server does not go on with what nobody waits for.
-const SERVER_PATIENCE: &str = "SET statement_timeout = 9000";
+const SERVER_TIMEOUT: &str = "SET statement_timeout = 9000";
 /// Classes of SQLSTATE that blame a row: its data, a constraint, a limit, a trigger.
 const ROW_CLASSES: [&str; 4] = ["22", "23", "54", "P0"];
 
@@ -29,7 +29,7 @@ pub(super) enum Trouble {
     Settings(#[from] SinkError),
     #[error("{}", explained(.0))]
     Database(#[from] tokio_postgres::Error),
-    #[error("the database did not answer within {} seconds", PATIENCE.as_secs())]
+    #[error("the database did not answer within {} seconds", TIMEOUT.as_secs())]
     Slow,
     #[error("the database has closed the connection")]
     Closed,
@@ -85,7 +85,7 @@ impl Link {
             node: Value::name(node),
             connection: task.abort_handle(),
         };
-        link.if_possible(SERVER_PATIENCE).await?;
+        link.if_possible(SERVER_TIMEOUT).await?;
         Ok(link)
     }
 
@@ -170,5 +170,5 @@ impl Drop for Link {
 async fn in_time<T>(
     work: impl Future<Output = Result<T, tokio_postgres::Error>>,
 ) -> Result<T, Trouble> {
-    Ok(timeout(PATIENCE, work).await.map_err(|_| Trouble::Slow)??)
+    Ok(timeout(TIMEOUT, work).await.map_err(|_| Trouble::Slow)??)
 }

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use dctrl_bitcoin::{Hash, Tip, notifier::cursor};
-use dctrl_client::follow::{Federation, Places, Rosters, RostersError};
+use dctrl_client::follow::{Federation, NodeEndpoints, Rosters, RostersError};
 use dctrl_consensus::RosterStep;
 use dctrl_node::log_folder::{self, ALERTS, CURSOR, EVENTS};
 use dctrl_proto::v1::{BlockApplied, BusBody, Node, NodeRoster, RosterNode, bus_body::Event};
@@ -217,11 +217,16 @@ impl Logs {
     }
 
     fn places(&self, folder: &Path) -> (Found, bool) {
-        let (file, truth) = (folder.join(PLACES), Places::read(&self.live().join(PLACES)));
-        let found = Found::of(Places::read(&file), |found| Some(found) == truth.as_ref());
+        let (file, truth) = (
+            folder.join(PLACES),
+            NodeEndpoints::read(&self.live().join(PLACES)),
+        );
+        let found = Found::of(NodeEndpoints::read(&file), |found| {
+            Some(found) == truth.as_ref()
+        });
         let rosters = Rosters::open(&self.federation, &folder.join(ROSTERS)).unwrap();
         rosters.learn(&roster());
-        (found, Places::read(&file) == truth)
+        (found, NodeEndpoints::read(&file) == truth)
     }
 }
 

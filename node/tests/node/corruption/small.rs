@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use dctrl_agent::journal::{Journal, JournalError};
-use dctrl_agent::machine::{Durable, Place, Record, Report};
+use dctrl_agent::machine::{Durable, LogPosition, Record, Report};
 use dctrl_engine::disk::Disk;
 
 use crate::corruption::damage::{Chance, copy, damage, files};
@@ -51,7 +51,7 @@ fn record(chance: &mut Chance, number: u64) -> Record {
             ..Report::default()
         }),
         1 => Record::Begun { time_ms: number },
-        _ => Record::Followed(Place {
+        _ => Record::Followed(LogPosition {
             height: number,
             sub_index: 1,
         }),

@@ -14,7 +14,7 @@ struct Node {
 
 impl Node {
     fn new() -> Self {
-        let keeper = DataKeeper {
+        let custodian = DataKeeper {
             node: "alpha".into(),
             ..Default::default()
         };
@@ -22,7 +22,7 @@ impl Node {
             folder: TempDir::new().unwrap(),
             ledger: Custody {
                 height: 0,
-                keeper,
+                custodian,
                 persons: vec![],
                 is_partial: false,
             },
@@ -40,7 +40,10 @@ impl Node {
             .unwrap()
             .keep_up(&self.ledger, NOW)
             .unwrap();
-        (self.ledger.keeper.key, self.ledger.keeper.owes_renewal) = (announce.key, false);
+        (
+            self.ledger.custodian.key,
+            self.ledger.custodian.owes_renewal,
+        ) = (announce.key, false);
         shares.len()
     }
 
@@ -49,7 +52,7 @@ impl Node {
             name: id.into(),
             ..Default::default()
         };
-        let details = sealed::seal(id, details, std::slice::from_ref(&self.ledger.keeper)).ok();
+        let details = sealed::seal(id, details, std::slice::from_ref(&self.ledger.custodian)).ok();
         let person = Person {
             member_id: id.into(),
             details,
@@ -76,7 +79,7 @@ fn after_an_erasure_the_old_blocks_open_nothing_and_all_others_still_do() {
     let (bob, eva) = (node.add("bob"), node.add("eva"));
     node.turn();
     node.ledger.persons[0].0.details = None;
-    node.ledger.keeper.owes_renewal = true;
+    node.ledger.custodian.owes_renewal = true;
     // Sealed for the old key, and ordered just before the new one.
     let late = node.add("late");
     let row = node.ledger.persons.pop().unwrap();
@@ -92,7 +95,7 @@ fn after_an_erasure_the_old_blocks_open_nothing_and_all_others_still_do() {
 
 #[test]
 fn what_is_copied_into_another_record_is_neither_opened_nor_handed_on() {
-    let (mut node, other) = (Node::new(), Node::new().ledger.keeper);
+    let (mut node, other) = (Node::new(), Node::new().ledger.custodian);
     let copy = Person {
         member_id: "thief".into(),
         ..node.add("bob")
@@ -139,14 +142,14 @@ fn a_partial_list_changes_only_the_keys_of_those_on_it() {
         is_partial: true,
         ..node.ledger.clone()
     };
-    partial.keeper.owes_renewal = true;
+    partial.custodian.owes_renewal = true;
     let mut vault = boot(&node.folder).unwrap();
     let open = vault.unsealed().unwrap();
     assert_eq!(rule(open.keep_up(&partial, NOW)), "vault.behind");
     open.keep_up(&node.ledger, NOW).unwrap();
     let (announce, _) = open.keep_up(&partial, NOW).unwrap();
     // With the vault's old key gone, only the keys that it has kept open anything.
-    (partial.keeper.key, partial.keeper.owes_renewal) = (announce.key, false);
+    (partial.custodian.key, partial.custodian.owes_renewal) = (announce.key, false);
     open.keep_up(&partial, NOW).unwrap();
     drop(vault);
     assert!(!node.opens(&bob) && node.opens(&eva));

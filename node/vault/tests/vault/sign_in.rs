@@ -4,7 +4,7 @@ use dctrl_proto::action;
 use dctrl_proto::v1::RefusalCode;
 use dctrl_vault::sign_in::EmailReason;
 use dctrl_vault::sign_in::{Application, Step, Unsigned};
-use dctrl_vault::{Keeper, Kept};
+use dctrl_vault::{Kept, VaultHandle};
 
 use crate::member::{Bob, PASSWORD, World, application};
 use crate::{boot, on_disk, rule};
@@ -255,12 +255,16 @@ fn a_new_password_is_nothing_until_the_member_allows_its_key_with_limits() {
 }
 
 #[tokio::test]
-async fn a_keeper_that_does_not_answer_is_unavailable_and_denies_nothing() {
+async fn a_vault_thread_that_does_not_answer_is_unavailable_and_denies_nothing() {
     let folder = tempfile::tempdir().unwrap();
-    let keeper = Keeper::start(Kept::new(boot(&folder).unwrap(), World::default())).unwrap();
+    let vault_handle =
+        VaultHandle::start(Kept::new(boot(&folder).unwrap(), World::default())).unwrap();
     let (go_on, held) = std::sync::mpsc::channel::<()>();
-    let refusal = keeper.ask(move |_, _| Ok(held.recv())).await.unwrap_err();
+    let refusal = vault_handle
+        .ask(move |_, _| Ok(held.recv()))
+        .await
+        .unwrap_err();
     assert_eq!(refusal.code(), RefusalCode::Unavailable);
     drop(go_on);
-    assert_eq!(keeper.ask(|_, _| Ok(1)).await, Ok(1));
+    assert_eq!(vault_handle.ask(|_, _| Ok(1)).await, Ok(1));
 }

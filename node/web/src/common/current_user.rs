@@ -67,7 +67,7 @@ impl FromRequestParts<Arc<AppState>> for Visitor {
             value.clone(),
         )]));
         let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
-        let token::Holder { key, terms, .. } =
+        let token::TokenOwner { key, terms, .. } =
             token::holder(text, app.site.cluster(), clock::now())?;
         let session = parts.extensions.get::<Session>().map(|_| terms.session);
         let request = with_credentials(GetCallerRequest::default(), &credentials);

@@ -11,7 +11,7 @@ use axum::{
     routing::{get, post},
 };
 use dctrl_proto::v1::{Refusal, RefusalCode};
-use dctrl_vault::{Asker, Keeper, Secret, Unsealed};
+use dctrl_vault::{Asker, Secret, Unsealed, VaultHandle};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -31,7 +31,7 @@ pub(crate) fn routes() -> Router<Arc<AppState>> {
 }
 
 /// A caller, with the lease that they present. The vault has not checked it yet.
-struct LeaseClient(Keeper, Secret);
+struct LeaseClient(VaultHandle, Secret);
 
 impl FromRequestParts<Arc<AppState>> for LeaseClient {
     type Rejection = Problem;

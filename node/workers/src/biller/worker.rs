@@ -7,7 +7,7 @@ use dctrl_api::node_client::{NodeClient, outside, unavailable};
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query;
 use dctrl_proto::v1::{DuesBilled, Refusal};
-use dctrl_vault::{Keeper, Secret};
+use dctrl_vault::{Secret, VaultHandle};
 
 use super::{Answer, Biller};
 use crate::secrets;
@@ -20,7 +20,7 @@ const WAIT_MAX: Duration = Duration::from_secs(60 * 60);
 /// The worker for the outside biller. New blocks wake it.
 pub struct BillingWorker {
     client: NodeClient,
-    vault: Keeper,
+    vault: VaultHandle,
     biller: Biller,
     /// By invoice: when to ask again, and how long to wait after that.
     waits: BTreeMap<String, (Instant, Duration)>,
@@ -35,7 +35,7 @@ impl Worker for BillingWorker {
 impl BillingWorker {
     /// `vault` has the biller's token.
     #[must_use]
-    pub fn new(client: NodeClient, vault: Keeper, biller: Biller) -> Self {
+    pub fn new(client: NodeClient, vault: VaultHandle, biller: Biller) -> Self {
         Self {
             client,
             vault,

@@ -12,7 +12,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
 use dctrl_proto::mail::LEASE_MS;
 use dctrl_proto::v1::{MailReport, MailState, MailTake, Refusal};
-use dctrl_vault::{Keeper, Secret, sign_in::MAIL_PASSWORD_PATH};
+use dctrl_vault::{Secret, VaultHandle, sign_in::MAIL_PASSWORD_PATH};
 use tokio::time::sleep;
 
 use super::compose::{self, Draft, Links};
@@ -32,7 +32,7 @@ pub struct OutboxSender {
     /// Reads the outbox and reports to the ledger.
     pub client: NodeClient,
     /// Has the server's password, and decrypts addresses.
-    pub vault: Keeper,
+    pub vault: VaultHandle,
     /// Where emails are handed in.
     pub server: Server,
     /// How they link to this node's pages.

@@ -6,11 +6,11 @@ use std::{
     time::Duration,
 };
 
-use dctrl_client::follow::Door;
+use dctrl_client::follow::RpcClient;
 use dctrl_client::subscriber::{
     Clock, Common,
     frames::Update,
-    outbox::{Desk, Ended, Outbox},
+    outbox::{Ended, Outbox, Submitter},
 };
 use dctrl_client::worker::{Context, Error, Health, Next, Running, Waker, Worker};
 use dctrl_proto::v1::{PriceObserve, bus_body::Event};
@@ -29,7 +29,7 @@ const LOOK_EVERY: Duration = Duration::from_secs(5);
 /// A smaller move than this is not news, basis points.
 const MOVE_BPS: u32 = 10;
 /// Turns without a door after which it is said.
-const DOOR_FAILURES: u32 = 3;
+const RPC_FAILURES: u32 = 3;
 
 /// How the notifier works.
 #[derive(Clone, Debug)]
@@ -55,7 +55,7 @@ pub fn start(common: Common, config: PriceNotifierConfig) -> Result<Running, Sta
     let mut running = Running::new("price-notifier", Health::default());
     let polled = Polled::default();
     let reporter = Reporter {
-        door: common.door(),
+        rpc: common.rpc(),
         polled: polled.clone(),
         speaker: Speaker::new(
             common.clone(),
@@ -144,7 +144,7 @@ impl Worker for Poller {
 
 /// Connects the [`Speaker`] to the bus, the poller and the node.
 struct Reporter {
-    door: Door,
+    rpc: RpcClient,
     polled: Polled,
     speaker: Speaker,
 }
@@ -163,7 +163,7 @@ impl Worker for Reporter {
                 None => self.speaker.prices.remove(&currency),
             };
         }
-        self.speaker.turn(&self.door);
+        self.speaker.turn(&self.rpc);
         Ok(Next::After(self.speaker.rest()))
     }
 }
@@ -306,7 +306,7 @@ impl Speaker {
     }
 
     /// Says what is news and hands it in.
-    fn turn(&mut self, desk: &dyn Desk) {
+    fn turn(&mut self, submitter: &dyn Submitter) {
         let now_ms = (self.common.clock)();
         for (currency, (price, sources)) in &self.prices {
             let spoken = self.said.entry(currency.clone()).or_default();
@@ -325,7 +325,7 @@ impl Speaker {
                 spoken.own = Some((*price, now_ms));
             }
         }
-        for (currency, ended) in self.outbox.work(now_ms, desk) {
+        for (currency, ended) in self.outbox.work(now_ms, submitter) {
             match ended {
                 Ended::Applied => {}
                 Ended::Refused(refusal) => {
@@ -334,7 +334,7 @@ impl Speaker {
                 Ended::Expired => self.said.entry(currency).or_default().own = None,
             }
         }
-        if self.outbox.failures() >= DOOR_FAILURES {
+        if self.outbox.failures() >= RPC_FAILURES {
             self.health.raise("door", "no node takes prices");
         } else {
             self.health.clear("door");

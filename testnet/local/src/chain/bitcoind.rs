@@ -74,7 +74,7 @@ impl Bitcoind {
     ///
     /// # Errors
     /// Where it does not come up or does not get that chain.
-    pub async fn start_beside(
+    pub async fn start_alongside(
         programs: &Path,
         dir: &Path,
         base_port: u16,

@@ -23,12 +23,12 @@ const ANSWER_LIMIT: Duration = Duration::from_secs(5);
 pub struct Simulated {
     pub(super) process: Process,
     address: String,
-    purse: Purse,
+    prepaid_balance: Payer,
 }
 
 /// Pays and mines on a simulated chain. Cheap to clone.
 #[derive(Debug, Clone)]
-pub struct Purse {
+pub struct Payer {
     grpc: SimulatedChainClient<Channel>,
 }
 
@@ -60,7 +60,7 @@ impl Simulated {
         Ok(Self {
             process,
             address,
-            purse: Purse { grpc },
+            prepaid_balance: Payer { grpc },
         })
     }
 
@@ -73,17 +73,17 @@ impl Simulated {
     /// The generated client, for what the chain does not cover.
     #[must_use]
     pub fn grpc(&self) -> SimulatedChainClient<Channel> {
-        self.purse.grpc.clone()
+        self.prepaid_balance.grpc.clone()
     }
 
     /// What customers and miners have.
     #[must_use]
-    pub fn purse(&self) -> &Purse {
-        &self.purse
+    pub fn prepaid_balance(&self) -> &Payer {
+        &self.prepaid_balance
     }
 }
 
-impl Purse {
+impl Payer {
     /// See [`super::Chain::pay`].
     ///
     /// # Errors

@@ -24,7 +24,7 @@ use super::{
     report::Report,
     schedule::{Fault, Round, Schedule, Theme},
     watch::Watch,
-    world::{Deed, World},
+    world::{Operation, World},
 };
 use crate::{
     chain::{Chain, ChainKind},
@@ -94,7 +94,7 @@ pub(super) struct Latencies {
 /// Something to do at a time of a round.
 enum Act {
     Begin(Fault),
-    Later(Deed),
+    Later(Operation),
 }
 
 impl Campaign {
@@ -170,8 +170,8 @@ impl Campaign {
         let Chain::Simulated(chain) = federation.chain()? else {
             anyhow::bail!("campaigns run on the simulated chain");
         };
-        let purse = chain.purse().clone();
-        let people = Running::start(&federation, &genesis, purse, self.plan.seed, PACE)?;
+        let prepaid_balance = chain.prepaid_balance().clone();
+        let people = Running::start(&federation, &genesis, prepaid_balance, self.plan.seed, PACE)?;
         Ok(Stage {
             world: World::new(federation, relays, disks, nets),
             people,
@@ -197,7 +197,7 @@ impl Campaign {
         load.mine(LAST_BLOCKS).await?;
         let findings = checks::all(&stage.world.federation, &load, story).await;
         stage.world.tend()?;
-        let deeds = stage.world.relays.deeds().read();
+        let operations = stage.world.relays.operations().read();
         let mut report = Report {
             seed: self.plan.seed,
             nodes: self.plan.nodes,
@@ -207,7 +207,7 @@ impl Campaign {
             grounds: self.grounds,
             rounds,
             faults: stage.world.counts().clone(),
-            deeds,
+            operations,
             heal_ms: stage.heal_ms,
             latencies: stage.latencies,
             flood_attempts: stage.flood_attempts.load(Ordering::Relaxed),
@@ -266,14 +266,14 @@ impl Stage {
                         self.note_flood(&fault, true);
                         self.world.begin(&fault, &mut self.random)?
                     }
-                    Act::Later(deed) => {
-                        if let Deed::End(fault) = &deed {
+                    Act::Later(operation) => {
+                        if let Operation::End(fault) = &operation {
                             self.note_flood(fault, false);
                         }
-                        self.world.do_later(deed)?
+                        self.world.do_later(operation)?
                     }
                 };
-                agenda.extend(later.map(|later| (now + later.after, Act::Later(later.deed))));
+                agenda.extend(later.map(|later| (now + later.after, Act::Later(later.operation))));
             }
             self.tend()?;
             tokio::time::sleep(TEND).await;

@@ -1,4 +1,4 @@
-//! What must hold at the end, asked through the doors that everybody has.
+//! What must hold at the end, asked through the RPC sockets that everybody has.
 
 pub(super) mod books;
 mod states;
@@ -184,7 +184,7 @@ async fn found_on(load: &Load, node: usize, id: Id, patient: bool) -> Option<Rec
     None
 }
 
-/// Waits with the patience of the end, which `since` has used up in part; at
+/// Waits with the timeout of the end, which `since` has used up in part; at
 /// least for a moment.
 async fn settle<T>(
     since: Instant,

@@ -71,7 +71,7 @@ enum Manner {
 }
 
 impl Flood {
-    /// Begins it: `ports` are those of each node, gossip, bus, door and API;
+    /// Begins it: `ports` are those of each node, gossip, bus, RPC socket and API;
     /// `attempts` counts what it tries.
     pub(super) fn begin(
         ports: &[[u16; 4]],

@@ -25,7 +25,7 @@ use dctrl_proto::{
 use tokio::{sync::watch, task::JoinSet};
 
 use super::promises::{Id, Promises, Work};
-use crate::{Purse, client::Client, federation::Federation, random::Random, trace::now_ms};
+use crate::{Payer, client::Client, federation::Federation, random::Random, trace::now_ms};
 
 /// Customers.
 const CUSTOMERS: usize = 2;
@@ -48,7 +48,7 @@ pub(super) struct Load {
     clients: Vec<Client>,
     operator: Identity,
     cluster: [u8; 32],
-    purse: Purse,
+    prepaid_balance: Payer,
     machines: Vec<String>,
     promises: Mutex<Promises>,
     latencies_ms: Mutex<Vec<u64>>,
@@ -72,11 +72,11 @@ impl Running {
     pub(super) fn start(
         federation: &Federation,
         genesis: &Genesis,
-        purse: Purse,
+        prepaid_balance: Payer,
         seed: u64,
         pace: Duration,
     ) -> Result<Self> {
-        let mut running = Self::alone(federation, genesis, purse, seed, pace)?;
+        let mut running = Self::alone(federation, genesis, prepaid_balance, seed, pace)?;
         let load = running.load.clone();
         for node in 0..federation.len() {
             running.let_in(worker::work(load.clone(), node));
@@ -94,7 +94,7 @@ impl Running {
     pub(super) fn alone(
         federation: &Federation,
         genesis: &Genesis,
-        purse: Purse,
+        prepaid_balance: Payer,
         seed: u64,
         pace: Duration,
     ) -> Result<Self> {
@@ -105,7 +105,7 @@ impl Running {
             clients: (0..nodes).map(|node| federation.client_of(node)).collect(),
             operator: Identity::load(&federation.dir().join("keys/operator.key"))?,
             cluster: cluster_id(genesis),
-            purse,
+            prepaid_balance,
             machines: machines.map(|machine| machine.id.clone()).collect(),
             promises: Mutex::new(Promises::new(nodes)),
             latencies_ms: Mutex::default(),
@@ -173,7 +173,7 @@ impl Load {
     /// # Errors
     /// No answer.
     pub(super) async fn mine(&self, blocks: u32) -> Result<()> {
-        self.purse.mine(blocks).await.map(drop)
+        self.prepaid_balance.mine(blocks).await.map(drop)
     }
 
     pub(super) fn stopped(&self) -> bool {
@@ -261,7 +261,7 @@ fn final_receipt(reply: SubmitReply) -> Result<Receipt> {
 async fn mine(load: Arc<Load>) {
     while !load.stopped() {
         // A chain that does not answer is asked again.
-        let _ = load.purse.mine(1).await;
+        let _ = load.prepaid_balance.mine(1).await;
         load.rest(MINING).await;
     }
 }

@@ -75,7 +75,7 @@ impl Manifest {
     }
 
     /// Writes it into the files of a federation that was made and not started,
-    /// with a door of `relays` for every connection; each node in a network of
+    /// with an RPC socket of `relays` for every connection; each node in a network of
     /// its own or all in ours.
     ///
     /// # Errors

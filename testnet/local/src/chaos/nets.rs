@@ -4,7 +4,7 @@
 //! lost although the other way works.
 //!
 //! Nodes reach each other through the relays, which stand in our namespace. A
-//! node's own doors are reached from here through [`doors`], which open inside
+//! node's own RPC sockets are reached from here through [`rpc_sockets`], which open inside
 //! of its namespace: its API listens on the loopback alone.
 //!
 //! Everything is made by `ip` and `nsenter` within a network namespace of the
@@ -13,14 +13,14 @@
 //! Deliberately absent: loss of single packets and delay by the kernel, which
 //! need `netem`; the relays delay.
 
-mod doors;
+mod rpc_sockets;
 
 use std::{ffi::OsString, net::Ipv4Addr, path::Path};
 
 use anyhow::Result;
 use serde::{Deserialize, Serialize};
 
-use self::doors::Doors;
+use self::rpc_sockets::Doors;
 use crate::namespace::{Namespace, ip};
 
 /// A node's end of its cable.

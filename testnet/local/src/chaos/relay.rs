@@ -33,7 +33,7 @@ use crate::random::Random;
 /// Who dials, and who is dialled.
 pub(crate) type Link = (usize, usize);
 
-/// Connections through one door of a link at a time; more are refused.
+/// Connections through one RPC socket of a link at a time; more are refused.
 const CONNECTIONS_MAX: usize = 64;
 
 /// How long the dialled side may take to accept.
@@ -51,7 +51,7 @@ struct Sky {
 
 /// What relays have done.
 #[derive(Debug, Default)]
-pub(crate) struct Deeds {
+pub(crate) struct Operations {
     /// Bits flipped.
     pub(crate) flipped: AtomicU64,
     /// Connections torn down by a reset or a refusal.
@@ -60,17 +60,17 @@ pub(crate) struct Deeds {
     pub(crate) swallowed: AtomicU64,
 }
 
-/// [`Deeds`] at one time.
+/// [`Operations`] at one time.
 #[derive(Debug, Clone, Copy, serde::Serialize)]
-pub(crate) struct DeedCounts {
+pub(crate) struct OperationCounts {
     bits_flipped: u64,
     connections_torn: u64,
     bytes_swallowed: u64,
 }
 
-impl Deeds {
-    pub(crate) fn read(&self) -> DeedCounts {
-        DeedCounts {
+impl Operations {
+    pub(crate) fn read(&self) -> OperationCounts {
+        OperationCounts {
             bits_flipped: self.flipped.load(Ordering::Relaxed),
             connections_torn: self.torn.load(Ordering::Relaxed),
             bytes_swallowed: self.swallowed.load(Ordering::Relaxed),
@@ -84,8 +84,8 @@ pub(crate) struct Relays {
     seed: u64,
     listens: Ipv4Addr,
     links: BTreeMap<Link, watch::Sender<Sky>>,
-    doors: Vec<JoinHandle<()>>,
-    deeds: Arc<Deeds>,
+    rpc_sockets: Vec<JoinHandle<()>>,
+    operations: Arc<Operations>,
 }
 
 impl Relays {
@@ -95,12 +95,12 @@ impl Relays {
             seed,
             listens,
             links: BTreeMap::new(),
-            doors: Vec::new(),
-            deeds: Arc::default(),
+            rpc_sockets: Vec::new(),
+            operations: Arc::default(),
         }
     }
 
-    /// Opens a door of `link` that leads to `target`, and gives its port.
+    /// Opens an RPC socket of `link` that leads to `target`, and gives its port.
     ///
     /// # Errors
     /// Where no port is to be had.
@@ -113,13 +113,14 @@ impl Relays {
             .links
             .entry(link)
             .or_insert_with(|| watch::channel(Sky::default()).0);
-        let random = Random::part(self.seed, &format!("door {}", self.doors.len()));
+        let random = Random::part(self.seed, &format!("door {}", self.rpc_sockets.len()));
         let door = Door {
             target,
             sky: sky.subscribe(),
-            deeds: self.deeds.clone(),
+            operations: self.operations.clone(),
         };
-        self.doors.push(tokio::spawn(door.serve(listener, random)));
+        self.rpc_sockets
+            .push(tokio::spawn(door.serve(listener, random)));
         Ok(port)
     }
 
@@ -148,14 +149,14 @@ impl Relays {
     }
 
     /// What was done up to now.
-    pub(crate) fn deeds(&self) -> &Deeds {
-        &self.deeds
+    pub(crate) fn operations(&self) -> &Operations {
+        &self.operations
     }
 }
 
 impl Drop for Relays {
     fn drop(&mut self) {
-        for door in &self.doors {
+        for door in &self.rpc_sockets {
             door.abort();
         }
     }
@@ -166,12 +167,12 @@ impl Drop for Relays {
 struct Door {
     target: SocketAddr,
     sky: watch::Receiver<Sky>,
-    deeds: Arc<Deeds>,
+    operations: Arc<Operations>,
 }
 
 impl Door {
     async fn serve(self, listener: TcpListener, mut random: Random) {
-        let places = Arc::new(Semaphore::new(CONNECTIONS_MAX));
+        let crash_points = Arc::new(Semaphore::new(CONNECTIONS_MAX));
         let mut connections = tokio::task::JoinSet::new();
         loop {
             while connections.try_join_next().is_some() {}
@@ -181,7 +182,7 @@ impl Door {
             };
             // Whatever ends here ends as a cable does: without a farewell.
             let _ = client.set_zero_linger();
-            let Ok(place) = places.clone().try_acquire_owned() else {
+            let Ok(place) = crash_points.clone().try_acquire_owned() else {
                 continue;
             };
             let (door, random) = (self.clone(), Random::new(random.draw()));
@@ -200,10 +201,10 @@ impl Door {
         match weather.passage {
             Passage::Open => {}
             Passage::Refused => {
-                self.deeds.torn.fetch_add(1, Ordering::Relaxed);
+                self.operations.torn.fetch_add(1, Ordering::Relaxed);
                 return;
             }
-            Passage::Swallowed => return pump::swallow(client, self.sky, &self.deeds).await,
+            Passage::Swallowed => return pump::swallow(client, self.sky, &self.operations).await,
             Passage::Stalled => {
                 if pump::opened(&mut self.sky).await.is_err() {
                     return;
@@ -220,9 +221,9 @@ impl Door {
         let torn = sky.wait_for(|sky| sky.resets != before);
         tokio::select! {
             _ = torn => {
-                self.deeds.torn.fetch_add(1, Ordering::Relaxed);
+                self.operations.torn.fetch_add(1, Ordering::Relaxed);
             }
-            () = pump::both(client, server, &self.sky, &self.deeds, random) => {}
+            () = pump::both(client, server, &self.sky, &self.operations, random) => {}
         }
     }
 }

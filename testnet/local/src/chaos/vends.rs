@@ -140,8 +140,8 @@ async fn campaign(
     let Chain::Simulated(chain) = federation.chain()? else {
         anyhow::bail!("campaigns run on the simulated chain");
     };
-    let purse = chain.purse().clone();
-    let people = Running::alone(&federation, &genesis, purse, seed, Duration::ZERO)?;
+    let prepaid_balance = chain.prepaid_balance().clone();
+    let people = Running::alone(&federation, &genesis, prepaid_balance, seed, Duration::ZERO)?;
     let shared = Arc::new(Shared::new(people.load().clone(), arguments.vends));
     story.step("Agents die, and customers pay");
     let posts = serve(posts, &shared, story).await?;

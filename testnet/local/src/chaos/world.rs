@@ -5,7 +5,7 @@
 
 mod perform;
 
-pub(super) use self::perform::Deed;
+pub(super) use self::perform::Operation;
 
 use std::{
     collections::BTreeMap,
@@ -15,9 +15,9 @@ use std::{
 use anyhow::Result;
 
 use super::{
+    crash_points,
     disks::Disks,
     nets::{Nets, Way},
-    places,
     relay::Relays,
 };
 use crate::{
@@ -135,7 +135,7 @@ impl World {
         match place {
             Some(place) => self
                 .federation
-                .start_node_with(node, &[(places::VARIABLE, &place)]),
+                .start_node_with(node, &[(crash_points::VARIABLE, &place)]),
             None => self.federation.start_node(node),
         }
     }
@@ -146,7 +146,9 @@ impl World {
         let place = self.agent.place.take();
         self.agent.armed = place.is_some();
         match place {
-            Some(place) => self.federation.start_agent(&[(places::VARIABLE, &place)]),
+            Some(place) => self
+                .federation
+                .start_agent(&[(crash_points::VARIABLE, &place)]),
             None => self.federation.start_agent(&[]),
         }
     }

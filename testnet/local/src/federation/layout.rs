@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    API_PORT, BUS_PORT, DOOR_PORT, Federation, GOSSIP_PORT, MACHINE, NODE_PORTS, PAGES_PORT,
+    API_PORT, BUS_PORT, Federation, GOSSIP_PORT, MACHINE, NODE_PORTS, PAGES_PORT, RPC_PORT,
     SCREEN_PORT,
 };
 use crate::{cli::Cli, trace::Trace};
@@ -110,7 +110,7 @@ impl Federation {
     /// Ports of one node: gossip, bus, door and API.
     #[must_use]
     pub fn node_ports(&self, node: u16) -> [u16; 4] {
-        [GOSSIP_PORT, BUS_PORT, DOOR_PORT, API_PORT]
+        [GOSSIP_PORT, BUS_PORT, RPC_PORT, API_PORT]
             .map(|offset| self.ports.base() + NODE_PORTS * node + offset)
     }
 }

@@ -4,7 +4,7 @@ use std::{fs, path::Path};
 
 use anyhow::{Context, Result};
 
-use super::{API_PORT, BUS_PORT, DOOR_PORT, Federation, GOSSIP_PORT, NODE_PORTS, Options};
+use super::{API_PORT, BUS_PORT, Federation, GOSSIP_PORT, NODE_PORTS, Options, RPC_PORT};
 use crate::{
     ports::{CHAIN, free_ports},
     programs::Programs,
@@ -28,7 +28,7 @@ impl Federation {
             let all = (0..NODE_PORTS).chain([CHAIN]).map(addresses);
             all.fold(text, |text, [from, to]| text.replace(&from, &to))
         };
-        let dial = [GOSSIP_PORT, BUS_PORT, DOOR_PORT].map(addresses);
+        let dial = [GOSSIP_PORT, BUS_PORT, RPC_PORT].map(addresses);
         let dial = dial.map(|[from, to]| format!("tcp://{from}=tcp://{to}"));
         fs::write(cli, moved(settings))?;
         let settings = moved(fs::read_to_string(&node)?);

@@ -3,10 +3,10 @@
 //! locked; a sender of mail dies.
 
 mod biller;
-mod house;
 mod keepers;
 mod pages;
 mod post;
+mod testbed;
 mod weeks;
 
 use anyhow::Result;
@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::Stage;
 use crate::journey::browser::{KIOSK, PHONE};
-use house::House;
+use testbed::Testbed;
 
 pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let Stage {
@@ -22,41 +22,41 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         studio,
         story,
     } = stage;
-    let house = &mut House::open(federation).await?;
+    let testbed = &mut Testbed::open(federation).await?;
     story.step("45 days ago: the club imports its list, and the invoices go out");
-    let imported = weeks::found(house).await?;
+    let imported = weeks::found(testbed).await?;
     story.step(
         "30 days ago: a reminder; the biller is silent at first, then pays one and refuses one",
     );
-    weeks::remind(house).await?;
+    weeks::remind(testbed).await?;
     story.step("15 days ago: the warning");
-    weeks::warn(house).await?;
+    weeks::warn(testbed).await?;
     story.step("The day of the lock has come, but the price is stale: nobody is locked");
-    let paused = weeks::stale(house).await?;
+    let paused = weeks::stale(testbed).await?;
     story.step("The price is back: the lock");
-    weeks::lock(house).await?;
+    weeks::lock(testbed).await?;
 
     story.step("Today: news for 100 members, and a sender dies halfway");
-    house.arrive().await?;
-    let killed_after = post::kill_a_sender(house).await?;
+    testbed.arrive().await?;
+    let killed_after = post::kill_a_sender(testbed).await?;
     story.step("Bob cannot buy on the tab; he pays, and can");
     let (office, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
-    pages::pay(house, &office, &phone).await?;
+    pages::pay(testbed, &office, &phone).await?;
     story.step("He changes his details; the desk takes somebody in, and reads the reports");
-    pages::desk(house, &office, &phone).await?;
+    pages::admin(testbed, &office, &phone).await?;
     office.close().await?;
     phone.close().await?;
     story.step("Each has the news; one wants no more, and one address bounces");
-    let repeated = post::all_arrive(house).await?;
-    post::less_mail(house, studio).await?;
+    let repeated = post::all_arrive(testbed).await?;
+    post::less_mail(testbed, studio).await?;
     story.step(
         "A keeper comes back with an empty vault; a member is erased; another node takes over",
     );
-    keepers::lose_a_vault(house).await?;
-    keepers::erase(house).await?;
-    keepers::hand_over(house).await?;
+    keepers::lose_a_vault(testbed).await?;
+    keepers::erase(testbed).await?;
+    keepers::hand_over(testbed).await?;
     story.step("All nodes give the same reports");
-    let reports = keepers::same_reports(house).await?;
+    let reports = keepers::same_reports(testbed).await?;
     Ok(json!({
         "imported": imported, "not_locked_because": paused, "news": post::READERS, "sender_killed_after": killed_after,
         "repeated_with_the_same_message_id": repeated, "reports_equal_on_all_nodes": reports,

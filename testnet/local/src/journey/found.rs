@@ -10,7 +10,7 @@ use std::{path::Path, process::Command, time::Duration};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
-use super::lan::{self, COMMON, Clock, Place};
+use super::lan::{self, COMMON, Clock, Computer};
 use crate::{
     chaos,
     process::{Process, tail},
@@ -47,7 +47,7 @@ stock = 20
 
 /// What the journey has.
 struct Stage<'a> {
-    places: Vec<Place>,
+    places: Vec<Computer>,
     chain: Process,
     story: &'a mut Story,
 }
@@ -62,7 +62,7 @@ pub(super) async fn go(programs: &Programs, story: &mut Story) -> Result<Value> 
     story.step("Four operators, each with a computer of their own");
     lan::bridge()?;
     let places = NAMES.iter().zip(1..);
-    let places = places.map(|(name, number)| Place::new(name, number, programs, folder.path()));
+    let places = places.map(|(name, number)| Computer::new(name, number, programs, folder.path()));
     let mut chain = Command::new(programs.node());
     chain.args(["sim-chain", "--listen", &format!("{COMMON}:{CHAIN_PORT}")]);
     let mut stage = Stage {
@@ -76,7 +76,7 @@ pub(super) async fn go(programs: &Programs, story: &mut Story) -> Result<Value> 
         stage
             .story
             .tell(format!("The whole folder is kept: {}", kept.display()));
-        for log in stage.places.iter().flat_map(Place::logs) {
+        for log in stage.places.iter().flat_map(Computer::logs) {
             stage
                 .story
                 .tell(format!("--- {}\n{}", log.display(), tail(log)));

@@ -17,7 +17,7 @@ use crate::story::Story;
 
 const FOB: &str = "0012345678";
 const TOP_UP_SATS: u64 = 200_000;
-const PURSE_SATS: u64 = 50_000;
+const PREPAID_BALANCE_SATS: u64 = 50_000;
 const PRICE_SATS: u64 = 1_500;
 
 pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
@@ -62,7 +62,7 @@ async fn with_north(stage: Stage<'_>, north: &mut Federation) -> Result<Value> {
     front.opens_for(FOB).await?;
 
     story.step("A statement says the same on both sides, and a payout settles it");
-    let txid = contract::settle(north, south, PURSE_SATS + PRICE_SATS).await?;
+    let txid = contract::settle(north, south, PREPAID_BALANCE_SATS + PRICE_SATS).await?;
 
     let screen = studio.browser(KIOSK).await?;
     screen.open(&front.screen_url).await?;
@@ -97,7 +97,9 @@ async fn become_guest(north: &Federation, south: &Federation, phone: &Browser<'_
     phone.open(&format!("{}me", north.pages_url(0))).await?;
     let_in(north, phone, "alice").await?;
     phone.touch("#visits").await?;
-    phone.fill("purse_sats", &PURSE_SATS.to_string()).await?;
+    phone
+        .fill("purse_sats", &PREPAID_BALANCE_SATS.to_string())
+        .await?;
     phone.fill("day_sats", "60000").await?;
     phone.look("guest-begin").await?;
     phone.touch(".begin").await?;

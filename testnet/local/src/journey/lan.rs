@@ -32,7 +32,7 @@ pub(super) fn bridge() -> Result<()> {
 }
 
 /// An operator's computer.
-pub(super) struct Place {
+pub(super) struct Computer {
     pub(super) name: &'static str,
     /// How the others reach it.
     pub(super) address: Ipv4Addr,
@@ -42,7 +42,7 @@ pub(super) struct Place {
     running: Vec<Process>,
 }
 
-impl Place {
+impl Computer {
     /// Sets a computer up, with an empty folder.
     ///
     /// # Errors

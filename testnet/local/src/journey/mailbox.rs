@@ -31,11 +31,11 @@ pub(super) const PASSWORD: &str = "postage";
 const NOBODY: u32 = 65_534;
 
 /// How long the server may take to start, and a mail to come.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// One mail to one recipient, decoded. Lines end with `\n`, and what the mail lacks is empty.
 #[derive(Clone, Debug)]
-pub(super) struct Letter {
+pub(super) struct Email {
     /// As the envelope says.
     pub(super) to: String,
     /// Without its angle brackets.
@@ -52,7 +52,7 @@ pub(super) struct Mailbox {
     server: Process,
     folder: TempDir,
     ports: Ports,
-    /// How many letters [`Self::next`] has passed.
+    /// How many emails [`Self::next`] has passed.
     seen: usize,
 }
 
@@ -69,7 +69,7 @@ impl Mailbox {
         certify(home)?;
         configure(home, ports.base())?;
         let mut server = Process::start("the mail server", &command(home)?, &home.join("log"))?;
-        until(PATIENCE, "the mail server", async || {
+        until(TIMEOUT, "the mail server", async || {
             server.must_live()?;
             let log = fs::read_to_string(home.join("mainlog"))?;
             Ok(log.contains("listening for SMTP").then_some(()))
@@ -95,18 +95,18 @@ impl Mailbox {
     }
 
     /// All that was accepted so far, in order, and twice what came twice.
-    pub(super) fn all(&self) -> Result<Vec<Letter>> {
+    pub(super) fn all(&self) -> Result<Vec<Email>> {
         queue::read(self.folder.path())
     }
 
     /// The text of the next mail with these words.
     pub(super) async fn next(&mut self, words: &str) -> Result<String> {
-        until(PATIENCE, format!("the mail {words:?}"), async || {
+        until(TIMEOUT, format!("the mail {words:?}"), async || {
             self.server.must_live()?;
-            for letter in self.all()?.into_iter().skip(self.seen) {
+            for email in self.all()?.into_iter().skip(self.seen) {
                 self.seen += 1;
-                if letter.subject.contains(words) || letter.text.contains(words) {
-                    return Ok(Some(letter.text));
+                if email.subject.contains(words) || email.text.contains(words) {
+                    return Ok(Some(email.text));
                 }
             }
             Ok(None)

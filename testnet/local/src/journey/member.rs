@@ -1,5 +1,5 @@
 //! Somebody becomes a member with a phone, buys on the tab, and lets a second browser in; an
-//! operator does their part at the desk. The twin: the second browser is signed out, and can
+//! operator does their part on the admin pages. The twin: the second browser is signed out, and can
 //! do nothing any more.
 
 use anyhow::{Context, Result, ensure};

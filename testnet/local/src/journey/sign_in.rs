@@ -1,8 +1,8 @@
 //! An invitation makes a member of a phone's key; a password and a code then sign in a browser
-//! without scripts. The operator works at the desk the same way ([`desk`]). Then the password is
-//! forgotten ([`reset`]).
+//! without scripts. The operator works on the admin pages the same way ([`admin`]). Then the
+//! password is forgotten ([`reset`]).
 
-mod desk;
+mod admin;
 mod reset;
 
 use std::fs;
@@ -86,8 +86,8 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     phone.shows("Nobody is signed in").await?;
 
     story.step("The operator works without scripts, and is asked for a mailed code again");
-    desk::without_scripts(federation, &plain, &mut mailbox).await?;
-    desk::with_scripts(federation, &office).await?;
+    admin::without_scripts(federation, &plain, &mut mailbox).await?;
+    admin::with_scripts(federation, &office).await?;
 
     story.step("Bob has forgotten his password, and gets a new one");
     let code = recovery.first().context("no recovery codes")?;

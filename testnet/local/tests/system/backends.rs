@@ -43,7 +43,7 @@ async fn start(stage: &mut Stage) -> Result<Bitcoind> {
     fs::create_dir(&folder)?;
     let ports = free_ports()?;
     let first = stage.chain()?.bitcoind()?;
-    let second = Bitcoind::start_beside(&bitcoind()?, &folder, ports.base(), first).await?;
+    let second = Bitcoind::start_alongside(&bitcoind()?, &folder, ports.base(), first).await?;
     for node in 0..stage.len() {
         asks_a_second(stage, node, &second)?;
         stage.start_node(node)?;

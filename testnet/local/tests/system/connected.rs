@@ -21,14 +21,14 @@ use serde_json::Value;
 use crate::stage::Stage;
 
 /// A federation with the site `alpha`, whose nodes all take TLS frames.
-struct House {
+struct Testbed {
     stage: Stage,
     genesis: Genesis,
     listeners: Vec<Listeners>,
     operator: Identity,
 }
 
-impl House {
+impl Testbed {
     /// Each node has these further settings.
     async fn start(settings: &str) -> Result<Self> {
         let mut stage = Stage::init(Options::default()).await?;
@@ -74,23 +74,23 @@ impl House {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "starts processes; run by cargo xtask test"]
 async fn all_transports_answer_alike_and_an_inbox_waits() -> Result<()> {
-    let mut house = House::start("").await?;
-    manners::all(&house).context("manners")?;
-    inboxes::all(&mut house).await.context("inboxes")?;
-    alike::all(&house).await.context("all transports")?;
-    house.stage.end().await
+    let mut testbed = Testbed::start("").await?;
+    manners::all(&testbed).context("manners")?;
+    inboxes::all(&mut testbed).await.context("inboxes")?;
+    alike::all(&testbed).await.context("all transports")?;
+    testbed.stage.end().await
 }
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "starts processes; run by cargo xtask test"]
 async fn webhooks_arrive_once_and_the_examples_in_python_and_javascript_run() -> Result<()> {
     let receiver = receiver::Receiver::start().await?;
-    let mut house =
-        House::start(&format!("[webhooks]\nprivate = [\"{}\"]", receiver.address)).await?;
-    let examples = examples::Examples::make(&house).await?;
-    examples.all(&mut house).await.context("examples")?;
-    webhooks::all(&mut house, &receiver, &examples)
+    let mut testbed =
+        Testbed::start(&format!("[webhooks]\nprivate = [\"{}\"]", receiver.address)).await?;
+    let examples = examples::Examples::make(&testbed).await?;
+    examples.all(&mut testbed).await.context("examples")?;
+    webhooks::all(&mut testbed, &receiver, &examples)
         .await
         .context("webhooks")?;
-    house.stage.end().await
+    testbed.stage.end().await
 }

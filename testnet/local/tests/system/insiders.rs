@@ -90,8 +90,8 @@ async fn a_flood_of_large_edits_is_refused_or_carried_out_and_the_machine_sells(
     let make = json!({"list_id": list, "promise_id": "p", "kind": "Chore", "fields": fields});
     alice.does("promise.make", make).await?;
     let edit = |before, after| json!({"list_id": list, "promise_id": "p", "before": before, "after": after});
-    for letter in 'A'..='P' {
-        let notes = json!({"notes": letter.to_string().repeat(2000)});
+    for email in 'A'..='P' {
+        let notes = json!({"notes": email.to_string().repeat(2000)});
         alice
             .does("promise.edit", edit(json!({"notes": "old"}), notes))
             .await?;

@@ -33,12 +33,12 @@ impl Manager {
 
     /// Waits for a word; others that come before it are heard and forgotten.
     async fn hears(&self, word: &str) -> Result<()> {
-        let mut letter = [0; 256];
+        let mut email = [0; 256];
         until(
             STEP_LIMIT,
             format!("the manager to hear {word}"),
-            async || match self.socket.recv(&mut letter) {
-                Ok(length) => Ok((letter[..length].trim_ascii() == word.as_bytes()).then_some(())),
+            async || match self.socket.recv(&mut email) {
+                Ok(length) => Ok((email[..length].trim_ascii() == word.as_bytes()).then_some(())),
                 Err(error) if error.kind() == ErrorKind::WouldBlock => Ok(None),
                 Err(error) => Err(error.into()),
             },

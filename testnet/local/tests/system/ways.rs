@@ -39,7 +39,7 @@ pub(crate) const WAYS: [Way; 6] = [
     Way::Socket(KINDS[2]),
     Way::Door,
 ];
-/// The door knows no tokens.
+/// The RPC socket knows no tokens.
 pub(crate) const ASKING: &[Way] = WAYS.split_at(5).0;
 
 /// Who waits for the end of an action gets this as a stage, which can be proven.
@@ -114,7 +114,8 @@ pub(crate) struct Ways {
 }
 
 impl Ways {
-    /// At the door a node's own key carries everybody's actions, which must lend them nothing.
+    /// At the RPC socket a node's own key carries everybody's actions, which must lend them
+    /// nothing.
     pub(crate) async fn open(
         stage: &Stage,
         listeners: Listeners,

@@ -17,7 +17,7 @@ use super::World;
 /// Of one device on one promise, so that those of both fit.
 const TAGS_MAX: usize = 5;
 
-enum Deed {
+enum Operation {
     Make(PromiseMake),
     Edit(PromiseEdit),
     Step(PromiseStep),
@@ -31,7 +31,7 @@ pub(super) struct Device {
     /// What its user sees: the replica as of the last moment in which nothing waited, with what they
     /// have done since.
     shown: BTreeMap<String, PromiseFields>,
-    outbox: VecDeque<Deed>,
+    outbox: VecDeque<Operation>,
     /// The first of those, once it is signed.
     signed: Option<SignedAction>,
 }
@@ -97,7 +97,7 @@ impl Device {
                 make.promise_id.clone(),
                 make.fields.clone().unwrap_or_default(),
             );
-            return self.outbox.push_back(Deed::Make(make));
+            return self.outbox.push_back(Operation::Make(make));
         };
         let known = self
             .replica
@@ -109,7 +109,7 @@ impl Device {
             world.truth.edited(self.number, &edit);
             world.count("conflicts_settled");
             self.shown.remove(&promise_id);
-            return self.outbox.push_back(Deed::Edit(PromiseEdit {
+            return self.outbox.push_back(Operation::Edit(PromiseEdit {
                 written_at_ms: now_ms,
                 ..edit
             }));
@@ -120,7 +120,7 @@ impl Device {
                 world.truth.deleted(&promise_id);
                 self.shown.remove(&promise_id);
                 let step = PromiseMove::Trash.into();
-                return self.outbox.push_back(Deed::Step(PromiseStep {
+                return self.outbox.push_back(Operation::Step(PromiseStep {
                     list_id,
                     promise_id,
                     step,
@@ -143,16 +143,16 @@ impl Device {
         };
         world.truth.edited(self.number, &edit);
         world.count("edits");
-        self.outbox.push_back(Deed::Edit(edit));
+        self.outbox.push_back(Operation::Edit(edit));
     }
 
     /// Tries to send the first that waits, and says whether it is done with that.
     pub(super) fn send(&mut self, world: &mut World<'_>) -> Result<bool> {
         let (action, payload, id) = match self.outbox.front() {
             None => return Ok(false),
-            Some(Deed::Make(it)) => (PromiseMake::ACTION, it.encode_to_vec(), &it.promise_id),
-            Some(Deed::Edit(it)) => (PromiseEdit::ACTION, it.encode_to_vec(), &it.promise_id),
-            Some(Deed::Step(it)) => (PromiseStep::ACTION, it.encode_to_vec(), &it.promise_id),
+            Some(Operation::Make(it)) => (PromiseMake::ACTION, it.encode_to_vec(), &it.promise_id),
+            Some(Operation::Edit(it)) => (PromiseEdit::ACTION, it.encode_to_vec(), &it.promise_id),
+            Some(Operation::Step(it)) => (PromiseStep::ACTION, it.encode_to_vec(), &it.promise_id),
         };
         let signed = self
             .signed

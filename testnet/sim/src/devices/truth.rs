@@ -7,7 +7,7 @@ use dctrl_proto::promise::FIELDS;
 use dctrl_proto::v1::{Promise, PromiseEdit, PromiseFields};
 
 /// A promise, and the name of one of its fields.
-type Place = (String, &'static str);
+type FieldId = (String, &'static str);
 
 #[derive(Default)]
 pub(super) struct Truth {
@@ -16,9 +16,9 @@ pub(super) struct Truth {
     deleted: BTreeSet<String>,
     is_trash_emptied: bool,
     /// In the order of time, with the device.
-    typed: BTreeMap<Place, Vec<(usize, PromiseFields)>>,
+    typed: BTreeMap<FieldId, Vec<(usize, PromiseFields)>>,
     /// Values that somebody has seen, and has given up for another.
-    replaced: BTreeMap<Place, Vec<PromiseFields>>,
+    replaced: BTreeMap<FieldId, Vec<PromiseFields>>,
     /// By promise and tag: whether it is to be there in the end.
     tags: BTreeMap<(String, String), bool>,
 }

@@ -136,14 +136,14 @@ impl World {
 
     /// Somebody learns that they owe. Many wait until about the day of the lock.
     fn intend(&mut self, id: &str) {
-        let deeds: &[(u64, u64, u64)] = match self.prng.below(20) {
+        let operations: &[(u64, u64, u64)] = match self.prng.below(20) {
             0 => &[(0, 14, 200)],
             1 | 2 => &[(0, 20, 50), (20, 50, 100)],
             3..7 => &[(28, 35, 100)],
             7 | 8 => &[(35, 90, 100)],
             _ => &[(0, 20, 100)],
         };
-        for (from, to, percent) in deeds {
+        for (from, to, percent) in operations {
             let hour = self.hour + 1 + self.prng.between(from * 24, to * 24);
             self.plans
                 .entry(hour)

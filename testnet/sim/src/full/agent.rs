@@ -47,8 +47,8 @@ pub(super) struct Agent {
     pub(super) tested_at: Option<u64>,
     /// A pulse is given, and blocks the loop.
     pub(super) pulsing: bool,
-    /// The node at whose door it hands in.
-    pub(super) door: usize,
+    /// The node at whose RPC socket it hands in.
+    pub(super) rpc: usize,
     /// Whether it has a drop sensor that remembers.
     pub(super) latches: bool,
     /// What the latch says of the last pulse.
@@ -93,7 +93,7 @@ impl Agent {
             wall_off_ms: chance.between(0, 4_000).cast_signed() - 2_000,
             tested_at: None,
             pulsing: false,
-            door: number % nodes,
+            rpc: number % nodes,
             latches: number.is_multiple_of(3),
             latched: Some(false),
             died_firing: false,

@@ -1,5 +1,5 @@
 //! Final frames go out to the machines that listen, over a bus that loses and
-//! doubles them, and are told again at a node's door.
+//! doubles them, and are told again at a node's RPC socket.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,9 +15,9 @@ use super::world::{Happening, World};
 use crate::people::Seat;
 use crate::scenario::MILLISECOND;
 
-/// Frames in one answer of a door.
+/// Frames in one answer of an RPC socket.
 const FRAMES_PER_REPLY_MAX: usize = 256;
-/// Blocks that one answer of a door looks through.
+/// Blocks that one answer of an RPC socket looks through.
 const HEIGHTS_PER_REPLY_MAX: u64 = 256;
 /// The longest way between a machine and a node.
 const WAY_MAX: u64 = 40 * MILLISECOND;

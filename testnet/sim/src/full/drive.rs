@@ -15,7 +15,7 @@ use crate::disk::Fate;
 use crate::marks::Mark;
 use crate::network::{Parcel, Way};
 use crate::people::Seat;
-use crate::process::{Ended, Told};
+use crate::process::{Ended, Output};
 use crate::scenario::MILLISECOND;
 
 /// How long a disk may stall.
@@ -56,7 +56,7 @@ impl World {
         let from = setting.people.key(from);
         match verified {
             Some(Some(message)) => self.drive(to, Some(Input::Receive { from, message })),
-            Some(None) => self.marks.hit(Mark::DoorRefused),
+            Some(None) => self.marks.hit(Mark::RpcRefused),
             None => {}
         }
     }
@@ -107,35 +107,35 @@ impl World {
         let mut answers = false;
         for told in self.nodes[seat].process.take_told() {
             match told {
-                Told::Send { to, frame } => self.send(seat, &to, &frame),
-                Told::Executed(header) => self.executed(seat, &header),
-                Told::Final(certificate) => self.certified(seat, &certificate),
-                Told::Asked { by, question } => {
+                Output::Send { to, frame } => self.send(seat, &to, &frame),
+                Output::Executed(header) => self.executed(seat, &header),
+                Output::Final(certificate) => self.certified(seat, &certificate),
+                Output::Asked { by, question } => {
                     let answer = self.answer(seat, &question);
                     let process = &mut self.nodes[seat].process;
                     process.answer(Recipient::One(by), answer);
                     answers = true;
                 }
-                Told::Forked(proof) => {
+                Output::Forked(proof) => {
                     self.marks.hit(Mark::ForkProven);
                     let members = &self.nodes[seat].process.members;
                     let liar = members.get(proof.creator().position()).copied();
                     self.fork_proven(seat, liar);
                 }
-                Told::SetBack(seq) => {
+                Output::SetBack(seq) => {
                     self.marks.hit(Mark::Forgotten);
                     if self.plan.cast.sound(seat) {
                         self.violation(format!("sound node {seat} forgot its event {seq}"));
                     }
                 }
-                Told::Epoch(start) => {
+                Output::Epoch(start) => {
                     if start.epoch > 0 {
                         self.marks.hit(Mark::EpochSealed);
                     }
                 }
-                Told::Refused(RefusalReason::ClockAhead) => self.marks.hit(Mark::ClockAhead),
+                Output::Refused(RefusalReason::ClockAhead) => self.marks.hit(Mark::ClockAhead),
                 // No node forgets blocks here, so nobody takes over a state.
-                Told::Refused(_) | Told::Install(_) | Told::TookOver(_) | Told::Look => {}
+                Output::Refused(_) | Output::Install(_) | Output::TookOver(_) | Output::Look => {}
             }
         }
         self.hear_ledger(seat);

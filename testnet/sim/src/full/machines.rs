@@ -297,9 +297,9 @@ impl World {
         let nodes = self.plan.nodes;
         let agent = &mut self.agents[machine];
         if sending.another {
-            agent.door = (agent.door + 1) % nodes;
+            agent.rpc = (agent.rpc + 1) % nodes;
         }
-        let seat = agent.door;
+        let seat = agent.rpc;
         if let Some(way) = self.machine_way() {
             let action = Rc::new(sending.action.clone());
             let handed = Happening::Handed {
@@ -320,17 +320,17 @@ impl World {
         }
     }
 
-    /// An action of a machine comes to a node's door.
+    /// An action of a machine comes to a node's RPC socket.
     pub(super) fn handed(&mut self, machine: usize, seat: Seat, action: &SignedAction) {
         if !self.nodes[seat].is_up() {
-            self.agents[machine].door = (seat + 1) % self.plan.nodes;
+            self.agents[machine].rpc = (seat + 1) % self.plan.nodes;
             return;
         }
         if self.censors(seat, action) {
             return;
         }
         if self.submit(seat, action).is_err() {
-            self.agents[machine].door = (seat + 1) % self.plan.nodes;
+            self.agents[machine].rpc = (seat + 1) % self.plan.nodes;
         }
     }
 

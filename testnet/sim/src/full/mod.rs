@@ -13,7 +13,7 @@
 //! the chain notifier's sight, the broadcaster's view of payouts, the wallet's
 //! transactions, the chain model, and the bus's sequencer. What is mirrored,
 //! because it is woven into threads and sockets: the store, the
-//! publisher, replays and doors (`bus`, `ears`), the turns of notifiers
+//! publisher, replays and RPC sockets (`bus`, `ears`), the turns of notifiers
 //! (`notify`), and the agent's loop (`machines`).
 //!
 //! Absent: changes of membership, states of seals (nodes keep all blocks), and

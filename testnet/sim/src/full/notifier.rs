@@ -1,7 +1,7 @@
 //! The notifiers of one node: the real sight of the chain and of payouts, the
 //! price, and the deadlines of the ledger.
 //!
-//! The outbox at the door is the real one, too; its desk is the own node's
+//! The outbox at the RPC socket is the real one, too; its submitter is the own node's
 //! guard. The node's own notifier reads the frames of its node's store in order, so that it has no
 //! gaps; those of the bus are the machines' (`bus`).
 
@@ -11,8 +11,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 use dctrl_bitcoin::payout::view::Payouts;
 use dctrl_bitcoin::sight::{Sight, Subject};
-use dctrl_client::follow::DoorError;
-use dctrl_client::subscriber::outbox::{Desk, Outbox};
+use dctrl_client::follow::RpcError;
+use dctrl_client::subscriber::outbox::{Outbox, Submitter};
 use dctrl_ledger::query;
 use dctrl_proto::v1::{Receipt, SignedAction};
 use prost::Message;
@@ -34,8 +34,8 @@ pub(super) enum About {
     Payout(String),
 }
 
-/// The own node's door.
-pub(super) struct OwnDoor<'a> {
+/// The own node's RPC socket.
+pub(super) struct OwnRpc<'a> {
     pub(super) node: &'a Node,
     pub(super) judge: &'a Judge,
     pub(super) now: u64,
@@ -43,10 +43,10 @@ pub(super) struct OwnDoor<'a> {
     pub(super) taken: RefCell<Vec<Bytes>>,
 }
 
-impl Desk for OwnDoor<'_> {
-    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, DoorError> {
+impl Submitter for OwnRpc<'_> {
+    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, RpcError> {
         let admitted = self.node.admit(self.now, action, self.judge);
-        let admitted = admitted.map_err(DoorError::Refused)?;
+        let admitted = admitted.map_err(RpcError::Refused)?;
         if admitted.already.is_none() {
             let bytes = Bytes::from(action.encode_to_vec());
             self.taken.borrow_mut().push(bytes);
@@ -54,7 +54,7 @@ impl Desk for OwnDoor<'_> {
         Ok(admitted.already)
     }
 
-    fn receipt(&self, id: &[u8; 32]) -> Result<Option<Receipt>, DoorError> {
+    fn receipt(&self, id: &[u8; 32]) -> Result<Option<Receipt>, RpcError> {
         Ok(query::receipt(&self.node.store().state, id))
     }
 }

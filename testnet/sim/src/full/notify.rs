@@ -13,7 +13,7 @@ use dctrl_proto::v1::{BusBody, PriceObserve, TimeTick};
 
 use super::broadcaster::payout_of;
 use super::founding::CURRENCY;
-use super::notifier::{About, OwnDoor};
+use super::notifier::{About, OwnRpc};
 use super::plan::Planted;
 use super::world::{Happening, World};
 use crate::disk::Fate;
@@ -114,7 +114,7 @@ impl World {
     }
 
     /// Where the store has forgotten the next frames, the notifier reads the state
-    /// instead, as it does at a door.
+    /// instead, as it does at an RPC socket.
     fn read_facts(&mut self, seat: Seat) {
         let node = &mut self.nodes[seat];
         let next = node.notifier.read + 1;
@@ -221,14 +221,14 @@ impl World {
     fn hand_in_due(&mut self, seat: Seat) {
         let mut outbox = std::mem::take(&mut self.nodes[seat].notifier.outbox);
         let node = &self.nodes[seat];
-        let door = OwnDoor {
+        let rpc = OwnRpc {
             node,
             judge: &self.judge,
             now: self.now,
             taken: RefCell::default(),
         };
-        let ended = outbox.work(node.now_ms(self.now), &door);
-        let taken = door.taken.into_inner();
+        let ended = outbox.work(node.now_ms(self.now), &rpc);
+        let taken = rpc.taken.into_inner();
         self.nodes[seat].notifier.outbox = outbox;
         for (about, how) in ended {
             let notifier = &mut self.nodes[seat].notifier;

@@ -37,7 +37,7 @@ pub(super) const NODE_POINTS: [[&str; 5]; 3] = [
     ],
 ];
 
-/// A follower's cursor: between the deed and the note that it is done.
+/// A follower's cursor: between the operation and the note that it is done.
 pub(super) const FOLLOWER_POINTS: [&str; 2] = ["follower.before_deed", "follower.before_cursor"];
 
 /// Around the broadcast of a payout.

@@ -56,7 +56,7 @@ impl FullReport {
             plan.purchases, plan.machines, plan.cast.parts, plan.mouths, plan.strikes
         );
         let known = points::all();
-        let passed = world.passages.passed().into_iter();
+        let passed = world.crash_points.passed().into_iter();
         Self {
             seed,
             nodes: plan.nodes,

@@ -19,7 +19,7 @@ use crate::scenario::SECOND;
 const STEPS_MAX: u64 = 20_000_000;
 /// How long everything may take to come right after the healing: a vend whose
 /// machine is not free waits for ten minutes.
-const PATIENCE: u64 = 15 * 60 * SECOND;
+const TIMEOUT: u64 = 15 * 60 * SECOND;
 /// Steps between two looks at all that waits.
 const LOOK_EVERY: u64 = 512;
 /// In one run of so many, the disks of all nodes are read again.
@@ -41,7 +41,7 @@ impl World {
     }
 
     fn until_settled(&mut self) {
-        let patience = self.plan.heal_at + PATIENCE;
+        let timeout = self.plan.heal_at + TIMEOUT;
         while let Some((time, happening)) = self.agenda.pop() {
             self.now = time;
             self.happen(happening);
@@ -57,7 +57,7 @@ impl World {
             if !self.violations.is_empty() {
                 return;
             }
-            if self.now > patience || self.steps > STEPS_MAX {
+            if self.now > timeout || self.steps > STEPS_MAX {
                 let after = (self.now - self.plan.heal_at) / SECOND;
                 let progress = self.progress();
                 return self.violation(format!("not settled {after} s after healing: {progress}"));

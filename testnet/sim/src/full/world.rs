@@ -26,7 +26,7 @@ use crate::marks::Marks;
 use crate::network::{Network, Parcel};
 use crate::people::Seat;
 use crate::prng::Prng;
-use crate::process::{Around, Habits, Library, Passages, Store};
+use crate::process::{Around, CrashPoints, Habits, Library, Store};
 use crate::rules::Rules;
 use crate::trace::Trace;
 
@@ -85,7 +85,7 @@ pub(super) enum Happening {
         covered: u64,
         more: bool,
     },
-    /// A machine's action comes to a door.
+    /// A machine's action comes to an RPC socket.
     Handed {
         machine: usize,
         seat: Seat,
@@ -144,7 +144,7 @@ pub(super) struct World {
     /// Numbers of requests, so that each action is one of its own.
     pub(super) requests: u128,
     /// Named places, and who dies at them.
-    pub(super) passages: Rc<Passages>,
+    pub(super) crash_points: Rc<CrashPoints>,
     pub(super) struck: Vec<&'static str>,
     /// How the reorganisation at a step stands, where the plan has one.
     pub(super) blow: Struck,
@@ -170,14 +170,14 @@ impl World {
                 Default::default()
             });
         let strikes = plan.strikes.iter();
-        let passages = Rc::new(Passages::new(
+        let crash_points = Rc::new(CrashPoints::new(
             strikes.map(|strike| (strike.point, strike.passing)),
         ));
         // Half of the runs are as with long batches, which hold nobody up.
         let habits = Habits {
             holds: chance.chance(500),
             keeps_states: false,
-            passages: Rc::clone(&passages),
+            crash_points: Rc::clone(&crash_points),
         };
         let (state, library) = (Rc::new(founded.clone()), Rc::new(Library::default()));
         let clocks = plan.cast.clocks.iter().enumerate();
@@ -208,7 +208,7 @@ impl World {
             agents,
             executed: BTreeMap::new(),
             requests: 0,
-            passages,
+            crash_points,
             struck: Vec::new(),
             blow: Struck::NotYet,
             marks: Marks::default(),
@@ -331,7 +331,7 @@ impl World {
     /// A process passes a named place: whether it dies there.
     pub(super) fn passes(&mut self, point: &'static str) -> bool {
         self.look_for_agent(point);
-        let dies = self.passages.kills(point);
+        let dies = self.crash_points.kills(point);
         if dies {
             self.killed_at(point);
         }

@@ -26,7 +26,7 @@ fn due(side: &Side) -> i64 {
     sum(side, "asset:partner-due:") + sum(side, "liability:partner-due:")
 }
 
-/// In letters that the other one has not read.
+/// In partner messages that the other one has not read.
 fn on_its_way(from: &Side, to: &Side) -> Result<i64> {
     let (read, mut sats) = (to.partner()?.read, 0);
     for (_, row) in from.state.scan(b"partner-letter/", None, usize::MAX) {

@@ -152,7 +152,8 @@ fn letter(side: &Side, seen: &Partner, prng: &mut Prng) -> Option<Kind> {
     })
 }
 
-/// Letters that follow from no ledger, with all signatures. `seen` is what the destination knows.
+/// Partner messages that follow from no ledger, with all signatures. `seen` is what the destination
+/// knows.
 pub(super) fn made_up(
     side: &Side,
     seen: &Partner,

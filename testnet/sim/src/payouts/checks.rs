@@ -6,7 +6,7 @@ use dctrl_proto::v1::{Payout, PayoutKind, PayoutRecipient, PayoutState, PayoutVe
 
 use super::copayers::{Intent, script};
 use super::founding::{SMALL_SATS, copayer_id};
-use super::net::Place;
+use super::net::OutputId;
 use super::plan::DEPTH_MAX;
 use super::world::World;
 
@@ -20,7 +20,7 @@ pub(crate) fn is_over(payout: &Payout) -> bool {
 }
 
 /// What a version spends.
-pub(super) fn places(version: &PayoutVersion) -> impl Iterator<Item = Place> {
+pub(super) fn places(version: &PayoutVersion) -> impl Iterator<Item = OutputId> {
     let inputs = version.inputs.iter().flat_map(|one| &one.outpoint);
     inputs.filter_map(|one| Some((Hash::from_slice(&one.txid)?, one.vout)))
 }
@@ -64,7 +64,7 @@ impl World {
     fn check_child(&mut self, payout: &Payout) {
         let parent = payout.parent.clone().unwrap_or_default();
         let of_parent = |version: &PayoutVersion| {
-            let places: Vec<Place> = places(version).collect();
+            let places: Vec<OutputId> = places(version).collect();
             matches!(places[..], [(txid, _)] if txid.0[..] == parent.txid[..])
         };
         if !payout.recipients.is_empty() || !payout.versions.iter().all(of_parent) {

@@ -20,7 +20,7 @@ use pool::Pool;
 use crate::copayer_keys::{CHANGE, Keys, PAYMENTS};
 
 /// An output, by its transaction.
-pub(super) type Place = (Hash, u32);
+pub(super) type OutputId = (Hash, u32);
 
 /// The script of payers' own coins.
 const PAYER: &[u8] = b"payer";
@@ -40,7 +40,7 @@ pub(super) struct Net {
     txs: BTreeMap<Hash, Rc<Tx>>,
     blocks: Vec<Block>,
     stale: BTreeMap<Hash, Block>,
-    unspent: BTreeMap<Place, Output>,
+    unspent: BTreeMap<OutputId, Output>,
     mined: BTreeMap<Hash, u32>,
     pools: Vec<Pool>,
     /// The wallet's addresses that were ever paid to, by script.
@@ -132,7 +132,7 @@ impl Net {
     }
 
     /// All that the wallet could spend, were all its keys together.
-    pub(super) fn unspent_of_wallet(&self) -> impl Iterator<Item = (&Place, &Output)> {
+    pub(super) fn unspent_of_wallet(&self) -> impl Iterator<Item = (&OutputId, &Output)> {
         self.unspent
             .iter()
             .filter(|(_, output)| self.is_ours(&output.script))
@@ -158,7 +158,7 @@ impl Net {
     /// A transaction of strangers.
     fn foreign(
         &mut self,
-        inputs: Vec<Place>,
+        inputs: Vec<OutputId>,
         script: Vec<u8>,
         amount_sats: u64,
         fee_sats: u64,
@@ -189,7 +189,7 @@ impl Net {
 
     /// Whether a block's transaction spends what is the wallet's.
     pub(super) fn spends_ours(&self, spend: &dctrl_bitcoin::Transaction) -> bool {
-        let ours = |place: &Place| {
+        let ours = |place: &OutputId| {
             let output = self.output(place);
             output.is_some_and(|output| self.is_ours(&output.script))
         };
@@ -197,21 +197,21 @@ impl Net {
     }
 
     /// What spends an output in the chain.
-    pub(super) fn mined_spender(&self, place: &Place) -> Option<Hash> {
+    pub(super) fn mined_spender(&self, place: &OutputId) -> Option<Hash> {
         let mined = self.blocks.iter().rev().flat_map(|one| &one.transactions);
         let mut spends = mined.filter(|one| one.inputs.contains(place));
         spends.next().map(|one| one.txid)
     }
 
     /// An output, whether its transaction is in the chain or not.
-    pub(super) fn output(&self, place: &Place) -> Option<&Output> {
+    pub(super) fn output(&self, place: &OutputId) -> Option<&Output> {
         let parent = self.txs.get(&place.0)?;
         let mut outputs = parent.slim.outputs.iter();
         outputs.find(|output| output.vout == place.1)
     }
 
     /// Where a coin is, for people.
-    pub(super) fn describe(&self, place: &Place) -> String {
+    pub(super) fn describe(&self, place: &OutputId) -> String {
         let (txid, vout) = place;
         let spends = |one: &&dctrl_bitcoin::Transaction| one.inputs.contains(place);
         let mined = self.blocks.iter().flat_map(|block| &block.transactions);

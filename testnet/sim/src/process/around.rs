@@ -13,14 +13,14 @@ use dctrl_ledger::{ChangeSet, MemoryState, StateRead};
 use dctrl_pipeline::{Archive, Disk, Diverged, Network, Question, Watch};
 
 use super::batch::{Batch, Content};
-use super::passages::Passages;
+use super::crash_points::CrashPoints;
 use super::store::Store;
 use crate::clock::Clock;
 use crate::people::{People, Seat};
 
 /// What the pipeline wants, or tells.
 #[derive(Debug)]
-pub(crate) enum Told {
+pub(crate) enum Output {
     Send {
         to: Vec<Seat>,
         frame: Bytes,
@@ -66,7 +66,7 @@ pub(crate) struct Habits {
     pub(crate) holds: bool,
     /// States of seals are kept aside.
     pub(crate) keeps_states: bool,
-    pub(crate) passages: Rc<Passages>,
+    pub(crate) crash_points: Rc<CrashPoints>,
 }
 
 /// Where a batch is that the pipeline gave to the disk.
@@ -104,7 +104,7 @@ pub(crate) struct Around {
     holds: bool,
     /// It does so now.
     is_held: bool,
-    passages: Rc<Passages>,
+    crash_points: Rc<CrashPoints>,
     people: People,
     /// The nodes that are spoken to, perhaps with this one.
     pub(super) peers: Vec<Seat>,
@@ -112,7 +112,7 @@ pub(crate) struct Around {
     keeps_states: bool,
     /// A state that was taken over and checked.
     pub(crate) checked: Option<ChangeSet>,
-    pub(super) told: Vec<Told>,
+    pub(super) told: Vec<Output>,
 }
 
 impl Around {
@@ -120,7 +120,7 @@ impl Around {
         let Habits {
             holds,
             keeps_states,
-            passages,
+            crash_points,
         } = habits;
         Self {
             clock,
@@ -129,7 +129,7 @@ impl Around {
             flight: None,
             holds,
             is_held: false,
-            passages,
+            crash_points,
             people: people.clone(),
             peers: Vec::new(),
             keeps_states,
@@ -226,7 +226,7 @@ impl Network for Around {
             Recipient::All => self.peers.clone(),
             Recipient::One(key) => self.people.seat(&key).into_iter().collect(),
         };
-        self.told.push(Told::Send { to, frame });
+        self.told.push(Output::Send { to, frame });
     }
 
     fn flush(&mut self) {}
@@ -293,12 +293,12 @@ impl Disk for Around {
         let state = state.ok_or_else(|| Ended::Refused("no state was checked".to_owned()))?;
         let taken = self.store.take_over(finish, state);
         taken.map_err(Ended::Refused)?;
-        self.told.push(Told::TookOver(Box::new(finish.clone())));
+        self.told.push(Output::TookOver(Box::new(finish.clone())));
         Ok(())
     }
 
     fn passes(&mut self, point: &'static str) -> Result<(), Ended> {
-        if self.passages.kills(point) {
+        if self.crash_points.kills(point) {
             Err(Ended::Killed(point))
         } else {
             Ok(())
@@ -308,11 +308,11 @@ impl Disk for Around {
 
 impl Archive for Around {
     fn serve(&mut self, by: PublicKey, question: Question) {
-        self.told.push(Told::Asked { by, question });
+        self.told.push(Output::Asked { by, question });
     }
 
     fn install(&mut self, step: Install) {
-        self.told.push(Told::Install(step));
+        self.told.push(Output::Install(step));
     }
 
     fn wants(&mut self, _seal: &BlockHeader) -> bool {
@@ -320,7 +320,7 @@ impl Archive for Around {
     }
 
     fn look(&mut self, _final_height: u64) {
-        self.told.push(Told::Look);
+        self.told.push(Output::Look);
     }
 }
 
@@ -328,26 +328,26 @@ impl Watch for Around {
     fn settled(&mut self, _core: &Core) {}
 
     fn epoch(&mut self, start: EpochStart) {
-        self.told.push(Told::Epoch(start));
+        self.told.push(Output::Epoch(start));
     }
 
     fn executed(&mut self, header: &BlockHeader) {
-        self.told.push(Told::Executed(header.clone()));
+        self.told.push(Output::Executed(header.clone()));
     }
 
     fn certified(&mut self, certificate: &Certificate) {
-        self.told.push(Told::Final(certificate.clone()));
+        self.told.push(Output::Final(certificate.clone()));
     }
 
     fn refused(&mut self, _from: PublicKey, reason: RefusalReason) {
-        self.told.push(Told::Refused(reason));
+        self.told.push(Output::Refused(reason));
     }
 
     fn forked(&mut self, proof: ForkProof) {
-        self.told.push(Told::Forked(proof));
+        self.told.push(Output::Forked(proof));
     }
 
     fn set_back(&mut self, seq: u64) {
-        self.told.push(Told::SetBack(seq));
+        self.told.push(Output::SetBack(seq));
     }
 }

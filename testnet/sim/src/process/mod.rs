@@ -8,17 +8,17 @@
 
 mod around;
 mod batch;
+mod crash_points;
 mod outputs;
-mod passages;
 mod store;
 
 use dctrl_consensus::{Input, Recipient, Summary, Timestamp};
 use dctrl_pipeline::{Application, Pipeline, Rules, Unusable, restore};
 
-pub(crate) use around::{Around, Ended, Habits, Told};
+pub(crate) use around::{Around, Ended, Habits, Output};
 pub(crate) use batch::{Batch, Content};
+pub(crate) use crash_points::CrashPoints;
 pub(crate) use outputs::Library;
-pub(crate) use passages::Passages;
 pub(crate) use store::Store;
 
 use crate::clock::Clock;
@@ -169,7 +169,7 @@ impl<A: Ordered> Process<A> {
     }
 
     /// What the pipeline has told since the last time.
-    pub(crate) fn take_told(&mut self) -> Vec<Told> {
+    pub(crate) fn take_told(&mut self) -> Vec<Output> {
         std::mem::take(&mut self.around.told)
     }
 
@@ -181,8 +181,8 @@ impl<A: Ordered> Process<A> {
             self.turn_at = None;
             return None;
         }
-        let patience = pipeline.patience(&self.around).as_nanos();
-        let at = now + u64::try_from(patience).unwrap_or(u64::MAX / 2).max(1);
+        let timeout = pipeline.timeout(&self.around).as_nanos();
+        let at = now + u64::try_from(timeout).unwrap_or(u64::MAX / 2).max(1);
         // Where one is planned before that, it plans the next one.
         let is_planned = |planned: u64| (now + 1..=at).contains(&planned);
         if self.turn_at.is_some_and(is_planned) {

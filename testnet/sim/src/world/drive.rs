@@ -82,7 +82,7 @@ impl World {
         let from = self.setting.people.key(from);
         match verified {
             Some(Some(message)) => self.turn(to, Some(Input::Receive { from, message })),
-            Some(None) => self.marks.hit(Mark::DoorRefused),
+            Some(None) => self.marks.hit(Mark::RpcRefused),
             None => {}
         }
     }

@@ -124,7 +124,7 @@ impl World {
         let habits = Habits {
             holds: chance.chance(500),
             keeps_states: true,
-            passages: Rc::default(),
+            crash_points: Rc::default(),
         };
         let library = Rc::default();
         let clocks = scenario.cast.clocks.iter().enumerate();

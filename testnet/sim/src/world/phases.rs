@@ -13,7 +13,7 @@ use crate::scenario::{SECOND, Theme};
 /// Steps of one run at most: the bound of the simulator's own loop.
 const STEPS_MAX: u64 = 3_000_000;
 /// How long sound nodes may take to come right after the healing.
-const PATIENCE: u64 = 60 * SECOND;
+const TIMEOUT: u64 = 60 * SECOND;
 /// How often a federation may be found busy with what liars bring up late.
 const QUIET_TRIES: u32 = 6;
 /// Steps between two looks at all nodes.
@@ -42,7 +42,7 @@ impl World {
     }
 
     fn until_settled(&mut self) {
-        let patience = self.scenario.heal_at + PATIENCE;
+        let timeout = self.scenario.heal_at + TIMEOUT;
         let mut steps = 0;
         while let Some((time, happening)) = self.agenda.pop() {
             steps += 1;
@@ -56,7 +56,7 @@ impl World {
             if !self.violations.is_empty() || (healed && look && self.settled()) {
                 return;
             }
-            if self.now > patience || steps > STEPS_MAX {
+            if self.now > timeout || steps > STEPS_MAX {
                 // Where little happens, as at a single node, the last look is long ago.
                 if self.settled() {
                     return;
@@ -161,7 +161,7 @@ impl World {
                 }
             }
         }
-        let patience = match self.setting.ordering.profile {
+        let timeout = match self.setting.ordering.profile {
             Profile::Classic => ROUNDS_TO_HEAL,
             Profile::Layered => LAYERS_TO_HEAL,
         };
@@ -172,7 +172,7 @@ impl World {
             let round = self.order.round(block).unwrap_or(0);
             let carried = self.carried.get(&one.number).copied().unwrap_or(0);
             let begin = carried.max(self.healed_round);
-            if block > self.healed_blocks && round > begin + patience {
+            if block > self.healed_blocks && round > begin + timeout {
                 let (number, after) = (one.number, round - begin);
                 found.push(format!("action {number} came after {after} rounds"));
             }

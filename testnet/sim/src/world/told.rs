@@ -12,7 +12,7 @@ use crate::checks::{Members, Ordered};
 use crate::engine::{Seat, recorded_event};
 use crate::marks::Mark;
 use crate::network::Parcel;
-use crate::process::Told;
+use crate::process::Output;
 use crate::scenario::Part;
 
 /// What a node hears in its next turn.
@@ -34,26 +34,26 @@ impl World {
         let mut next = Next::default();
         for told in self.nodes[seat].process.take_told() {
             match told {
-                Told::Send { to, frame } => self.send(seat, &to, &frame),
-                Told::Executed(header) => self.executed(seat, &header),
-                Told::Final(certificate) => self.certified(seat, &certificate),
-                Told::Forked(proof) => {
+                Output::Send { to, frame } => self.send(seat, &to, &frame),
+                Output::Executed(header) => self.executed(seat, &header),
+                Output::Final(certificate) => self.certified(seat, &certificate),
+                Output::Forked(proof) => {
                     let members = &self.nodes[seat].process.members;
                     if let Some(liar) = members.get(proof.creator().position()).copied() {
                         self.fork_proven(seat, liar);
                     }
                 }
-                Told::SetBack(seq) => self.forgotten(seat, seq),
-                Told::Epoch(start) => self.epoch_begins(seat, &start),
-                Told::Asked { by, question } => {
+                Output::SetBack(seq) => self.forgotten(seat, seq),
+                Output::Epoch(start) => self.epoch_begins(seat, &start),
+                Output::Asked { by, question } => {
                     next.answers.push((by, self.answer(seat, &question)));
                 }
-                Told::Install(step) => {
+                Output::Install(step) => {
                     let progress = self.nodes[seat].install(step);
                     let told = |(manifest, progress)| Input::Install { manifest, progress };
                     next.installed.extend(progress.map(told));
                 }
-                Told::TookOver(finish) => {
+                Output::TookOver(finish) => {
                     let header = finish.certificate.header.clone();
                     self.nodes[seat].took_over(*finish);
                     self.marks.hit(Mark::StateTaken);
@@ -61,9 +61,9 @@ impl World {
                     let result = self.order.took_over(seat, &header);
                     self.check(result);
                 }
-                Told::Look if self.scenario.prunes => self.nodes[seat].forget_old_blocks(),
-                Told::Look => {}
-                Told::Refused(reason) => self.refused(reason),
+                Output::Look if self.scenario.prunes => self.nodes[seat].forget_old_blocks(),
+                Output::Look => {}
+                Output::Refused(reason) => self.refused(reason),
             }
         }
         next

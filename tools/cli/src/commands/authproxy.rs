@@ -8,7 +8,7 @@ use std::{net::SocketAddr, path::PathBuf, sync::Arc};
 
 use axum::{Router, body::Bytes, extract::Request, http::request::Parts, response::Response};
 use clap::{Args, Subcommand};
-use dctrl_http::{Place, problem};
+use dctrl_http::{Endpoint, problem};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use serde_json::json;
 use tokio::signal::unix::{SignalKind, signal};
@@ -112,7 +112,7 @@ fn nodes(context: &Context) -> Result<Vec<Upstream>, Failure> {
 pub async fn run(context: &mut Context, command: AuthproxyCommand) -> Result<(), Failure> {
     let (place, relay) = match command {
         AuthproxyCommand::Out(args) => (
-            Place {
+            Endpoint {
                 listen: args.listen,
                 tls: None,
             },
@@ -121,7 +121,7 @@ pub async fn run(context: &mut Context, command: AuthproxyCommand) -> Result<(),
         AuthproxyCommand::In(args) => {
             let tls = args.tls_certificate.clone().zip(args.tls_key.clone());
             (
-                Place {
+                Endpoint {
                     listen: args.listen,
                     tls,
                 },

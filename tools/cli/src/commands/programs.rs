@@ -250,7 +250,9 @@ fn try_out(out: &mut Output, args: TryArgs) -> Result<(), Failure> {
     for entry in module.entries() {
         let (name, answer) = (entry.name(), args.answer.clone().map(String::into_bytes));
         let outcome = match entry {
-            Entry::Beside => module.run_beside(world.clone(), Box::new(move |_| answer.clone())),
+            Entry::OffChain => {
+                module.run_off_chain(world.clone(), Box::new(move |_| answer.clone()))
+            }
             _ => module.run(entry, world.clone()),
         };
         match outcome {

@@ -70,8 +70,8 @@ pub struct PublishArgs {
     #[arg(long, value_name = "TIME", default_value = "30s")]
     healthy: humantime::Duration,
     /// How long a stage may take before all go back
-    #[arg(long, value_name = "TIME", default_value = "10m")]
-    patience: humantime::Duration,
+    #[arg(long = "patience", value_name = "TIME", default_value = "10m")]
+    stage_timeout: humantime::Duration,
     /// What the build has printed; its last 32 KiB stand in the ledger
     #[arg(long, value_name = "FILE")]
     build_log: Option<PathBuf>,
@@ -178,7 +178,7 @@ async fn publish(context: &mut Context, args: PublishArgs) -> Result<(), Failure
         manifest: Some(manifest(context, &args.manifest).await?),
         stages: args.stage.iter().map(stage).collect(),
         healthy_s: seconds(args.healthy),
-        patience_s: seconds(args.patience),
+        patience_s: seconds(args.stage_timeout),
         build_log: args
             .build_log
             .as_deref()

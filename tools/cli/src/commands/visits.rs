@@ -29,10 +29,10 @@ pub enum VisitsCommand {
         #[arg(value_parser = id)]
         partner: String,
         /// What you take along; it is filled up from your tab after each purchase
-        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
-        purse: Option<u64>,
-        /// What leaves your tab for it in a day at most; three purses without this
-        #[arg(long, value_name = "SATS", value_parser = parse::sats, requires = "purse")]
+        #[arg(long = "purse", value_name = "SATS", value_parser = parse::sats)]
+        prepaid: Option<u64>,
+        /// The most that may leave your tab for it in a day; by default three times `--purse`
+        #[arg(long, value_name = "SATS", value_parser = parse::sats, requires = "prepaid")]
         day: Option<u64>,
         /// How to submit.
         #[command(flatten)]
@@ -67,11 +67,11 @@ pub async fn run(context: &mut Context, command: VisitsCommand) -> Result<(), Fa
         }
         VisitsCommand::Begin {
             partner,
-            purse,
+            prepaid,
             day,
             submit,
         } => {
-            let purse_sats = purse.unwrap_or_default();
+            let purse_sats = prepaid.unwrap_or_default();
             let begin = VisitBegin {
                 partner_id: partner,
                 purse_sats,

@@ -10,7 +10,7 @@ use std::{
 use anyhow::{Context, Result};
 
 use super::{PROGRAMS, SOURCE};
-use crate::{command::output, place::Place};
+use crate::{command::output, project::Project};
 
 /// What dpkg runs when it installs, upgrades and removes.
 const SCRIPTS: [&str; 3] = ["postinst", "prerm", "postrm"];
@@ -32,10 +32,10 @@ impl Version {
     ///
     /// # Errors
     /// Where git does not know it.
-    pub(super) fn find(place: &Place) -> Result<Self> {
+    pub(super) fn find(project: &Project) -> Result<Self> {
         let git = |format: &str| {
             let mut command = Command::new("git");
-            command.current_dir(&place.root).env("TZ", "UTC");
+            command.current_dir(&project.root).env("TZ", "UTC");
             command.args(["log", "-1", "--date=format-local:%Y%m%d.%H%M%S", format]);
             output(&mut command).map(|text| text.trim().to_owned())
         };
@@ -52,7 +52,7 @@ impl Version {
 ///
 /// # Errors
 /// Where a tool of dpkg refuses.
-pub(super) fn write(place: &Place, root: &Path, version: &Version) -> Result<()> {
+pub(super) fn write(project: &Project, root: &Path, version: &Version) -> Result<()> {
     let (depends, kib) = (depends(root)?, kib(root)?);
     let sums = output(
         Command::new("sh")
@@ -62,7 +62,7 @@ pub(super) fn write(place: &Place, root: &Path, version: &Version) -> Result<()>
     let folder = root.join("DEBIAN");
     fs::create_dir(&folder)?;
     for name in SCRIPTS {
-        fs::copy(place.root.join(SOURCE).join(name), folder.join(name))?;
+        fs::copy(project.root.join(SOURCE).join(name), folder.join(name))?;
         fs::set_permissions(folder.join(name), Permissions::from_mode(0o755))?;
     }
     fs::write(folder.join("md5sums"), sums)?;

@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 use cargo_metadata::{DependencyKind, Metadata, MetadataCommand, PackageId};
 
 use super::PROGRAMS;
-use crate::{command::output, place::Place};
+use crate::{command::output, project::Project};
 
 /// Files with a notice begin so, in capitals or not.
 const NAMES: [&str; 5] = ["licen", "copying", "copyright", "notice", "unlicense"];
@@ -24,9 +24,9 @@ const SODIUM: &str = "/usr/share/doc/libsodium-dev/copyright";
 ///
 /// # Errors
 /// Where cargo does not know the crates, or a file cannot be read.
-pub(super) fn notices(place: &Place) -> Result<String> {
+pub(super) fn notices(project: &Project) -> Result<String> {
     let metadata = MetadataCommand::new()
-        .current_dir(&place.root)
+        .current_dir(&project.root)
         .other_options(["--filter-platform".to_owned(), host()?])
         .exec()?;
     let linked = linked(&metadata)?;

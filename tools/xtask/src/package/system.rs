@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::{
     command::{execute, say},
-    place::Place,
+    project::Project,
 };
 
 /// The release of Debian that the manual promises.
@@ -37,8 +37,8 @@ impl System {
     ///
     /// # Errors
     /// Where debootstrap fails.
-    pub(super) fn clean(place: &Place) -> Result<Self> {
-        let folder = place.cache.join("debian");
+    pub(super) fn clean(project: &Project) -> Result<Self> {
+        let folder = project.cache.join("debian");
         let (base, root) = (folder.join(RELEASE), folder.join("try"));
         if !base.exists() {
             say("Making a Debian 12 to install in, which takes some minutes, but only once");

@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 use super::{PROGRAMS, SOURCE, control::Version, libraries};
 use crate::{
     command::{execute, output},
-    place::Place,
+    project::Project,
 };
 
 /// Files of [`SOURCE`] that are installed as they are.
@@ -41,16 +41,21 @@ const CHANGES: &str = "--max-count=100";
 ///
 /// # Errors
 /// Where a program was not built, or a tool refuses.
-pub(super) fn fill(place: &Place, programs: &Path, root: &Path, version: &Version) -> Result<()> {
+pub(super) fn fill(
+    project: &Project,
+    programs: &Path,
+    root: &Path,
+    version: &Version,
+) -> Result<()> {
     for folder in FOLDERS {
         fs::create_dir_all(root.join(folder))?;
     }
     for (folder, name) in FILES {
-        let text = fs::read_to_string(place.root.join(SOURCE).join(name))?;
+        let text = fs::read_to_string(project.root.join(SOURCE).join(name))?;
         write(root, &format!("{folder}/{name}"), &text)?;
     }
     for (name, page) in EXAMPLES {
-        let text = fs::read_to_string(place.root.join(page))?;
+        let text = fs::read_to_string(project.root.join(page))?;
         let example = example(&text).with_context(|| format!("{page} shows no {name}"))?;
         write(root, &format!("{DOC}/examples/{name}"), example)?;
     }
@@ -66,8 +71,8 @@ pub(super) fn fill(place: &Place, programs: &Path, root: &Path, version: &Versio
         pack(&page?.path())?;
     }
     for (name, text) in [
-        ("changelog", changes(place, version)?),
-        ("libraries", libraries::notices(place)?),
+        ("changelog", changes(project, version)?),
+        ("libraries", libraries::notices(project)?),
     ] {
         pack(&write(root, &format!("{DOC}/{name}"), &text)?)?;
     }
@@ -104,9 +109,9 @@ fn example(page: &str) -> Option<&str> {
 }
 
 /// In the form of Debian's changelogs.
-fn changes(place: &Place, version: &Version) -> Result<String> {
+fn changes(project: &Project, version: &Version) -> Result<String> {
     let mut git = Command::new("git");
-    git.current_dir(&place.root);
+    git.current_dir(&project.root);
     let subjects = output(git.args(["log", "--no-merges", CHANGES, "--format=  * %s"]))?;
     Ok(format!(
         "dctrl ({}) stable; urgency=medium\n\n{subjects}\n -- The DCTRL maintainers <dctrl@localhost>  {}\n",

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::system::{RELEASE, System};
-use crate::{build::Driver, command::say, place::Place, setup};
+use crate::{build::Driver, command::say, project::Project, setup};
 
 /// The steps of the manual, with the genesis and the key of a node that was just made.
 const SET_UP: &str = "
@@ -24,12 +24,12 @@ const KEY: &str = "var/lib/dctrl/node.key";
 ///
 /// # Errors
 /// Where a step does not go as the manual says.
-pub(super) fn run(place: &Place, package: &Path, programs: &Path) -> Result<Value> {
+pub(super) fn run(project: &Project, package: &Path, programs: &Path) -> Result<Value> {
     ensure!(
         setup::is_root(),
         "--try installs the package in a folder that is like a computer: run it as root"
     );
-    let system = System::clean(place)?;
+    let system = System::clean(project)?;
     system.take(package)?;
     let name = package.file_name().context("the package has a name")?;
     let file = format!("/{}", name.to_string_lossy());

@@ -21,7 +21,7 @@ use anyhow::{Context, Result, bail, ensure};
 use super::stamped;
 use crate::{
     command::{execute, exists, output, say},
-    place::Place,
+    project::Project,
 };
 
 /// The suite that has bitcoind.
@@ -44,8 +44,8 @@ pub(crate) struct Bitcoind {
 ///
 /// # Errors
 /// Where the machine is no Debian, is offline, or a signature does not hold.
-pub(crate) fn install(place: &Place) -> Result<Bitcoind> {
-    let home = place.cache.join("bitcoind");
+pub(crate) fn install(project: &Project) -> Result<Bitcoind> {
+    let home = project.cache.join("bitcoind");
     let stamp = home.join("stamp");
     let found = Bitcoind {
         bin: home.join("bin"),

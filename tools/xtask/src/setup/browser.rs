@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use super::{Need, packages_of, python::READERS, stamped};
 use crate::{
     command::{execute, exists, say},
-    place::Place,
+    project::Project,
 };
 
 const NEEDS: [Need; 2] = [
@@ -29,11 +29,11 @@ const AXE: &str = "npm:axe-core@4.12.1";
 ///
 /// # Errors
 /// Where one is missing and cannot be fetched.
-pub(crate) fn install(place: &Place) -> Result<PathBuf> {
+pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     if !(exists("chromium") && exists("chromedriver")) {
         packages_of(&NEEDS)?;
     }
-    let home = place.cache.join("axe");
+    let home = project.cache.join("axe");
     let (stamp, axe) = (
         home.join("stamp"),
         home.join("node_modules/axe-core/axe.min.js"),
@@ -41,7 +41,7 @@ pub(crate) fn install(place: &Place) -> Result<PathBuf> {
     if stamped(&stamp, AXE) {
         return Ok(axe);
     }
-    let deno = READERS.install(place)?.with_file_name("deno");
+    let deno = READERS.install(project)?.with_file_name("deno");
     say("Fetching axe, which checks pages");
     // A folder that a stopped run left half made is made anew.
     if home.exists() {

@@ -16,7 +16,7 @@ use anyhow::{Context, Result, ensure};
 use super::{bitcoind::unpack, python, stamped};
 use crate::{
     command::{execute, exists, say},
-    place::Place,
+    project::Project,
 };
 
 /// Electrum and the curve that it signs with.
@@ -42,8 +42,8 @@ const STAMP: &str = "dctrl electrum 1\n";
 ///
 /// # Errors
 /// Where the machine is no Debian with Python, or is offline.
-pub(crate) fn install(place: &Place) -> Result<PathBuf> {
-    let home = place.cache.join("electrum");
+pub(crate) fn install(project: &Project) -> Result<PathBuf> {
+    let home = project.cache.join("electrum");
     let stamp = home.join("stamp");
     let program = home.join("python");
     if stamped(&stamp, STAMP) {

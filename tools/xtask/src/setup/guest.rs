@@ -16,7 +16,7 @@ use anyhow::{Context, Result, ensure};
 use super::{Need, bitcoind::unpack, packages_of, stamped, update};
 use crate::{
     command::{exists, output, say},
-    place::Place,
+    project::Project,
 };
 
 /// The kernel is compiled anew when this changes.
@@ -66,13 +66,13 @@ const fn builds(package: &'static str) -> Need {
 ///
 /// # Errors
 /// Where the machine is no Debian on x86-64, or is offline.
-pub(crate) fn install(place: &Place) -> Result<PathBuf> {
+pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     ensure!(
         exists("apt-get") && std::env::consts::ARCH == "x86_64",
         "the guest is a PC that runs the programs of this machine: it takes a Debian on x86-64"
     );
     packages_of(&NEEDS)?;
-    let home = place.cache.join("guest");
+    let home = project.cache.join("guest");
     if output(Command::new(home.join("qemu")).arg("--version")).is_err() {
         say("Fetching QEMU");
         with_scratch(&home, qemu)?;

@@ -15,7 +15,7 @@ use anyhow::{Context, Result, ensure};
 use super::{Need, bitcoind::unpack, packages_of, update};
 use crate::{
     command::{exists, output, say},
-    place::Place,
+    project::Project,
 };
 
 const PACKAGE: &str = "exim4-daemon-light";
@@ -42,13 +42,13 @@ const fn linked(package: &'static str) -> Need {
 ///
 /// # Errors
 /// Where the machine is no Debian, or is offline.
-pub(crate) fn install(place: &Place) -> Result<PathBuf> {
+pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     ensure!(
         exists("apt-get"),
         "apt-get, which fetches Exim, is not here"
     );
     packages_of(&NEEDS)?;
-    let home = place.cache.join("mail");
+    let home = project.cache.join("mail");
     let program = home.join("exim4");
     if program.is_file() {
         return Ok(program);

@@ -14,7 +14,7 @@ use anyhow::{Context, Result, ensure};
 use super::{bitcoind::unpack, installed, update};
 use crate::{
     command::{exists, output, say},
-    place::Place,
+    project::Project,
 };
 
 const PROGRAMS: [&str; 3] = ["initdb", "postgres", "psql"];
@@ -23,10 +23,10 @@ const PROGRAMS: [&str; 3] = ["initdb", "postgres", "psql"];
 ///
 /// # Errors
 /// Where none is installed and the machine is no Debian, or is offline.
-pub(crate) fn install(place: &Place) -> Result<PathBuf> {
+pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     match newest_in(Path::new("/")) {
         Some(bin) => Ok(bin),
-        None => unpacked(&place.cache.join("postgres")),
+        None => unpacked(&project.cache.join("postgres")),
     }
 }
 

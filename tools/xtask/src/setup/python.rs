@@ -13,7 +13,7 @@ use anyhow::{Context, Result, ensure};
 use super::stamped;
 use crate::{
     command::{execute, exists, say},
-    place::Place,
+    project::Project,
 };
 
 /// One of them.
@@ -105,9 +105,9 @@ impl Fetched {
     ///
     /// # Errors
     /// Where there is no Python with venv, or the machine is offline.
-    pub(crate) fn install(&self, place: &Place) -> Result<PathBuf> {
+    pub(crate) fn install(&self, project: &Project) -> Result<PathBuf> {
         let Self { name, what, .. } = self;
-        let home = place.cache.join(name);
+        let home = project.cache.join(name);
         let (stamp, environment) = (home.join("stamp"), home.join("environment"));
         let program = environment.join(self.program);
         let text = format!("dctrl {name} {}\n", self.stamp);

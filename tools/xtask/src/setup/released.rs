@@ -22,7 +22,7 @@ use anyhow::{Context, Result};
 use crate::{
     build::cargo,
     command::{execute, say},
-    place::Place,
+    project::Project,
 };
 
 /// The released commits, oldest first.
@@ -35,39 +35,39 @@ const ZEROMQ: &str = "tools/zeromq";
 ///
 /// # Errors
 /// Where the history is not there, as in a shallow clone, or a build fails.
-pub(crate) fn install(place: &Place) -> Result<Vec<PathBuf>> {
+pub(crate) fn install(project: &Project) -> Result<Vec<PathBuf>> {
     let install = |commit: &str| {
-        let folder = place.cache.join("released").join(commit);
+        let folder = project.cache.join("released").join(commit);
         if !PROGRAMS.iter().all(|name| folder.join(name).is_file()) {
             say(&format!(
                 "Building the release {commit}, which takes minutes, but only once"
             ));
-            build(place, commit, &folder)?;
+            build(project, commit, &folder)?;
         }
         Ok(folder)
     };
     COMMITS.into_iter().map(install).collect()
 }
 
-fn build(place: &Place, commit: &str, folder: &Path) -> Result<()> {
-    super::prepare(place)?;
+fn build(project: &Project, commit: &str, folder: &Path) -> Result<()> {
+    super::prepare(project)?;
     let work = folder.join("build");
     let (source, target) = (work.join("source"), work.join("target"));
     let _ = fs::remove_dir_all(&work);
-    unpack(place, commit, &source)?;
+    unpack(project, commit, &source)?;
     let wrapper = work.join("wrapper");
     fs::write(&wrapper, "#!/bin/sh\nexec \"$@\"\n")?;
     fs::set_permissions(&wrapper, fs::Permissions::from_mode(0o755))?;
-    let mut build = cargo(place);
+    let mut build = cargo(project);
     build
         .current_dir(&source)
         .env("CARGO_TARGET_DIR", &target)
-        .env("CARGO_BUILD_BUILD_DIR", &place.target)
+        .env("CARGO_BUILD_BUILD_DIR", &project.target)
         .env("RUSTC_WORKSPACE_WRAPPER", &wrapper)
         .args(["build", "--workspace", "--config"])
-        .arg(place.root.join(".cargo/config.toml"));
+        .arg(project.root.join(".cargo/config.toml"));
     if !source.join(ZEROMQ).exists() {
-        let zeromq = place.root.join(ZEROMQ).display().to_string();
+        let zeromq = project.root.join(ZEROMQ).display().to_string();
         build.arg(format!(
             "--config=patch.crates-io.zeromq-src.path={zeromq:?}"
         ));
@@ -87,17 +87,17 @@ fn build(place: &Place, commit: &str, folder: &Path) -> Result<()> {
 }
 
 /// Writes the sources of a commit, with today's profiles and without its cargo settings.
-fn unpack(place: &Place, commit: &str, source: &Path) -> Result<()> {
+fn unpack(project: &Project, commit: &str, source: &Path) -> Result<()> {
     fs::create_dir_all(source)?;
     let archive = source.with_extension("tar");
     let mut git = Command::new("git");
-    git.current_dir(&place.root).args(["archive", "--output"]);
+    git.current_dir(&project.root).args(["archive", "--output"]);
     execute(git.arg(&archive).arg(commit)).context("the released commit is not in this clone")?;
     let mut tar = Command::new("tar");
     execute(tar.arg("xf").arg(&archive).arg("-C").arg(source))?;
     fs::remove_dir_all(source.join(".cargo"))?;
     let manifest = source.join("Cargo.toml");
-    let ours = fs::read_to_string(place.root.join("Cargo.toml"))?;
+    let ours = fs::read_to_string(project.root.join("Cargo.toml"))?;
     let theirs = with_profiles(&fs::read_to_string(&manifest)?, &ours);
     Ok(fs::write(manifest, theirs)?)
 }

@@ -17,7 +17,7 @@ use cargo_metadata::{Metadata, MetadataCommand};
 
 use crate::{
     command::{execute, output, say},
-    place::Place,
+    project::Project,
 };
 
 /// Where `.cargo/config.toml` looks, below the root of the checkout. Cargo notices another
@@ -49,11 +49,11 @@ const DEFINED: [&str; 11] = [
 ///
 /// # Errors
 /// Where sources cannot be fetched, or do not compile.
-pub(crate) fn install(place: &Place) -> Result<()> {
-    let sources = Sources::find(place)?;
-    let expected = place.root.join(EXPECTED);
+pub(crate) fn install(project: &Project) -> Result<()> {
+    let sources = Sources::find(project)?;
+    let expected = project.root.join(EXPECTED);
     let recipe = expected.file_name().context("a path with a name")?;
-    let folder = place.cache.join(recipe).join(sources.name());
+    let folder = project.cache.join(recipe).join(sources.name());
     fs::create_dir_all(&folder)?;
     // Another checkout may be at it; then the library is there when it is our turn.
     let lock = fs::File::create(folder.join("lock"))?;
@@ -74,9 +74,9 @@ struct Sources {
 
 impl Sources {
     /// Cargo fetches what is missing.
-    fn find(place: &Place) -> Result<Self> {
+    fn find(project: &Project) -> Result<Self> {
         let mut command = MetadataCommand::new();
-        command.current_dir(&place.root);
+        command.current_dir(&project.root);
         let metadata = command.exec().context("cargo cannot fetch the crates")?;
         let (version, rocksdb) = package(&metadata, "librocksdb-sys")?;
         let (_, lz4) = package(&metadata, "lz4-sys")?;

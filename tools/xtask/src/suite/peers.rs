@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::Command};
 use anyhow::{Result, bail};
 
 use crate::{
-    place::Place,
+    project::Project,
     setup::{self, python},
 };
 
@@ -23,39 +23,39 @@ pub(super) struct Peers(Vec<Peer>);
 
 impl Peers {
     /// Fetches those that are not in the cache folder yet.
-    pub(super) fn install(place: &Place) -> Self {
-        let bitcoind = setup::bitcoind::install(place).map(|it| it.bin);
+    pub(super) fn install(project: &Project) -> Self {
+        let bitcoind = setup::bitcoind::install(project).map(|it| it.bin);
         let all = [
             ("bitcoind", "DCTRL_BITCOIND", bitcoind),
-            ("embit", "DCTRL_EMBIT", python::EMBIT.install(place)),
+            ("embit", "DCTRL_EMBIT", python::EMBIT.install(project)),
             (
                 "electrumx",
                 "DCTRL_ELECTRUMX",
-                python::ELECTRUMX.install(place),
+                python::ELECTRUMX.install(project),
             ),
             (
                 "javascript",
                 "DCTRL_READERS",
-                python::READERS.install(place),
+                python::READERS.install(project),
             ),
-            ("hwi", "DCTRL_HWI", python::HWI.install(place)),
-            ("in_python", "DCTRL_GRPC", python::GRPC.install(place)),
+            ("hwi", "DCTRL_HWI", python::HWI.install(project)),
+            ("in_python", "DCTRL_GRPC", python::GRPC.install(project)),
             (
                 "schemathesis",
                 "DCTRL_SCHEMATHESIS",
-                python::SCHEMATHESIS.install(place),
+                python::SCHEMATHESIS.install(project),
             ),
             (
                 "electrum_derives",
                 "DCTRL_ELECTRUM",
-                setup::electrum::install(place),
+                setup::electrum::install(project),
             ),
-            ("docker", "DCTRL_DOCKER", setup::cage::engine(place)),
-            ("qemu", "DCTRL_MICROVM", setup::cage::machine(place)),
+            ("docker", "DCTRL_DOCKER", setup::sandbox::engine(project)),
+            ("qemu", "DCTRL_MICROVM", setup::sandbox::machine(project)),
             (
                 "postgres",
                 "DCTRL_POSTGRES",
-                setup::postgres::install(place),
+                setup::postgres::install(project),
             ),
         ];
         let peer = |(word, variable, program)| Peer {

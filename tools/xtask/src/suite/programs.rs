@@ -12,7 +12,7 @@ use cargo_metadata::{Artifact, Message};
 use crate::{
     build::{self, Profile},
     command::output,
-    place::Place,
+    project::Project,
 };
 
 /// The test program of `testnet/sim`.
@@ -44,16 +44,16 @@ pub(super) struct TestCase {
 
 impl TestCase {
     /// Runs this test alone, in the environment that `cargo test` would give it.
-    pub(super) fn command(&self, place: &Place) -> Command {
+    pub(super) fn command(&self, project: &Project) -> Command {
         let mut command = Command::new(&self.program);
         command
             .args(["--exact", &self.path, "--include-ignored", "--nocapture"])
             .current_dir(&self.crate_folder)
             .env("CARGO_MANIFEST_DIR", &self.crate_folder)
-            .env("INSTA_WORKSPACE_ROOT", &place.root)
+            .env("INSTA_WORKSPACE_ROOT", &project.root)
             .env(
                 "DCTRL_PROGRAMS",
-                build::programs(place, Profile::Development),
+                build::programs(project, Profile::Development),
             );
         command
     }
@@ -63,9 +63,9 @@ impl TestCase {
 ///
 /// # Errors
 /// If the build fails.
-pub(super) fn build(place: &Place) -> Result<Vec<TestCase>> {
+pub(super) fn build(project: &Project) -> Result<Vec<TestCase>> {
     // In one go, or cargo would compile twice what tests need with other features.
-    let mut command = build::command(place, Profile::Development, &["--bins", "--tests"]);
+    let mut command = build::command(project, Profile::Development, &["--bins", "--tests"]);
     command.args(["--keep-going", "--message-format=json-render-diagnostics"]);
     let spawned = command.stdout(Stdio::piped()).spawn();
     let mut cargo = spawned.context("cannot start cargo")?;

@@ -19,7 +19,7 @@ use super::{
     check::{Outcome, Prepared, Verdict},
     stages::Pace,
 };
-use crate::{command::shown, place::Place};
+use crate::{command::shown, project::Project};
 
 /// A check prints this, and the reason, if it has to leave something out on this machine.
 const SKIPPED: &str = "SKIPPED: ";
@@ -46,8 +46,8 @@ impl Runner {
     ///
     /// # Errors
     /// If the folder for the logs cannot be made.
-    pub(super) fn new(place: &Place) -> Result<Self> {
-        Self::in_folder(&place.target)
+    pub(super) fn new(project: &Project) -> Result<Self> {
+        Self::in_folder(&project.target)
     }
 
     fn in_folder(folder: &Path) -> Result<Self> {

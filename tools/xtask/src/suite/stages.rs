@@ -18,7 +18,7 @@ use super::{
 use crate::{
     build::{self, Profile, cargo},
     demo,
-    place::Place,
+    project::Project,
     setup,
 };
 
@@ -192,7 +192,7 @@ const JOURNEYS: &[&str] = &[
 
 /// What the stages share.
 pub(super) struct Context<'a> {
-    place: &'a Place,
+    project: &'a Project,
     /// This program.
     xtask: PathBuf,
     /// Built when the first stage asks for them.
@@ -202,9 +202,9 @@ pub(super) struct Context<'a> {
 impl<'a> Context<'a> {
     /// # Errors
     /// If the system does not say where this program is.
-    pub(super) fn new(place: &'a Place) -> Result<Self> {
+    pub(super) fn new(project: &'a Project) -> Result<Self> {
         Ok(Self {
-            place,
+            project,
             xtask: env::current_exe()?,
             tests: OnceCell::new(),
         })
@@ -212,7 +212,7 @@ impl<'a> Context<'a> {
 
     /// Builds all programs and tests, once.
     fn built(&self) -> Result<&[TestCase]> {
-        let tests = self.tests.get_or_init(|| programs::build(self.place));
+        let tests = self.tests.get_or_init(|| programs::build(self.project));
         tests.as_deref().map_err(|error| anyhow!("{error:#}"))
     }
 
@@ -221,7 +221,7 @@ impl<'a> Context<'a> {
     }
 
     fn cargo(&self, arguments: &str) -> Command {
-        let mut command = cargo(self.place);
+        let mut command = cargo(self.project);
         command.args(arguments.split(' '));
         command
     }
@@ -251,16 +251,16 @@ fn low_priority(command: &Command) -> Command {
 }
 
 fn unit_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
-    let check = |test: &TestCase| Check::new(&test.name, test.command(context.place));
+    let check = |test: &TestCase| Check::new(&test.name, test.command(context.project));
     Ok(context.tests(Kind::Unit)?.map(check).collect())
 }
 
 fn system_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
-    let peers = Rc::new(LazyCell::new(|| Peers::install(context.place)));
+    let peers = Rc::new(LazyCell::new(|| Peers::install(context.project)));
     let check = |test: &'a TestCase| {
         let peers = Rc::clone(&peers);
         Check::needing(&test.name, move || {
-            let mut command = test.command(context.place);
+            let mut command = test.command(context.project);
             peers.provide(&test.name, &mut command)?;
             Ok(command)
         })
@@ -270,22 +270,22 @@ fn system_tests<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
 
 fn journeys<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
     context.built()?;
-    let place = context.place;
+    let project = context.project;
     let with_pages = JOURNEYS.iter().map(|name| {
         Check::needing(format!("journey::{name}"), move || {
-            demo::journeying(place, &setup::browser::install(place)?, &[name])
+            demo::journeying(project, &setup::browser::install(project)?, &[name])
         })
     });
     let founding = Check::needing("journey::found", move || {
         setup::clock();
-        Ok(demo::founding(place))
+        Ok(demo::founding(project))
     });
     Ok(with_pages.chain([founding]).collect())
 }
 
 fn scripts<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
     Ok(vec![Check::needing("scripts", || {
-        setup::python::READERS.install(context.place)?;
+        setup::python::READERS.install(context.project)?;
         Ok(low_priority(&context.xtask("scripts")))
     })])
 }
@@ -302,10 +302,11 @@ fn lints<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
 }
 
 fn simulations<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
-    let test = |test: &TestCase| Check::new(&test.name, low_priority(&test.command(context.place)));
+    let test =
+        |test: &TestCase| Check::new(&test.name, low_priority(&test.command(context.project)));
     let mut checks: Vec<_> = context.tests(Kind::Simulation)?.map(test).collect();
     // A release build would run them faster, but take longer to compile than that saves.
-    let simulator = build::programs(context.place, Profile::Development).join("dctrl-sim");
+    let simulator = build::programs(context.project, Profile::Development).join("dctrl-sim");
     for (name, arguments) in [
         ("sim::campaign::core", "--seeds 1000 --nodes 4,7"),
         ("sim::campaign::full", "--world full --seeds 8 --nodes 4"),

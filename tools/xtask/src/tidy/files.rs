@@ -87,7 +87,7 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
     let lines = text.lines().count();
     if path.ends_with(".rs") && lines > LINES_MAX {
         findings.push(Finding {
-            place: path.to_owned(),
+            location: path.to_owned(),
             fault: format!("{lines} lines, more than {LINES_MAX}"),
             remedy: "split it by meaning: the file becomes a folder of smaller ones",
         });
@@ -97,7 +97,7 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
             let whole = [word.halves.0, word.halves.1].concat();
             if line.contains(&whole) {
                 findings.push(Finding {
-                    place: format!("{path}:{}", number + 1),
+                    location: format!("{path}:{}", number + 1),
                     fault: format!("`{whole}` may not stand here"),
                     remedy: word.remedy,
                 });
@@ -116,7 +116,7 @@ mod tests {
         let text = format!("fine\nlet x = {}x);\n", ["dbg", "!("].concat());
         let findings = check("node/src/a.rs", &text);
         assert_eq!(findings.len(), 1);
-        assert_eq!(findings[0].place, "node/src/a.rs:2");
+        assert_eq!(findings[0].location, "node/src/a.rs:2");
     }
 
     #[test]

@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use cargo_metadata::{DependencyKind, MetadataCommand};
 
 use super::Finding;
-use crate::place::Place;
+use crate::project::Project;
 
 /// The page that has the table.
 const PAGE: &str = "tools/xtask/README.md";
@@ -39,10 +39,10 @@ struct Edge {
 ///
 /// # Errors
 /// Where the page is missing, or cargo cannot read the workspace.
-pub(super) fn check(place: &Place) -> Result<Vec<Finding>> {
-    let page = fs::read_to_string(place.root.join(PAGE));
+pub(super) fn check(project: &Project) -> Result<Vec<Finding>> {
+    let page = fs::read_to_string(project.root.join(PAGE));
     let page = page.with_context(|| format!("cannot read {PAGE}"))?;
-    Ok(compare(&rows(&page), &edges(place)?))
+    Ok(compare(&rows(&page), &edges(project)?))
 }
 
 fn rows(page: &str) -> Vec<Row<'_>> {
@@ -68,9 +68,9 @@ fn quoted(cell: &str) -> impl Iterator<Item = &str> {
 
 /// The members of the workspace and what each imports of ours. A member
 /// without imports gives one edge to itself, so that it is known to exist.
-fn edges(place: &Place) -> Result<Vec<Edge>> {
+fn edges(project: &Project) -> Result<Vec<Edge>> {
     let metadata = MetadataCommand::new()
-        .current_dir(&place.root)
+        .current_dir(&project.root)
         .no_deps()
         .exec()?;
     let mut edges = Vec::new();
@@ -97,13 +97,13 @@ fn compare(rows: &[Row<'_>], edges: &[Edge]) -> Vec<Finding> {
     for Edge { from, to } in edges {
         match rows.iter().find(|row| row.name == *from) {
             None if from == to => findings.push(Finding {
-                place: from.clone(),
+                location: from.clone(),
                 fault: "is a crate that the table of crates does not know".to_owned(),
                 remedy: "prefer a module; where an import must be impossible, add a row to the \
                          table in tools/xtask/README.md",
             }),
             Some(row) if from != to && !allows(row, to) => findings.push(Finding {
-                place: from.clone(),
+                location: from.clone(),
                 fault: format!("may not import {to}"),
                 remedy: "neighbours meet in `node`: hand over a channel or a closure there, or \
                          move the shared type down to proto or consensus; what may import what \
@@ -114,7 +114,7 @@ fn compare(rows: &[Row<'_>], edges: &[Edge]) -> Vec<Finding> {
     }
     let is_there = |row: &&Row<'_>| edges.iter().any(|edge| edge.from == row.name);
     findings.extend(rows.iter().filter(|row| !is_there(row)).map(|row| Finding {
-        place: PAGE.to_owned(),
+        location: PAGE.to_owned(),
         fault: format!("names the crate {}, which is not there", row.name),
         remedy: "take the row out, or write the crate's present name",
     }));
@@ -149,7 +149,7 @@ Words.
             to: (*to).to_owned(),
         });
         let findings = compare(&rows(TABLE), &edges.collect::<Vec<_>>());
-        let said = |finding: Finding| format!("{}: {}", finding.place, finding.fault);
+        let said = |finding: Finding| format!("{}: {}", finding.location, finding.fault);
         findings.into_iter().map(said).collect()
     }
 

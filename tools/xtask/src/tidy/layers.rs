@@ -69,7 +69,7 @@ fn check_file(file: &str, text: &str, origins: &Origins) -> Result<Vec<Finding>>
         rank(target) > rank(&module[0]) && (file, first) != HOOK_CALLER
     };
     let finding = |path: Segments| Finding {
-        place: format!("{SOURCES}/{file}"),
+        location: format!("{SOURCES}/{file}"),
         fault: format!(
             "imports `{}`, which is above the layer `{}`",
             [vec!["crate".to_owned()], path].concat().join("::"),
@@ -222,7 +222,7 @@ mod tests {
     fn an_upward_import_is_refused_with_its_file_and_a_remedy() {
         let found = check_file("money/tabs.rs", "use crate::club::dues;", &Origins::new()).unwrap();
         let expected = Finding {
-            place: "node/ledger/src/money/tabs.rs".to_owned(),
+            location: "node/ledger/src/money/tabs.rs".to_owned(),
             fault: "imports `crate::club::dues`, which is above the layer `money`".to_owned(),
             remedy: REMEDY,
         };

@@ -31,7 +31,7 @@ pub(super) fn check(tracked: &[PathBuf]) -> Vec<Finding> {
         .into_iter()
         .filter(|entry| !entry.starts_with('.') && !ALLOWED.contains(&entry.as_str()))
         .map(|entry| Finding {
-            place: entry,
+            location: entry,
             fault: "does not belong to the top level".to_owned(),
             remedy: "put it into the room it belongs to, or make a tool's configuration a dot-file",
         })
@@ -54,6 +54,6 @@ mod tests {
         .map(PathBuf::from);
         let findings = check(&paths);
         assert_eq!(findings.len(), 1);
-        assert_eq!(findings[0].place, "docs");
+        assert_eq!(findings[0].location, "docs");
     }
 }

@@ -7,7 +7,7 @@ use std::{
 };
 
 use bitcoin::Network;
-use dctrl_client::follow::DoorError;
+use dctrl_client::follow::RpcError;
 use dctrl_proto::v1::{
     ActionBody, ChainObserve, Outpoint, Payment, PaymentChanged, PaymentDoubts, PaymentObserve,
     PaymentView, PaymentVote, Receipt, SignedAction, TipAgreed, Vend, VendChanged, bus_body::Event,
@@ -19,7 +19,7 @@ use super::{
     *,
 };
 
-/// A door that applies everything, or loses it.
+/// An RPC socket that applies everything, or loses it.
 #[derive(Default)]
 struct Ledger {
     loses: bool,
@@ -33,14 +33,14 @@ impl Ledger {
     }
 }
 
-impl Desk for Ledger {
-    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, DoorError> {
+impl Submitter for Ledger {
+    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, RpcError> {
         let body = ActionBody::decode(action.body.as_slice()).unwrap();
         self.handed.borrow_mut().push(body);
         Ok((!self.loses).then(Receipt::default))
     }
 
-    fn receipt(&self, _: &[u8; 32]) -> Result<Option<Receipt>, DoorError> {
+    fn receipt(&self, _: &[u8; 32]) -> Result<Option<Receipt>, RpcError> {
         Ok(None)
     }
 }

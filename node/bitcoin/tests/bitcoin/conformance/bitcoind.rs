@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::conformance::World;
 
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// How often a payment is tried.
 const PAYMENTS_MAX: u32 = 5;
 const USER: &str = "test";
@@ -37,7 +37,7 @@ impl Rpc {
         let body = json!({"jsonrpc": "1.0", "id": 1, "method": method, "params": params});
         let agent = ureq::Agent::config_builder()
             .http_status_as_error(false)
-            .timeout_global(Some(PATIENCE))
+            .timeout_global(Some(TIMEOUT))
             .build()
             .new_agent();
         let login = STANDARD.encode(format!("{USER}:{PASSWORD}"));
@@ -90,7 +90,7 @@ impl Bitcoind {
             zmq_port,
             child,
         };
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while bitcoind.rpc().ask("getblockcount", json!([])).is_err() {
             assert!(Instant::now() < deadline, "bitcoind does not answer");
             std::thread::sleep(Duration::from_millis(50));

@@ -11,14 +11,14 @@ use dctrl_bitcoin::{Backend, Backends, ChainAdaptor, ChainSource, Hash, Sent, Ti
 use crate::conformance::World;
 
 /// How long a server may need to hear of its bitcoind.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// Between two looks at a server that polls its bitcoind.
 const PAUSE: Duration = Duration::from_millis(50);
 
 type Coin = (Hash, u32);
 
 fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         if let Some(found) = look() {
             return found;

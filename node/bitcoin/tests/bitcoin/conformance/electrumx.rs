@@ -9,7 +9,7 @@ use dctrl_bitcoin::ElectrumConfig;
 
 use crate::conformance::bitcoind::{Bitcoind, free_ports};
 
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(crate) struct ElectrumX {
     data: tempfile::TempDir,
@@ -59,7 +59,7 @@ impl ElectrumX {
             tls_port,
             child,
         };
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         let is_closed = |port| std::net::TcpStream::connect(("127.0.0.1", port)).is_err();
         while is_closed(port) || is_closed(tls_port) {
             assert!(Instant::now() < deadline, "ElectrumX does not answer");

@@ -13,7 +13,7 @@ use dctrl_bitcoin::{
 use dctrl_proto::v1::{BusBody, PaymentView, TipAgreed, TopUp, TopUpIssued, bus_body::Event};
 
 /// How long anything may take, on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// Between two looks at a server that polls its bitcoind.
 const PAUSE: Duration = Duration::from_millis(100);
 /// How far a watcher looks back for what is older than it knows.
@@ -155,7 +155,7 @@ impl Watcher {
 
     /// Hears hints, and looks only where they ask for it.
     pub(crate) fn hear_until(&mut self, what: &str, is: impl Fn(&Said) -> bool) {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while !is(&self.count()) {
             assert!(Instant::now() < deadline, "timed out: {what}");
             self.hear(|hints| hints);
@@ -164,7 +164,7 @@ impl Watcher {
 
     /// Waits until hints come: a subscription takes a moment. `happen` makes one.
     pub(crate) fn is_told(&mut self, happen: impl Fn()) {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         let mut heard = false;
         while !heard {
             assert!(Instant::now() < deadline, "timed out: a first hint");
@@ -177,7 +177,7 @@ impl Watcher {
     }
 
     pub(crate) fn until(&mut self, what: &str, is: impl Fn(&Said) -> bool) {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             self.look();
             let said = self.count();
@@ -191,7 +191,7 @@ impl Watcher {
 
     /// Waits for a server that polls its bitcoind, and looks.
     pub(crate) fn until_height(&mut self, height: u32) {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while self.height() < height {
             assert!(Instant::now() < deadline, "timed out: block {height}");
             self.hear(|hints| hints);

@@ -24,7 +24,7 @@ fn a_token_names_who_signed_it_for_some_minutes_and_one_audience() {
     };
     let token = issue_on(&terms, &identity, &CLUSTER, made());
     for now in [made(), made() + VALID, made() - SKEW_MAX] {
-        let found = holder_for("wiki", &token, &CLUSTER, now).unwrap();
+        let found = owner_for("wiki", &token, &CLUSTER, now).unwrap();
         assert_eq!((found.key, &found.terms), (identity.public_key(), &terms));
         assert!(found.until > now);
     }
@@ -33,7 +33,7 @@ fn a_token_names_who_signed_it_for_some_minutes_and_one_audience() {
         rule(&issue(&identity, &[8; 32], made())),
         "token.federation"
     );
-    let late = holder_for("wiki", &token, &CLUSTER, made() + 2 * VALID).unwrap_err();
+    let late = owner_for("wiki", &token, &CLUSTER, made() + 2 * VALID).unwrap_err();
     assert!(late.message.contains("900 s ago"), "{late}");
 }
 

@@ -14,8 +14,8 @@ pub struct NodeEndpoint {
     pub name: String,
     /// ZeroMQ endpoint of its bus.
     pub bus: String,
-    /// ZeroMQ endpoint of its door.
-    pub door: String,
+    /// ZeroMQ endpoint of its RPC socket.
+    pub rpc: String,
     /// Its CurveZMQ public key; another one is not talked to.
     pub curve_public: [u8; 32],
 }
@@ -92,7 +92,7 @@ impl Federation {
     pub fn dialled<'a>(&'a self, lead: impl Fn(&'a str) -> &'a str) -> Self {
         let nodes = self.nodes.iter().map(|node| NodeEndpoint {
             bus: lead(&node.bus).to_owned(),
-            door: lead(&node.door).to_owned(),
+            rpc: lead(&node.rpc).to_owned(),
             ..node.clone()
         });
         Self {
@@ -115,7 +115,7 @@ fn endpoint(node: &Node) -> Result<NodeEndpoint, FederationError> {
     Ok(NodeEndpoint {
         name: node.name.clone(),
         bus: node.bus_endpoint.clone(),
-        door: node.door_endpoint.clone(),
+        rpc: node.door_endpoint.clone(),
         curve_public: key(node, "curve_key", &node.curve_key)?,
     })
 }
@@ -174,7 +174,7 @@ mod tests {
             other => other,
         });
         assert_eq!(elsewhere.nodes[1].bus, "tcp://127.0.0.1:9");
-        assert_eq!(elsewhere.nodes[1].door, present.nodes[1].door);
+        assert_eq!(elsewhere.nodes[1].rpc, present.nodes[1].rpc);
         assert_eq!(elsewhere.nodes[0], present.nodes[0]);
         let echo = roster.nodes[1].node.as_mut().unwrap();
         echo.curve_key.pop();

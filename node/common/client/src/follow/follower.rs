@@ -1,6 +1,6 @@
 //! The subscriber: sockets around the sequencer and the replays.
 
-mod doors;
+mod rpc_clients;
 mod topics;
 
 use std::collections::VecDeque;
@@ -14,7 +14,7 @@ use zmq::{Context, DONTWAIT, POLLIN, Socket, SocketType};
 use crate::follow::bell::{Bell, Waker};
 use crate::follow::counters::Counters;
 use crate::follow::federation::{Federation, NodeEndpoint};
-use crate::follow::places;
+use crate::follow::node_endpoints;
 use crate::follow::position::{Position, Verified};
 use crate::follow::replay::{Forgotten, Replays};
 use crate::follow::rosters::Rosters;
@@ -74,7 +74,7 @@ pub enum FollowError {
 struct Link {
     endpoint: NodeEndpoint,
     bus: Socket,
-    door: Socket,
+    rpc: Socket,
     silent: Useless,
     shut: Useless,
 }
@@ -126,10 +126,10 @@ impl Follower {
             found.ok_or(FollowError::Node(*node))
         });
         let chosen: Vec<NodeEndpoint> = chosen.collect::<Result<_, _>>()?;
-        let (moved_to, present) = match config.rosters.places() {
-            Some(places) => (
-                places.number,
-                places::chosen(&places.nodes, all.len(), &chosen),
+        let (moved_to, present) = match config.rosters.node_endpoints() {
+            Some(node_endpoints) => (
+                node_endpoints.number,
+                node_endpoints::chosen(&node_endpoints.nodes, all.len(), &chosen),
             ),
             None => (0, chosen.clone()),
         };
@@ -137,8 +137,8 @@ impl Follower {
             .into_iter()
             .map(|endpoint| dial.open(endpoint, &topics))
             .collect::<Result<Vec<_>, _>>()?;
-        let members = match &config.rosters.places() {
-            Some(places) => places.nodes.len(),
+        let members = match &config.rosters.node_endpoints() {
+            Some(node_endpoints) => node_endpoints.nodes.len(),
             None => all.len(),
         };
         Ok(Self {
@@ -213,7 +213,7 @@ impl Follower {
         let Some(Event::Roster(RosterChanged { roster })) = &frame.body.event else {
             return false;
         };
-        if frame.body.topic != places::TOPIC {
+        if frame.body.topic != node_endpoints::TOPIC {
             return false;
         }
         if let Some(roster) = roster {
@@ -225,12 +225,15 @@ impl Follower {
     /// Dials who has come and leaves who has gone, since this follower or another
     /// one with the same rosters has learned of it.
     fn move_on(&mut self) -> Result<(), FollowError> {
-        let places = self.verifier.rosters().places();
-        let Some(places) = places.filter(|places| places.number > self.moved_to) else {
+        let node_endpoints = self.verifier.rosters().node_endpoints();
+        let Some(node_endpoints) =
+            node_endpoints.filter(|node_endpoints| node_endpoints.number > self.moved_to)
+        else {
             return Ok(());
         };
-        self.moved_to = places.number;
-        let present = places::chosen(&places.nodes, self.nodes_before, &self.chosen);
+        self.moved_to = node_endpoints.number;
+        let present =
+            node_endpoints::chosen(&node_endpoints.nodes, self.nodes_before, &self.chosen);
         let mut old = std::mem::take(&mut self.links);
         for endpoint in present {
             let link = match old.iter().position(|link| link.endpoint == endpoint) {
@@ -241,13 +244,13 @@ impl Follower {
         }
         tracing::info!(
             nodes = self.links.len(),
-            roster = places.number,
+            roster = node_endpoints.number,
             "the nodes have changed"
         );
         self.note_settled();
         // What is on its way from those who have gone is asked for again; what
         // is settled is not.
-        let members = places.nodes.len();
+        let members = node_endpoints.nodes.len();
         self.replays = Replays::new(self.links.len(), members, self.settled, Instant::now());
         self.rosters_asked = vec![0; self.links.len()];
         Ok(())
@@ -311,12 +314,7 @@ impl Follower {
         let mut items: Vec<zmq::PollItem<'_>> = self
             .links
             .iter()
-            .flat_map(|link| {
-                [
-                    link.bus.as_poll_item(POLLIN),
-                    link.door.as_poll_item(POLLIN),
-                ]
-            })
+            .flat_map(|link| [link.bus.as_poll_item(POLLIN), link.rpc.as_poll_item(POLLIN)])
             .chain([self.bell.poll_item()])
             .collect();
         let millis = i64::try_from(timeout.as_millis()).unwrap_or(i64::MAX);
@@ -336,10 +334,10 @@ impl Follower {
                 self.on_bus(node, &parts);
             }
             for _ in 0..MESSAGES_PER_TURN {
-                let Some(parts) = receive(&self.links[node].door)? else {
+                let Some(parts) = receive(&self.links[node].rpc)? else {
                     break;
                 };
-                self.on_door(node, &parts);
+                self.on_rpc(node, &parts);
             }
         }
         Ok(())
@@ -445,18 +443,18 @@ impl Dial {
         for topic in [topic::TIP_HINT, &own] {
             bus.set_subscribe(&topic::wire(topic))?;
         }
-        let door = self.door(&endpoint)?;
+        let rpc = self.rpc(&endpoint)?;
         Ok(Link {
             endpoint,
             bus,
-            door,
+            rpc,
             silent: Useless::default(),
             shut: Useless::default(),
         })
     }
 
-    fn door(&self, endpoint: &NodeEndpoint) -> zmq::Result<Socket> {
-        self.connect(SocketType::DEALER, endpoint, &endpoint.door)
+    fn rpc(&self, endpoint: &NodeEndpoint) -> zmq::Result<Socket> {
+        self.connect(SocketType::DEALER, endpoint, &endpoint.rpc)
     }
 
     fn connect(

@@ -1,7 +1,7 @@
 //! The chain of rosters that a process trusts, and the file that keeps it.
 //!
 //! Clones share one chain, and what is known of where the present nodes listen
-//! ([`Places`]). Where it has a file, a step is on disk before it is
+//! ([`NodeEndpoints`]). Where it has a file, a step is on disk before it is
 //! believed: whoever has once obeyed a roster never falls back to the one
 //! before, whatever nodes show it after a restart.
 //!
@@ -21,7 +21,7 @@ use dctrl_host::files::Replacement;
 use dctrl_proto::v1::NodeRoster;
 
 use crate::follow::federation::Federation;
-use crate::follow::places::Places;
+use crate::follow::node_endpoints::NodeEndpoints;
 
 /// Longest file that is read, bytes: the longest chain that consensus encodes.
 const FILE_BYTES_MAX: u64 = 32 * 1024 * 1024;
@@ -89,7 +89,7 @@ struct Inner {
     chain: RosterChain,
     file: Option<PathBuf>,
     /// Where the present nodes are, once the federation has told.
-    places: Option<Places>,
+    node_endpoints: Option<NodeEndpoints>,
 }
 
 impl Rosters {
@@ -129,21 +129,21 @@ impl Rosters {
     }
 
     fn with(chain: RosterChain, file: Option<PathBuf>) -> Self {
-        let places = file
+        let node_endpoints = file
             .as_ref()
-            .and_then(|file| Places::read(&places_file(file)));
+            .and_then(|file| NodeEndpoints::read(&places_file(file)));
         Self(Arc::new(Mutex::new(Inner {
             chain,
             file,
-            places,
+            node_endpoints,
         })))
     }
 
     /// Where the present nodes are; `None` before the federation has told of a
     /// change.
     #[must_use]
-    pub fn places(&self) -> Option<Places> {
-        self.lock().places.clone()
+    pub fn node_endpoints(&self) -> Option<NodeEndpoints> {
+        self.lock().node_endpoints.clone()
     }
 
     /// Takes note of where the nodes of a roster are that is believed; true
@@ -151,16 +151,21 @@ impl Rosters {
     /// end of the process.
     pub fn learn(&self, roster: &NodeRoster) -> bool {
         let mut inner = self.lock();
-        let known = inner.places.as_ref().map_or(0, |places| places.number);
-        let Some(places) = Places::of(roster).filter(|places| places.number > known) else {
+        let known = inner
+            .node_endpoints
+            .as_ref()
+            .map_or(0, |node_endpoints| node_endpoints.number);
+        let Some(node_endpoints) =
+            NodeEndpoints::of(roster).filter(|node_endpoints| node_endpoints.number > known)
+        else {
             return false;
         };
         if let Some(file) = &inner.file
-            && let Err(error) = write(&places_file(file), &Places::encode(roster))
+            && let Err(error) = write(&places_file(file), &NodeEndpoints::encode(roster))
         {
             tracing::error!(%error, "the present nodes' places cannot be kept");
         }
-        inner.places = Some(places);
+        inner.node_endpoints = Some(node_endpoints);
         true
     }
 

@@ -1,7 +1,7 @@
 //! A federation of fake nodes on loopback, for tests of what follows one.
 //!
 //! Real CURVE sockets, real certificates, a bus that can lose frames and a
-//! door that can stay silent or withhold. There is no consensus and no ledger:
+//! RPC socket that can stay silent or withhold. There is no consensus and no ledger:
 //! a test says what each block puts out.
 
 #![allow(
@@ -33,17 +33,17 @@ use node::{FakeNode, Shared};
 pub struct Vice {
     /// Of 1000 frames of the bus, so many are lost.
     pub lost_permille: u32,
-    /// The door answers nothing.
+    /// The RPC socket answers nothing.
     pub silent: bool,
-    /// The door says that it has sent everything, and sends nothing.
+    /// The RPC socket says that it has sent everything, and sends nothing.
     pub withholds: bool,
-    /// The door says that it has passed on an action, and has not.
+    /// The RPC socket says that it has passed on an action, and has not.
     pub swallows: bool,
-    /// The door shows no change of membership.
+    /// The RPC socket shows no change of membership.
     pub hides_rosters: bool,
-    /// The door says that each reply is too long, and never sends it in parts.
+    /// The RPC socket says that each reply is too long, and never sends it in parts.
     pub pretends_too_long: bool,
-    /// The door keeps nothing from before this height, or says so.
+    /// The RPC socket keeps nothing from before this height, or says so.
     pub first_height: u64,
 }
 
@@ -97,7 +97,7 @@ impl FakeFederation {
                 key: identity.public_key().to_vec(),
                 curve_key: identity.curve_public().to_vec(),
                 bus_endpoint: node.bus.clone(),
-                door_endpoint: node.door.clone(),
+                door_endpoint: node.rpc.clone(),
                 ..Node::default()
             });
             nodes.push(node);
@@ -123,25 +123,25 @@ impl FakeFederation {
         *self.nodes[node].vice.lock().unwrap() = vice;
     }
 
-    /// From now on a door looks through so many heights for one answer, as
+    /// From now on an RPC socket looks through so many heights for one answer, as
     /// real ones do.
     pub fn look_through(&self, heights: u64) {
         *self.shared.heights_max.lock().unwrap() = Some(heights);
     }
 
-    /// From now on no door keeps anything from before this height.
+    /// From now on no RPC socket keeps anything from before this height.
     pub fn forget_before(&self, height: u64) {
         for node in &self.nodes {
             node.vice.lock().unwrap().first_height = height;
         }
     }
 
-    /// What every door tells of the state at a height, whatever the topics.
+    /// What every RPC socket tells of the state at a height, whatever the topics.
     pub fn state_facts(&self, height: u64, events: Vec<BusBody>) {
         *self.shared.facts.lock().unwrap() = (height, events);
     }
 
-    /// What is done with actions that come to any door.
+    /// What is done with actions that come to any RPC socket.
     pub fn on_submit(&self, on_submit: OnSubmit) {
         *self.shared.on_submit.lock().unwrap() = Some(on_submit);
     }

@@ -2,7 +2,7 @@
 
 mod forgotten;
 mod long;
-mod places;
+mod node_endpoints;
 mod rosters;
 mod strangers;
 
@@ -17,7 +17,7 @@ use prost::Message;
 
 use crate::follow::testing::{FakeFederation, Vice};
 use crate::follow::verify::{FrameError, Verifier};
-use crate::follow::{Door, DoorError, Follower, FollowerConfig, Position, Rosters, Verified};
+use crate::follow::{Follower, FollowerConfig, Position, Rosters, RpcClient, RpcError, Verified};
 
 const DEADLINE: Duration = Duration::from_secs(20);
 const NODES: usize = 4;
@@ -218,7 +218,7 @@ fn lies_on_the_bus_are_counted_and_dropped_while_the_truth_goes_on() {
     assert_eq!(after[0].position.height, 5);
     // All lies, the two malformed messages, the wrong name, and nothing else.
     let lies = lies(&fake, good, next).len() as u64;
-    // What the door replays may overtake what the bus still says.
+    // What the RPC socket replays may overtake what the bus still says.
     let end = Instant::now() + DEADLINE;
     while follower.counters().invalid < lies + 3 && Instant::now() < end {
         assert!(follower.next(Duration::from_millis(20)).unwrap().is_none());
@@ -367,9 +367,9 @@ fn action(fake: &FakeFederation) -> SignedAction {
     identity.sign_action(&fake.federation.cluster, [1; 16], 2, &TimeTick {})
 }
 
-fn door(fake: &FakeFederation, nodes: &[usize]) -> Door {
+fn rpc(fake: &FakeFederation, nodes: &[usize]) -> RpcClient {
     let secret = Identity::generate().unwrap().curve_secret();
-    Door::connect(zmq::Context::new(), &fake.federation, nodes, secret)
+    RpcClient::connect(zmq::Context::new(), &fake.federation, nodes, secret)
 }
 
 #[test]
@@ -382,14 +382,14 @@ fn an_action_goes_to_the_next_node_when_one_is_silent_or_gone() {
             ..Vice::default()
         },
     );
-    fake.federation.nodes[1].door = "tcp://127.0.0.1:1".to_owned();
-    let door = door(&fake, &[0, 1, 2]);
+    fake.federation.nodes[1].rpc = "tcp://127.0.0.1:1".to_owned();
+    let rpc = rpc(&fake, &[0, 1, 2]);
     let action = action(&fake);
-    let submitted = door.submit(&action, Duration::from_secs(3)).unwrap();
+    let submitted = rpc.submit(&action, Duration::from_secs(3)).unwrap();
     assert_eq!(submitted.action_id, dctrl_proto::action::action_id(&action));
     // The node that answered is asked first from now on.
     let start = Instant::now();
-    door.submit(&action, Duration::from_secs(9)).unwrap();
+    rpc.submit(&action, Duration::from_secs(9)).unwrap();
     assert!(start.elapsed() < Duration::from_secs(2));
 }
 
@@ -403,8 +403,8 @@ fn a_refusal_is_handed_on_and_silence_is_told_apart() {
             "no",
         ))
     }));
-    let refused = door(&fake, &[0]).submit(&action(&fake), DEADLINE);
-    assert!(matches!(refused, Err(DoorError::Refused(refusal)) if refusal.rule == "role"));
+    let refused = rpc(&fake, &[0]).submit(&action(&fake), DEADLINE);
+    assert!(matches!(refused, Err(RpcError::Refused(refusal)) if refusal.rule == "role"));
     fake.corrupt(
         0,
         Vice {
@@ -412,11 +412,11 @@ fn a_refusal_is_handed_on_and_silence_is_told_apart() {
             ..Vice::default()
         },
     );
-    let silent = door(&fake, &[0]).submit(&action(&fake), Duration::from_millis(300));
-    assert!(matches!(silent, Err(DoorError::Unreachable(_))));
-    let nobody = door(&fake, &[]).submit(&action(&fake), DEADLINE);
-    assert!(matches!(nobody, Err(DoorError::NoNode)));
-    let receipt = door(&fake, &[1]).receipt(&[0; 32], DEADLINE);
+    let silent = rpc(&fake, &[0]).submit(&action(&fake), Duration::from_millis(300));
+    assert!(matches!(silent, Err(RpcError::Unreachable(_))));
+    let nobody = rpc(&fake, &[]).submit(&action(&fake), DEADLINE);
+    assert!(matches!(nobody, Err(RpcError::NoNode)));
+    let receipt = rpc(&fake, &[1]).receipt(&[0; 32], DEADLINE);
     assert!(matches!(receipt, Ok(None)));
 }
 
@@ -424,6 +424,6 @@ fn a_refusal_is_handed_on_and_silence_is_told_apart() {
 fn a_node_with_another_curve_key_is_not_talked_to() {
     let mut fake = federation();
     fake.federation.nodes[0].curve_public = Identity::generate().unwrap().curve_public();
-    let answer = door(&fake, &[0]).submit(&action(&fake), Duration::from_millis(400));
-    assert!(matches!(answer, Err(DoorError::Unreachable(_))));
+    let answer = rpc(&fake, &[0]).submit(&action(&fake), Duration::from_millis(400));
+    assert!(matches!(answer, Err(RpcError::Unreachable(_))));
 }

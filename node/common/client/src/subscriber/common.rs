@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::follow::{Door, Federation, Follower, FollowerConfig, Position, Rosters};
+use crate::follow::{Federation, Follower, FollowerConfig, Position, Rosters, RpcClient};
 use dctrl_auth::Identity;
 use dctrl_consensus::PublicKey;
 
@@ -53,7 +53,7 @@ impl Common {
         let topics = topics.iter().map(|topic| (*topic).to_owned()).collect();
         Ok(Feed::new(
             topics,
-            self.door(),
+            self.rpc(),
             follower,
             health.clone(),
             stop.clone(),
@@ -76,10 +76,10 @@ impl Common {
         })?)
     }
 
-    /// The door of the nodes to submit to.
+    /// The RPC socket of the nodes to submit to.
     #[must_use]
-    pub fn door(&self) -> Door {
-        Door::connect(
+    pub fn rpc(&self) -> RpcClient {
+        RpcClient::connect(
             self.context.clone(),
             &self.federation,
             &self.nodes,

@@ -1,6 +1,6 @@
 //! The updates that a subscriber receives: its node's current records, then what happens.
 //!
-//! A [`Feed`] reads the ledger's present state at its node's door, page by page,
+//! A [`Feed`] reads the ledger's present state at its node's RPC socket, page by page,
 //! and follows the frames from the height of the first page on. So a start does
 //! not grow with the blocks there have been, and needs none that the nodes have
 //! forgotten. Pages may come from later states, and the frames between tell
@@ -19,7 +19,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use crate::follow::{Door, Follower, Position, Verified, Waker};
+use crate::follow::{Follower, Position, RpcClient, Verified, Waker};
 use dctrl_proto::v1::{BusBody, GetFacts};
 
 use crate::worker::{Health, Stop};
@@ -83,7 +83,7 @@ struct Reading {
 /// Facts and frames of some topics.
 pub struct Feed {
     topics: Vec<String>,
-    door: Door,
+    rpc: RpcClient,
     follower: Follower,
     health: Health,
     stop: Arc<Stop>,
@@ -101,14 +101,14 @@ impl Feed {
     #[must_use]
     pub fn new(
         topics: Vec<String>,
-        door: Door,
+        rpc: RpcClient,
         follower: Follower,
         health: Health,
         stop: Arc<Stop>,
     ) -> Self {
         Self {
             topics,
-            door,
+            rpc,
             follower,
             health,
             stop,
@@ -204,7 +204,7 @@ impl Feed {
         };
         let least = reading.heights.map_or(0, |(first, _)| first);
         let least = least.max(reading.height_min);
-        let page = match self.door.facts(&wanted, PAGE_TIMEOUT) {
+        let page = match self.rpc.facts(&wanted, PAGE_TIMEOUT) {
             Ok(page) if page.height >= least => page,
             other => {
                 let why = match other {
@@ -245,7 +245,7 @@ impl Feed {
             height_min: reading.height_min,
             ..Reading::default()
         };
-        self.door.prefer_next();
+        self.rpc.prefer_next();
         self.stop.wait(PAGE_AGAIN);
     }
 }

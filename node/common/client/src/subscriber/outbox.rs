@@ -1,4 +1,4 @@
-//! Hands signed actions in at a node's door until the ledger has them.
+//! Hands signed actions in at a node's RPC socket until the ledger has them.
 //!
 //! One entry for each subject (a payment, the tip, a currency): a newer view
 //! of the same subject takes the place of the older one, so the queue is as
@@ -8,7 +8,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use crate::follow::{Door, DoorError};
+use crate::follow::{RpcClient, RpcError};
 use dctrl_proto::{
     action::{Payload, action_id},
     v1::{Receipt, Refusal, RefusalCode, SignedAction},
@@ -20,7 +20,7 @@ use crate::subscriber::Common;
 pub const SUBJECTS_MAX: usize = 10_000;
 /// Actions handed in before the caller looks at its other work.
 const CALLS_PER_TURN: usize = 64;
-/// How long one call at the door may take.
+/// How long one call at the RPC socket may take.
 const CALL_TIMEOUT: Duration = Duration::from_secs(3);
 /// How long an action may wait for its order before it is void.
 const EXPIRY_MS: u64 = 120_000;
@@ -49,27 +49,27 @@ struct Entry {
     due_ms: u64,
 }
 
-/// What the outbox needs of a node's door.
-pub trait Desk {
+/// What the outbox needs of a node's RPC socket.
+pub trait Submitter {
     /// Hands an action in; its receipt, where it was applied before.
     ///
     /// # Errors
     /// The node's refusal, or that there is no node.
-    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, DoorError>;
+    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, RpcError>;
     /// The receipt of an action, where it was applied.
     ///
     /// # Errors
     /// That there is no node.
-    fn receipt(&self, id: &[u8; 32]) -> Result<Option<Receipt>, DoorError>;
+    fn receipt(&self, id: &[u8; 32]) -> Result<Option<Receipt>, RpcError>;
 }
 
-impl Desk for Door {
-    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, DoorError> {
-        Door::submit(self, action, CALL_TIMEOUT).map(|submitted| submitted.receipt)
+impl Submitter for RpcClient {
+    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, RpcError> {
+        RpcClient::submit(self, action, CALL_TIMEOUT).map(|submitted| submitted.receipt)
     }
 
-    fn receipt(&self, id: &[u8; 32]) -> Result<Option<Receipt>, DoorError> {
-        Door::receipt(self, id, CALL_TIMEOUT)
+    fn receipt(&self, id: &[u8; 32]) -> Result<Option<Receipt>, RpcError> {
+        RpcClient::receipt(self, id, CALL_TIMEOUT)
     }
 }
 
@@ -77,7 +77,7 @@ impl Desk for Door {
 #[derive(Debug)]
 pub struct Outbox<K> {
     entries: BTreeMap<K, Entry>,
-    /// While the door is unreachable, nothing is tried before this.
+    /// While the RPC socket is unreachable, nothing is tried before this.
     closed_until_ms: u64,
     failures: u32,
 }
@@ -163,7 +163,7 @@ impl<K: Ord + Clone> Outbox<K> {
         self.entries.contains_key(subject)
     }
 
-    /// How many turns in a row found no door.
+    /// How many turns in a row found no RPC socket.
     #[must_use]
     pub fn failures(&self) -> u32 {
         self.failures
@@ -177,7 +177,7 @@ impl<K: Ord + Clone> Outbox<K> {
     }
 
     /// Hands in what is due and tells what has ended.
-    pub fn work(&mut self, now_ms: u64, desk: &dyn Desk) -> Vec<(K, Ended)> {
+    pub fn work(&mut self, now_ms: u64, submitter: &dyn Submitter) -> Vec<(K, Ended)> {
         let mut ended = Vec::new();
         if now_ms < self.closed_until_ms {
             return ended;
@@ -196,17 +196,17 @@ impl<K: Ord + Clone> Outbox<K> {
                 ended.push((subject, Ended::Expired));
                 continue;
             }
-            match entry.attempt(now_ms, desk) {
+            match entry.attempt(now_ms, submitter) {
                 Attempt::Ended(how) => {
                     self.failures = 0;
                     self.entries.remove(&subject);
                     ended.push((subject, how));
                 }
                 Attempt::Later => self.failures = 0,
-                Attempt::NoDoor(error) => {
+                Attempt::NoRpc(error) => {
                     self.failures += 1;
                     self.closed_until_ms = now_ms + backoff_ms(self.failures);
-                    tracing::debug!(%error, "the door does not answer");
+                    tracing::debug!(%error, "the RPC socket does not answer");
                     break;
                 }
             }
@@ -218,34 +218,34 @@ impl<K: Ord + Clone> Outbox<K> {
 enum Attempt {
     Ended(Ended),
     Later,
-    NoDoor(DoorError),
+    NoRpc(RpcError),
 }
 
 impl Entry {
-    fn attempt(&mut self, now_ms: u64, desk: &dyn Desk) -> Attempt {
+    fn attempt(&mut self, now_ms: u64, submitter: &dyn Submitter) -> Attempt {
         self.attempts += 1;
         if self.taken {
-            match desk.receipt(&action_id(&self.action)) {
+            match submitter.receipt(&action_id(&self.action)) {
                 Ok(Some(receipt)) => return Attempt::Ended(ended(receipt)),
                 // Perhaps lost on its way to the others: hand it in again.
                 Ok(None) => {}
-                Err(DoorError::Refused(_)) => {}
-                Err(error) => return Attempt::NoDoor(error),
+                Err(RpcError::Refused(_)) => {}
+                Err(error) => return Attempt::NoRpc(error),
             }
         }
-        match desk.submit(&self.action) {
+        match submitter.submit(&self.action) {
             Ok(Some(receipt)) => Attempt::Ended(ended(receipt)),
             Ok(None) => {
                 self.taken = true;
                 self.due_ms = now_ms + CONFIRM_AFTER_MS;
                 Attempt::Later
             }
-            Err(DoorError::Refused(refusal)) if passes(&refusal) => {
+            Err(RpcError::Refused(refusal)) if passes(&refusal) => {
                 self.due_ms = now_ms + backoff_ms(self.attempts);
                 Attempt::Later
             }
-            Err(DoorError::Refused(refusal)) => Attempt::Ended(Ended::Refused(refusal)),
-            Err(error) => Attempt::NoDoor(error),
+            Err(RpcError::Refused(refusal)) => Attempt::Ended(Ended::Refused(refusal)),
+            Err(error) => Attempt::NoRpc(error),
         }
     }
 }

@@ -28,7 +28,7 @@ pub fn common(clock: Clock) -> Common {
         nodes: vec![crate::follow::NodeEndpoint {
             name: "alpha".to_owned(),
             bus: "tcp://127.0.0.1:1".to_owned(),
-            door: "tcp://127.0.0.1:1".to_owned(),
+            rpc: "tcp://127.0.0.1:1".to_owned(),
             curve_public: identity.curve_public(),
         }],
     };

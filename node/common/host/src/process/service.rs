@@ -48,14 +48,14 @@ impl Watchdog {
 
     /// How long the loop may sleep before it has to turn again.
     #[must_use]
-    pub fn patience(&self) -> Duration {
+    pub fn timeout(&self) -> Duration {
         self.every.map_or(Duration::MAX, |every| {
             every.saturating_sub(self.told.elapsed())
         })
     }
 
     fn is_due(&self) -> bool {
-        self.patience().is_zero()
+        self.timeout().is_zero()
     }
 }
 

@@ -13,7 +13,7 @@ use tokio::{
 use crate::runtimes::{
     Health,
     addon::Addon,
-    limits::{ENGINE_PATIENCE, ERRANDS_MAX, LOOK_AGAIN},
+    limits::{ENGINE_TIMEOUT, JOBS_MAX, LOOK_AGAIN},
 };
 
 const UNSET: &str = "No container engine is set: name Docker's socket in the setting `engine`.";
@@ -42,9 +42,9 @@ pub(crate) enum Trouble {
 pub(crate) struct Engine {
     socket: Option<PathBuf>,
     pub(super) owner: String,
-    /// Held while something is made or removed, so that sweep and keepers do not cross.
+    /// Held while something is made or removed, so that sweep and supervisors do not cross.
     pub(super) changing: Mutex<()>,
-    pub(super) errands: Semaphore,
+    pub(super) jobs: Semaphore,
     /// `None` before the first look.
     ability: watch::Sender<Option<Result<String, String>>>,
 }
@@ -56,7 +56,7 @@ impl Engine {
             socket,
             owner,
             changing: Mutex::new(()),
-            errands: Semaphore::new(ERRANDS_MAX),
+            jobs: Semaphore::new(JOBS_MAX),
         }
     }
 
@@ -81,7 +81,7 @@ impl Engine {
 
     async fn pings(&self) -> bool {
         let ping = async { Ok::<_, Trouble>(self.docker()?.ping().await?) };
-        self.ability().is_ok() && matches!(timeout(ENGINE_PATIENCE, ping).await, Ok(Ok(_)))
+        self.ability().is_ok() && matches!(timeout(ENGINE_TIMEOUT, ping).await, Ok(Ok(_)))
     }
 
     /// Whether it is there just now, and fit.
@@ -97,7 +97,7 @@ impl Engine {
         let away =
             || format!("No engine answers: start Docker, and let the node's user open {socket}.");
         let docker = self.docker().map_err(|_| away())?;
-        let info = timeout(ENGINE_PATIENCE, docker.info()).await;
+        let info = timeout(ENGINE_TIMEOUT, docker.info()).await;
         let info = info.ok().and_then(Result::ok).ok_or_else(away)?;
         // An engine drops the limits that its kernel lacks, with no more than a warning.
         if [info.memory_limit, info.cpu_cfs_quota, info.pids_limit].contains(&Some(false)) {
@@ -127,10 +127,10 @@ impl Engine {
 
     pub(super) fn docker(&self) -> Result<Docker, Trouble> {
         let socket = self.socket.as_ref().ok_or(Trouble::Unset)?;
-        let (socket, patience) = (socket.to_string_lossy(), ENGINE_PATIENCE.as_secs());
+        let (socket, timeout) = (socket.to_string_lossy(), ENGINE_TIMEOUT.as_secs());
         Ok(Docker::connect_with_unix(
             &socket,
-            patience,
+            timeout,
             API_DEFAULT_VERSION,
         )?)
     }

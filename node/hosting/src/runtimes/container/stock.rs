@@ -15,13 +15,13 @@ use futures_util::TryStreamExt;
 use tokio::time::timeout;
 
 use super::{
-    cage::{self, FINGERPRINT, OWNER, STEM},
     engine::{Engine, Trouble, found, said},
+    sandbox::{self, FINGERPRINT, OWNER, STEM},
 };
 use crate::runtimes::{
     addon::Addon,
     image::Pinned,
-    limits::{PULL_PATIENCE, STOP_GRACE_S},
+    limits::{PULL_TIMEOUT, STOP_GRACE_S},
 };
 
 type Labels = Option<HashMap<String, String>>;
@@ -51,14 +51,14 @@ impl Engine {
             drop(changing);
             let image = self.image(addon, image).await?;
             let _changing = self.changing.lock().await;
-            if let Some(network) = cage::network(&self.owner, addon) {
+            if let Some(network) = sandbox::network(&self.owner, addon) {
                 docker.create_network(network).await?;
             }
             let options = CreateContainerOptions {
                 name: Some(addon.stem.clone()),
                 ..CreateContainerOptions::default()
             };
-            let body = cage::container(&self.owner, addon, image);
+            let body = sandbox::container(&self.owner, addon, image);
             docker.create_container(Some(options), body).await?;
         }
         if found(docker.start_container(&addon.stem, None).await)?.is_some() {
@@ -136,9 +136,9 @@ impl Engine {
             tag: Some(image.digest.to_owned()),
             ..CreateImageOptions::default()
         };
-        let docker = self.docker()?.with_timeout(PULL_PATIENCE);
+        let docker = self.docker()?.with_timeout(PULL_TIMEOUT);
         let progress = docker.create_image(Some(options), None, None);
-        let pulled = timeout(PULL_PATIENCE, progress.try_for_each(|_| async { Ok(()) })).await;
+        let pulled = timeout(PULL_TIMEOUT, progress.try_for_each(|_| async { Ok(()) })).await;
         let pulled = pulled.map_err(|_| missing("it takes too long."))?;
         pulled.map_err(|error| missing(&said(&error)))?;
         (self.local(&image).await?).ok_or_else(|| missing("the engine did not keep it."))

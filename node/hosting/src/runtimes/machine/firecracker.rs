@@ -13,7 +13,7 @@ use tokio::{
 };
 
 use super::{Trouble, hypervisor::Guest};
-use crate::runtimes::limits::{FAULT_BYTES_MAX, HYPERVISOR_PATIENCE, LOOK_SOON};
+use crate::runtimes::limits::{FAULT_BYTES_MAX, HYPERVISOR_TIMEOUT, LOOK_SOON};
 
 const SOCKET: &str = "api.socket";
 
@@ -39,7 +39,7 @@ pub(super) async fn boot(guest: &Guest, home: &Path) -> Result<(), Trouble> {
         put(&socket, "/boot-source", &source).await?;
         put(&socket, "/actions", &start).await
     };
-    let given = timeout(HYPERVISOR_PATIENCE, orders).await;
+    let given = timeout(HYPERVISOR_TIMEOUT, orders).await;
     given.map_err(io::Error::from)?
 }
 

@@ -17,7 +17,7 @@ use super::hypervisor::{Hypervisor, Kind, SETPRIV};
 use crate::runtimes::{
     Health, Settings,
     addon::Addon,
-    limits::{HYPERVISOR_PATIENCE, SEARCH_AGAIN},
+    limits::{HYPERVISOR_TIMEOUT, SEARCH_AGAIN},
 };
 
 pub(crate) struct Hall {
@@ -127,7 +127,7 @@ async fn ask(set: Option<&Path>, name: &str, question: &[&str]) -> Option<(PathB
     };
     let mut command = Command::new(&program);
     command.args(question).stdin(Stdio::null());
-    let answer = timeout(HYPERVISOR_PATIENCE, command.kill_on_drop(true).output()).await;
+    let answer = timeout(HYPERVISOR_TIMEOUT, command.kill_on_drop(true).output()).await;
     let answer = answer.ok()?.ok().filter(|it| it.status.success())?;
     Some((program, String::from_utf8_lossy(&answer.stdout).into()))
 }

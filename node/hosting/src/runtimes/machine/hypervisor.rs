@@ -43,7 +43,7 @@ impl Guest {
             initrd,
             arguments,
             life_s,
-        } = &spec.cage
+        } = &spec.sandbox
         else {
             return None;
         };

@@ -118,7 +118,7 @@ fn note(words: &str) -> String {
 }
 
 pub(crate) fn console(addon: Arc<Addon>, runtime: &Handle) -> Result<Console, RuntimeError> {
-    if !matches!(addon.spec.cage, Cage::Machine { .. }) {
+    if !matches!(addon.spec.sandbox, Cage::Machine { .. }) {
         let words = "A container has no console: read its log, or run a command in it.";
         return Err(RuntimeError::Wrong(words.to_owned()));
     }

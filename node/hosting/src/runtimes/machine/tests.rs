@@ -62,7 +62,7 @@ fn node(folder: &Path, kvm: &str) -> Runtimes {
         revision: 1,
         memory_mib: 64,
         cpu_percent: 150,
-        cage: Cage::Machine {
+        sandbox: Cage::Machine {
             kernel: "/k".into(),
             initrd: "/i".into(),
             arguments: "a=\"b\"".to_owned(),

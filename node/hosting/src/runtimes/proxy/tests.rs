@@ -24,7 +24,7 @@ async fn addon() -> (Arc<Addon>, TcpListener) {
         revision: 1,
         memory_mib: 8,
         cpu_percent: 1,
-        cage: Cage::Container {
+        sandbox: Cage::Container {
             image: String::new(),
             command: Vec::new(),
             environment: Vec::new(),
@@ -164,7 +164,7 @@ async fn connections_are_bounded_and_free_again_when_their_readers_leave() {
     assert!(matches!(get().await, Err(RuntimeError::Busy(_))));
     drop(answers);
     let all = proxy.connections.acquire_many(CONNECTIONS_MAX as u32);
-    drop(timeout(HEAD_PATIENCE, all).await.unwrap());
+    drop(timeout(HEAD_TIMEOUT, all).await.unwrap());
     assert!(get().await.is_ok());
 }
 

@@ -24,13 +24,13 @@ fn start(engine: Option<&str>) -> (Runtimes, TempDir) {
 }
 
 #[tokio::test]
-async fn a_node_without_cages_starts_and_names_the_remedy() {
+async fn a_node_without_sandboxs_starts_and_names_the_remedy() {
     for (engine, remedy) in [(None, "setting `engine`"), (Some("away"), "start Docker")] {
         let (runtimes, _folder) = start(engine);
         let boxed = plain("a/box", &image("busybox"), "");
         let machine = Spec {
             name: "a/vm".to_owned(),
-            cage: Cage::Machine {
+            sandbox: Cage::Machine {
                 kernel: "kernel".into(),
                 initrd: "initrd".into(),
                 arguments: String::new(),

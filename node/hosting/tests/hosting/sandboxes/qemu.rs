@@ -9,7 +9,7 @@ use std::{
 use dctrl_hosting::runtimes::{Cage, Console, Health, Runtimes, Settings, Spec};
 use tempfile::TempDir;
 
-use crate::sandboxes::{PATIENCE, becomes, eventually, fixtures, until};
+use crate::sandboxes::{TIMEOUT, becomes, eventually, fixtures, until};
 
 /// Makes the test's program a node that is to be killed; its folder.
 const VICTIM: &str = "DCTRL_TEST_VICTIM";
@@ -41,7 +41,7 @@ fn node(folder: &Path, revision: u64, arguments: &str, life_s: u32) -> Runtimes 
         revision,
         memory_mib: 128,
         cpu_percent: 100,
-        cage: Cage::Machine {
+        sandbox: Cage::Machine {
             kernel,
             initrd,
             arguments: format!("{HURRY} {arguments}"),
@@ -61,7 +61,7 @@ fn hypervisors(folder: &Path) -> Vec<PathBuf> {
 async fn read_until(console: &mut Console, sought: &str) -> String {
     let mut seen = String::new();
     while !seen.contains(sought) {
-        let piece = tokio::time::timeout(PATIENCE, console.output.recv()).await;
+        let piece = tokio::time::timeout(TIMEOUT, console.output.recv()).await;
         let piece = piece
             .ok()
             .flatten()

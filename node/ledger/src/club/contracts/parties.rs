@@ -62,7 +62,7 @@ pub(super) fn require_say(
 
 /// A contract binds more than a key's daily sum.
 pub(super) fn require_key(caller: &Caller) -> Result<(), Refusal> {
-    ensure(caller.is_at_desk(), || {
+    ensure(caller.has_admin_key(), || {
         denied(
             "key.limited",
             "Contracts take a key without limits, or one for the desk: sign with another one.",

@@ -10,7 +10,7 @@ use crate::identity::members;
 use crate::jobs::email;
 use crate::money::books;
 use crate::money::exchange_rates::costs;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// Charges what is due, and takes what it can.
 pub(super) fn settle(scope: &mut Scope<'_>, contract: &mut Contract, today: Day) {
@@ -24,10 +24,10 @@ pub(super) fn settle(scope: &mut Scope<'_>, contract: &mut Contract, today: Day)
     let before = contract.owed_sats;
     while charge(scope, contract, today) {}
     let has_charged = contract.owed_sats > before;
-    let tab = Purse::tab(&payer);
-    let sats = purse::own_sats(scope, &tab).min(contract.owed_sats);
+    let tab = PrepaidBalance::tab(&payer);
+    let sats = prepaid_balance::own_sats(scope, &tab).min(contract.owed_sats);
     if sats > 0 && members::limits::require_undisputed(&scope.view(), &payer).is_ok() {
-        purse::spend(
+        prepaid_balance::spend(
             scope,
             &contract.id,
             "hosting",

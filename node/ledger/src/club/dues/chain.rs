@@ -8,7 +8,7 @@ use crate::club::clubs;
 use crate::core::keys::outpoint;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, payments};
 
 /// Without a block for so long, it is the nodes that do not see them.
@@ -71,7 +71,14 @@ pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment)
             );
             books::transfer(scope, reference, words, &money::credit(id), from, found);
             if found < sats {
-                purse::take_back(scope, reference, words, from, &Purse::tab(id), sats - found);
+                prepaid_balance::take_back(
+                    scope,
+                    reference,
+                    words,
+                    from,
+                    &PrepaidBalance::tab(id),
+                    sats - found,
+                );
             }
         }
         (None, None) => {}

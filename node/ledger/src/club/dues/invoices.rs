@@ -107,7 +107,7 @@ pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
         scope.delete(asked);
     }
     scope.put(text(keys::INVOICES, &invoice.id), invoice);
-    scope.tell(fact(invoice.clone()));
+    scope.emit_record(fact(invoice.clone()));
 }
 
 /// Each step is an event with its cause.

@@ -13,7 +13,7 @@ use crate::core::scope::Scope;
 use crate::jobs::email;
 use crate::money::books;
 use crate::money::payouts::shares;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// Invoices that are looked through for what an undone payment has paid.
 const REOPENED_MAX: usize = 36;
@@ -69,12 +69,12 @@ pub(crate) fn receive(
 /// What was paid in advance is the member's to spend again.
 pub(super) fn onto_tab(scope: &mut Scope<'_>, member_id: &str, sats: u64) {
     if sats > 0 {
-        purse::give(
+        prepaid_balance::give(
             scope,
             member_id,
             "not needed for dues",
             &credit(member_id),
-            &Purse::tab(member_id),
+            &PrepaidBalance::tab(member_id),
             sats,
         );
     }

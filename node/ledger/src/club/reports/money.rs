@@ -8,7 +8,7 @@ use super::{Past, Table};
 use crate::club::dues;
 use crate::core::tables;
 use crate::money::books;
-use crate::money::tabs::purse::Purse;
+use crate::money::tabs::prepaid_balance::PrepaidBalance;
 
 /// What an entry debits to the accounts whose names begin so.
 fn debit(entry: &JournalEntry, accounts: &str) -> i64 {
@@ -129,7 +129,7 @@ pub(super) fn accounts(past: &Past<'_>) -> Report {
 }
 
 pub(super) fn balances(past: &Past<'_>) -> Report {
-    let (mut table, debts) = (Table::new(), Purse::tab("").debt());
+    let (mut table, debts) = (Table::new(), PrepaidBalance::tab("").debt());
     let columns = [
         (books::TABS, 0, -1),
         (&debts, 0, -1),

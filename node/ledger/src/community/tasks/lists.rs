@@ -87,24 +87,24 @@ fn holds(
     list: &PromiseList,
     permission: Permission,
 ) -> bool {
-    caller.is_at_desk()
+    caller.has_admin_key()
         && caller
             .member_id()
             .is_ok_and(|id| rights::has(state, id, &list.site_id, permission))
 }
 
 /// Whether the signer looks after it.
-pub(super) fn is_keeper(state: &dyn StateRead, caller: &Caller, list: &PromiseList) -> bool {
+pub(super) fn is_custodian(state: &dyn StateRead, caller: &Caller, list: &PromiseList) -> bool {
     caller.member_id().is_ok_and(|id| id == list.owner_id)
         || holds(state, caller, list, Permission::Read)
 }
 
-pub(super) fn require_keeper(
+pub(super) fn require_custodian(
     state: &dyn StateRead,
     caller: &Caller,
     list: &PromiseList,
 ) -> Result<(), Refusal> {
-    ensure(is_keeper(state, caller, list), || {
+    ensure(is_custodian(state, caller, list), || {
         denied(
             "list.keeper",
             "This is for the list's owner, or for the staff of its site.",
@@ -147,5 +147,5 @@ pub(super) fn save(scope: &mut Scope<'_>, mut list: PromiseList) {
             scope.put(key, &list.id);
         }
     }
-    scope.tell(fact(list));
+    scope.emit_record(fact(list));
 }

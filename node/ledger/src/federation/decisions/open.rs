@@ -82,7 +82,7 @@ pub(super) fn save(scope: &mut Scope<'_>, open: OpenDecision, detail: &str) {
         effective_at_ms => effective_at_ms,
     };
     keys::DUE.set(scope, &open.id, Some(due_ms));
-    scope.tell(facts::decision(open, ProposalState::Open, detail));
+    scope.emit_record(facts::decision(open, ProposalState::Open, detail));
 }
 
 /// An operator approves.
@@ -102,5 +102,5 @@ pub(super) fn close(scope: &mut Scope<'_>, open: OpenDecision, state: ProposalSt
     if let Some(member_id) = recovers(&open).filter(|_| open.effective_at_ms > 0) {
         limits::recover(scope, member_id, false);
     }
-    scope.tell(facts::decision(open, state, detail));
+    scope.emit_record(facts::decision(open, state, detail));
 }

@@ -22,7 +22,7 @@ pub(super) static DEADLINES: Queue = Queue {
     },
 };
 
-/// For money for a guest's purse; without one, for the books. Returns the call's number.
+/// For money for a guest's prepaid balance; without one, for the books. Returns the call's number.
 pub(super) fn ask(scope: &mut Scope<'_>, partner: &mut Partner, home_id: &str, sats: u64) -> u64 {
     let deadline_ms = scope.time_ms() + partner.terms().deadline_ms();
     let question = PartnerQuestion {
@@ -40,7 +40,7 @@ pub(super) fn ask(scope: &mut Scope<'_>, partner: &mut Partner, home_id: &str, s
     };
     let id = keys::call_id(&partner.id, number);
     scope.put(text(keys::CALLS, &id), &call);
-    scope.tell(facts::call(call));
+    scope.emit_record(facts::call(call));
     DEADLINES.set(scope, &id, Some(deadline_ms));
     number
 }
@@ -94,6 +94,6 @@ fn end(
     DEADLINES.set(scope, &id, None);
     call.set_state(answer.map_or(CallState::Deadline, |_| CallState::Answered));
     call.answer = answer;
-    scope.tell(facts::call(call.clone()));
+    scope.emit_record(facts::call(call.clone()));
     guests::called_back(scope, partner, &call);
 }

@@ -1,6 +1,6 @@
-//! A partner's members here. Each is a member with a tab, which is their purse, and has a role at
-//! the sites that are open for as long as they are welcome. So doors, fobs and prices know nothing of
-//! partners.
+//! A partner's members here. Each is a member with a tab, which is their prepaid balance, and has a
+//! role at the sites that are open for as long as they are welcome. So doors, fobs and prices know
+//! nothing of partners.
 
 use dctrl_consensus::BlockHeader;
 use dctrl_proto::partner::guest_id;
@@ -20,14 +20,14 @@ use crate::core::{ids, public_key, tables};
 use crate::identity::invitations::{self, issue};
 use crate::identity::sites::{self, people};
 use crate::identity::{foreign_members, members};
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// Of one partner, with those who are guests no more.
 const GUESTS_MAX: u32 = 2_000;
 /// After a question for money that had no answer.
 const AGAIN_MS: u64 = 10_000;
 
-/// All that a guest signs: what is in the purse is for buying.
+/// All that a guest signs: what is in the prepaid balance is for buying.
 const ALLOWED: [&str; 9] = [
     "door.open",
     "fob.revoke",
@@ -87,7 +87,7 @@ fn save(scope: &mut Scope<'_>, guest: Guest) {
     let key = keys::guest(&guest.partner_id, &projection(&guest).member_id);
     if tables::read(scope, &key).as_ref() != Some(&guest) {
         scope.put(key, &guest);
-        scope.tell(facts::guest(guest));
+        scope.emit_record(facts::guest(guest));
     }
 }
 
@@ -242,11 +242,11 @@ pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
     }
 }
 
-/// Brings role and purse in line with what is known of a guest, and keeps that.
+/// Brings role and prepaid balance in line with what is known of a guest, and keeps that.
 pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
     seat(scope, partner, &guest);
     let told = projection(&guest).clone();
-    let own = purse::own_sats(scope, &Purse::tab(&guest.member_id));
+    let own = prepaid_balance::own_sats(scope, &PrepaidBalance::tab(&guest.member_id));
     let lacks = told
         .purse_sats
         .saturating_sub(own + money::held_sats(scope, partner, &guest.member_id));

@@ -13,7 +13,7 @@ use crate::core::tables;
 
 /// With their proof they fit into one action.
 pub(super) const AT_ONCE_MAX: usize = 48;
-/// While more wait, nobody here can begin anything that needs a letter.
+/// While more wait, nobody here can begin anything that needs a partner message.
 const WAITING_MAX: u64 = 1_000;
 /// While more wait, none of the partner's are read: each may need an answer.
 pub(super) const UNREAD_FROM: u64 = 8 * WAITING_MAX;

@@ -18,7 +18,7 @@ use crate::core::tables;
 use crate::identity::foreign_members;
 use crate::money::books::{self, balance_sats, signed};
 use crate::money::payouts;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// Sent, and received, since the last statement.
 const SENT: &str = "liability:partner:";
@@ -61,7 +61,7 @@ pub(super) fn due_to(state: &dyn StateRead, partner: &Partner) -> (String, u64) 
 
 /// What the partner owes, less what it is owed.
 fn net_sats(state: &dyn StateRead, partner: &Partner) -> i64 {
-    let tab = Purse::tab(&partner.id);
+    let tab = PrepaidBalance::tab(&partner.id);
     let own = [SENT, RECEIVED, DUE_TO, DUE_FROM].map(|kind| account(kind, partner));
     own.into_iter()
         .chain([tab.credit(), tab.debt()])
@@ -104,15 +104,15 @@ pub(super) fn send(
         },
         partner.id
     );
-    purse::spend(
+    prepaid_balance::spend(
         scope,
         member_id,
         &text,
-        &Purse::tab(member_id),
+        &PrepaidBalance::tab(member_id),
         &account(SENT, partner),
         sats,
     );
-    tell(scope, partner, home_id, sats, homeward);
+    emit_record(scope, partner, home_id, sats, homeward);
 }
 
 /// What is held for who is a guest no more goes home; that takes no credit.
@@ -134,11 +134,17 @@ pub(super) fn send_back(
             sats,
         );
         partner.held_sats -= sats;
-        tell(scope, partner, home_id, sats, true);
+        emit_record(scope, partner, home_id, sats, true);
     }
 }
 
-fn tell(scope: &mut Scope<'_>, partner: &mut Partner, home_id: &str, sats: u64, homeward: bool) {
+fn emit_record(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    home_id: &str,
+    sats: u64,
+    homeward: bool,
+) {
     partner.sent_sats += sats;
     let transfer = PartnerTransfer {
         member_id: home_id.to_owned(),
@@ -203,12 +209,12 @@ fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
             room.min(-account.balance_sats).unsigned_abs(),
         );
         if sats > 0 {
-            purse::give(
+            prepaid_balance::give(
                 scope,
                 member_id,
                 &format!("from {}", partner.id),
                 &account.name,
-                &Purse::tab(member_id),
+                &PrepaidBalance::tab(member_id),
                 sats,
             );
             room -= signed(sats);
@@ -221,13 +227,13 @@ fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
 /// Else it could be paid for what it has sent and taken back, and never pay itself.
 pub(super) fn square(scope: &mut Scope<'_>, partner: &mut Partner) {
     let (tab, to, from) = (
-        Purse::tab(&partner.id),
+        PrepaidBalance::tab(&partner.id),
         account(DUE_TO, partner),
         account(DUE_FROM, partner),
     );
-    let paid = purse::own_sats(scope, &tab);
+    let paid = prepaid_balance::own_sats(scope, &tab);
     if paid > 0 {
-        purse::spend(scope, &partner.id, "paid for statements", &tab, &to, paid);
+        prepaid_balance::spend(scope, &partner.id, "paid for statements", &tab, &to, paid);
     }
     let [to_sats, from_sats] = [&to, &from].map(|name| balance_sats(scope, name).unsigned_abs());
     let both = to_sats.min(from_sats);
@@ -320,7 +326,7 @@ fn book(scope: &mut Scope<'_>, partner: &mut Partner, statement: PartnerStatemen
     partner.statement = Some(statement);
 }
 
-/// The books have what the letters have said since the last statement.
+/// The books have what the partner messages have said since the last statement.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     for partner in all(state) {
         let stated = sums(state, &partner, partner.statement.unwrap_or_default());

@@ -1,4 +1,4 @@
-//! What nodes need to carry letters.
+//! What nodes need to carry partner messages.
 
 use dctrl_consensus::{Roster, RosterChain};
 use dctrl_proto::v1::{Guest, Partner, Refusal};
@@ -10,10 +10,11 @@ use crate::identity::foreign_members;
 use crate::identity::nodes::consensus;
 use crate::jobs::executors;
 
-/// How much later than the one before it a successor carries letters.
+/// How much later than the one before it a successor carries partner messages.
 const TURN_MS: u64 = 2_000;
 
-/// All partners, each with the time from which this node is to carry letters to it, if any wait.
+/// All partners, each with the time from which this node is to carry partner messages to it, if any
+/// wait.
 #[must_use]
 pub fn partners_of(state: &dyn StateRead, node: &str) -> Vec<(Partner, Option<u64>)> {
     let with_turn = |partner: Partner| {

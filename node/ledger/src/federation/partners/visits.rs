@@ -26,7 +26,7 @@ pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<PartnerVisit> 
 
 pub(super) fn save(scope: &mut Scope<'_>, visit: PartnerVisit) {
     scope.put(keys::visit(&visit.partner_id, &visit.member_id), &visit);
-    scope.tell(facts::visit(visit));
+    scope.emit_record(facts::visit(visit));
 }
 
 pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &str) -> bool {
@@ -68,7 +68,8 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, visit: Partne
     }
 }
 
-/// Sends what can be sent of what the partner asks for a member's purse, and says how much.
+/// Sends what can be sent of what the partner asks for a member's prepaid balance, and says how
+/// much.
 pub(super) fn grant(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
@@ -106,7 +107,8 @@ pub(super) fn grant(
     sats
 }
 
-/// Refuses while a purse of the member is abroad, which could not come back to who has left.
+/// Refuses while a prepaid balance of the member is abroad, which could not come back to who has
+/// left.
 pub(crate) fn require_home(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
     super::all(state).iter().try_for_each(|partner| {
         let told = find(state, &partner.id, member_id).and_then(|visit| visit.told);

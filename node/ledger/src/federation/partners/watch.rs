@@ -99,7 +99,7 @@ fn offer(scope: &mut Scope<'_>, partner: &mut Partner) {
 }
 
 /// Guests are welcome while their federation vouches for them. So a contract that it ends, or a
-/// member that it locks, counts here in time also where no letter gets through.
+/// member that it locks, counts here in time also where no partner message gets through.
 fn probe(scope: &mut Scope<'_>, partner: &mut Partner) {
     let (now_ms, has_guests) = (scope.time_ms(), partner.guests > 0 && partner.is_in_force());
     let pause_ms = partner.terms().silence_ms() / PROBES;

@@ -97,7 +97,7 @@ pub(super) fn last_done(state: &dyn StateRead, addon: &Addon, number_max: u64) -
 
 pub(super) fn save(scope: &mut Scope<'_>, release: &Release) {
     scope.put(own_key(RELEASES, release), release);
-    scope.tell(fact(release.clone()));
+    scope.emit_record(fact(release.clone()));
 }
 
 pub(super) fn keep_log(scope: &mut Scope<'_>, release: &Release, log: &str) {
@@ -123,7 +123,7 @@ pub(super) fn prune(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str) {
         {
             scope.delete(own_key(RELEASES, &release));
             scope.delete(own_key(LOGS, &release));
-            scope.tell(fact(Release {
+            scope.emit_record(fact(Release {
                 removed: true,
                 ..release
             }));

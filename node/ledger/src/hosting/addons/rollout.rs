@@ -13,7 +13,7 @@ const END_TIMES: &[u8] = b"release-end-at/";
 pub(super) const TABLES: &[&[u8]] = &[ENDS, END_TIMES];
 
 /// By `PUBLISHER/ADDON`: when the present stage has taken too long.
-pub(super) static PATIENCE: Queue = Queue {
+pub(super) static TIMEOUT: Queue = Queue {
     table: ENDS,
     times: Some(END_TIMES),
     fire: give_up,
@@ -65,7 +65,7 @@ pub(super) fn advance(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str)
         };
         release.stage += 1;
         releases::save(scope, &release);
-        PATIENCE.set(
+        TIMEOUT.set(
             scope,
             &name(&release),
             Some(scope.time_ms() + 1000 * u64::from(release.patience_s)),
@@ -95,9 +95,9 @@ fn give_up(scope: &mut Scope<'_>, name: &str) {
 }
 
 fn end(scope: &mut Scope<'_>, mut release: Release, state: ReleaseState) {
-    // An older one that is undone leaves a newer one its patience.
+    // An older one that is undone leaves a newer one its timeout.
     if release.state() == ReleaseState::Rolling {
-        PATIENCE.set(scope, &name(&release), None);
+        TIMEOUT.set(scope, &name(&release), None);
     }
     release.set_state(state);
     release.ended_ms = scope.time_ms();

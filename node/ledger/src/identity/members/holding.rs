@@ -40,7 +40,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
     }
     scope.put(keys::member(&member.id), &member);
     let is_same = before.status == member.status;
-    scope.tell(facts::member(member));
+    scope.emit_record(facts::member(member));
     if !is_same {
         for feature in feature::all() {
             (feature.member_status_changed)(scope, &before.id);

@@ -66,7 +66,7 @@ pub(crate) fn approve(scope: &mut Scope<'_>, mut proposal: NodeProposal, seat: u
     });
     proposal.approvals.sort_by_key(|approval| approval.seat);
     save(scope, &proposal);
-    tell(scope, proposal, ProposalState::Open, "");
+    emit_record(scope, proposal, ProposalState::Open, "");
 }
 
 /// Keeps an open proposal.
@@ -85,7 +85,7 @@ pub(crate) fn withdraw_approvals(
     proposal.approvals.retain(|approval| keep(approval.seat));
     if proposal.approvals.len() < before {
         save(scope, &proposal);
-        tell(scope, proposal, ProposalState::Open, why);
+        emit_record(scope, proposal, ProposalState::Open, why);
     }
 }
 
@@ -97,17 +97,17 @@ pub(crate) fn close(
     detail: &str,
 ) {
     scope.delete(keys::node_proposal(&proposal.digest));
-    tell(scope, proposal, state, detail);
+    emit_record(scope, proposal, state, detail);
 }
 
 /// Tells the world how a proposal stands.
-pub(crate) fn tell(
+pub(crate) fn emit_record(
     scope: &mut Scope<'_>,
     proposal: NodeProposal,
     state: ProposalState,
     detail: &str,
 ) {
-    scope.tell(facts::proposal(proposal, state, detail));
+    scope.emit_record(facts::proposal(proposal, state, detail));
 }
 
 /// The present nodes that approve.

@@ -242,5 +242,5 @@ fn install(scope: &mut Scope<'_>, draft: Draft) {
         let why = "An approval is void: its node has gone.";
         withdraw_approvals(scope, proposal, sits, why);
     }
-    scope.tell(facts::roster(roster));
+    scope.emit_record(facts::roster(roster));
 }

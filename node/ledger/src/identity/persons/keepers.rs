@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::v1::{Club, DataKeeper, Person, WrappedKey};
 
-use super::{KEEPERS, wake_keepers};
+use super::{CUSTODIANS, wake_custodians};
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
@@ -17,13 +17,13 @@ const WRAPPED_BYTES: usize = 80;
 
 /// What the node with this name has announced of its vault.
 #[must_use]
-pub fn keeper(state: &dyn StateRead, node: &str) -> Option<DataKeeper> {
-    tables::read(state, &text(KEEPERS, node))
+pub fn custodian(state: &dyn StateRead, node: &str) -> Option<DataKeeper> {
+    tables::read(state, &text(CUSTODIANS, node))
 }
 
-pub(super) fn save(scope: &mut Scope<'_>, keeper: &DataKeeper) {
-    scope.put(text(KEEPERS, &keeper.node), keeper);
-    wake_keepers(scope);
+pub(super) fn save(scope: &mut Scope<'_>, custodian: &DataKeeper) {
+    scope.put(text(CUSTODIANS, &custodian.node), custodian);
+    wake_custodians(scope);
 }
 
 /// Those that a club has named, or without one all present nodes with a vault.
@@ -32,7 +32,7 @@ pub(crate) fn of_club(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKee
     nodes::names(state)
         .into_values()
         .filter(named)
-        .filter_map(|name| keeper(state, &name))
+        .filter_map(|name| custodian(state, &name))
         .collect()
 }
 
@@ -44,16 +44,16 @@ pub(crate) fn of_member(state: &dyn StateRead, member_id: &str) -> Vec<DataKeepe
     )
 }
 
-/// Whether the keeper was given the key, and has lost none since.
-pub(crate) fn holds(keeper: &DataKeeper, person: &Person) -> bool {
+/// Whether the data custodian was given the key, and has lost none since.
+pub(crate) fn holds(custodian: &DataKeeper, person: &Person) -> bool {
     let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
-    wraps.any(|wrap| wrap.node == keeper.node && wrap.generation == keeper.generation)
+    wraps.any(|wrap| wrap.node == custodian.node && wrap.generation == custodian.generation)
 }
 
 pub(super) fn lacking(named: &[DataKeeper], person: &Person) -> Vec<DataKeeper> {
     named
         .iter()
-        .filter(|keeper| !holds(keeper, person))
+        .filter(|custodian| !holds(custodian, person))
         .cloned()
         .collect()
 }
@@ -69,23 +69,23 @@ pub(crate) fn was_given(node: &str, person: &Person) -> bool {
 
 /// The wrap as it is kept, if it is for the present key of one of `keepers`.
 pub(super) fn fitted(wrap: &WrappedKey, keepers: &[DataKeeper]) -> Option<WrappedKey> {
-    let keeper = keepers
+    let custodian = keepers
         .iter()
         .find(|one| one.node == wrap.node && one.key == wrap.key)?;
     (wrap.wrapped.len() == WRAPPED_BYTES).then(|| WrappedKey {
-        generation: keeper.generation,
+        generation: custodian.generation,
         ..wrap.clone()
     })
 }
 
-/// The keeper is to replace the key that unwraps what old blocks hold.
+/// The data custodian is to replace the key that unwraps what old blocks hold.
 pub(super) fn ask_renewal(scope: &mut Scope<'_>, node: &str) {
-    if let Some(keeper) = keeper(scope, node) {
+    if let Some(custodian) = custodian(scope, node) {
         save(
             scope,
             &DataKeeper {
                 owes_renewal: true,
-                ..keeper
+                ..custodian
             },
         );
     }
@@ -136,5 +136,5 @@ pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &str) {
         let person = persons::person(scope, &id);
         settle(scope, person);
     }
-    wake_keepers(scope);
+    wake_custodians(scope);
 }

@@ -1,4 +1,4 @@
-//! What a keeper asks.
+//! What a data custodian asks.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,16 +10,16 @@ use crate::core::keys::text;
 use crate::core::tables;
 use crate::identity::{club_records, sites};
 
-pub use super::{keepers::keeper, person};
+pub use super::{keepers::custodian, person};
 
-/// The height of the last block that gave keepers something to do.
+/// The height of the last block that gave data custodians something to do.
 #[must_use]
 pub fn persons_changed(state: &dyn StateRead) -> u64 {
     tables::read(state, CHANGED).unwrap_or_default()
 }
 
-/// Everybody of whom there is or was personal data, with the keepers that are to have their key
-/// and have not.
+/// Everybody of whom there is or was personal data, with the data custodians that are to have their
+/// key and have not.
 #[must_use]
 pub fn persons(state: &dyn StateRead) -> Vec<(Person, Vec<DataKeeper>)> {
     with_lacking(state, tables::rows(state, PERSONS))

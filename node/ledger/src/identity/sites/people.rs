@@ -156,7 +156,7 @@ pub(super) fn keep(scope: &mut Scope<'_>, row: &SiteMember) {
 /// Keeps a row, and tells.
 pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
     keep(scope, &row);
-    scope.tell(facts::roles(row));
+    scope.emit_record(facts::roles(row));
 }
 
 /// Each role is a member's at a site, and each site has a parent or an operator.

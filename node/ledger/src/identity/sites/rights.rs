@@ -169,16 +169,16 @@ pub(crate) fn known_site(
     site.ok_or_else(|| sites::unknown(id))
 }
 
-/// For the staff's part in an action that all members sign. A key that is not for the desk would
-/// else get through as a member's.
-pub(crate) fn require_at_desk(
+/// For the staff's part in an action that all members sign. A key that is not for the admin area
+/// would else get through as a member's.
+pub(crate) fn require_admin_key(
     state: &dyn StateRead,
     caller: &Caller,
     site_id: &str,
     permission: Permission,
 ) -> Result<(), Refusal> {
     require_permission(state, caller, site_id, permission)?;
-    ensure(caller.is_at_desk(), || {
+    ensure(caller.has_admin_key(), || {
         denied(
             "key.limited",
             "This key is not for the desk: sign with another one.",

@@ -1,8 +1,8 @@
 //! Who sends a mail, and when.
 //!
-//! The keepers that can read its address and send mail stand in a ring. The mail's id elects the
-//! first; after a try it is the one behind who has tried. Each further one may take it a little
-//! later, and the order of the blocks lets only one have it.
+//! The data custodians that can read its address and send mail stand in a ring. The mail's id
+//! elects the first; after a try it is the one behind who has tried. Each further one may take it a
+//! little later, and the order of the blocks lets only one have it.
 
 use dctrl_proto::mail::Lane;
 use dctrl_proto::v1::{DataKeeper, MemberMail};
@@ -16,7 +16,7 @@ use crate::jobs::executors::{self, First};
 const TURN_MS: u64 = 15_000;
 
 /// From when on a node may take a mail; never, if it is not in the ring. `all` are the
-/// federation's keepers.
+/// federation's data custodians.
 pub(super) fn from_ms(
     state: &dyn StateRead,
     all: &[DataKeeper],

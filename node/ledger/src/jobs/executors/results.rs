@@ -11,7 +11,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::nodes;
 
-pub(super) const ERRANDS: &[u8] = b"errand/";
+pub(super) const JOBS: &[u8] = b"errand/";
 
 /// How a turn stands.
 pub(crate) enum Tally {
@@ -22,7 +22,7 @@ pub(crate) enum Tally {
     Split(Vec<String>),
 }
 
-/// The results of one turn of an errand.
+/// The results of one turn of a job.
 pub(crate) struct Turn<'e> {
     name: &'e str,
     row: Errand,
@@ -47,8 +47,7 @@ fn result(node: &str, values: BTreeMap<String, String>) -> ExecutorResult {
 
 impl<'e> Turn<'e> {
     pub(crate) fn of(state: &dyn StateRead, name: &'e str, turn: u64) -> Self {
-        let kept =
-            tables::read(state, &text(ERRANDS, name)).filter(|one: &Errand| one.turn == turn);
+        let kept = tables::read(state, &text(JOBS, name)).filter(|one: &Errand| one.turn == turn);
         Self {
             name,
             row: Errand {
@@ -99,7 +98,7 @@ impl<'e> Turn<'e> {
             Tally::Open
         };
         self.row.over = !matches!(tally, Tally::Open);
-        scope.put(text(ERRANDS, self.name), &self.row);
+        scope.put(text(JOBS, self.name), &self.row);
         tally
     }
 
@@ -116,7 +115,7 @@ impl<'e> Turn<'e> {
             self.compare(scope, agreed, &own);
         }
         self.row.results.push(own);
-        scope.put(text(ERRANDS, self.name), &self.row);
+        scope.put(text(JOBS, self.name), &self.row);
     }
 
     fn compare(&self, scope: &mut Scope<'_>, agreed: &ExecutorResult, other: &ExecutorResult) {
@@ -133,7 +132,7 @@ impl<'e> Turn<'e> {
     }
 }
 
-/// The errand is gone for good.
+/// The job is gone for good.
 pub(crate) fn forget(scope: &mut Scope<'_>, name: &str) {
-    scope.delete(text(ERRANDS, name));
+    scope.delete(text(JOBS, name));
 }

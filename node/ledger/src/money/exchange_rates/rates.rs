@@ -50,7 +50,7 @@ pub(crate) fn agree(scope: &mut Scope<'_>, currency: &str) -> Option<Rate> {
         agreed_at_ms: scope.time_ms(),
     };
     scope.put(key, &rate);
-    scope.tell(facts::rate(rate.clone()));
+    scope.emit_record(facts::rate(rate.clone()));
     Some(rate)
 }
 

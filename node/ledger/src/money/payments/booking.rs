@@ -11,7 +11,7 @@ use dctrl_proto::v1::{Payment, Policy};
 use crate::core::feature;
 use crate::core::money::COINBASE_DEPTH;
 use crate::core::scope::Scope;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, tabs};
 
 /// Where a counted payment stands; nowhere when it has vanished.
@@ -26,7 +26,7 @@ pub(crate) fn account(state: PaymentState) -> Option<&'static str> {
 /// Brings the books in line with a payment to a member's own address. It
 /// counts when it is deep, and never before.
 pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &mut Payment) {
-    let purse = Purse::tab(&payment.member_id);
+    let prepaid_balance = PrepaidBalance::tab(&payment.member_id);
     if tabs::top_up(scope, payment.address_index).is_some_and(|one| one.for_dues) {
         payment.booked |= is_deep(scope.policy(), payment);
         for feature in feature::all() {
@@ -34,18 +34,18 @@ pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &m
         }
     } else if payment.booked {
         let (from, to) = (account(before.state()), account(payment.state()));
-        moved(scope, &purse, payment, from, to);
+        moved(scope, &prepaid_balance, payment, from, to);
     } else if is_deep(scope.policy(), payment) {
         payment.booked = true;
         let from = standing(payment);
-        give(scope, payment, "top-up", from, &purse);
+        give(scope, payment, "top-up", from, &prepaid_balance);
     }
 }
 
-/// A counted payment of a purse moves between chain, mempool and nowhere.
+/// A counted payment of a prepaid balance moves between chain, mempool and nowhere.
 pub(crate) fn moved(
     scope: &mut Scope<'_>,
-    purse: &Purse,
+    prepaid_balance: &PrepaidBalance,
     payment: &Payment,
     from: Option<&str>,
     to: Option<&str>,
@@ -58,9 +58,16 @@ pub(crate) fn moved(
         }
         (Some(from), None) => {
             let text = "gone from the chain";
-            purse::take_back(scope, &reference(payment), text, from, purse, sats);
+            prepaid_balance::take_back(
+                scope,
+                &reference(payment),
+                text,
+                from,
+                prepaid_balance,
+                sats,
+            );
         }
-        (None, Some(to)) => give(scope, payment, "back in the chain", to, purse),
+        (None, Some(to)) => give(scope, payment, "back in the chain", to, prepaid_balance),
         _ => {}
     }
 }
@@ -70,10 +77,17 @@ pub(crate) fn give(
     payment: &Payment,
     text: &str,
     from: &str,
-    purse: &Purse,
+    prepaid_balance: &PrepaidBalance,
 ) {
     let sats = payment.amount_sats;
-    purse::give(scope, &reference(payment), text, from, purse, sats);
+    prepaid_balance::give(
+        scope,
+        &reference(payment),
+        text,
+        from,
+        prepaid_balance,
+        sats,
+    );
 }
 
 pub(crate) fn reference(payment: &Payment) -> String {

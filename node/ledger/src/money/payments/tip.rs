@@ -33,7 +33,7 @@ fn conclude_tip(scope: &mut Scope<'_>, mut tip: ChainTip) {
     }
     scope.put(keys::TIP.to_vec(), &tip);
     if (tip.height, &tip.hash) != (before.0, &before.1) {
-        tell(scope, &tip);
+        emit_record(scope, &tip);
     }
 }
 
@@ -52,8 +52,8 @@ fn agree(votes: &[ChainVote], federation: &Federation) -> Option<(u32, Vec<u8>)>
 }
 
 /// A new tip changes the confirmations of all payments that are not final.
-fn tell(scope: &mut Scope<'_>, tip: &ChainTip) {
-    scope.tell(facts::tip(tip.clone()));
+fn emit_record(scope: &mut Scope<'_>, tip: &ChainTip) {
+    scope.emit_record(facts::tip(tip.clone()));
     recount::all(scope, keys::CONFIRMING);
     for feature in feature::all() {
         (feature.tip_moved)(scope);

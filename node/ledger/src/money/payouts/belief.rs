@@ -110,9 +110,9 @@ fn told(payout: &Payout, before: Option<&PayoutSpend>) -> String {
 type Outputs = Vec<(Vec<u8>, u32)>;
 /// What must be alike in votes that count together: the transaction, its block,
 /// and the inputs that it spends and undoes.
-type Place = (Vec<u8>, u32, Vec<u8>, Outputs, Outputs);
+type OutputId = (Vec<u8>, u32, Vec<u8>, Outputs, Outputs);
 
-fn place(spend: &PayoutSpend) -> Place {
+fn place(spend: &PayoutSpend) -> OutputId {
     let outputs = |named: &[Outpoint]| -> Outputs {
         let named = named.iter();
         named.map(|one| (one.txid.clone(), one.vout)).collect()
@@ -138,7 +138,7 @@ pub(super) fn votes_for(payout: &Payout, seen: &PayoutSpend) -> usize {
 /// before while it still has enough votes or too few speak against it.
 fn believed(payout: &Payout, federation: &Federation) -> Option<PayoutSpend> {
     let enough = federation.one_honest();
-    let mut blocks: BTreeMap<Place, (usize, &PayoutSpend)> = BTreeMap::new();
+    let mut blocks: BTreeMap<OutputId, (usize, &PayoutSpend)> = BTreeMap::new();
     for one in spends(payout).filter(|one| one.view() == PaymentView::InBlock) {
         blocks.entry(place(one)).or_insert((0, one)).0 += 1;
     }

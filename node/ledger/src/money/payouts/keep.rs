@@ -52,7 +52,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
         ..payout.clone()
     };
     if before.as_ref().map(silent) != Some(silent(&payout)) {
-        scope.tell(facts::payout(payout));
+        scope.emit_record(facts::payout(payout));
     }
 }
 

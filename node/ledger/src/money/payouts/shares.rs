@@ -22,7 +22,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{address, feature};
 use crate::identity::machine_records;
 use crate::money::books;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// The whole of a sale, in thousandths.
 const WHOLE: u64 = 1_000;
@@ -151,14 +151,14 @@ pub(super) fn square(scope: &mut Scope<'_>, payout: &Payout) {
 
 /// Moves all that a member is owed as shares, or has had too much of them.
 fn onto_tab(scope: &mut Scope<'_>, member_id: &str) {
-    let (account, tab) = (books::share(member_id), Purse::tab(member_id));
+    let (account, tab) = (books::share(member_id), PrepaidBalance::tab(member_id));
     let text = "shares of who has none any more";
     let balance = books::account(scope, &account).balance_sats;
     let sats = balance.unsigned_abs();
     match balance {
         0 => {}
-        ..0 => purse::give(scope, member_id, text, &account, &tab, sats),
-        _ => purse::take_back(scope, member_id, text, &account, &tab, sats),
+        ..0 => prepaid_balance::give(scope, member_id, text, &account, &tab, sats),
+        _ => prepaid_balance::take_back(scope, member_id, text, &account, &tab, sats),
     }
 }
 

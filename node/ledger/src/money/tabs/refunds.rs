@@ -18,7 +18,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, refund: Refund) {
         scope.delete(open);
     }
     scope.put(keys::refund(&refund.id), &refund);
-    scope.tell(facts::refund(refund));
+    scope.emit_record(facts::refund(refund));
 }
 
 /// The refunds that wait for a payout, those that have waited longest first.

@@ -24,7 +24,7 @@ pub(crate) fn adds_up(slot: &Slot) -> bool {
 pub(crate) fn save(scope: &mut Scope<'_>, slot: Slot) {
     assert!(adds_up(&slot), "slot {slot:?} does not add up");
     scope.put(keys::slot(&slot.machine_id, &slot.slot), &slot);
-    scope.tell(facts::slot(slot));
+    scope.emit_record(facts::slot(slot));
 }
 
 /// Holds one unit for `vend`; the quote's guard saw that there is one.

@@ -72,7 +72,7 @@ pub(super) fn keep(scope: &mut Scope<'_>, invoice: &mut LightningInvoice) {
         remove(scope, invoice.clone());
     } else {
         scope.put(keys::invoice(&invoice.id), invoice);
-        scope.tell(facts::invoice(invoice.clone(), false));
+        scope.emit_record(facts::invoice(invoice.clone(), false));
     }
 }
 
@@ -88,7 +88,7 @@ pub(super) fn save(scope: &mut Scope<'_>, mut invoice: LightningInvoice) {
 
 pub(super) fn remove(scope: &mut Scope<'_>, invoice: LightningInvoice) {
     scope.delete(keys::invoice(&invoice.id));
-    scope.tell(facts::invoice(invoice, true));
+    scope.emit_record(facts::invoice(invoice, true));
 }
 
 /// Whether no payment was reported, and one still may be.

@@ -54,7 +54,7 @@ pub(super) fn save(scope: &mut Scope<'_>, mut node: LightningNode) {
     let key = keys::node(&node.id);
     if tables::read(scope, &key).as_ref() != Some(&node) {
         scope.put(key, &node);
-        scope.tell(facts::node(node));
+        scope.emit_record(facts::node(node));
     }
 }
 

@@ -8,7 +8,7 @@ use crate::StateRead;
 use crate::core::feature;
 use crate::core::scope::Scope;
 use crate::money::books;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// The largest top-up that a node takes now.
 #[must_use]
@@ -41,8 +41,8 @@ pub(super) fn end(scope: &mut Scope<'_>, invoice: &LightningInvoice, claimed: bo
             }
             return;
         }
-        let tab = Purse::tab(&invoice.member_id);
-        purse::give(
+        let tab = PrepaidBalance::tab(&invoice.member_id);
+        prepaid_balance::give(
             scope,
             &invoice.id,
             "top-up",

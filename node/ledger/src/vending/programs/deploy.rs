@@ -32,7 +32,7 @@ pub(crate) fn check(state: &dyn StateRead, deploy: &ProgramDeploy) -> Result<Vec
     let entries = module.entries();
     check_terms(
         &terms.clone().unwrap_or_default(),
-        entries.contains(&Entry::Beside),
+        entries.contains(&Entry::OffChain),
     )?;
     sites::find(state, site_id)
         .ok_or_else(|| not_found("site", format!("There is no site {site_id}.")))?;
@@ -48,7 +48,7 @@ pub(crate) fn check(state: &dyn StateRead, deploy: &ProgramDeploy) -> Result<Vec
     Ok(entries)
 }
 
-fn check_terms(terms: &ProgramTerms, has_beside: bool) -> Result<(), Refusal> {
+fn check_terms(terms: &ProgramTerms, has_off_chain: bool) -> Result<(), Refusal> {
     let require = |holds, field: &str, message: &str| {
         ensure(holds, || {
             invalid("program.terms", format!("terms.{field}"), message)
@@ -64,7 +64,7 @@ fn check_terms(terms: &ProgramTerms, has_beside: bool) -> Result<(), Refusal> {
         "percent_max",
         "The highest price is 100 to 1000 % of the list price.",
     )?;
-    let runs = (10..=86_400).contains(&terms.every_s) && has_beside;
+    let runs = (10..=86_400).contains(&terms.every_s) && has_off_chain;
     require(
         runs || terms.every_s == 0,
         "every_s",

@@ -1,4 +1,4 @@
-//! What a node needs to run programs beside the chain.
+//! What a node needs to run programs off-chain.
 
 use dctrl_proto::program::TURN_MS;
 use dctrl_proto::v1::Program;
@@ -11,7 +11,7 @@ use crate::core::votes::Federation;
 use crate::jobs::executors;
 use crate::jobs::executors::results::Turn;
 
-/// When it is this node's turn, if the program runs beside the chain.
+/// When it is this node's turn, if the program runs off-chain.
 pub(super) fn turn_ms(state: &dyn StateRead, program: &Program, node: &str) -> Option<u64> {
     if program.terms().every_s == 0 {
         return None;
@@ -30,7 +30,7 @@ pub(super) fn turn_ms(state: &dyn StateRead, program: &Program, node: &str) -> O
     Some(program.due_ms + turns * TURN_MS)
 }
 
-/// The programs that run beside the chain, each with the time from which it is this node's turn.
+/// The programs that run off-chain, each with the time from which it is this node's turn.
 #[must_use]
 pub fn programs_of(state: &dyn StateRead, node: &str) -> Vec<(u64, Program)> {
     tables::rows(state, PROGRAMS)

@@ -75,6 +75,6 @@ pub(super) fn save(scope: &mut Scope<'_>, shipment: Shipment) -> String {
     } else {
         scope.put(key, &shipment);
     }
-    scope.tell(fact(shipment));
+    scope.emit_record(fact(shipment));
     id
 }

@@ -10,7 +10,7 @@ use crate::core::spent::Cap;
 use crate::jobs::email::officers;
 use crate::money::books;
 use crate::money::payouts::shares;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::vending::catalogue::stock;
 use crate::vending::lightning::sale;
 use crate::vending::vends::keys;
@@ -75,8 +75,8 @@ pub(crate) fn decide(scope: &mut Scope<'_>, vend: &mut Vend, outcome: VendState,
 
 fn credit(scope: &mut Scope<'_>, vend: &mut Vend, from: &str, reason: &str) {
     sale::give_back(scope, vend, from, reason);
-    let (purse, sats) = (Purse::of(vend), at_stake_sats(vend));
-    purse::give(scope, &vend.id, "credit", from, &purse, sats);
+    let (prepaid_balance, sats) = (PrepaidBalance::of(vend), at_stake_sats(vend));
+    prepaid_balance::give(scope, &vend.id, "credit", from, &prepaid_balance, sats);
     vend.credited_sats += sats;
     step(scope, vend, Credited, reason);
 }
@@ -90,7 +90,7 @@ pub(super) fn release(scope: &mut Scope<'_>, vend: &mut Vend) {
         sats_max: money::held_day_sats_max(scope.policy()),
     };
     let (now_ms, sats) = (scope.time_ms(), at_stake_sats(vend));
-    let payer = keys::released(&Purse::of(vend).credit());
+    let payer = keys::released(&PrepaidBalance::of(vend).credit());
     let machine = keys::released(&vend.machine_id);
     if !cap.allows(scope, &payer, now_ms, sats) {
         vend.set_held_reason(HeldReason::HeldPayerCap);

@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Payment, Policy, Vend};
 use super::{SEEN_WAIT_MS, is_open, step, window};
 use crate::core::money;
 use crate::core::scope::Scope;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, payments};
 use crate::vending::catalogue::stock;
 
@@ -126,16 +126,24 @@ pub(crate) fn give_up(scope: &mut Scope<'_>, vend: &mut Vend) {
 /// What lies for the vend beyond its price becomes the payer's credit.
 fn credit(scope: &mut Scope<'_>, vend: &mut Vend, text: &str, sats: u64) {
     if sats > 0 {
-        let (from, purse) = (books::vend(vend), Purse::of(vend));
-        purse::give(scope, &vend.id, text, &from, &purse, sats);
+        let (from, prepaid_balance) = (books::vend(vend), PrepaidBalance::of(vend));
+        prepaid_balance::give(scope, &vend.id, text, &from, &prepaid_balance, sats);
         vend.credited_sats += sats;
     }
 }
 
 /// Holds the price on the member's tab; the quote's guard saw that it is there.
 pub(crate) fn pay_from_tab(scope: &mut Scope<'_>, vend: &mut Vend) {
-    let (purse, to, price) = (Purse::of(vend), books::vend(vend), vend.price_sats);
-    purse::spend(scope, &vend.id, "held on the tab", &purse, &to, price);
+    let (prepaid_balance, to, price) =
+        (PrepaidBalance::of(vend), books::vend(vend), vend.price_sats);
+    prepaid_balance::spend(
+        scope,
+        &vend.id,
+        "held on the tab",
+        &prepaid_balance,
+        &to,
+        price,
+    );
     vend.tab_sats = price;
     pay_at_once(scope, vend, "The price is held on the tab.");
 }

@@ -9,7 +9,7 @@ use super::risk;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::payments::booking::{account, give, is_deep, moved, reference, standing};
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, payments, tabs, vend_records};
 use crate::vending::lightning;
 use crate::vending::vends::{
@@ -44,7 +44,7 @@ const LISTED_MAX: usize = 64;
 /// Brings the books in line with a payment to a vend, which was as `before`.
 fn follow(scope: &mut Scope<'_>, vend: &mut Vend, before: &Payment, payment: &mut Payment) {
     if payment.booked {
-        let purse = Purse::of(vend);
+        let prepaid_balance = PrepaidBalance::of(vend);
         let dropped = payment.state() == Reorged && before.state() != Reorged;
         match (account(before.state()), account(payment.state())) {
             // No order rests on what the chain has dropped.
@@ -52,7 +52,7 @@ fn follow(scope: &mut Scope<'_>, vend: &mut Vend, before: &Payment, payment: &mu
                 uncount(scope, vend, payment, from);
             }
             (Some(from), None) => lose(scope, vend, payment, from),
-            (from, to) => moved(scope, &purse, payment, from, to),
+            (from, to) => moved(scope, &prepaid_balance, payment, from, to),
         }
     }
     if payment.booked {
@@ -93,7 +93,7 @@ fn credit(scope: &mut Scope<'_>, vend: &mut Vend, payment: &Payment) {
         payment,
         "credit",
         standing(payment),
-        &Purse::of(vend),
+        &PrepaidBalance::of(vend),
     );
     vend.received_sats += sats;
     vend.credited_sats += sats;
@@ -125,10 +125,10 @@ fn lose(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: &st
         uncount(scope, vend, payment, from);
         return;
     }
-    let purse = Purse::of(vend);
-    moved(scope, &purse, payment, Some(from), None);
+    let prepaid_balance = PrepaidBalance::of(vend);
+    moved(scope, &prepaid_balance, payment, Some(from), None);
     if payment.at_risk {
-        tabs::withdraw_zero_conf(scope, &purse);
+        tabs::withdraw_zero_conf(scope, &prepaid_balance);
     }
     let sats = payment.amount_sats;
     let detail = format!("A counted payment of {sats} sats is gone from the chain.");
@@ -142,16 +142,23 @@ fn uncount(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: 
     let held = vend.received_sats - vend.credited_sats;
     let beyond = vend.state() == Authorised && sats <= vend.credited_sats;
     let out_of_vend = if beyond { 0 } else { sats.min(held) };
-    let out_of_purse = sats - out_of_vend;
+    let out_of_prepaid_balance = sats - out_of_vend;
     let (reference, text) = (reference(payment), "gone from the chain");
     let account = books::vend(vend);
     books::transfer(scope, &reference, text, &account, from, out_of_vend);
-    if out_of_purse > 0 {
-        let purse = Purse::of(vend);
-        purse::take_back(scope, &reference, text, from, &purse, out_of_purse);
+    if out_of_prepaid_balance > 0 {
+        let prepaid_balance = PrepaidBalance::of(vend);
+        prepaid_balance::take_back(
+            scope,
+            &reference,
+            text,
+            from,
+            &prepaid_balance,
+            out_of_prepaid_balance,
+        );
     }
     vend.received_sats -= sats;
-    vend.credited_sats -= out_of_purse;
+    vend.credited_sats -= out_of_prepaid_balance;
     vend.payments
         .retain(|outpoint| Some(outpoint) != payment.outpoint.as_ref());
     payment.booked = false;

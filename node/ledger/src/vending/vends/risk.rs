@@ -15,7 +15,7 @@ use crate::core::tables;
 use crate::identity::machine_records;
 use crate::money::payments::{keys, pending};
 use crate::money::tabs;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::vending::vends::{is_open, missing_sats};
 
 /// A minute of consensus time, milliseconds.
@@ -65,11 +65,11 @@ fn from_ms(scope: &Scope<'_>, vend: &Vend, payment: &Payment) -> Option<u64> {
 fn sats_max(scope: &Scope<'_>, vend: &Vend) -> u64 {
     let machine = tables::must(machine_records::find(scope, &vend.machine_id));
     let site = money::site_zero_conf_sats_max(scope.policy(), &machine.site);
-    let purse = Purse::of(vend);
-    if purse::debt_sats(scope, &purse) > 0 {
+    let prepaid_balance = PrepaidBalance::of(vend);
+    if prepaid_balance::debt_sats(scope, &prepaid_balance) > 0 {
         return 0;
     }
-    let Purse::Tab(member_id) = &purse else {
+    let PrepaidBalance::Tab(member_id) = &prepaid_balance else {
         return site;
     };
     let tab = tabs::tab(scope, member_id);

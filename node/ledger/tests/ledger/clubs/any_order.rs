@@ -11,7 +11,7 @@ use super::{HOUR, club_with, merged, rules};
 use crate::common::{ALICE, Federation, NODES, OPERATOR, absent, in_block};
 use crate::sites::{BOB, OTTO};
 
-type Deed = (u8, usize, usize, bool, u64);
+type Operation = (u8, usize, usize, bool, u64);
 
 fn pass(club: &mut Federation, hours: u64) {
     club.wait(hours * HOUR);
@@ -21,7 +21,7 @@ fn pass(club: &mut Federation, hours: u64) {
     club.prices();
 }
 
-fn happen(club: &mut Federation, (what, who, other, flag, amount): Deed) {
+fn happen(club: &mut Federation, (what, who, other, flag, amount): Operation) {
     let people = [
         ("bob", BOB),
         ("bob", BOB),
@@ -100,13 +100,13 @@ proptest! {
     #[test]
     fn the_books_hold_and_no_day_is_billed_twice(
         decimals in 2..=4,
-        deeds in prop::collection::vec((0..17_u8, 0..4_usize, 0..4_usize, any::<bool>(), 1..4_000_u64), 0..120),
+        operations in prop::collection::vec((0..17_u8, 0..4_usize, 0..4_usize, any::<bool>(), 1..4_000_u64), 0..120),
     ) {
         let mut club = club_with(json!({"currency": "EUR", "decimals": decimals}), json!({"plan_id": "month"}));
         club.does(OTTO, "club.set", json!({"club": merged(rules(), json!({"site_id": "yard"}))}));
         club.fill_tab(20_000);
         club.tip(1);
-        deeds.into_iter().for_each(|deed| happen(&mut club, deed));
+        operations.into_iter().for_each(|operation| happen(&mut club, operation));
         let mut all = club.file("bob").invoices;
         all.retain(|it| it.waived_sats == 0);
         prop_assert!(all.windows(2).all(|two| two[0].site_id != two[1].site_id || two[0].from_on > two[1].to_on), "{all:?}");

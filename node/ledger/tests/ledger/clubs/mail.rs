@@ -30,7 +30,7 @@ fn news() -> Value {
 }
 
 #[test]
-fn one_keeper_has_a_mail_and_the_next_one_only_after_its_lease() {
+fn one_data_custodian_has_a_mail_and_the_next_one_only_after_its_lease() {
     let mut club = club();
     assert_eq!(race(&mut club), "node-1");
     club.wait(LEASE_MS - 10);
@@ -226,7 +226,7 @@ fn a_slow_senders_word_counts_after_its_lease() {
 }
 
 #[test]
-fn what_one_server_refuses_the_next_keeper_tries() {
+fn what_one_server_refuses_the_next_data_custodian_tries() {
     let mut club = club();
     for (node, then) in [(1, MailState::Waiting), (0, MailState::Failed)] {
         race(&mut club);

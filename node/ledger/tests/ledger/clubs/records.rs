@@ -181,7 +181,7 @@ fn only_the_clubs_own_invitation_by_name_gives_a_first_key() {
 }
 
 #[test]
-fn keepers_lose_a_key_only_when_a_new_one_has_opened_the_details() {
+fn data_custodians_lose_a_key_only_when_a_new_one_has_opened_the_details() {
     let mut club = club();
     let holders = |club: &Federation| {
         query::person(&club.state, "bob")
@@ -204,7 +204,7 @@ fn keepers_lose_a_key_only_when_a_new_one_has_opened_the_details() {
     club.does(NODES[2], "person.share", opened);
     assert_eq!(holders(&club), ["node-2"]);
     assert_eq!(
-        ["node-1", "node-2"].map(|node| query::keeper(&club.state, node).unwrap().owes_renewal),
+        ["node-1", "node-2"].map(|node| query::custodian(&club.state, node).unwrap().owes_renewal),
         [true, false]
     );
 }
@@ -241,7 +241,11 @@ fn a_club_that_is_not_the_home_erases_the_details_and_nothing_else() {
                 .name,
             name
         );
-        assert!(query::keeper(&club.state, "node-0").unwrap().owes_renewal);
+        assert!(
+            query::custodian(&club.state, "node-0")
+                .unwrap()
+                .owes_renewal
+        );
     }
 }
 

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 use super::{ALICE, Key, MACHINE, NODES, OPERATOR, OTHER_MACHINE, PRICE, STAFF, START_MS};
 
 /// Two of three copayers: BIP-48 accounts of the seeds of 32 bytes 01, 02 and
-/// 03. `tests/address.rs` derives them again.
+/// 03. `tests/ledger/address.rs` derives them again.
 pub(crate) const DESCRIPTOR: &str = include_str!("descriptor.txt").trim_ascii_end();
 
 fn member(id: &str, seed: u8, roles: &[&str]) -> Member {

@@ -26,7 +26,7 @@ const STEPS: [&str; 12] = [
 ];
 
 /// What, who, and a number for all else.
-type Deed = (u8, usize, usize);
+type Operation = (u8, usize, usize);
 
 fn terms(all: &Federation, kind: usize, id: &str, number: usize) -> Value {
     let today = Zone::default().day(all.now_ms);
@@ -49,7 +49,7 @@ fn terms(all: &Federation, kind: usize, id: &str, number: usize) -> Value {
     merged(own, days)
 }
 
-fn contract(all: &mut Federation, (what, who, number): Deed) {
+fn contract(all: &mut Federation, (what, who, number): Operation) {
     let known = query::contracts(&all.state, &Reader::Officer, &Default::default())
         .unwrap()
         .contracts;
@@ -94,7 +94,7 @@ fn contract(all: &mut Federation, (what, who, number): Deed) {
     };
 }
 
-fn promise(all: &mut Federation, list_id: &str, (what, who, number): Deed) {
+fn promise(all: &mut Federation, list_id: &str, (what, who, number): Operation) {
     let (id, by) = (format!("p{}", number % 3), PEOPLE[who % 3].1);
     let known = query::promises(
         &all.state,
@@ -136,10 +136,10 @@ fn promise(all: &mut Federation, list_id: &str, (what, who, number): Deed) {
     };
 }
 
-fn happen(all: &mut Federation, list_id: &str, deed @ (what, who, number): Deed) {
+fn happen(all: &mut Federation, list_id: &str, operation @ (what, who, number): Operation) {
     match what {
-        0..8 => contract(all, deed),
-        8..14 => promise(all, list_id, deed),
+        0..8 => contract(all, operation),
+        8..14 => promise(all, list_id, operation),
         14 => drop(all.says(OPERATOR, "membership.end", &json!({"member_id": PEOPLE[who].0, "ban": number % 2 == 0}))),
         15 => drop(all.says(OPERATOR, "membership.set", &json!({"member_id": PEOPLE[who % 2].0, "site_id": "hall", "terms": {"plan_id": "month"}}))),
         16 => {
@@ -161,12 +161,12 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 12, rng_seed: RngSeed::Fixed(21), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn no_order_of_agreements_stops_a_node(deeds in prop::collection::vec((0..21_u8, 0..4_usize, 0..10_000_usize), 80)) {
+    fn no_order_of_agreements_stops_a_node(operations in prop::collection::vec((0..21_u8, 0..4_usize, 0..10_000_usize), 80)) {
         let mut all = club();
         grant(&mut all, OPERATOR, "hall", "alice", &["member"]);
         let list_id = all.makes(OPERATOR, "list.set", json!({"name": "Chores", "site_id": "hall"}));
-        for deed in deeds {
-            happen(&mut all, &list_id, deed);
+        for operation in operations {
+            happen(&mut all, &list_id, operation);
         }
     }
 }

@@ -52,7 +52,7 @@ fn what_is_held_beyond_the_credit_goes_home_too() {
 }
 
 #[test]
-fn money_reaches_guest_and_partner_by_the_contract_only_and_no_purse_is_left_behind() {
+fn money_reaches_guest_and_partner_by_the_contract_only_and_no_prepaid_balance_is_left_behind() {
     let mut pair = Pair::visiting();
     for id in ["north", "north-alice"] {
         let (given, cash) = (

@@ -16,7 +16,7 @@ use axum::{
 use dctrl_http::{Client, problem};
 use dctrl_proto::v1::{Refusal, RefusalCode};
 use dctrl_ui::components::form;
-use dctrl_vault::{Keeper, sign_in::SignIn};
+use dctrl_vault::{VaultHandle, sign_in::SignIn};
 use maud::{Markup, html};
 
 use super::session::{self, CookieJar};
@@ -45,7 +45,7 @@ pub(crate) fn routes() -> Router<Arc<AppState>> {
 }
 
 impl Site {
-    pub(crate) fn vault(&self) -> Result<&Keeper, Refusal> {
+    pub(crate) fn vault(&self) -> Result<&VaultHandle, Refusal> {
         let message = "This node has no vault, and so no passwords.";
         self.vault
             .as_ref()

@@ -6,7 +6,7 @@ use std::{
     },
 };
 
-use dctrl_client::follow::DoorError;
+use dctrl_client::follow::RpcError;
 use dctrl_proto::v1::{ActionBody, Rate, RateAgreed, Receipt, SignedAction};
 use prost::Message;
 
@@ -19,8 +19,8 @@ const MINUTE_MS: u64 = 60_000;
 #[derive(Default)]
 struct Ledger(RefCell<Vec<(String, u64)>>);
 
-impl Desk for Ledger {
-    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, DoorError> {
+impl Submitter for Ledger {
+    fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, RpcError> {
         let body = ActionBody::decode(action.body.as_slice()).unwrap();
         let price = PriceObserve::decode(body.payload.as_slice()).unwrap();
         let mut prices = self.0.borrow_mut();
@@ -28,7 +28,7 @@ impl Desk for Ledger {
         Ok(Some(Receipt::default()))
     }
 
-    fn receipt(&self, _: &[u8; 32]) -> Result<Option<Receipt>, DoorError> {
+    fn receipt(&self, _: &[u8; 32]) -> Result<Option<Receipt>, RpcError> {
         Ok(None)
     }
 }

@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// How long a customer stands before the machine; the vend goes on without.
-const PATIENCE: Duration = Duration::from_secs(40);
+const TIMEOUT: Duration = Duration::from_secs(40);
 
 /// Between two purchases at most, milliseconds.
 const PAUSE_MS_MAX: u64 = 1_500;
@@ -57,7 +57,7 @@ async fn purchase(load: &Load, random: &mut Random) -> Option<()> {
     }
     pay(load, &vend).await.ok()?;
     let begun = Instant::now();
-    while begun.elapsed() < PATIENCE && !load.stopped() {
+    while begun.elapsed() < TIMEOUT && !load.stopped() {
         if let Ok(vend) = load.some_client(random).vend(&vend.id).await
             && has_ended(&vend)
         {
@@ -94,7 +94,9 @@ pub(in crate::chaos) async fn quote(
 /// # Errors
 /// Where the chain does not take it.
 pub(in crate::chaos) async fn pay(load: &Load, vend: &Vend) -> Result<(), anyhow::Error> {
-    load.purse.pay(&vend.address, vend.price_sats).await?;
+    load.prepaid_balance
+        .pay(&vend.address, vend.price_sats)
+        .await?;
     load.promises().sales.push(Sale {
         vend: vend.id.clone(),
         sats: vend.price_sats,

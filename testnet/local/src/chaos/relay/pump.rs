@@ -12,7 +12,7 @@ use tokio::{
     time::Instant,
 };
 
-use super::{Deeds, Sky};
+use super::{Operations, Sky};
 use crate::{chaos::weather::Passage, random::Random};
 
 /// Bytes that travel as one piece.
@@ -30,7 +30,7 @@ pub(super) async fn both(
     client: TcpStream,
     server: TcpStream,
     sky: &watch::Receiver<Sky>,
-    deeds: &Deeds,
+    operations: &Operations,
     mut random: Random,
 ) {
     let (client_in, client_out) = client.into_split();
@@ -38,18 +38,24 @@ pub(super) async fn both(
     let back = Random::new(random.draw());
     // An end with an error ends both; an orderly one waits for the other.
     let _ = tokio::try_join!(
-        one_way(client_in, server_out, sky.clone(), deeds, random),
-        one_way(server_in, client_out, sky.clone(), deeds, back),
+        one_way(client_in, server_out, sky.clone(), operations, random),
+        one_way(server_in, client_out, sky.clone(), operations, back),
     );
 }
 
 /// Takes bytes and answers nothing, until the link opens: then the connection
 /// is of no use any more.
-pub(super) async fn swallow(mut client: TcpStream, mut sky: watch::Receiver<Sky>, deeds: &Deeds) {
+pub(super) async fn swallow(
+    mut client: TcpStream,
+    mut sky: watch::Receiver<Sky>,
+    operations: &Operations,
+) {
     let mut bytes = vec![0; PIECE_BYTES];
     let taken = async {
         while let Ok(count @ 1..) = client.read(&mut bytes).await {
-            deeds.swallowed.fetch_add(count as u64, Ordering::Relaxed);
+            operations
+                .swallowed
+                .fetch_add(count as u64, Ordering::Relaxed);
         }
     };
     tokio::select! {
@@ -69,11 +75,11 @@ async fn one_way(
     from: OwnedReadHalf,
     to: OwnedWriteHalf,
     sky: watch::Receiver<Sky>,
-    deeds: &Deeds,
+    operations: &Operations,
     random: Random,
 ) -> io::Result<()> {
     let (sender, receiver) = mpsc::channel(PIECES_MAX);
-    let read = take(from, sender, sky.clone(), deeds, random);
+    let read = take(from, sender, sky.clone(), operations, random);
     tokio::try_join!(read, give(to, receiver, sky)).map(drop)
 }
 
@@ -81,7 +87,7 @@ async fn take(
     mut from: OwnedReadHalf,
     sender: mpsc::Sender<Piece>,
     sky: watch::Receiver<Sky>,
-    deeds: &Deeds,
+    operations: &Operations,
     mut random: Random,
 ) -> io::Result<()> {
     let mut last = Instant::now();
@@ -95,7 +101,9 @@ async fn take(
         piece.truncate(count);
         let weather = sky.borrow().weather;
         if weather.passage == Passage::Swallowed {
-            deeds.swallowed.fetch_add(count as u64, Ordering::Relaxed);
+            operations
+                .swallowed
+                .fetch_add(count as u64, Ordering::Relaxed);
             lost = true;
             continue;
         }
@@ -105,7 +113,7 @@ async fn take(
         if weather.flip_every > 0 && random.below(weather.flip_every) < count as u64 {
             let at = random.index(count);
             piece[at] ^= 1 << random.below(8);
-            deeds.flipped.fetch_add(1, Ordering::Relaxed);
+            operations.flipped.fetch_add(1, Ordering::Relaxed);
         }
         let late = weather.delay_ms + random.below(weather.jitter_ms + 1);
         last = last.max(Instant::now() + Duration::from_millis(late));

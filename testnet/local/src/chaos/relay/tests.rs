@@ -55,7 +55,7 @@ async fn a_flipped_bit_arrives_and_is_counted() {
     // Once on the way there, once on the way back, of five bytes each time.
     let answer = echo(&mut stream, b"hello").await.expect("echo");
     assert_eq!(answer.len(), 5);
-    assert_eq!(relays.deeds().flipped.load(Ordering::Relaxed), 2);
+    assert_eq!(relays.operations().flipped.load(Ordering::Relaxed), 2);
 }
 
 #[tokio::test]
@@ -94,7 +94,7 @@ async fn a_connection_whose_bytes_were_swallowed_ends_when_the_link_opens() {
     echo(&mut stream, b"up").await.expect("echo");
     relays.set(LINK, Weather::closed(Passage::Swallowed));
     stream.write_all(b"lost").await.expect("taken");
-    while relays.deeds().swallowed.load(Ordering::Relaxed) < 4 {
+    while relays.operations().swallowed.load(Ordering::Relaxed) < 4 {
         tokio::task::yield_now().await;
     }
     relays.clear();

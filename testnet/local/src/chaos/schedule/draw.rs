@@ -65,7 +65,7 @@ pub(crate) struct Means<'m> {
     /// Each node has a cable of its own.
     pub(crate) nets: bool,
     /// Named places of the node.
-    pub(crate) places: &'m [String],
+    pub(crate) crash_points: &'m [String],
 }
 
 struct Drawing<'r> {
@@ -171,11 +171,11 @@ impl Drawing<'_> {
     }
 
     fn crash_point(&mut self) {
-        if self.means.places.is_empty() {
+        if self.means.crash_points.is_empty() {
             return;
         }
         let node = self.random.index(self.nodes);
-        let place = self.random.pick(self.means.places).clone();
+        let place = self.random.pick(self.means.crash_points).clone();
         let late = if self.random.chance(70) { 3 } else { 30 };
         let hit = u32::try_from(self.random.between(1, late)).unwrap_or(1);
         self.add(Fault::CrashPoint { node, place, hit });

@@ -3,11 +3,11 @@ use std::collections::BTreeSet;
 use super::*;
 
 fn draw(seed: u64, nodes: usize, minutes: u64, theme: Theme, all: bool) -> Schedule {
-    let places = ["store.commit.written".to_owned()];
+    let crash_points = ["store.commit.written".to_owned()];
     let means = Means {
         disks: all,
         nets: all,
-        places: &places,
+        crash_points: &crash_points,
     };
     Schedule::draw(seed, nodes, minutes, theme, &means)
 }

@@ -16,9 +16,8 @@ use super::steps::Step;
 use crate::{
     chaos::{
         checks::Findings,
-        load,
+        crash_points, load,
         manifest::{self, SLOT_SOLD},
-        places,
     },
     federation::{Federation, MACHINE, NODE_NAMES},
     process::{Process, STOP_LIMIT, tail},
@@ -131,7 +130,7 @@ impl Post {
         let mut command = Command::new(&self.program);
         command.arg("--config").arg(&self.config);
         if let Some((step, armed)) = step.and_then(|step| Some((step, step.armed()?))) {
-            command.env(places::VARIABLE, armed);
+            command.env(crash_points::VARIABLE, armed);
             self.armed = Some(step.name());
         }
         let name = format!("agent of {}", self.machine);

@@ -18,12 +18,12 @@ use crate::{
 #[derive(Debug, Clone)]
 pub(in crate::chaos) struct Later {
     pub(in crate::chaos) after: Duration,
-    pub(in crate::chaos) deed: Deed,
+    pub(in crate::chaos) operation: Operation,
 }
 
 /// What.
 #[derive(Debug, Clone)]
-pub(in crate::chaos) enum Deed {
+pub(in crate::chaos) enum Operation {
     /// A fault ends.
     End(Fault),
     /// Links that flicker change, so many spans from their end.
@@ -139,10 +139,10 @@ impl World {
     ///
     /// # Errors
     /// Where a cable cannot be plugged in again.
-    pub(in crate::chaos) fn do_later(&mut self, deed: Deed) -> Result<Option<Later>> {
-        match deed {
-            Deed::End(fault) => self.end(&fault).map(|()| None),
-            Deed::Flicker(fault, left) => {
+    pub(in crate::chaos) fn do_later(&mut self, operation: Operation) -> Result<Option<Later>> {
+        match operation {
+            Operation::End(fault) => self.end(&fault).map(|()| None),
+            Operation::Flicker(fault, left) => {
                 let Fault::Links {
                     links,
                     weather,
@@ -163,7 +163,7 @@ impl World {
                 let after = Duration::from_millis(*flicker_ms);
                 Ok((left > 0).then(|| Later {
                     after,
-                    deed: Deed::Flicker(fault.clone(), left - 1),
+                    operation: Operation::Flicker(fault.clone(), left - 1),
                 }))
             }
         }
@@ -278,12 +278,12 @@ fn later(fault: &Fault) -> Option<Later> {
         // Counted down to 0, which is fair weather.
         return Some(Later {
             after: Duration::from_millis(*span),
-            deed: Deed::Flicker(fault.clone(), for_ms / span / 2 * 2),
+            operation: Operation::Flicker(fault.clone(), for_ms / span / 2 * 2),
         });
     }
     Some(Later {
         after: lasts(fault)?,
-        deed: Deed::End(fault.clone()),
+        operation: Operation::End(fault.clone()),
     })
 }
 

@@ -4,24 +4,25 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use super::{House, house::LIMIT, post::DOOMED, weeks::CARLA};
+use super::{Testbed, post::DOOMED, testbed::LIMIT, weeks::CARLA};
 use crate::wait::until;
 use anyhow::{Result, ensure};
 use dctrl_proto::v1::{ClubReply, PersonalDetails};
 
-/// The other keeper hands it the keys. No other node, and no officer of the federation, reads.
-pub(super) async fn lose_a_vault(house: &mut House<'_>) -> Result<()> {
+/// The other data custodian hands it the keys. No other node, and no officer of the federation,
+/// reads.
+pub(super) async fn lose_a_vault(testbed: &mut Testbed<'_>) -> Result<()> {
     for name in ["vault", "vault.audit", "vault.key"] {
-        fs::remove_file(house.federation.node_dir(DOOMED).join(name))?;
+        fs::remove_file(testbed.federation.node_dir(DOOMED).join(name))?;
     }
-    house.federation.start_node(DOOMED)?;
+    testbed.federation.start_node(DOOMED)?;
     let at = |node| {
         format!(
             "members details {CARLA} --node {}",
-            house.federation.api_url(node)
+            testbed.federation.api_url(node)
         )
     };
-    house
+    testbed
         .wait(&at(1), |it: &PersonalDetails| {
             it.mail == "carla@example.org"
         })
@@ -31,12 +32,12 @@ pub(super) async fn lose_a_vault(house: &mut House<'_>) -> Result<()> {
         (at(0) + " --key keys/copayer-1.key", "person.reader"),
         (at(0) + " --key keys/alice.key", "reader.role"),
     ] {
-        let said = format!("{:?}", house.run(&line).await);
+        let said = format!("{:?}", testbed.run(&line).await);
         ensure!(said.contains(why), "{said}");
     }
     (0..4).try_for_each(|node| {
-        require_unwritten(&house.federation.node_dir(node))?;
-        require_unwritten(&house.federation.node_log(node))
+        require_unwritten(&testbed.federation.node_dir(node))?;
+        require_unwritten(&testbed.federation.node_log(node))
     })
 }
 
@@ -56,11 +57,11 @@ fn require_unwritten(path: &Path) -> Result<()> {
     Ok(())
 }
 
-pub(super) async fn erase(house: &House<'_>) -> Result<()> {
-    let before: ClubReply = house.wait("club show lab", |_| true).await?;
+pub(super) async fn erase(testbed: &Testbed<'_>) -> Result<()> {
+    let before: ClubReply = testbed.wait("club show lab", |_| true).await?;
     let has_them = async || {
         anyhow::Ok(
-            house
+            testbed
                 .run("members export lab")
                 .await?
                 .to_string()
@@ -68,8 +69,8 @@ pub(super) async fn erase(house: &House<'_>) -> Result<()> {
         )
     };
     ensure!(has_them().await?);
-    house.run("members end lab-5 --ban").await?;
-    house.run("members erase lab-5").await?;
+    testbed.run("members end lab-5 --ban").await?;
+    testbed.run("members erase lab-5").await?;
     ensure!(!has_them().await?);
     let are_new = |it: &ClubReply| {
         it.keepers
@@ -77,35 +78,35 @@ pub(super) async fn erase(house: &House<'_>) -> Result<()> {
             .zip(&before.keepers)
             .all(|(now, before)| now.key != before.key && !now.owes_renewal)
     };
-    house.wait("club show lab", are_new).await?;
-    house
+    testbed.wait("club show lab", are_new).await?;
+    testbed
         .run(&format!("members details {CARLA}"))
         .await
         .map(drop)
 }
 
 /// The club names a third node alone.
-pub(super) async fn hand_over(house: &House<'_>) -> Result<()> {
+pub(super) async fn hand_over(testbed: &Testbed<'_>) -> Result<()> {
     let at = |node| {
         format!(
             "members details {CARLA} --node {}",
-            house.federation.api_url(node)
+            testbed.federation.api_url(node)
         )
     };
-    house.run("club set lab --keepers charlie").await?;
+    testbed.run("club set lab --keepers charlie").await?;
     until(LIMIT, "the old keeper to forget", async || {
-        Ok(format!("{:?}", house.run(&at(0)).await)
+        Ok(format!("{:?}", testbed.run(&at(0)).await)
             .contains("Ask charlie.")
             .then_some(()))
     })
     .await?;
-    ensure!(house.run(&at(2)).await?["mail"] == "carla@example.org");
+    ensure!(testbed.run(&at(2)).await?["mail"] == "carla@example.org");
     Ok(())
 }
 
 /// Says how many were compared.
-pub(super) async fn same_reports(house: &House<'_>) -> Result<usize> {
-    let (height, digests) = house.federation.digests().await?;
+pub(super) async fn same_reports(testbed: &Testbed<'_>) -> Result<usize> {
+    let (height, digests) = testbed.federation.digests().await?;
     ensure!(
         digests.values().collect::<BTreeSet<_>>().len() == 1,
         "the states differ"
@@ -124,10 +125,10 @@ pub(super) async fn same_reports(house: &House<'_>) -> Result<usize> {
         for node in 0..4 {
             let line = format!(
                 "report {kind} --format csv --height {height} --node {}",
-                house.federation.api_url(node)
+                testbed.federation.api_url(node)
             );
             all.insert(
-                house
+                testbed
                     .federation
                     .cli()
                     .run(&line.split(' ').collect::<Vec<_>>())

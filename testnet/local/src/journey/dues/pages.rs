@@ -3,18 +3,18 @@
 use anyhow::{Context, Result, ensure};
 use dctrl_proto::v1::DuesState;
 
-use super::{House, weeks::BOB};
+use super::{Testbed, weeks::BOB};
 use crate::federation::MACHINE;
 use crate::journey::browser::Browser;
 use crate::journey::member::open_office;
 
 pub(super) async fn pay(
-    house: &House<'_>,
+    testbed: &Testbed<'_>,
     office: &Browser<'_>,
     phone: &Browser<'_>,
 ) -> Result<()> {
-    let home = house.federation.pages_url(0);
-    open_office(house.federation, office, &format!("{home}me")).await?;
+    let home = testbed.federation.pages_url(0);
+    open_office(testbed.federation, office, &format!("{home}me")).await?;
     office.open(&format!("{home}desk/members")).await?;
     office.write("[name=find]", "locked").await?;
     office.touch("#find").await?;
@@ -32,7 +32,7 @@ pub(super) async fn pay(
     phone.read("#standing.locked").await?;
     phone.look("dues-locked").await?;
 
-    house
+    testbed
         .run(&format!("tab cash {BOB} --sats 5000 --reason cash"))
         .await?;
     let buy = async || {
@@ -49,29 +49,29 @@ pub(super) async fn pay(
         .trim_start_matches("bitcoin:")
         .split_once("?amount=0.")
         .context("no amount")?;
-    house
+    testbed
         .federation
         .chain()?
         .pay(address, amount.parse()?)
         .await?;
-    house.invoice(BOB, DuesState::Paused).await?;
+    testbed.invoice(BOB, DuesState::Paused).await?;
     buy().await?;
     phone.shows("Bought").await?;
-    house.federation.chain()?.mine(6).await?;
-    house.invoice(BOB, DuesState::Paid).await?;
+    testbed.federation.chain()?.mine(6).await?;
+    testbed.invoice(BOB, DuesState::Paid).await?;
     phone.touch("#dues").await?;
     phone.read("#standing.active ~ #invoices").await?;
     phone.look("dues-paid").await?;
-    house.run("payout propose --to bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080=30000 --purpose solder").await?;
+    testbed.run("payout propose --to bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080=30000 --purpose solder").await?;
     Ok(())
 }
 
-pub(super) async fn desk(
-    house: &House<'_>,
+pub(super) async fn admin(
+    testbed: &Testbed<'_>,
     office: &Browser<'_>,
     phone: &Browser<'_>,
 ) -> Result<()> {
-    let home = house.federation.pages_url(0);
+    let home = testbed.federation.pages_url(0);
     phone.open(&format!("{home}me/details")).await?;
     phone
         .write("[name='plain.iban']", "de89 3704 0044 0532 0130 0")
@@ -82,13 +82,13 @@ pub(super) async fn desk(
     phone.touch("#save").await?;
     phone.read("#done").await?;
     phone.look("dues-details").await?;
-    let details = house.run(&format!("members details {BOB}")).await?;
+    let details = testbed.run(&format!("members details {BOB}")).await?;
     ensure!(
         details["iban"] == "DE89370400440532013000" && details["number"] == "1",
         "{details}"
     );
 
-    house
+    testbed
         .run("members apply lab full --key keys/alice.key")
         .await?;
     office.open(&format!("{home}desk")).await?;
@@ -108,8 +108,8 @@ pub(super) async fn desk(
         office.look(&format!("dues-report-{kind}")).await?;
     }
     ensure!(
-        house
-            .letter("copayer", "a payout awaits")
+        testbed
+            .email("copayer", "a payout awaits")
             .await?
             .text
             .contains("solder")

@@ -1,6 +1,6 @@
 //! From the club's founding to the lock. Bob does not pay, and Carla pays at the bank.
 
-use super::{House, post::READERS};
+use super::{Testbed, post::READERS};
 use anyhow::{Result, ensure};
 use dctrl_proto::v1::DuesState::{Due, Grace, Issued, Locked, Overdue, Paid, Paused};
 use dctrl_proto::v1::{Billing, ClubReply, DuesStep, MembershipReply};
@@ -31,12 +31,12 @@ fn list() -> Vec<u8> {
         .collect()
 }
 
-pub(super) async fn found(house: &House<'_>) -> Result<Value> {
-    house
+pub(super) async fn found(testbed: &Testbed<'_>) -> Result<Value> {
+    testbed
         .wait("status", |it: &Value| it["rates"][0].is_object())
         .await?;
-    house.write("list.csv", list())?;
-    house.write(
+    testbed.write("list.csv", list())?;
+    testbed.write(
         "thanks.txt",
         "\u{feff}Subject: Danke, {name}\r\n\r\n{amount} sind da.\r\n",
     )?;
@@ -48,34 +48,34 @@ pub(super) async fn found(house: &House<'_>) -> Result<Value> {
         "club plan lab free --name Free --price 0",
         "mail template lab receipt thanks.txt",
     ] {
-        house.run(line).await?;
+        testbed.run(line).await?;
     }
-    house
+    testbed
         .wait("club show lab", |it: &ClubReply| it.keepers.len() == 2)
         .await?;
-    house
+    testbed
         .run("members details --mail operator@example.org")
         .await?;
-    house
+    testbed
         .run("members details --mail copayer@example.org --key keys/copayer-2.key")
         .await?;
-    import(house).await
+    import(testbed).await
 }
 
-async fn import(house: &House<'_>) -> Result<Value> {
+async fn import(testbed: &Testbed<'_>) -> Result<Value> {
     let import = format!(
         "members import lab list.csv --billed-from {}",
-        house.today.plus(-45)
+        testbed.today.plus(-45)
     );
     let dry =
-        async || anyhow::Ok(house.run(&format!("{import} --dry-run")).await?["counts"].take());
+        async || anyhow::Ok(testbed.run(&format!("{import} --dry-run")).await?["counts"].take());
     let counts = dry().await?;
     ensure!(
         counts == json!({"add": READERS + 4, "nothing": 1, "cannot": 1}) && dry().await? == counts,
         "{counts}"
     );
     ensure!(
-        house.run(&import).await.is_err(),
+        testbed.run(&import).await.is_err(),
         "a faulty row went unnoticed"
     );
     let again = dry().await?;
@@ -84,22 +84,22 @@ async fn import(house: &House<'_>) -> Result<Value> {
         "{again}"
     );
     for id in ["dora", "emil", "finn"] {
-        house
+        testbed
             .run(&format!(
                 "members enrol lab {id} --plan full --by-biller true"
             ))
             .await?;
     }
-    let letter = house.letter("bob", "your dues for").await?;
+    let email = testbed.email("bob", "your dues for").await?;
     ensure!(
         ["Hello Bob Müller", "23.50", "bitcoin:bcrt1", "RF7400000001"]
             .iter()
-            .all(|words| letter.text.contains(words)),
-        "{letter:?}"
+            .all(|words| email.text.contains(words)),
+        "{email:?}"
     );
     ensure!(
-        house
-            .letter("carla", "your dues for")
+        testbed
+            .email("carla", "your dues for")
             .await?
             .html
             .contains("Weiß &lt;b&gt;")
@@ -107,13 +107,13 @@ async fn import(house: &House<'_>) -> Result<Value> {
     Ok(counts)
 }
 
-pub(super) async fn remind(house: &mut House<'_>) -> Result<()> {
-    house.travel(house.days_ago(30)).await?;
-    house.invoice(BOB, Grace).await?;
-    house.letter("bob", "reminder").await?;
-    house.letter("later", "your dues for").await?;
-    house.invoice("dora", Paid).await?;
-    house
+pub(super) async fn remind(testbed: &mut Testbed<'_>) -> Result<()> {
+    testbed.travel(testbed.days_ago(30)).await?;
+    testbed.invoice(BOB, Grace).await?;
+    testbed.email("bob", "reminder").await?;
+    testbed.email("later", "your dues for").await?;
+    testbed.invoice("dora", Paid).await?;
+    testbed
         .wait("dues show emil", |it: &MembershipReply| {
             it.invoices
                 .iter()
@@ -123,12 +123,12 @@ pub(super) async fn remind(house: &mut House<'_>) -> Result<()> {
     Ok(())
 }
 
-pub(super) async fn warn(house: &mut House<'_>) -> Result<()> {
-    house.travel(house.days_ago(15)).await?;
-    house.invoice(CARLA, Overdue).await?;
+pub(super) async fn warn(testbed: &mut Testbed<'_>) -> Result<()> {
+    testbed.travel(testbed.days_ago(15)).await?;
+    testbed.invoice(CARLA, Overdue).await?;
     ensure!(
-        house
-            .letter("bob", "overdue")
+        testbed
+            .email("bob", "overdue")
             .await?
             .text
             .contains("is locked on")
@@ -138,15 +138,17 @@ pub(super) async fn warn(house: &mut House<'_>) -> Result<()> {
 
 /// The chain is well and the bank's statement is in, so that only the price is missing. Says why
 /// the invoice waits.
-pub(super) async fn stale(house: &mut House<'_>) -> Result<String> {
-    (0..4).try_for_each(|node| house.edit(node, "EUR:60000", "USD:60000"))?;
-    house.travel(house.days_ago(2) - 130 * MINUTE_MS).await?;
-    statement(house).await?;
-    house.travel(house.days_ago(2) - 70 * MINUTE_MS).await?;
+pub(super) async fn stale(testbed: &mut Testbed<'_>) -> Result<String> {
+    (0..4).try_for_each(|node| testbed.edit(node, "EUR:60000", "USD:60000"))?;
+    testbed
+        .travel(testbed.days_ago(2) - 130 * MINUTE_MS)
+        .await?;
+    statement(testbed).await?;
+    testbed.travel(testbed.days_ago(2) - 70 * MINUTE_MS).await?;
     // The first block after this start looks at the invoice before it orders a price.
-    (0..4).try_for_each(|node| house.edit(node, "USD:60000", "EUR:61000"))?;
-    house.travel(house.days_ago(2) - 50 * MINUTE_MS).await?;
-    let cause = house
+    (0..4).try_for_each(|node| testbed.edit(node, "USD:60000", "EUR:61000"))?;
+    testbed.travel(testbed.days_ago(2) - 50 * MINUTE_MS).await?;
+    let cause = testbed
         .invoice(BOB, Paused)
         .await?
         .history
@@ -155,14 +157,14 @@ pub(super) async fn stale(house: &mut House<'_>) -> Result<String> {
         .cause;
     ensure!(
         cause.contains("no fresh price")
-            && !house
+            && !testbed
                 .run("dues list lab")
                 .await?
                 .to_string()
                 .contains("Locked"),
         "{cause}"
     );
-    house
+    testbed
         .wait("status", |it: &Value| {
             it["rates"].to_string().contains("6100000")
         })
@@ -171,29 +173,29 @@ pub(super) async fn stale(house: &mut House<'_>) -> Result<String> {
 }
 
 /// The same transfer as CAMT.053 and as CSV counts once.
-async fn statement(house: &House<'_>) -> Result<()> {
-    let day = house.today.plus(-3);
-    house.write("bank.xml", format!(
+async fn statement(testbed: &Testbed<'_>) -> Result<()> {
+    let day = testbed.today.plus(-3);
+    testbed.write("bank.xml", format!(
         "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'><BkToCstmrStmt><Stmt><Ntry>\
          <Amt Ccy='EUR'>47.00</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts><BookgDt><Dt>{day}</Dt></BookgDt>\
          <NtryDtls><TxDtls><RmtInf><Ustrd>Beitrag RF47 0000 0002</Ustrd></RmtInf></TxDtls></NtryDtls>\
          </Ntry></Stmt></BkToCstmrStmt></Document>"
     ))?;
-    house.write("bank.csv", format!("Buchungstag;Name;Verwendungszweck;Betrag\n{day};C. Weiss;rf4700000002;47,00\n{day};Stadt;Spende;99,00\n"))?;
+    testbed.write("bank.csv", format!("Buchungstag;Name;Verwendungszweck;Betrag\n{day};C. Weiss;rf4700000002;47,00\n{day};Stadt;Spende;99,00\n"))?;
     for (file, counts) in [
         ("bank.xml", json!({"pay": 1})),
         ("bank.csv", json!({"nothing": 1, "unclear": 1})),
     ] {
-        let said = house.run(&format!("dues import lab {file}")).await?;
+        let said = testbed.run(&format!("dues import lab {file}")).await?;
         ensure!(said["counts"] == counts, "{said}");
     }
-    house.invoice(CARLA, Paid).await?;
-    house.letter("carla", "Danke, Carla").await.map(drop)
+    testbed.invoice(CARLA, Paid).await?;
+    testbed.email("carla", "Danke, Carla").await.map(drop)
 }
 
-pub(super) async fn lock(house: &mut House<'_>) -> Result<()> {
-    house.travel(house.days_ago(2) + MINUTE_MS).await?;
-    let steps: Vec<_> = house
+pub(super) async fn lock(testbed: &mut Testbed<'_>) -> Result<()> {
+    testbed.travel(testbed.days_ago(2) + MINUTE_MS).await?;
+    let steps: Vec<_> = testbed
         .invoice(BOB, Locked)
         .await?
         .history
@@ -204,10 +206,10 @@ pub(super) async fn lock(house: &mut House<'_>) -> Result<()> {
         steps == [Issued, Due, Grace, Overdue, Paused, Locked],
         "{steps:?}"
     );
-    house.letter("bob", "is locked").await?;
-    house.invoice("emil", Locked).await?;
-    ensure!(house.invoice("finn", Paused).await?.billing() == Billing::Asked);
-    let reports = house.letter("operator", "reports").await?;
+    testbed.email("bob", "is locked").await?;
+    testbed.invoice("emil", Locked).await?;
+    ensure!(testbed.invoice("finn", Paused).await?.billing() == Billing::Asked);
+    let reports = testbed.email("operator", "reports").await?;
     ensure!(
         reports.text.contains("dues billed") && reports.raw.matches("text/csv").count() == 8,
         "{reports:?}"

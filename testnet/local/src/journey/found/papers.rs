@@ -12,7 +12,7 @@ use serde_json::Value;
 use super::{CHAIN_PORT, CHARLIE, DELTA, NAMES, RULES, Stage, gathering};
 use crate::{
     cli::Cli,
-    journey::lan::{COMMON, Clock, Place},
+    journey::lan::{COMMON, Clock, Computer},
     programs::Programs,
 };
 
@@ -77,7 +77,7 @@ impl Stage<'_> {
         Ok(true)
     }
 
-    async fn card(&self, place: &Place, clock: &Clock) -> Result<()> {
+    async fn card(&self, place: &Computer, clock: &Clock) -> Result<()> {
         let (host, record) = (place.address.to_string(), format!("{}.bsms", place.name));
         let url = format!("http://{COMMON}:{CHAIN_PORT}");
         let mut line = vec!["federation", "card", "--name", place.name, "--host", &host];
@@ -92,7 +92,7 @@ impl Stage<'_> {
     }
 
     /// Sends everybody's file with this ending to all others.
-    fn swap(&self, ending: &str, from: &[Place]) -> Result<()> {
+    fn swap(&self, ending: &str, from: &[Computer]) -> Result<()> {
         for place in from {
             let name = format!("{}.{ending}", place.name);
             for other in self.places.iter().filter(|other| other.name != place.name) {

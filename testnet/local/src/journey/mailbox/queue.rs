@@ -5,16 +5,16 @@ use std::{fs, path::Path};
 use anyhow::{Context, Result};
 use mail_parser::{MessageParser, MessagePart};
 
-use super::Letter;
+use super::Email;
 
 /// In the order of the log.
-pub(super) fn read(folder: &Path) -> Result<Vec<Letter>> {
+pub(super) fn read(folder: &Path) -> Result<Vec<Email>> {
     let mut all = Vec::new();
     for line in fs::read_to_string(folder.join("mainlog"))?.lines() {
         let words: Vec<_> = line.split(' ').collect();
         if let [_day, _time, id, "<=", ..] = words[..] {
             let file = |kind| fs::read_to_string(folder.join(format!("spool/input/{id}-{kind}")));
-            let found = letters(&file('H')?, &file('D')?);
+            let found = emails(&file('H')?, &file('D')?);
             all.extend(found.with_context(|| format!("cannot read the mail {id}"))?);
         }
     }
@@ -22,7 +22,7 @@ pub(super) fn read(folder: &Path) -> Result<Vec<Letter>> {
 }
 
 /// One for each recipient. The envelope ends with their count, and then a line for each.
-fn letters(head: &str, data: &str) -> Option<Vec<Letter>> {
+fn emails(head: &str, data: &str) -> Option<Vec<Email>> {
     let (envelope, counted) = head.split_once("\n\n")?;
     let (_name, body) = data.split_once('\n')?;
     let raw = format!("{}\n{body}", headers(counted)?);
@@ -34,7 +34,7 @@ fn letters(head: &str, data: &str) -> Option<Vec<Letter>> {
     let own = |text: Option<&str>| text.unwrap_or_default().replace("\r\n", "\n");
     let lines: Vec<_> = envelope.lines().collect();
     let recipients = lines.rsplit(|line| line.parse::<u32>().is_ok()).next()?;
-    let letter = |to: &&str| Letter {
+    let email = |to: &&str| Email {
         to: (*to).to_owned(),
         message_id: own(message.message_id()),
         subject: own(message.subject()),
@@ -42,7 +42,7 @@ fn letters(head: &str, data: &str) -> Option<Vec<Letter>> {
         html: own(html),
         raw: raw.clone(),
     };
-    Some(recipients.iter().map(letter).collect())
+    Some(recipients.iter().map(email).collect())
 }
 
 /// Before each header stand its length in bytes, a mark and a space.

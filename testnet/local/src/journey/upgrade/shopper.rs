@@ -14,7 +14,7 @@ use dctrl_proto::v1::{Vend, VendState};
 use tokio::runtime::Builder;
 
 use crate::{
-    chain::{Chain, Purse},
+    chain::{Chain, Payer},
     cli::Cli,
     client::Client,
     federation::{Federation, MACHINE, SLOT_SATS},
@@ -42,7 +42,7 @@ pub(super) struct Shopper {
 struct Customer {
     /// Of the release that the federation was founded with.
     cli: Cli,
-    purse: Purse,
+    prepaid_balance: Payer,
     nodes: Vec<Client>,
 }
 
@@ -53,7 +53,7 @@ impl Shopper {
         };
         let customer = Customer {
             cli: federation.cli(),
-            purse: chain.purse().clone(),
+            prepaid_balance: chain.prepaid_balance().clone(),
             nodes: (0..federation.len())
                 .map(|node| federation.client_of(node))
                 .collect(),
@@ -123,9 +123,11 @@ impl Customer {
             Ok(Some(serde_json::from_value::<Vend>(vend.clone())?))
         })
         .await?;
-        self.purse.pay(&vend.address, vend.price_sats).await?;
+        self.prepaid_balance
+            .pay(&vend.address, vend.price_sats)
+            .await?;
         let paid = Instant::now();
-        self.purse.mine(1).await?;
+        self.prepaid_balance.mine(1).await?;
         until(
             VEND_LIMIT,
             format!("the can of vend {}", vend.id),

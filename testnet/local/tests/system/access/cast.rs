@@ -22,8 +22,8 @@ pub(super) const REVOKED: &str = "gone";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Who {
     Operator,
-    /// The operator's, with limits and for the desk.
-    DeskKey,
+    /// The operator's, with limits and for the admin area.
+    AdminKey,
     /// The operator's, with limits.
     LimitedKey,
     Copayer,
@@ -46,7 +46,7 @@ pub(crate) enum Who {
 impl Who {
     pub(super) const ALL: &[Self] = &[
         Operator,
-        DeskKey,
+        AdminKey,
         LimitedKey,
         Copayer,
         Staff,
@@ -106,7 +106,8 @@ impl Cast {
                 cli.line(&format!("key revoke-token {REVOKED} --key {}", who.file()))
                     .await?;
             }
-            let cannot_add = [DeskKey, LimitedKey, Node, Machine, Invited, Stranger].contains(&who);
+            let cannot_add =
+                [AdminKey, LimitedKey, Node, Machine, Invited, Stranger].contains(&who);
             let (by, old) = (
                 if cannot_add { Operator } else { who }.file(),
                 format!("keys/{}.old", who.id()),
@@ -160,7 +161,7 @@ async fn enter(stage: &Stage, who: Who) -> Result<Identity> {
             "invitations accept {} --member {id} --key {file}",
             invite(role).await?
         ),
-        (DeskKey, _) => format!("key add {file} --desk"),
+        (AdminKey, _) => format!("key add {file} --desk"),
         (LimitedKey, _) => format!("key add {file} --day 100"),
         (Staff | Auditor, _) => format!("members set {id} --public-key {file} --role {id}"),
         (Suspended, _) => format!("members set {id} --public-key {file} --role staff"),

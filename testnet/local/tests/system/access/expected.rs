@@ -6,10 +6,10 @@ use super::cast::Who::{self, *};
 /// Some groups together.
 pub(crate) type Those = &'static [&'static [Who]];
 
-const OPERATORS: &[Who] = &[Operator, DeskKey];
+const OPERATORS: &[Who] = &[Operator, AdminKey];
 const MEMBERS: &[Who] = &[
     Operator,
-    DeskKey,
+    AdminKey,
     LimitedKey,
     Copayer,
     Staff,

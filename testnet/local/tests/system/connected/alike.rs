@@ -5,7 +5,7 @@ use dctrl_proto::action::{ACTIONS, Role};
 use dctrl_testnet::SLOT_SATS;
 use serde_json::{Value, json};
 
-use super::House;
+use super::Testbed;
 use crate::{
     access::expected::QUERIES,
     ways::{ASKING, Question, Said, Way, Ways, submission, verdict},
@@ -14,16 +14,16 @@ use crate::{
 /// Blocks go on, so the state may change between two transports.
 const TRIES: usize = 20;
 
-pub(super) async fn all(house: &House) -> Result<()> {
-    let node = house.key("node-1/node.key")?;
+pub(super) async fn all(testbed: &Testbed) -> Result<()> {
+    let node = testbed.key("node-1/node.key")?;
     let ways = Ways::open(
-        &house.stage,
-        house.listeners[0].clone(),
-        &house.genesis.nodes[0],
+        &testbed.stage,
+        testbed.listeners[0].clone(),
+        &testbed.genesis.nodes[0],
         &node,
     )
     .await?;
-    let vend = house.stage.vend(SLOT_SATS).await?;
+    let vend = testbed.stage.vend(SLOT_SATS).await?;
     let found = [
         ("GetVend", json!({"id": vend.id})),
         ("GetTab", json!({"member_id": "alice"})),
@@ -35,7 +35,7 @@ pub(super) async fn all(house: &House) -> Result<()> {
         ),
         ("Search", json!({"query": "mate"})),
     ];
-    let token = house.token(&house.operator);
+    let token = testbed.token(&testbed.operator);
     for (method, request) in &found {
         let said = agreed(
             &ways,
@@ -50,7 +50,7 @@ pub(super) async fn all(house: &House) -> Result<()> {
             drop(agreed(&ways, &Question::new(method, &request, token).first(0)).await?);
         }
     }
-    actions(house, &ways).await
+    actions(testbed, &ways).await
 }
 
 /// What all transports say.
@@ -88,10 +88,10 @@ fn steady(mut said: Said) -> Result<Said> {
 }
 
 /// Each action's example. Another transport carries it each time, and all are asked about it.
-async fn actions(house: &House, ways: &Ways) -> Result<()> {
+async fn actions(testbed: &Testbed, ways: &Ways) -> Result<()> {
     let (node, machine) = (
-        house.key("node-1/node.key")?,
-        house.key("machine-m1/agent.key")?,
+        testbed.key("node-1/node.key")?,
+        testbed.key("machine-m1/agent.key")?,
     );
     let mut carried_out = 0;
     for (action, &first) in ACTIONS.iter().zip(ASKING.iter().cycle()) {
@@ -99,10 +99,10 @@ async fn actions(house: &House, ways: &Ways) -> Result<()> {
             // The nodes stay who they are.
             [Role::Node] if !action.name.starts_with("node.") => &node,
             [Role::Machine] => &machine,
-            _ => &house.operator,
+            _ => &testbed.operator,
         };
         let body = serde_json::from_str(&action.example.replace("cellar", "alpha"))?;
-        let signed = house.sign(key, action.name, &body)?;
+        let signed = testbed.sign(key, action.name, &body)?;
         let expected = ways.submit(first, &signed).await?;
         let said = agreed(ways, &Question::new("Submit", &submission(&signed), None))
             .await

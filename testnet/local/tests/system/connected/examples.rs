@@ -10,7 +10,7 @@ use tokio::{
     process::Command,
 };
 
-use super::House;
+use super::Testbed;
 use crate::{
     in_python::{compile, python, run},
     stage::{STEP_LIMIT, Stage},
@@ -27,10 +27,10 @@ pub(super) struct Examples {
 }
 
 impl Examples {
-    pub(super) async fn make(house: &House) -> Result<Self> {
+    pub(super) async fn make(testbed: &Testbed) -> Result<Self> {
         Ok(Self {
-            dir: house.stage.dir().to_owned(),
-            made: compile(&house.stage).await?,
+            dir: testbed.stage.dir().to_owned(),
+            made: compile(&testbed.stage).await?,
         })
     }
 
@@ -49,13 +49,16 @@ impl Examples {
         Ok(command)
     }
 
-    pub(super) async fn all(&self, house: &mut House) -> Result<()> {
-        let [.., api] = house.stage.node_ports(0);
+    pub(super) async fn all(&self, testbed: &mut Testbed) -> Result<()> {
+        let [.., api] = testbed.stage.node_ports(0);
         let mut quote = self.script(
             EXAMPLES,
             &format!("quote.py 127.0.0.1:{api} keys/alice.key alice m1 A1"),
         )?;
-        quote.env("DCTRL_TOKEN", house.token(&house.key("keys/alice.key")?));
+        quote.env(
+            "DCTRL_TOKEN",
+            testbed.token(&testbed.key("keys/alice.key")?),
+        );
         let said = run(quote).await?;
         ensure!(said.starts_with("pay ") && said.contains("bcrt1"), "{said}");
         for (key, is_there) in [("product/club-mate", true), ("product/none", false)] {
@@ -69,13 +72,13 @@ impl Examples {
                 "{said}"
             );
         }
-        self.bus(house).await.context("the bus")?;
+        self.bus(testbed).await.context("the bus")?;
         run(self.script(HERE, "forged.py genesis.json machine-m1/agent.key")?).await?;
-        self.socket(house).await.context("the WebSocket")
+        self.socket(testbed).await.context("the WebSocket")
     }
 
     /// The first event was before the program began, and the second comes while it runs.
-    async fn bus(&self, house: &House) -> Result<()> {
+    async fn bus(&self, testbed: &Testbed) -> Result<()> {
         let mut command = self.script(
             EXAMPLES,
             "follow_bus.py genesis.json machine-m1/agent.key --topic vend.m1",
@@ -92,14 +95,14 @@ impl Examples {
                 .context(line)
         };
         let before = next().await?;
-        let later = Stage::height_of(&house.stage.quote("A1").await?);
+        let later = Stage::height_of(&testbed.stage.quote("A1").await?);
         ensure!(before < later);
         while next().await? < later {}
         Ok(())
     }
 
     /// Its node is killed between two messages, and it goes on at the next one.
-    async fn socket(&self, house: &mut House) -> Result<()> {
+    async fn socket(&self, testbed: &mut Testbed) -> Result<()> {
         let readers = env::var_os(READERS)
             .with_context(|| format!("{READERS} is not set: run `cargo xtask setup readers`"))?;
         let mut command = Command::new(PathBuf::from(readers).with_file_name("deno"));
@@ -110,14 +113,17 @@ impl Examples {
                 "--allow-env=DCTRL_TOKEN",
                 &format!("{EXAMPLES}/inbox.js"),
             ])
-            .args([3, 2].map(|node| house.stage.pages_url(node)))
-            .env("DCTRL_TOKEN", house.token(&house.key("keys/alice.key")?))
+            .args([3, 2].map(|node| testbed.stage.pages_url(node)))
+            .env(
+                "DCTRL_TOKEN",
+                testbed.token(&testbed.key("keys/alice.key")?),
+            )
             .envs([
                 ("NO_COLOR", "1"),
                 ("DENO_NO_UPDATE_CHECK", "1"),
                 ("NO_PROXY", "127.0.0.1"),
             ]);
-        let cli = house.stage.cli();
+        let cli = testbed.stage.cli();
         cli.line("sites grant alpha alice --role member").await?;
         cli.line("messages post alpha waited").await?;
         let mut child = command.stdout(Stdio::piped()).kill_on_drop(true).spawn()?;
@@ -133,7 +139,7 @@ impl Examples {
                 );
             }
             if text == "waited" {
-                house.stage.kill_node(3);
+                testbed.stage.kill_node(3);
                 cli.line("messages post alpha later").await?;
             }
         }
@@ -141,8 +147,8 @@ impl Examples {
             all.iter().filter(|line| line.contains("waited")).count() == 1,
             "{all:?}"
         );
-        house.stage.start_node(3)?;
-        house.stage.nodes_ready().await
+        testbed.stage.start_node(3)?;
+        testbed.stage.nodes_ready().await
     }
 
     pub(super) async fn verifies(&self, heard: &Value) -> Result<()> {

@@ -5,7 +5,7 @@ use dctrl_auth::Identity;
 use dctrl_testnet::{socket::Kind, until};
 use serde_json::{Value, json};
 
-use super::House;
+use super::Testbed;
 use crate::{
     stage::STEP_LIMIT,
     ways::{
@@ -15,15 +15,15 @@ use crate::{
     },
 };
 
-pub(super) async fn all(house: &mut House) -> Result<()> {
-    let members = enrol(house)?;
-    house
+pub(super) async fn all(testbed: &mut Testbed) -> Result<()> {
+    let members = enrol(testbed)?;
+    testbed
         .stage
-        .is_sound(house.stage.client()?.status().await?.height)
+        .is_sound(testbed.stage.client()?.status().await?.height)
         .await?;
-    let mut lines = group(house, &members)?;
-    presence(house, &members).await?;
-    house.stage.node(0).context("no node")?.ask_to_stop();
+    let mut lines = group(testbed, &members)?;
+    presence(testbed, &members).await?;
+    testbed.stage.node(0).context("no node")?.ask_to_stop();
     let last = lines[0]
         .socket
         .hear()?
@@ -31,23 +31,23 @@ pub(super) async fn all(house: &mut House) -> Result<()> {
         .context("it ends without a word")?;
     ensure!(last.rule == "node.stopping", "{last}");
     drop(lines);
-    house
+    testbed
         .stage
         .node(0)
         .context("no node")?
         .stopped(STEP_LIMIT)
         .await
         .context("it does not stop")?;
-    away(house).await
+    away(testbed).await
 }
 
 /// Hands all in at once.
-fn carry_out(house: &House, actions: &[(&Identity, &str, Value)]) -> Result<()> {
-    let mut line = Line::open(&house.listeners[1], Kind::Binary)?;
+fn carry_out(testbed: &Testbed, actions: &[(&Identity, &str, Value)]) -> Result<()> {
+    let mut line = Line::open(&testbed.listeners[1], Kind::Binary)?;
     for (key, name, body) in actions {
         line.send(&Question::new(
             "Submit",
-            &submission(&house.sign(key, name, body)?),
+            &submission(&testbed.sign(key, name, body)?),
             None,
         ))?;
     }
@@ -63,24 +63,24 @@ fn carry_out(house: &House, actions: &[(&Identity, &str, Value)]) -> Result<()> 
     Ok(())
 }
 
-fn enrol(house: &House) -> Result<Vec<Identity>> {
+fn enrol(testbed: &Testbed) -> Result<Vec<Identity>> {
     let members: Vec<Identity> = (0..100)
         .map(|_| Identity::generate())
         .collect::<Result<_, _>>()?;
-    members[1].save(&house.stage.dir().join("keys/m-1.key"))?;
+    members[1].save(&testbed.stage.dir().join("keys/m-1.key"))?;
     let (mut set, mut granted) = (Vec::new(), Vec::new());
     for (number, key) in members.iter().enumerate() {
         let id = format!("m-{number}");
         let member = json!({"id": id, "key": hex::encode(key.public_key()), "status": "Active"});
-        set.push((&house.operator, "member.set", json!({"member": member})));
+        set.push((&testbed.operator, "member.set", json!({"member": member})));
         granted.push((
-            &house.operator,
+            &testbed.operator,
             "site.grant",
             json!({"site_id": "alpha", "member_id": id, "roles": ["restocker"]}),
         ));
     }
-    carry_out(house, &set)?;
-    carry_out(house, &granted)?;
+    carry_out(testbed, &set)?;
+    carry_out(testbed, &granted)?;
     Ok(members)
 }
 
@@ -95,18 +95,18 @@ fn item(line: &mut Line) -> Result<Value> {
 }
 
 /// The first writes to all, then the operator does: whoever got one twice, or their own, shows it.
-fn group(house: &House, members: &[Identity]) -> Result<Vec<Line>> {
+fn group(testbed: &Testbed, members: &[Identity]) -> Result<Vec<Line>> {
     let mut lines = Vec::new();
     for (number, key) in members.iter().enumerate() {
-        let mut line = Line::open(&house.listeners[number % 3], KINDS[number / 3 % 3])?;
+        let mut line = Line::open(&testbed.listeners[number % 3], KINDS[number / 3 % 3])?;
         let request = json!({"after": "now", "topics": ["message."]});
-        line.send(&Question::new("Inbox", &request, Some(&house.token(key))))?;
+        line.send(&Question::new("Inbox", &request, Some(&testbed.token(key))))?;
         ensure!(line.socket.hear()?.more && item(&mut line)?["caught_up"] == true);
         lines.push(line);
     }
-    for (key, text) in [(&members[0], "first"), (&house.operator, "second")] {
+    for (key, text) in [(&members[0], "first"), (&testbed.operator, "second")] {
         carry_out(
-            house,
+            testbed,
             &[(
                 key,
                 "message.post",
@@ -126,8 +126,8 @@ fn group(house: &House, members: &[Identity]) -> Result<Vec<Line>> {
     Ok(lines)
 }
 
-async fn presence(house: &House, members: &[Identity]) -> Result<()> {
-    let cli = house.stage.cli();
+async fn presence(testbed: &Testbed, members: &[Identity]) -> Result<()> {
+    let cli = testbed.stage.cli();
     let present = async || {
         anyhow::Ok(
             cli.line("present list alpha").await?["member_ids"]
@@ -143,12 +143,12 @@ async fn presence(house: &House, members: &[Identity]) -> Result<()> {
         Ok((all.len() == 99 && !all.contains(&json!("m-1"))).then_some(()))
     })
     .await?;
-    let mut line = Line::open(&house.listeners[0], Kind::Json)?;
-    for key in [&members[2], &house.operator] {
+    let mut line = Line::open(&testbed.listeners[0], Kind::Json)?;
+    for key in [&members[2], &testbed.operator] {
         let said = line.ask(&Question::new(
             "Inbox",
             &json!({"member_id": "m-1"}),
-            Some(&house.token(key)),
+            Some(&testbed.token(key)),
         ))?;
         ensure!(verdict(&said)? == "DENIED reader.role", "{said:?}");
     }
@@ -156,8 +156,8 @@ async fn presence(house: &House, members: &[Identity]) -> Result<()> {
 }
 
 /// The texts that a device of m-1 finds, with its own cursor.
-async fn look(house: &House, device: &str) -> Result<Vec<String>> {
-    let at = |file: &str| house.stage.dir().join(file).display().to_string();
+async fn look(testbed: &Testbed, device: &str) -> Result<Vec<String>> {
+    let at = |file: &str| testbed.stage.dir().join(file).display().to_string();
     let words = [
         "inbox",
         "--json",
@@ -168,7 +168,7 @@ async fn look(house: &House, device: &str) -> Result<Vec<String>> {
         "--cursor",
         &at(device),
     ];
-    let text = house.stage.cli().run(&words).await?.ok()?;
+    let text = testbed.stage.cli().run(&words).await?.ok()?;
     let lines: Vec<Value> = text
         .lines()
         .map(serde_json::from_str)
@@ -187,29 +187,29 @@ async fn look(house: &House, device: &str) -> Result<Vec<String>> {
 }
 
 /// The first node is stopped. The cursor comes from another one.
-async fn away(house: &mut House) -> Result<()> {
-    ensure!(look(house, "phone").await? == ["first", "second"]);
+async fn away(testbed: &mut Testbed) -> Result<()> {
+    ensure!(look(testbed, "phone").await? == ["first", "second"]);
     for line in [
         "third --to m-1",
         "other --to m-2,m-3",
         "staff --group operator",
         "fourth",
     ] {
-        house
+        testbed
             .stage
             .cli()
             .line(&format!("messages post alpha {line}"))
             .await?;
     }
-    let height = house.stage.client_of(1).status().await?.final_height;
-    house.stage.start_node(0)?;
-    house.stage.nodes_ready().await?;
+    let height = testbed.stage.client_of(1).status().await?.final_height;
+    testbed.stage.start_node(0)?;
+    testbed.stage.nodes_ready().await?;
     until(STEP_LIMIT, "the node to catch up", async || {
-        Ok((house.stage.client_of(0).status().await?.final_height >= height).then_some(()))
+        Ok((testbed.stage.client_of(0).status().await?.final_height >= height).then_some(()))
     })
     .await?;
-    ensure!(look(house, "phone").await? == ["third", "fourth"]);
-    ensure!(look(house, "phone").await?.is_empty());
-    ensure!(look(house, "laptop").await? == ["first", "second", "third", "fourth"]);
+    ensure!(look(testbed, "phone").await? == ["third", "fourth"]);
+    ensure!(look(testbed, "phone").await?.is_empty());
+    ensure!(look(testbed, "laptop").await? == ["first", "second", "third", "fourth"]);
     Ok(())
 }

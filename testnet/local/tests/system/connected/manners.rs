@@ -15,27 +15,27 @@ use dctrl_testnet::{
 use prost::Message;
 use serde_json::{Value, json};
 
-use super::House;
+use super::Testbed;
 use crate::ways::{KINDS, words};
 
-pub(super) fn all(house: &House) -> Result<()> {
-    let listeners = &house.listeners[0];
+pub(super) fn all(testbed: &Testbed) -> Result<()> {
+    let listeners = &testbed.listeners[0];
     for kind in KINDS {
         pipelined(listeners, kind)
-            .and_then(|()| patience(listeners, kind))
+            .and_then(|()| timeout(listeners, kind))
             .and_then(|()| no_calls(listeners, kind))
             .with_context(|| format!("{kind:?}"))?;
     }
-    of_browsers(house)?;
+    of_browsers(testbed)?;
     let mut plain = TcpStream::connect(listeners.address(Kind::Frames))?;
     plain.write_all(b"GET / HTTP/1.1\r\n\r\n")?;
     drop(plain.read_to_end(&mut Vec::new()));
-    log_has(house, "does not agree on TLS")
+    log_has(testbed, "does not agree on TLS")
 }
 
-fn log_has(house: &House, words: &str) -> Result<()> {
+fn log_has(testbed: &Testbed, words: &str) -> Result<()> {
     let has =
-        || std::fs::read_to_string(house.stage.node_log(0)).is_ok_and(|log| log.contains(words));
+        || std::fs::read_to_string(testbed.stage.node_log(0)).is_ok_and(|log| log.contains(words));
     let found = (0..100).any(|_| {
         has() || {
             std::thread::sleep(dctrl_testnet::POLL);
@@ -98,7 +98,7 @@ fn pipelined(listeners: &Listeners, kind: Kind) -> Result<()> {
     ends(&mut socket, 1, "")
 }
 
-fn patience(listeners: &Listeners, kind: Kind) -> Result<()> {
+fn timeout(listeners: &Listeners, kind: Kind) -> Result<()> {
     let mut socket = listeners.open(kind)?;
     let never = GetActionRequest {
         action_id: vec![0; 32],
@@ -156,8 +156,8 @@ fn no_calls(listeners: &Listeners, kind: Kind) -> Result<()> {
     ends(&mut other, 1, "")
 }
 
-fn of_browsers(house: &House) -> Result<()> {
-    let listeners = &house.listeners[0];
+fn of_browsers(testbed: &Testbed) -> Result<()> {
+    let listeners = &testbed.listeners[0];
     let mut socket = listeners.open(Kind::Binary)?;
     // The text `{}`, under a mask of zeros.
     socket.write(b"\x81\x82\0\0\0\0{}")?;
@@ -170,7 +170,7 @@ fn of_browsers(house: &House) -> Result<()> {
     for node in [0, 1] {
         listeners.open_from(
             Kind::Json,
-            Some(house.stage.pages_url(node).trim_end_matches('/')),
+            Some(testbed.stage.pages_url(node).trim_end_matches('/')),
         )?;
     }
     for origin in ["https://example.org", "null", "http://127.0.0.1"] {
@@ -182,7 +182,7 @@ fn of_browsers(house: &House) -> Result<()> {
     }
     let (status, _) = web::stream(
         "GET",
-        &format!("{}api/v1/socket", house.stage.pages_url(0)),
+        &format!("{}api/v1/socket", testbed.stage.pages_url(0)),
         &[],
         "",
     )?;

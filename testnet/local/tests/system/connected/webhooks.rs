@@ -7,14 +7,18 @@ use dctrl_testnet::{NODE_NAMES, until, web};
 use serde_json::{Value, json};
 
 use super::{
-    House,
+    Testbed,
     examples::Examples,
     receiver::{Receiver, SILENT},
 };
 use crate::stage::STEP_LIMIT;
 
-pub(super) async fn all(house: &mut House, receiver: &Receiver, examples: &Examples) -> Result<()> {
-    let cli = house.stage.cli();
+pub(super) async fn all(
+    testbed: &mut Testbed,
+    receiver: &Receiver,
+    examples: &Examples,
+) -> Result<()> {
+    let cli = testbed.stage.cli();
     let set = format!(
         "webhooks set alpha books --url http://{}/hook --topic message.*",
         receiver.address
@@ -45,15 +49,15 @@ pub(super) async fn all(house: &mut House, receiver: &Receiver, examples: &Examp
     post("e").await?;
     hook_is("paused", |hook| hook["paused"] == true).await?;
     post("f").await?;
-    let token = house.token(&house.operator);
-    let (_, desk) = web::stream(
+    let token = testbed.token(&testbed.operator);
+    let (_, admin) = web::stream(
         "GET",
-        &format!("{}desk", house.stage.pages_url(0)),
+        &format!("{}desk", testbed.stage.pages_url(0)),
         &[("authorization", &token)],
         "",
     )?;
     ensure!(
-        std::io::read_to_string(desk)?.contains("Paused (the receiver answers 410)"),
+        std::io::read_to_string(admin)?.contains("Paused (the receiver answers 410)"),
         "the desk does not tell"
     );
     cli.line("webhooks resume alpha books").await?;
@@ -66,7 +70,7 @@ pub(super) async fn all(house: &mut House, receiver: &Receiver, examples: &Examp
     })
     .await?;
     let sender = hook_is("taken", |hook| hook["taken"] == true).await?["sender"].take();
-    house.stage.kill_node(
+    testbed.stage.kill_node(
         NODE_NAMES
             .iter()
             .position(|name| sender == *name)

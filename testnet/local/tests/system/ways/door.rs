@@ -1,4 +1,4 @@
-//! A node's ZeroMQ door.
+//! A node's ZeroMQ RPC socket.
 
 use std::cell::Cell;
 

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use dctrl_agent::machine::Pulse;
 
 /// Machine, incarnation and sequence.
-type Place = (String, u32, u64);
+type OrderId = (String, u32, u64);
 
 /// All pulses that were ever given.
 #[derive(Default)]
 pub(in crate::full) struct Pulses {
-    given: BTreeMap<Place, u32>,
-    cans: BTreeMap<Place, u64>,
+    given: BTreeMap<OrderId, u32>,
+    cans: BTreeMap<OrderId, u64>,
 }
 
 impl Pulses {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dctrl_bitcoin::Hash;
 
-use super::{Net, Place, Tx};
+use super::{Net, OutputId, Tx};
 
 /// Replacement costs so much more for each virtual byte (BIP-125).
 const INCREMENT: u64 = 1;
@@ -29,7 +29,7 @@ pub(in super::super) enum No {
 #[derive(Default, Clone)]
 pub(super) struct Pool {
     pub(super) order: Vec<Hash>,
-    spends: BTreeMap<Place, Hash>,
+    spends: BTreeMap<OutputId, Hash>,
 }
 
 impl Net {
@@ -38,7 +38,7 @@ impl Net {
     }
 
     /// What waits at `at` and spends an output.
-    pub(in super::super) fn spender(&self, at: usize, place: &Place) -> Option<Hash> {
+    pub(in super::super) fn spender(&self, at: usize, place: &OutputId) -> Option<Hash> {
         self.pools[at].spends.get(place).copied()
     }
 

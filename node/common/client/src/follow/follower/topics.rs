@@ -3,16 +3,16 @@
 use dctrl_proto::topic;
 
 use super::FollowError;
-use crate::follow::places;
+use crate::follow::node_endpoints;
 
 /// Most topics of one subscription.
 const TOPICS_MAX: usize = 1024;
 
 /// The topics with that of the rosters, and whether it had to be added.
 pub(super) fn with_rosters(mut topics: Vec<String>) -> (Vec<String>, bool) {
-    let asked_for = topics.is_empty() || topic::matches_any(&topics, places::TOPIC);
+    let asked_for = topics.is_empty() || topic::matches_any(&topics, node_endpoints::TOPIC);
     if !asked_for {
-        topics.push(places::TOPIC.to_owned());
+        topics.push(node_endpoints::TOPIC.to_owned());
     }
     (topics, !asked_for)
 }

@@ -1,4 +1,4 @@
-//! One fake node: an XPUB bus and a ROUTER door with CURVE, on one thread.
+//! One fake node: an XPUB bus and a ROUTER RPC socket with CURVE, on one thread.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -36,7 +36,7 @@ type Stored = BTreeMap<u64, Vec<(BusBody, BusFrame)>>;
 pub(super) struct Shared {
     blocks: Mutex<Stored>,
     pub(super) on_submit: Mutex<Option<OnSubmit>>,
-    /// Changes of membership, as all doors show them.
+    /// Changes of membership, as all RPC sockets show them.
     pub(super) steps: Mutex<Vec<Vec<u8>>>,
     /// Heights that one replay looks through; none means all.
     pub(super) heights_max: Mutex<Option<u64>>,
@@ -122,7 +122,7 @@ impl Shared {
 /// A running fake node.
 pub(super) struct FakeNode {
     pub(super) bus: String,
-    pub(super) door: String,
+    pub(super) rpc: String,
     pub(super) vice: Arc<Mutex<Vice>>,
     frames: Sender<(Vec<u8>, Vec<u8>)>,
     stop: Arc<AtomicBool>,
@@ -133,15 +133,15 @@ impl FakeNode {
     pub(super) fn start(identity: &Identity, shared: Arc<Shared>) -> Self {
         let context = Context::new();
         let bus = bind(&context, SocketType::XPUB, identity);
-        let door = bind(&context, SocketType::ROUTER, identity);
+        let rpc = bind(&context, SocketType::ROUTER, identity);
         let endpoint = |socket: &Socket| socket.get_last_endpoint().unwrap().unwrap();
-        let endpoints = (endpoint(&bus), endpoint(&door));
+        let endpoints = (endpoint(&bus), endpoint(&rpc));
         let vice = Arc::new(Mutex::new(Vice::default()));
         let stop = Arc::new(AtomicBool::new(false));
         let (frames, to_publish) = channel();
         let server = Server {
             bus,
-            door,
+            rpc,
             to_publish,
             shared,
             vice: Arc::clone(&vice),
@@ -151,7 +151,7 @@ impl FakeNode {
         let thread = std::thread::spawn(move || server.serve(&flag));
         Self {
             bus: endpoints.0,
-            door: endpoints.1,
+            rpc: endpoints.1,
             vice,
             frames,
             stop,
@@ -191,7 +191,7 @@ fn bind(context: &Context, kind: SocketType, identity: &Identity) -> Socket {
 
 struct Server {
     bus: Socket,
-    door: Socket,
+    rpc: Socket,
     to_publish: Receiver<(Vec<u8>, Vec<u8>)>,
     shared: Arc<Shared>,
     vice: Arc<Mutex<Vice>>,
@@ -202,13 +202,10 @@ impl Server {
     fn serve(mut self, stop: &AtomicBool) {
         let mut hinted = Instant::now();
         while !stop.load(Ordering::Relaxed) {
-            let mut items = [
-                self.bus.as_poll_item(POLLIN),
-                self.door.as_poll_item(POLLIN),
-            ];
+            let mut items = [self.bus.as_poll_item(POLLIN), self.rpc.as_poll_item(POLLIN)];
             let _ = zmq::poll(&mut items, 2);
             while self.bus.recv_multipart(DONTWAIT).is_ok() {}
-            while let Ok(parts) = self.door.recv_multipart(DONTWAIT) {
+            while let Ok(parts) = self.rpc.recv_multipart(DONTWAIT) {
                 self.answer(&parts);
             }
             while let Ok((topic, bytes)) = self.to_publish.try_recv() {
@@ -297,6 +294,6 @@ impl Server {
         let reply = Some(reply);
         let bytes = DoorReply { id, reply }.encode_to_vec();
         let parts = std::iter::once(caller).chain(bytes.chunks(PART_BYTES_MAX));
-        let _ = self.door.send_multipart(parts, DONTWAIT);
+        let _ = self.rpc.send_multipart(parts, DONTWAIT);
     }
 }

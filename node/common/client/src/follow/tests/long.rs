@@ -37,7 +37,7 @@ fn a_page_with_a_long_record_is_read() {
     };
     fake.state_facts(1, vec![record.clone()]);
     let secret = Identity::generate().unwrap().curve_secret();
-    let door = Door::connect(zmq::Context::new(), &fake.federation, &[0], secret);
-    let page = door.facts(&GetFacts::default(), DEADLINE).unwrap();
+    let rpc = RpcClient::connect(zmq::Context::new(), &fake.federation, &[0], secret);
+    let page = rpc.facts(&GetFacts::default(), DEADLINE).unwrap();
     assert!(page.events == [record]);
 }

@@ -9,7 +9,7 @@ use dctrl_proto::v1::SignedAction;
 
 use super::{block, federation, take};
 use crate::follow::socket::LOST_AFTER;
-use crate::follow::{Door, Follower, FollowerConfig, Position, Rosters};
+use crate::follow::{Follower, FollowerConfig, Position, Rosters, RpcClient};
 
 /// An address in front of `target` whose first `strange` connections are
 /// answered as by a captive portal. Its thread ends with the process.
@@ -45,7 +45,7 @@ fn a_follower_comes_back_to_a_node_in_whose_place_a_stranger_answered() {
     let fake = federation();
     let mut seen = fake.federation.clone();
     let node = &mut seen.nodes[0];
-    (node.bus, node.door) = (portal(&node.bus, 1), portal(&node.door, 1));
+    (node.bus, node.rpc) = (portal(&node.bus, 1), portal(&node.rpc, 1));
     let mut follower = Follower::start(FollowerConfig {
         context: zmq::Context::new(),
         rosters: Rosters::of(&seen),
@@ -63,15 +63,15 @@ fn a_follower_comes_back_to_a_node_in_whose_place_a_stranger_answered() {
 }
 
 #[test]
-fn a_door_opens_again_behind_which_a_stranger_answered() {
+fn an_rpc_socket_opens_again_behind_which_a_stranger_answered() {
     let fake = federation();
     let mut seen = fake.federation.clone();
-    seen.nodes[0].door = portal(&seen.nodes[0].door, 1);
-    let mut door = Door::connect(zmq::Context::new(), &seen, &[0], [7; 32]);
-    door.lose_after(Duration::from_millis(500));
+    seen.nodes[0].rpc = portal(&seen.nodes[0].rpc, 1);
+    let mut rpc = RpcClient::connect(zmq::Context::new(), &seen, &[0], [7; 32]);
+    rpc.lose_after(Duration::from_millis(500));
     let begun = Instant::now();
     let action = SignedAction::default();
-    while door.submit(&action, Duration::from_secs(1)).is_err() {
+    while rpc.submit(&action, Duration::from_secs(1)).is_err() {
         assert!(begun.elapsed() < LOST_AFTER, "it is never dialled again");
     }
 }

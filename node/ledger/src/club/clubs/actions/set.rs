@@ -18,7 +18,7 @@ use crate::identity::{club_records, nodes, persons};
 use crate::money::exchange_rates::rates;
 use crate::vending::prices;
 
-/// Plans, keepers, and readers of reports.
+/// Plans, data custodians, and readers of reports.
 const NAMED_MAX: usize = 32;
 const REMINDERS_MAX: usize = 8;
 

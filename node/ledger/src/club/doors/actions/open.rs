@@ -42,7 +42,7 @@ impl Action for DoorOpen {
         for role in plain.iter_mut().filter(|role| is_office(role)) {
             "member".clone_into(role);
         }
-        ensure(caller.is_at_desk() || at.door.is_for(&plain), || {
+        ensure(caller.has_admin_key() || at.door.is_for(&plain), || {
             denied("key.limited", "This door takes a key that is for the desk.")
         })?;
         machines::sellable::require_alive(view, &at.machine)?;

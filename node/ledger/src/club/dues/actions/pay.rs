@@ -9,7 +9,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::{club_records, members};
 use crate::money::tabs;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 impl Action for DuesPay {
     type Plan = String;
@@ -28,7 +28,7 @@ impl Action for DuesPay {
         } else {
             club_records::require_billed(view.state, &id)?;
             members::limits::require(view, caller, self.sats)?;
-            tabs::owns(view.state, &Purse::tab(&id), self.sats)?;
+            tabs::owns(view.state, &PrepaidBalance::tab(&id), self.sats)?;
         }
         Ok(id)
     }
@@ -38,11 +38,11 @@ impl Action for DuesPay {
             money::onto_tab(scope, &id, self.sats);
         } else {
             members::limits::count(scope, caller, self.sats);
-            purse::spend(
+            prepaid_balance::spend(
                 scope,
                 &id,
                 "for dues",
-                &Purse::tab(&id),
+                &PrepaidBalance::tab(&id),
                 &money::credit(&id),
                 self.sats,
             );

@@ -26,7 +26,7 @@ impl Action for FobRevoke {
         if fob.member_id != own {
             let cares = |site_id: &str| rights::has(view.state, own, site_id, Permission::People);
             let cares = cares(&fob.site_id) || cares(&people::home(view.state, &fob.member_id));
-            ensure(cares && caller.is_at_desk(), fobs::unknown)?;
+            ensure(cares && caller.has_admin_key(), fobs::unknown)?;
             caller.may(Self::ACTION, view)?;
         }
         Ok(fob)

@@ -34,7 +34,7 @@ fn cancel(
     })?;
     let whose = asset.reservations.remove(at).member_id;
     if whose != caller.member_id()? {
-        rights::require_at_desk(view.state, caller, &asset.site_id, Permission::Stock)?;
+        rights::require_admin_key(view.state, caller, &asset.site_id, Permission::Stock)?;
     }
     Ok((asset, format!("cancelled {from_on} for {whose}")))
 }

@@ -39,7 +39,7 @@ impl Action for MessageEdit {
         let mut message = found
             .ok_or_else(|| not_found("message", "There is no such message, or it is removed."))?;
         let moderates = self.remove
-            && rights::require_at_desk(state, caller, &self.site_id, Permission::People).is_ok();
+            && rights::require_admin_key(state, caller, &self.site_id, Permission::People).is_ok();
         ensure(message.author_id == own || moderates, || {
             denied(
                 "message.author",

@@ -38,7 +38,7 @@ impl Action for MessagePost {
         if !group.is_empty() {
             // Which groups a club has is for who looks after its people.
             let may = groups::is_role(group)
-                || rights::require_at_desk(state, caller, site_id, Permission::People).is_ok();
+                || rights::require_admin_key(state, caller, site_id, Permission::People).is_ok();
             ensure(may && groups::has_members(state, site_id, group), || {
                 not_found(
                     "message.group",

@@ -11,7 +11,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members;
 use crate::identity::sites::rights;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, tabs};
 
 /// Refuses to give a member more than a budget has.
@@ -32,30 +32,30 @@ pub(super) fn require(
 }
 
 impl Action for BudgetMove {
-    type Plan = Purse;
+    type Plan = PrepaidBalance;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("site_id", &self.site_id)?;
         tabs::amount(self.sats)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Purse, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<PrepaidBalance, Refusal> {
         let (state, id) = (view.state, caller.member_id()?);
         rights::known_site(state, caller, &self.site_id)?;
         if self.out {
-            rights::require_at_desk(state, caller, &self.site_id, Permission::Manage)?;
+            rights::require_admin_key(state, caller, &self.site_id, Permission::Manage)?;
             require(state, &self.site_id, id, self.sats)?;
         } else {
             members::limits::require(view, caller, self.sats)?;
-            tabs::owns(state, &Purse::tab(id), self.sats)?;
+            tabs::owns(state, &PrepaidBalance::tab(id), self.sats)?;
         }
-        Ok(Purse::tab(id))
+        Ok(PrepaidBalance::tab(id))
     }
 
-    fn execute(self, tab: Purse, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, tab: PrepaidBalance, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let budget = books::budget(&self.site_id);
         if self.out {
-            purse::give(
+            prepaid_balance::give(
                 scope,
                 &self.site_id,
                 "out of the budget",
@@ -65,7 +65,7 @@ impl Action for BudgetMove {
             );
         } else {
             members::limits::count(scope, caller, self.sats);
-            purse::spend(
+            prepaid_balance::spend(
                 scope,
                 &self.site_id,
                 "into the budget",

@@ -27,7 +27,7 @@ impl Action for ListLeave {
             caller.member_id()?,
         );
         if self.remove {
-            lists::require_keeper(view.state, caller, &list)?;
+            lists::require_custodian(view.state, caller, &list)?;
             let open = all(view.state, &list.id)
                 .iter()
                 .filter(|one| one.is_open())
@@ -54,7 +54,7 @@ impl Action for ListLeave {
         if list.removed {
             for promise in all(scope, &list.id) {
                 tasks::forget(scope, &promise);
-                scope.tell(tasks::fact(time::gone(&promise, scope.time_ms())));
+                scope.emit_record(tasks::fact(time::gone(&promise, scope.time_ms())));
             }
             let scores: Vec<_> = tables::walk(scope, &keys::score(&list.id, "")).collect();
             scores.into_iter().for_each(|(key, _)| scope.delete(key));

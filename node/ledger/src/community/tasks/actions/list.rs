@@ -29,7 +29,7 @@ fn fresh(state: &dyn StateRead, caller: &Caller, site_id: &str) -> Result<Promis
     } else {
         rights::known_site(state, caller, site_id)?;
     }
-    lists::require_keeper(state, caller, &list)?;
+    lists::require_custodian(state, caller, &list)?;
     ids::require_free(lists::find(state, &list.id).is_none())?;
     ensure(
         state.scan(&keys::siblings(&list), None, LISTS_MAX).len() < LISTS_MAX,
@@ -67,7 +67,7 @@ impl Action for ListSet {
             "" => fresh(view.state, caller, &self.site_id)?,
             id => lists::own(view.state, caller, id)?,
         };
-        lists::require_keeper(view.state, caller, &list)?;
+        lists::require_custodian(view.state, caller, &list)?;
         ensure(
             self.site_id.is_empty() || self.site_id == list.site_id,
             || invalid("list.site", "site_id", "A list stays whose it is."),

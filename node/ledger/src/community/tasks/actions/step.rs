@@ -14,7 +14,7 @@ use crate::core::refuse::{aborted, denied, ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, tabs};
 
 /// A step while it is judged.
@@ -72,7 +72,7 @@ impl Plan {
         } else {
             require_seen(sats, sats_max)?;
             members::limits::require(view, caller, sats)?;
-            tabs::owns(view.state, &Purse::tab(own), sats)?;
+            tabs::owns(view.state, &PrepaidBalance::tab(own), sats)?;
             tabs::has_room(view.state, &promise.to_id, sats)?;
             self.pays_sats = Some(sats);
         }
@@ -107,14 +107,14 @@ impl Plan {
         let Self { list, promise, .. } = self;
         edit::require_say(view.state, caller, list, promise, promise.says())?;
         if !list.site_id.is_empty() && promise.made_by != caller.member_id()? {
-            lists::require_keeper(view.state, caller, list)?;
+            lists::require_custodian(view.state, caller, list)?;
         }
         Ok(())
     }
 
     fn trash(&mut self, view: &View<'_>, caller: &Caller, step: Move) -> Result<(), Refusal> {
         let tidies =
-            self.promise.reward_sats == 0 && lists::is_keeper(view.state, caller, &self.list);
+            self.promise.reward_sats == 0 && lists::is_custodian(view.state, caller, &self.list);
         if !tidies {
             self.require_maker(view, caller)?;
         }
@@ -241,12 +241,15 @@ impl Action for PromiseStep {
         caller: &Caller,
     ) -> String {
         if let Some(sats) = pays_sats {
-            let (by, is_confirmed) = (Purse::tab(&promise.by_id), self.step() == Move::Confirm);
+            let (by, is_confirmed) = (
+                PrepaidBalance::tab(&promise.by_id),
+                self.step() == Move::Confirm,
+            );
             if sats > 0 {
                 members::limits::count(scope, caller, sats);
             }
             if sats > 0 && is_confirmed {
-                purse::give(
+                prepaid_balance::give(
                     scope,
                     &promise.by_id,
                     books::REWARD,
@@ -256,15 +259,15 @@ impl Action for PromiseStep {
                 );
             } else if sats > 0 {
                 let text = format!("settlement from {} to {}", promise.by_id, promise.to_id);
-                purse::give(
+                prepaid_balance::give(
                     scope,
                     &promise.to_id,
                     &text,
                     &by.credit(),
-                    &Purse::tab(&promise.to_id),
+                    &PrepaidBalance::tab(&promise.to_id),
                     sats,
                 );
-                tabs::tell(scope, &by);
+                tabs::emit_record(scope, &by);
             }
             let confirmed_by = caller
                 .member_id()

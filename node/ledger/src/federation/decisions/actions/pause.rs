@@ -1,5 +1,5 @@
 //! `federation.pause`: one operator stops sales, payouts or sign-ins, and more than half let them
-//! go on. A false alarm costs some hours, and a missed one the till.
+//! go on. A false alarm costs some hours, and a missed one the cash box.
 
 use dctrl_proto::v1::{FederationPart, FederationPause, FederationPaused, Refusal};
 

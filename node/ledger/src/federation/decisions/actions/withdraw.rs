@@ -22,12 +22,13 @@ impl Action for DecisionWithdraw {
         let by = caller.member_id()?;
         let open = open::find(view.state, &self.decision_id)?;
         let approved = open.approvals.iter().any(|one| one.member_id == by);
-        let at_desk = caller
+        let with_admin_key = caller
             .limits
             .iter()
             .all(|limits| limits.desk && limits.actions.is_empty());
         // Any key objects. Against a stolen one, more than half of the operators decide.
-        let may = recovers(&open) == Some(by) || (at_desk && (open.proposed_by == by || approved));
+        let may =
+            recovers(&open) == Some(by) || (with_admin_key && (open.proposed_by == by || approved));
         ensure(may, || {
             let message = "This is for who would lose a key, and for who has proposed or approved \
                            it, with a key for the desk.";

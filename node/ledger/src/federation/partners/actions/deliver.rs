@@ -1,5 +1,5 @@
-//! `partner.deliver`: the partner's letters are carried out in their order. One that makes no sense
-//! is counted and passed over, so that no partner can stop this ledger.
+//! `partner.deliver`: the partner's partner messages are carried out in their order. One that makes
+//! no sense is counted and passed over, so that no partner can stop this ledger.
 
 use dctrl_consensus::BlockHeader;
 use dctrl_proto::v1::partner_letter::Kind;

@@ -18,7 +18,7 @@ use crate::identity::visibility::reader::reader;
 
 const STAGES_MAX: usize = 10;
 const LOG_BYTES_MAX: usize = 32 << 10;
-const PATIENCE_S_MAX: u32 = 86_400;
+const TIMEOUT_S_MAX: u32 = 86_400;
 
 impl Action for ReleasePublish {
     type Plan = Vec<ReleaseStage>;
@@ -29,7 +29,7 @@ impl Action for ReleasePublish {
         ids::prose("build_log", &self.build_log, LOG_BYTES_MAX)?;
         manifest::check(&self.manifest.clone().unwrap_or_default())?;
         ensure(
-            self.healthy_s < self.patience_s && self.patience_s <= PATIENCE_S_MAX,
+            self.healthy_s < self.patience_s && self.patience_s <= TIMEOUT_S_MAX,
             || {
                 invalid(
                     "release.patience",

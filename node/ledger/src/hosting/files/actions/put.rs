@@ -36,7 +36,7 @@ impl Action for FilePut {
         if let Ok(before) = files::find(scope, &self.site_id, &self.name)
             && before.shown_to != self.shown_to
         {
-            files::tell_gone(scope, before);
+            files::emit_removal(scope, before);
         }
         let Self {
             site_id,
@@ -61,7 +61,7 @@ impl Action for FilePut {
             removed: false,
         };
         scope.put(files::key(&file.site_id, &name), &file);
-        scope.tell(files::fact(file));
+        scope.emit_record(files::fact(file));
         name
     }
 }

@@ -29,7 +29,7 @@ impl Action for FileRemove {
 
     fn execute(self, file: SiteFile, scope: &mut Scope<'_>, _: &Caller) -> String {
         scope.delete(files::key(&self.site_id, &self.name));
-        files::tell_gone(scope, file);
+        files::emit_removal(scope, file);
         self.name
     }
 }

@@ -53,7 +53,7 @@ impl Action for NodePropose {
         let id = hex::encode(&proposal.digest);
         match caller.principal {
             Principal::Node(seat) => nodes::approve(scope, proposal, seat),
-            _ => nodes::tell(scope, proposal, ProposalState::Open, ""),
+            _ => nodes::emit_record(scope, proposal, ProposalState::Open, ""),
         }
         id
     }

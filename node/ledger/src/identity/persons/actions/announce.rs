@@ -31,7 +31,7 @@ impl Action for KeeperAnnounce {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<DataKeeper, Refusal> {
         let node = nodes::name(view.state, caller);
-        let before = keepers::keeper(view.state, &node).unwrap_or_default();
+        let before = keepers::custodian(view.state, &node).unwrap_or_default();
         ensure(before.key == self.before, || {
             aborted("keeper.before", "The node has announced another key since.")
         })?;
@@ -45,8 +45,8 @@ impl Action for KeeperAnnounce {
         })
     }
 
-    fn execute(self, keeper: DataKeeper, scope: &mut Scope<'_>, _: &Caller) -> String {
-        keepers::save(scope, &keeper);
-        keeper.node
+    fn execute(self, custodian: DataKeeper, scope: &mut Scope<'_>, _: &Caller) -> String {
+        keepers::save(scope, &custodian);
+        custodian.node
     }
 }

@@ -1,4 +1,5 @@
-//! `person.erase`: the keepers destroy the keys to somebody's personal data. The books stay.
+//! `person.erase`: the data custodians destroy the keys to somebody's personal data. The books
+//! stay.
 
 use dctrl_proto::site::is_office;
 use dctrl_proto::v1::{Member, Person, PersonErase, Refusal};
@@ -62,8 +63,8 @@ impl Action for PersonErase {
         let before = persons::person(scope, &self.member_id);
         // Earlier versions may have been sealed for any of them.
         if before.details.is_some() {
-            for keeper in keepers::of_club(scope, None) {
-                keepers::ask_renewal(scope, &keeper.node);
+            for custodian in keepers::of_club(scope, None) {
+                keepers::ask_renewal(scope, &custodian.node);
             }
         }
         let is_whole = is_whole(scope, caller, &member.id);

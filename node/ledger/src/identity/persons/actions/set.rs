@@ -14,7 +14,7 @@ use crate::identity::persons::{self, keepers};
 /// More than the longest details take.
 const SEALED_BYTES_MAX: usize = 4_096;
 
-/// What is to be kept, if it is sealed for some of these keepers and for nobody else.
+/// What is to be kept, if it is sealed for some of these data custodians and for nobody else.
 pub(crate) fn require_sealed(
     details: &SealedDetails,
     named: &[DataKeeper],

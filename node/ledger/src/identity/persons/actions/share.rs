@@ -1,4 +1,4 @@
-//! `person.share`: a keeper hands keys to one that is new, or has lost its vault.
+//! `person.share`: a data custodian hands keys to one that is new, or has lost its vault.
 
 use dctrl_proto::v1::{PersonShare, Refusal};
 

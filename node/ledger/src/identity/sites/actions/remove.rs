@@ -51,7 +51,7 @@ impl Action for SiteRemove {
             people::save(scope, row);
         }
         scope.delete(keys::site(&site.id));
-        scope.tell(facts::site(site, true));
+        scope.emit_record(facts::site(site, true));
         self.site_id
     }
 }

@@ -1,4 +1,5 @@
-//! `mail.choose`: only essential mail, or all. A keeper signs it for who follows the link in a mail.
+//! `mail.choose`: only essential mail, or all. A data custodian signs it for who follows the link
+//! in a mail.
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{MailChoose, Person, Refusal};

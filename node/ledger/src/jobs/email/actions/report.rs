@@ -25,7 +25,7 @@ impl Action for MailReport {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let one = email::find(view.state, self.mail_id)?;
         let node = nodes::name(view.state, caller);
-        // Also after its lease: else keepers with slow servers would take turns for days.
+        // Also after its lease: else data custodians with slow servers would take turns for days.
         let has_sent = self.state() == MailState::Sent
             && !one.sender.is_empty()
             && one.state() == MailState::Waiting
@@ -39,7 +39,7 @@ impl Action for MailReport {
     fn execute(self, mut one: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         one.code = self.code;
         one.tries = one.tries.saturating_add(1);
-        // What one keeper's server refuses, another's may take.
+        // What one data custodian's server refuses, another's may take.
         let keepers = persons::person(scope, &one.member_id)
             .details
             .unwrap_or_default()

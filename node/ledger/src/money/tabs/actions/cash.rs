@@ -17,7 +17,7 @@ use crate::core::spent::Cap;
 use crate::identity::sites::rights;
 use crate::identity::{foreign_members, members};
 use crate::money::books;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::tabs::{self, keys, payable};
 
 fn cap(policy: &dctrl_proto::v1::Policy) -> Cap {
@@ -40,15 +40,15 @@ fn day(state: &dyn StateRead, caller: &Caller, by: &str) -> Vec<u8> {
     }
 }
 
-/// The till of whoever records.
-fn till(member_id: &str) -> String {
+/// The cash box of whoever records.
+fn cash_box(member_id: &str) -> String {
     format!("{}{member_id}", books::CASH)
 }
 
-/// What is in a till.
-fn in_till(state: &dyn StateRead, member_id: &str) -> u64 {
-    let till = books::account(state, &till(member_id)).balance_sats;
-    u64::try_from(till).unwrap_or_default()
+/// What is in a cash box.
+fn in_cash_box(state: &dyn StateRead, member_id: &str) -> u64 {
+    let cash_box = books::account(state, &cash_box(member_id)).balance_sats;
+    u64::try_from(cash_box).unwrap_or_default()
 }
 
 impl Action for TabCash {
@@ -86,8 +86,8 @@ impl Action for TabCash {
         )?;
         if self.paid_out {
             payable::require(view, &self.member_id, &by, self.sats)?;
-            tabs::owns(view.state, &Purse::tab(&self.member_id), self.sats)?;
-            let has = in_till(view.state, &by);
+            tabs::owns(view.state, &PrepaidBalance::tab(&self.member_id), self.sats)?;
+            let has = in_cash_box(view.state, &by);
             ensure(self.sats <= has, || {
                 precond("tab.till", format!("Your till has {has} sats."))
             })?;
@@ -101,14 +101,14 @@ impl Action for TabCash {
         let cap = cap(scope.policy());
         cap.add(scope, day(scope, caller, &by), self.sats);
         payable::count(scope, &self.member_id, &by, self.sats, self.paid_out);
-        let (purse, till) = (Purse::tab(&self.member_id), till(&by));
+        let (prepaid_balance, cash_box) = (PrepaidBalance::tab(&self.member_id), cash_box(&by));
         let id = &self.member_id;
         if self.paid_out {
             let text = format!("cash paid out: {}", self.reason);
-            purse::spend(scope, id, &text, &purse, &till, self.sats);
+            prepaid_balance::spend(scope, id, &text, &prepaid_balance, &cash_box, self.sats);
         } else {
             let text = format!("cash paid in: {}", self.reason);
-            purse::give(scope, id, &text, &till, &purse, self.sats);
+            prepaid_balance::give(scope, id, &text, &cash_box, &prepaid_balance, self.sats);
         }
         self.member_id
     }

@@ -11,7 +11,7 @@ use crate::core::{ids, money};
 use crate::identity::members;
 use crate::identity::sites::rights;
 use crate::money::tabs;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 impl Action for TabLimit {
     type Plan = ();
@@ -32,7 +32,8 @@ impl Action for TabLimit {
             let message = format!("A credit limit is at most {most} sats.");
             exhausted("tab.credit_max", message)
         })?;
-        let balance = purse::balance_sats(view.state, &Purse::tab(&self.member_id));
+        let balance =
+            prepaid_balance::balance_sats(view.state, &PrepaidBalance::tab(&self.member_id));
         let used = u64::try_from(-balance).unwrap_or_default();
         ensure(used <= self.credit_limit_sats, || {
             precond("tab.overdrawn", format!("{used} sats are used already."))

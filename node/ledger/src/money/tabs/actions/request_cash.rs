@@ -7,7 +7,7 @@ use crate::core::ids;
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members::{self, limits};
-use crate::money::tabs::purse::Purse;
+use crate::money::tabs::prepaid_balance::PrepaidBalance;
 use crate::money::tabs::{self, payable};
 
 impl Action for TabRequestCash {
@@ -23,7 +23,7 @@ impl Action for TabRequestCash {
         let id = caller.member_id()?;
         members::require(view.state, &self.from_member_id)?;
         limits::require(view, caller, self.sats)?;
-        tabs::owns(view.state, &Purse::tab(id), self.sats)?;
+        tabs::owns(view.state, &PrepaidBalance::tab(id), self.sats)?;
         Ok(id.to_owned())
     }
 

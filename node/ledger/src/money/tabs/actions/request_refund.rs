@@ -10,7 +10,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, ids, tables};
 use crate::identity::members;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::tabs::{self, claims, keys, refunds};
 use crate::money::{books, payouts, vend_records};
 
@@ -21,7 +21,7 @@ const ADDRESS_BYTES_MAX: usize = 90;
 
 impl Action for RefundRequest {
     /// Whose credit it is, and where it would be written down.
-    type Plan = (Purse, String);
+    type Plan = (PrepaidBalance, String);
 
     fn check(&self) -> Result<(), Refusal> {
         if !self.vend_id.is_empty() {
@@ -45,36 +45,48 @@ impl Action for RefundRequest {
             let message = format!("At most {most} sats are paid out at once: ask for parts.");
             precond("refund.tier", message)
         })?;
-        let purse = if self.vend_id.is_empty() {
+        let prepaid_balance = if self.vend_id.is_empty() {
             members::limits::require(view, caller, self.sats)?;
-            Purse::tab(caller.member_id()?)
+            PrepaidBalance::tab(caller.member_id()?)
         } else {
             let vend = vend_records::find(view.state, &self.vend_id)?;
             claims::is_claim(&vend)?;
             let cluster = tables::meta(view.state).cluster;
             let bytes = refund_bytes(&cluster, &vend.id, self.sats, &self.address);
             claims::is_theirs(&vend, caller, &bytes, &self.signature)?;
-            Purse::of(&vend)
+            PrepaidBalance::of(&vend)
         };
-        tabs::owns(view.state, &purse, self.sats)?;
+        tabs::owns(view.state, &prepaid_balance, self.sats)?;
         let id = format!("r{}", hex::encode(&caller.action_id[..8]));
         let free = view.state.get(&keys::refund(&id)).is_none();
         ensure(free, || {
             precond("refund.id", "Ask again with another request id.")
         })?;
-        Ok((purse, id))
+        Ok((prepaid_balance, id))
     }
 
-    fn execute(self, (purse, id): Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let member_id = match &purse {
-            Purse::Tab(member_id) => member_id.clone(),
-            Purse::Claim(_) => String::new(),
+    fn execute(
+        self,
+        (prepaid_balance, id): Self::Plan,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
+        let member_id = match &prepaid_balance {
+            PrepaidBalance::Tab(member_id) => member_id.clone(),
+            PrepaidBalance::Claim(_) => String::new(),
         };
         if !member_id.is_empty() {
             members::limits::count(scope, caller, self.sats);
         }
         let to = books::refund(&id);
-        purse::spend(scope, &id, "set aside for a refund", &purse, &to, self.sats);
+        prepaid_balance::spend(
+            scope,
+            &id,
+            "set aside for a refund",
+            &prepaid_balance,
+            &to,
+            self.sats,
+        );
         let refund = Refund {
             id: id.clone(),
             member_id,

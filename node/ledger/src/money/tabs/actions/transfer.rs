@@ -9,7 +9,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::{foreign_members, members};
 use crate::money::tabs;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 impl Action for TabTransfer {
     /// Who gives.
@@ -36,7 +36,7 @@ impl Action for TabTransfer {
         })?;
         foreign_members::require_ours(view.state, &self.to_member_id)?;
         members::limits::require(view, caller, self.sats)?;
-        tabs::owns(view.state, &Purse::tab(&from), self.sats)?;
+        tabs::owns(view.state, &PrepaidBalance::tab(&from), self.sats)?;
         tabs::has_room(view.state, &self.to_member_id, self.sats)?;
         Ok(from)
     }
@@ -47,10 +47,13 @@ impl Action for TabTransfer {
             "transfer from {from} to {}: {}",
             self.to_member_id, self.text
         );
-        let (from, to) = (Purse::Tab(from), Purse::tab(&self.to_member_id));
+        let (from, to) = (
+            PrepaidBalance::Tab(from),
+            PrepaidBalance::tab(&self.to_member_id),
+        );
         let between = from.credit();
-        purse::give(scope, &self.to_member_id, &text, &between, &to, self.sats);
-        tabs::tell(scope, &from);
+        prepaid_balance::give(scope, &self.to_member_id, &text, &between, &to, self.sats);
+        tabs::emit_record(scope, &from);
         self.to_member_id
     }
 }

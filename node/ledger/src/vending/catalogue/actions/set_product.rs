@@ -87,5 +87,5 @@ pub(crate) fn save_product(scope: &mut Scope<'_>, product: Product) {
         keys::EARLIER.add(scope, &product.id, &earlier);
     }
     scope.put(keys::product(&product.id), &product);
-    scope.tell(facts::product(product));
+    scope.emit_record(facts::product(product));
 }

@@ -8,7 +8,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members;
 use crate::money::tabs;
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::vending::lightning::{debt, takers};
 
 impl Action for LightningSettle {
@@ -28,17 +28,17 @@ impl Action for LightningSettle {
             )
         })?;
         members::limits::require(view, caller, self.sats)?;
-        tabs::owns(view.state, &Purse::tab(id), self.sats)?;
+        tabs::owns(view.state, &PrepaidBalance::tab(id), self.sats)?;
         Ok(id.to_owned())
     }
 
     fn execute(self, id: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
         members::limits::count(scope, caller, self.sats);
-        purse::spend(
+        prepaid_balance::spend(
             scope,
             &id,
             "Lightning settled",
-            &Purse::tab(&id),
+            &PrepaidBalance::tab(&id),
             &debt::owed(&id),
             self.sats,
         );

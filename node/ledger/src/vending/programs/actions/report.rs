@@ -1,4 +1,4 @@
-//! `program.report`: the wishes of a run beside the chain.
+//! `program.report`: the wishes of a run off-chain.
 
 use std::collections::BTreeMap;
 

@@ -10,7 +10,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::money::tabs::purse::{self, Purse};
+use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::tabs::{self, claims};
 use crate::money::vend_records;
 use crate::vending::vends;
@@ -35,7 +35,7 @@ impl Action for ClaimRedeem {
         let cluster = tables::meta(view.state).cluster;
         let bytes = redeem_bytes(&cluster, &vend.id, &member_id);
         claims::is_theirs(&vend, caller, &bytes, &self.signature)?;
-        let sats = purse::own_sats(view.state, &Purse::of(&vend));
+        let sats = prepaid_balance::own_sats(view.state, &PrepaidBalance::of(&vend));
         ensure(sats > 0, || {
             precond("claim.empty", "Nothing is left over of this vend.")
         })?;
@@ -48,11 +48,11 @@ impl Action for ClaimRedeem {
 
     fn execute(self, plan: Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         let mut vend = *plan.vend;
-        let claim = Purse::of(&vend);
-        let sats = purse::own_sats(scope, &claim);
+        let claim = PrepaidBalance::of(&vend);
+        let sats = prepaid_balance::own_sats(scope, &claim);
         vend.redeemed_by = plan.member_id;
-        let (from, to) = (claim.credit(), Purse::of(&vend));
-        purse::give(scope, &vend.id, "claim redeemed", &from, &to, sats);
+        let (from, to) = (claim.credit(), PrepaidBalance::of(&vend));
+        prepaid_balance::give(scope, &vend.id, "claim redeemed", &from, &to, sats);
         let detail = format!("{sats} sats went onto the tab of {}.", vend.redeemed_by);
         vends::note(scope, &mut vend, &detail);
         vend.id

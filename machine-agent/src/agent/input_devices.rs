@@ -1,0 +1,228 @@
+//! Sensors, readers and drivers: their threads, and what becomes of what they tell.
+
+use dctrl_auth::Identity;
+use dctrl_driver::{Event as Told, Program};
+use std::io;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::sync::mpsc::SyncSender;
+use std::thread::JoinHandle;
+use std::time::Duration;
+
+use dctrl_driver::Driver;
+use dctrl_proto::fob::Tap;
+use dctrl_proto::v1::Passage;
+
+use super::{Agent, AgentError, Event};
+use crate::config::Config;
+use crate::door;
+use crate::machine::Report;
+use crate::reader::Read;
+use crate::screen::Key;
+use crate::{clock, reader, sensor};
+
+/// Starts a thread for each source of sensors, and for each reader.
+pub(super) fn listen(
+    config: &Config,
+    events: &SyncSender<Event>,
+    stop: &Arc<AtomicBool>,
+) -> Result<Vec<JoinHandle<()>>, AgentError> {
+    let mut threads = Vec::new();
+    for source in config.sources() {
+        let events = events.clone();
+        let deliver = Box::new(move |report| events.send(Event::Sensed(report)).is_ok());
+        threads.push(sensor::start(
+            &source,
+            config.debounce_ms,
+            Arc::clone(stop),
+            deliver,
+        )?);
+    }
+    for row in &config.sensor {
+        let (events, name) = (events.clone(), row.name.clone());
+        let deliver = move |value| events.send(Event::Gauge(name.clone(), value)).is_ok();
+        threads.extend(
+            row.file
+                .clone()
+                .map(|file| sensor::gauge::start(file, Arc::clone(stop), deliver)),
+        );
+    }
+    for (row, number) in config.reader.iter().zip(1..) {
+        let events = events.clone();
+        let deliver = Box::new(move |read| events.send(Event::Read(number, read)).is_ok());
+        threads.push(reader::start(config, row, Arc::clone(stop), deliver)?);
+    }
+    Ok(threads)
+}
+
+/// Starts each driver.
+pub(super) fn drivers(config: &Config, events: &SyncSender<Event>) -> io::Result<Vec<Arc<Driver>>> {
+    let mut drivers = Vec::new();
+    for row in config.driver.iter().cloned() {
+        let (events, name) = (events.clone(), row.name.clone());
+        let program = Program {
+            name: row.name,
+            path: row.program,
+            arguments: row.arguments,
+            silence_max: Duration::from_millis(row.silence_ms),
+        };
+        let tell = Box::new(move |told| drop(events.send(Event::Driver(name.clone(), told))));
+        drivers.push(Arc::new(Driver::start(program, tell)?));
+    }
+    Ok(drivers)
+}
+
+pub(super) fn fob_key(config: &Config) -> Result<Option<Identity>, AgentError> {
+    Ok(config.fob_key.as_deref().map(Identity::load).transpose()?)
+}
+
+impl Agent {
+    /// Journals reports; the next step sends them. One without a time is of this moment.
+    pub(super) fn report(
+        &mut self,
+        reports: impl IntoIterator<Item = Report>,
+    ) -> Result<(), AgentError> {
+        for mut report in reports {
+            if report.observed_at_ms == 0 {
+                let now = clock::now();
+                report.observed_at_ms = self.machine.time_ms(now).unwrap_or(now.wall_ms);
+            }
+            if report.alarm {
+                tracing::warn!("{}", report.words);
+            }
+            // It may stop sales.
+            if !report.words.is_empty() {
+                self.tested = None;
+            }
+            for effect in self.machine.keep(report) {
+                self.carry_out(effect)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// [`Self::report`] for what sensors say, of which a further chain may take the most.
+    pub(super) fn measured(
+        &mut self,
+        reports: impl IntoIterator<Item = Report>,
+    ) -> Result<(), AgentError> {
+        let Some(telemetry) = &mut self.telemetry else {
+            return self.report(reports);
+        };
+        let now = clock::now();
+        let time_ms = self.machine.time_ms(now).unwrap_or(now.wall_ms);
+        let mut main = Vec::new();
+        for mut report in reports {
+            // A sensor has this computer's clock, which may be far off.
+            report.observed_at_ms = match report.observed_at_ms {
+                0 => time_ms,
+                wall_ms => time_ms.saturating_sub(now.wall_ms.saturating_sub(wall_ms)),
+            };
+            main.extend(telemetry.take(now.boot_ms, report));
+        }
+        main.extend(telemetry.due(now.boot_ms));
+        self.report(main)
+    }
+
+    pub(super) fn on_sensor(
+        &mut self,
+        name: &str,
+        shown: i64,
+        observed_at_ms: u64,
+    ) -> Result<(), AgentError> {
+        let value = self.alarms.meant(name, shown);
+        match name.to_lowercase().as_str() {
+            door::EXIT if self.entrance.is_some() => self.at_door(door::Input::Exit(value != 0)),
+            door::CONTACT if self.entrance.is_some() => {
+                self.at_door(door::Input::Contact(value != 0))
+            }
+            _ => {
+                let report = self.alarms.feed(clock::now().boot_ms, name, value);
+                self.measured(report.map(|report| Report {
+                    observed_at_ms,
+                    ..report
+                }))
+            }
+        }
+    }
+
+    /// A part without which the machine does less.
+    pub(super) fn on_health(
+        &mut self,
+        part: &str,
+        health: Result<(), String>,
+    ) -> Result<(), AgentError> {
+        if let Some(telemetry) = self.telemetry.as_mut().filter(|_| health.is_err()) {
+            telemetry.forget(part);
+        }
+        let report = match health {
+            Ok(()) => self.alarms.says(part, false, format!("{part} works")),
+            Err(why) => self
+                .alarms
+                .says(part, true, format!("degraded, {part}: {why}")),
+        };
+        self.report(report)
+    }
+
+    pub(super) fn on_read(&mut self, reader: usize, read: Read) -> Result<(), AgentError> {
+        match read {
+            Read::Fob(number) => return self.on_fob(number),
+            Read::Health(health) => return self.on_health(&format!("reader-{reader}"), health),
+            Read::Digit(digit) => self.press(&Key::Digit(digit)),
+            Read::Enter => self.press(&Key::Choose),
+            Read::Clear => self.press(&Key::Back),
+        }
+        Ok(())
+    }
+
+    pub(super) fn on_driver(&mut self, driver: &str, told: Told) -> Result<(), AgentError> {
+        match told {
+            Told::Health(health) => self.on_health(&format!("driver-{driver}"), health)?,
+            Told::CashIn { minor } => self.on_cash(minor, 0)?,
+            Told::CashOut { minor } => self.on_cash(0, minor)?,
+            Told::Sensor { name, value } => self.on_sensor(&name, value, 0)?,
+            Told::Fob(bytes) => self.on_fob(
+                bytes
+                    .iter()
+                    .fold(0, |number, byte| number << 8 | u128::from(*byte)),
+            )?,
+            Told::ReturnLever => self
+                .screen
+                .iter()
+                .for_each(|screen| screen.screen_state.give_up()),
+            Told::Key(name) => self.press(&Key::named(&name)),
+        }
+        Ok(())
+    }
+
+    fn press(&self, key: &Key) {
+        if let Some(screen) = &self.screen {
+            screen.screen_state.press(key);
+        }
+    }
+
+    fn on_fob(&mut self, number: u128) -> Result<(), AgentError> {
+        let Some(key) = &self.fob_key else {
+            tracing::warn!("a fob was read, but the settings have no `fob_key`");
+            return Ok(());
+        };
+        let tap = Tap::new(&key.seed(), number);
+        tracing::info!(fob = ?tap, "a fob was read");
+        let fob_id = tap.id();
+        if self.entrance.is_some() {
+            return self.at_door(door::Input::Fob(fob_id));
+        }
+        if let Some(screen) = &self.screen {
+            screen.screen_state.tap(tap);
+        }
+        let passage = Some(Passage {
+            fob_id,
+            ..Passage::default()
+        });
+        self.report([Report {
+            sensor: "fob".to_owned(),
+            passage,
+            ..Report::default()
+        }])
+    }
+}

@@ -1,0 +1,201 @@
+//! Asks the federation for prices, with the machine's own key.
+
+use std::sync::Arc;
+use std::sync::mpsc::{Receiver, RecvTimeoutError};
+use std::time::{Duration, Instant};
+
+use dctrl_auth::{Identity, fresh_request_id};
+use dctrl_client::follow::{RpcClient, RpcError};
+use dctrl_client::subscriber::Common;
+use dctrl_client::worker::{Running, StartError, Stop};
+use dctrl_proto::action::{Payload, action_id};
+use dctrl_proto::fob::WRONG_PIN;
+use dctrl_proto::v1::{
+    GetActionRequest, Receipt, Refusal, RefusalCode, SignedAction, Stage, VendCancel, VendQuote,
+};
+
+use super::checkout::Claim;
+use super::pad::{Hitch, Wish};
+use super::screen_state::{Ask, ScreenState};
+
+/// Between two looks at the time.
+const TICK: Duration = Duration::from_millis(500);
+/// After so long a silence a node is asked for a sign.
+const SIGN_AFTER_MS: u64 = 5_000;
+/// How long a node may take to answer.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
+/// Whoever waits for a price waits no longer.
+const PRICE_TIMEOUT: Duration = Duration::from_secs(10);
+/// The frame that proves a price comes within a few milliseconds of its end.
+const FRAME: Duration = Duration::from_millis(20);
+/// How long an action may wait for its order, milliseconds.
+const EXPIRY_MS: u64 = 30_000;
+
+struct Quoter {
+    rpc: RpcClient,
+    identity: Arc<Identity>,
+    cluster: [u8; 32],
+    machine_id: String,
+    screen_state: Arc<ScreenState>,
+    stop: Arc<Stop>,
+}
+
+/// Starts to take wishes.
+pub(super) fn start(
+    running: &mut Running,
+    common: &Common,
+    machine_id: &str,
+    screen_state: &Arc<ScreenState>,
+    asks: Receiver<Ask>,
+) -> Result<(), StartError> {
+    let quoter = Quoter {
+        rpc: common.rpc(),
+        identity: common.identity.clone(),
+        cluster: common.federation.cluster,
+        machine_id: machine_id.to_owned(),
+        screen_state: Arc::clone(screen_state),
+        stop: running.stop_flag(),
+    };
+    running.spawn(move || quoter.work(&asks))
+}
+
+impl Quoter {
+    fn work(&self, asks: &Receiver<Ask>) {
+        while !self.stop.is_set() {
+            match asks.recv_timeout(TICK) {
+                Ok(Ask::Price { slot, claim }) => {
+                    if let Err(why) = self.price(slot, &claim) {
+                        self.screen_state.refused(&claim, why);
+                    }
+                }
+                Ok(Ask::GiveUp { vend_id }) => {
+                    // Refused where money is on its way: then the vend goes on.
+                    if let Err(error) = self.submit(&VendCancel { vend_id }) {
+                        tracing::info!(%error, "a price is not given up");
+                    }
+                }
+                Ok(Ask::Pay(wish)) => {
+                    if let Err(hitch) = self.pay(&wish) {
+                        self.screen_state.hitch(wish, hitch);
+                    }
+                }
+                Err(RecvTimeoutError::Timeout) => self.look(),
+                Err(RecvTimeoutError::Disconnected) => return,
+            }
+        }
+    }
+
+    fn look(&self) {
+        // Nothing has this id; any answer is a sign.
+        if self.screen_state.silent_ms() > SIGN_AFTER_MS
+            && self.rpc.receipt(&[0; 32], ANSWER_TIMEOUT).is_ok()
+        {
+            self.screen_state.heard();
+        }
+        self.screen_state.tick();
+    }
+
+    fn submit<P: Payload>(&self, payload: &P) -> Result<SignedAction, RpcError> {
+        let expires_at_ms = self.screen_state.time_ms() + EXPIRY_MS;
+        let id = fresh_request_id();
+        let action = self
+            .identity
+            .sign_action(&self.cluster, id, expires_at_ms, payload);
+        self.rpc.submit(&action, ANSWER_TIMEOUT)?;
+        Ok(action)
+    }
+
+    fn receipt(&self, action: &SignedAction) -> Option<Receipt> {
+        let question = GetActionRequest {
+            action_id: action_id(action).to_vec(),
+            wait_for: Stage::Final.into(),
+            timeout_ms: 500,
+            ..GetActionRequest::default()
+        };
+        self.rpc.action(&question, ANSWER_TIMEOUT).ok()??.receipt
+    }
+
+    /// That it has paid comes over the bus.
+    fn pay(&self, wish: &Wish) -> Result<(), Hitch> {
+        let deadline = Instant::now() + PRICE_TIMEOUT;
+        let silence =
+            || Hitch::Refused("No answer came. Try again: it is paid once at most.".to_owned());
+        let action = self
+            .submit(
+                &wish
+                    .tap
+                    .pay(&self.cluster, &wish.vend_id, wish.pin.as_deref()),
+            )
+            .map_err(|error| match error {
+                RpcError::Refused(refusal) => hitch(&refusal),
+                _ => silence(),
+            })?;
+        while Instant::now() < deadline && !self.stop.wait(FRAME) {
+            match self.receipt(&action) {
+                Some(Receipt {
+                    refusal: Some(refusal),
+                    ..
+                }) => return Err(hitch(&refusal)),
+                Some(receipt) if receipt.subject == WRONG_PIN => return Err(Hitch::WrongPin),
+                Some(_) => return Ok(()),
+                None => {}
+            }
+        }
+        Err(silence())
+    }
+
+    /// Asks until the screen state has the price, which comes over the bus, or says why not.
+    fn price(&self, slot: String, claim: &Claim) -> Result<(), String> {
+        let deadline = Instant::now() + PRICE_TIMEOUT;
+        let quote = VendQuote {
+            machine_id: self.machine_id.clone(),
+            slot,
+            claim_key: claim.public(),
+            ..VendQuote::default()
+        };
+        let action = self.submit(&quote).map_err(|error| match error {
+            RpcError::Refused(refusal) => words(&refusal),
+            error => {
+                tracing::warn!(%error, "no price can be asked for");
+                "The machine cannot reach the others now. Nothing was paid.".to_owned()
+            }
+        })?;
+        while self.screen_state.is_asking(claim) && !self.stop.is_set() {
+            let refusal = self.receipt(&action).and_then(|receipt| receipt.refusal);
+            if let Some(refusal) = refusal {
+                return Err(words(&refusal));
+            }
+            if Instant::now() >= deadline {
+                return Err("No price came in time. Nothing was paid.".to_owned());
+            }
+            self.stop.wait(FRAME);
+        }
+        Ok(())
+    }
+}
+
+/// Whoever stands there may have found the fob, and learns nothing of its member.
+fn hitch(refusal: &Refusal) -> Hitch {
+    let why = match refusal.rule.as_str() {
+        "fob.pin" => return Hitch::Pin,
+        "fob.new_pin" => return Hitch::NewPin,
+        "fob" | "fob.tab" => "This fob cannot pay now. If you are a member, your page says why.",
+        "fob.revoked" => "This fob is blocked.",
+        "fob.day" => "That is more than this fob may spend today.",
+        "fob.pin_blocked" => "The PIN is blocked. Ask for a new one on your page.",
+        _ => "That did not work, and nothing was paid. Try again.",
+    };
+    Hitch::Refused(why.to_owned())
+}
+
+/// For whoever stands before the machine.
+fn words(refusal: &Refusal) -> String {
+    match (refusal.code(), refusal.rule.as_str()) {
+        (_, "slot.stock") => "Somebody has just bought the last one.".to_owned(),
+        (_, "price.stale") => "There is no exchange rate now. Try something else.".to_owned(),
+        (RefusalCode::Exhausted, _) => {
+            "Too many prices wait to be paid. Try again soon.".to_owned()
+        }
+        _ => refusal.message.clone(),
+    }
+}

@@ -1,0 +1,387 @@
+//! Catalogue and checkout, with whoever waits for a change of them.
+
+mod ways;
+
+use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use dctrl_client::follow::Position;
+use dctrl_proto::claim::CLAIM_SECRET_BYTES;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{BusBody, Genesis, VendState};
+use dctrl_ui::{
+    components::{pictures::Pictures, stage::Step},
+    features::vend,
+};
+use tokio::sync::watch;
+
+use super::catalogue::Catalogue;
+use super::checkout::{Checkout, Claim, Hand, Moment};
+use super::keys::Key;
+use super::pad::Wish;
+use super::scene::{Sale, Scene};
+use crate::clock;
+
+/// Wishes that wait for the quoter.
+const ASKS_MAX: usize = 4;
+/// So long after the last touch nobody is there any more.
+const IDLE_MS: u64 = 120_000;
+/// So long after the last sign of a node the machine is offline.
+const OFFLINE_MS: u64 = 15_000;
+
+/// What the federation is asked for.
+#[derive(Debug)]
+pub(super) enum Ask {
+    /// The price of a slot, for the holder of a claim code.
+    Price { slot: String, claim: Claim },
+    /// That a price is not wanted any more.
+    GiveUp { vend_id: String },
+    /// That a fob pays.
+    Pay(Wish),
+}
+
+/// What all threads of the screen share.
+pub(crate) struct ScreenState {
+    machine_id: String,
+    inside: Mutex<Inside>,
+    /// Counts the changes.
+    changed: watch::Sender<u64>,
+    asks: SyncSender<Ask>,
+}
+
+struct Inside {
+    catalogue: Catalogue,
+    checkout: Checkout,
+    ways: ways::Ways,
+    marked: usize,
+    /// By the clock that nobody can set.
+    touched_ms: u64,
+    heard_ms: u64,
+    /// Whether the machine was offline, and idle, when that was last looked at.
+    quiet: (bool, bool),
+    /// How far the federation's time is ahead of that clock, by the newest that was heard.
+    ahead_ms: Option<u64>,
+}
+
+impl Inside {
+    fn now(&self) -> Moment {
+        let clock::Now { boot_ms, wall_ms } = clock::now();
+        Moment {
+            boot_ms,
+            time_ms: self.ahead_ms.map_or(wall_ms, |ahead_ms| boot_ms + ahead_ms),
+        }
+    }
+
+    fn is_offline(&self, now: Moment) -> bool {
+        now.boot_ms.saturating_sub(self.heard_ms) > OFFLINE_MS
+    }
+
+    fn is_idle(&self, now: Moment) -> bool {
+        now.boot_ms > self.touched_ms + IDLE_MS
+    }
+}
+
+impl ScreenState {
+    pub(super) fn new(
+        machine_id: &str,
+        checkout: Checkout,
+        genesis: &Genesis,
+    ) -> (Self, Receiver<Ask>) {
+        let (asks, asked) = sync_channel(ASKS_MAX);
+        let mut catalogue = Catalogue::default();
+        // Names and prices of the beginning, until a node tells the present ones.
+        for product in &genesis.products {
+            let product = Some(product.clone());
+            catalogue.hear(
+                machine_id,
+                Event::Product(dctrl_proto::v1::ProductChanged { product }),
+            );
+        }
+        let boot_ms = clock::now().boot_ms;
+        let inside = Inside {
+            catalogue,
+            checkout,
+            ways: ways::Ways::default(),
+            marked: 0,
+            touched_ms: boot_ms,
+            heard_ms: boot_ms,
+            quiet: (false, false),
+            ahead_ms: None,
+        };
+        let screen_state = Self {
+            machine_id: machine_id.to_owned(),
+            inside: Mutex::new(inside),
+            changed: watch::Sender::new(0),
+            asks,
+        };
+        (screen_state, asked)
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Inside> {
+        self.inside.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn tell(&self) {
+        self.changed.send_modify(|changes| *changes += 1);
+    }
+
+    /// Tells of each change by its number.
+    pub(super) fn changes(&self) -> watch::Receiver<u64> {
+        self.changed.subscribe()
+    }
+
+    /// From where on something may be new about the purchase at hand.
+    pub(super) fn after(&self) -> Option<Position> {
+        self.lock().checkout.after()
+    }
+
+    /// A node has said something. Only what a quorum has signed may ask for money, or tells
+    /// the time.
+    pub(super) fn hear(&self, body: BusBody, certified: bool) {
+        let at = Position::of(&body);
+        let mut inside = self.lock();
+        if certified {
+            let ahead_ms = body.time_ms.saturating_sub(clock::now().boot_ms);
+            inside.ahead_ms = inside.ahead_ms.max(Some(ahead_ms));
+        }
+        let now = inside.now();
+        inside.heard_ms = now.boot_ms;
+        let changed = match body.event {
+            Some(Event::Vend(changed)) if certified => changed
+                .vend
+                .is_some_and(|vend| inside.checkout.hear(vend, at, now)),
+            Some(event) => inside.catalogue.hear(&self.machine_id, event),
+            None => false,
+        };
+        drop(inside);
+        if changed {
+            self.at_pad(|_, _| None);
+        }
+    }
+
+    /// A node has answered.
+    pub(super) fn heard(&self) {
+        self.lock().heard_ms = clock::now().boot_ms;
+    }
+
+    /// How long no node has said anything, milliseconds.
+    pub(super) fn silent_ms(&self) -> u64 {
+        clock::now().boot_ms.saturating_sub(self.lock().heard_ms)
+    }
+
+    /// The federation's time, milliseconds since the Unix epoch.
+    pub(super) fn time_ms(&self) -> u64 {
+        self.lock().now().time_ms
+    }
+
+    /// Time has passed.
+    pub(super) fn tick(&self) {
+        let mut inside = self.lock();
+        let now = inside.now();
+        let freed = inside.checkout.tick(now) | inside.ways.tick(now.boot_ms);
+        let quiet = (inside.is_offline(now), inside.is_idle(now));
+        let turned = std::mem::replace(&mut inside.quiet, quiet) != quiet;
+        drop(inside);
+        if freed || turned {
+            self.at_pad(|_, _| None);
+        }
+    }
+
+    /// Somebody wants what is in a slot. Returns whether a price is asked for.
+    pub(super) fn choose(&self, slot: &str) -> bool {
+        let mut secret = [0; CLAIM_SECRET_BYTES];
+        if getrandom::fill(&mut secret).is_err() {
+            return false;
+        }
+        let claim = Claim::new(secret);
+        let slot = slot.to_owned();
+        let mut inside = self.lock();
+        let now = inside.now();
+        inside.touched_ms = now.boot_ms;
+        let asked = inside.checkout.choose(&slot, claim.clone())
+            && self
+                .asks
+                .try_send(Ask::Price {
+                    slot,
+                    claim: claim.clone(),
+                })
+                .is_ok();
+        if !asked {
+            let why = "The machine is busy. Try again.".to_owned();
+            inside.checkout.refused(&claim, why, now);
+        }
+        drop(inside);
+        self.tell();
+        asked
+    }
+
+    /// There is no price for whoever asked with this claim code.
+    pub(super) fn refused(&self, claim: &Claim, why: String) {
+        let mut inside = self.lock();
+        let now = inside.now();
+        inside.checkout.refused(claim, why, now);
+        inside.ways.pad.forget();
+        drop(inside);
+        self.tell();
+    }
+
+    /// Whether the price for this claim code is still asked for.
+    pub(super) fn is_asking(&self, claim: &Claim) -> bool {
+        matches!(self.lock().checkout.hand(), Hand::Asking { claim: asked, .. } if asked == claim)
+    }
+
+    /// Somebody goes back, or is done.
+    pub(super) fn back(&self) {
+        let mut inside = self.lock();
+        let now = inside.now();
+        inside.touched_ms = now.boot_ms;
+        if inside.checkout.is_fresh(now) {
+            return;
+        }
+        inside.ways.pad.forget();
+        match inside.checkout.hand() {
+            Hand::Free | Hand::Asking { .. } => {}
+            Hand::Refused { .. } => inside.checkout.free(now),
+            Hand::Buying(purchase) => match vend::stage(&purchase.vend).step {
+                // It stays until that is sure: who paid a moment ago must get the code.
+                Step::Pay if purchase.vend.received_sats == 0 => {
+                    let vend_id = purchase.vend.id.clone();
+                    let _ = self.asks.try_send(Ask::GiveUp { vend_id });
+                }
+                Step::Coming if purchase.vend.state() != VendState::Authorised => {}
+                _ => inside.checkout.free(now),
+            },
+        }
+        drop(inside);
+        self.tell();
+    }
+
+    /// Somebody is there.
+    pub(super) fn wake(&self) {
+        self.lock().touched_ms = clock::now().boot_ms;
+        self.tell();
+    }
+
+    /// A key was pressed.
+    pub(crate) fn press(&self, key: &Key) {
+        let (goods, marked) = match (self.scene(&Pictures::default()), key) {
+            (Scene::Pin { .. }, _) => return self.at_pad(|pad, now_ms| pad.press(now_ms, key)),
+            (Scene::Choose { goods, marked }, _) => (goods, marked),
+            (Scene::Idle, Key::Slot(_)) => (self.lock().catalogue.goods(&|_| false), None),
+            (Scene::Idle, _) => return self.wake(),
+            // Whoever presses a slot there has seen enough.
+            (Scene::Refused(_), Key::Slot(_)) => {
+                self.back();
+                return self.press(key);
+            }
+            (Scene::Buying(sale), Key::Choose) if sale.stage.step != Step::Pay => {
+                return self.back();
+            }
+            (Scene::Buying(_), Key::Back) | (Scene::Refused(_), Key::Back | Key::Choose) => {
+                return self.back();
+            }
+            _ => return,
+        };
+        let buyable: Vec<&str> = goods
+            .iter()
+            .filter(|good| good.missing.is_empty())
+            .map(|good| good.slot.as_str())
+            .collect();
+        let at = buyable
+            .iter()
+            .position(|slot| Some(*slot) == marked.as_deref());
+        let step = |by: usize| at.map_or(0, |at| (at + by) % buyable.len().max(1));
+        match key {
+            Key::Slot(name) => {
+                let slot = buyable.iter().find(|slot| slot.eq_ignore_ascii_case(name));
+                match slot {
+                    Some(slot) => drop(self.choose(slot)),
+                    None => self.wake(),
+                }
+            }
+            Key::Choose => {
+                if let Some(slot) = marked.or_else(|| buyable.first().map(|&one| one.to_owned())) {
+                    self.choose(&slot);
+                }
+            }
+            Key::Next => self.mark(step(1)),
+            Key::Previous => self.mark(step(buyable.len().max(1) - 1)),
+            Key::Back => self.back(),
+            Key::Digit(_) => self.wake(),
+        }
+    }
+
+    fn mark(&self, at: usize) {
+        let mut inside = self.lock();
+        inside.marked = at + 1;
+        inside.touched_ms = clock::now().boot_ms;
+        drop(inside);
+        self.tell();
+    }
+
+    /// What is to be shown at this moment.
+    pub(super) fn scene(&self, pictures: &Pictures) -> Scene {
+        let inside = self.lock();
+        let now = inside.now();
+        let offline = inside.is_offline(now);
+        if inside.ways.is_door {
+            return Scene::Door(inside.ways.verdict.map(|(verdict, _)| verdict));
+        }
+        match inside.checkout.hand() {
+            Hand::Buying(purchase) => {
+                let stage = vend::stage(&purchase.vend);
+                // Nobody should pay a machine that does not hear of it.
+                if offline && stage.step == Step::Pay {
+                    return Scene::Offline;
+                }
+                if let Some((prompt, digits)) = inside.ways.pad.prompt() {
+                    let what = format!(
+                        "{} for {}",
+                        inside.catalogue.product(&purchase.vend).name,
+                        dctrl_ui::format::money::sats(purchase.vend.price_sats)
+                    );
+                    return Scene::Pin {
+                        prompt,
+                        what,
+                        digits,
+                    };
+                }
+                // A code that changes under the camera would be paid the slow way.
+                if purchase.vend.awaits_invoice() {
+                    return Scene::Asking(purchase.vend.slot.clone());
+                }
+                return Scene::Buying(Box::new(Sale {
+                    stage,
+                    product: inside.catalogue.product(&purchase.vend),
+                    vend: purchase.vend.clone(),
+                    code: purchase.claim.text().to_owned(),
+                    time_ms: now.time_ms,
+                }));
+            }
+            _ if offline => return Scene::Offline,
+            Hand::Asking { slot, .. } => return Scene::Asking(slot.clone()),
+            Hand::Refused { why, .. } => return Scene::Refused(why.clone()),
+            Hand::Free => {}
+        }
+        if let Some(why) = inside.catalogue.trouble() {
+            return Scene::Broken(why);
+        }
+        if !inside.catalogue.is_told() {
+            return Scene::Starting;
+        }
+        if inside.is_idle(now) {
+            return Scene::Idle;
+        }
+        let goods = inside.catalogue.goods(&|id| pictures.has(id));
+        let buyable = goods.iter().filter(|good| good.missing.is_empty());
+        let marked = inside.marked.checked_sub(1);
+        let marked = marked.and_then(|at| buyable.clone().nth(at));
+        Scene::Choose {
+            marked: marked.map(|good| good.slot.clone()),
+            goods,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

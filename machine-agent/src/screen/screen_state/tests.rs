@@ -1,0 +1,144 @@
+use dctrl_proto::v1::product::Price;
+use dctrl_proto::v1::{
+    Machine, MachineChanged, Product, Slot, SlotChanged, VendChanged, VendState,
+};
+
+use super::*;
+use crate::screen::checkout::tests::{checkout, settle, vend, wallet};
+
+fn body(event: Event) -> BusBody {
+    BusBody {
+        event: Some(event),
+        ..BusBody::default()
+    }
+}
+
+/// A machine with two products, of which A2 is sold out.
+fn screen_state(folder: &tempfile::TempDir) -> (ScreenState, Receiver<Ask>) {
+    let product = Product {
+        id: "mate".to_owned(),
+        price: Some(Price::PriceSats(5)),
+        ..Product::default()
+    };
+    let genesis = Genesis {
+        products: vec![product],
+        ..Genesis::default()
+    };
+    let (screen_state, asks) = ScreenState::new("m1", checkout(folder), &genesis);
+    for (slot, stock) in [("A1", 2), ("A2", 0), ("A3", 1)] {
+        let slot = Some(Slot {
+            machine_id: "m1".to_owned(),
+            slot: slot.to_owned(),
+            product_id: "mate".to_owned(),
+            stock,
+            ..Slot::default()
+        });
+        screen_state.hear(body(Event::Slot(SlotChanged { slot })), false);
+    }
+    (screen_state, asks)
+}
+
+fn scene(screen_state: &ScreenState) -> Scene {
+    screen_state.scene(&Pictures::default())
+}
+
+fn marked(screen_state: &ScreenState) -> Option<String> {
+    match scene(screen_state) {
+        Scene::Choose { marked, .. } => marked,
+        other => panic!("{other:?}"),
+    }
+}
+
+#[test]
+fn four_keys_are_enough() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, asks) = screen_state(&folder);
+    assert_eq!(marked(&screen_state), None);
+    for (key, at) in [
+        (Key::Next, "A1"),
+        (Key::Next, "A3"),
+        (Key::Next, "A1"),
+        (Key::Previous, "A3"),
+    ] {
+        screen_state.press(&key);
+        assert_eq!(marked(&screen_state).as_deref(), Some(at));
+    }
+    screen_state.press(&Key::Choose);
+    assert!(matches!(asks.try_recv(), Ok(Ask::Price { slot, .. }) if slot == "A3"));
+    assert!(matches!(scene(&screen_state), Scene::Asking(_)));
+}
+
+#[test]
+fn a_slots_own_key_asks_for_its_price_unless_it_is_empty() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, asks) = screen_state(&folder);
+    screen_state.press(&Key::Slot("a2".to_owned()));
+    assert!(asks.try_recv().is_err());
+    screen_state.press(&Key::Slot("a1".to_owned()));
+    assert!(matches!(asks.try_recv(), Ok(Ask::Price { slot, .. }) if slot == "A1"));
+}
+
+#[test]
+fn only_what_a_quorum_has_signed_asks_for_money() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, asks) = screen_state(&folder);
+    assert!(screen_state.choose("A1"));
+    let Ok(Ask::Price { claim, .. }) = asks.try_recv() else {
+        panic!("no price is asked for");
+    };
+    let changed = VendChanged {
+        vend: Some(vend(&wallet(1), &claim, VendState::Reserved)),
+    };
+    screen_state.hear(body(Event::Vend(changed.clone())), false);
+    assert!(
+        matches!(scene(&screen_state), Scene::Asking(_)),
+        "one node's word"
+    );
+    screen_state.hear(body(Event::Vend(changed)), true);
+    assert!(matches!(scene(&screen_state), Scene::Buying(_)));
+    screen_state.back();
+    assert!(
+        asks.try_recv().is_err(),
+        "whoever touched it meant what was there before"
+    );
+    settle(&mut screen_state.lock().checkout);
+    screen_state.press(&Key::Choose);
+    assert!(asks.try_recv().is_err(), "this key does not cancel");
+    // Whoever cancels may have paid already, so that the vend's end is waited for.
+    screen_state.back();
+    assert!(matches!(asks.try_recv(), Ok(Ask::GiveUp { vend_id }) if vend_id == "v1"));
+    assert!(matches!(scene(&screen_state), Scene::Buying(_)));
+}
+
+#[test]
+fn a_machine_that_cannot_sell_says_so() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, _asks) = screen_state(&folder);
+    let machine = Some(Machine {
+        id: "m1".to_owned(),
+        ..Machine::default()
+    });
+    screen_state.hear(body(Event::Machine(MachineChanged { machine })), false);
+    assert!(matches!(scene(&screen_state), Scene::Broken(_)));
+    // Nobody has said anything since long before.
+    let mut inside = screen_state.lock();
+    inside.heard_ms = inside.heard_ms.saturating_sub(OFFLINE_MS + 1_000);
+    drop(inside);
+    assert!(matches!(scene(&screen_state), Scene::Offline));
+}
+
+#[test]
+fn a_screen_hears_once_that_nobody_is_there_however_late_that_is_seen() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, _asks) = screen_state(&folder);
+    let mut changes = screen_state.changes();
+    screen_state.tick();
+    assert!(!changes.has_changed().unwrap());
+    // A machine that has just been switched on has no time so long ago.
+    screen_state.lock().quiet = (false, true);
+    screen_state.tick();
+    assert!(changes.has_changed().unwrap());
+    changes.mark_unchanged();
+    screen_state.tick();
+    assert!(!changes.has_changed().unwrap());
+}

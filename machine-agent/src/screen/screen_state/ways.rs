@@ -1,0 +1,154 @@
+//! The screen state's part in fobs, cash and doors.
+
+use dctrl_proto::currency::cash_price;
+use dctrl_proto::fob::Tap;
+use dctrl_proto::v1::{Vend, VendState, Verdict};
+
+use super::{Ask, Inside, ScreenState};
+use crate::clock;
+use crate::config::Config;
+use crate::screen::checkout::Hand;
+use crate::screen::pad::{Hitch, Pad, Wish};
+
+/// How long a door shows what it has decided.
+const VERDICT_MS: u64 = 6_000;
+
+/// What the machine takes beside bitcoin, or that it is a door.
+#[derive(Default)]
+pub(super) struct Ways {
+    pub(super) is_door: bool,
+    /// With its end.
+    pub(super) verdict: Option<(Verdict, u64)>,
+    pub(super) pad: Pad,
+    takes_fobs: bool,
+    /// For the price at hand.
+    takes_cash: bool,
+}
+
+impl Ways {
+    /// Returns whether something looks otherwise now.
+    pub(super) fn tick(&mut self, now_ms: u64) -> bool {
+        self.pad.tick(now_ms)
+            | self
+                .verdict
+                .take_if(|(_, until_ms)| now_ms >= *until_ms)
+                .is_some()
+    }
+}
+
+impl Inside {
+    /// The purchase at hand, while no bitcoin is on its way for it.
+    fn unpaid(&self) -> Option<&Vend> {
+        match self.checkout.hand() {
+            Hand::Buying(it)
+                if it.vend.state() == VendState::Reserved && !self.is_offline(self.now()) =>
+            {
+                Some(&it.vend)
+            }
+            _ => None,
+        }
+    }
+}
+
+impl ScreenState {
+    pub(in crate::screen) fn set_up(&self, config: &Config) {
+        self.lock().ways = Ways {
+            is_door: config.is_door(),
+            takes_fobs: config.fob_key.is_some(),
+            ..Ways::default()
+        };
+    }
+
+    /// Lets the pad know of the purchase at hand, and then do something.
+    pub(super) fn at_pad(&self, step: impl FnOnce(&mut Pad, u64) -> Option<Wish>) {
+        let mut inside = self.lock();
+        let (now_ms, vend_id) = (
+            inside.now().boot_ms,
+            inside.unpaid().map(|vend| vend.id.clone()),
+        );
+        let pad = &mut inside.ways.pad;
+        if let Some(wish) = pad.follow(now_ms, vend_id).or(step(pad, now_ms))
+            && self.asks.try_send(Ask::Pay(wish)).is_err()
+        {
+            pad.forget();
+        }
+        drop(inside);
+        self.tell();
+    }
+
+    /// A fob was read. Whoever holds it there once more while the can falls pays for no other.
+    pub(crate) fn tap(&self, tap: Tap) {
+        let mut inside = self.lock();
+        inside.touched_ms = inside.now().boot_ms;
+        let counts =
+            inside.unpaid().is_some() || !matches!(inside.checkout.hand(), Hand::Buying(_));
+        drop(inside);
+        if counts {
+            self.at_pad(|pad, now_ms| pad.tap(now_ms, tap));
+        }
+    }
+
+    pub(in crate::screen) fn hitch(&self, wish: Wish, hitch: Hitch) {
+        self.at_pad(|pad, now_ms| {
+            pad.hitch(now_ms, wish, hitch);
+            None
+        });
+    }
+
+    pub(in crate::screen) fn asks_for_pin(&self) -> bool {
+        self.lock().ways.pad.prompt().is_some()
+    }
+
+    /// Somebody wants their coins back.
+    pub(crate) fn give_up(&self) {
+        if let Some(vend) = self.lock().unpaid() {
+            let _ = self.asks.try_send(Ask::GiveUp {
+                vend_id: vend.id.clone(),
+            });
+        }
+    }
+
+    /// Of the purchase at hand.
+    pub(crate) fn vend_id(&self) -> Option<String> {
+        match self.lock().checkout.hand() {
+            Hand::Buying(it) => Some(it.vend.id.clone()),
+            _ => None,
+        }
+    }
+
+    /// The machine can take this cash now, or none. Returns how much of it is due.
+    pub(crate) fn offer_cash(&self, currency: Option<&str>) -> u32 {
+        let mut inside = self.lock();
+        let due = inside
+            .unpaid()
+            .zip(currency)
+            .and_then(|(vend, currency)| match &vend.cash {
+                Some(cash) => cash.price.checked_sub(cash.kept.try_into().ok()?),
+                None => cash_price(&inside.catalogue.product(vend), currency),
+            });
+        let took = std::mem::replace(&mut inside.ways.takes_cash, due.is_some());
+        drop(inside);
+        if took != due.is_some() {
+            self.tell();
+        }
+        due.unwrap_or_default()
+    }
+
+    pub(crate) fn show_verdict(&self, verdict: Verdict) {
+        self.lock().ways.verdict = Some((verdict, clock::now().boot_ms + VERDICT_MS));
+        self.tell();
+    }
+
+    /// A sentence about fob or cash for the scene of this moment; may be empty.
+    pub(in crate::screen) fn hint(&self) -> String {
+        let inside = self.lock();
+        let offer = match (inside.ways.takes_fobs, inside.ways.takes_cash) {
+            _ if inside.unpaid().is_none() || inside.ways.pad.prompt().is_some() => "",
+            (true, true) => "You can also pay with cash, or with your fob.",
+            (true, false) => "You can also pay with your fob.",
+            (false, true) => "You can also pay with cash.",
+            (false, false) => "",
+        };
+        inside.ways.pad.hint().unwrap_or(offer).to_owned()
+    }
+}
