@@ -135,7 +135,7 @@ const ATTEMPTS: u32 = 5;
 /// Measures and tells.
 ///
 /// # Errors
-/// Where a node does not start or ends early.
+/// If a node does not start or ends early.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let json = arguments.json;

@@ -42,7 +42,7 @@ pub struct Arguments {
 /// Measures each listener of the first node: calm, crowded, calm again.
 ///
 /// # Errors
-/// Where the federation does not start, or an honest call fails.
+/// If the federation does not start, or an honest call fails.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let (_, files) = getrlimit(Resource::RLIMIT_NOFILE)?;

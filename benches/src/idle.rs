@@ -35,7 +35,7 @@ pub struct Arguments {
 /// Measures and prints what each node and the agent used.
 ///
 /// # Errors
-/// Where the federation does not start or a process ends.
+/// If the federation does not start or a process ends.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let folder = tempfile::Builder::new().prefix("dctrl-idle-").tempdir()?;

@@ -30,7 +30,7 @@ pub struct Arguments {
 /// Measures the machine's screen and a node's pages.
 ///
 /// # Errors
-/// Where the federation does not start, or a page is not there.
+/// If the federation does not start, or a page is not there.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let folder = tempfile::Builder::new().prefix("dctrl-pages-").tempdir()?;

@@ -64,7 +64,7 @@ impl Recording {
     /// Runs a federation until `transactions` are ordered at node 0.
     ///
     /// # Errors
-    /// Where the federation makes no progress.
+    /// If the federation makes no progress.
     pub fn make(nodes: u16, transactions: u64) -> Result<Self> {
         let mut world = World::new(nodes, transactions);
         for _ in 0..STEPS_MAX {
@@ -91,7 +91,7 @@ impl Recording {
     /// ordered.
     ///
     /// # Errors
-    /// Where a recorded message does not decode.
+    /// If a recorded message does not decode.
     pub fn replay(&self) -> Result<u64> {
         let mut core = core(&self.config, 0);
         let mut ordered = 0;

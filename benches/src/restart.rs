@@ -70,7 +70,7 @@ struct Start {
 /// Measures and prints the result.
 ///
 /// # Errors
-/// Where a node does not come up again.
+/// If a node does not come up again.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);
     let folder = tempfile::Builder::new().prefix("dctrl-bench-").tempdir()?;

@@ -52,7 +52,7 @@ pub struct Arguments {
 /// Measures and prints the distribution.
 ///
 /// # Errors
-/// Where a vend does not end as it should; a distribution with failures in it
+/// If a vend does not end as it should; a distribution with failures in it
 /// would say nothing.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);

@@ -51,7 +51,7 @@ impl Workload {
     /// makes a vend.
     ///
     /// # Errors
-    /// Where the ledger refuses what it should take.
+    /// If the ledger refuses what it should take.
     pub fn quotes(count: u16) -> Result<Self> {
         Self::quotes_by(NEWEST, count)
     }
@@ -59,7 +59,7 @@ impl Workload {
     /// The same by some rules; before rules 1 there is no tree that proves rows.
     ///
     /// # Errors
-    /// Where the ledger refuses what it should take.
+    /// If the ledger refuses what it should take.
     pub fn quotes_by(rules: u32, count: u16) -> Result<Self> {
         let buyer = |number| format!("buyer-{}", number % BUYERS);
         Self::of(rules, count, buyer, |_| VendQuote {
@@ -74,7 +74,7 @@ impl Workload {
     /// state and puts out a frame.
     ///
     /// # Errors
-    /// Where the ledger refuses what it should take.
+    /// If the ledger refuses what it should take.
     pub fn reports(count: u16) -> Result<Self> {
         let machine = |_| "machine".to_owned();
         Self::of(NEWEST, count, machine, |number| MachineReport {

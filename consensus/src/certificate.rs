@@ -65,7 +65,7 @@ impl BlockHeader {
     /// Reads an encoded header.
     ///
     /// # Errors
-    /// Where the bytes are not one encoded header of a known version.
+    /// If the bytes are not one encoded header of a known version.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut input = Reader::new(Bytes::copy_from_slice(bytes));
         let header = Self::read(&mut input)?;
@@ -177,7 +177,7 @@ impl Certificate {
     /// Reads an encoded certificate, without checking its signatures.
     ///
     /// # Errors
-    /// Where the bytes are not one encoded certificate.
+    /// If the bytes are not one encoded certificate.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut input = Reader::new(Bytes::copy_from_slice(bytes));
         let certificate = Self::read(&mut input)?;

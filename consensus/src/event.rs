@@ -218,7 +218,7 @@ impl Event {
     /// payload digest, not the signature.
     ///
     /// # Errors
-    /// Where the bytes are not exactly one canonical event within the limits.
+    /// If the bytes are not exactly one canonical event within the limits.
     pub fn decode(encoded: &Bytes, limits: &Limits) -> Result<Self, DecodeError> {
         if encoded.len() > limits.event_bytes_max {
             return Err(DecodeError::TooLarge {

@@ -84,7 +84,7 @@ impl ForkProof {
     /// Checks both signatures.
     ///
     /// # Errors
-    /// Where one does not hold or is of another federation.
+    /// If one does not hold or is of another federation.
     pub fn verify(&self, roster: &Roster) -> Result<(), EventProblem> {
         self.verify_by(Scheme::Ed25519, roster)
     }

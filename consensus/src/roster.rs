@@ -70,7 +70,7 @@ impl Roster {
     /// A roster of these members.
     ///
     /// # Errors
-    /// Where the size, a name or a key is not acceptable.
+    /// If the size, a name or a key is not acceptable.
     pub fn new(number: u64, members: Vec<RosterMember>) -> Result<Self, RosterError> {
         if members.is_empty() || members.len() > ROSTER_MEMBERS_MAX {
             return Err(RosterError::Size(members.len()));
@@ -161,7 +161,7 @@ impl Roster {
     /// Reads an encoded roster and checks its members.
     ///
     /// # Errors
-    /// Where the bytes are not one encoded roster that [`Roster::new`] takes.
+    /// If the bytes are not one encoded roster that [`Roster::new`] takes.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut input = Reader::new(Bytes::copy_from_slice(bytes));
         let roster = Self::read(&mut input)?;

@@ -86,7 +86,7 @@ impl Actuator {
     /// Puts every line to rest.
     ///
     /// # Errors
-    /// Where a line cannot be reached.
+    /// If a line cannot be reached.
     pub fn make_safe(&mut self) -> Result<(), ActuatorError> {
         match self {
             Self::Gpio(gpio) => gpio.make_safe(),

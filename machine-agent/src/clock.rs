@@ -23,7 +23,7 @@ pub(crate) fn monotonic() -> Duration {
 /// Reads both clocks.
 ///
 /// # Panics
-/// Where the kernel has no `CLOCK_BOOTTIME`, which every Linux since 2.6.39 has.
+/// If the kernel has no `CLOCK_BOOTTIME`, which every Linux since 2.6.39 has.
 #[must_use]
 pub fn now() -> Now {
     let boot = clock_gettime(ClockId::CLOCK_BOOTTIME);

@@ -68,7 +68,7 @@ pub type Deliver = Box<dyn Fn(Report) -> bool + Send>;
 /// Reads a source on a thread of its own until `stop` is set.
 ///
 /// # Errors
-/// Where the source cannot be opened.
+/// If the source cannot be opened.
 pub fn start(
     source: &Source,
     quiet_ms: u64,

@@ -97,7 +97,7 @@ pub struct Backup {
 /// Writes a backup into a new folder. The node may run.
 ///
 /// # Errors
-/// Where the folder has something in it, or files cannot be read or written.
+/// If the folder has something in it, or files cannot be read or written.
 pub fn backup(settings: &Path, folder: &Path, data: bool) -> Result<Backup, BackupError> {
     let config = config::load(settings)?;
     let taken = fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_some());

@@ -47,7 +47,7 @@ pub struct Outcome {
 /// Looks at everything in a data folder, and in a folder of logs where there is one.
 ///
 /// # Errors
-/// Where nothing can be said of it.
+/// If nothing can be said of it.
 pub fn check(data: &Path, logs: Option<&Path>) -> Result<Outcome, StoreError> {
     let mut report = check::check(data, &Options::default(), &trust)?;
     if let Some(problem) = disk::damage(data) {
@@ -77,7 +77,7 @@ fn at(folder: &Path) -> impl FnOnce(std::io::Error) -> StoreError {
 /// Sets aside what is damaged; everything of the data folder where `all` says so.
 ///
 /// # Errors
-/// Where nothing can be said of it, or it cannot be moved.
+/// If nothing can be said of it, or it cannot be moved.
 pub fn repair(data: &Path, logs: Option<&Path>, all: bool) -> Result<Outcome, StoreError> {
     let mut outcome = check(data, logs)?;
     if let (Some(logs), [_, ..]) = (logs, &outcome.effects[..]) {

@@ -44,7 +44,7 @@ pub struct Damage {
 /// Looks at all files of effects in a folder; others are passed over.
 ///
 /// # Errors
-/// Where the folder or a file cannot be read.
+/// If the folder or a file cannot be read.
 pub fn check(folder: &Path) -> io::Result<Vec<Damage>> {
     let mut paths = fs::read_dir(folder)?
         .map(|entry| entry.map(|entry| entry.path()))

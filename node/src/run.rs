@@ -146,7 +146,7 @@ pub fn check(config: &Config) -> Result<(), RunError> {
 /// its own state names, which is returned.
 ///
 /// # Errors
-/// Where files cannot be read or written, as while the node runs.
+/// If files cannot be read or written, as while the node runs.
 pub fn vouch(config: Config) -> Result<u64, RunError> {
     let disk = Disk::new(&config.data, &config.key);
     let node = Node::open(config)?;

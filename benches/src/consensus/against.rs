@@ -38,7 +38,7 @@ struct Ratio {
 /// Measures in turns with `command`.
 ///
 /// # Errors
-/// Where a run fails, or the command names no rate.
+/// If a run fails, or the command names no rate.
 pub(super) fn compare(
     command: &str,
     arguments: &Arguments,

@@ -50,7 +50,7 @@ impl Stream {
     /// random ones. Gives how many were sent.
     ///
     /// # Errors
-    /// Where the node is gone.
+    /// If the node is gone.
     pub(super) fn send(&self, socket: &mut TcpStream, made: Option<&[Vec<u8>]>) -> Result<u64> {
         let mut random = Random::new(self.seed);
         let mut out = Vec::with_capacity(WRITE_BYTES + self.payload + 4);

@@ -23,7 +23,7 @@ const HEAD: &str = "| load | offered tx/s | committed tx/s | p50 ms | p90 ms | p
 /// Measures and prints every row.
 ///
 /// # Errors
-/// Where a run fails.
+/// If a run fails.
 pub(super) fn measure_all(
     arguments: &Arguments,
     programs: &Programs,

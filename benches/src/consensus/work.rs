@@ -41,7 +41,7 @@ const REPORTS_MAX: usize = 65_536;
 /// Sends `rate` transactions a second and measures for `span`.
 ///
 /// # Errors
-/// Where a node ends.
+/// If a node ends.
 pub(super) fn run(
     arguments: &Arguments,
     nodes: &mut Nodes,

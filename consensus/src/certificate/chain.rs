@@ -52,7 +52,7 @@ impl RosterStep {
     /// Reads an encoded step, without checking what it claims.
     ///
     /// # Errors
-    /// Where the bytes are not one encoded step.
+    /// If the bytes are not one encoded step.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut input = Reader::new(Bytes::copy_from_slice(bytes));
         let step = Self {
@@ -310,7 +310,7 @@ impl RosterChain {
     /// Reads a chain that this holder has written.
     ///
     /// # Errors
-    /// Where the bytes are damaged or no chain.
+    /// If the bytes are damaged or no chain.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let cut = bytes
             .len()

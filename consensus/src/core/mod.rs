@@ -96,7 +96,7 @@ impl Core {
     /// An engine with an empty log, in the first epoch.
     ///
     /// # Panics
-    /// Where the limits contradict each other.
+    /// If the limits contradict each other.
     #[must_use]
     pub fn new(config: Config, signer: Box<dyn Signer>) -> Self {
         assert!(
@@ -142,7 +142,7 @@ impl Core {
     /// out again. Perform the outputs as those of [`Core::step`].
     ///
     /// # Errors
-    /// Where the log or the last header is not this node's own.
+    /// If the log or the last header is not this node's own.
     pub fn restore(
         config: Config,
         signer: Box<dyn Signer>,

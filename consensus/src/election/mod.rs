@@ -47,7 +47,7 @@ impl Election {
     /// The elections of an empty graph.
     ///
     /// # Panics
-    /// Where the coin frequency leaves no step to decide in.
+    /// If the coin frequency leaves no step to decide in.
     pub(crate) fn new(ordering: &Ordering) -> Self {
         assert!(
             ordering.coin_frequency > 2,

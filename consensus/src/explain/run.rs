@@ -41,7 +41,7 @@ pub struct Explained {
 /// Runs the engine over a graph.
 ///
 /// # Errors
-/// Where the graph is malformed; an event at fault is named.
+/// If the graph is malformed; an event at fault is named.
 pub fn explain(graph: &Graph) -> Result<Explained, GraphError> {
     let checked = check(graph)?;
     let mut run = Run {
@@ -122,7 +122,7 @@ impl Explained {
     /// Whether event `a` stands in the relation to event `b`.
     ///
     /// # Errors
-    /// Where the graph has no event of one of these names.
+    /// If the graph has no event of one of these names.
     pub fn holds(&self, relation: Relation, a: &str, b: &str) -> Result<bool, GraphError> {
         let slot = |name: &str| {
             let slot = self.slots.get(name).copied();

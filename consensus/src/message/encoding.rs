@@ -19,7 +19,7 @@ const ANSWERS: u8 = 2;
 /// Reads a message without checking its signatures.
 ///
 /// # Errors
-/// Where the bytes are not exactly one canonical message within the limits.
+/// If the bytes are not exactly one canonical message within the limits.
 pub fn decode(bytes: &[u8], limits: &Limits) -> Result<Message, DecodeError> {
     decode_shared(Bytes::copy_from_slice(bytes), limits)
 }

@@ -53,7 +53,7 @@ impl StateManifest {
     /// Reads an encoded manifest.
     ///
     /// # Errors
-    /// Where the bytes are not one, or its numbers contradict each other.
+    /// If the bytes are not one, or its numbers contradict each other.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut input = Reader::new(Bytes::copy_from_slice(bytes));
         let version = input.u16()?;

@@ -98,7 +98,7 @@ impl Driver {
     /// own. It may block, and may call this driver.
     ///
     /// # Errors
-    /// Where a thread cannot be made. All else is an [`Event::Health`].
+    /// If a thread cannot be made. All else is an [`Event::Health`].
     pub fn start(program: Program, tell: Box<dyn Fn(Event) + Send>) -> std::io::Result<Self> {
         let mut driver = Self {
             shared: Arc::default(),

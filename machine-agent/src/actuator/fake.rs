@@ -61,7 +61,7 @@ impl FakeActuator {
     /// Opens the trace for appending.
     ///
     /// # Errors
-    /// Where the file cannot be opened.
+    /// If the file cannot be opened.
     pub fn open(
         path: &Path,
         physics: Physics,

@@ -23,7 +23,7 @@ impl Image {
     /// A new file that begins with a summary of all that was before.
     ///
     /// # Errors
-    /// Where the summary cannot be encoded.
+    /// If the summary cannot be encoded.
     pub fn begin(generation: u64, durable: Durable) -> io::Result<Self> {
         let summary = Summary {
             generation,
@@ -58,7 +58,7 @@ impl Image {
     /// Appends the line of a record, and gives its length.
     ///
     /// # Errors
-    /// Where the record is too long.
+    /// If the record is too long.
     pub fn append(&mut self, record: &Record) -> io::Result<usize> {
         let (line, chain) = encode(&self.chain, record)?;
         self.bytes.extend_from_slice(&line);

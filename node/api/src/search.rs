@@ -90,7 +90,7 @@ fn check(asked: &SearchRequest) -> Result<(), Refusal> {
 /// What a reader finds in an index, of the topics that are in the scope of their token.
 ///
 /// # Errors
-/// Where its file cannot be read.
+/// If its file cannot be read.
 pub fn find(
     index: &Index,
     state: &dyn StateRead,

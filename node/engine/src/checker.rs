@@ -129,7 +129,7 @@ impl Checker {
     /// may be taken; `took` notes how long each batch takes.
     ///
     /// # Errors
-    /// Where the system gives no threads.
+    /// If the system gives no threads.
     pub(crate) fn start(
         inbox: Inbox,
         rules: Rules,

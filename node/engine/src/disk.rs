@@ -129,7 +129,7 @@ impl Disk {
     /// data folder.
     ///
     /// # Errors
-    /// Where one of the files cannot be read or written.
+    /// If one of the files cannot be read or written.
     pub fn recognise(&self) -> Result<u64, DiskError> {
         let (mark, guard) = (read(&self.mark())?, read(&self.guard)?);
         if let Some(instance) = mark.as_ref().and_then(|mark| self.is_in_place(mark)) {
@@ -153,7 +153,7 @@ impl Disk {
     /// Makes this another disk than it was: the one with the number returned.
     ///
     /// # Errors
-    /// Where one of the files cannot be written.
+    /// If one of the files cannot be written.
     pub fn become_another(&self) -> Result<u64, DiskError> {
         let instance = drawn();
         self.write(instance).map(|()| instance)
@@ -162,7 +162,7 @@ impl Disk {
     /// Makes this the disk with that number, whatever it was.
     ///
     /// # Errors
-    /// Where one of the files cannot be written.
+    /// If one of the files cannot be written.
     pub fn write(&self, instance: u64) -> Result<(), DiskError> {
         fs::create_dir_all(&self.data).map_err(at(&self.data))?;
         let stored = replace(&self.mark(), &MARK_FILE, |meta| {

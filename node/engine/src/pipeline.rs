@@ -123,7 +123,7 @@ impl<T> Ordered for T where
 /// A channel to a pipeline that does not run yet.
 ///
 /// # Errors
-/// Where the system gives no way to wake it.
+/// If the system gives no way to wake it.
 pub fn channel(limits: &Limits) -> std::io::Result<(PipelineHandle, CommandsEnd)> {
     let (sender, receiver) = sync_channel(COMMANDS_MAX);
     let (waker, wake_end) = wake::pair()?;

@@ -90,7 +90,7 @@ impl DiskSpaceGuard {
     /// Of the data folder, which must exist; looks once.
     ///
     /// # Errors
-    /// Where the file system does not say how full it is.
+    /// If the file system does not say how full it is.
     pub fn start(folder: &Path, reserve_bytes_min: u64) -> io::Result<Self> {
         let disk_space = Self {
             space: Space::default(),

@@ -65,7 +65,7 @@ impl Runtimes {
     /// The last lines that an add-on wrote, over its restarts, without control characters.
     ///
     /// # Errors
-    /// Where it is unknown or refused, or the engine is away.
+    /// If it is unknown or refused, or the engine is away.
     pub async fn log(&self, name: &str, lines: u32) -> Result<String, RuntimeError> {
         let addon = self.0.admitted(name)?;
         let lines = lines.min(limits::LOG_LINES_MAX) as usize;
@@ -79,7 +79,7 @@ impl Runtimes {
     /// Runs a command in a container, as its user and within its limits.
     ///
     /// # Errors
-    /// Where it is no running container, or too many commands run.
+    /// If it is no running container, or too many commands run.
     pub async fn exec(&self, name: &str, command: Vec<String>) -> Result<Executed, RuntimeError> {
         let addon = self.0.admitted(name)?;
         self.0.engine.exec(&addon, command).await
@@ -88,7 +88,7 @@ impl Runtimes {
     /// Attaches to the serial console of a micro-VM.
     ///
     /// # Errors
-    /// Where it is no micro-VM, or too many consoles are open.
+    /// If it is no micro-VM, or too many consoles are open.
     pub fn console(&self, name: &str) -> Result<Console, RuntimeError> {
         machine::console(self.0.admitted(name)?, &self.0.runtime)
     }
@@ -97,7 +97,7 @@ impl Runtimes {
     /// hears of `prefix` as `X-Forwarded-Prefix` and of `member` as `X-Dctrl-Member`.
     ///
     /// # Errors
-    /// Where it has no pages, does not answer in time, or has too many connections.
+    /// If it has no pages, does not answer in time, or has too many connections.
     pub async fn forward(
         &self,
         name: &str,

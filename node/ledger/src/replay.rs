@@ -21,7 +21,7 @@ pub struct Wrong {
 /// Carries out the block behind `state`; `previous` is the hash of the header before it.
 ///
 /// # Errors
-/// Where the state's nodes have not signed it, or it leads elsewhere than they say.
+/// If the state's nodes have not signed it, or it leads elsewhere than they say.
 pub fn next(
     state: &dyn StateRead,
     previous: Digest,

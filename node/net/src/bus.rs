@@ -63,7 +63,7 @@ impl Bus {
     /// Listens on both endpoints and starts the threads.
     ///
     /// # Errors
-    /// Where an endpoint is malformed or its port is taken.
+    /// If an endpoint is malformed or its port is taken.
     pub fn start(config: BusConfig, answer: Answer) -> Result<Self, NetError> {
         let BusConfig {
             zap,

@@ -123,7 +123,7 @@ impl Gossip {
     /// sleeps; `wake_end` is its other end.
     ///
     /// # Errors
-    /// Where the configuration contradicts itself or the port is taken.
+    /// If the configuration contradicts itself or the port is taken.
     pub fn open(
         config: GossipConfig,
         waker: Arc<Waker>,
@@ -199,7 +199,7 @@ impl Gossip {
     /// proven sender, and flushes. With no timeout it does not sleep.
     ///
     /// # Errors
-    /// Where the context of the sockets is gone.
+    /// If the context of the sockets is gone.
     pub fn turn(
         &mut self,
         timeout: Duration,
@@ -246,7 +246,7 @@ impl Outlet {
     /// this node itself is left out. Never blocks.
     ///
     /// # Errors
-    /// Where the rows contradict each other, are too many or cannot be
+    /// If the rows contradict each other, are too many or cannot be
     /// dialled; the peers then stay as they were.
     pub fn set_peers(&self, peers: Vec<Peer>) -> Result<(), NetError> {
         self.0.peers.set(peers, Instant::now())?;

@@ -73,7 +73,7 @@ impl Zap {
     /// Starts the authenticator of `context`. Start it before any service.
     ///
     /// # Errors
-    /// Where the context already has an authenticator, or libzmq lacks CURVE.
+    /// If the context already has an authenticator, or libzmq lacks CURVE.
     pub fn start(context: &Context, allowed: AllowList) -> Result<Self, NetError> {
         if zmq::has("curve") != Some(true) {
             return Err(NetError::CurveMissing);

@@ -17,7 +17,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// block and header.
     ///
     /// # Errors
-    /// Where this program does not know how.
+    /// If this program does not know how.
     pub(crate) fn execute(
         &mut self,
         around: &mut W,

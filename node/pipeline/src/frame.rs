@@ -46,7 +46,7 @@ pub fn join(messages: &[Bytes]) -> Bytes {
 /// The messages of a frame.
 ///
 /// # Errors
-/// Where the lengths do not fit or there are too many.
+/// If the lengths do not fit or there are too many.
 pub fn split(frame: &[u8]) -> Result<Vec<&[u8]>, DecodeError> {
     let Some((&JOINED, mut rest)) = frame.split_first() else {
         return Ok(vec![frame]);

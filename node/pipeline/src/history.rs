@@ -10,7 +10,7 @@ pub trait History {
     /// The last block that was executed; 0 for none.
     ///
     /// # Errors
-    /// Where the disk cannot be read, as with all of these.
+    /// If the disk cannot be read, as with all of these.
     fn height(&self) -> Result<u64, Self::Error>;
 
     /// The first height whose block is kept; more than [`History::height`]

@@ -58,39 +58,39 @@ pub trait Disk {
     /// change of threads and back costs more than a short write.
     ///
     /// # Errors
-    /// Where the disk failed. Nothing is acknowledged then.
+    /// If the disk failed. Nothing is acknowledged then.
     fn keep(&mut self, batch: Self::Batch) -> Result<(), Self::Error>;
 
     /// Begins to make a batch durable while others fill; with `checkpoint` the
     /// state behind it is kept aside for peers.
     ///
     /// # Errors
-    /// Where the disk failed. Nothing is acknowledged then.
+    /// If the disk failed. Nothing is acknowledged then.
     fn keep_aside(&mut self, batch: Self::Batch, checkpoint: bool) -> Result<(), Self::Error>;
 
     /// Whether the batch that was begun is durable.
     ///
     /// # Errors
-    /// Where it will never be.
+    /// If it will never be.
     fn is_kept(&mut self) -> Result<bool, Self::Error>;
 
     /// Waits until it is.
     ///
     /// # Errors
-    /// Where it will never be.
+    /// If it will never be.
     fn wait(&mut self) -> Result<(), Self::Error>;
 
     /// The state that was taken over and checked becomes the present one, with
     /// its record, certificate and changes of members. Nothing is in flight.
     ///
     /// # Errors
-    /// Where there is none, or the disk failed.
+    /// If there is none, or the disk failed.
     fn take_over(&mut self, finish: &Finish) -> Result<(), Self::Error>;
 
     /// A named place where a test may stop the node.
     ///
     /// # Errors
-    /// Where it stops here.
+    /// If it stops here.
     fn passes(&mut self, point: &'static str) -> Result<(), Self::Error>;
 }
 

@@ -17,7 +17,7 @@ use crate::config;
 /// taken. Nothing is overwritten; what is there already as it was may stay.
 ///
 /// # Errors
-/// Where the backup is damaged, something is in its place, or the disk fails.
+/// If the backup is damaged, something is in its place, or the disk fails.
 pub fn restore(folder: &Path, settings: &Path) -> Result<(), BackupError> {
     let files = check(folder)?;
     if !settings.exists() {

@@ -123,7 +123,7 @@ impl VaultCommand {
     /// Asks the node with these settings, and prints what it says.
     ///
     /// # Errors
-    /// Where no node runs, or it refuses.
+    /// If no node runs, or it refuses.
     pub fn run(self, settings: &Path) -> io::Result<()> {
         let config = config::load(settings).map_err(io::Error::other)?;
         let ask = match self {

@@ -37,7 +37,7 @@ pub enum Extent<'m> {
 /// Moves what is damaged out of the way; returns where it is now.
 ///
 /// # Errors
-/// Where the folder is in use or a file cannot be moved. Called again it goes
+/// If the folder is in use or a file cannot be moved. Called again it goes
 /// on.
 pub fn set_aside(folder: &Path, extent: Extent<'_>) -> Result<PathBuf, StoreError> {
     let _lock = lock(folder)?;
@@ -66,7 +66,7 @@ pub fn set_aside(folder: &Path, extent: Extent<'_>) -> Result<PathBuf, StoreErro
 /// Makes a new folder in `folder` for what is set aside.
 ///
 /// # Errors
-/// Where it cannot be made.
+/// If it cannot be made.
 pub fn aside_folder(folder: &Path) -> Result<PathBuf, StoreError> {
     let all = folder.join(FOLDER);
     for number in 1..=TIMES_MAX {

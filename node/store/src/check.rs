@@ -87,7 +87,7 @@ impl Report {
 /// those of its owner.
 ///
 /// # Errors
-/// Where nothing can be said: there is no store, it is in use, of another
+/// If nothing can be said: there is no store, it is in use, of another
 /// version or program, or the disk fails.
 pub fn check(folder: &Path, options: &Options, trust: Trust<'_>) -> Result<Report, StoreError> {
     if !folder.join("CURRENT").exists() && !folder.join("journal").exists() {

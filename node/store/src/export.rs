@@ -97,7 +97,7 @@ impl Store {
     /// Heights whose state is kept, ascending.
     ///
     /// # Errors
-    /// Where the disk cannot be read.
+    /// If the disk cannot be read.
     pub fn exports(&self) -> Result<Vec<u64>, StoreError> {
         let folder = seals(self.home());
         let entries = match fs::read_dir(&folder) {
@@ -118,7 +118,7 @@ impl Store {
     /// to make the manifest, so it is for a thread that nobody waits for.
     ///
     /// # Errors
-    /// Where none is kept, or it is damaged or cannot be read.
+    /// If none is kept, or it is damaged or cannot be read.
     pub fn export(&self, height: u64) -> Result<StateExport, StoreError> {
         let folder = seals(self.home());
         let (db, state) = open(&folder.join(name(height)), height)?;
@@ -176,7 +176,7 @@ impl StateExport {
     /// A chunk; nothing where there is none with this index.
     ///
     /// # Errors
-    /// Where the disk cannot be read or holds something else than the manifest.
+    /// If the disk cannot be read or holds something else than the manifest.
     pub fn chunk(&self, index: u32) -> Result<Option<Vec<u8>>, StoreError> {
         let inner = &*self.0;
         let position = usize::try_from(index).unwrap_or(usize::MAX);

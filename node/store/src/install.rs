@@ -83,7 +83,7 @@ impl Store {
     /// former process has stopped.
     ///
     /// # Errors
-    /// Where the present state is not older, and where the disk fails.
+    /// If the present state is not older, and where the disk fails.
     pub fn install(&self, manifest: StateManifest) -> Result<StateInstall, InstallError> {
         let have = self.snapshot().executed()?;
         if let Some(have) = have.filter(|have| *have >= manifest.height) {
@@ -129,7 +129,7 @@ impl StateInstall {
     /// Keeps a chunk; whether it was new.
     ///
     /// # Errors
-    /// Where it is not the one of the manifest, and where the disk fails.
+    /// If it is not the one of the manifest, and where the disk fails.
     pub fn put(&mut self, index: u32, chunk: &[u8]) -> Result<bool, InstallError> {
         let wrong = InstallError::Chunk { index };
         let position = usize::try_from(index).unwrap_or(usize::MAX);
@@ -156,7 +156,7 @@ impl StateInstall {
     /// as writing all of it does.
     ///
     /// # Errors
-    /// Where chunks are missing, or they are not the state that the manifest
+    /// If chunks are missing, or they are not the state that the manifest
     /// says: then all of them are forgotten; and where the disk fails.
     pub fn check(self) -> Result<CheckedState, InstallError> {
         match self.missing().count() {
@@ -174,7 +174,7 @@ impl StateInstall {
     /// Forgets what has come.
     ///
     /// # Errors
-    /// Where the disk fails.
+    /// If the disk fails.
     pub fn abandon(self) -> Result<(), StoreError> {
         let mut changes = WriteBatch::default();
         self.forget_chunks(&mut changes);
@@ -278,7 +278,7 @@ impl CheckedState {
     /// goes on behind it. Batches begun before are outdated.
     ///
     /// # Errors
-    /// Where the header is of another state, and where the disk fails.
+    /// If the header is of another state, and where the disk fails.
     pub fn finish(self, seal: Seal<'_>) -> Result<(), InstallError> {
         let install = &self.0;
         let header = BlockHeader::decode(seal.header).map_err(|_| InstallError::Header)?;

@@ -119,7 +119,7 @@ impl Journal {
     /// where it will end.
     ///
     /// # Errors
-    /// Where a new segment cannot be made.
+    /// If a new segment cannot be made.
     pub(crate) fn prepare(&mut self, bytes: usize) -> io::Result<Mark> {
         // The entry that ends the segment must fit behind.
         if !self.current.has_room(bytes + HEADER_BYTES) {
@@ -194,7 +194,7 @@ impl Journal {
     /// Writes the prepared batch and syncs it.
     ///
     /// # Errors
-    /// Where the disk fails: what is on it is unknown then.
+    /// If the disk fails: what is on it is unknown then.
     pub(crate) fn write(
         &mut self,
         records: &[Long],
@@ -239,7 +239,7 @@ impl Journal {
     /// long as `history_bytes` of closed ones stay.
     ///
     /// # Errors
-    /// Where files cannot be removed.
+    /// If files cannot be removed.
     pub(crate) fn prune(
         &mut self,
         pruned: u64,

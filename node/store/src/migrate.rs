@@ -48,7 +48,7 @@ pub(crate) fn oldest(steps: &[Step]) -> u32 {
 /// Takes all steps from `found` on; goes on where a killed process stopped.
 ///
 /// # Errors
-/// Where the disk fails. A later call goes on.
+/// If the disk fails. A later call goes on.
 pub(crate) fn migrate(
     db: &DB,
     folder: &Path,

@@ -87,7 +87,7 @@ fn foreign(folder: &Path, problem: String) -> StoreError {
 /// The schema version of the database, which is written where it is new.
 ///
 /// # Errors
-/// Where this program cannot read that version.
+/// If this program cannot read that version.
 pub(crate) fn check_schema(db: &DB, folder: &Path) -> Result<u32, StoreError> {
     let present = columns::SCHEMA_VERSION;
     let Some(found) = read_schema(db, folder)? else {

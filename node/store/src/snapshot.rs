@@ -58,7 +58,7 @@ impl<'s> Snapshot<'s> {
     /// state of genesis, `None` a store without one.
     ///
     /// # Errors
-    /// Where the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds something else.
     pub fn executed(&self) -> Result<Option<u64>, StoreError> {
         let Some(value) = self.read(columns::META, columns::EXECUTED_KEY)? else {
             return Ok(None);
@@ -70,7 +70,7 @@ impl<'s> Snapshot<'s> {
     /// As [`Snapshot::executed`], with 0 before genesis too.
     ///
     /// # Errors
-    /// Where the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds something else.
     pub fn height(&self) -> Result<u64, StoreError> {
         Ok(self.executed()?.unwrap_or(0))
     }
@@ -79,7 +79,7 @@ impl<'s> Snapshot<'s> {
     /// [`Snapshot::height`] where the state was just taken over from peers.
     ///
     /// # Errors
-    /// Where the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds something else.
     pub fn first_block(&self) -> Result<u64, StoreError> {
         let Some(value) = self.read(columns::META, columns::FIRST_BLOCK_KEY)? else {
             return Ok(1);
@@ -90,7 +90,7 @@ impl<'s> Snapshot<'s> {
     /// The last height with a certificate; 0 for none.
     ///
     /// # Errors
-    /// Where the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds something else.
     pub fn final_height(&self) -> Result<u64, StoreError> {
         let what = columns::CERTIFICATES;
         let family = self.store.family(what);
@@ -104,7 +104,7 @@ impl<'s> Snapshot<'s> {
     /// The encoded header of a block.
     ///
     /// # Errors
-    /// Where the disk cannot be read.
+    /// If the disk cannot be read.
     pub fn header(&self, height: u64) -> Result<Option<Vec<u8>>, StoreError> {
         self.read(columns::HEADERS, &number_key(height))
     }
@@ -112,7 +112,7 @@ impl<'s> Snapshot<'s> {
     /// A block as it was committed. Of very old ones only the header is kept.
     ///
     /// # Errors
-    /// Where the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds something else.
     pub fn block(&self, height: u64) -> Result<Option<Vec<u8>>, StoreError> {
         match self.read(columns::BLOCKS, &number_key(height))? {
             Some(place) => self.store.read_block(height, &place),
@@ -123,7 +123,7 @@ impl<'s> Snapshot<'s> {
     /// The encoded certificate of a block, where it is final here.
     ///
     /// # Errors
-    /// Where the disk cannot be read.
+    /// If the disk cannot be read.
     pub fn certificate(&self, height: u64) -> Result<Option<Vec<u8>>, StoreError> {
         self.read(columns::CERTIFICATES, &number_key(height))
     }
@@ -132,7 +132,7 @@ impl<'s> Snapshot<'s> {
     /// committed; a bounded number of them.
     ///
     /// # Errors
-    /// Where the disk cannot be read or holds something else.
+    /// If the disk cannot be read or holds something else.
     pub fn roster_steps(&self, after: u64) -> Result<RosterSteps, StoreError> {
         let mut answer = RosterSteps::default();
         let mut bytes = 0;
@@ -159,7 +159,7 @@ impl<'s> Snapshot<'s> {
     /// A follower's cursor.
     ///
     /// # Errors
-    /// Where the disk cannot be read.
+    /// If the disk cannot be read.
     pub fn cursor(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
         self.read(columns::META, &cursor_key(name))
     }

@@ -88,7 +88,7 @@ impl Store {
     /// Opens the database in `folder`, making it where there is none.
     ///
     /// # Errors
-    /// Where the folder is in use, damaged, or of another version or program.
+    /// If the folder is in use, damaged, or of another version or program.
     pub fn open(folder: &Path, options: &Options) -> Result<Self, StoreError> {
         let lock = lock(folder)?;
         held::forget(folder).map_err(|source| StoreError::Folder {
@@ -159,7 +159,7 @@ impl Store {
     /// have any size: what consensus has ordered cannot be refused.
     ///
     /// # Errors
-    /// Where the batch would make a gap: then nothing happened.
+    /// If the batch would make a gap: then nothing happened.
     /// Where the disk fails: then nothing more is written until a restart.
     pub fn commit(&self, mut batch: Batch) -> Result<(), StoreError> {
         // Held while writing, so that two batches cannot both be the next one.
@@ -192,7 +192,7 @@ impl Store {
     /// Heights from the last final one on stay.
     ///
     /// # Errors
-    /// Where the disk fails: then nothing more is written until a restart.
+    /// If the disk fails: then nothing more is written until a restart.
     pub fn prune_blocks(&self, below: u64) -> Result<(), StoreError> {
         let mut writer = self.writer();
         if writer.tip.failed {
@@ -376,7 +376,7 @@ impl Store {
     /// call it before anything is written.
     ///
     /// # Errors
-    /// Where the journal cannot be listed.
+    /// If the journal cannot be listed.
     pub fn records(&self) -> Result<Records, StoreError> {
         let (pruned, first) = read_pruned(&self.0.db)?;
         let segments = Segments::list(&self.0.folder, first)?;

@@ -85,7 +85,7 @@ impl Journal {
     /// Writes what waits and all that comes into `folder`, behind what is there.
     ///
     /// # Errors
-    /// Where the folder cannot be made or read, or the journal has one already.
+    /// If the folder cannot be made or read, or the journal has one already.
     pub fn keep_in(&self, folder: &Path, retention: Retention) -> io::Result<()> {
         let mut store = lock(&self.0.store);
         if store.is_some() {
@@ -146,7 +146,7 @@ impl Journal {
     /// any. It blocks, and reads a bounded part of the log: see [`Found::next`].
     ///
     /// # Errors
-    /// Where the disk cannot be read.
+    /// If the disk cannot be read.
     pub fn query(&self, filter: &Filter, before: u64, lines_max: usize) -> io::Result<Found> {
         read::earlier(&self.segments(), filter, before, lines_max)
     }

@@ -171,7 +171,7 @@ impl Unsealed {
     /// Opens personal data for `who`; nothing where this vault has no key to it.
     ///
     /// # Errors
-    /// Where that cannot be noted.
+    /// If that cannot be noted.
     pub fn details(
         &mut self,
         who: &str,

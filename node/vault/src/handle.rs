@@ -69,7 +69,7 @@ impl VaultHandle {
     /// Starts the thread.
     ///
     /// # Errors
-    /// Where the system has no thread for it.
+    /// If the system has no thread for it.
     pub fn start(mut kept: Kept) -> io::Result<Self> {
         let (questions, mut asked) = mpsc::channel::<Question>(WAITING_MAX);
         let (tell, trouble) = watch::channel(kept.trouble());

@@ -209,7 +209,7 @@ impl Unsealed {
     /// The operator ends a lease, and with it all that were derived from it.
     ///
     /// # Errors
-    /// Where there is none, or the disk fails.
+    /// If there is none, or the disk fails.
     pub fn revoke(&mut self, accessor: &str, now: u64) -> Result<(), Refusal> {
         if !self.contents().leases.contains_key(accessor) {
             return Err(Refusal::rule(
@@ -226,7 +226,7 @@ impl Unsealed {
     /// For the operator: all that count.
     ///
     /// # Errors
-    /// Where that cannot be noted.
+    /// If that cannot be noted.
     pub fn leases(&mut self, now: u64) -> Result<Vec<LeaseView>, Refusal> {
         self.note(OPERATOR, "list leases", now)?;
         let view = |(accessor, lease): (&String, &Lease)| LeaseView {

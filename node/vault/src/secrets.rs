@@ -56,7 +56,7 @@ impl Unsealed {
     /// A secret: this version, or the newest.
     ///
     /// # Errors
-    /// Where there is none, the asker may not read it, or that cannot be noted.
+    /// If there is none, the asker may not read it, or that cannot be noted.
     pub fn get(
         &mut self,
         asker: &Asker,
@@ -75,7 +75,7 @@ impl Unsealed {
     /// Keeps a new version, and says its number.
     ///
     /// # Errors
-    /// Where it is too long, the asker may not write it, or the disk fails.
+    /// If it is too long, the asker may not write it, or the disk fails.
     pub fn put(
         &mut self,
         asker: &Asker,
@@ -108,7 +108,7 @@ impl Unsealed {
     /// The operator destroys all versions of a secret.
     ///
     /// # Errors
-    /// Where there is none, or the disk fails.
+    /// If there is none, or the disk fails.
     pub fn destroy(&mut self, path: &str, now: u64) -> Result<(), Refusal> {
         self.contents().secrets.get(path).ok_or_else(missing)?;
         self.change(OPERATOR, &format!("destroy {path}"), now, |contents| {
@@ -119,7 +119,7 @@ impl Unsealed {
     /// For the operator: all paths, with the number of the newest version.
     ///
     /// # Errors
-    /// Where that cannot be noted.
+    /// If that cannot be noted.
     pub fn list(&mut self, now: u64) -> Result<Vec<(String, u64)>, Refusal> {
         self.note(OPERATOR, "list", now)?;
         let all = self.contents().secrets.iter();

@@ -41,7 +41,7 @@ impl Vault {
     /// Makes it, unsealed. Gives the shares, if there are some.
     ///
     /// # Errors
-    /// Where there is one, the lock is too weak, or the disk fails.
+    /// If there is one, the lock is too weak, or the disk fails.
     pub fn init(&mut self, locking: &Locking, now: u64) -> Result<Vec<Secret>, Refusal> {
         if self.files.vault.exists() {
             return Err(Refusal::rule(
@@ -73,7 +73,7 @@ impl Vault {
     /// The key in a file; with `make`, a new one where there is no such file.
     ///
     /// # Errors
-    /// Where it cannot be read, or everybody can.
+    /// If it cannot be read, or everybody can.
     pub fn key_in(file: &Path, make: bool) -> Result<Secret, Refusal> {
         let failed = |error| disk(file, error);
         if make && !file.exists() {

@@ -59,7 +59,7 @@ pub enum BillerError {
 
 impl Biller {
     /// # Errors
-    /// Where the token would cross the network in clear.
+    /// If the token would cross the network in clear.
     pub fn check(&self) -> Result<(), BillerError> {
         let url: Uri = self.url.parse().map_err(|_| BillerError::Url)?;
         let host = url.host().unwrap_or_default().trim_matches(['[', ']']);

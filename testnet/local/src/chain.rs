@@ -49,7 +49,7 @@ impl Chain {
     /// Starts the chain in `dir` and waits until it answers.
     ///
     /// # Errors
-    /// Where it does not come up.
+    /// If it does not come up.
     pub(crate) async fn start(
         kind: ChainKind,
         programs: &Programs,

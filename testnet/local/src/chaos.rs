@@ -100,7 +100,7 @@ pub enum Wanted {
 /// whether the machine permits it, which the story says otherwise.
 ///
 /// # Errors
-/// Where the program cannot be run again.
+/// If the program cannot be run again.
 pub(crate) fn own_network(story: &Story) -> Result<bool> {
     Ok(apart::prepare(Wanted::Off, Wanted::Auto, story)?.nets)
 }
@@ -108,7 +108,7 @@ pub(crate) fn own_network(story: &Story) -> Result<bool> {
 /// Runs a campaign to its end and prints what was found.
 ///
 /// # Errors
-/// Where the federation cannot be made or started. What a campaign finds is no
+/// If the federation cannot be made or started. What a campaign finds is no
 /// error but the exit code.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);

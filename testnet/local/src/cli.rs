@@ -30,7 +30,7 @@ impl Said {
     /// Standard output, where the command succeeded.
     ///
     /// # Errors
-    /// Where it did not, with what it said.
+    /// If it did not, with what it said.
     pub fn ok(self) -> Result<String> {
         if self.code == 0 {
             Ok(self.out)
@@ -76,7 +76,7 @@ impl Cli {
     /// Runs one command to its end.
     ///
     /// # Errors
-    /// Where it cannot be started or does not end in time.
+    /// If it cannot be started or does not end in time.
     pub async fn run<A: AsRef<OsStr>>(&self, arguments: &[A]) -> Result<Said> {
         let mut command = Command::new(&self.program);
         // What the caller's shell has set must not change what we drive.
@@ -124,7 +124,7 @@ impl Cli {
     /// Runs one command with `--json` and reads its answer.
     ///
     /// # Errors
-    /// Where it fails or answers no JSON.
+    /// If it fails or answers no JSON.
     pub async fn json(&self, arguments: &[&str]) -> Result<serde_json::Value> {
         let mut all = arguments.to_vec();
         all.push("--json");

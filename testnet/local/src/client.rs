@@ -28,7 +28,7 @@ pub type Grpc = DctrlClient<InterceptedService<Channel, Bearer>>;
 /// The operator of the federation in `dir`, who may read everything.
 ///
 /// # Errors
-/// Where its files are not there.
+/// If its files are not there.
 pub(crate) fn operator(dir: &Path) -> Result<Bearer> {
     let genesis = dir.join("genesis.json");
     let first = federation(&genesis)?;
@@ -58,7 +58,7 @@ impl Client {
     /// says who asks.
     ///
     /// # Errors
-    /// Where `url` is none.
+    /// If `url` is none.
     pub fn new(url: &str, bearer: Bearer) -> Result<Self> {
         let channel = Endpoint::from_shared(url.to_owned())
             .with_context(|| format!("{url} is not a URL"))?

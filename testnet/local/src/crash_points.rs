@@ -46,7 +46,7 @@ pub struct Arguments {
 /// Kills and checks, and prints the result.
 ///
 /// # Errors
-/// Where the federation cannot be made; a point that is not met and a check that
+/// If the federation cannot be made; a point that is not met and a check that
 /// fails are in the result, and in the exit code.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);

@@ -17,7 +17,7 @@ use crate::{federation::Federation, process::tail, programs::Programs, story::St
 /// stopped in every case.
 ///
 /// # Errors
-/// Where not even a folder for it can be made.
+/// If not even a folder for it can be made.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     arguments.check()?;
     let mut story = Story::new(arguments.json);

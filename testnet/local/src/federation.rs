@@ -105,7 +105,7 @@ impl Federation {
     /// starts nothing.
     ///
     /// # Errors
-    /// Where `dir` is in use or the command refuses.
+    /// If `dir` is in use or the command refuses.
     pub async fn init(options: Options, programs: Programs, dir: &Path) -> Result<Self> {
         ensure!(
             (1..=NODE_NAMES.len()).contains(&usize::from(options.nodes)),
@@ -161,7 +161,7 @@ impl Federation {
     /// sells.
     ///
     /// # Errors
-    /// Where one of them ends, or the federation is not ready in time.
+    /// If one of them ends, or the federation is not ready in time.
     pub async fn start(&mut self) -> Result<()> {
         self.start_with(&[]).await
     }
@@ -170,7 +170,7 @@ impl Federation {
     /// its own; waits until the machine sells.
     ///
     /// # Errors
-    /// Where one of them does not come up.
+    /// If one of them does not come up.
     pub async fn start_with(&mut self, agent_environment: &[(&str, &str)]) -> Result<()> {
         self.start_chain().await?;
         for node in 0..self.len() {
@@ -189,7 +189,7 @@ impl Federation {
     /// Starts the chain.
     ///
     /// # Errors
-    /// Where it does not come up.
+    /// If it does not come up.
     pub async fn start_chain(&mut self) -> Result<()> {
         let chain = Chain::start(
             self.options.chain,
@@ -206,7 +206,7 @@ impl Federation {
     /// Starts, or starts again, one node.
     ///
     /// # Errors
-    /// Where the program is missing.
+    /// If the program is missing.
     pub fn start_node(&mut self, node: usize) -> Result<()> {
         let command = self.node_command(node);
         self.start_node_by(node, &command)
@@ -216,7 +216,7 @@ impl Federation {
     /// crash point.
     ///
     /// # Errors
-    /// Where the program is missing.
+    /// If the program is missing.
     pub fn start_node_with(&mut self, node: usize, environment: &[(&str, &str)]) -> Result<()> {
         let mut command = self.node_command(node);
         command.envs(environment.iter().copied());
@@ -226,7 +226,7 @@ impl Federation {
     /// Starts one node, which hands in so many actions itself.
     ///
     /// # Errors
-    /// Where the program is missing.
+    /// If the program is missing.
     pub fn start_node_filled(&mut self, node: usize, actions: u64) -> Result<()> {
         let mut command = self.node_command(node);
         command.args(["--fill", &actions.to_string(), "--fill-key"]);
@@ -238,7 +238,7 @@ impl Federation {
     /// waits until that is done.
     ///
     /// # Errors
-    /// Where the program ends otherwise, or not in time.
+    /// If the program ends otherwise, or not in time.
     pub async fn fill_node(&mut self, node: usize, actions: u64, limit: Duration) -> Result<()> {
         let mut command = Command::new(self.programs.node());
         command.args(["fill", "--actions", &actions.to_string(), "--config"]);
@@ -283,7 +283,7 @@ impl Federation {
     /// Starts, or starts again, the machine's agent.
     ///
     /// # Errors
-    /// Where the program is missing.
+    /// If the program is missing.
     pub fn start_agent(&mut self, environment: &[(&str, &str)]) -> Result<()> {
         // The old one must be gone before two could hold the same journal.
         self.agent = None;
@@ -302,7 +302,7 @@ impl Federation {
     /// Waits until every running node answers.
     ///
     /// # Errors
-    /// Where a process ends or the time is up.
+    /// If a process ends or the time is up.
     pub async fn nodes_ready(&mut self) -> Result<()> {
         let live: Vec<usize> = self.live().collect();
         for node in live {
@@ -322,7 +322,7 @@ impl Federation {
     /// Waits until the machine can be sold from.
     ///
     /// # Errors
-    /// Where a process ends or the time is up.
+    /// If a process ends or the time is up.
     pub async fn sells(&mut self) -> Result<()> {
         let client = self.client()?;
         let mut last = String::new();
@@ -419,7 +419,7 @@ impl Federation {
     /// A client of the first node that runs.
     ///
     /// # Errors
-    /// Where none runs.
+    /// If none runs.
     pub fn client(&self) -> Result<Client> {
         let node = self.live().next().context("no node runs")?;
         Ok(self.clients[node].clone())
@@ -440,7 +440,7 @@ impl Federation {
     /// The running chain.
     ///
     /// # Errors
-    /// Where none runs.
+    /// If none runs.
     pub fn chain(&self) -> Result<&Chain> {
         self.chain.as_ref().context("no chain runs")
     }

@@ -111,7 +111,7 @@ struct Stage<'a> {
 /// Goes on a journey to its end; whatever was started is stopped.
 ///
 /// # Errors
-/// Where not even a folder for it can be made.
+/// If not even a folder for it can be made.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let Some(name) = arguments.name.filter(|_| !arguments.list) else {
         for name in Name::value_variants() {

@@ -104,7 +104,7 @@ impl Scene {
 /// Runs the campaign until its end or the first fault, and prints what was found.
 ///
 /// # Errors
-/// Where there is no temporary folder. What the campaign finds is the exit code.
+/// If there is no temporary folder. What the campaign finds is the exit code.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let (mut story, begun) = (Story::new(arguments.json), Instant::now());
     let folder = tempfile::Builder::new().prefix("dctrl-lines-").tempdir()?;

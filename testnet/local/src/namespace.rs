@@ -31,7 +31,7 @@ impl Namespace {
     /// Makes one, with a loopback that works.
     ///
     /// # Errors
-    /// Where that is not permitted.
+    /// If that is not permitted.
     pub(crate) fn open(name: impl Into<String>, log: &Path) -> Result<Self> {
         let mut command = Command::new("unshare");
         command.args(["--net", "--", "sleep", "infinity"]);
@@ -53,7 +53,7 @@ impl Namespace {
     /// this address, the one in there.
     ///
     /// # Errors
-    /// Where `ip` refuses.
+    /// If `ip` refuses.
     pub(crate) fn join(&self, outer: &str, inner: &str, address: &str) -> Result<()> {
         let id = self.holder.id().to_string();
         ip(&[
@@ -77,7 +77,7 @@ impl Namespace {
     /// `ip` in there.
     ///
     /// # Errors
-    /// Where it refuses.
+    /// If it refuses.
     pub(crate) fn ip<S: AsRef<str>>(&self, arguments: &[S]) -> Result<()> {
         let mut command = Command::new("nsenter");
         command.arg(self.enter()).args(["--", "ip"]);
@@ -88,7 +88,7 @@ impl Namespace {
 /// `ip` in our own namespace.
 ///
 /// # Errors
-/// Where it refuses.
+/// If it refuses.
 pub(crate) fn ip<S: AsRef<str>>(arguments: &[S]) -> Result<()> {
     run(Command::new("ip"), arguments)
 }

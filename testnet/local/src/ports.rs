@@ -66,7 +66,7 @@ impl Ports {
 /// the process, so that test programs that run side by side rarely meet.
 ///
 /// # Errors
-/// Where no free range is found.
+/// If no free range is found.
 pub fn free_ports() -> Result<Ports> {
     let steps = u32::from((BASES.end - BASES.start) / STEP);
     let start = std::process::id().wrapping_mul(7);

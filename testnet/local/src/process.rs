@@ -50,7 +50,7 @@ impl Process {
     /// reaches only us and we can stop everything in order.
     ///
     /// # Errors
-    /// Where it cannot be started.
+    /// If it cannot be started.
     pub fn start(name: impl Into<String>, command: &Command, log: &Path) -> Result<Self> {
         let name = name.into();
         let file = File::options()
@@ -94,7 +94,7 @@ impl Process {
     /// How it ended, or none while it runs.
     ///
     /// # Errors
-    /// Where the operating system does not tell.
+    /// If the operating system does not tell.
     pub fn ended(&mut self) -> Result<Option<ExitStatus>> {
         self.child
             .try_wait()
@@ -109,7 +109,7 @@ impl Process {
     /// Fails where the process has ended, with the end of its log.
     ///
     /// # Errors
-    /// Where it has ended.
+    /// If it has ended.
     pub fn must_live(&mut self) -> Result<()> {
         if let Some(status) = self.ended()? {
             let log = tail(&self.log);
@@ -150,7 +150,7 @@ impl Process {
     /// Kills the processes that it has started, and lets it live. Returns how many there were.
     ///
     /// # Errors
-    /// Where it has ended.
+    /// If it has ended.
     pub fn kill_children(&mut self) -> Result<usize> {
         self.must_live()?;
         let threads = std::fs::read_dir(format!("/proc/{}/task", self.id()))?;

@@ -23,7 +23,7 @@ impl Programs {
     /// The programs in `folder`.
     ///
     /// # Errors
-    /// Where one of them is missing.
+    /// If one of them is missing.
     pub fn new(folder: impl Into<PathBuf>) -> Result<Self> {
         let folder = folder.into();
         for name in ["dctrl-node", "dctrl", "dctrl-agent"] {
@@ -40,7 +40,7 @@ impl Programs {
     /// beside the running program.
     ///
     /// # Errors
-    /// Where they are not found.
+    /// If they are not found.
     pub fn find() -> Result<Self> {
         if let Some(folder) = env::var_os(PROGRAMS) {
             return Self::new(folder);
@@ -71,7 +71,7 @@ impl Programs {
     /// The driver of federations, this program's own crate.
     ///
     /// # Errors
-    /// Where it was not built beside the others.
+    /// If it was not built beside the others.
     pub fn testnet(&self) -> Result<PathBuf> {
         let program = self.folder.join("dctrl-testnet");
         ensure!(program.is_file(), "there is no {}", program.display());
@@ -89,7 +89,7 @@ impl Programs {
 /// `cargo xtask setup bitcoind` puts it.
 ///
 /// # Errors
-/// Where there is none.
+/// If there is none.
 pub fn bitcoind() -> Result<PathBuf> {
     let folder = env::var_os(BITCOIND)
         .map(PathBuf::from)

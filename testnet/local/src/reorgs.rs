@@ -50,7 +50,7 @@ pub struct Arguments {
 /// Undoes blocks and checks, and prints the result.
 ///
 /// # Errors
-/// Where the federation cannot be made; what goes wrong then is in the result, and
+/// If the federation cannot be made; what goes wrong then is in the result, and
 /// in the exit code.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     for depth in &arguments.depths {

@@ -62,7 +62,7 @@ impl Trace {
     /// Adds a rising edge that no machine made, to see that it is found.
     ///
     /// # Errors
-    /// Where the file cannot be written.
+    /// If the file cannot be written.
     pub(crate) fn plant(&self, pulse: Pulse) -> Result<()> {
         let Pulse {
             high_at_ms,
@@ -81,7 +81,7 @@ impl Trace {
     /// Every pulse up to now, oldest first.
     ///
     /// # Errors
-    /// Where the file cannot be read or a line is not an edge.
+    /// If the file cannot be read or a line is not an edge.
     pub fn pulses(&self) -> Result<Vec<Pulse>> {
         match fs::read_to_string(&self.file) {
             Ok(text) => parse(&text),

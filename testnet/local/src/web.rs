@@ -35,7 +35,7 @@ impl Answer {
 /// Asks, and gives the status and the body as it comes.
 ///
 /// # Errors
-/// Where no answer begins.
+/// If no answer begins.
 pub fn stream(
     method: &str,
     url: &str,
@@ -56,7 +56,7 @@ pub fn stream(
 /// Asks, and reads the whole answer.
 ///
 /// # Errors
-/// Where there is none.
+/// If there is none.
 pub fn ask(method: &str, url: &str, headers: &[(&str, &str)], body: &str) -> Result<Answer> {
     let (status, body) = stream(method, url, headers, body)?;
     let text = std::io::read_to_string(body)?;

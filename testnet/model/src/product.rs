@@ -21,7 +21,7 @@ use crate::{
 /// ancestry, inserted in this order.
 ///
 /// # Errors
-/// Where the product refuses the graph, which no graph of the model deserves.
+/// If the product refuses the graph, which no graph of the model deserves.
 fn decide(
     graph: &Graph,
     coins: &[bool],
@@ -70,7 +70,7 @@ fn decide(
 /// with the model's. Returns the number of verdicts compared.
 ///
 /// # Errors
-/// Where they differ, with the event.
+/// If they differ, with the event.
 pub fn compare(graph: &Graph, coins: &[bool]) -> Result<usize, String> {
     let order: Vec<usize> = (0..graph.events().len()).collect();
     let plain = decide(graph, coins, &order, false)?;
@@ -124,7 +124,7 @@ fn verdict(seen: &Explanation, event: usize) -> Option<bool> {
 /// the number of layers compared.
 ///
 /// # Errors
-/// Where two observers differ, with the layer.
+/// If two observers differ, with the layer.
 pub fn observe(sample: &Sample, seed: u64) -> Result<usize, String> {
     const OBSERVERS: usize = 6;
     let graph = &sample.graph;

@@ -50,7 +50,7 @@ impl Campaign {
     /// Runs all, and hands each report over in the order of the seeds.
     ///
     /// # Panics
-    /// Where a run that was played again panicked.
+    /// If a run that was played again panicked.
     pub fn run(&self, mut each: impl FnMut(&Report)) -> Total {
         let seeds = self.first..self.first.saturating_add(self.seeds);
         let jobs = seeds.flat_map(|seed| {

@@ -64,7 +64,7 @@ pub use rules::Rules;
 /// Runs one seed with this many nodes, 1 to 16, under these rules.
 ///
 /// # Panics
-/// Where `nodes` is outside that range.
+/// If `nodes` is outside that range.
 #[must_use]
 pub fn simulate(seed: u64, nodes: usize, rules: Rules) -> Report {
     assert!((1..=16).contains(&nodes), "1 to 16 nodes are simulated");

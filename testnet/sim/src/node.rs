@@ -50,7 +50,7 @@ impl Node {
     /// Starts, or starts again, on what is on its disk.
     ///
     /// # Errors
-    /// Where that leads to no core.
+    /// If that leads to no core.
     pub(crate) fn start(
         &mut self,
         setting: &Rc<Setting>,
@@ -75,7 +75,7 @@ impl Node {
     /// What the disk holds is the state behind a seal, and that is kept aside.
     ///
     /// # Errors
-    /// Where it is another one than the certified.
+    /// If it is another one than the certified.
     pub(crate) fn keep_state(&mut self) -> Result<(), String> {
         let store = self.process.store();
         let height = store.height;

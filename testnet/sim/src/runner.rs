@@ -48,7 +48,7 @@ impl Runner {
     /// Does the work for each job, and hands over what came of it.
     ///
     /// # Panics
-    /// Where the work did.
+    /// If the work did.
     pub(crate) fn spread<J: Sync, D: Send>(
         self,
         jobs: impl IntoIterator<Item = J>,

@@ -70,7 +70,7 @@ impl Seals {
     /// Runs all; gives the sum as one JSON object, and what failed.
     ///
     /// # Panics
-    /// Where a run panicked.
+    /// If a run panicked.
     #[must_use]
     pub fn run(&self) -> (Value, Vec<String>) {
         let jobs = self.jobs();

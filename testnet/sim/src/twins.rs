@@ -111,7 +111,7 @@ impl Twins {
     /// Runs every case; gives the sum as one JSON object, and what failed.
     ///
     /// # Panics
-    /// Where a thread of the campaign panicked.
+    /// If a thread of the campaign panicked.
     #[must_use]
     pub fn run(&self) -> (Value, Vec<String>) {
         let (cuts, cases) = (cuts(self.groups), self.cases());

@@ -14,7 +14,7 @@ impl ClaimCode {
     /// A code that nobody knows yet.
     ///
     /// # Errors
-    /// Where the system gives no randomness.
+    /// If the system gives no randomness.
     pub fn fresh() -> Result<Self, Failure> {
         let mut secret = [0; CLAIM_SECRET_BYTES];
         getrandom::fill(&mut secret).map_err(|error| Failure::from(anyhow::anyhow!("{error}")))?;

@@ -74,7 +74,7 @@ impl Config {
     /// read. Without any file everything must come from flags and the environment.
     ///
     /// # Errors
-    /// Where a named file is missing, or a file has problems: all at once.
+    /// If a named file is missing, or a file has problems: all at once.
     pub fn load(named: Option<&Path>) -> Result<Self, Failure> {
         let file = named.or_else(|| first(&FILES)).map(Path::to_owned);
         let loaded: Result<Self, _> = match &file {

@@ -29,7 +29,7 @@ impl Context {
     /// Settings from file, environment and flags, the later over the earlier.
     ///
     /// # Errors
-    /// Where the configuration is wrong or names no node.
+    /// If the configuration is wrong or names no node.
     pub fn new(global: &Global) -> Result<Self, Failure> {
         let config = settings(global)?;
         if config.nodes.is_empty() {
@@ -60,7 +60,7 @@ impl Context {
     /// The genesis of the federation.
     ///
     /// # Errors
-    /// Where no file is configured: nothing is taken from a node on trust.
+    /// If no file is configured: nothing is taken from a node on trust.
     pub fn genesis(&self) -> Result<&Genesis, Failure> {
         self.genesis.as_ref().ok_or_else(|| {
             let place = self.config.place_for("genesis");
@@ -72,7 +72,7 @@ impl Context {
     /// The key that signs actions.
     ///
     /// # Errors
-    /// Where no key is configured, or its file is not fit.
+    /// If no key is configured, or its file is not fit.
     pub fn identity(&self) -> Result<Identity, Failure> {
         let file = self.config.key.as_deref().ok_or_else(|| {
             let place = self.config.place_for("key");
@@ -143,7 +143,7 @@ fn bearer(config: &Config, genesis: Option<&Genesis>, key_is_named: bool) -> Bea
 /// Reads a key file.
 ///
 /// # Errors
-/// Where it is missing, readable by others or no key file.
+/// If it is missing, readable by others or no key file.
 pub fn load_identity(file: &Path) -> Result<Identity, Failure> {
     Identity::load(file).map_err(|error| Failure::usage("config.key", format!("{error:#}")))
 }
@@ -151,7 +151,7 @@ pub fn load_identity(file: &Path) -> Result<Identity, Failure> {
 /// Settings from file, environment and flags.
 ///
 /// # Errors
-/// Where the configuration is wrong.
+/// If the configuration is wrong.
 pub fn settings(global: &Global) -> Result<Config, Failure> {
     let mut config = Config::load(global.config.as_deref())?;
     if !global.node.is_empty() {

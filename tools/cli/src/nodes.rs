@@ -39,7 +39,7 @@ impl Nodes {
     /// first question.
     ///
     /// # Errors
-    /// Where there is no node, or a URL or the authority's file is wrong.
+    /// If there is no node, or a URL or the authority's file is wrong.
     pub fn new(
         urls: &[String],
         authority: Option<&Path>,
@@ -144,7 +144,7 @@ fn none_answered(mut troubles: Vec<(String, Failure)>, named_in: Option<&Path>) 
 /// A lazily connected channel to `url`, with TLS where it begins with `https`.
 ///
 /// # Errors
-/// Where the URL is wrong, or TLS is asked for without an authority.
+/// If the URL is wrong, or TLS is asked for without an authority.
 pub fn channel(url: &str, authority: Option<&Path>) -> Result<Channel, Failure> {
     let wrong = |message: String| Failure::usage("config.nodes", format!("{url}: {message}"));
     let mut endpoint = Endpoint::from_shared(url.to_owned())

@@ -52,7 +52,7 @@ pub(crate) fn vend_of(verified: &Verified) -> Option<&Vend> {
 /// None where the caller did not wait until the quote was final.
 ///
 /// # Errors
-/// Where no node brings the frame, or the address is not the federation's.
+/// If no node brings the frame, or the address is not the federation's.
 pub async fn certified(
     context: &mut Context,
     machine: &str,

@@ -46,7 +46,7 @@ impl Rosters {
     /// The chain that `file` keeps, or one that begins with `genesis`.
     ///
     /// # Errors
-    /// Where the file is damaged or of another federation: whoever deletes it
+    /// If the file is damaged or of another federation: whoever deletes it
     /// trusts the genesis again.
     pub(crate) fn open(
         cluster: ClusterId,

@@ -129,7 +129,7 @@ impl RequestId {
 /// Reads a request id.
 ///
 /// # Errors
-/// Where the text is no such id.
+/// If the text is no such id.
 pub(crate) fn parse_request_id(text: &str) -> Result<RequestId, String> {
     let mut bytes = [0; REQUEST_ID_BYTES];
     hex::decode_to_slice(text, &mut bytes)

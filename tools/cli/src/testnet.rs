@@ -100,7 +100,7 @@ struct MadeNode {
 /// Runs `dctrl testnet …`.
 ///
 /// # Errors
-/// Where the folder is not empty, the ports do not fit, or the disk refuses.
+/// If the folder is not empty, the ports do not fit, or the disk refuses.
 pub fn run(out: &mut Output, command: &TestnetCommand) -> Result<(), Failure> {
     let TestnetCommand::Init(args) = command;
     let made = init(args)?;

@@ -30,7 +30,7 @@ struct Certified {
 /// Shows the address behind a final `tab.top_up`.
 ///
 /// # Errors
-/// Where no node brings the frame, or the address is not the federation's.
+/// If no node brings the frame, or the address is not the federation's.
 pub async fn show(
     context: &mut Context,
     outcome: &Answered<Outcome>,

@@ -60,7 +60,7 @@ impl Verifier {
     /// that it learns of are kept in `file`.
     ///
     /// # Errors
-    /// Where its nodes make no roster, or the file cannot be used.
+    /// If its nodes make no roster, or the file cannot be used.
     pub fn new(genesis: &Genesis, file: Option<&Path>) -> Result<Self, Failure> {
         let members = genesis
             .nodes

@@ -66,7 +66,7 @@ impl Bench {
     /// Prepares, builds and becomes the benchmark.
     ///
     /// # Errors
-    /// Where a preparation fails.
+    /// If a preparation fails.
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         let (name, arguments) = match self {
             Self::Vend(vend) => return vend.run(project),

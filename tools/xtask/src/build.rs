@@ -97,7 +97,7 @@ impl Driver {
 /// Builds the programs of the product.
 ///
 /// # Errors
-/// Where the build fails.
+/// If the build fails.
 pub(crate) fn product(project: &Project, profile: Profile) -> Result<()> {
     build(project, profile, &PRODUCT)
 }
@@ -105,7 +105,7 @@ pub(crate) fn product(project: &Project, profile: Profile) -> Result<()> {
 /// Builds the programs that a federation consists of, and what drives them.
 ///
 /// # Errors
-/// Where the build fails.
+/// If the build fails.
 pub(crate) fn federation(project: &Project, profile: Profile, driver: Driver) -> Result<()> {
     let targets = [&PRODUCT[..], &["--bin", driver.name()]].concat();
     build(project, profile, &targets)
@@ -172,7 +172,7 @@ fn has_rocksdb(folder: &Path) -> bool {
 /// Builds the simulator alone, without RocksDB, and becomes it.
 ///
 /// # Errors
-/// Where the build fails or the simulator cannot be started.
+/// If the build fails or the simulator cannot be started.
 pub(crate) fn simulator(project: &Project, arguments: &[String]) -> Result<()> {
     // It needs no RocksDB.
     setup::packages()?;
@@ -191,7 +191,7 @@ pub(crate) fn simulator(project: &Project, arguments: &[String]) -> Result<()> {
 /// Builds the model checker alone and becomes it.
 ///
 /// # Errors
-/// Where the build fails or the checker cannot be started.
+/// If the build fails or the checker cannot be started.
 pub(crate) fn model(project: &Project, arguments: &[String]) -> Result<()> {
     execute(cargo(project).args([
         "build",
@@ -209,7 +209,7 @@ pub(crate) fn model(project: &Project, arguments: &[String]) -> Result<()> {
 /// Runs the long searches of the election, which tests leave out.
 ///
 /// # Errors
-/// Where the build fails, or the election does not do as it is defined.
+/// If the build fails, or the election does not do as it is defined.
 pub(crate) fn election_campaign(project: &Project) -> Result<()> {
     execute(cargo(project).args([
         "test",
@@ -225,7 +225,7 @@ pub(crate) fn election_campaign(project: &Project) -> Result<()> {
 /// Runs the criterion benches.
 ///
 /// # Errors
-/// Where the build or a bench fails.
+/// If the build or a bench fails.
 pub(crate) fn core_benches(project: &Project, arguments: &[String]) -> Result<()> {
     setup::prepare(project)?;
     execute(

@@ -41,7 +41,7 @@ pub(crate) fn shown(command: &Command) -> String {
 /// Runs to the end with our own input and output.
 ///
 /// # Errors
-/// Where it cannot be started or ends with another code than 0.
+/// If it cannot be started or ends with another code than 0.
 pub(crate) fn execute(command: &mut Command) -> Result<()> {
     let text = shown(command);
     let status = command
@@ -57,7 +57,7 @@ pub(crate) fn execute(command: &mut Command) -> Result<()> {
 /// is part of the error where it fails.
 ///
 /// # Errors
-/// Where it cannot be started or ends with another code than 0.
+/// If it cannot be started or ends with another code than 0.
 pub(crate) fn output(command: &mut Command) -> Result<String> {
     let text = shown(command);
     let output = command

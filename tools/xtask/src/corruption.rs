@@ -29,7 +29,7 @@ impl Corruption {
     /// Builds and runs it. The last line is its result.
     ///
     /// # Errors
-    /// Where the build fails, or any damage was taken for good or not healed.
+    /// If the build fails, or any damage was taken for good or not healed.
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         setup::prepare(project)?;
         let mut command = build::cargo(project);

@@ -68,7 +68,7 @@ impl Demo {
     /// Prepares, builds and becomes the demonstration.
     ///
     /// # Errors
-    /// Where the arguments contradict each other or a preparation fails.
+    /// If the arguments contradict each other or a preparation fails.
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         // Refused now and not after a build of many minutes.
         let faults = (self.nodes - 1) / 3;
@@ -137,7 +137,7 @@ impl Demo {
 /// Prepares, builds for release and becomes a campaign that reads its own arguments.
 ///
 /// # Errors
-/// Where a preparation fails.
+/// If a preparation fails.
 pub(crate) fn driven(project: &Project, name: &str, arguments: &[String]) -> Result<()> {
     setup::prepare(project)?;
     build::federation(project, Profile::Release, Driver::Testnet)?;
@@ -150,7 +150,7 @@ pub(crate) fn driven(project: &Project, name: &str, arguments: &[String]) -> Res
 /// are to be on.
 ///
 /// # Errors
-/// Where a preparation fails.
+/// If a preparation fails.
 pub(crate) fn faults(project: &Project, name: &str, arguments: &[String]) -> Result<()> {
     setup::prepare(project)?;
     build::federation(project, Profile::Development, Driver::Testnet)?;
@@ -161,7 +161,7 @@ pub(crate) fn faults(project: &Project, name: &str, arguments: &[String]) -> Res
 /// As [`faults`] for the campaign `lines`, which needs its guest.
 ///
 /// # Errors
-/// Where a preparation fails.
+/// If a preparation fails.
 pub(crate) fn lines(project: &Project, mut arguments: Vec<String>) -> Result<()> {
     if !arguments.iter().any(|one| one == "--help") {
         arguments.push(format!(
@@ -175,7 +175,7 @@ pub(crate) fn lines(project: &Project, mut arguments: Vec<String>) -> Result<()>
 /// Prepares, builds and becomes a journey, which reads the rest of its arguments.
 ///
 /// # Errors
-/// Where a preparation fails.
+/// If a preparation fails.
 pub(crate) fn journey(project: &Project, arguments: &[String]) -> Result<()> {
     setup::prepare(project)?;
     if arguments
@@ -220,7 +220,7 @@ pub(crate) fn founding(project: &Project) -> Command {
 /// The command that goes on a journey with pages; what only that journey needs is fetched.
 ///
 /// # Errors
-/// Where that cannot be had.
+/// If that cannot be had.
 pub(crate) fn journeying<A: AsRef<OsStr>>(
     project: &Project,
     axe: &Path,

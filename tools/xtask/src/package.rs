@@ -49,7 +49,7 @@ impl Package {
     /// Builds and packs.
     ///
     /// # Errors
-    /// Where a preparation, the build or the trial fails.
+    /// If a preparation, the build or the trial fails.
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         setup::prepare(project)?;
         setup::package_tools()?;

@@ -24,7 +24,7 @@ impl Project {
     /// Works out the folders from the environment.
     ///
     /// # Errors
-    /// Where neither `XDG_CACHE_HOME` nor `HOME` is set.
+    /// If neither `XDG_CACHE_HOME` nor `HOME` is set.
     pub(crate) fn find() -> Result<Self> {
         // Asked of cargo when it runs us, not when it compiled us: checkouts
         // that share a build folder share this program, too. The manifest

@@ -63,7 +63,7 @@ const NEEDS: [Need; 7] = [
 /// Makes this machine ready to build.
 ///
 /// # Errors
-/// Where something cannot be installed or compiled.
+/// If something cannot be installed or compiled.
 pub(crate) fn prepare(project: &Project) -> Result<()> {
     packages()?;
     rocksdb::install(project)
@@ -72,7 +72,7 @@ pub(crate) fn prepare(project: &Project) -> Result<()> {
 /// Installs what is missing.
 ///
 /// # Errors
-/// Where a package is missing and this is not Debian, or `apt-get` fails.
+/// If a package is missing and this is not Debian, or `apt-get` fails.
 pub(crate) fn packages() -> Result<()> {
     packages_of(&NEEDS)
 }

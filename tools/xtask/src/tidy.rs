@@ -36,7 +36,7 @@ impl fmt::Display for Finding {
 /// Checks all rules.
 ///
 /// # Errors
-/// Where one does not hold.
+/// If one does not hold.
 pub(crate) fn run(project: &Project) -> Result<()> {
     let tracked = tracked(project)?;
     let mut findings = imports::check(project)?;

@@ -52,7 +52,7 @@ impl Build {
     /// Compiles libzmq and tells cargo to link it.
     ///
     /// # Panics
-    /// Where there is no libsodium or no C++ compiler, which ends the build.
+    /// If there is no libsodium or no C++ compiler, which ends the build.
     pub fn build(&mut self) {
         let variable = |name| {
             pkg_config::get_variable("libsodium", name).unwrap_or_else(|error| {

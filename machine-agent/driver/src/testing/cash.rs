@@ -28,7 +28,7 @@ impl CashBus {
     /// Switches both peripherals on.
     ///
     /// # Errors
-    /// Where there is no pseudo-terminal or thread to be had.
+    /// If there is no pseudo-terminal or thread to be had.
     pub fn start() -> io::Result<Self> {
         let line = Line::open()?;
         let path = line.path.clone();

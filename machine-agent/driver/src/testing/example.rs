@@ -30,7 +30,7 @@ const SOURCES: &[(&str, &str)] = sources![
 /// Builds the MDB driver in `dir`, and returns the program.
 ///
 /// # Errors
-/// Where `dir` cannot be written, or `cc` is missing or complains.
+/// If `dir` cannot be written, or `cc` is missing or complains.
 pub fn build_example(dir: &Path) -> io::Result<PathBuf> {
     build_example_with(dir, &[])
 }

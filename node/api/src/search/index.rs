@@ -44,7 +44,7 @@ impl Index {
     /// An empty one. Its file has no name, and goes with it.
     ///
     /// # Errors
-    /// Where SQLite cannot make it.
+    /// If SQLite cannot make it.
     pub fn new() -> Result<Self> {
         let connection = Connection::open("")?;
         connection.execute_batch(SCHEMA)?;
@@ -59,7 +59,7 @@ impl Index {
     /// Takes in what is told, with the audiences that `state` gives it.
     ///
     /// # Errors
-    /// Where its file cannot be written.
+    /// If its file cannot be written.
     pub fn hear(&self, state: &dyn StateRead, told: &[BusBody]) -> Result<()> {
         let together = self.0.unchecked_transaction()?;
         for one in told {

@@ -41,7 +41,7 @@ impl Identity {
     /// Makes a new identity from the operating system's random bytes.
     ///
     /// # Errors
-    /// Where the operating system has none.
+    /// If the operating system has none.
     pub fn generate() -> Result<Self, IdentityError> {
         let mut seed = Zeroizing::new([0; KEY_BYTES]);
         let mut curve_secret = Zeroizing::new([0; KEY_BYTES]);
@@ -53,7 +53,7 @@ impl Identity {
     /// The identity with these secrets.
     ///
     /// # Errors
-    /// Where ring refuses the seed.
+    /// If ring refuses the seed.
     pub fn from_secrets(secrets: Secrets) -> Result<Self, IdentityError> {
         let signing = Ed25519KeyPair::from_seed_unchecked(secrets.seed.as_ref())
             .map_err(|_| IdentityError::Seed)?;
@@ -193,7 +193,7 @@ pub fn fresh_request_id() -> [u8; REQUEST_ID_BYTES] {
 /// Bytes that nobody can guess.
 ///
 /// # Panics
-/// Where the operating system has no random bytes, which it grants to every
+/// If the operating system has no random bytes, which it grants to every
 /// process once it has started.
 #[must_use]
 pub fn random<const N: usize>() -> [u8; N] {

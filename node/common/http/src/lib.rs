@@ -121,7 +121,7 @@ impl Http {
     /// Waits until the server has ended after its shutdown future did.
     ///
     /// # Errors
-    /// Where its task panicked.
+    /// If its task panicked.
     pub async fn join(self) -> Result<(), HttpError> {
         self.task.await.map_err(HttpError::Task)
     }

@@ -137,7 +137,7 @@ impl Mutual {
     /// Of the key with this seed, which shows this public half.
     ///
     /// # Errors
-    /// Where TLS cannot be set up.
+    /// If TLS cannot be set up.
     pub fn new(seed: &[u8; 32], public: &[u8; 32]) -> Result<Self, HttpError> {
         let signer =
             ring::sign::any_eddsa_type(&PrivatePkcs8KeyDer::from([PRIVATE, seed].concat()))
@@ -173,7 +173,7 @@ impl Mutual {
     /// Calls `HOST:PORT`. The caller limits the time.
     ///
     /// # Errors
-    /// Where nobody is there, or shows no key.
+    /// If nobody is there, or shows no key.
     pub async fn connect(&self, endpoint: &str) -> io::Result<Met> {
         let stream = TcpStream::connect(endpoint).await?;
         stream.set_nodelay(true)?;
@@ -188,7 +188,7 @@ impl Mutual {
     /// Hands each connection to `talk` until `shutdown` ends, which cuts them off.
     ///
     /// # Errors
-    /// Where the address cannot be had.
+    /// If the address cannot be had.
     pub fn serve<F: Future<Output = ()> + Send + 'static>(
         &self,
         listen: SocketAddr,

@@ -96,7 +96,7 @@ impl TlsLink {
     /// Reads once, at most so much as `buffer` holds, and hands on a bounded number of frames.
     ///
     /// # Errors
-    /// Where the connection has ended, was tampered with, or a frame is longer than `bytes_max`
+    /// If the connection has ended, was tampered with, or a frame is longer than `bytes_max`
     /// ([`ErrorKind::FileTooLarge`]).
     pub(super) fn receive(
         &mut self,

@@ -51,7 +51,7 @@ impl AllowList {
     /// Lets `key` connect to `domain`, and see everything there.
     ///
     /// # Errors
-    /// Where the domain already holds [`ALLOWED_KEYS_MAX`] keys.
+    /// If the domain already holds [`ALLOWED_KEYS_MAX`] keys.
     pub fn allow(&self, domain: Domain, key: [u8; 32]) -> Result<(), NetError> {
         let mut keys = self.write();
         let set = keys.entry(domain).or_default();
@@ -79,7 +79,7 @@ impl AllowList {
     /// Makes `keys` the whole list of `domain`, with the topics that each may have.
     ///
     /// # Errors
-    /// Where there are more than [`ALLOWED_KEYS_MAX`]; the list then stays.
+    /// If there are more than [`ALLOWED_KEYS_MAX`]; the list then stays.
     pub fn replace(
         &self,
         domain: Domain,

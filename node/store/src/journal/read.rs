@@ -209,7 +209,7 @@ impl Segments {
     /// Those in `folder`; from `first` on they are read.
     ///
     /// # Errors
-    /// Where the folder cannot be read, or a segment is missing.
+    /// If the folder cannot be read, or a segment is missing.
     pub(crate) fn list(folder: &Path, first: u64) -> Result<Self, StoreError> {
         fs::create_dir_all(folder).map_err(journal_error(folder))?;
         let mut numbers = Vec::new();
@@ -239,7 +239,7 @@ impl Segments {
     /// it is read is no damage.
     ///
     /// # Errors
-    /// Where an entry is damaged, or the disk fails.
+    /// If an entry is damaged, or the disk fails.
     pub(crate) fn check_full(&self, number: u64) -> Result<(), StoreError> {
         let checked = read(&self.folder, number).and_then(|bytes| {
             let mut found = Replay::default();
@@ -280,7 +280,7 @@ impl Segments {
     /// `resumes`, a segment that was to follow is made.
     ///
     /// # Errors
-    /// Where an entry before the last batch is damaged, or `take` fails.
+    /// If an entry before the last batch is damaged, or `take` fails.
     pub(crate) fn replay(
         self,
         resumes: bool,

@@ -82,7 +82,7 @@ impl Server {
     /// Waits until the server has taken it.
     ///
     /// # Errors
-    /// Where it has not.
+    /// If it has not.
     pub(super) fn deliver(&self, mail: Email, password: Option<&str>) -> Result<(), Unsent> {
         let unsent = |state, code, why| Unsent { state, code, why };
         let message = self

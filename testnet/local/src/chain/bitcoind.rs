@@ -61,7 +61,7 @@ impl Bitcoind {
     /// Starts it with an empty chain in `dir`, and mines the payer's coins.
     ///
     /// # Errors
-    /// Where it does not come up.
+    /// If it does not come up.
     pub async fn start(programs: &Path, dir: &Path, base_port: u16) -> Result<Self> {
         let started = Self::launch(programs, dir, base_port).await?;
         started.run(&["createwallet", WALLET]).await?;
@@ -73,7 +73,7 @@ impl Bitcoind {
     /// and follows it.
     ///
     /// # Errors
-    /// Where it does not come up or does not get that chain.
+    /// If it does not come up or does not get that chain.
     pub async fn start_alongside(
         programs: &Path,
         dir: &Path,
@@ -175,7 +175,7 @@ impl Bitcoind {
     /// One command of `bitcoin-cli`, and what it printed.
     ///
     /// # Errors
-    /// Where bitcoind refuses or does not answer.
+    /// If bitcoind refuses or does not answer.
     pub async fn run(&self, arguments: &[&str]) -> Result<String> {
         let text = arguments.join(" ");
         let output = tokio::process::Command::new(&self.cli)

@@ -30,7 +30,7 @@ pub(super) struct Grounds {
 /// something can, as another run of this program.
 ///
 /// # Errors
-/// Where something is required and this machine has it not.
+/// If something is required and this machine has it not.
 pub(super) fn prepare(disks: Wanted, nets: Wanted, story: &Story) -> Result<Grounds> {
     if disks == Wanted::Off && nets == Wanted::Off {
         return Ok(Grounds::default());

@@ -101,7 +101,7 @@ impl Campaign {
     /// Makes the federation in `folder`, maltreats it, and checks it.
     ///
     /// # Errors
-    /// Where it cannot be made or started.
+    /// If it cannot be made or started.
     pub(super) async fn run(
         self,
         programs: Programs,

@@ -16,7 +16,7 @@ const PLACES_MAX: usize = 1_000;
 /// Those of the node, as it says itself.
 ///
 /// # Errors
-/// Where it does not.
+/// If it does not.
 pub(super) fn of_node(programs: &Programs) -> Result<Vec<String>> {
     let said = Command::new(programs.node())
         .arg("crash-points")

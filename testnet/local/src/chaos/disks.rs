@@ -62,7 +62,7 @@ impl Disks {
     /// Puts every node's folder and the agent's journal on a disk of its own.
     ///
     /// # Errors
-    /// Where a disk cannot be mounted.
+    /// If a disk cannot be mounted.
     pub(super) fn mount(federation: &Federation, seed: u64) -> Result<Self> {
         let mut random = Random::part(seed, "disks");
         let nodes = (0..federation.len()).map(|node| federation.node_dir(node));
@@ -168,7 +168,7 @@ fn read_all(folder: &Path, within: &Path) -> Result<Vec<Held>> {
 /// Mounts a disk, and uses it.
 ///
 /// # Errors
-/// Where that does not work.
+/// If that does not work.
 pub(super) fn probe() -> Result<()> {
     let folder = tempfile::tempdir()?;
     let (_disk, session) = replace(folder.path(), false)?;

@@ -68,7 +68,7 @@ impl Running {
     /// Lets people in; each worker hands in an action every `pace` at most.
     ///
     /// # Errors
-    /// Where the operator's key cannot be read.
+    /// If the operator's key cannot be read.
     pub(super) fn start(
         federation: &Federation,
         genesis: &Genesis,
@@ -90,7 +90,7 @@ impl Running {
     /// Nobody but the miner is there yet.
     ///
     /// # Errors
-    /// Where the operator's key cannot be read.
+    /// If the operator's key cannot be read.
     pub(super) fn alone(
         federation: &Federation,
         genesis: &Genesis,
@@ -239,7 +239,7 @@ impl Load {
     /// The receipt of an action that this node holds as final.
     ///
     /// # Errors
-    /// Where it does not.
+    /// If it does not.
     pub(super) async fn ask(&self, node: usize, id: Id, wait_ms: u32) -> Result<Receipt> {
         let request = GetActionRequest {
             action_id: id.to_vec(),
@@ -269,7 +269,7 @@ async fn mine(load: Arc<Load>) {
 /// Reads the federation's genesis.
 ///
 /// # Errors
-/// Where there is none.
+/// If there is none.
 pub(super) fn genesis(federation: &Federation) -> Result<Genesis> {
     Ok(serde_json::from_slice(&fs::read(
         federation.dir().join("genesis.json"),

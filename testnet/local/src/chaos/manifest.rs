@@ -79,7 +79,7 @@ impl Manifest {
     /// its own or all in ours.
     ///
     /// # Errors
-    /// Where a file is not as `dctrl testnet init` writes it.
+    /// If a file is not as `dctrl testnet init` writes it.
     pub(super) async fn apply(
         &self,
         federation: &Federation,

@@ -61,7 +61,7 @@ impl Nets {
     /// loopback ports here, too.
     ///
     /// # Errors
-    /// Where `ip` refuses.
+    /// If `ip` refuses.
     pub(super) fn open(ports: &[[u16; 4]], log: &Path) -> Result<Self> {
         let nets = ports
             .iter()
@@ -82,7 +82,7 @@ impl Nets {
     /// Loses one way of a node's cable, or both.
     ///
     /// # Errors
-    /// Where `ip` refuses.
+    /// If `ip` refuses.
     pub(super) fn lose(&self, node: usize, way: Way) -> Result<()> {
         let net = &self.0[node].namespace;
         let outer = outer(node);
@@ -96,7 +96,7 @@ impl Nets {
     /// Gives back what [`Self::lose`] has taken.
     ///
     /// # Errors
-    /// Where `ip` refuses.
+    /// If `ip` refuses.
     pub(super) fn give_back(&self, node: usize, way: Way) -> Result<()> {
         let net = &self.0[node].namespace;
         let outer = outer(node);
@@ -157,7 +157,7 @@ fn neighbour(verb: &str, address: Ipv4Addr, device: &str, lost: bool) -> Vec<Str
 /// Makes a network and takes it apart again; from here on the loopback works.
 ///
 /// # Errors
-/// Where that does not work.
+/// If that does not work.
 pub(super) fn probe() -> Result<()> {
     // A new namespace has a loopback that is down.
     ip(&["link", "set", "lo", "up"])?;

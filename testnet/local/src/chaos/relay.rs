@@ -103,7 +103,7 @@ impl Relays {
     /// Opens an RPC socket of `link` that leads to `target`, and gives its port.
     ///
     /// # Errors
-    /// Where no port is to be had.
+    /// If no port is to be had.
     pub(crate) async fn open(&mut self, link: Link, target: SocketAddr) -> Result<u16> {
         let listener = TcpListener::bind((self.listens, 0))
             .await

@@ -131,7 +131,7 @@ impl Report {
     /// For programs.
     ///
     /// # Errors
-    /// Where a part is no JSON.
+    /// If a part is no JSON.
     pub(super) fn into_json(self) -> Result<Value> {
         let (kills, power_cuts) = (
             self.count(&["kill", "kill_agent"]),

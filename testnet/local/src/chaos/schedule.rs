@@ -166,7 +166,7 @@ impl Schedule {
     /// Reads a schedule.
     ///
     /// # Errors
-    /// Where it is none, or names nodes that there are not.
+    /// If it is none, or names nodes that there are not.
     pub(crate) fn read(file: &Path) -> Result<Self> {
         let text = fs::read(file).with_context(|| file.display().to_string())?;
         let schedule: Self = serde_json::from_slice(&text)
@@ -189,7 +189,7 @@ impl Schedule {
     /// Keeps it.
     ///
     /// # Errors
-    /// Where the disk refuses.
+    /// If the disk refuses.
     pub(crate) fn write(&self, file: &Path) -> Result<()> {
         let text = serde_json::to_vec_pretty(self)?;
         fs::write(file, text).with_context(|| file.display().to_string())

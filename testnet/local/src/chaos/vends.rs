@@ -79,7 +79,7 @@ pub struct Arguments {
 /// Runs the campaign to its end and prints what was found.
 ///
 /// # Errors
-/// Where the federation cannot be made or started. What the campaign finds is
+/// If the federation cannot be made or started. What the campaign finds is
 /// no error but the exit code.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut story = Story::new(arguments.json);

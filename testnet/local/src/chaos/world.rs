@@ -108,7 +108,7 @@ impl World {
     /// ended are noticed.
     ///
     /// # Errors
-    /// Where a program cannot be started.
+    /// If a program cannot be started.
     pub(super) fn tend(&mut self) -> Result<()> {
         for node in 0..self.seats.len() {
             self.notice_end(node);
@@ -205,7 +205,7 @@ impl World {
     /// Ends every fault: fair weather, whole disks, everybody up and awake.
     ///
     /// # Errors
-    /// Where a program cannot be started or a cable not be plugged in.
+    /// If a program cannot be started or a cable not be plugged in.
     pub(super) fn heal(&mut self) -> Result<()> {
         self.relays.clear();
         if let Some(disks) = &self.disks {

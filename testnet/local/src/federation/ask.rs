@@ -36,7 +36,7 @@ impl Federation {
     /// of the state there.
     ///
     /// # Errors
-    /// Where a running node does not answer.
+    /// If a running node does not answer.
     pub async fn digests(&self) -> Result<(u64, BTreeMap<usize, Vec<u8>>)> {
         let statuses = self.statuses().await;
         ensure!(

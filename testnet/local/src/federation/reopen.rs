@@ -16,7 +16,7 @@ impl Federation {
     /// free ports. The genesis cannot change, so the node is told where to dial instead.
     ///
     /// # Errors
-    /// Where the folder is not like that.
+    /// If the folder is not like that.
     pub fn reopen(programs: Programs, dir: &Path) -> Result<Self> {
         let (cli, node) = (dir.join("dctrl.toml"), dir.join("node-1/node.toml"));
         let settings = fs::read_to_string(&cli)?;

@@ -77,7 +77,7 @@ impl Drop for Browser<'_> {
 
 impl Studio {
     /// # Errors
-    /// Where axe is missing, or there is no folder for pictures.
+    /// If axe is missing, or there is no folder for pictures.
     pub(super) fn open(axe: &Path, pictures: &Path) -> Result<Self> {
         let missing = || format!("cannot read {}", axe.display());
         fs::create_dir_all(pictures)?;

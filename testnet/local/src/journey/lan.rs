@@ -46,7 +46,7 @@ impl Computer {
     /// Sets a computer up, with an empty folder.
     ///
     /// # Errors
-    /// Where the network cannot be had.
+    /// If the network cannot be had.
     pub(super) fn new(
         name: &'static str,
         number: u8,
@@ -86,7 +86,7 @@ impl Computer {
     /// Runs `dctrl`, with a clock that is so many seconds ahead.
     ///
     /// # Errors
-    /// Where it cannot be started.
+    /// If it cannot be started.
     pub(super) async fn says(&self, clock: &Clock, arguments: &[&str]) -> Result<Said> {
         let mut words = clock.words();
         words.extend(self.command(&self.programs.cli()));
@@ -97,7 +97,7 @@ impl Computer {
     /// What `dctrl` prints where it succeeds.
     ///
     /// # Errors
-    /// Where it does not.
+    /// If it does not.
     pub(super) async fn dctrl(&self, arguments: &[&str]) -> Result<String> {
         let said = self.says(&Clock::Right, arguments).await?.ok();
         said.with_context(|| format!("{}: `dctrl {}`", self.name, arguments.join(" ")))
@@ -106,7 +106,7 @@ impl Computer {
     /// The object that `dctrl` prints, and whether it found all well.
     ///
     /// # Errors
-    /// Where it prints none.
+    /// If it prints none.
     pub(super) async fn json(&self, arguments: &[&str]) -> Result<(bool, Value)> {
         let all = [arguments, &["--json"]].concat();
         let said = self.says(&Clock::Right, &all).await?;
@@ -118,7 +118,7 @@ impl Computer {
     /// Starts the node, with this clock.
     ///
     /// # Errors
-    /// Where it cannot be started.
+    /// If it cannot be started.
     pub(super) fn start_node(&mut self, clock: &Clock) -> Result<()> {
         let program = self.programs.node();
         self.start("node", &program, clock, &["run", "--config", "node.toml"])
@@ -127,7 +127,7 @@ impl Computer {
     /// Removes what the node has written, but for its keys.
     ///
     /// # Errors
-    /// Where the disk refuses.
+    /// If the disk refuses.
     pub(super) fn forget(&self) -> Result<()> {
         for made in ["data", "log"] {
             fs::remove_dir_all(self.dir.join(made))?;
@@ -138,7 +138,7 @@ impl Computer {
     /// Starts a machine's agent.
     ///
     /// # Errors
-    /// Where it cannot be started.
+    /// If it cannot be started.
     pub(super) fn start_agent(&mut self, settings: &str) -> Result<()> {
         let program = self.programs.agent();
         self.start("agent", &program, &Clock::Right, &["--config", settings])

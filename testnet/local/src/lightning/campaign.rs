@@ -58,7 +58,7 @@ struct Campaign<'a> {
 /// Kills and checks, and prints the result.
 ///
 /// # Errors
-/// Where the federation cannot be made; what goes wrong then is in the result.
+/// If the federation cannot be made; what goes wrong then is in the result.
 pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let (mut story, begun) = (Story::new(arguments.json), Instant::now());
     let folder = tempfile::Builder::new()

@@ -100,7 +100,7 @@ impl FullCampaign {
     /// Runs all, and hands each report over in the order of the seeds.
     ///
     /// # Panics
-    /// Where a run that was played again panicked.
+    /// If a run that was played again panicked.
     pub fn run(&self, mut each: impl FnMut(&FullReport)) -> FullTotal {
         let jobs = (self.first..self.first.saturating_add(self.seeds))
             .flat_map(|seed| self.nodes.iter().map(move |nodes| (seed, *nodes)))

@@ -67,7 +67,7 @@ const PLANTED_SEEDS: u64 = 12;
 /// Runs one seed of the whole world with this many nodes, 1 to 16.
 ///
 /// # Panics
-/// Where `nodes` is outside that range.
+/// If `nodes` is outside that range.
 #[must_use]
 pub fn simulate_full(seed: u64, nodes: usize, size: Size, rules: Rules) -> FullReport {
     assert!((1..=16).contains(&nodes), "1 to 16 nodes are simulated");

@@ -76,7 +76,7 @@ impl Grid {
     /// Plays all, and hands each report over in the order of the cells.
     ///
     /// # Panics
-    /// Where a cell that was played again panicked.
+    /// If a cell that was played again panicked.
     pub fn run(&self, mut each: impl FnMut(&CellReport)) -> GridTotal {
         let cells = self.cells().into_iter().enumerate();
         let cells = cells.map(|(number, cell)| Numbered { number, cell });

@@ -97,7 +97,7 @@ fn setups(nodes: &[usize]) -> Vec<Setup> {
 /// Measures every line, on so many threads.
 ///
 /// # Panics
-/// Where a thread panicked.
+/// If a thread panicked.
 #[must_use]
 pub fn table(nodes: &[usize], threads: usize) -> Vec<Row> {
     let setups = setups(nodes);

@@ -97,7 +97,7 @@ impl PayoutCampaign {
     /// Runs all, and hands each report over in the order of the seeds.
     ///
     /// # Panics
-    /// Where a run that was played again panicked.
+    /// If a run that was played again panicked.
     pub fn run(&self, mut each: impl FnMut(&PayoutReport)) -> PayoutTotal {
         let runs = self.payouts.div_ceil(PAYOUTS_PER_RUN);
         let jobs = (0..runs).map(|run| Job {

@@ -96,7 +96,7 @@ impl<A: Ordered> Process<A> {
     /// Goes on from what the disk holds.
     ///
     /// # Errors
-    /// Where that leads to no core.
+    /// If that leads to no core.
     pub(crate) fn start(
         &mut self,
         setting: &Setting,

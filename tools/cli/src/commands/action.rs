@@ -66,7 +66,7 @@ struct Shown {
 /// Runs `dctrl action`.
 ///
 /// # Errors
-/// Where no node knows the action, the stage is not reached in time, or what a
+/// If no node knows the action, the stage is not reached in time, or what a
 /// node says does not hold.
 pub async fn run(context: &mut Context, args: ActionArgs) -> Result<(), Failure> {
     let of_request = args.request_id.map(RequestId::expires_at_ms);

@@ -26,7 +26,7 @@ struct CheckedBlock {
 /// Runs `dctrl block`.
 ///
 /// # Errors
-/// Where no node answers, or its certificate does not hold.
+/// If no node answers, or its certificate does not hold.
 pub async fn run(context: &mut Context, args: BlockArgs) -> Result<(), Failure> {
     let request = GetBlockRequest {
         height: args.height,

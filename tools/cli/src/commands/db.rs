@@ -43,7 +43,7 @@ pub enum DbCommand {
 /// Becomes the node's program; returns only where that fails.
 ///
 /// # Errors
-/// Where there is no such program.
+/// If there is no such program.
 pub fn run(command: &DbCommand, json: bool) -> Result<(), Failure> {
     let mut node = Command::new(program());
     node.arg("db");

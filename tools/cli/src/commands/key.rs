@@ -74,7 +74,7 @@ struct PublicKeys {
 /// Runs `dctrl key …`.
 ///
 /// # Errors
-/// Where the file exists already, or is no key file.
+/// If the file exists already, or is no key file.
 pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
     let out = &mut Output::stdout(global.json);
     let identity = match command {

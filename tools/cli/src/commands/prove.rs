@@ -81,7 +81,7 @@ fn record(kind: Kind, value: &[u8]) -> Result<Value, prost::DecodeError> {
 /// Runs `dctrl prove`. All nodes are asked, since one alone could show a state of the past.
 ///
 /// # Errors
-/// Where none of them proves anything.
+/// If none of them proves anything.
 pub async fn run(context: &mut Context, args: ProveArgs) -> Result<(), Failure> {
     let table = [
         "account/liability:tab:",

@@ -11,7 +11,7 @@ use crate::{context::Context, failure::Failure};
 /// Shows how one node and, through it, the federation is.
 ///
 /// # Errors
-/// Where no node answers.
+/// If no node answers.
 pub async fn run(context: &mut Context) -> Result<(), Failure> {
     let answer = context
         .nodes

@@ -40,7 +40,7 @@ pub struct Keys {
 /// Makes all keys and writes each to its file.
 ///
 /// # Errors
-/// Where the disk refuses.
+/// If the disk refuses.
 pub fn make_keys(dir: &Path, plan: &Plan) -> anyhow::Result<Keys> {
     let machine_dir = dir.join(machine_folder());
     let key_dir = dir.join("keys");
@@ -88,7 +88,7 @@ fn machine_folder() -> String {
 /// Writes the genesis and everybody's settings.
 ///
 /// # Errors
-/// Where the disk refuses.
+/// If the disk refuses.
 pub fn write_settings(dir: &Path, plan: &Plan, genesis: &Genesis) -> anyhow::Result<()> {
     write_json(&dir.join("genesis.json"), genesis, 0o644)?;
     for node in &plan.nodes {

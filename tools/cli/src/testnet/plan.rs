@@ -46,7 +46,7 @@ impl Plan {
     /// Assigns names and ports.
     ///
     /// # Errors
-    /// Where a port is not in range.
+    /// If a port is not in range.
     pub fn new(args: &InitArgs) -> Result<Self, String> {
         let base = args.base_port;
         if base < PORT_MIN {

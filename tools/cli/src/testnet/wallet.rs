@@ -52,7 +52,7 @@ impl Wallet {
     /// A wallet from the operating system's random bytes.
     ///
     /// # Errors
-    /// Where it has none.
+    /// If it has none.
     pub fn generate() -> anyhow::Result<Self> {
         let mut seeds = [[0; 32]; COPAYERS];
         for seed in &mut seeds {
@@ -64,7 +64,7 @@ impl Wallet {
     /// The wallet of these BIP-32 seeds.
     ///
     /// # Errors
-    /// Where a seed gives no key, which has a chance of 2⁻¹²⁷.
+    /// If a seed gives no key, which has a chance of 2⁻¹²⁷.
     pub fn from_seeds(seeds: &[[u8; 32]; COPAYERS]) -> anyhow::Result<Self> {
         let copayers = seeds
             .iter()

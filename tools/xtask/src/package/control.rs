@@ -31,7 +31,7 @@ impl Version {
     /// That of the checkout.
     ///
     /// # Errors
-    /// Where git does not know it.
+    /// If git does not know it.
     pub(super) fn find(project: &Project) -> Result<Self> {
         let git = |format: &str| {
             let mut command = Command::new("git");
@@ -51,7 +51,7 @@ impl Version {
 /// Writes the folder `DEBIAN` of a tree that is complete otherwise.
 ///
 /// # Errors
-/// Where a tool of dpkg refuses.
+/// If a tool of dpkg refuses.
 pub(super) fn write(project: &Project, root: &Path, version: &Version) -> Result<()> {
     let (depends, kib) = (depends(root)?, kib(root)?);
     let sums = output(
@@ -90,7 +90,7 @@ Description: federation of bitcoin-paid vending machines
 /// That of this machine, for which cargo has built.
 ///
 /// # Errors
-/// Where dpkg does not tell.
+/// If dpkg does not tell.
 pub(super) fn architecture() -> Result<String> {
     let text = output(Command::new("dpkg").arg("--print-architecture"))?;
     Ok(text.trim().to_owned())

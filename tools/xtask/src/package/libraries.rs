@@ -23,7 +23,7 @@ const SODIUM: &str = "/usr/share/doc/libsodium-dev/copyright";
 /// All notices, each once, below the names of those whose it is.
 ///
 /// # Errors
-/// Where cargo does not know the crates, or a file cannot be read.
+/// If cargo does not know the crates, or a file cannot be read.
 pub(super) fn notices(project: &Project) -> Result<String> {
     let metadata = MetadataCommand::new()
         .current_dir(&project.root)

@@ -36,7 +36,7 @@ impl System {
     /// A copy of what debootstrap makes, which is made once.
     ///
     /// # Errors
-    /// Where debootstrap fails.
+    /// If debootstrap fails.
     pub(super) fn clean(project: &Project) -> Result<Self> {
         let folder = project.cache.join("debian");
         let (base, root) = (folder.join(RELEASE), folder.join("try"));
@@ -64,7 +64,7 @@ impl System {
     /// Puts a file of this computer to the top, by the name that it has.
     ///
     /// # Errors
-    /// Where it is not there.
+    /// If it is not there.
     pub(super) fn take(&self, file: &Path) -> Result<()> {
         let name = file.file_name().context("a file has a name")?;
         fs::copy(file, self.root.join(name)).with_context(|| file.display().to_string())?;
@@ -78,7 +78,7 @@ impl System {
     /// What a command says there on standard output; the rest is shown.
     ///
     /// # Errors
-    /// Where it fails.
+    /// If it fails.
     pub(super) fn run(&self, words: &[&str]) -> Result<String> {
         let mut command = Command::new("unshare");
         command.args(["--mount", "--net", "--pid", "--fork", "--kill-child"]);

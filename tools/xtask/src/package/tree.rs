@@ -40,7 +40,7 @@ const CHANGES: &str = "--max-count=100";
 /// Fills the folder `root` as the package will fill `/`, with what was built into `programs`.
 ///
 /// # Errors
-/// Where a program was not built, or a tool refuses.
+/// If a program was not built, or a tool refuses.
 pub(super) fn fill(
     project: &Project,
     programs: &Path,

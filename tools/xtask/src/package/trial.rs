@@ -23,7 +23,7 @@ const KEY: &str = "var/lib/dctrl/node.key";
 /// Everything above, and what was seen.
 ///
 /// # Errors
-/// Where a step does not go as the manual says.
+/// If a step does not go as the manual says.
 pub(super) fn run(project: &Project, package: &Path, programs: &Path) -> Result<Value> {
     ensure!(
         setup::is_root(),

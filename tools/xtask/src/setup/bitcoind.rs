@@ -43,7 +43,7 @@ pub(crate) struct Bitcoind {
 /// Makes sure that there is a bitcoind: one on the path, or one in the cache.
 ///
 /// # Errors
-/// Where the machine is no Debian, is offline, or a signature does not hold.
+/// If the machine is no Debian, is offline, or a signature does not hold.
 pub(crate) fn install(project: &Project) -> Result<Bitcoind> {
     let home = project.cache.join("bitcoind");
     let stamp = home.join("stamp");

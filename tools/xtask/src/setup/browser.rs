@@ -28,7 +28,7 @@ const AXE: &str = "npm:axe-core@4.12.1";
 /// Makes sure that both are there; the file of axe.
 ///
 /// # Errors
-/// Where one is missing and cannot be fetched.
+/// If one is missing and cannot be fetched.
 pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     if !(exists("chromium") && exists("chromedriver")) {
         packages_of(&NEEDS)?;

@@ -41,7 +41,7 @@ const STAMP: &str = "dctrl electrum 1\n";
 /// Makes sure that there is a Python that can import Electrum; its path.
 ///
 /// # Errors
-/// Where the machine is no Debian with Python, or is offline.
+/// If the machine is no Debian with Python, or is offline.
 pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     let home = project.cache.join("electrum");
     let stamp = home.join("stamp");

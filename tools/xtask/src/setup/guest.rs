@@ -65,7 +65,7 @@ const fn builds(package: &'static str) -> Need {
 /// Makes sure that both are there; the folder of `kernel` and `qemu`.
 ///
 /// # Errors
-/// Where the machine is no Debian on x86-64, or is offline.
+/// If the machine is no Debian on x86-64, or is offline.
 pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     ensure!(
         exists("apt-get") && std::env::consts::ARCH == "x86_64",

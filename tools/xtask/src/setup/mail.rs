@@ -41,7 +41,7 @@ const fn linked(package: &'static str) -> Need {
 /// Makes sure that it is there; its program.
 ///
 /// # Errors
-/// Where the machine is no Debian, or is offline.
+/// If the machine is no Debian, or is offline.
 pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     ensure!(
         exists("apt-get"),

@@ -22,7 +22,7 @@ const PROGRAMS: [&str; 3] = ["initdb", "postgres", "psql"];
 /// Makes sure that it is there; the folder of its programs.
 ///
 /// # Errors
-/// Where none is installed and the machine is no Debian, or is offline.
+/// If none is installed and the machine is no Debian, or is offline.
 pub(crate) fn install(project: &Project) -> Result<PathBuf> {
     match newest_in(Path::new("/")) {
         Some(bin) => Ok(bin),

@@ -104,7 +104,7 @@ impl Fetched {
     /// Makes sure that it is there; the program that tests start.
     ///
     /// # Errors
-    /// Where there is no Python with venv, or the machine is offline.
+    /// If there is no Python with venv, or the machine is offline.
     pub(crate) fn install(&self, project: &Project) -> Result<PathBuf> {
         let Self { name, what, .. } = self;
         let home = project.cache.join(name);
@@ -138,7 +138,7 @@ impl Fetched {
 /// Makes an environment in `folder` with these packages, as pip names them.
 ///
 /// # Errors
-/// Where Python or its venv is missing, or the machine is offline.
+/// If Python or its venv is missing, or the machine is offline.
 pub(super) fn environment(folder: &Path, packages: &[&str]) -> Result<()> {
     execute(Command::new("python3").args(["-m", "venv"]).arg(folder))
         .context("cannot make a Python environment: is python3-venv installed?")?;

@@ -34,7 +34,7 @@ const ZEROMQ: &str = "tools/zeromq";
 /// Builds the releases that are not in the cache; returns their folders, oldest first.
 ///
 /// # Errors
-/// Where the history is not there, as in a shallow clone, or a build fails.
+/// If the history is not there, as in a shallow clone, or a build fails.
 pub(crate) fn install(project: &Project) -> Result<Vec<PathBuf>> {
     let install = |commit: &str| {
         let folder = project.cache.join("released").join(commit);

@@ -48,7 +48,7 @@ const DEFINED: [&str; 11] = [
 /// Makes sure that the library is where the build looks for it.
 ///
 /// # Errors
-/// Where sources cannot be fetched, or do not compile.
+/// If sources cannot be fetched, or do not compile.
 pub(crate) fn install(project: &Project) -> Result<()> {
     let sources = Sources::find(project)?;
     let expected = project.root.join(EXPECTED);

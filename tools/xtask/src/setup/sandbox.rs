@@ -55,7 +55,7 @@ exec "$usr/bin/qemu-system-x86_64" -L "$usr/share/qemu" -L "$usr/share/seabios" 
 /// Makes sure that Docker Engine is there; the folder of `with` and `busybox`.
 ///
 /// # Errors
-/// Where the machine is no Debian, is offline, or does not let us make namespaces.
+/// If the machine is no Debian, is offline, or does not let us make namespaces.
 pub(crate) fn engine(project: &Project) -> Result<PathBuf> {
     ensure!(is_root(), "only root can start Docker Engine");
     output(Command::new("unshare").args(["--net", "--mount", "--pid", "--fork", "true"]))
@@ -78,7 +78,7 @@ pub(crate) fn engine(project: &Project) -> Result<PathBuf> {
 /// Makes sure that a micro-VM can be started; the folder of `qemu`, `kernel` and `busybox`.
 ///
 /// # Errors
-/// Where the machine is no Debian on x86-64, or is offline.
+/// If the machine is no Debian on x86-64, or is offline.
 pub(crate) fn machine(project: &Project) -> Result<PathBuf> {
     ensure!(
         std::env::consts::ARCH == "x86_64",

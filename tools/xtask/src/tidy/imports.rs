@@ -38,7 +38,7 @@ struct Edge {
 /// Findings for every import that the table does not allow.
 ///
 /// # Errors
-/// Where the page is missing, or cargo cannot read the workspace.
+/// If the page is missing, or cargo cannot read the workspace.
 pub(super) fn check(project: &Project) -> Result<Vec<Finding>> {
     let page = fs::read_to_string(project.root.join(PAGE));
     let page = page.with_context(|| format!("cannot read {PAGE}"))?;

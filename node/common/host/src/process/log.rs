@@ -12,7 +12,7 @@ use tracing_subscriber::{
 /// Logs from now on, as JSON lines or for people. `RUST_LOG` says how much.
 ///
 /// # Panics
-/// Where the process logs already.
+/// If the process logs already.
 pub fn log_to_stderr(json: bool) {
     log_through(json, std::io::stderr, Identity::new());
 }
@@ -20,7 +20,7 @@ pub fn log_to_stderr(json: bool) {
 /// As [`log_to_stderr`], through a writer of one's own, and to one more layer.
 ///
 /// # Panics
-/// Where the process logs already.
+/// If the process logs already.
 pub fn log_through(
     json: bool,
     stderr: impl for<'w> MakeWriter<'w> + Send + Sync + 'static,

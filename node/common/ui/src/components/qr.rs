@@ -61,7 +61,7 @@ pub fn path(text: &str) -> Option<(usize, String)> {
 /// terminals are, and brings the quiet zone that scanners ask for.
 ///
 /// # Errors
-/// Where `text` is longer than a QR code can hold.
+/// If `text` is longer than a QR code can hold.
 pub fn blocks(text: &str) -> Result<String, QrError> {
     let code = encode(text)?;
     let mut drawing = code

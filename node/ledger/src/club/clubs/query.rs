@@ -174,7 +174,7 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> MembershipView {
 /// All of one member but their personal data.
 ///
 /// # Errors
-/// Where the reader may not see it; NOTFOUND.
+/// If the reader may not see it; NOTFOUND.
 pub fn membership(
     state: &dyn StateRead,
     reader: &Reader,
@@ -209,7 +209,7 @@ pub fn membership(
 /// A page of a club's members, without their personal data.
 ///
 /// # Errors
-/// Where the reader may not see it; NOTFOUND.
+/// If the reader may not see it; NOTFOUND.
 pub fn memberships(
     state: &dyn StateRead,
     reader: &Reader,

@@ -13,7 +13,7 @@ use crate::core::votes::quorum_of;
 /// a new key sits in `free_seat`.
 ///
 /// # Errors
-/// Where the change does not fit these nodes.
+/// If the change does not fit these nodes.
 pub(crate) fn applied_to(
     nodes: &[RosterNode],
     change: &NodeChange,

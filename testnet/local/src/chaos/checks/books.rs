@@ -95,7 +95,7 @@ pub(in crate::chaos) type Pulses = BTreeMap<Order, usize>;
 /// What all machines did.
 ///
 /// # Errors
-/// Where a trace cannot be read.
+/// If a trace cannot be read.
 pub(in crate::chaos) fn pulses(federation: &Federation, load: &Load) -> Result<Pulses> {
     let mut by_order = Pulses::new();
     for machine in load.machines() {

@@ -92,7 +92,7 @@ pub(in crate::chaos) async fn quote(
 /// Pays a quote in full and remembers that.
 ///
 /// # Errors
-/// Where the chain does not take it.
+/// If the chain does not take it.
 pub(in crate::chaos) async fn pay(load: &Load, vend: &Vend) -> Result<(), anyhow::Error> {
     load.prepaid_balance
         .pay(&vend.address, vend.price_sats)

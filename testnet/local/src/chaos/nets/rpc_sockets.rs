@@ -30,7 +30,7 @@ impl Doors {
     /// Opens each of `ports` here, for the same port there.
     ///
     /// # Errors
-    /// Where a port is in use or the namespace cannot be entered.
+    /// If a port is in use or the namespace cannot be entered.
     pub(super) fn open(namespace: &str, ports: &[u16]) -> Result<Self> {
         // Sockets stay in the namespace in which they were made.
         let listeners = ports

@@ -56,7 +56,7 @@ pub(super) enum End {
 /// started, and their agents' files beside it.
 ///
 /// # Errors
-/// Where a file cannot be read or written.
+/// If a file cannot be read or written.
 pub(super) fn found(
     federation: &Federation,
     programs: &Programs,
@@ -123,7 +123,7 @@ impl Post {
     /// Starts the agent, to die at a step or not. The old one must be gone.
     ///
     /// # Errors
-    /// Where the program is missing.
+    /// If the program is missing.
     pub(super) fn start(&mut self, step: Option<&Step>) -> Result<()> {
         self.process = None;
         self.armed = None;

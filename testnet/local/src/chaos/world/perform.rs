@@ -34,7 +34,7 @@ impl World {
     /// Begins a fault; gives what has to be done later.
     ///
     /// # Errors
-    /// Where a program cannot be started or a folder not be deleted.
+    /// If a program cannot be started or a folder not be deleted.
     pub(in crate::chaos) fn begin(
         &mut self,
         fault: &Fault,
@@ -138,7 +138,7 @@ impl World {
     /// Does what [`World::begin`] put off.
     ///
     /// # Errors
-    /// Where a cable cannot be plugged in again.
+    /// If a cable cannot be plugged in again.
     pub(in crate::chaos) fn do_later(&mut self, operation: Operation) -> Result<Option<Later>> {
         match operation {
             Operation::End(fault) => self.end(&fault).map(|()| None),

@@ -36,7 +36,7 @@ pub struct DrawArgs {
 /// Runs `dctrl dag draw`. With `--json` the graph itself is printed.
 ///
 /// # Errors
-/// Where the graph is refused, a file cannot be used, or no node answers.
+/// If the graph is refused, a file cannot be used, or no node answers.
 pub(super) async fn run(global: &Global, args: &DrawArgs) -> Result<(), Failure> {
     let Some(file) = &args.file else {
         if args.rules.any() {

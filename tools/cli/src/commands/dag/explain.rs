@@ -29,7 +29,7 @@ pub struct ExplainArgs {
 /// Runs `dctrl dag explain`.
 ///
 /// # Errors
-/// Where the file cannot be read, or the graph is refused.
+/// If the file cannot be read, or the graph is refused.
 pub(super) fn run(json: bool, args: &ExplainArgs) -> Result<(), Failure> {
     let relations = relations(&args.query)?;
     let mut graph = file::read(&args.file)?;

@@ -76,7 +76,7 @@ enum OrderShape {
 /// Reads a graph.
 ///
 /// # Errors
-/// Where the bytes are no JSON of this shape; a wrong event is named.
+/// If the bytes are no JSON of this shape; a wrong event is named.
 pub(super) fn parse(bytes: &[u8]) -> Result<Graph, Failure> {
     let shape: GraphShape =
         serde_json::from_slice(bytes).map_err(|error| wrong("", error.to_string()))?;

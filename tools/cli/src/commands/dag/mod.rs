@@ -80,7 +80,7 @@ impl RulesArgs {
 /// Runs `dctrl dag …`.
 ///
 /// # Errors
-/// Where the graph is refused, a file cannot be used, or no node answers.
+/// If the graph is refused, a file cannot be used, or no node answers.
 pub async fn run(global: &Global, command: DagCommand) -> Result<(), Failure> {
     match command {
         DagCommand::Explain(args) => explain::run(global.json, &args),
