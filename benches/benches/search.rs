@@ -1,4 +1,4 @@
-//! Whether the time of a search tells of hidden records: each pair of questions differs in nothing
+//! Whether the time of a search reveals hidden records: each pair of questions differs in nothing
 //! but the 100,000 hidden ones that have its word.
 
 use criterion::{Criterion, criterion_group, criterion_main};

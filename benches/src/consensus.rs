@@ -132,7 +132,7 @@ const MAX_SHARE: f64 = 0.95;
 /// Attempts to find a rate at which nothing is refused.
 const ATTEMPTS: u32 = 5;
 
-/// Measures and tells.
+/// Measures and prints the result.
 ///
 /// # Errors
 /// If a node does not start or ends early.

@@ -102,14 +102,14 @@ fn measure(node: &Node, listener: Listener, arguments: &Arguments) -> Result<Val
             thread::sleep(gap * arguments.count / 2);
             Ok(())
         };
-        beside(node, listener, rest)
+        calls_during(node, listener, rest)
     };
     let (mut usual, (files, before_kib)) = (calm()?, node.usage()?);
     let idle: Vec<_> = (0..arguments.count)
         .map(|_| node.idle(listener))
         .collect::<Result<_>>()?;
     let mut held = 0;
-    let mut crowded = beside(node, listener, || {
+    let mut crowded = calls_during(node, listener, || {
         let begun = Instant::now();
         held = node.usage()?.0.saturating_sub(files);
         for number in 0..arguments.count {
@@ -133,7 +133,7 @@ fn measure(node: &Node, listener: Listener, arguments: &Arguments) -> Result<Val
 }
 
 /// How long honest calls take while `work` goes on.
-fn beside(
+fn calls_during(
     node: &Node,
     listener: Listener,
     work: impl FnOnce() -> Result<()> + Send,

@@ -1,4 +1,4 @@
-//! A federation of engines in one thread, and what one of them was told.
+//! A federation of engines in one thread, and a recording of the inputs of one of them.
 //!
 //! The engine is pure, so the inputs of one node, replayed into a fresh
 //! engine, make it do exactly the same work again: decode, insert, decide,
@@ -39,7 +39,7 @@ const BEGIN: u64 = 1_700_000_000_000_000_000;
 /// Inputs of one federation at most: the bound of the loop.
 const STEPS_MAX: usize = 20_000_000;
 
-/// What a node was told; [`Input`] without what cannot be copied.
+/// An input of a node: [`Input`] without what cannot be copied.
 #[derive(Debug, Clone)]
 enum RecordedInput {
     Submit(Bytes),
@@ -49,11 +49,11 @@ enum RecordedInput {
     Executed(u64),
 }
 
-/// Everything that node 0 of a federation was told, with the times.
+/// All inputs of node 0 of a federation, with their times.
 #[derive(Debug)]
 pub struct Recording {
     config: Config,
-    told: Vec<(Timestamp, RecordedInput)>,
+    recorded: Vec<(Timestamp, RecordedInput)>,
     /// Transactions that were ordered.
     pub transactions: u64,
     /// Events that the node knew at the end.
@@ -81,13 +81,13 @@ impl Recording {
         let events = world.cores[0].summary().events;
         Ok(Self {
             config: config(nodes, 0),
-            told: world.told,
+            recorded: world.recorded,
             transactions,
             events: u64::try_from(events)?,
         })
     }
 
-    /// Tells a fresh engine the same, and gives how many transactions it
+    /// Replays the inputs into a fresh engine, and returns how many transactions it
     /// ordered.
     ///
     /// # Errors
@@ -95,8 +95,8 @@ impl Recording {
     pub fn replay(&self) -> Result<u64> {
         let mut core = core(&self.config, 0);
         let mut ordered = 0;
-        for (at, told) in &self.told {
-            for output in core.step(*at, input(told)?) {
+        for (at, recorded) in &self.recorded {
+            for output in core.step(*at, input(recorded)?) {
                 if let Output::Execute(block) = output {
                     ordered += block.transactions.len() as u64;
                 }
@@ -113,7 +113,7 @@ struct World {
     queued: u64,
     cores: Vec<Core>,
     wake_at: Vec<Option<u64>>,
-    told: Vec<(Timestamp, RecordedInput)>,
+    recorded: Vec<(Timestamp, RecordedInput)>,
     ordered: u64,
 }
 
@@ -126,7 +126,7 @@ impl World {
             queued: 0,
             wake_at: vec![None; cores.len()],
             cores,
-            told: Vec::new(),
+            recorded: Vec::new(),
             ordered: 0,
         };
         for node in 0..world.cores.len() {
@@ -135,33 +135,33 @@ impl World {
         let mut payload = vec![0; TRANSACTION_BYTES];
         for (number, node) in (0..transactions).zip((0..world.cores.len()).cycle()) {
             payload[..8].copy_from_slice(&number.to_be_bytes());
-            let told = RecordedInput::Submit(Bytes::copy_from_slice(&payload));
-            world.at(BEGIN + LINK + number * INTERVAL, node, told);
+            let recorded = RecordedInput::Submit(Bytes::copy_from_slice(&payload));
+            world.at(BEGIN + LINK + number * INTERVAL, node, recorded);
         }
         world
     }
 
-    fn at(&mut self, time: u64, node: usize, told: RecordedInput) {
+    fn at(&mut self, time: u64, node: usize, recorded: RecordedInput) {
         self.queued += 1;
-        self.queue.insert((time, self.queued), (node, told));
+        self.queue.insert((time, self.queued), (node, recorded));
     }
 
     /// The next thing happens; false where there is none.
     fn happen(&mut self) -> bool {
-        let Some(((time, _), (node, told))) = self.queue.pop_first() else {
+        let Some(((time, _), (node, recorded))) = self.queue.pop_first() else {
             return false;
         };
         self.now = time;
-        if matches!(told, RecordedInput::Wake) && self.wake_at[node].is_some_and(|due| due > time) {
+        if matches!(recorded, RecordedInput::Wake) && self.wake_at[node].is_some_and(|due| due > time) {
             // The engine has asked for a later time since.
             return true;
         }
         let at = Timestamp(time);
-        let Ok(input) = input(&told) else {
+        let Ok(input) = input(&recorded) else {
             return true;
         };
         if node == 0 {
-            self.told.push((at, told));
+            self.recorded.push((at, recorded));
         }
         for output in self.cores[node].step(at, input) {
             self.perform(node, output);
@@ -186,8 +186,8 @@ impl World {
                         Recipient::One(one) => one == key(target),
                     };
                     if meant {
-                        let told = RecordedInput::Receive(from, message.clone());
-                        self.at(self.now + LINK, target, told);
+                        let recorded = RecordedInput::Receive(from, message.clone());
+                        self.at(self.now + LINK, target, recorded);
                     }
                 }
             }
@@ -201,14 +201,14 @@ impl World {
                 self.wake_at[node] = Some(time.0);
                 self.at(time.0.max(self.now + 1), node, RecordedInput::Wake);
             }
-            // Nobody lies here, so the rest tells nothing.
+            // Nobody lies here, so the other outputs do not matter.
             _ => {}
         }
     }
 }
 
-fn input(told: &RecordedInput) -> Result<Input> {
-    Ok(match told {
+fn input(recorded: &RecordedInput) -> Result<Input> {
+    Ok(match recorded {
         RecordedInput::Submit(bytes) => Input::Submit(bytes.clone()),
         RecordedInput::Receive(from, bytes) => Input::Receive {
             from: key(usize::from(from.0)),

@@ -32,7 +32,7 @@ const NO_SPACING: (&str, &str) = ("DCTRL_AGENT__SPACING_MS", "0");
 /// Vends before the measured ones: connections open, caches fill.
 const WARM_UP: u32 = 5;
 
-/// Progress is told this often, in vends.
+/// Progress is printed this often, in vends.
 const PROGRESS: u32 = 20;
 
 /// Arguments of `dctrl-bench vend`.

@@ -56,7 +56,7 @@ impl Workload {
         Self::quotes_by(NEWEST, count)
     }
 
-    /// The same by some rules; before rules 1 there is no tree that proves rows.
+    /// The same under a given protocol version; before version 1 there is no tree that proves rows.
     ///
     /// # Errors
     /// If the ledger refuses what it should take.

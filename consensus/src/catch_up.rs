@@ -127,17 +127,17 @@ impl CatchUp {
         self.ahead.retain(|peer, _| roster.index_of(peer).is_some());
     }
 
-    fn candidates(&self, standing: Requester<'_>, now: Timestamp) -> Vec<PublicKey> {
-        let keys = standing.roster.members.iter().map(|member| member.key);
+    fn candidates(&self, requester: Requester<'_>, now: Timestamp) -> Vec<PublicKey> {
+        let keys = requester.roster.members.iter().map(|member| member.key);
         let stuck = self.behind_until.is_some_and(|until| until <= now);
         let ahead = |key: &PublicKey| {
             let epoch = self.ahead.get(key);
             let reached = self.reached.get(key).filter(|_| stuck);
-            standing.follows
-                || epoch.is_some_and(|epoch| *epoch > standing.epoch)
-                || reached.is_some_and(|reached| *reached >= standing.next)
+            requester.follows
+                || epoch.is_some_and(|epoch| *epoch > requester.epoch)
+                || reached.is_some_and(|reached| *reached >= requester.next)
         };
-        let others = keys.filter(|key| key != standing.key);
+        let others = keys.filter(|key| key != requester.key);
         others.filter(ahead).collect()
     }
 
@@ -153,17 +153,17 @@ impl CatchUp {
     /// Whom to ask now for the block `next` and those behind it.
     pub(crate) fn ask(
         &mut self,
-        standing: Requester<'_>,
+        requester: Requester<'_>,
         next: u64,
         now: Timestamp,
         pace: &Pace,
     ) -> Option<Ask> {
-        if self.due(standing.follows, now).is_none_or(|at| now < at) {
+        if self.due(requester.follows, now).is_none_or(|at| now < at) {
             return None;
         }
-        let peers = self.candidates(standing, now);
+        let peers = self.candidates(requester, now);
         if peers.is_empty() {
-            self.ask_at = (standing.follows).then(|| now.after(pace.idle_summary_interval));
+            self.ask_at = (requester.follows).then(|| now.after(pace.idle_summary_interval));
             self.behind_until = self.behind_until.filter(|until| now < *until);
             self.restart(next);
             return None;
@@ -175,7 +175,7 @@ impl CatchUp {
         let (peer, timeout) = match stays {
             // Another peer would have to begin the block again, so this one gets the longest wait.
             Some(peer) => (peer, pace.idle_summary_interval),
-            None => self.next_turn(&peers, standing.follows, pace),
+            None => self.next_turn(&peers, requester.follows, pace),
         };
         if self.peer != Some(peer) || self.index != next {
             self.peer = Some(peer);
@@ -333,14 +333,14 @@ mod tests {
 
     /// The roster's first node, without its seat, asks for block 7.
     fn ask(catch_up: &mut CatchUp, roster: &Roster, now: Timestamp) -> Option<Ask> {
-        let standing = Requester {
+        let requester = Requester {
             key: &roster.members[0].key,
             roster,
             epoch: 0,
             next: 7,
             follows: true,
         };
-        catch_up.ask(standing, 7, now, &Pace::default())
+        catch_up.ask(requester, 7, now, &Pace::default())
     }
 
     /// Whether so many bytes of a block that never ends are taken as the answer.

@@ -49,9 +49,9 @@ pub(crate) struct Decided {
     pub(crate) block: Option<Block>,
 }
 
-/// An event's place in the elections.
+/// An event's status in the elections.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Standing {
+pub(crate) struct ElectionStatus {
     /// Its round, or its layer.
     pub(crate) round: u64,
     /// Whether it is a candidate: a witness, in the classic profile.
@@ -129,8 +129,8 @@ impl Engine {
     }
 
     /// What the election made of an event so far.
-    pub(crate) fn standing(&self, slot: Slot) -> Standing {
-        Standing {
+    pub(crate) fn election_status(&self, slot: Slot) -> ElectionStatus {
+        ElectionStatus {
             round: self.election.round_of(&self.dag, slot),
             candidate: self.election.is_candidate(slot),
             famous: self.election.famous(&self.dag, slot),

@@ -45,7 +45,7 @@ pub struct EventHeader {
     pub epoch: u64,
     /// Who made the event.
     pub creator: NodeIndex,
-    /// Its place in the creator's chain, from 0.
+    /// Its position in the creator's chain, from 0.
     pub seq: u64,
     /// The creator's clock; above that of the self-parent.
     pub timestamp: Timestamp,

@@ -48,10 +48,10 @@ impl ForkProof {
 
     fn of(a: SignedHeader, b: SignedHeader) -> Result<Self, DecodeError> {
         let (first, second) = (a.header()?, b.header()?);
-        let place = |header: &EventHeader| (header.epoch, header.creator, header.seq);
-        let same_place = place(&first) == place(&second);
+        let position = |header: &EventHeader| (header.epoch, header.creator, header.seq);
+        let same_position = position(&first) == position(&second);
         // Two signatures over one header are no fork: the id is the same.
-        if !same_place || first == second {
+        if !same_position || first == second {
             return Err(DecodeError::NotCanonical("the two halves of a fork"));
         }
         let halves = if a.bytes < b.bytes { [a, b] } else { [b, a] };

@@ -25,7 +25,7 @@ pub enum Install {
         /// The chunk.
         bytes: Bytes,
     },
-    /// All chunks are kept: make a state of them beside the present one, and
+    /// All chunks are kept: make a state of them next to the present one, and
     /// see whether it has the digest that the manifest says. Where it has not,
     /// forget all of it. Answer: [`InstallProgress::Checked`].
     Check {
@@ -66,7 +66,7 @@ pub enum InstallProgress {
         /// Its index.
         index: u32,
     },
-    /// All chunks were looked at.
+    /// All chunks were checked.
     Checked {
         /// Whether they make the state.
         holds: bool,

@@ -16,7 +16,7 @@ use crate::ordering::Ordering;
 use crate::roster::Roster;
 use crate::snapshot::StateQuestion;
 
-/// What a core is told once.
+/// The configuration that a core is given once.
 #[derive(Debug, Clone)]
 pub struct Config {
     /// The federation; every signature covers it.
@@ -50,11 +50,11 @@ pub struct EpochStart {
     pub anchor: Digest,
     /// Who takes part, and signs the epoch's blocks.
     pub roster: Roster,
-    /// This node's place; `None` where it only follows.
+    /// This node's index in the roster; `None` if it only follows.
     pub me: Option<NodeIndex>,
 }
 
-/// What the driver tells the core.
+/// An input from the driver to the core.
 #[derive(Debug)]
 pub enum Input {
     /// A transaction of this node's users. Refused where the pool is full;

@@ -9,9 +9,16 @@
 //! gossip signed events that name several parents; each node derives from its
 //! copy of the graph, without any further message, which events came first.
 //!
+//! Two terms differ from the paper's:
+//! - A *layer* takes the place of the paper's *round*: each has one election. A layer lasts one
+//!   message delay and a round two. [`Profile::Classic`] uses the paper's rounds, and code that
+//!   serves both profiles says "round" for either.
+//! - A *judge* is the paper's (unique) *famous witness*: a *candidate* (the paper's *witness*, a
+//!   node's first event in a layer) that was elected. The judges decide the order.
+//!
 //! What flows where: bytes → [`message`] (decode), [`Verifier`] → `orphans` (parents
-//! there? else `repair`) → `dag` (insert, ancestry, forks) → `election` (rounds or layers,
-//! witnesses, fame) → `order` (received rounds, times, blocks) → driver executes →
+//! there? else `repair`) → `dag` (insert, ancestry, forks) → `election` (layers,
+//! candidates, judges) → `order` (received rounds, times, blocks) → driver executes →
 //! `finality` (header signatures) → [`Certificate`]. `emit` decides when this
 //! node makes an event of its own.
 //!
@@ -19,7 +26,7 @@
 //! - An own event or block signature is sent only after its record is synced,
 //!   so a restarted node never contradicts itself. After a start it makes no
 //!   event before a quorum has confirmed that its log is not older than that.
-//! - Validity, rounds, fame and order are functions of an event's ancestry
+//! - Validity, layers, judges and order are functions of an event's ancestry
 //!   only, never of arrival order or local time.
 //! - No recursion over the graph, and a named bound on all that peers can grow.
 //!

@@ -33,7 +33,7 @@ pub struct Limits {
     pub twins_max: usize,
     /// Branches of one forking creator that enter the graph because events of
     /// one other creator need them. An honest one needs a few: one for each
-    /// node of the roster that was told another story.
+    /// node of the roster that was sent a different history.
     pub branches_brought_max: usize,
     /// Branches of one creator that the graph ever holds: the wall behind the
     /// shares of all members.
@@ -101,10 +101,10 @@ impl Limits {
 
 /// Bytes of a transaction that one node may entrust to another.
 pub const ENTRUSTED_BYTES_MAX: usize = 4096;
-/// Bytes of an event beside its transactions, for 127 parents: the fixed
+/// Bytes of an event apart from its transactions, for 127 parents: the fixed
 /// fields, parents of 42 bytes each, and the signature.
 pub(crate) const EVENT_OVERHEAD_BYTES_MAX: usize = 256 + 128 * 42;
-/// Bytes of a message beside its events.
+/// Bytes of a message apart from its events.
 const MESSAGE_OVERHEAD_BYTES: usize = 64;
 
 const _: () = assert!(Limits::STANDARD.fit_together());

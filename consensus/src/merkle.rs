@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_proof_holds_for_its_leaf_and_place_only() {
+    fn a_proof_holds_for_its_leaf_and_position_only() {
         for count in 1..20 {
             let leaves = leaves(count);
             let root = root(&leaves);

@@ -21,7 +21,7 @@ pub use crate::final_block::blocks_answer;
 /// The format version of messages made here.
 pub const MESSAGE_VERSION: u8 = 2;
 
-/// What one node tells others.
+/// A message from one node to others.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Message {
     /// Events, each behind its parents where the sender can arrange it.
@@ -71,7 +71,7 @@ pub struct Known {
     pub forked: Vec<NodeIndex>,
 }
 
-/// Events by place and by id.
+/// Events by position and by id.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Request {
     /// The epoch whose events are meant.

@@ -4,7 +4,7 @@
 //! Both profiles and both orders work on one graph. What each rule is exactly
 //! stands where it is built: `election` for the profiles, `order` for the orders.
 
-/// How events that judge others are found and elected.
+/// How candidates are found and judges are elected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Profile {
     /// The published hashgraph: one election per round, and a round lasts until

@@ -39,7 +39,7 @@ pub(crate) struct Missing {
     /// Who sent the event that names it.
     pub(crate) from: NodeIndex,
     children: BTreeSet<Digest>,
-    /// Whether events say different things about its place: one of them is
+    /// Whether events say different things about its position: one of them is
     /// wrong, and no range can be trusted to lead there.
     pub(crate) disputed: bool,
     /// When to ask for it by id, and how often that was done.
@@ -307,7 +307,7 @@ mod tests {
         assert_eq!(orphans.len(), 5);
     }
     #[test]
-    fn a_liar_that_names_an_event_under_a_wrong_place_does_not_hide_it() {
+    fn a_liar_that_names_an_event_under_a_wrong_position_does_not_hide_it() {
         let mut orphans = Orphans::new(4);
         let wanted = Digest([9; 32]);
         wait(&mut orphans, &event(3, 1, 1), wanted).unwrap();

@@ -123,7 +123,7 @@ impl Roster {
         u16::try_from(position).ok().map(NodeIndex)
     }
 
-    /// The place of the node with this key that speaks from this disk.
+    /// The index of the node with this key that speaks from this disk.
     #[must_use]
     pub fn seat_of(&self, key: &PublicKey, instance: u64) -> Option<NodeIndex> {
         self.index_of(key)

@@ -81,7 +81,7 @@ pub(crate) struct Proven {
     pub(crate) roster: Roster,
 }
 
-/// What to ask now, and when to look again.
+/// What to ask now, and when to check again.
 #[derive(Debug, Default)]
 pub(crate) struct Due {
     pub(crate) questions: Vec<(PublicKey, StateQuestion)>,
@@ -110,14 +110,14 @@ enum Phase {
 pub(crate) struct TakeOver {
     phase: Phase,
     /// When to ask who keeps what.
-    look_at: Option<Timestamp>,
+    poll_at: Option<Timestamp>,
     /// A seal must be so many blocks ahead to be worth it.
     gap: u64,
     /// Nobody is asked again before.
     rest_until: Timestamp,
     /// Members of whom an answer did not hold.
     liars: BTreeSet<PublicKey>,
-    looked: bool,
+    poll_requested: bool,
     /// Whose answers did not hold, and why, since that was last asked.
     blamed: Vec<(PublicKey, StateProblem)>,
 }
@@ -125,18 +125,18 @@ pub(crate) struct TakeOver {
 impl TakeOver {
     /// This node is behind: take over a seal that is more than `gap` blocks
     /// ahead, if there is one.
-    pub(crate) fn look(&mut self, gap: u64, now: Timestamp) {
-        self.looked = true;
+    pub(crate) fn schedule_poll(&mut self, gap: u64, now: Timestamp) {
+        self.poll_requested = true;
         if !matches!(self.phase, Phase::Idle) {
             return;
         }
-        self.gap = self.look_at.map_or(gap, |_| self.gap.min(gap));
-        self.look_at.get_or_insert(now.max(self.rest_until));
+        self.gap = self.poll_at.map_or(gap, |_| self.gap.min(gap));
+        self.poll_at.get_or_insert(now.max(self.rest_until));
     }
 
-    /// Whether this node has looked since it was started.
-    pub(crate) fn has_looked(&self) -> bool {
-        self.looked
+    /// Whether a poll has been requested since this node started.
+    pub(crate) fn was_poll_requested(&self) -> bool {
+        self.poll_requested
     }
 
     /// Whether the driver is at work, so that no block must be fetched.
@@ -144,14 +144,14 @@ impl TakeOver {
         matches!(&self.phase, Phase::Running(plan) if plan.installs())
     }
 
-    /// What to ask now, and when to look again.
+    /// What to ask now, and when to check again.
     pub(crate) fn due(&mut self, ground: Ground<'_>) -> Due {
         if let Phase::Running(plan) = &self.phase
             && ground.floor >= plan.header().index
         {
             self.end(ground);
         }
-        if matches!(self.phase, Phase::Idle) && self.look_at.is_some_and(|at| at <= ground.now) {
+        if matches!(self.phase, Phase::Idle) && self.poll_at.is_some_and(|at| at <= ground.now) {
             return self.begin(ground);
         }
         if let Phase::Asking(poll) = &self.phase
@@ -160,7 +160,7 @@ impl TakeOver {
             self.choose(ground);
         }
         match &mut self.phase {
-            Phase::Idle => Due::at(self.look_at),
+            Phase::Idle => Due::at(self.poll_at),
             Phase::Asking(poll) => Due::at(Some(poll.until())),
             Phase::Running(plan) => plan.due(ground).unwrap_or_else(|| {
                 self.end(ground);
@@ -170,7 +170,7 @@ impl TakeOver {
     }
 
     fn begin(&mut self, ground: Ground<'_>) -> Due {
-        self.look_at = None;
+        self.poll_at = None;
         let others = ground.roster.members.iter().map(|member| member.key);
         let others: BTreeSet<_> = others.filter(|key| key != ground.key).collect();
         self.liars.retain(|liar| others.contains(liar));
@@ -231,7 +231,7 @@ impl TakeOver {
     /// Nothing comes of it: this node asks again when it still is behind.
     fn end(&mut self, ground: Ground<'_>) {
         self.phase = Phase::Idle;
-        self.look_at = None;
+        self.poll_at = None;
         self.rest_until = ground.later(ANSWER_TIMEOUT);
     }
 

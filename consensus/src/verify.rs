@@ -55,7 +55,7 @@ struct Claim {
 struct Claims {
     message: Message,
     /// Where its signatures are among those of all messages.
-    place: Range<usize>,
+    range: Range<usize>,
 }
 
 impl Verifier {
@@ -82,7 +82,7 @@ impl Verifier {
                 match self.collect(&message, &mut claims) {
                     Ok(()) => Ok(Claims {
                         message,
-                        place: begin..claims.len(),
+                        range: begin..claims.len(),
                     }),
                     Err(problem) => {
                         claims.truncate(begin);
@@ -95,13 +95,13 @@ impl Verifier {
             .into_iter()
             .map(|claim| (claim.check, claim.problem))
             .unzip();
-        let places: Vec<Range<usize>> = read
+        let ranges: Vec<Range<usize>> = read
             .iter()
             .flatten()
-            .map(|claims| claims.place.clone())
+            .map(|claims| claims.range.clone())
             .collect();
-        let mut verdicts = Vec::with_capacity(places.len());
-        judge(&checks, &places, &mut verdicts);
+        let mut verdicts = Vec::with_capacity(ranges.len());
+        find_failures(&checks, &ranges, &mut verdicts);
         let mut verdicts = verdicts.into_iter();
         read.into_iter()
             .map(|read| {
@@ -217,22 +217,22 @@ impl Verified {
     }
 }
 
-/// For each place, the first check in it that does not hold. Halves what does
+/// For each range, the first check in it that does not hold. Halves what does
 /// not hold as a whole; no deeper than the logarithm of the messages.
-fn judge(checks: &[Check], places: &[Range<usize>], verdicts: &mut Vec<Option<usize>>) {
-    let (Some(first), Some(last)) = (places.first(), places.last()) else {
+fn find_failures(checks: &[Check], ranges: &[Range<usize>], verdicts: &mut Vec<Option<usize>>) {
+    let (Some(first), Some(last)) = (ranges.first(), ranges.last()) else {
         return;
     };
     let all = &checks[first.start..last.end];
     if all_hold(all) {
-        verdicts.extend(places.iter().map(|_| None));
-    } else if places.len() == 1 {
+        verdicts.extend(ranges.iter().map(|_| None));
+    } else if ranges.len() == 1 {
         let bad = verify_batch(all).iter().position(|holds| !holds);
         verdicts.push(bad.map(|at| first.start + at));
     } else {
-        let (one, other) = places.split_at(places.len() / 2);
-        judge(checks, one, verdicts);
-        judge(checks, other, verdicts);
+        let (one, other) = ranges.split_at(ranges.len() / 2);
+        find_failures(checks, one, verdicts);
+        find_failures(checks, other, verdicts);
     }
 }
 

@@ -21,7 +21,7 @@ use dctrl_store::Store;
 use tokio::{runtime::Handle, sync::watch};
 
 /// Actions that are handed in together.
-const TOGETHER: u64 = 256;
+const ACTIONS_PER_BATCH: u64 = 256;
 
 /// How long an action may take to be ordered: longer than a busy disk does.
 const LIFE_MS: u64 = 3_600_000;
@@ -56,8 +56,8 @@ pub fn fill(
         member.sign_action(&cluster, fresh_request_id(), expires_at_ms, &payload)
     };
     let runtime = Handle::current();
-    for first in (0..order.actions).step_by(usize::try_from(TOGETHER).unwrap_or(1)) {
-        let mut rest: Vec<SignedAction> = (first..order.actions.min(first + TOGETHER))
+    for first in (0..order.actions).step_by(usize::try_from(ACTIONS_PER_BATCH).unwrap_or(1)) {
+        let mut rest: Vec<SignedAction> = (first..order.actions.min(first + ACTIONS_PER_BATCH))
             .map(make)
             .collect();
         loop {

@@ -6,7 +6,7 @@
 //! so that nodes that executed the same blocks show the same digest.
 //!
 //! Deliberately absent: keys that protect anything (they are derived from a
-//! seed that everyone may know), people's doors, effects.
+//! seed that everyone may know), listeners for users, effects.
 
 mod application;
 mod arguments;

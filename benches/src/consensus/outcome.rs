@@ -9,7 +9,7 @@ use super::{memory::Memory, said::Figures, tally::Tally, work::Snapshot};
 /// Of what was offered, this much must be committed for a rate to be kept up.
 const KEPT_UP: f64 = 0.99;
 
-/// Places of the nodes' meters in their reports.
+/// Positions of the nodes' meters in their reports.
 const SIGN: usize = 0;
 const SYNC: usize = 1;
 const VERIFY: usize = 2;

@@ -52,11 +52,11 @@ fn figure(lines: &[&str], name: &str) -> Option<f64> {
 }
 
 /// The mean of a column, whose rows are nodes.
-fn column(rows: &[&str], place: usize) -> Option<f64> {
+fn column(rows: &[&str], index: usize) -> Option<f64> {
     let rows = rows
         .iter()
         .take_while(|row| row.contains(BARS) || row.trim_start().starts_with(['├', '+']));
-    let cells = rows.filter_map(|row| number(row.split(BARS).nth(place)?));
+    let cells = rows.filter_map(|row| number(row.split(BARS).nth(index)?));
     let cells: Vec<f64> = cells.collect();
     (!cells.is_empty()).then(|| cells.iter().sum::<f64>() / cells.len() as f64)
 }

@@ -60,8 +60,8 @@ impl Signed {
         };
         let id = [0xA5; 16];
         let bytes = signed.action(id, now_ms() + LIFETIME_MS);
-        let places = bytes.windows(id.len());
-        let at = places.enumerate().find(|(_, window)| *window == id);
+        let windows = bytes.windows(id.len());
+        let at = windows.enumerate().find(|(_, window)| *window == id);
         signed.label_at = at.context("an action does not hold its request id")?.0;
         Ok(signed)
     }

@@ -1,4 +1,4 @@
-//! What processes use, as the kernel tells.
+//! The resources that processes use, as reported by the kernel.
 
 use std::fs;
 

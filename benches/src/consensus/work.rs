@@ -32,7 +32,7 @@ const DRAIN_LIMIT: Duration = Duration::from_secs(10);
 /// An empty transaction.
 const ASK_FOR_METERS: [u8; 4] = [0; 4];
 
-/// Between two looks at the memory.
+/// The interval between two samples of memory use.
 const SAMPLE_EVERY: Duration = Duration::from_millis(250);
 
 /// Reports that may wait to be counted.
@@ -125,7 +125,7 @@ fn nanoseconds(span: Duration) -> u64 {
     span.as_nanos() as u64
 }
 
-/// Looks after the nodes while time passes.
+/// Monitors the nodes while time passes.
 struct Watch<'n> {
     nodes: &'n mut Nodes,
     reports: Receiver<(usize, Report)>,
@@ -142,11 +142,11 @@ impl Watch<'_> {
             if now >= end_ns {
                 return Ok(());
             }
-            self.look(Duration::from_nanos(end_ns - now).min(SAMPLE_EVERY))?;
+            self.poll(Duration::from_nanos(end_ns - now).min(SAMPLE_EVERY))?;
         }
     }
 
-    fn look(&mut self, timeout: Duration) -> Result<()> {
+    fn poll(&mut self, timeout: Duration) -> Result<()> {
         match self.reports.recv_timeout(timeout) {
             Ok((node, report)) => self.tally.take(node, report),
             Err(RecvTimeoutError::Timeout) => {}
@@ -170,13 +170,13 @@ impl Watch<'_> {
             if answered >= sent && self.tally.is_settled() {
                 break;
             }
-            self.look(SAMPLE_EVERY)?;
+            self.poll(SAMPLE_EVERY)?;
         }
         for mut socket in &self.nodes.sockets {
             socket.write_all(&ASK_FOR_METERS)?;
         }
         while begun.elapsed() < DRAIN_LIMIT && self.tally.meters.len() < self.nodes.sockets.len() {
-            self.look(SAMPLE_EVERY)?;
+            self.poll(SAMPLE_EVERY)?;
         }
         for socket in &self.nodes.sockets {
             // The reader ends; a closed socket ends it too.

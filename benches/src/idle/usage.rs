@@ -1,4 +1,4 @@
-//! What a process has used, as the kernel tells.
+//! The resources that a process has used, as reported by the kernel.
 //!
 //! An idle process runs for microseconds at a time, which clock ticks of 10 ms
 //! do not see; the scheduler counts nanoseconds, by thread.

@@ -10,7 +10,7 @@ use crate::interface::{Output, RefusalReason};
 use crate::record::Entry;
 
 impl Core {
-    /// Makes an own event if it is time; else says when to look again.
+    /// Makes an own event if it is time; otherwise says when to check again.
     pub(super) fn create_due(&mut self) -> Option<Timestamp> {
         let me = self.epoch.me()?;
         let unsynced = self.epoch.own_len() > self.epoch.own_synced;
@@ -60,7 +60,7 @@ impl Core {
     }
 
     /// Whether a transaction is in the graph that has no place in the order,
-    /// beside those in the events to be `ignored`.
+    /// apart from those in the events to be `ignored`.
     fn unordered(&self, front: &Front, ignored: impl Fn(Slot) -> bool) -> bool {
         let mut payload = self.epoch.order.payload().iter();
         payload.any(|&slot| !ignored(slot) && self.will_be_ordered(front, slot))

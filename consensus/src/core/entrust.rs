@@ -3,7 +3,7 @@
 //! A node whose key speaks from another disk than the roster says may not make
 //! events, or it could fork. What it has to say about that must be ordered all
 //! the same, so it asks the members one after the other to submit it. Each
-//! answers one such request in a while, and judges the transaction itself.
+//! answers one such request in a while, and checks the transaction itself.
 
 use bytes::Bytes;
 

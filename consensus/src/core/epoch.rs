@@ -61,7 +61,7 @@ pub(super) struct Epoch {
     pub(super) signed: Vec<u64>,
     /// When each member may entrust a transaction to this node again.
     pub(super) entrusts_at: Vec<Timestamp>,
-    /// When to look again for parents that must be asked for by id.
+    /// When to check again for parents that must be asked for by id.
     pub(super) ids_at: Option<Timestamp>,
     /// Events of the next epoch, from peers that are there already.
     pub(super) early: Early,

@@ -22,7 +22,7 @@ impl Core {
         }
         let follows = self.epoch.me().is_none();
         if follows {
-            self.look_as_follower();
+            self.poll_as_follower();
         }
         // The state that comes is that of a later block.
         if self.take_over.installs() {
@@ -34,7 +34,7 @@ impl Core {
             .map_or(self.finality.final_index() + 1, |certificate| {
                 certificate.header.index + 1
             });
-        let standing = Requester {
+        let requester = Requester {
             key: &self.key,
             roster: self.epoch.roster(),
             epoch: self.epoch.start.epoch,
@@ -43,7 +43,7 @@ impl Core {
         };
         let ask = self
             .catch_up
-            .ask(standing, next, self.now, &self.config.pace);
+            .ask(requester, next, self.now, &self.config.pace);
         if let Some(ask) = ask {
             let request = BlockRequest {
                 index: ask.index,

@@ -157,7 +157,7 @@ impl Core {
         }
     }
 
-    /// Tells the driver and the peers about a fork, once per creator.
+    /// Reports a fork to the driver and the peers, once per creator.
     pub(super) fn note_fork(&mut self, proof: ForkProof) {
         let creator = proof.creator();
         if creator.position() >= self.epoch.roster().len() || self.epoch.forkers.contains(creator) {

@@ -1,6 +1,6 @@
-//! The engine's one door: state, and the dispatch of inputs.
+//! The engine's only entry point: its state, and the dispatch of inputs.
 //!
-//! Each file beside this one is one concern: `receive` (messages), `graph`
+//! Each other file in this folder handles one concern: `receive` (messages), `graph`
 //! (insertion and what follows), `create` (own events), `finalize` (executed
 //! blocks), `epoch` (seals), `fetch` (blocks of peers), `serve` (summaries,
 //! requests, answers), `entrust` (transactions of those who make no events),

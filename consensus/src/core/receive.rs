@@ -21,7 +21,7 @@ impl Core {
             _ => {}
         }
         let Some(from) = self.epoch.roster().index_of(&peer) else {
-            self.tell_stranger(peer, &message.0);
+            self.answer_stranger(peer, &message.0);
             return;
         };
         self.epoch.last_heard[from.position()] = Some(self.now);
@@ -48,7 +48,7 @@ impl Core {
 
     /// Who was removed may not know it yet, and hears from no member any more:
     /// it is told that its epoch is over, and fetches the blocks then.
-    fn tell_stranger(&mut self, peer: PublicKey, message: &Message) {
+    fn answer_stranger(&mut self, peer: PublicKey, message: &Message) {
         if let Message::Known(known) = message
             && known.epoch < self.epoch.start.epoch
         {

@@ -13,7 +13,7 @@ use crate::interface::Recipient;
 use crate::message::{Known, Message, Request};
 
 impl Core {
-    /// Something moved here: tell peers soon.
+    /// Something moved here: notify peers soon.
     pub(super) fn progressed(&mut self) {
         self.summary_interval = self.config.pace.busy_summary_interval;
         self.summary_at = self.summary_at.min(self.now.after(self.summary_interval));
@@ -45,7 +45,7 @@ impl Core {
             .min()
     }
 
-    /// What this node tells about itself.
+    /// What this node reports about itself.
     pub(super) fn known_here(&self, answers: Option<u64>) -> Known {
         let count = |node| {
             if self.epoch.is_me(node) {
@@ -114,7 +114,7 @@ impl Core {
     }
 
     /// Asks by id for parents that a range does not lead to: another event is
-    /// at their place, or their creator is known to fork.
+    /// at their position, or their creator is known to fork.
     fn request_ids(&mut self, requests: &mut BTreeMap<NodeIndex, Request>) {
         let Some(due) = self.epoch.ids_at else { return };
         if self.now < due {
@@ -130,7 +130,7 @@ impl Core {
                 && !self.epoch.forkers.contains(creator)
                 && !missing.disputed
             {
-                // The range request leads there; look again when it has.
+                // The range request leads there; check again when it has.
                 next = Some(self.now.after(pace.request_retry))
                     .min(next.or(Some(Timestamp(u64::MAX))));
                 continue;

@@ -52,14 +52,14 @@ impl Core {
     pub(super) fn note_gap(&mut self, final_index: u64) {
         let gap = self.config.pace.snapshot_gap;
         if final_index.saturating_sub(self.finality.final_index()) > gap {
-            self.take_over.look(gap, self.now);
+            self.take_over.schedule_poll(gap, self.now);
         }
     }
 
-    /// Who follows learns of the others only by asking.
-    pub(super) fn look_as_follower(&mut self) {
-        if !self.take_over.has_looked() {
-            self.take_over.look(self.config.pace.snapshot_gap, self.now);
+    /// A follower learns of the others only by asking.
+    pub(super) fn poll_as_follower(&mut self) {
+        if !self.take_over.was_poll_requested() {
+            self.take_over.schedule_poll(self.config.pace.snapshot_gap, self.now);
         }
     }
 
@@ -68,7 +68,7 @@ impl Core {
         let pace = &self.config.pace;
         let enough = self.epoch.roster().fault_bound() + 1;
         if self.catch_up.gone(from, gone.index, self.now, pace) >= enough {
-            self.take_over.look(0, self.now);
+            self.take_over.schedule_poll(0, self.now);
         }
     }
 

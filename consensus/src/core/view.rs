@@ -1,4 +1,4 @@
-//! The graph as it is, for people to look at.
+//! A view of the current graph, for people to inspect.
 
 use super::Core;
 use crate::explain::{Running, Window};

@@ -53,11 +53,11 @@ struct Lane {
     /// Blocks that are hashed.
     done: usize,
     /// Where its digest goes; `None` where the lane has no message.
-    place: Option<usize>,
+    digest_index: Option<usize>,
 }
 
 impl Lane {
-    fn begin(&mut self, parts: &[&[u8]], place: usize) {
+    fn begin(&mut self, parts: &[&[u8]], digest_index: usize) {
         let length: usize = parts.iter().map(|part| part.len()).sum();
         let padded = (length + 9).next_multiple_of(BLOCK_BYTES);
         self.padded.clear();
@@ -69,11 +69,11 @@ impl Lane {
         self.padded.resize(padded - 8, 0);
         self.padded
             .extend_from_slice(&(8 * length as u64).to_be_bytes());
-        (self.done, self.place) = (0, Some(place));
+        (self.done, self.digest_index) = (0, Some(digest_index));
     }
 
     fn left(&self) -> Option<&[[u8; BLOCK_BYTES]]> {
-        self.place.map(|_| &self.padded.as_chunks().0[self.done..])
+        self.digest_index.map(|_| &self.padded.as_chunks().0[self.done..])
     }
 }
 
@@ -95,7 +95,7 @@ fn in_pairs<'m, const N: usize>(messages: &mut impl Iterator<Item = [&'m [u8]; N
     let (mut lanes, mut states) = (<[Lane; 2]>::default(), [start; 2]);
     loop {
         for (lane, state) in lanes.iter_mut().zip(&mut states) {
-            if lane.place.is_none()
+            if lane.digest_index.is_none()
                 && let Some(parts) = messages.next()
             {
                 lane.begin(&parts, digests.len());
@@ -113,8 +113,8 @@ fn in_pairs<'m, const N: usize>(messages: &mut impl Iterator<Item = [&'m [u8]; N
         for (lane, state) in lanes.iter_mut().zip(states) {
             lane.done += blocks;
             let is_over = lane.done * BLOCK_BYTES == lane.padded.len();
-            if let Some(place) = lane.place.take_if(|_| is_over) {
-                digests[place] = digest(state);
+            if let Some(digest_index) = lane.digest_index.take_if(|_| is_over) {
+                digests[digest_index] = digest(state);
             }
         }
     }

@@ -7,10 +7,10 @@
 use super::Slot;
 use crate::id::Digest;
 
-/// Places in a new table; a power of two.
-const PLACES_MIN: usize = 64;
+/// Buckets in a new table; a power of two.
+const BUCKETS_MIN: usize = 64;
 
-/// One place of the table: four bytes of the id, and the slot plus one (0: free).
+/// One bucket of the table: four bytes of the id, and the slot plus one (0: free).
 #[derive(Debug, Clone, Copy, Default)]
 struct Bucket {
     tag: u32,
@@ -19,23 +19,23 @@ struct Bucket {
 
 #[derive(Debug, Default)]
 pub(super) struct Index {
-    places: Vec<Bucket>,
+    buckets: Vec<Bucket>,
     len: usize,
 }
 
 impl Index {
     /// The slot of this id; `is_it` compares the whole id.
     pub(super) fn find(&self, id: &Digest, is_it: impl Fn(Slot) -> bool) -> Option<Slot> {
-        if self.places.is_empty() {
+        if self.buckets.is_empty() {
             return None;
         }
         let (start, tag) = hash(id);
-        let mask = self.places.len() - 1;
+        let mask = self.buckets.len() - 1;
         let mut at = start & mask;
         loop {
-            let place = self.places[at];
-            let slot = place.taken.checked_sub(1)?;
-            if place.tag == tag && is_it(slot) {
+            let bucket = self.buckets[at];
+            let slot = bucket.taken.checked_sub(1)?;
+            if bucket.tag == tag && is_it(slot) {
                 return Some(slot);
             }
             at = (at + 1) & mask;
@@ -44,11 +44,11 @@ impl Index {
 
     /// Adds an id that is not there; `id_of` gives the ids of those that are.
     pub(super) fn insert(&mut self, id: &Digest, slot: Slot, id_of: impl Fn(Slot) -> Digest) {
-        // At most half full, so that a free place is near.
-        if self.places.len() < 2 * (self.len + 1) {
-            let places = (self.places.len() * 2).max(PLACES_MIN);
-            let before = std::mem::replace(&mut self.places, vec![Bucket::default(); places]);
-            for slot in before.iter().filter_map(|place| place.taken.checked_sub(1)) {
+        // At most half full, so that a free bucket is near.
+        if self.buckets.len() < 2 * (self.len + 1) {
+            let buckets = (self.buckets.len() * 2).max(BUCKETS_MIN);
+            let before = std::mem::replace(&mut self.buckets, vec![Bucket::default(); buckets]);
+            for slot in before.iter().filter_map(|bucket| bucket.taken.checked_sub(1)) {
                 self.put(&id_of(slot), slot);
             }
         }
@@ -58,13 +58,13 @@ impl Index {
 
     fn put(&mut self, id: &Digest, slot: Slot) {
         let (start, tag) = hash(id);
-        let mask = self.places.len() - 1;
+        let mask = self.buckets.len() - 1;
         let mut at = start & mask;
-        while self.places[at].taken != 0 {
+        while self.buckets[at].taken != 0 {
             at = (at + 1) & mask;
         }
         let taken = slot + 1;
-        self.places[at] = Bucket { tag, taken };
+        self.buckets[at] = Bucket { tag, taken };
     }
 }
 

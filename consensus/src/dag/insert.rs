@@ -42,7 +42,7 @@ impl Dag {
             .find(|&slot| self.vertex(slot).event.id() != event.id())
     }
 
-    /// Whether the event would open a branch: its place in the chain is taken.
+    /// Whether the event would open a branch: its position in the chain is taken.
     pub(crate) fn would_branch(&self, event: &Event) -> bool {
         self.column_for(event).is_none()
     }
@@ -230,7 +230,7 @@ impl Dag {
     /// Adds the creators of whom the parents' `heads` and the new event, which
     /// goes to the column `branch`, hold more than one chain. A chain of k
     /// events ends at seq k - 1; with a fork, more events than that are there.
-    /// Only creators with several branches need a look.
+    /// Only creators with several branches need to be checked.
     fn mark_forks(&self, heads: &[u32], event: &Event, branch: usize, forked: &mut NodeSet) {
         let (creator, seq) = (event.header().creator, event.header().seq);
         let opened = (branch == self.branches.len()).then_some(branch);

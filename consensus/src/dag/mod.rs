@@ -26,7 +26,7 @@ use crate::node_set::NodeSet;
 use crate::weights::Weights;
 use index::Index;
 
-/// The place of an event in the arena, in order of insertion.
+/// The index of an event in the arena, in order of insertion.
 pub(crate) type Slot = u32;
 
 /// An inserted event and what follows from its ancestry alone.

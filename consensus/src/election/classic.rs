@@ -43,7 +43,7 @@ struct Position {
 pub(super) struct Classic {
     coin_frequency: usize,
     sets: Vec<(u64, Weights)>,
-    places: Vec<Position>,
+    positions: Vec<Position>,
     /// The witnesses of all rounds.
     witnesses: Vec<Vec<Slot>>,
     /// The round of `open[0]`: all below are handed out.
@@ -67,7 +67,7 @@ impl Classic {
         Self {
             coin_frequency: ordering.coin_frequency as usize,
             sets,
-            places: Vec::new(),
+            positions: Vec::new(),
             witnesses: Vec::new(),
             first_open: 0,
             open: VecDeque::new(),
@@ -81,11 +81,11 @@ impl Classic {
     }
 
     pub(super) fn round_of(&self, slot: Slot) -> u64 {
-        u64::from(self.places[slot as usize].round)
+        u64::from(self.positions[slot as usize].round)
     }
 
     pub(super) fn is_witness(&self, slot: Slot) -> bool {
-        self.places[slot as usize].witness
+        self.positions[slot as usize].witness
     }
 
     pub(super) fn weights<'a>(&'a self, dag: &'a Dag, round: u64) -> &'a Weights {
@@ -103,24 +103,24 @@ impl Classic {
 
     /// Places the event inserted last, and counts its votes if it is a witness.
     pub(super) fn insert(&mut self, dag: &Dag, slot: Slot) {
-        let place = self.place(dag, slot);
-        self.places.push(place);
-        if !place.witness {
+        let position = self.position(dag, slot);
+        self.positions.push(position);
+        if !position.witness {
             return;
         }
-        let round = place.round as usize;
+        let round = position.round as usize;
         if self.witnesses.len() <= round {
             self.witnesses.resize_with(round + 1, Vec::new);
         }
         self.witnesses[round].push(slot);
         if round >= self.first_open {
-            self.add_witness(dag, slot, place);
+            self.add_witness(dag, slot, position);
         }
     }
 
-    fn place(&mut self, dag: &Dag, slot: Slot) -> Position {
+    fn position(&mut self, dag: &Dag, slot: Slot) -> Position {
         let vertex = dag.vertex(slot);
-        let of = |slot: Slot| self.places[slot as usize];
+        let of = |slot: Slot| self.positions[slot as usize];
         let highest = vertex.parents().map(|parent| of(parent).round).max();
         let before = vertex.self_parent.map(|parent| of(parent).round);
         let (round, basis) = match highest {
@@ -172,8 +172,8 @@ impl Classic {
         weights.set(creators) >= weights.quorum()
     }
 
-    fn add_witness(&mut self, dag: &Dag, slot: Slot, place: Position) {
-        let index = place.round as usize - self.first_open;
+    fn add_witness(&mut self, dag: &Dag, slot: Slot, position: Position) {
+        let index = position.round as usize - self.first_open;
         while self.open.len() <= index {
             self.open.push_back(Round {
                 witnesses: Firsts::new(dag.members(), slot),
@@ -183,7 +183,7 @@ impl Classic {
         }
         let counts = match index.checked_sub(1) {
             None => Vec::new(),
-            Some(before) => self.counts(dag, slot, place.basis, before),
+            Some(before) => self.counts(dag, slot, position.basis, before),
         };
         let open = &mut self.open[index];
         open.witnesses.admit(dag, slot);
@@ -196,7 +196,7 @@ impl Classic {
                 ballot.first_vote(dag, slot);
                 continue;
             }
-            let before = (place.round - 1).into();
+            let before = (position.round - 1).into();
             let count = Count {
                 step,
                 seen: &counts,

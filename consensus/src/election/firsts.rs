@@ -9,7 +9,7 @@
 //!
 //! A bit names a creator, not an event. That is enough as long as x knows no
 //! fork of that creator: then x's ancestors hold at most one of its members.
-//! Where x knows a fork, each twin is looked at by the definition. A twin may
+//! If x knows a fork, each twin is checked against the definition. A twin may
 //! still be strongly seen, through events that do not know of the fork.
 
 use crate::dag::{Dag, Slot};

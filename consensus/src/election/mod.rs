@@ -21,7 +21,7 @@ use layered::Layered;
 enum Mark {
     /// No candidate (classic: no witness).
     None,
-    /// A candidate that no finished election names: the rules tell more.
+    /// A candidate that no finished election names: ask the profile for its verdict.
     Candidate,
     Elected,
     NotElected,

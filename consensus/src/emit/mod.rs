@@ -61,7 +61,7 @@ pub(crate) struct View {
 pub(crate) enum Decision {
     /// Make one now.
     Create,
-    /// Look again at this time, or when something arrives.
+    /// Check again at this time, or when something arrives.
     WaitUntil(Timestamp),
     /// Nothing, until something arrives.
     Rest,

@@ -68,16 +68,16 @@ pub(super) fn check(graph: &Graph) -> Result<Checked, GraphError> {
     if graph.events.len() > GRAPH_EVENTS_MAX {
         return Err(GraphError::TooManyEvents(graph.events.len()));
     }
-    let mut places = BTreeMap::new();
-    for (place, event) in graph.events.iter().enumerate() {
-        if places.insert(event.id.as_str(), place).is_some() {
+    let mut positions = BTreeMap::new();
+    for (position, event) in graph.events.iter().enumerate() {
+        if positions.insert(event.id.as_str(), position).is_some() {
             return Err(wrong(event, EventProblem::Twice));
         }
     }
     let mut events = graph
         .events
         .iter()
-        .map(|event| resolve(event, graph, &columns, &places))
+        .map(|event| resolve(event, graph, &columns, &positions))
         .collect::<Result<Vec<_>, _>>()?;
     let order = parents_first(graph, &events)?;
     number(graph, &mut events, &order)?;
@@ -161,25 +161,25 @@ fn sets(graph: &Graph, columns: &BTreeMap<u64, NodeIndex>) -> Result<Vec<Checked
     Ok(checked)
 }
 
-/// Creator and parents of one event. Its place and time follow later, when
+/// Creator and parents of one event. Its position and time follow later, when
 /// those of its parents are known.
 fn resolve(
     event: &GraphEvent,
     graph: &Graph,
     columns: &BTreeMap<u64, NodeIndex>,
-    places: &BTreeMap<&str, usize>,
+    positions: &BTreeMap<&str, usize>,
 ) -> Result<CheckedEvent, GraphError> {
     let fail = |problem| Err(wrong(event, problem));
     let Some(&creator) = columns.get(&event.creator) else {
         return fail(EventProblem::Stranger(event.creator));
     };
-    let place = |name: &String| {
-        places
+    let position = |name: &String| {
+        positions
             .get(name.as_str())
             .copied()
             .ok_or_else(|| wrong(event, EventProblem::UnknownParent(name.clone())))
     };
-    let self_parent = event.self_parent.as_ref().map(place).transpose()?;
+    let self_parent = event.self_parent.as_ref().map(position).transpose()?;
     if let Some(parent) = self_parent.map(|at| &graph.events[at])
         && parent.creator != event.creator
     {
@@ -188,7 +188,7 @@ fn resolve(
     }
     let mut other_parents: BTreeMap<u64, usize> = BTreeMap::new();
     for name in &event.other_parents {
-        let at = place(name)?;
+        let at = position(name)?;
         let by = graph.events[at].creator;
         if by == event.creator && graph.events[at].id != event.id {
             return fail(EventProblem::OwnOtherParent(name.clone()));
@@ -213,16 +213,16 @@ fn resolve(
 fn parents_first(graph: &Graph, events: &[CheckedEvent]) -> Result<Vec<usize>, GraphError> {
     let mut missing: Vec<usize> = events.iter().map(|event| event.parents().count()).collect();
     let mut children: Vec<Vec<usize>> = vec![Vec::new(); events.len()];
-    for (place, event) in events.iter().enumerate() {
+    for (position, event) in events.iter().enumerate() {
         for parent in event.parents() {
-            children[parent].push(place);
+            children[parent].push(position);
         }
     }
     let mut ready: BTreeSet<usize> = (0..events.len()).filter(|&at| missing[at] == 0).collect();
     let mut order = Vec::with_capacity(events.len());
-    while let Some(place) = ready.pop_first() {
-        order.push(place);
-        for &child in &children[place] {
+    while let Some(position) = ready.pop_first() {
+        order.push(position);
+        for &child in &children[position] {
             missing[child] -= 1;
             if missing[child] == 0 {
                 ready.insert(child);
@@ -245,12 +245,12 @@ fn on_cycle(events: &[CheckedEvent], missing: &[usize], stuck: usize) -> usize {
     (0..events.len()).fold(stuck, |at, _| down(at).unwrap_or(at))
 }
 
-/// Gives each event its place in its creator's chain and its time.
+/// Gives each event its position in its creator's chain and its time.
 fn number(graph: &Graph, events: &mut [CheckedEvent], order: &[usize]) -> Result<(), GraphError> {
-    for &place in order {
-        let said = &graph.events[place];
+    for &position in order {
+        let said = &graph.events[position];
         let fail = |problem| Err(wrong(said, problem));
-        let before = events[place].self_parent.map(|parent| events[parent].seq);
+        let before = events[position].self_parent.map(|parent| events[parent].seq);
         let seq = before.map_or(0, |before| before + 1);
         match (said.index, before) {
             (Some(index), None) if index > 0 => return fail(EventProblem::NoSelfParent(index)),
@@ -260,7 +260,7 @@ fn number(graph: &Graph, events: &mut [CheckedEvent], order: &[usize]) -> Result
             }
             _ => {}
         }
-        let latest = events[place]
+        let latest = events[position]
             .parents()
             .map(|parent| events[parent].time)
             .max();
@@ -272,8 +272,8 @@ fn number(graph: &Graph, events: &mut [CheckedEvent], order: &[usize]) -> Result
             (None, None) => Timestamp(0),
             (None, Some(latest)) => latest.after(Timestamp::from_millis(1).0),
         };
-        events[place].seq = seq;
-        events[place].time = time;
+        events[position].seq = seq;
+        events[position].time = time;
     }
     Ok(())
 }

@@ -91,10 +91,10 @@ pub enum EventProblem {
     /// Two other-parents were made by one creator.
     #[error("two of its other-parents were made by {0}")]
     TwoOtherParents(u64),
-    /// Its place in the chain is not the first, but no self-parent is named.
+    /// Its position in the chain is not the first, but no self-parent is named.
     #[error("its index is {0}, but it has no self-parent")]
     NoSelfParent(u64),
-    /// Its place in the chain is not the one after its self-parent's.
+    /// Its position in the chain is not the one after its self-parent's.
     #[error("its index is {index}, but it follows from its self-parent that it is {expected}")]
     WrongIndex {
         /// What the graph says.

@@ -26,15 +26,15 @@ pub struct EventExplanation {
     pub famous: Option<bool>,
     /// Whether it is ordered.
     pub ordered: bool,
-    /// The level that received it, where that is told.
+    /// The level that received it, if that is reported.
     pub received: Option<u64>,
     /// The longest path to an event without parents.
     pub lamport: u64,
-    /// Its place among all ordered events, from 0.
+    /// Its position among all ordered events, from 0.
     pub order: Option<u64>,
     /// Ids of the validators of whom its ancestors hold a fork.
     pub forked_creators_seen: Vec<u64>,
-    /// Whether another event has its creator and its place in the chain.
+    /// Whether another event has its creator and its position in the chain.
     pub twin: bool,
 }
 

@@ -49,7 +49,7 @@ pub struct GraphEvent {
     pub id: String,
     /// The id of the validator that made it.
     pub creator: u64,
-    /// Its place in its creator's chain, from 0; follows from the parents
+    /// Its position in its creator's chain, from 0; follows from the parents
     /// where it is not given.
     pub index: Option<u64>,
     /// The event before in its creator's chain.

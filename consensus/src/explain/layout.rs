@@ -2,7 +2,7 @@
 //!
 //! A row for each (level, lamport) that occurs, so parents are always lower
 //! and a round's rows lie together. A column for each validator, as wide as it
-//! has branches: two events of one creator never share a place.
+//! has branches: two events of one creator never share a grid position.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ use super::graph::Graph;
 #[derive(Debug)]
 pub(super) struct Layout {
     /// Lane and row of each event; row 0 is the oldest.
-    pub(super) places: Vec<GridPosition>,
+    pub(super) positions: Vec<GridPosition>,
     /// First lane and number of lanes of each column.
     pub(super) columns: Vec<(usize, usize)>,
     /// How many lanes there are.
@@ -69,14 +69,14 @@ pub(super) fn layout(graph: &Graph, explanation: &Explanation) -> Layout {
         starts.push((lanes, width));
         lanes += width;
     }
-    let places = (0..graph.events.len())
+    let positions = (0..graph.events.len())
         .map(|at| GridPosition {
             lane: starts[columns[at]].0 + branches[at],
             row: rows[&height(at)],
         })
         .collect();
     Layout {
-        places,
+        positions,
         columns: starts,
         lanes,
         rows: rows.len(),

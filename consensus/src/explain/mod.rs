@@ -10,7 +10,7 @@
 //! [`notation`] reads and [`draw_text`] writes graphs as text, [`draw_svg`]
 //! draws them. All output is a function of the graph alone; where events are
 //! equal in all times, their order follows from their names and contents,
-//! never from their place in the file.
+//! never from their position in the file.
 //!
 //! Deliberately absent: JSON and files, which are the command line's.
 

@@ -149,19 +149,19 @@ struct Run<'a> {
 impl Run<'_> {
     fn take_all(&mut self) {
         for at in 0..self.checked.order.len() {
-            let place = self.checked.order[at];
-            let event = self.event(place);
+            let position = self.checked.order[at];
+            let event = self.event(position);
             let Ok((slot, decided)) = self.engine.insert_unchecked(event) else {
                 unreachable!("the parents are there, and are what the event says");
             };
-            self.slots[place] = slot;
+            self.slots[position] = slot;
             self.decided.extend(decided);
         }
     }
 
-    fn event(&self, place: usize) -> Event {
-        let said = &self.graph.events[place];
-        let known = &self.checked.events[place];
+    fn event(&self, position: usize) -> Event {
+        let said = &self.graph.events[position];
+        let known = &self.checked.events[position];
         let id_of = |parent: usize| self.engine.dag.vertex(self.slots[parent]).event.id();
         let other = |&parent: &usize| ParentRef {
             creator: self.checked.events[parent].creator,
@@ -193,18 +193,18 @@ impl Run<'_> {
 
     fn explained(self) -> Explained {
         let mut events: Vec<EventExplanation> = (0..self.slots.len())
-            .map(|place| self.standing(place))
+            .map(|position| self.election_status(position))
             .collect();
-        let places: BTreeMap<Slot, usize> = self.slots.iter().copied().zip(0..).collect();
+        let positions: BTreeMap<Slot, usize> = self.slots.iter().copied().zip(0..).collect();
         let (mut blocks, mut judges, mut order) = (Vec::new(), Vec::new(), 0..);
         for decided in &self.decided {
             for ordered in &decided.events {
-                let event = &mut events[places[&ordered.slot]];
+                let event = &mut events[positions[&ordered.slot]];
                 event.ordered = true;
                 event.received = Some(decided.round);
                 event.order = order.next();
             }
-            judges.push(self.judges(decided, &places));
+            judges.push(self.judges(decided, &positions));
             blocks.extend(decided.block.as_ref().map(|block| {
                 BlockExplanation {
                     // The engine's blocks count from 1.
@@ -235,28 +235,28 @@ impl Run<'_> {
     }
 
     /// The judges by name, in the order of the validators.
-    fn judges(&self, decided: &Decided, places: &BTreeMap<Slot, usize>) -> Judges {
-        let mut judges: Vec<usize> = decided.judges.iter().map(|slot| places[slot]).collect();
-        judges.sort_by_key(|&place| self.checked.events[place].creator);
+    fn judges(&self, decided: &Decided, positions: &BTreeMap<Slot, usize>) -> Judges {
+        let mut judges: Vec<usize> = decided.judges.iter().map(|slot| positions[slot]).collect();
+        judges.sort_by_key(|&position| self.checked.events[position].creator);
         Judges {
             level: decided.round,
             events: judges
                 .into_iter()
-                .map(|place| self.graph.events[place].id.clone())
+                .map(|position| self.graph.events[position].id.clone())
                 .collect(),
         }
     }
 
     /// What the elections make of one event.
-    fn standing(&self, place: usize) -> EventExplanation {
-        let slot = self.slots[place];
+    fn election_status(&self, position: usize) -> EventExplanation {
+        let slot = self.slots[position];
         let vertex = self.engine.dag.vertex(slot);
-        let standing = self.engine.standing(slot);
+        let election_status = self.engine.election_status(slot);
         let forked = self.graph.validators.iter().zip(0..);
         EventExplanation {
-            level: standing.round,
-            witness: standing.candidate,
-            famous: standing.famous,
+            level: election_status.round,
+            witness: election_status.candidate,
+            famous: election_status.famous,
             lamport: vertex.lamport,
             forked_creators_seen: forked
                 .filter(|(_, column)| vertex.forked.contains(NodeIndex(*column)))

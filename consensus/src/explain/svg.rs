@@ -91,10 +91,10 @@ impl Picture<'_> {
         MARGIN + self.layout.rows * ROW + FOOT
     }
 
-    /// The middle of a place; the oldest row is the lowest.
-    fn at(&self, place: GridPosition) -> (usize, usize) {
-        let x = LEFT + place.lane * LANE + LANE / 2;
-        let y = MARGIN + (self.layout.rows - 1 - place.row) * ROW + ROW / 2;
+    /// The middle of a grid position; the oldest row is the lowest.
+    fn at(&self, position: GridPosition) -> (usize, usize) {
+        let x = LEFT + position.lane * LANE + LANE / 2;
+        let y = MARGIN + (self.layout.rows - 1 - position.row) * ROW + ROW / 2;
         (x, y)
     }
 
@@ -151,14 +151,14 @@ impl Picture<'_> {
     }
 
     fn edge(&self, child: usize, parent: Option<usize>, kind: &str) -> String {
-        let (x1, y1) = self.at(self.layout.places[child]);
+        let (x1, y1) = self.at(self.layout.positions[child]);
         let Some(parent) = parent else {
             // The parent is below the window: a short loose end.
             let y2 = y1 + ROW / 2;
             let x2 = if kind == "self" { x1 } else { x1 - LANE / 4 };
             return format!("<path class=\"{kind} loose\" d=\"M{x1} {y1}L{x2} {y2}\"/>\n");
         };
-        let (x2, y2) = self.at(self.layout.places[parent]);
+        let (x2, y2) = self.at(self.layout.positions[parent]);
         let twin = |at: usize| self.decided(at).is_some_and(|event| event.twin);
         let fork = if kind == "self" && twin(child) {
             " fork"
@@ -181,30 +181,30 @@ impl Picture<'_> {
     }
 
     fn event(&self, svg: &mut String, at: usize) {
-        let (x, y) = self.at(self.layout.places[at]);
+        let (x, y) = self.at(self.layout.positions[at]);
         let event = &self.graph.events[at];
         let mut classes = BTreeSet::new();
         let mut below = String::new();
-        let mut told = event.id.clone();
+        let mut tooltip = event.id.clone();
         if let Some(decided) = self.decided(at) {
             classes.extend(classes_of(decided));
             if let Some(received) = decided.received {
                 below = format!("in {received}");
-                told += &format!(", received in {received}");
+                tooltip += &format!(", received in {received}");
             } else if decided.ordered {
                 below = "ordered".to_owned();
-                told += ", ordered";
+                tooltip += ", ordered";
             }
             if let Some(order) = decided.order {
                 below += &format!(" #{order}");
-                told += &format!(", number {order}");
+                tooltip += &format!(", number {order}");
             }
             if !decided.forked_creators_seen.is_empty() {
-                told += &format!(", knows forks of {:?}", decided.forked_creators_seen);
+                tooltip += &format!(", knows forks of {:?}", decided.forked_creators_seen);
             }
         }
         if !event.transactions.is_empty() {
-            told += &format!(", {} transactions", event.transactions.len());
+            tooltip += &format!(", {} transactions", event.transactions.len());
         }
         let classes: Vec<&str> = classes.into_iter().collect();
         let label: String = event.id.chars().take(LABEL_CHARS_MAX).collect();
@@ -215,7 +215,7 @@ impl Picture<'_> {
              <text class=\"name\" x=\"{x}\" y=\"{name}\">{}</text>\
              <text class=\"place\" x=\"{side}\" y=\"{foot}\">{}</text></g>",
             classes.join(" "),
-            escaped(&told),
+            escaped(&tooltip),
             escaped(&label),
             escaped(&below),
         );
@@ -252,8 +252,8 @@ impl Picture<'_> {
             ("event", "event"),
             ("twin", "twin: a fork"),
         ];
-        for (place, (class, meaning)) in marks.into_iter().enumerate() {
-            let x = 24 + place * 122;
+        for (position, (class, meaning)) in marks.into_iter().enumerate() {
+            let x = 24 + position * 122;
             let (text, line) = (x + 14, y + 4);
             let _ = writeln!(
                 svg,

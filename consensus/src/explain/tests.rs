@@ -60,7 +60,7 @@ fn rename(name: &str) -> String {
 }
 
 #[test]
-fn names_that_are_not_of_the_notation_are_told_in_comments() {
+fn names_that_are_not_of_the_notation_are_given_in_comments() {
     let mut graph = parsed("A0: []\nB0: []\nA1: [A0, B0]\nA1': [A0]");
     for event in &mut graph.events {
         event.id = rename(&event.id);
@@ -101,12 +101,12 @@ fn an_event_that_knows_its_own_fork_is_taken_and_marked() {
     let graph = parsed(FORKED);
     let explained = explain(&graph).unwrap();
     let of = |name: &str| {
-        let place = graph
+        let index = graph
             .events
             .iter()
             .position(|event| event.id == name)
             .unwrap();
-        explained.explanation().events[place].clone()
+        explained.explanation().events[index].clone()
     };
     assert_eq!(of("A2").forked_creators_seen, [0]);
     assert!(of("A1").twin && of("A1'").twin && !of("A0").twin && !of("A2").twin);
@@ -187,8 +187,8 @@ fn who_is_in_no_set_counts_in_no_layer() {
     let events = "A0: []\nB0: []\nC0: []\nD0: []\nA1: [A0, B0, C0]\nA1': [A0, B0, D0]";
     let level = |head: &str, name: &str| {
         let graph = parsed(&format!("nodes: A B C D\nrules: layered\n{head}{events}"));
-        let place = graph.events.iter().position(|event| event.id == name);
-        explain(&graph).unwrap().explanation().events[place.unwrap()].level
+        let index = graph.events.iter().position(|event| event.id == name);
+        explain(&graph).unwrap().explanation().events[index.unwrap()].level
     };
     assert_eq!((level("", "A1"), level("", "A1'")), (1, 1));
     let three = "from 0: A B C\n";

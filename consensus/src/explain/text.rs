@@ -1,8 +1,8 @@
 //! Graphs drawn as text, in the [`notation`](super::notation).
 //!
-//! Names that are not of the notation are replaced by creator and place in
-//! the chain, and told in a comment. Parents that are not in the graph, since
-//! it is a window of a larger one, are told in a comment as well.
+//! Names that are not of the notation are replaced by creator and position in the chain, and the
+//! original name is given in a comment. Parents that are not in the graph, because it is a window
+//! of a larger one, are also listed in a comment.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -37,7 +37,7 @@ fn draw<'a>(graph: &Graph, decided: impl Fn(usize) -> Option<&'a EventExplanatio
     for (at, line) in lines.iter().enumerate() {
         let event = &graph.events[at];
         let mut comments = Vec::new();
-        if drawn.by_place[at] != event.id {
+        if drawn.by_position[at] != event.id {
             comments.push(format!("{:?}", event.id));
         }
         comments.extend(decided(at).map(verdict));
@@ -99,12 +99,12 @@ fn node_name(column: usize) -> String {
 }
 
 struct Drawn<'a> {
-    by_place: Vec<String>,
+    by_position: Vec<String>,
     by_id: BTreeMap<&'a str, usize>,
 }
 
 /// The events' own names where all are of the notation, else creator and
-/// place in the chain, with a tick for each twin before.
+/// position in the chain, with a tick for each twin before.
 fn drawn_names(graph: &Graph) -> Drawn<'_> {
     let by_id: BTreeMap<&str, usize> = (0..)
         .zip(&graph.events)
@@ -117,10 +117,10 @@ fn drawn_names(graph: &Graph) -> Drawn<'_> {
     let column = |event: &GraphEvent| columns.get(&event.creator).copied();
     let fits = |event: &GraphEvent| column(event).is_some_and(|at| names(&event.id, at));
     if graph.events.iter().all(fits) {
-        let by_place = graph.events.iter().map(|event| event.id.clone()).collect();
-        return Drawn { by_place, by_id };
+        let by_position = graph.events.iter().map(|event| event.id.clone()).collect();
+        return Drawn { by_position, by_id };
     }
-    let places = chain_places(graph, &by_id);
+    let numbers = sequence_numbers(graph, &by_id);
     let mut taken: BTreeMap<(u64, u64), usize> = BTreeMap::new();
     let name = |(event, seq): (&GraphEvent, &u64)| {
         let before = taken.entry((event.creator, *seq)).or_default();
@@ -129,8 +129,8 @@ fn drawn_names(graph: &Graph) -> Drawn<'_> {
         let column = column(event).unwrap_or(graph.validators.len());
         format!("{}{seq}{ticks}", prefix(column))
     };
-    let by_place = graph.events.iter().zip(&places).map(name).collect();
-    Drawn { by_place, by_id }
+    let by_position = graph.events.iter().zip(&numbers).map(name).collect();
+    Drawn { by_position, by_id }
 }
 
 fn parents(event: &GraphEvent) -> impl Iterator<Item = &str> {
@@ -146,11 +146,11 @@ fn line(graph: &Graph, event: &GraphEvent, drawn: &Drawn<'_>, at: usize) -> Stri
     let time = event.timestamp_ms.map(|time| format!("@{time}"));
     let here: Vec<&str> = parents(event)
         .filter_map(|parent| drawn.by_id.get(parent))
-        .map(|&parent| drawn.by_place[parent].as_str())
+        .map(|&parent| drawn.by_position[parent].as_str())
         .collect();
     format!(
         "{}{}{}: [{}]",
-        drawn.by_place[at],
+        drawn.by_position[at],
         if coin { "~" } else { "" },
         time.unwrap_or_default(),
         here.join(", "),
@@ -187,18 +187,18 @@ fn verdict(event: &EventExplanation) -> String {
     words.join(" ")
 }
 
-/// The place of each event in its creator's chain: as it is said, or as far as
+/// The position of each event in its creator's chain: as it is said, or as far as
 /// the self-parents lead down, whether or not the graph is whole.
-fn chain_places(graph: &Graph, by_id: &BTreeMap<&str, usize>) -> Vec<u64> {
-    let mut places: Vec<Option<u64>> = graph.events.iter().map(|event| event.index).collect();
+fn sequence_numbers(graph: &Graph, by_id: &BTreeMap<&str, usize>) -> Vec<u64> {
+    let mut numbers: Vec<Option<u64>> = graph.events.iter().map(|event| event.index).collect();
     for start in 0..graph.events.len() {
         // A cycle of self-parents ends the walk at the events that were on it.
         let mut path = Vec::new();
         let mut walked = BTreeSet::new();
         let mut at = start;
-        let mut place = loop {
-            if let Some(place) = places[at] {
-                break place + 1;
+        let mut number = loop {
+            if let Some(number) = numbers[at] {
+                break number + 1;
             }
             if !walked.insert(at) {
                 break 0;
@@ -211,11 +211,11 @@ fn chain_places(graph: &Graph, by_id: &BTreeMap<&str, usize>) -> Vec<u64> {
             }
         };
         while let Some(at) = path.pop() {
-            if places[at].is_none() {
-                places[at] = Some(place);
-                place += 1;
+            if numbers[at].is_none() {
+                numbers[at] = Some(number);
+                number += 1;
             }
         }
     }
-    places.into_iter().flatten().collect()
+    numbers.into_iter().flatten().collect()
 }

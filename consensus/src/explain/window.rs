@@ -71,7 +71,7 @@ impl Running<'_> {
         }
     }
 
-    /// Creator, place in the chain, and a tick for each twin before.
+    /// Creator, position in the chain, and a tick for each twin before.
     fn name(&self, slot: Slot) -> String {
         let vertex = self.dag.vertex(slot);
         let twins = self.dag.all_at(vertex.creator(), vertex.seq());

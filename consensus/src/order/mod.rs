@@ -11,8 +11,8 @@
 //! Ancestry counts here, not seeing: what a forker wrote before it was caught is
 //! ordered too. What was received is closed under ancestry, so in each column
 //! of the graph it is a beginning, and one position per column says which.
-//! Nothing that waits is ever looked at again. The order within a round, and
-//! the times, stand in `time`.
+//! Events that wait are never scanned again. `time` computes the order within a round, and the
+//! times.
 
 mod time;
 

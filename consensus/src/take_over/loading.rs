@@ -80,7 +80,7 @@ impl Loading {
             && vouchers.all(|voucher| voucher.asked.is_none())
     }
 
-    /// Asks everybody who is free for one chunk, and says when to look again.
+    /// Asks everybody who is free for one chunk, and says when to check again.
     pub(super) fn due(
         &mut self,
         manifest: &Digest,

@@ -149,7 +149,7 @@ impl Plan {
         liars
     }
 
-    /// What to ask now, and when to look again; nothing where all of it has
+    /// What to ask now, and when to check again; nothing if all of it has
     /// led nowhere.
     pub(super) fn due(&mut self, ground: Ground<'_>) -> Option<Due> {
         match &mut self.stage {

@@ -23,7 +23,7 @@ use crate::ordering::Ordering;
 #[derive(Debug, Default, Clone)]
 pub(super) struct Drawing {
     pub(super) events: Vec<(String, Event)>,
-    places: BTreeMap<String, usize>,
+    indices: BTreeMap<String, usize>,
 }
 
 impl Drawing {
@@ -41,7 +41,7 @@ impl Drawing {
     }
 
     pub(super) fn get(&self, name: &str) -> &Event {
-        &self.events[self.places[name]].1
+        &self.events[self.indices[name]].1
     }
 
     /// Adds an event; a parent by the same creator is its self-parent.
@@ -84,13 +84,13 @@ impl Drawing {
         };
         let payload = [Bytes::copy_from_slice(name.as_bytes())];
         let event = Event::create(header, &payload, &NullSigner(PublicKey([0; 32])));
-        self.places.insert(name.to_owned(), self.events.len());
+        self.indices.insert(name.to_owned(), self.events.len());
         self.events.push((name.to_owned(), event));
     }
 
     pub(super) fn remove_last(&mut self) {
         let (name, _) = self.events.pop().unwrap();
-        self.places.remove(&name);
+        self.indices.remove(&name);
     }
 }
 

@@ -212,7 +212,7 @@ fn whoever_is_behind_jumps_and_whoever_is_ahead_waits_a_little() {
 #[test]
 fn of_many_tips_those_are_named_that_bring_a_candidate() {
     // In lock step every event of the layer before is a candidate of its own;
-    // `look` checks that each event has the layer which all tips give it.
+    // `poll` checks that each event has the layer which all tips give it.
     let mut world = World::new(40, 0, EVEN, &layered(OrderRule::Received, true));
     world.saturated = true;
     world.run(12);

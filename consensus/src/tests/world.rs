@@ -33,7 +33,7 @@ pub(super) struct Node {
 
 enum Item {
     Arrive(usize, Box<Event>),
-    Look(usize),
+    Poll(usize),
 }
 
 pub(super) struct World {
@@ -89,24 +89,24 @@ impl World {
 
     pub(super) fn submit(&mut self, node: usize) {
         self.nodes[node].pool += 1;
-        self.look(node);
+        self.poll(node);
     }
 
     /// Lets this many message delays pass.
     pub(super) fn run(&mut self, delays: u64) {
         let end = self.now + delays * DELAY;
         if self.saturated {
-            (0..self.up()).for_each(|node| self.look(node));
+            (0..self.up()).for_each(|node| self.poll(node));
         }
         while let Some(entry) = self.queue.first_entry().filter(|e| e.key().0 <= end) {
             self.now = entry.key().0;
             match entry.remove() {
-                Item::Look(node) | Item::Arrive(node, _) if node >= self.up() => {}
-                Item::Look(node) => self.look(node),
+                Item::Poll(node) | Item::Arrive(node, _) if node >= self.up() => {}
+                Item::Poll(node) => self.poll(node),
                 Item::Arrive(node, event) => {
                     self.nodes[node].waiting.push(*event);
                     self.take(node);
-                    self.look(node);
+                    self.poll(node);
                 }
             }
         }
@@ -129,7 +129,7 @@ impl World {
         }
     }
 
-    fn look(&mut self, index: usize) {
+    fn poll(&mut self, index: usize) {
         let me = NodeIndex(u16::try_from(index).unwrap());
         let now = Timestamp(self.now);
         let saturated = self.saturated;
@@ -145,7 +145,7 @@ impl World {
         let view = front.view(&node.emit, busy);
         match node.emit.decide(&view, now) {
             Decision::Rest => {}
-            Decision::WaitUntil(time) => self.later(time.0, Item::Look(index)),
+            Decision::WaitUntil(time) => self.later(time.0, Item::Poll(index)),
             Decision::Create => {
                 node.emit.created(now, front.in_time().as_deref());
                 let event = node.make(me, &front, now, saturated);
@@ -160,7 +160,7 @@ impl World {
                         Item::Arrive(other, Box::new(event.clone())),
                     );
                 }
-                self.look(index);
+                self.poll(index);
             }
         }
     }

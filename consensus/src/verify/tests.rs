@@ -207,7 +207,7 @@ fn message() -> impl Strategy<Value = Message> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
-    fn together_each_message_is_judged_as_it_is_alone(
+    fn a_batch_gives_each_message_the_verdict_that_it_gets_alone(
         messages in proptest::collection::vec(message(), 0..24)
     ) {
         let alone: Vec<bool> = messages

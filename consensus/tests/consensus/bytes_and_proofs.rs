@@ -363,9 +363,9 @@ proptest! {
         flips in proptest::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..4),
     ) {
         let mut bytes = messages()[which].encode().to_vec();
-        for (place, byte) in flips {
-            let place = place.index(bytes.len());
-            bytes[place] = byte;
+        for (offset, byte) in flips {
+            let offset = offset.index(bytes.len());
+            bytes[offset] = byte;
         }
         if let Ok(message) = decode(&bytes, &Limits::STANDARD) {
             prop_assert_eq!(&message.encode()[..], &bytes[..]);

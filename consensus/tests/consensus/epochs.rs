@@ -281,7 +281,7 @@ fn a_node_cut_off_at_the_seal_comes_along_when_it_is_reached_again() {
 }
 
 #[test]
-fn a_node_removed_while_it_was_away_is_told_and_follows() {
+fn a_node_removed_while_it_was_away_is_notified_and_follows() {
     for left in ["members 0 1 2", "members 0"] {
         let mut federation = Federation::new(4);
         federation.submit(0, "before");

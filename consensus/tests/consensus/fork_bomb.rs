@@ -28,7 +28,7 @@ fn event(seq: u64, self_parent: Option<Digest>, salt: usize, at: u64) -> Event {
     Event::create(header, &payload, &signer(LIAR))
 }
 
-fn tell(federation: &mut Federation, node: usize, events: Vec<Event>) {
+fn send_events(federation: &mut Federation, node: usize, events: Vec<Event>) {
     let message = Message::Events(events);
     let message = message.verify(&first_epoch(4)).unwrap();
     let from = key(3);
@@ -43,7 +43,7 @@ fn split() -> (Federation, Vec<Event>) {
     let at = federation.now;
     let roots: Vec<Event> = (0..100).map(|salt| event(0, None, salt, at)).collect();
     for (node, root) in roots.iter().take(HONEST).enumerate() {
-        tell(&mut federation, node, vec![root.clone()]);
+        send_events(&mut federation, node, vec![root.clone()]);
     }
     for node in 0..HONEST {
         federation.submit(node, ["a", "b", "c"][node]);
@@ -83,13 +83,13 @@ fn a_thousand_branches_cost_a_bounded_memory_and_stop_nobody() {
     for turn in 0..10 {
         let at = federation.now;
         for node in 0..HONEST {
-            tell(&mut federation, node, roots.clone());
+            send_events(&mut federation, node, roots.clone());
             let branches = roots.iter().enumerate();
             let branches = branches.map(|(salt, root)| {
                 let root = Some(root.id());
                 event(1, root, 1_000 * turn + salt, at)
             });
-            tell(&mut federation, node, branches.collect());
+            send_events(&mut federation, node, branches.collect());
         }
         federation.submit(turn % HONEST, "on");
         federation.run(SECOND);
@@ -114,15 +114,15 @@ fn events_without_parents_fill_their_creators_share_and_are_asked_for_at_a_stead
     federation.down.insert(LIAR);
     federation.run(SECOND);
     let at = federation.now;
-    // The place of the parent is taken, so it can be asked for by id only.
+    // The position of the parent is taken, so it can be asked for by id only.
     for node in 0..HONEST {
-        tell(&mut federation, node, vec![event(0, None, 0, at)]);
+        send_events(&mut federation, node, vec![event(0, None, 0, at)]);
     }
     for salt in 0..3_000_usize {
         let mut parent = Digest::ZERO;
         parent.0[..8].copy_from_slice(&salt.to_be_bytes());
         for node in 0..HONEST {
-            tell(
+            send_events(
                 &mut federation,
                 node,
                 vec![event(1, Some(parent), salt, at + 1)],
@@ -156,14 +156,14 @@ fn twins_that_only_the_forkers_own_events_need_do_not_use_up_what_honest_nodes_n
     // The children come first, so that each twin is waited for when it comes.
     for salt in 0..600 {
         let child = event(1, Some(twin(salt).id()), salt, at + 1);
-        tell(&mut federation, 0, vec![child]);
+        send_events(&mut federation, 0, vec![child]);
     }
     for salt in 0..600 {
-        tell(&mut federation, 0, vec![twin(salt)]);
+        send_events(&mut federation, 0, vec![twin(salt)]);
     }
     assert!(federation.events(0) < 10, "{} events", federation.events(0));
     for node in 1..HONEST {
-        tell(&mut federation, node, vec![twin(1_000 + node)]);
+        send_events(&mut federation, node, vec![twin(1_000 + node)]);
     }
     for node in 0..HONEST {
         federation.submit(node, ["a", "b", "c"][node]);

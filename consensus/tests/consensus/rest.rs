@@ -1,4 +1,4 @@
-//! Claims about when nodes may rest beside a forker, whose events nobody names
+//! Claims about when nodes may rest in the presence of a forker, whose events nobody names
 //! any more: they reach whom the forker likes, and may decide there.
 
 use crate::common::{Federation, MILLISECOND, cluster, config, key, signer};
@@ -8,7 +8,7 @@ use dctrl_consensus::message::Message;
 use dctrl_consensus::{Config, Digest, Input, NodeIndex, Timestamp};
 
 const SECOND: u64 = 1_000 * MILLISECOND;
-/// The forker, and the node that it tells nothing.
+/// The forker, and the node to which it sends nothing.
 const FORKER: usize = 3;
 const LEFT_OUT: usize = 2;
 
@@ -39,7 +39,7 @@ fn proof() -> ForkProof {
 /// Four nodes under the shortcut, and one transaction. The events of the last
 /// node reach two of the three others and decide there; before anybody could
 /// ask for them, all know that it forks.
-fn beside_a_forker(config: Config, forker_signs: bool, user_of: usize) -> Federation {
+fn with_a_forker(config: Config, forker_signs: bool, user_of: usize) -> Federation {
     let mut federation = Federation::with(config, 4);
     federation.run(SECOND);
     federation.cut.insert((FORKER, LEFT_OUT));
@@ -88,7 +88,7 @@ fn assert_quiet(federation: &mut Federation) {
 
 #[test]
 fn what_a_forkers_events_decided_reaches_who_lacks_them_while_all_rest() {
-    let mut federation = beside_a_forker(with_shortcut(), true, 0);
+    let mut federation = with_a_forker(with_shortcut(), true, 0);
     federation.run(5 * SECOND);
     assert_final(&federation, &["pay"]);
     assert_quiet(&mut federation);
@@ -96,7 +96,7 @@ fn what_a_forkers_events_decided_reaches_who_lacks_them_while_all_rest() {
 
 #[test]
 fn who_was_sent_the_final_block_can_wake_the_others() {
-    let mut federation = beside_a_forker(with_shortcut(), true, 0);
+    let mut federation = with_a_forker(with_shortcut(), true, 0);
     federation.run(5 * SECOND);
     federation.submit(LEFT_OUT, "again");
     federation.run(5 * SECOND);
@@ -105,7 +105,7 @@ fn who_was_sent_the_final_block_can_wake_the_others() {
 
 #[test]
 fn nobody_rests_on_a_block_that_too_few_have_signed() {
-    let mut federation = beside_a_forker(with_shortcut(), false, 0);
+    let mut federation = with_a_forker(with_shortcut(), false, 0);
     federation.run(5 * SECOND);
     assert_final(&federation, &["pay"]);
     assert_quiet(&mut federation);
@@ -142,7 +142,7 @@ fn what_one_node_has_built_on_a_forkers_event_the_others_help_to_order() {
 fn an_epoch_that_two_have_sealed_by_a_forkers_events_ends_for_all() {
     let mut config = with_shortcut();
     config.limits.seal_layers = 0;
-    let mut federation = beside_a_forker(config, false, 0);
+    let mut federation = with_a_forker(config, false, 0);
     federation.run(5 * SECOND);
     assert_final(&federation, &["pay"]);
     for node in 0..FORKER {
@@ -155,7 +155,7 @@ fn an_epoch_that_two_have_sealed_by_a_forkers_events_ends_for_all() {
 
 #[test]
 fn what_was_in_a_fetched_block_is_not_proposed_again_after_a_restart() {
-    let mut federation = beside_a_forker(with_shortcut(), true, LEFT_OUT);
+    let mut federation = with_a_forker(with_shortcut(), true, LEFT_OUT);
     federation.run(5 * SECOND);
     assert_final(&federation, &["pay"]);
     federation.restart(LEFT_OUT);

@@ -1,9 +1,9 @@
 //! The way in for actions: the ledger's guard on the latest state, then the
 //! pipeline. The same for gRPC and for the RPC socket.
 //!
-//! Who hands in an action alone waits for nobody. Actions that several hand in
-//! at the same time are guarded together, which costs less than half: one look
-//! at the state, and one batch of signatures.
+//! An action that is submitted alone does not wait for others. Actions that are submitted at the
+//! same time are guarded as a batch, which costs less than half: one read of the state, and one
+//! batch of signatures.
 
 mod combine;
 mod throttle;
@@ -26,7 +26,7 @@ use crate::{pipeline::PipelineHandle, signatures::ActionSignatures, waiting::Wai
 use combine::Combiner;
 use throttle::Throttle;
 
-/// With so much room in the pool, actions that came together are looked at, however long they are.
+/// With so much room in the pool, actions that came together are checked, however long they are.
 const ROOM_BYTES_MAX: usize = 256 << 10;
 
 /// What became of an action that was handed in.
@@ -204,7 +204,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_full_pool_cannot_take_is_not_looked_at() {
+    fn what_a_full_pool_cannot_take_is_not_checked() {
         let folder = tempfile::tempdir().unwrap();
         let store = Store::open(folder.path(), &Options::default()).unwrap();
         let (pipeline, _end) = crate::pipeline::channel(&Limits::default()).unwrap();
@@ -213,7 +213,7 @@ mod tests {
             .is_ok()
         {}
         let admission = Admission::new(store, pipeline, ActionSignatures::default());
-        // Who looked at it would find it invalid.
+        // A check would find it invalid.
         let refusal = admission.submit(SignedAction::default()).unwrap_err();
         assert_eq!(refusal.code(), RefusalCode::Exhausted);
         admission.close("node.stopping", "ask another one");

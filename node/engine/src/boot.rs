@@ -82,7 +82,7 @@ pub fn prepare_store(store: &Store, membership: &Membership) -> Result<(), BootE
     Ok(())
 }
 
-/// What the core of this member is told; it speaks from the disk `instance`.
+/// The configuration of this member's core; it speaks from the disk `instance`.
 pub fn core_config(membership: &Membership, identity: &Identity, instance: u64) -> CoreConfig {
     CoreConfig {
         cluster: membership.cluster_id(),

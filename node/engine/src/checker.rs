@@ -3,7 +3,7 @@
 //! What is short is checked on the pipeline's own thread, in one batch of all
 //! that has come: a change of threads costs more than a few signatures. What
 //! is long, or much, goes to a pool of threads, where batches are checked
-//! beside the pipeline's work. Messages with very many signatures go to a
+//! in parallel with the pipeline's work. Messages with very many signatures go to a
 //! thread of their own there, so that they never stand in the way of others.
 //! Cheap checks come first: length, form, digests, epoch and roster, then what
 //! was verified before.
@@ -90,7 +90,7 @@ pub(crate) trait Sink: Fn(PublicKey, VerifiedMessage, usize) -> bool + Send + Sy
 
 impl<T: Fn(PublicKey, VerifiedMessage, usize) -> bool + Send + Sync> Sink for T {}
 
-/// One peer's letters, decoded.
+/// One peer's messages, decoded.
 struct Decoded {
     from: PublicKey,
     /// Each with its length.

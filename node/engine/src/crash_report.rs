@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_crash_is_kept_and_told_of() {
+    fn the_first_crash_is_kept_and_reported() {
         let folder = tempfile::tempdir().unwrap();
         let report = CrashReport::in_folder(folder.path());
         assert_eq!(report.trouble(), None);

@@ -3,8 +3,8 @@
 //! What a node has signed is on its disk alone, so a disk that was lost, came
 //! from a backup or is a copy does not know all of it, and must not speak for
 //! the node's seat before the others have ordered that it counts from now on
-//! (`renewal`). Two small files tell: the *mark* in the data folder and the
-//! *guard* beside the key. Both name the instance, the number of the disk; the
+//! (`renewal`). Two small files identify the disk: the *mark* in the data folder and the
+//! *guard* next to the key. Both name the instance, the number of the disk; the
 //! mark names its own inode and time of birth, too, which no copy takes along.
 //!
 //! | mark | guard | then |
@@ -55,7 +55,7 @@ const GUARD_FILE: Replacement = Replacement::new([
 /// Longest file that is read, bytes.
 const FILE_BYTES_MAX: u64 = 4096;
 
-/// Why it cannot be told which disk this is.
+/// Why the disk cannot be identified.
 #[derive(Debug, Error)]
 #[error("cannot use {path}, by which the node knows its disk again: {source}")]
 pub struct DiskError {
@@ -106,7 +106,7 @@ pub fn damage(data: &Path) -> Option<String> {
     }
 }
 
-/// The two places.
+/// The paths of the two files.
 #[derive(Debug, Clone)]
 pub struct Disk {
     data: PathBuf,
@@ -176,11 +176,11 @@ impl Disk {
             stored.check = Some(stored.sum());
             Some(stored)
         })?;
-        // The mark first: one without a guard still tells the disk.
+        // The mark first: one without a guard still identifies the disk.
         replace(&self.guard, &GUARD_FILE, |_| stored.clone()).map(|_| ())
     }
 
-    /// The file beside the key.
+    /// The file next to the key.
     pub fn guard(&self) -> &Path {
         &self.guard
     }
@@ -234,7 +234,7 @@ fn read(path: &Path) -> Result<Option<Stored>, DiskError> {
         Ok(meta) if meta.len() > FILE_BYTES_MAX => Ok(None),
         Ok(_) => {
             let bytes = fs::read(path).map_err(at(path))?;
-            // What is damaged tells nothing, but that something was there.
+            // A damaged file shows only that something was there.
             let damaged = || Stored {
                 kind: String::new(),
                 instance: String::new(),
@@ -251,7 +251,7 @@ fn read(path: &Path) -> Result<Option<Stored>, DiskError> {
     }
 }
 
-/// Replaces the file by what `stored` makes of the new one's facts.
+/// Replaces the file by what `stored` makes of the new one's metadata.
 fn replace(
     path: &Path,
     how: &Replacement,

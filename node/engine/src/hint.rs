@@ -17,11 +17,11 @@ const EVERY_MAX: Duration = Duration::from_secs(4);
 pub async fn repeat(bus: Arc<Bus>, mut progress: watch::Receiver<Progress>) {
     let mut pause = EVERY;
     loop {
-        let told = progress.borrow_and_update().final_height;
-        bus.tip_hint(told);
+        let announced = progress.borrow_and_update().final_height;
+        bus.tip_hint(announced);
         let moved = async {
             progress
-                .wait_for(|now| now.final_height != told)
+                .wait_for(|now| now.final_height != announced)
                 .await
                 .is_ok()
         };

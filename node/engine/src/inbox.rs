@@ -8,8 +8,8 @@
 //! A peer's messages stay in order: what was taken of one peer is out until
 //! [`Inbox::done`], and nothing more of it is handed out before.
 //!
-//! Deliberately absent: any look into the messages, and any waiting: whoever
-//! takes is told when there may be more.
+//! The inbox deliberately never inspects the messages and never waits: the consumer is notified
+//! when there may be more.
 
 mod budget;
 mod complaint;

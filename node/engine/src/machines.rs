@@ -44,7 +44,7 @@ impl Machines {
         Ok(machines)
     }
 
-    /// Looks again after a block that has changed the nodes, or whose actions may have
+    /// Checks again after a block that has changed the nodes, or whose actions may have
     /// changed a machine.
     pub(crate) fn after_block(&self, new_nodes: bool, receipts: &[Receipt], state: &dyn StateRead) {
         let changed = receipts.iter().any(|receipt| {
@@ -57,7 +57,7 @@ impl Machines {
         }
     }
 
-    /// Looks at all of them.
+    /// Checks all of them.
     pub(crate) fn refresh(&self, state: &dyn StateRead) {
         let (of_nodes, of_all) = (grants(&Reader::Officer), grants(&Reader::Anybody));
         let nodes = self.genesis.iter();

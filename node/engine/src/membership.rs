@@ -1,4 +1,4 @@
-//! Who is who: the genesis file, and this node's place in it.
+//! Who is who: the genesis file, and this node's position in it.
 
 use std::path::Path;
 

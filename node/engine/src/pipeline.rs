@@ -70,7 +70,7 @@ pub enum PipelineError {
     /// start begins anew.
     #[error("a state that was taken over cannot be kept: {0}")]
     TakeOver(#[from] InstallError),
-    /// The federation has taken up rules that this program does not know.
+    /// The federation has adopted a protocol version that this program does not know.
     #[error(
         "the federation works by rules {rules} of the program now, and this one knows only \
          {NEWEST}: install a newer version; nothing is lost"

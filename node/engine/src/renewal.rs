@@ -32,9 +32,9 @@ const EXPIRY_MS: u64 = 60_000;
 /// Rosters read from the state at once.
 const ROSTERS_PER_PAGE: usize = 100;
 
-/// Waits for the next look at the roster; whether there is none, because the
+/// Waits for the next check of the roster. Returns true if there is none, because the
 /// pipeline has ended.
-async fn next_look(waits: bool, progress: &mut watch::Receiver<Progress>) -> bool {
+async fn next_check(waits: bool, progress: &mut watch::Receiver<Progress>) -> bool {
     if !waits && progress.changed().await.is_err() {
         return true;
     }
@@ -73,26 +73,26 @@ pub struct Renewal {
 }
 
 impl Renewal {
-    /// Looks after every block, and asks while that is needed.
+    /// Checks the roster after every block, and asks while that is needed.
     pub async fn run(mut self, mut progress: watch::Receiver<Progress>) {
         let set_back = self.pipeline.set_back();
         let mut before = None;
         loop {
-            let standing = standing(
+            let disk_status = disk_status(
                 &self.store.snapshot(),
                 &self.identity.public_key(),
                 self.instance,
             );
-            if before.replace(standing) != Some(standing) {
-                self.tell(standing);
+            if before.replace(disk_status) != Some(disk_status) {
+                self.log_status(disk_status);
             }
-            let waits = matches!(standing, DiskStatus::Waits(_));
-            if let DiskStatus::Waits(incarnation) = standing {
+            let waits = matches!(disk_status, DiskStatus::Waits(_));
+            if let DiskStatus::Waits(incarnation) = disk_status {
                 self.ask(incarnation.saturating_add(1));
             }
             let ended = tokio::select! {
                 () = set_back.notified() => self.become_another().await,
-                ended = next_look(waits, &mut progress) => ended,
+                ended = next_check(waits, &mut progress) => ended,
             };
             if ended {
                 return;
@@ -137,9 +137,9 @@ impl Renewal {
         self.pipeline.entrust(Bytes::from(action.encode_to_vec()));
     }
 
-    fn tell(&self, standing: DiskStatus) {
+    fn log_status(&self, disk_status: DiskStatus) {
         let instance = self.instance;
-        match standing {
+        match disk_status {
             DiskStatus::Stranger => tracing::info!("the node is in no roster and follows"),
             DiskStatus::Seated => tracing::info!(instance, "the roster names this node's disk"),
             DiskStatus::Waits(_) => tracing::warn!(
@@ -155,7 +155,7 @@ impl Renewal {
     }
 }
 
-fn standing(state: &dyn StateRead, key: &[u8], instance: u64) -> DiskStatus {
+fn disk_status(state: &dyn StateRead, key: &[u8], instance: u64) -> DiskStatus {
     let present = query::roster(state);
     let Some(own) = of_key(&present.nodes, key) else {
         return DiskStatus::Stranger;

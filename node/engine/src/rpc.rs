@@ -1,4 +1,4 @@
-//! What the node answers at its RPC socket: replay, facts, submission, how far an
+//! What the node answers at its RPC socket: replay, current records, submission, how far an
 //! action has come, rosters, and who it is.
 
 use std::{

@@ -2,16 +2,15 @@
 //!
 //! A signature that holds holds for ever, so what was verified at admission or
 //! when a peer's event came in is not verified again when the block is applied.
-//! The cache holds facts, not opinions: it is asked with the hash of key,
-//! message and signature, and only what held is in it. So it changes no verdict
-//! and may be of any size on any node.
+//! The cache is keyed by the hash of key, message and signature, and contains only signatures that
+//! were valid. So it changes no verdict and may be of any size on any node.
 //!
 //! What is not in it is checked in batches, large ones on all cores: a block's
 //! actions, and those that are admitted together.
 //!
 //! Deliberately absent: any meaning of an action.
 
-mod facts;
+mod cache;
 #[cfg(test)]
 mod tests;
 
@@ -27,7 +26,7 @@ use dctrl_consensus::{
 };
 use dctrl_ledger::{Claim, Signatures};
 
-use facts::{Keys, Verified};
+use cache::{Keys, Verified};
 
 /// Signatures that are worth a thread of their own: a few milliseconds' work.
 const PER_THREAD_MIN: usize = 256;
@@ -35,7 +34,7 @@ const PER_THREAD_MIN: usize = 256;
 /// Threads for one block's signatures at most.
 const THREADS_MAX: usize = 8;
 
-/// The node's judge of signatures. Clones share what they know.
+/// The node's signature verifier. Clones share what they know.
 #[derive(Clone, Default)]
 pub struct ActionSignatures(Arc<Shared>);
 
@@ -47,47 +46,47 @@ struct Shared {
 
 impl Signatures for ActionSignatures {
     fn hold(&self, claims: &[Claim<'_>]) -> Vec<bool> {
-        let facts: Vec<Digest> = claims.iter().map(fact).collect();
-        let mut verdicts = self.known(&facts);
-        let (places, checks) = self.prepare(claims, &verdicts);
+        let digests: Vec<Digest> = claims.iter().map(cache_key).collect();
+        let mut verdicts = self.known(&digests);
+        let (indices, checks) = self.prepare(claims, &verdicts);
         if checks.is_empty() {
             return verdicts;
         }
         let found = in_parallel(&checks);
         let mut verified = lock(&self.0.verified);
-        for (at, _) in places.into_iter().zip(found).filter(|(_, holds)| *holds) {
+        for (at, _) in indices.into_iter().zip(found).filter(|(_, holds)| *holds) {
             verdicts[at] = true;
-            verified.insert(facts[at]);
+            verified.insert(digests[at]);
         }
         verdicts
     }
 }
 
 impl ActionSignatures {
-    fn known(&self, facts: &[Digest]) -> Vec<bool> {
+    fn known(&self, digests: &[Digest]) -> Vec<bool> {
         let verified = lock(&self.0.verified);
-        facts.iter().map(|fact| verified.contains(fact)).collect()
+        digests.iter().map(|cache_key| verified.contains(cache_key)).collect()
     }
 
-    /// The checks of the claims that are not known and whose key is one, and their places.
+    /// The checks of the claims that are not known and whose key is one, and their indices.
     fn prepare(&self, claims: &[Claim<'_>], known: &[bool]) -> (Vec<usize>, Vec<Check>) {
         let count = known.iter().filter(|known| !**known).count();
-        let (mut places, mut checks) = (Vec::with_capacity(count), Vec::with_capacity(count));
+        let (mut indices, mut checks) = (Vec::with_capacity(count), Vec::with_capacity(count));
         for (at, claim) in claims.iter().enumerate().filter(|(at, _)| !known[*at]) {
             let key = lock(&self.0.keys).prepare(PublicKey(*claim.key));
             if let Some(key) = key {
                 let signature = Signature(*claim.signature);
-                places.push(at);
+                indices.push(at);
                 checks.push(Check::new(&key, &claim.message(), &signature));
             }
         }
-        (places, checks)
+        (indices, checks)
     }
 }
 
-/// What is true for ever if the claim holds. Each part has a fixed length but
+/// The key under which a valid claim is cached. Each part has a fixed length but
 /// the last.
-fn fact(claim: &Claim<'_>) -> Digest {
+fn cache_key(claim: &Claim<'_>) -> Digest {
     let domain = b"dctrl/verified-action/1\0";
     sha256(domain, &[claim.key, claim.signature, claim.body])
 }

@@ -33,8 +33,8 @@ const BALLAST_BYTES: u64 = 64 << 20;
 /// Share of the file system that is kept free, and the most that this means.
 const RESERVE_SHARE: u64 = 20;
 const RESERVE_BYTES_MAX: u64 = 2 << 30;
-/// Between two looks: a flood writes some 100 MiB in a second.
-const LOOK_EVERY: Duration = Duration::from_millis(500);
+/// The interval between two polls: a flood writes some 100 MiB in a second.
+const POLL_EVERY: Duration = Duration::from_millis(500);
 
 /// What is known of the disk. Clones share it.
 #[derive(Debug, Clone, Default)]
@@ -66,7 +66,7 @@ impl Space {
         self.is_full().then(sentence)
     }
 
-    /// Takes note of a look; whether something changed.
+    /// Records the result of a poll; returns whether something changed.
     fn note(&self, free: u64, reserve: u64) -> bool {
         self.0.free.store(free, Ordering::Relaxed);
         let was = self.is_full();
@@ -78,7 +78,7 @@ impl Space {
     }
 }
 
-/// Looks after the disk under a folder.
+/// Monitors the disk under a folder.
 #[derive(Debug, Clone)]
 pub struct DiskSpaceGuard {
     space: Space,
@@ -87,7 +87,7 @@ pub struct DiskSpaceGuard {
 }
 
 impl DiskSpaceGuard {
-    /// Of the data folder, which must exist; looks once.
+    /// Of the data folder, which must exist; polls once.
     ///
     /// # Errors
     /// If the file system does not say how full it is.
@@ -97,7 +97,7 @@ impl DiskSpaceGuard {
             folder: folder.to_owned(),
             reserve_bytes_min,
         };
-        disk_space.look()?;
+        disk_space.poll()?;
         Ok(disk_space)
     }
 
@@ -106,20 +106,20 @@ impl DiskSpaceGuard {
         self.space.clone()
     }
 
-    /// Looks again and again; the caller ends it.
+    /// Polls repeatedly; the caller ends it.
     pub async fn run(self) {
         loop {
-            tokio::time::sleep(LOOK_EVERY).await;
+            tokio::time::sleep(POLL_EVERY).await;
             let own = self.clone();
             // A disk that is ill may let this wait.
-            let looked = tokio::task::spawn_blocking(move || own.look()).await;
-            if let Ok(Err(error)) = looked {
+            let polled = tokio::task::spawn_blocking(move || own.poll()).await;
+            if let Ok(Err(error)) = polled {
                 tracing::warn!(%error, "the disk does not say how full it is");
             }
         }
     }
 
-    fn look(&self) -> io::Result<()> {
+    fn poll(&self) -> io::Result<()> {
         let (free, size) = measure(&self.folder)?;
         let reserve = reserve(size, self.reserve_bytes_min);
         if self.space.note(free, reserve) {

@@ -1,4 +1,4 @@
-//! What the node shows of itself beside the state: for `GetStatus`.
+//! What the node shows of itself in addition to the state: for `GetStatus`.
 
 use std::sync::{Arc, Mutex, PoisonError};
 

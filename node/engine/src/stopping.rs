@@ -5,7 +5,7 @@
 //! 2. *In flight*: what was taken gets its order, its certificate and with that
 //!    its answer, where the federation gives them within [`IN_FLIGHT`].
 //! 3. *API*: calls that wait end, connections close.
-//! 4. *Followers*: each worker on the bus notes its place and ends.
+//! 4. *Followers*: each worker on the bus saves its position and ends.
 //! 5. *Pipeline*: all that was performed is made durable, the network is left.
 //! 6. *Bus and RPC socket*.
 //!
@@ -42,7 +42,7 @@ pub struct Shutdown {
 
 impl Shutdown {
     /// Asks an actor to stop, on a thread of its own, and waits for what it
-    /// acknowledges with; nothing where it does not within `patience`.
+    /// acknowledges with; nothing if it does not within the timeout.
     pub async fn ask<T: Send + 'static>(
         &mut self,
         actor: &str,

@@ -12,7 +12,7 @@ use prost::Message;
 pub(crate) const ACTIONS_MAX: usize = 32;
 
 /// Signs of life would be most of the log.
-fn tell(
+fn log_action(
     action: &SignedAction,
     source: &str,
     message: &str,
@@ -40,10 +40,10 @@ fn tell(
 /// Somebody has handed it to this node.
 pub(crate) fn handed_in(action: &SignedAction, outcome: &Result<Submitted, Refusal>) {
     match outcome {
-        Ok(_) => tell(action, "action.taken", "an action is taken", None, None),
+        Ok(_) => log_action(action, "action.taken", "an action is taken", None, None),
         // Strangers can bring any number.
         Err(refusal) if matches!(refusal.code(), RefusalCode::Unauth | RefusalCode::Invalid) => {}
-        Err(refusal) => tell(
+        Err(refusal) => log_action(
             action,
             "action.refused",
             "an action is refused at once",
@@ -68,7 +68,7 @@ pub(crate) fn ordered(transactions: &[Transaction], receipts: &[Receipt]) {
             .take(ACTIONS_MAX)
             .find(|one| one.action_id == id)
         {
-            tell(
+            log_action(
                 &action,
                 "action.ordered",
                 "an action is ordered",

@@ -4,7 +4,7 @@
 //! encoded `BusFrame`. Topics that say what is now (`machine.<id>.status`,
 //! `price.<currency>`, `chain`) are kept in a last-value cache and repeated
 //! when somebody subscribes; they then reach every subscriber of the topic,
-//! who tells a repetition by its position.
+//! which recognises a repetition by its position.
 //!
 //! Each subscriber has exactly the topics that the allow-list grants its key. What is
 //! refused is said at once on the subscriber's own topic ([`topic::own`]).
@@ -94,7 +94,7 @@ impl Bus {
         self.publisher.publish(topic, frame);
     }
 
-    /// Tells subscribers the last final height, so that they notice a loss.
+    /// Sends subscribers the last final height, so that they notice a loss.
     pub fn tip_hint(&self, final_height: u64) {
         let hint = TipHint { final_height };
         self.publish(topic::TIP_HINT, hint.encode_to_vec().into());

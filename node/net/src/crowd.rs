@@ -41,7 +41,7 @@ pub(crate) fn files_max() -> u64 {
     getrlimit(Resource::RLIMIT_NOFILE).map_or(1024, |(files, _)| files)
 }
 
-/// A new file gets the lowest free number, so its number tells how many the process has.
+/// A new file gets the lowest free number, so its number shows how many the process has.
 pub(crate) fn leaves_enough(file: RawFd, files: u64) -> bool {
     u64::from(file.unsigned_abs()) < files - limits::FILES_KEPT.min(files / 4)
 }

@@ -8,7 +8,7 @@
 //!
 //! A listener answers each connection now and then, so that the dialler notices
 //! one that leads nowhere (`hearing`). The answer offers a *TLS link* (`offer`): a
-//! TLS connection to the same port (`porter`), which carries the messages from
+//! TLS connection to the same port (`acceptor`), which carries the messages from
 //! then on. Its cipher is one that the processor helps with, and no thread of
 //! libzmq stands between it and its user. Without a TLS link, as with a peer whose
 //! program knows none, CURVE carries them.

@@ -1,5 +1,5 @@
-//! Carry bytes: gossip and the pub/sub bus over ZeroMQ with CURVE, and TLS links of TLS
-//! beside it.
+//! The node's transport: gossip and the pub/sub bus over ZeroMQ with CURVE, and TLS links in
+//! addition to it.
 //!
 //! Three services, each started from a plain config, and each frees its ports
 //! when it stops:

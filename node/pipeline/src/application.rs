@@ -11,7 +11,7 @@ use crate::Diverged;
 
 /// Executes ordered blocks, in order.
 pub trait Application {
-    /// What is told about a block once it is durable.
+    /// What is reported about a block once it is durable.
     type Notice;
     /// Where a peer is reached.
     type Peer;
@@ -82,6 +82,6 @@ pub struct Execution<N> {
     /// Positions of the transactions that the block had no room for. The node whose event carried
     /// one submits it again.
     pub deferred: Vec<usize>,
-    /// Told to [`Application::durable`].
+    /// Passed to [`Application::durable`].
     pub notice: N,
 }

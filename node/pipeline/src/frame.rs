@@ -1,12 +1,12 @@
 //! Several messages in one frame of gossip.
 //!
 //! What a node says to the same peers at once goes in one frame: an own event
-//! and the block signatures beside it. A frame costs a wake-up and two sealed
+//! and the block signatures that go with it. A frame costs a wake-up and two sealed
 //! boxes at each end, far more than its bytes.
 //!
 //! A message alone is its own frame. Several are a byte that no message begins
-//! with, and each message behind its length as u32, big-endian. Deliberately
-//! absent: any look into the messages.
+//! with, and each message behind its length as u32, big-endian. This module deliberately never
+//! inspects the messages.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use dctrl_consensus::{DecodeError, message::MESSAGE_VERSION};

@@ -5,7 +5,7 @@
 //! executes ordered blocks, and collects everything that follows in one batch.
 //! One sync serves everything that waits, and nothing waits for a disk but what
 //! must. Only after its batch is durable may the world know of something: own
-//! events and block signatures are released, and the application is told.
+//! events and block signatures are released, and the application is notified.
 //!
 //! What flows where: an input → [`Pipeline::step`] → outputs →
 //! [`Pipeline::settle`], which performs them (`perform`, `execute`), sends what
@@ -17,7 +17,7 @@
 //! which so drives the code that nodes run. What the ordered bytes mean is the
 //! business of an [`Application`].
 //!
-//! Deliberately absent: threads, sockets, files, clocks, and any look at what
+//! Deliberately absent: threads, sockets, files, clocks, and any inspection of what
 //! peers sent before the core sees it.
 
 mod application;

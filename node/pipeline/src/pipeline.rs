@@ -37,7 +37,7 @@ pub struct Pipeline<A: Application, W: Surroundings<A>> {
     pub(crate) seal: Option<Certificate>,
     /// What goes out in the next frames.
     pub(crate) outgoing: Vec<(Recipient, Bytes)>,
-    /// The latest time that the core was told.
+    /// The latest time that the core was given.
     now: Timestamp,
     pub(crate) wake_at: Option<Timestamp>,
     /// What fills while the one before is made durable.

@@ -11,7 +11,7 @@ use crate::{Application, Pipeline, Surroundings};
 /// pipeline waits for the disk. A batch exceeds this by one block at most.
 pub(crate) const BYTES_FILLING_MAX: usize = 16 << 20;
 
-/// Bytes of a batch that nothing else goes on beside.
+/// A batch of up to so many bytes is short: no other work runs while it is written.
 const BYTES_SHORT_MAX: usize = 128 << 10;
 
 /// Batches that a stop waits for: what is in flight, what has come together
@@ -20,7 +20,7 @@ const FINISHING_BATCHES: usize = 4;
 
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// Performs outputs and those that follow from them, and makes durable what
-    /// is awaited: at once where that is short, or else beside the next turns.
+    /// is awaited: at once if that is short, or else in parallel with the next turns.
     /// Waits for the disk only when too much has come together.
     ///
     /// Call it again, with nothing, when the disk has made a batch durable.

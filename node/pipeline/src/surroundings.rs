@@ -1,5 +1,5 @@
-//! What a pipeline works in: its clock, network and disk, who serves its peers,
-//! and who looks on. A node and the simulator have one of each.
+//! What a pipeline works in: its clock, network and disk, the archive that serves its peers, and an
+//! observer. A node and the simulator have one of each.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use dctrl_ledger::{ChangeSet, StateRead};
 
 use crate::Application;
 
-/// Tells the time.
+/// Provides the time.
 pub trait Clock {
     /// What the wall shows. It may be set back.
     fn wall(&self) -> Timestamp;
@@ -87,7 +87,7 @@ pub trait Disk {
     /// If there is none, or the disk failed.
     fn take_over(&mut self, finish: &Finish) -> Result<(), Self::Error>;
 
-    /// A named place where a test may stop the node.
+    /// A named point where a test may stop the node.
     ///
     /// # Errors
     /// If it stops here.
@@ -147,7 +147,7 @@ pub enum Question {
     State(StateQuestion),
 }
 
-/// Reads for peers, and takes over a state, beside the pipeline.
+/// Reads for peers, and takes over a state, in parallel with the pipeline.
 pub trait Archive {
     /// Answers when it can, or never.
     fn serve(&mut self, to: PublicKey, question: Question);
@@ -162,7 +162,7 @@ pub trait Archive {
     fn look(&mut self, final_height: u64);
 }
 
-/// Looks on: for people, and for those who check what peers send.
+/// Observes the pipeline: for people, and for those who check what peers send.
 pub trait Watch {
     /// All that followed from the last inputs has been done.
     fn settled(&mut self, core: &Core);

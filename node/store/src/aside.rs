@@ -41,7 +41,7 @@ pub enum Extent<'m> {
 /// on.
 pub fn set_aside(folder: &Path, extent: Extent<'_>) -> Result<PathBuf, StoreError> {
     let _lock = lock(folder)?;
-    let place = aside_folder(folder)?;
+    let target = aside_folder(folder)?;
     let names: Vec<String> = match extent {
         Extent::Exports => vec![export::FOLDER.to_owned()],
         Extent::Everything { mark } => {
@@ -54,13 +54,13 @@ pub fn set_aside(folder: &Path, extent: Extent<'_>) -> Result<PathBuf, StoreErro
         let from = folder.join(&name);
         if from.exists() {
             dctrl_host::crash::point("store.aside.before_move");
-            fs::rename(&from, place.join(&name)).map_err(at(&from))?;
+            fs::rename(&from, target.join(&name)).map_err(at(&from))?;
             sync(folder)?;
             dctrl_host::crash::point("store.aside.moved");
         }
     }
-    sync(&place)?;
-    Ok(place)
+    sync(&target)?;
+    Ok(target)
 }
 
 /// Makes a new folder in `folder` for what is set aside.
@@ -70,12 +70,12 @@ pub fn set_aside(folder: &Path, extent: Extent<'_>) -> Result<PathBuf, StoreErro
 pub fn aside_folder(folder: &Path) -> Result<PathBuf, StoreError> {
     let all = folder.join(FOLDER);
     for number in 1..=TIMES_MAX {
-        let place = all.join(format!("{number:04}"));
-        if !place.exists() {
-            fs::create_dir_all(&place).map_err(at(&place))?;
+        let target = all.join(format!("{number:04}"));
+        if !target.exists() {
+            fs::create_dir_all(&target).map_err(at(&target))?;
             sync(&all)?;
             sync(folder)?;
-            return Ok(place);
+            return Ok(target);
         }
     }
     Err(at(&all)(io::ErrorKind::StorageFull.into()))

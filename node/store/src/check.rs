@@ -1,4 +1,4 @@
-//! Look at everything that a closed store holds, and name what is damaged.
+//! Checks everything that a closed store holds, and reports what is damaged.
 //!
 //! First the bytes: every entry of every segment of the journal, and every row
 //! of every column by RocksDB's checksums. Then what they mean: headers name
@@ -49,7 +49,7 @@ pub struct Report {
     pub height: u64,
     /// The last height with a certificate.
     pub final_height: u64,
-    /// Blocks whose header, outputs and certificate were looked at.
+    /// Blocks whose header, outputs and certificate were checked.
     pub blocks: u64,
     /// Rows of all columns.
     pub rows: u64,
@@ -83,7 +83,7 @@ impl Report {
     }
 }
 
-/// Looks at everything in `folder`, which nobody may have open; `options` are
+/// Checks everything in `folder`, which nobody may have open; `options` are
 /// those of its owner.
 ///
 /// # Errors

@@ -3,7 +3,7 @@
 
 use rocksdb::{ColumnFamily, DB};
 
-/// The folder of the journal, beside RocksDB's files.
+/// The folder of the journal, next to RocksDB's files.
 pub(crate) const JOURNAL: &str = "journal";
 
 /// Version of everything in this file. Another version is refused.
@@ -60,7 +60,7 @@ pub(crate) const FIRST_BLOCK_KEY: &[u8] = b"first-block";
 /// In `meta`: the digest of the manifest whose chunks are being taken over.
 pub(crate) const STAGED_KEY: &[u8] = b"staged";
 
-/// In `meta`: the place of a follower.
+/// In `meta`: the cursor of a follower.
 pub(crate) fn cursor_key(name: &str) -> Vec<u8> {
     [b"cursor/", name.as_bytes()].concat()
 }

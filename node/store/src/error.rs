@@ -114,8 +114,8 @@ pub enum StoreError {
         /// The limit, bytes.
         max: usize,
     },
-    /// The journal is damaged before its end: behind this place stands what was
-    /// promised, and it cannot be reached.
+    /// The journal is damaged before its end: data that was confirmed as durable lies after this
+    /// position, and it cannot be reached.
     #[error("the journal {} is damaged at byte {offset}: {what}", path.display())]
     JournalDamaged {
         /// The file.
@@ -170,7 +170,7 @@ impl StoreError {
     }
 }
 
-/// Whether RocksDB misses a file of its own; only its text tells.
+/// Whether RocksDB misses a file of its own; only the error's text shows that.
 fn is_missing(error: &rocksdb::Error) -> bool {
     AsRef::<str>::as_ref(error).contains("No such file or directory")
 }

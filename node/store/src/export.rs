@@ -26,7 +26,7 @@ use crate::options::{self, Options};
 use crate::records;
 use crate::store::Store;
 
-/// In the store's folder: a folder for each seal, and its manifest beside it.
+/// In the store's folder: a folder for each seal, and its manifest next to it.
 pub(crate) const FOLDER: &str = "seals";
 const MANIFEST_SUFFIX: &str = "manifest";
 const MANIFEST_FILE: Replacement = Replacement::new([
@@ -81,11 +81,11 @@ impl Store {
             .executed
             .ok_or_else(|| damaged(columns::META, 0))?;
         let folder = seals(self.home());
-        let place = folder.join(name(height));
+        let export_path = folder.join(name(height));
         fs::create_dir_all(&folder).map_err(at(&folder))?;
         dctrl_host::crash::point("store.checkpoint.before");
-        if !place.exists() {
-            let made = Checkpoint::new(self.db()).and_then(|one| one.create_checkpoint(&place));
+        if !export_path.exists() {
+            let made = Checkpoint::new(self.db()).and_then(|one| one.create_checkpoint(&export_path));
             made.map_err(read_error("checkpoint"))?;
         }
         dctrl_host::crash::point("store.checkpoint.made");
@@ -122,15 +122,15 @@ impl Store {
     pub fn export(&self, height: u64) -> Result<StateExport, StoreError> {
         let folder = seals(self.home());
         let (db, state) = open(&folder.join(name(height)), height)?;
-        let beside = folder.join(name(height)).with_extension(MANIFEST_SUFFIX);
-        let kept = fs::read(&beside).ok().and_then(|bytes| decode(&bytes));
+        let manifest_path = folder.join(name(height)).with_extension(MANIFEST_SUFFIX);
+        let kept = fs::read(&manifest_path).ok().and_then(|bytes| decode(&bytes));
         let (manifest, starts) = match kept {
             Some(kept) if kept.0.height == height => kept,
             _ => {
                 let made = cut(&db, state, height)?;
                 MANIFEST_FILE
-                    .write(&beside, &encode(&made.0, &made.1))
-                    .map_err(at(&beside))?;
+                    .write(&manifest_path, &encode(&made.0, &made.1))
+                    .map_err(at(&manifest_path))?;
                 made
             }
         };
@@ -155,12 +155,12 @@ impl Store {
         let heights = self.exports()?;
         let old = heights.len().saturating_sub(EXPORTS_KEPT);
         for height in &heights[..old] {
-            let place = folder.join(name(*height));
+            let export_path = folder.join(name(*height));
             dctrl_host::crash::point("store.checkpoint.before_removal");
             // Whoever reads one now has its files open.
-            fs::remove_dir_all(&place).map_err(at(&place))?;
+            fs::remove_dir_all(&export_path).map_err(at(&export_path))?;
             dctrl_host::crash::point("store.checkpoint.half_removed");
-            let _ = fs::remove_file(place.with_extension(MANIFEST_SUFFIX));
+            let _ = fs::remove_file(export_path.with_extension(MANIFEST_SUFFIX));
         }
         Ok(())
     }
@@ -290,17 +290,17 @@ fn entries<'d>(
 }
 
 /// Opens a checkpoint to read it, with the name of its state.
-fn open(place: &Path, height: u64) -> Result<(DB, &'static str), StoreError> {
+fn open(export_path: &Path, height: u64) -> Result<(DB, &'static str), StoreError> {
     let memory = Options {
         cache_bytes: MEMORY_BYTES,
         write_buffer_bytes: MEMORY_BYTES,
         ..Options::default()
     };
     let (rocks, families) = (options::database(&memory), options::families(&memory));
-    records::check(place)?;
-    let db = DB::open_cf_descriptors_read_only(&rocks, place, families, false);
+    records::check(export_path)?;
+    let db = DB::open_cf_descriptors_read_only(&rocks, export_path, families, false);
     let db = db.map_err(|source| StoreError::Open {
-        folder: place.to_owned(),
+        folder: export_path.to_owned(),
         source,
     })?;
     if read_number(&db, columns::EXECUTED_KEY)? != Some(height) {

@@ -98,7 +98,7 @@ impl Store {
         };
         let staged = self.snapshot().read(columns::META, columns::STAGED_KEY)?;
         if staged.as_deref() == Some(&digest.0) {
-            install.look_through()?;
+            install.mark_present_chunks()?;
         } else {
             let mut changes = WriteBatch::default();
             install.forget_chunks(&mut changes);
@@ -152,7 +152,7 @@ impl StateInstall {
         Ok(true)
     }
 
-    /// Makes a state of the chunks, beside the present one. It may take as long
+    /// Makes a state of the chunks, next to the present one. It may take as long
     /// as writing all of it does.
     ///
     /// # Errors
@@ -185,7 +185,7 @@ impl StateInstall {
     }
 
     /// Marks the chunks that are on disk and good.
-    fn look_through(&mut self) -> Result<(), StoreError> {
+    fn mark_present_chunks(&mut self) -> Result<(), StoreError> {
         let store = self.store.clone();
         for (index, (expected, present)) in
             (0_u64..).zip(self.manifest.chunks.iter().zip(&mut self.present))

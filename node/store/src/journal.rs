@@ -74,7 +74,7 @@ pub(crate) struct Journal {
     last_batch: u64,
     /// Where the records stand that are still needed; the first of them has
     /// the number behind `forgotten`.
-    places: VecDeque<EntryLocation>,
+    locations: VecDeque<EntryLocation>,
     forgotten: u64,
     sync: bool,
     segment_bytes: usize,
@@ -107,8 +107,8 @@ impl Journal {
             tip: Tip::open(folder)?,
             current,
             closed: replay.closed.into(),
-            forgotten: last_record.saturating_sub(replay.places.len() as u64),
-            places: replay.places,
+            forgotten: last_record.saturating_sub(replay.locations.len() as u64),
+            locations: replay.locations,
             last_batch: replay.last_batch,
             sync,
             segment_bytes: length,
@@ -158,7 +158,7 @@ impl Journal {
 
     /// Where a block of the prepared batch will stand, when these many bytes of
     /// entries are before it.
-    pub(crate) fn place(&self, before: usize, length: usize) -> EntryLocation {
+    pub(crate) fn location(&self, before: usize, length: usize) -> EntryLocation {
         EntryLocation {
             segment: self.current.number,
             offset: (self.current.written + before) as u64,
@@ -168,25 +168,25 @@ impl Journal {
 
     /// Notes where the records of the prepared batch will stand; gives how many
     /// bytes of entries they are.
-    pub(crate) fn place_records(&mut self, records: &[Long]) -> usize {
+    pub(crate) fn locate_records(&mut self, records: &[Long]) -> usize {
         let mut before = 0;
         for record in records {
-            let place = self.place(before, record.bytes.len());
-            self.places.push_back(place);
+            let location = self.location(before, record.bytes.len());
+            self.locations.push_back(location);
             before += entry_bytes(record.bytes.len());
         }
         before
     }
 
     /// Where a record stands that is still needed.
-    pub(crate) fn place_of(&self, record: u64) -> Option<EntryLocation> {
+    pub(crate) fn location_of(&self, record: u64) -> Option<EntryLocation> {
         let at = record.checked_sub(self.forgotten + 1)?;
-        self.places.get(usize::try_from(at).ok()?).copied()
+        self.locations.get(usize::try_from(at).ok()?).copied()
     }
 
     /// Forgets where records up to this one stand.
     pub(crate) fn forget(&mut self, through: u64) {
-        while self.forgotten < through && self.places.pop_front().is_some() {
+        while self.forgotten < through && self.locations.pop_front().is_some() {
             self.forgotten += 1;
         }
     }

@@ -25,7 +25,7 @@
 //!
 //! An open store can be held still for a backup ([`Store::hold`]).
 //!
-//! A closed store can be looked at as a whole ([`check`]), and set aside where
+//! A closed store can be checked as a whole ([`check`]), and set aside if
 //! it is damaged ([`set_aside`]). An open one is read through a little at a time
 //! ([`Scrub`]).
 //!

@@ -23,7 +23,7 @@ pub const FRAMES_MAX: usize = 512;
 /// should fit into one message of the network, 1 MiB. A longer frame is an answer of its own.
 pub const FRAMES_BYTES_MAX: usize = 512 * 1024;
 
-/// Heights that one answer looks through. Of 20,000 blocks without a match a
+/// Heights that one answer scans. Of 20,000 blocks without a match a
 /// reader learns in five answers, none of which keeps others waiting.
 pub const FRAMES_HEIGHTS_MAX: u64 = 4_096;
 

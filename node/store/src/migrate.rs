@@ -1,7 +1,7 @@
 //! Bring a folder of an older schema version to the present one.
 //!
 //! A step leads from one version to the next. It is done in pieces, each one
-//! atomic and synced together with the place where the next piece begins, so a
+//! atomic and synced together with the cursor at which the next piece begins, so a
 //! kill anywhere costs one piece and never leaves half of one. The last piece
 //! of a step writes the new version. What the journal holds is in the
 //! database's files before the first piece, so no entry of an older schema is
@@ -20,7 +20,7 @@ use crate::columns::{self, family};
 use crate::error::{StoreError, read_error};
 
 /// In `meta`: where the step that is under way goes on.
-const PLACE_KEY: &[u8] = b"migrating";
+const CURSOR_KEY: &[u8] = b"migrating";
 
 /// One piece of a step: what it changes, and where the next one begins; nothing
 /// behind the last.
@@ -32,7 +32,7 @@ pub(crate) struct Piece {
 /// From one version to the next.
 pub(crate) struct Step {
     pub(crate) from: u32,
-    /// Makes the piece that begins at this place, empty for the first.
+    /// Makes the piece that begins at this cursor, empty for the first.
     pub(crate) piece: fn(&DB, &[u8]) -> Result<Piece, StoreError>,
 }
 
@@ -69,14 +69,14 @@ pub(crate) fn migrate(
 
 fn take(db: &DB, step: &Step) -> Result<(), StoreError> {
     let meta = family(db, columns::META);
-    let read = db.get_cf(meta, PLACE_KEY);
-    let mut place = read.map_err(read_error(columns::META))?.unwrap_or_default();
+    let read = db.get_cf(meta, CURSOR_KEY);
+    let mut cursor = read.map_err(read_error(columns::META))?.unwrap_or_default();
     loop {
-        let mut piece = (step.piece)(db, &place)?;
+        let mut piece = (step.piece)(db, &cursor)?;
         match &piece.next {
-            Some(next) => piece.changes.put_cf(meta, PLACE_KEY, next),
+            Some(next) => piece.changes.put_cf(meta, CURSOR_KEY, next),
             None => {
-                piece.changes.delete_cf(meta, PLACE_KEY);
+                piece.changes.delete_cf(meta, CURSOR_KEY);
                 let version = (step.from + 1).to_be_bytes();
                 piece.changes.put_cf(meta, columns::SCHEMA_KEY, version);
             }
@@ -89,7 +89,7 @@ fn take(db: &DB, step: &Step) -> Result<(), StoreError> {
             .map_err(StoreError::Write)?;
         dctrl_host::crash::point("store.migrate.piece_written");
         match piece.next {
-            Some(next) => place = next,
+            Some(next) => cursor = next,
             None => return Ok(()),
         }
     }
@@ -125,13 +125,13 @@ mod tests {
 
     const TEST_STEPS: &[Step] = &[Step {
         from: OLD,
-        piece: |db, place| {
+        piece: |db, cursor| {
             let headers = family(db, columns::HEADERS);
             let mut piece = Piece {
                 changes: WriteBatch::default(),
                 next: None,
             };
-            let rows = db.iterator_cf(headers, IteratorMode::From(place, Direction::Forward));
+            let rows = db.iterator_cf(headers, IteratorMode::From(cursor, Direction::Forward));
             for (count, row) in rows.enumerate() {
                 let (key, value) = row.map_err(read_error(columns::HEADERS))?;
                 if count == PIECE_ROWS {

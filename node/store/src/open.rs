@@ -1,4 +1,4 @@
-//! What is looked at before a folder is used: is it free, ours, and of this
+//! The checks before a folder is used: is it free, ours, and of this
 //! version, and how far did it get.
 
 use std::fs::{self, File, OpenOptions, TryLockError};
@@ -52,7 +52,7 @@ pub(crate) fn lock(folder: &Path) -> Result<Lock, StoreError> {
 }
 
 /// Refuses a database with column families that are not ours, before RocksDB
-/// makes ours beside them.
+/// makes ours next to them.
 pub(crate) fn refuse_foreign(folder: &Path, rocks: &rocksdb::Options) -> Result<(), StoreError> {
     if !folder.join("CURRENT").exists() {
         return Ok(());

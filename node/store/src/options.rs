@@ -85,7 +85,7 @@ pub(crate) fn families(options: &Options) -> Vec<ColumnFamilyDescriptor> {
         blocks.set_cache_index_and_filter_blocks(true);
         blocks.set_bloom_filter(10.0, false);
         // Filters and indexes in pieces: those of a long history are larger than
-        // the cache, and each look for a row that is nowhere read them whole.
+        // the cache, and each lookup of a row that is nowhere read them whole.
         blocks.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
         blocks.set_partition_filters(true);
         blocks.set_metadata_block_size(limits::METADATA_BLOCK_BYTES);

@@ -1,9 +1,9 @@
-//! A look at the records of RocksDB's manifest and logs before it reads them
+//! Checks the records of RocksDB's manifest and logs before RocksDB reads them
 //! itself: a damaged type of record at their end makes it read for ever
 //! (facebook/rocksdb#13333), and a node that neither starts nor says why is no
 //! better than one that lost its disk.
 //!
-//! Only the framing is looked at; checksums are RocksDB's own work. A record is
+//! Only the framing is checked; checksums are RocksDB's own work. A record is
 //! CRC (4 bytes), length (u16 little-endian), type (1 byte) and its bytes, within
 //! a block of 32 KiB. Types of records that are used again, compressed or
 //! stamped are not written with our options, so they are damage.
@@ -19,7 +19,7 @@ const HEADER_BYTES: usize = 7;
 /// Whole, first, middle, last; 0 is what an empty end looks like.
 const TYPE_MAX: u8 = 4;
 
-/// Looks at the manifest that is in use and at the logs of a database.
+/// Checks the manifest that is in use and the logs of a database.
 ///
 /// # Errors
 /// A record is damaged, or a file cannot be read.
@@ -95,29 +95,29 @@ mod tests {
         record
     }
 
-    fn look(records: &[Vec<u8>]) -> Option<u64> {
+    fn damage_in(records: &[Vec<u8>]) -> Option<u64> {
         damaged_at(&records.concat()[..]).unwrap()
     }
 
     #[test]
     fn whole_records_are_sound_and_so_is_a_torn_end() {
-        assert_eq!(look(&[]), None);
-        assert_eq!(look(&[record(1, 40), record(1, 0), vec![0; 5]]), None);
+        assert_eq!(damage_in(&[]), None);
+        assert_eq!(damage_in(&[record(1, 40), record(1, 0), vec![0; 5]]), None);
         let torn = record(1, 100)[..60].to_vec();
-        assert_eq!(look(&[record(1, 40), torn]), None);
-        assert_eq!(look(&[record(1, 40), vec![0; 3000]]), None);
+        assert_eq!(damage_in(&[record(1, 40), torn]), None);
+        assert_eq!(damage_in(&[record(1, 40), vec![0; 3000]]), None);
         // First, middle, last, and the six bytes that no header fits into.
         let first = record(2, 32_761);
         let last = record(4, 32_755);
-        assert_eq!(look(&[first, last, vec![0; 6], record(1, 9)]), None);
+        assert_eq!(damage_in(&[first, last, vec![0; 6], record(1, 9)]), None);
     }
 
     #[test]
     fn a_type_that_is_never_written_and_a_record_beyond_its_block_are_damage() {
-        assert_eq!(look(&[record(1, 40), record(8, 9)]), Some(47));
+        assert_eq!(damage_in(&[record(1, 40), record(8, 9)]), Some(47));
         let mut cut = record(8, 5_888);
         cut.truncate(1_000);
-        assert_eq!(look(&[record(1, 40), cut]), Some(47));
-        assert_eq!(look(&[record(2, 32_762), record(1, 9)]), Some(0));
+        assert_eq!(damage_in(&[record(1, 40), cut]), Some(47));
+        assert_eq!(damage_in(&[record(2, 32_762), record(1, 9)]), Some(0));
     }
 }

@@ -6,8 +6,8 @@
 //! disk, and pages that the kernel holds may not be either: what is found is
 //! damaged, and what is damaged is found when it has left memory.
 //!
-//! Deliberately absent: the pace, the mending, and what the bytes mean, at which
-//! [`crate::check`] looks in a closed store.
+//! Deliberately absent: the pace, the mending, and what the bytes mean, which [`crate::check`]
+//! verifies in a closed store.
 
 use rocksdb::{Direction, IteratorMode, ReadOptions};
 
@@ -50,7 +50,7 @@ impl Default for Cursor {
 }
 
 impl Scrub {
-    /// Looks at so many bytes more, or at one segment, or at the rest of a
+    /// Checks so many bytes more, or one segment, or the rest of a
     /// column that is shorter.
     ///
     /// # Errors
@@ -114,7 +114,7 @@ fn rows(
         .db()
         .iterator_cf_opt(store.family(name), options, mode)
     {
-        // The error names the file and the place in it.
+        // The error names the file and the offset in it.
         let (key, value) = row.map_err(|error| Finding {
             place: name.to_owned(),
             number: None,

@@ -115,7 +115,7 @@ impl<'s> Snapshot<'s> {
     /// If the disk cannot be read or holds something else.
     pub fn block(&self, height: u64) -> Result<Option<Vec<u8>>, StoreError> {
         match self.read(columns::BLOCKS, &number_key(height))? {
-            Some(place) => self.store.read_block(height, &place),
+            Some(location) => self.store.read_block(height, &location),
             None => Ok(None),
         }
     }

@@ -270,7 +270,7 @@ impl Store {
         Ok(())
     }
 
-    /// Writes to where nobody looks yet. Not in the journal: what a crash
+    /// Writes to where nobody reads yet. Not in the journal: what a crash
     /// takes of it comes again from peers.
     pub(crate) fn write_aside(&self, changes: WriteBatch) -> Result<(), StoreError> {
         let written = self.0.db.write_opt(changes, &options::journalled());
@@ -297,10 +297,10 @@ impl Store {
         let rows = (2 + parts.blocks.len()) * ROW_BYTES_MAX + of_records;
         let bytes = parts.long_bytes() + entry_bytes(parts.changes.size_in_bytes() + rows);
         let mark = writer.journal.prepare(bytes).map_err(error())?;
-        let mut before = writer.journal.place_records(&parts.records);
+        let mut before = writer.journal.locate_records(&parts.records);
         let blocks = self.family(columns::BLOCKS);
         for block in &parts.blocks {
-            let row = BlockRow::Own(writer.journal.place(before, block.bytes.len()));
+            let row = BlockRow::Own(writer.journal.location(before, block.bytes.len()));
             before += entry_bytes(block.bytes.len());
             let key = number_key(block.number);
             parts.changes.put_cf(blocks, key, row.encode());
@@ -450,9 +450,9 @@ impl Store {
 /// The row of a block whose transactions these records hold.
 fn block_row(journal: &Journal, parts: &[Part]) -> Result<BlockRow, StoreError> {
     let part = |part: &Part| {
-        let place = journal.place_of(part.record);
-        let place = place.ok_or_else(|| damaged("record", part.record))?;
-        Ok((place, part.bytes as u64))
+        let location = journal.location_of(part.record);
+        let location = location.ok_or_else(|| damaged("record", part.record))?;
+        Ok((location, part.bytes as u64))
     };
     let parts = parts.iter().map(part).collect::<Result<_, StoreError>>();
     parts.map(BlockRow::OfRecords)

@@ -6,7 +6,7 @@ use stateright::{Checker, HasDiscoveries, Model};
 
 use crate::{
     draw::draw,
-    judge::{Findings, judge},
+    examine::{Findings, examine},
     layers::{AGREEMENT, Layers, PLAIN_AGREEMENT, PRODUCT},
     product::{compare, observe},
     random::sample,
@@ -72,7 +72,7 @@ pub fn layers(rules: Rules, family: Family, name: &str, control: bool) -> Check 
     )
 }
 
-/// Every graph of a family, each state's judged by the product's code too.
+/// Every graph of a family, each state's graph checked by the product's code too.
 #[must_use]
 pub fn product_layers(rules: Rules, family: Family) -> Check {
     let model = Layers {
@@ -170,7 +170,7 @@ pub fn random(rules: Rules, first: u64, seeds: u64, control: bool) -> Check {
     let mut failing = None;
     let mut graphs = 0;
     for seed in first..first.saturating_add(seeds) {
-        let found = judge(&sample(rules, seed));
+        let found = examine(&sample(rules, seed));
         if !found.is_clean() {
             failing = failing.or(Some(seed));
         }

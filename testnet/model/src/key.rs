@@ -5,7 +5,7 @@
 //! (the *frontier*) their layers, their ancestry among each other, which of
 //! the liar's branches they know, how far their lines have come in the
 //! election, and from which creators they have paths to the votes that are
-//! still *open*, beside those votes and the decisions drawn so far. A vote
+//! still *open*, in addition to those votes and the decisions drawn so far. A vote
 //! V_k is open while some line that can still grow lacks V_{k+1}. Every rule
 //! reads only that and composes by union over the parents, so graphs with the
 //! same description have the same continuations and the same decisions there.
@@ -254,7 +254,7 @@ pub fn decisions(world: &World) -> Vec<u128> {
     vec![u128::from(election.verdicts), first]
 }
 
-/// What follows from the newest event of a world for its line, beside what
+/// What follows from the newest event of a world for its line, in addition to what
 /// all events of the line share, if these steps are open.
 #[must_use]
 pub fn consequences(world: &World, family: &Family, open: u16) -> Vec<u128> {

@@ -7,7 +7,7 @@
 //! written in [`graph`] and [`election`] as the design defines them, with every
 //! threshold a parameter ([`rules`]), so that errors can be planted.
 //!
-//! What is claimed and what is not is in the README beside this crate.
+//! What is claimed and what is not is in the README of this crate.
 //!
 //! Deliberately absent: the order of events, blocks, payloads, signatures,
 //! time, and everything about when a node makes an event.
@@ -15,8 +15,8 @@
 pub mod check;
 pub mod draw;
 pub mod election;
+pub mod examine;
 pub mod graph;
-pub mod judge;
 pub mod key;
 pub mod layers;
 mod outcome;

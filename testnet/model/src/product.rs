@@ -12,7 +12,7 @@ use crate::{
     draw::name,
     election::{NO, YES},
     graph::{Graph, Set, bit, elements},
-    judge::{candidates, elect},
+    examine::{candidates, elect},
     prng::Prng,
     random::Sample,
 };
@@ -75,7 +75,7 @@ pub fn compare(graph: &Graph, coins: &[bool]) -> Result<usize, String> {
     let order: Vec<usize> = (0..graph.events().len()).collect();
     let plain = decide(graph, coins, &order, false)?;
     let quick = decide(graph, coins, &order, true)?;
-    let standing = candidates(graph);
+    let in_election = candidates(graph);
     let mut compared = 0;
     for event in order {
         let it = &plain.events[event];
@@ -83,7 +83,7 @@ pub fn compare(graph: &Graph, coins: &[bool]) -> Result<usize, String> {
         if it.level != graph.event(event).layer as u64 {
             return Err(named("the layers differ"));
         }
-        if it.witness != standing.contains(&event) {
+        if it.witness != in_election.contains(&event) {
             return Err(named("is a candidate only for one of them"));
         }
         if !it.witness {
@@ -119,7 +119,7 @@ fn verdict(seen: &Explanation, event: usize) -> Option<bool> {
 }
 
 /// Lets several observers, each with a causally closed part of the graph, its
-/// own order of insertion, and with or without the shortcut, judge with the
+/// own order of insertion, and with or without the shortcut, decide with the
 /// product's code: layers closed by two of them have the same judges. Returns
 /// the number of layers compared.
 ///

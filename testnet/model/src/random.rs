@@ -20,7 +20,7 @@ const BRANCHES_MAX: usize = 4;
 /// Most events of one line in one layer, as the design allows.
 const LAYER_EVENTS_MAX: usize = 8;
 
-/// A random graph, and what is needed to judge it.
+/// A random graph, and what is needed to examine it.
 #[derive(Debug)]
 pub struct Sample {
     /// The events.

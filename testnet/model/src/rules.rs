@@ -21,7 +21,7 @@ pub struct Rules {
     /// The same for NO.
     pub shortcut_no: Option<usize>,
     /// Creators whose first votes must be known before an unknown candidate
-    /// counts as NO, beside the rule that any second vote closes the layer.
+    /// counts as NO, in addition to the rule that any second vote closes the layer.
     /// `None` where only a second vote closes.
     pub closing: Option<usize>,
     /// Every so many steps an undecided voter takes its coin; 0 for never.

@@ -3,7 +3,7 @@
 use dctrl_model::{
     check::{layers, product, product_layers, random, votes},
     graph::Graph,
-    judge::{candidates, elect, judge},
+    examine::{candidates, elect, examine},
     key::fingerprint,
     random::sample,
     rules::{Planted, Rules},
@@ -82,7 +82,7 @@ fn a_shortcut_with_three_of_four_first_votes_splits_a_random_graph() {
 fn twins_are_never_both_strongly_seen_unless_a_fork_is_not_noticed() {
     let count = |rules| {
         (0..50)
-            .map(|seed| judge(&sample(rules, seed)))
+            .map(|seed| examine(&sample(rules, seed)))
             .fold((0, 0), |sum, found| {
                 (sum.0 + found.twins, sum.1 + found.twins_seen)
             })

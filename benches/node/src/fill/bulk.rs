@@ -1,5 +1,5 @@
 //! Years of history in minutes: the engine and the ledger of a federation of
-//! one, in one process, without doors, effects, or a wait for the disk.
+//! one, in one process, without listeners, effects, or a wait for the disk.
 //!
 //! What is in the folder afterwards is what the node itself would have written:
 //! signed actions, ordered by the core, applied by the ledger, in blocks that

@@ -41,10 +41,10 @@ pub(super) fn prepare(store: &Store, genesis: Option<&Genesis>) -> Result<(), Bo
     Ok(())
 }
 
-/// The application; tells the load process what has become durable.
+/// The application; reports to the load process what has become durable.
 pub(super) struct Opaque {
     me: NodeIndex,
-    /// Who judges actions; `None` where the bytes mean nothing.
+    /// What checks actions; `None` if the bytes mean nothing.
     ledger: Option<ActionSignatures>,
     /// Where in a transaction its label is.
     label_at: usize,
@@ -52,7 +52,7 @@ pub(super) struct Opaque {
     reports: SyncSender<Report>,
 }
 
-/// What is told about a block.
+/// What is reported about a block.
 pub(super) struct Notice {
     digest: Digest,
     transactions: u32,
@@ -96,7 +96,7 @@ impl Opaque {
     }
 
     /// Where the load process does not keep up, it finds a gap in the heights.
-    fn tell(&self, report: Report) {
+    fn send_report(&self, report: Report) {
         let _ = self.reports.try_send(report);
     }
 }
@@ -138,7 +138,7 @@ impl Application for Opaque {
     }
 
     fn durable(&mut self, height: u64, notice: Notice) {
-        self.tell(Report::Durable {
+        self.send_report(Report::Durable {
             height,
             at_ns: now_ns(),
             digest: notice.digest,
@@ -154,7 +154,7 @@ impl Application for Opaque {
     }
 
     fn certified(&mut self, height: u64) -> Result<(), PipelineError> {
-        self.tell(Report::Final {
+        self.send_report(Report::Final {
             height,
             at_ns: now_ns(),
         });

@@ -60,7 +60,7 @@ impl Destination {
 const REPORTS_MAX: usize = 65_536;
 
 /// Between two writes of reports at least.
-const TELL_EVERY: Duration = Duration::from_millis(5);
+const REPORT_EVERY: Duration = Duration::from_millis(5);
 
 /// Bytes read at once.
 const READ_BYTES: usize = 256 << 10;
@@ -111,7 +111,7 @@ impl Ingress {
         let current = connection.clone();
         thread::Builder::new()
             .name("reports".to_owned())
-            .spawn(move || tell(&reports, &current))?;
+            .spawn(move || send_reports(&reports, &current))?;
         let ingress = Self {
             stopping,
             address: listen,
@@ -186,13 +186,13 @@ fn next(bytes: &mut Bytes) -> io::Result<Option<Bytes>> {
     Ok(Some(transaction.split_off(4)))
 }
 
-/// Sends what there is to tell, many reports at once. Each says when it
-/// happened, so nobody measures how late it comes; but telling each at once
+/// Sends the waiting reports, many at once. Each says when it
+/// happened, so nobody measures how late it comes; but sending each at once
 /// would take a good part of a core from what is measured.
-fn tell(reports: &Receiver<Report>, connection: &Connection) {
+fn send_reports(reports: &Receiver<Report>, connection: &Connection) {
     let mut out = Vec::new();
     while let Ok(report) = reports.recv() {
-        thread::sleep(TELL_EVERY);
+        thread::sleep(REPORT_EVERY);
         out.clear();
         report.write(&mut out);
         while let Ok(report) = reports.try_recv() {

@@ -1,4 +1,4 @@
-//! Where the time of a node goes, as far as it can be told from outside the
+//! Where the time of a node goes, as far as it can be measured from outside the
 //! core: how often it signs, syncs, checks and so on, and for how long.
 
 use std::{sync::Arc, time::Instant};

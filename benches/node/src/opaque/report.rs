@@ -1,4 +1,4 @@
-//! What the load process is told. Each report is a kind byte, the length of
+//! The reports that a node sends to the load process. Each report is a kind byte, the length of
 //! the rest as u32, and the rest; numbers are little-endian.
 
 use dctrl_consensus::Digest;

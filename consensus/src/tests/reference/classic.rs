@@ -11,7 +11,7 @@ impl Reference {
             .collect()
     }
 
-    pub(super) fn place_in_rounds(&mut self) {
+    pub(super) fn assign_rounds(&mut self) {
         for x in 0..self.events.len() {
             let rounds = self.parents[x].iter().map(|&parent| self.rounds[parent]);
             let (round, basis) = match rounds.max() {

@@ -6,7 +6,7 @@ use super::Reference;
 use crate::id::NodeIndex;
 
 impl Reference {
-    pub(super) fn place_in_layers(&mut self) {
+    pub(super) fn assign_layers(&mut self) {
         for x in 0..self.events.len() {
             let below = || self.ancestors[x].iter().copied().filter(|&e| e != x);
             let layer = match below().map(|e| self.rounds[e]).max() {

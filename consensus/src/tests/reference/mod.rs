@@ -32,10 +32,10 @@ pub(super) struct Reference {
 
 impl Reference {
     pub(super) fn new(weights: &[u32], ordering: Ordering, events: Vec<Event>) -> Self {
-        let places: BTreeMap<Digest, usize> = events
+        let indices: BTreeMap<Digest, usize> = events
             .iter()
             .enumerate()
-            .map(|(place, event)| (event.id(), place))
+            .map(|(index, event)| (event.id(), index))
             .collect();
         let parents: Vec<Vec<usize>> = events
             .iter()
@@ -43,14 +43,14 @@ impl Reference {
                 let header = event.header();
                 let others = header.other_parents.iter().map(|parent| &parent.id);
                 let ids = header.self_parent.iter().chain(others);
-                ids.map(|id| places[id]).collect()
+                ids.map(|id| indices[id]).collect()
             })
             .collect();
         let mut ancestors: Vec<BTreeSet<usize>> = Vec::new();
-        for (place, parents) in parents.iter().enumerate() {
+        for (index, parents) in parents.iter().enumerate() {
             let below = parents.iter().flat_map(|&parent| ancestors[parent].clone());
             let mut all: BTreeSet<usize> = below.collect();
-            all.insert(place);
+            all.insert(index);
             ancestors.push(all);
         }
         let mut reference = Self {
@@ -70,8 +70,8 @@ impl Reference {
             .map(|x| creators().filter(|&c| reference.holds_fork(x, c)).collect())
             .collect();
         match ordering.profile {
-            Profile::Classic => reference.place_in_rounds(),
-            Profile::Layered => reference.place_in_layers(),
+            Profile::Classic => reference.assign_rounds(),
+            Profile::Layered => reference.assign_layers(),
         }
         reference
     }

@@ -261,7 +261,7 @@ impl Federation {
         }
     }
 
-    /// Does it, and returns what the core is to be told.
+    /// Does it, and returns the inputs for the core.
     pub fn install(&mut self, node: usize, step: Install) -> Option<Input> {
         let states = &mut self.seen[node].states;
         let (manifest, progress) = match step {

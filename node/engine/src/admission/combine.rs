@@ -5,8 +5,8 @@
 
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
-/// Things done together at most; the rest waits for the next round.
-const TOGETHER_MAX: usize = 256;
+/// The most items in one batch; the rest waits for the next round.
+const BATCH_MAX: usize = 256;
 
 /// Where the threads meet.
 pub(super) struct Combiner<T, R> {
@@ -56,8 +56,8 @@ impl<T, R> Combiner<T, R> {
                 continue;
             }
             state.busy = true;
-            let count = state.waiting.len().min(TOGETHER_MAX);
-            let (tickets, together): (Vec<u64>, Vec<T>) = state.waiting.drain(..count).unzip();
+            let count = state.waiting.len().min(BATCH_MAX);
+            let (tickets, batch): (Vec<u64>, Vec<T>) = state.waiting.drain(..count).unzip();
             drop(state);
             let mut round = Round {
                 combiner: self,
@@ -65,7 +65,7 @@ impl<T, R> Combiner<T, R> {
                 tickets,
                 results: Vec::new(),
             };
-            round.results = work(together);
+            round.results = work(batch);
             drop(round);
             state = self.lock();
         }
@@ -76,7 +76,7 @@ impl<T, R> Combiner<T, R> {
     }
 }
 
-/// What is done now. Dropping it tells those who wait, however it ended.
+/// What is done now. Dropping it wakes the waiting threads, however it ended.
 struct Round<'c, T, R> {
     combiner: &'c Combiner<T, R>,
     /// Of the thread that works: where it panics, nobody asks for it.
@@ -127,9 +127,9 @@ mod tests {
     fn what_waits_while_one_works_is_done_together() {
         let combiner = Combiner::default();
         let begun = Barrier::new(2);
-        let together = Mutex::new(Vec::new());
+        let batch = Mutex::new(Vec::new());
         let note = |all: Vec<i32>| {
-            together.lock().expect("no test panics").push(all.len());
+            batch.lock().expect("no test panics").push(all.len());
             all
         };
         thread::scope(|scope| {
@@ -149,7 +149,7 @@ mod tests {
                 scope.spawn(move || assert_eq!(combiner.run(one, note), Some(one)));
             }
         });
-        assert_eq!(*together.lock().expect("no test panics"), [3]);
+        assert_eq!(*batch.lock().expect("no test panics"), [3]);
     }
 
     #[test]

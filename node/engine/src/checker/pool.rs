@@ -18,11 +18,11 @@ use crate::inbox::PeerMessages;
 /// pipeline and the store.
 const THREADS_MAX: usize = 8;
 
-/// Signatures of one peer's letters that are checked with those of others. More
+/// Signatures of one peer's messages that are checked with those of others. More
 /// of them, up to a millisecond's work, are checked apart.
 const SHORT_SIGNATURES_MAX: usize = 64;
 
-/// Jobs that wait: each peer has one set of letters out at most.
+/// Jobs that wait: each peer has one set of messages out at most.
 const JOBS_MAX: usize = 2 * ROSTER_MEMBERS_MAX;
 
 enum Job {

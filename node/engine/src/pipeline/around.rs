@@ -1,5 +1,5 @@
-//! What is around a node's pipeline: the system's clocks, gossip, the store with
-//! its threads, and who looks on.
+//! The surroundings of a node's pipeline: the system's clocks, gossip, the store with
+//! its threads, and the observers.
 
 use std::{
     sync::{Arc, Mutex, PoisonError},
@@ -26,7 +26,7 @@ pub(crate) struct Views {
     /// The members that the summary's rows are about.
     pub roster: Arc<Mutex<Roster>>,
     pub(crate) gate: Arc<Gate>,
-    /// Told when the disk proves to be older than what was sent from it.
+    /// Notified when the disk proves to be older than what was sent from it.
     pub(crate) set_back: Arc<Notify>,
     pub meters: Meters,
 }
@@ -178,7 +178,7 @@ impl Archive for Around {
     }
 
     fn look(&mut self, final_height: u64) {
-        self.states.look(final_height);
+        self.states.refresh(final_height);
     }
 }
 

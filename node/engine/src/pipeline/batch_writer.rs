@@ -30,7 +30,7 @@ pub(crate) struct BatchWriter {
 }
 
 impl BatchWriter {
-    /// `wake` is told after each batch, so that the pipeline looks; `took`
+    /// `wake` is woken after each batch, so that the pipeline reads the result; `took`
     /// notes how long each took.
     pub(crate) fn start(
         store: Store,
@@ -39,7 +39,7 @@ impl BatchWriter {
     ) -> std::io::Result<Self> {
         // One batch is in flight at most, so neither channel ever blocks.
         let (batches, to_keep) = sync_channel::<(Batch, bool)>(1);
-        let (tell, kept) = sync_channel(1);
+        let (results, kept) = sync_channel(1);
         let (own_store, own_took) = (store.clone(), Arc::clone(&took));
         let thread = thread::Builder::new()
             .name("keeper".to_owned())
@@ -54,7 +54,7 @@ impl BatchWriter {
                     {
                         tracing::error!(%error, "the state of a seal cannot be kept aside");
                     }
-                    if tell.send(result).is_err() {
+                    if results.send(result).is_err() {
                         break;
                     }
                     wake.wake();

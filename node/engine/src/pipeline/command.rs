@@ -26,7 +26,7 @@ use crate::space::Space;
 /// only, bounded in bytes, so that users are never crowded out.
 pub const COMMANDS_MAX: usize = 4096;
 
-/// How long a look at the graph may wait for the pipeline.
+/// How long a request for the graph may wait for the pipeline.
 const WINDOW_WAIT: Duration = Duration::from_secs(2);
 
 /// One request to the pipeline.
@@ -86,7 +86,7 @@ impl PipelineHandle {
         }
     }
 
-    /// Told when the disk proves to be older than what was sent from it.
+    /// Notified when the disk proves to be older than what was sent from it.
     pub(crate) fn set_back(&self) -> Arc<Notify> {
         Arc::clone(&self.set_back)
     }
@@ -106,7 +106,7 @@ impl PipelineHandle {
         Arc::clone(&self.waker)
     }
 
-    /// Makes the pipeline look around.
+    /// Wakes the pipeline, so that it polls its inputs.
     pub(crate) fn wake(&self) {
         self.waker.wake();
     }

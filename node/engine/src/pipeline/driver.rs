@@ -27,9 +27,9 @@ pub(crate) struct Driver<A: Ordered> {
     pub(super) pipeline: Pipeline<A, Around>,
     pub(super) around: Around,
     pub(super) checker: Checker,
-    /// Commands or letters are left that nothing else wakes for.
+    /// Commands or messages are left that nothing else wakes for.
     pub(super) more: bool,
-    /// When a peer's letters may be taken that its budget keeps back.
+    /// When a peer's messages may be taken that its budget keeps back.
     pub(super) peers_wait: Option<Duration>,
     /// What the service manager hears.
     watchdog: Watchdog,

@@ -1,5 +1,5 @@
-//! The ledger as what a node orders for: an ordered block becomes state, and who
-//! waits for that is told.
+//! The ledger as the pipeline's application: it applies an ordered block to the state, and notifies
+//! the callers that wait for it.
 
 use std::any::Any;
 
@@ -51,7 +51,7 @@ pub struct LedgerApplication {
     pub approvals: Approvals,
 }
 
-/// What effects and machines are told about a block.
+/// The notice about a block that effects and machines receive.
 pub struct Notice {
     time_ms: u64,
     next_deadline_ms: Option<u64>,

@@ -1,9 +1,9 @@
 //! The way of actions to the pipeline: how much consensus takes now, and what
 //! waits for the pipeline's next turn.
 //!
-//! The pipeline tells and everyone who hands in an action asks, so that nothing
-//! is promised that would be dropped. While consensus is at work the pipeline
-//! has a turn before each event anyway, so it is woken only when it rests.
+//! The pipeline updates the gate, and everyone who submits an action checks it, so that no action
+//! is accepted that would be dropped. While consensus is at work the pipeline has a turn before
+//! each event anyway, so it is woken only when it rests.
 //!
 //! The pool is for bursts. Where more comes than is ordered, for long, a full one
 //! would only make each action wait. So while actions are being refused, it holds
@@ -35,9 +35,9 @@ pub(crate) struct Gate {
     pool: Load,
     closed: Mutex<Option<RefusalReason>>,
     waiting: Mutex<Vec<Bytes>>,
-    /// The pipeline looks here only when it is woken.
+    /// The pipeline reads this only when it is woken.
     rests: AtomicBool,
-    /// The disk; nothing where nobody looks after it.
+    /// The disk; nothing if it is not monitored.
     space: OnceLock<Space>,
     room: Capacity,
     /// The room while it is overrun.
@@ -74,7 +74,7 @@ impl Gate {
             rests: AtomicBool::new(true),
             space: OnceLock::new(),
             // What a sealed epoch did not order goes back to the pool, and
-            // must find room beside what has been taken since.
+            // must find room in addition to what has been taken since.
             room: Capacity {
                 actions: limits.pool_transactions_max / 2,
                 bytes: limits.pool_bytes_max / 2,
@@ -87,7 +87,7 @@ impl Gate {
         }
     }
 
-    /// Whether so much may be on the way, beside what the pool holds.
+    /// Whether so much may be on the way, in addition to what the pool holds.
     fn fits(&self, actions: usize, bytes: usize, now: impl FnOnce() -> Instant) -> bool {
         let actions = actions + self.pool.actions.load(Ordering::Relaxed);
         let bytes = bytes + self.pool.bytes.load(Ordering::Relaxed);
@@ -115,7 +115,7 @@ impl Gate {
         self.space.get().is_some_and(Space::is_full)
     }
 
-    /// Takes a place for an action of so many bytes.
+    /// Reserves capacity for an action of so many bytes.
     ///
     /// # Errors
     /// Why there is none.

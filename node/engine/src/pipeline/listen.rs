@@ -56,8 +56,8 @@ impl<A: Ordered> Driver<A> {
             self.pipeline.send(Recipient::One(to), answer);
         }
         while let Some((manifest, progress)) = self.around.states.progress() {
-            let told = Input::Install { manifest, progress };
-            outputs.extend(self.pipeline.step(&self.around, told));
+            let input = Input::Install { manifest, progress };
+            outputs.extend(self.pipeline.step(&self.around, input));
         }
     }
 }

@@ -1,15 +1,15 @@
-//! How much of peers' messages may wait for the pipeline: a number of places,
-//! and bytes. A place is given back by dropping it.
+//! How much of peers' messages may wait for the pipeline: a number of permits, and bytes. A permit
+//! is given back by dropping it.
 
 use std::sync::{Arc, Condvar, Mutex, PoisonError};
 
 /// Messages of peers that may wait: a part of [`super::COMMANDS_MAX`].
-const PLACES_MAX: usize = 1024;
+const PERMITS_MAX: usize = 1024;
 
 /// Bytes of peers' messages that may wait. Decoded they take about as much.
 const BYTES_MAX: usize = 16 << 20;
 
-/// All places. Clones share them.
+/// All permits. Clones share them.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Permits(Arc<Shared>);
 
@@ -25,7 +25,7 @@ struct Taken {
     bytes: usize,
 }
 
-/// A place that one message holds.
+/// A permit that one message holds.
 #[derive(Debug)]
 pub struct Permit {
     shared: Arc<Shared>,
@@ -33,7 +33,7 @@ pub struct Permit {
 }
 
 impl Permits {
-    /// Waits until a message of this length has a place. One that is longer
+    /// Waits until a message of this length has a permit. One that is longer
     /// than all bytes together gets it when it is alone.
     pub(super) fn wait(&self, bytes: usize) -> Permit {
         let taken = self.0.taken.lock().unwrap_or_else(PoisonError::into_inner);
@@ -53,7 +53,7 @@ impl Permits {
 
 impl Taken {
     fn has_room(&self, bytes: usize) -> bool {
-        let room = self.permits < PLACES_MAX && self.bytes + bytes <= BYTES_MAX;
+        let room = self.permits < PERMITS_MAX && self.bytes + bytes <= BYTES_MAX;
         room || self.permits == 0
     }
 }
@@ -88,20 +88,20 @@ mod tests {
 
     #[test]
     fn there_is_room_up_to_both_bounds_and_no_further() {
-        assert!(taken(PLACES_MAX - 1, 0).has_room(1));
-        assert!(!taken(PLACES_MAX, 0).has_room(1));
+        assert!(taken(PERMITS_MAX - 1, 0).has_room(1));
+        assert!(!taken(PERMITS_MAX, 0).has_room(1));
         assert!(taken(1, BYTES_MAX - 1).has_room(1));
         assert!(!taken(1, BYTES_MAX).has_room(1));
     }
 
     #[test]
-    fn whoever_waits_gets_the_place_that_is_given_back() {
+    fn a_waiter_gets_the_permit_that_is_given_back() {
         let permits = Permits::default();
-        let mut held: Vec<Permit> = (0..PLACES_MAX).map(|_| permits.wait(1)).collect();
+        let mut held: Vec<Permit> = (0..PERMITS_MAX).map(|_| permits.wait(1)).collect();
         let (got, waiter) = channel();
         let shared = permits.clone();
         let late = thread::spawn(move || {
-            let _place = shared.wait(1);
+            let _permit = shared.wait(1);
             got.send(()).expect("the test waits");
         });
         held.pop();
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_longer_than_all_bytes_gets_a_place_alone() {
+    fn a_message_longer_than_all_bytes_gets_a_permit_alone() {
         drop(Permits::default().wait(2 * BYTES_MAX));
     }
 }

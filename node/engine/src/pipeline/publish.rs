@@ -57,7 +57,7 @@ impl Publisher {
         })
     }
 
-    /// Tells the thread that more blocks are final. Does not wait for it.
+    /// Notifies the thread that more blocks are final. Does not wait for it.
     ///
     /// # Errors
     /// The thread has ended because it could not read the store.

@@ -4,8 +4,7 @@
 //! `server` answers questions about blocks and states, one after the other; what
 //! comes while too many wait is dropped, and asked for again. `states` does what
 //! takes long: it cuts the state of a seal into chunks, keeps the chunks of a
-//! state that this node takes over, and checks the whole. Both tell the
-//! pipeline by commands.
+//! state that this node takes over, and checks the whole. Both notify the pipeline with commands.
 //!
 //! Deliberately absent: what to believe, which consensus decides.
 
@@ -40,7 +39,7 @@ const STEPS_MAX: usize = 64;
 /// What takes long.
 enum Work {
     /// A state has been kept aside, perhaps, and blocks may be forgotten.
-    Look { final_height: u64 },
+    Refresh { final_height: u64 },
     /// Take over a state.
     Install(Install),
 }
@@ -69,7 +68,7 @@ pub(crate) struct States {
     questions: Option<SyncSender<(PublicKey, Question)>>,
     work: Option<SyncSender<Work>>,
     answers: Option<Receiver<(PublicKey, Bytes)>>,
-    told: Option<Receiver<Progress>>,
+    reported: Option<Receiver<Progress>>,
     /// A state that was taken over and checked.
     checked: Option<CheckedState>,
     /// Which seals' states are kept aside; `None` for none.
@@ -90,7 +89,7 @@ impl States {
         let (questions, asked) = sync_channel(QUESTIONS_MAX);
         let (work, to_do) = sync_channel(STEPS_MAX);
         let (answer, answers) = sync_channel(ANSWERS_MAX);
-        let (tell, told) = sync_channel(STEPS_MAX);
+        let (report, reported) = sync_channel(STEPS_MAX);
         let server = Server {
             store: store.clone(),
             handle: handle.clone(),
@@ -100,7 +99,7 @@ impl States {
         let worker = Worker {
             store: store.clone(),
             handle: handle.clone(),
-            tell,
+            report,
             offers,
             keep_blocks,
             install: None,
@@ -116,7 +115,7 @@ impl States {
             questions: Some(questions),
             work: Some(work),
             answers: Some(answers),
-            told: Some(told),
+            reported: Some(reported),
             checked: None,
             worth,
             threads,
@@ -130,11 +129,11 @@ impl States {
 
     /// What a take-over has come to.
     pub(super) fn progress(&mut self) -> Option<(Digest, InstallProgress)> {
-        let told = self.told.as_ref()?.try_recv().ok()?;
-        if told.checked.is_some() {
-            self.checked = told.checked;
+        let reported = self.reported.as_ref()?.try_recv().ok()?;
+        if reported.checked.is_some() {
+            self.checked = reported.checked;
         }
-        Some((told.manifest, told.progress))
+        Some((reported.manifest, reported.progress))
     }
 
     /// Makes the checked state the present one.
@@ -172,10 +171,10 @@ impl States {
     }
 
     /// Looks for states to offer and blocks to forget.
-    pub(super) fn look(&self, final_height: u64) {
+    pub(super) fn refresh(&self, final_height: u64) {
         if let Some(work) = &self.work {
-            // Where so much is to do, it looks at the next seal.
-            let _ = work.try_send(Work::Look { final_height });
+            // If the queue is full, this is done at the next seal.
+            let _ = work.try_send(Work::Refresh { final_height });
         }
     }
 }
@@ -183,8 +182,8 @@ impl States {
 impl Drop for States {
     fn drop(&mut self) {
         (self.questions, self.work) = (None, None);
-        // Nobody waits for a place in what nobody reads.
-        (self.answers, self.told) = (None, None);
+        // No thread may block on a channel that nobody reads.
+        (self.answers, self.reported) = (None, None);
         for thread in self.threads.drain(..) {
             if thread.join().is_err() {
                 tracing::error!("a thread that serves states panicked");
@@ -275,7 +274,7 @@ impl Server {
 struct Worker {
     store: Store,
     handle: PipelineHandle,
-    tell: SyncSender<Progress>,
+    report: SyncSender<Progress>,
     offers: Offers,
     keep_blocks: u64,
     install: Option<(Digest, StateInstall)>,
@@ -285,7 +284,7 @@ impl Worker {
     fn run(mut self, to_do: &Receiver<Work>) {
         while let Ok(work) = to_do.recv() {
             let done = match work {
-                Work::Look { final_height } => self.look(final_height).map_err(InstallError::from),
+                Work::Refresh { final_height } => self.refresh(final_height).map_err(InstallError::from),
                 Work::Install(step) => self.install(step),
             };
             if let Err(error) = done {
@@ -296,7 +295,7 @@ impl Worker {
     }
 
     /// Offers what is kept, and forgets blocks that nobody needs for it.
-    fn look(&mut self, final_height: u64) -> Result<(), StoreError> {
+    fn refresh(&mut self, final_height: u64) -> Result<(), StoreError> {
         let kept = self.store.exports()?;
         let known: Vec<u64> = self.lock(|offers| {
             offers.retain(|it| kept.contains(&it.export.manifest().height));
@@ -362,7 +361,7 @@ impl Worker {
                 let install = self.store.install(manifest)?;
                 let missing = install.missing().collect();
                 self.install = Some((digest, install));
-                self.tell(digest, InstallProgress::Begun { missing }, None);
+                self.report(digest, InstallProgress::Begun { missing }, None);
             }
             Install::Chunk {
                 manifest,
@@ -371,7 +370,7 @@ impl Worker {
             } => {
                 if let Some(install) = self.of(&manifest) {
                     install.put(index, &bytes)?;
-                    self.tell(manifest, InstallProgress::Kept { index }, None);
+                    self.report(manifest, InstallProgress::Kept { index }, None);
                 }
             }
             Install::Check { manifest } => {
@@ -383,7 +382,7 @@ impl Worker {
                     checked => Some(checked?),
                 };
                 let holds = checked.is_some();
-                self.tell(manifest, InstallProgress::Checked { holds }, checked);
+                self.report(manifest, InstallProgress::Checked { holds }, checked);
             }
             // The pipeline's own.
             Install::Finish(_) => {}
@@ -396,14 +395,14 @@ impl Worker {
         install.filter(|it| it.0 == *manifest).map(|it| &mut it.1)
     }
 
-    fn tell(&self, manifest: Digest, progress: InstallProgress, checked: Option<CheckedState>) {
+    fn report(&self, manifest: Digest, progress: InstallProgress, checked: Option<CheckedState>) {
         let progress = Progress {
             manifest,
             progress,
             checked,
         };
         // An error means that the pipeline has ended.
-        if self.tell.send(progress).is_ok() {
+        if self.report.send(progress).is_ok() {
             self.handle.wake();
         }
     }

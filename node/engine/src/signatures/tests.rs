@@ -1,4 +1,4 @@
-//! Claims about the node's judge: its verdicts are those of the definition.
+//! Claims about the node's signature verifier: its verdicts are those of the definition.
 
 use dctrl_consensus::{Ed25519Signer, Signer};
 use dctrl_ledger::OneByOne;

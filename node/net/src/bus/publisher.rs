@@ -207,9 +207,9 @@ impl Fan {
                         Outcome::Granted(prefixes) => {
                             prefixes.iter().for_each(|one| self.cache.subscribed(one));
                         }
-                        Outcome::Refused(told) => {
+                        Outcome::Refused(notice) => {
                             count(&self.shared.counters.refused);
-                            if let Some((own, refusal)) = told {
+                            if let Some((own, refusal)) = notice {
                                 send(socket, &own, &refusal)?;
                             }
                         }

@@ -14,14 +14,14 @@ use zmq::Socket;
 
 use crate::zap::{AllowList, Domain};
 
-/// How often a subscriber is told of a refusal at most.
-const TELL_EVERY: Duration = Duration::from_secs(1);
+/// How often a subscriber is notified of a refusal at most.
+const NOTIFY_EVERY: Duration = Duration::from_secs(1);
 
 /// The subscriptions of one XPUB socket.
 #[derive(Default)]
 pub(super) struct Subscriptions {
-    /// When each key was last told of a refusal.
-    told: BTreeMap<[u8; 32], Instant>,
+    /// When each key was last notified of a refusal.
+    notified: BTreeMap<[u8; 32], Instant>,
 }
 
 /// What became of a subscription.
@@ -55,9 +55,9 @@ impl Subscriptions {
         }
         socket.set_subscribe(&own)?;
         let now = Instant::now();
-        self.told
-            .retain(|_, at| now.duration_since(*at) < TELL_EVERY);
-        let refusal = self.told.insert(key, now).is_none().then(|| {
+        self.notified
+            .retain(|_, at| now.duration_since(*at) < NOTIFY_EVERY);
+        let refusal = self.notified.insert(key, now).is_none().then(|| {
             let asked = String::from_utf8_lossy(prefix);
             let asked = asked.trim_end_matches('\0');
             tracing::warn!(
@@ -84,7 +84,7 @@ impl Subscriptions {
     }
 }
 
-/// What a subscriber, or a caller of the RPC socket, is told where it may have nothing of what
+/// What a subscriber, or a caller of the RPC socket, receives if it may have nothing of what
 /// it asks for.
 #[must_use]
 pub fn refusal(asked: &str, grants: &[String]) -> Refusal {

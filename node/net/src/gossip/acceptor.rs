@@ -1,7 +1,7 @@
 //! The thread at the gossip port: it opens TLS links, and leads everybody else on to libzmq.
 //!
-//! The first byte of a connection tells TLS from ZMTP, so that operators open one port. Handshakes are
-//! done here, and strangers waited for, so that neither holds up the gossip thread.
+//! The first byte of a connection distinguishes TLS from ZMTP, so that operators open one port.
+//! Handshakes are done here, and strangers waited for, so that neither holds up the gossip thread.
 
 mod address;
 mod handshake;
@@ -48,8 +48,8 @@ pub(super) struct Acceptor {
     thread: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
 }
 
-/// What each connection needs.
-struct Lodge {
+/// The state that all connections share.
+struct AcceptorState {
     port: u16,
     /// Where libzmq listens.
     curve: SocketAddr,
@@ -58,8 +58,8 @@ struct Lodge {
     shared: Arc<Shared>,
 }
 
-/// A connection's place in the crowd, until it is dropped.
-struct Permit(Arc<Lodge>, RawFd);
+/// A connection's slot in the crowd, until it is dropped.
+struct Permit(Arc<AcceptorState>, RawFd);
 
 impl Acceptor {
     /// Listens at `listen`, in front of libzmq at `curve`.
@@ -67,7 +67,7 @@ impl Acceptor {
         let listener = address::bind(listen)?;
         let address = listener.local_addr()?;
         let (server, key) = offer::server()?;
-        let lodge = Lodge {
+        let state = AcceptorState {
             port: address.port(),
             curve: address::bare(curve).parse().map_err(io::Error::other)?,
             acceptor: TlsAcceptor::from(Arc::new(server)),
@@ -75,15 +75,15 @@ impl Acceptor {
             shared: Arc::clone(&shared),
         };
         let (stop, stopped) = oneshot::channel();
-        let (tell, told) = channel();
+        let (startup, started) = channel();
         let thread = thread::Builder::new().name("porter".into());
         // The runtime is made and ended there: no task of another runtime may do that.
         let thread = thread.spawn(move || {
-            if let Err(error) = lodge.run(listener, &tell, stopped) {
-                let _ = tell.send(Err(error));
+            if let Err(error) = state.run(listener, &startup, stopped) {
+                let _ = startup.send(Err(error));
             }
         })?;
-        let runtime = told.recv().map_err(io::Error::other)??;
+        let runtime = started.recv().map_err(io::Error::other)??;
         Ok(Self {
             endpoint: format!("tcp://{address}"),
             offer: Offer {
@@ -131,18 +131,18 @@ impl Drop for Acceptor {
     }
 }
 
-impl Lodge {
-    /// Tells its runtime, and serves until `stopped`.
+impl AcceptorState {
+    /// Sends back a handle of its runtime, and serves until `stopped`.
     fn run(
         self,
         listener: std::net::TcpListener,
-        tell: &Sender<io::Result<Handle>>,
+        startup: &Sender<io::Result<Handle>>,
         stopped: oneshot::Receiver<()>,
     ) -> io::Result<()> {
         let runtime = Builder::new_current_thread().enable_all().build()?;
         let served = runtime.block_on(async {
             let listener = TcpListener::from_std(listener)?;
-            let _ = tell.send(Ok(Handle::current()));
+            let _ = startup.send(Ok(Handle::current()));
             tokio::select! {
                 _ = stopped => Ok(()),
                 () = Arc::new(self).serve(listener) => Ok(()),
@@ -160,10 +160,10 @@ impl Lodge {
                     if !self.crowd().came(stream.as_raw_fd(), self.port) {
                         continue;
                     }
-                    let place = Permit(Arc::clone(&self), stream.as_raw_fd());
+                    let permit = Permit(Arc::clone(&self), stream.as_raw_fd());
                     tokio::spawn(async move {
-                        let _ = place.0.receive(stream).await;
-                        drop(place);
+                        let _ = permit.0.receive(stream).await;
+                        drop(permit);
                     });
                 }
                 Err(error) if error.kind() == io::ErrorKind::ConnectionAborted => {}

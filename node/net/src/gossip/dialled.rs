@@ -29,7 +29,7 @@ pub(super) struct Dialled {
     opening: Option<JoinHandle<()>>,
     /// Of whichever carries the messages.
     hearing: Hearing,
-    /// The socket was used since it was asked for news, which its file then does not tell.
+    /// The socket was used since it was asked for news, which its file then does not signal.
     pub(super) unasked: bool,
     shared: Arc<Shared>,
 }
@@ -148,7 +148,7 @@ impl Dialled {
         self.hearing = Hearing::new(Instant::now(), self.shared.unanswered_max);
     }
 
-    /// What has swallowed a TLS link has swallowed the connection beside it, too.
+    /// What has swallowed a TLS link has swallowed the connection next to it, too.
     pub(super) fn give_up_silent(&mut self, now: Instant) {
         if !self.hearing.is_lost(now) || (self.unasked && self.tls_link.is_none()) {
             return;

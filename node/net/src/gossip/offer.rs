@@ -1,9 +1,9 @@
 //! What the two ends of a TLS link know each other by.
 //!
-//! A listener draws a TLS key at each start, and a ticket for each peer. It tells both in its answers
-//! over CURVE, where both ends are proven. The dialler takes no other key, and shows its ticket inside
-//! TLS. So a TLS link is open to exactly those to whom the CURVE connection is, and nothing is
-//! stored.
+//! A listener draws a TLS key at each start, and a ticket for each peer. It sends both in its
+//! answers over CURVE, where both ends are proven. The dialler takes no other key, and shows its
+//! ticket inside TLS. So a TLS link is open to exactly those to whom the CURVE connection is, and
+//! nothing is stored.
 
 use std::io;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
-//! The gossip sockets, in the hands of whoever polls them.
+//! The gossip sockets, owned by the thread that polls them.
 //!
-//! One call of the kernel waits for all of them. Of a ZeroMQ socket it watches the file that tells of
-//! news. That file is silent once anything was done with the socket, so a socket that was used is
-//! asked until it has nothing more to say.
+//! One call of the kernel waits for all of them. Of a ZeroMQ socket it watches the file that
+//! signals news. That file is silent once anything was done with the socket, so a socket that was
+//! used is asked until it has nothing more to say.
 
 use std::io;
 use std::os::fd::BorrowedFd;
@@ -32,7 +32,7 @@ pub(super) struct Pump {
     /// The table that `dialled` and `callers` were made from.
     table: Table,
     dialled: Vec<Dialled>,
-    /// The listener may hold messages of which its file does not tell.
+    /// The listener may hold messages that its file does not signal.
     unread: bool,
     /// What TLS links are read into.
     buffer: Vec<u8>,

@@ -58,7 +58,7 @@ impl TlsLink {
         self.tls.wants_write()
     }
 
-    /// Whether there is more to receive, of which the kernel does not tell.
+    /// Whether there is more to receive that the kernel does not signal.
     pub(super) fn has_more(&self) -> bool {
         self.unread.is_some()
     }

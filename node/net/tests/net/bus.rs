@@ -46,7 +46,7 @@ fn subscribe(bus: &Bus, me: u8, subscriptions: &[&str]) -> Socket {
 }
 
 /// libzmq subscribes again after a reconnection when the subscriber next
-/// looks at its socket.
+/// polls its socket.
 fn await_return(subscriber: &Socket, mut subscribed: impl FnMut() -> bool) {
     eventually("the subscriber is back", || {
         subscriber.poll(zmq::POLLIN, 1).unwrap();
@@ -243,7 +243,7 @@ fn who_sends_what_is_no_subscription_is_cut_off_and_gets_nothing_of_others() {
 }
 
 #[test]
-fn whoever_listens_to_its_own_topic_is_told_of_refusals_there() {
+fn a_subscriber_of_its_own_topic_is_notified_of_refusals_there() {
     let zap = zap(&[]);
     let keys = [(
         public(ALICE),
@@ -253,8 +253,8 @@ fn whoever_listens_to_its_own_topic_is_told_of_refusals_there() {
     let bus = start(&zap);
     let own = topic::own(&public(ALICE));
     let alice = subscribe(&bus, ALICE, &[&own, "tab"]);
-    let told = alice.recv_multipart(0).unwrap();
-    let refusal = Refusal::decode(&*told[1]).unwrap();
+    let notice = alice.recv_multipart(0).unwrap();
+    let refusal = Refusal::decode(&*notice[1]).unwrap();
     assert!(refusal.message.contains("\"tab\""), "{refusal}");
     assert_eq!(bus.stats().publish.refused, 1);
 }

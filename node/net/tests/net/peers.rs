@@ -10,7 +10,7 @@ use dctrl_net::gossip::To;
 use crate::gossip::{A, B, C, Node, config, endpoints, peer, start, start_with};
 use crate::support::{eventually, free_endpoint};
 
-fn tell(node: &Node, to: To, message: &'static [u8]) {
+fn send_message(node: &Node, to: To, message: &'static [u8]) {
     node.gossip.send(to, &Bytes::from_static(message));
 }
 
@@ -45,8 +45,8 @@ fn who_gives_up_a_handshake_ends_no_connection() {
     let (a, b) = (start(A, &pair), start(B, &pair));
     a.send(b"before");
     b.expect(A, b"before");
-    let place = pair[1].strip_prefix("tcp://").unwrap();
-    drop(TcpStream::connect(place).unwrap());
+    let address = pair[1].strip_prefix("tcp://").unwrap();
+    drop(TcpStream::connect(address).unwrap());
     eventually("it is counted", || b.stats().connections.disconnected >= 1);
     assert_eq!(b.stats().connections.ended(), 0);
     drop(a);
@@ -54,16 +54,16 @@ fn who_gives_up_a_handshake_ends_no_connection() {
 }
 
 #[test]
-fn a_removed_node_is_answered_for_a_while_but_told_nothing_more() {
+fn a_removed_node_is_answered_for_a_while_but_sent_nothing_more() {
     let pair = endpoints();
     let (a, b) = (start(A, &pair), start(B, &pair));
     a.send(b"member");
     b.expect(A, b"member");
     a.gossip.set_peers(Vec::new()).unwrap();
     a.send(b"for members");
-    tell(&b, To::One(A), b"which blocks did I miss?");
+    send_message(&b, To::One(A), b"which blocks did I miss?");
     a.expect(B, b"which blocks did I miss?");
-    tell(&a, To::One(B), b"these");
+    send_message(&a, To::One(B), b"these");
     b.expect(A, b"these");
     let rows = a.stats().peers;
     assert_eq!((rows.len(), rows[0].key, rows[0].leaving), (1, B, true));
@@ -100,7 +100,7 @@ fn a_removed_node_is_refused_when_its_time_is_over() {
 }
 
 #[test]
-fn a_node_that_moves_is_found_at_its_new_place() {
+fn a_node_that_moves_is_found_at_its_new_endpoint() {
     let pair = endpoints();
     let (a, b) = (start(A, &pair), start(B, &pair));
     a.send(b"here");

@@ -25,7 +25,7 @@ struct Orders {
     /// Connections of this number and below take bytes and pass none on.
     deaf_up_to: AtomicU64,
     connections: AtomicU64,
-    /// How often all connections have been looked at.
+    /// How often all connections have been polled.
     rounds: AtomicU64,
     stop: AtomicBool,
     /// The next bytes for the target are changed.
@@ -51,14 +51,14 @@ impl Relay {
         let orders = Arc::new(Orders::default());
         let (own, target) = (orders.clone(), address(target).to_owned());
         let thread = thread::spawn(move || {
-            let mut passages: Vec<Passage> = Vec::new();
+            let mut connections: Vec<Connection> = Vec::new();
             while !own.stop.load(Ordering::SeqCst) {
                 if let Ok((client, _)) = listener.accept() {
                     let number = 1 + own.connections.fetch_add(1, Ordering::SeqCst);
-                    passages.push(Passage::open(number, client, &target));
+                    connections.push(Connection::open(number, client, &target));
                 }
                 let deaf = own.deaf_up_to.load(Ordering::SeqCst);
-                passages.retain_mut(|passage| passage.pass(passage.number <= deaf, &own));
+                connections.retain_mut(|connection| connection.pass(connection.number <= deaf, &own));
                 own.rounds.fetch_add(1, Ordering::SeqCst);
                 thread::sleep(REST);
             }
@@ -102,7 +102,7 @@ impl Drop for Relay {
     }
 }
 
-struct Passage {
+struct Connection {
     number: u64,
     client: TcpStream,
     server: TcpStream,
@@ -113,7 +113,7 @@ struct Passage {
     passed_back: usize,
 }
 
-impl Passage {
+impl Connection {
     fn open(number: u64, client: TcpStream, target: &str) -> Self {
         let server = TcpStream::connect(target).unwrap();
         for stream in [&client, &server] {

@@ -16,11 +16,11 @@ pub(super) fn journal(folder: &Path, report: &mut Report) {
     let folder = folder.join(JOURNAL);
     let read = Segments::list(&folder, 0).and_then(|all| all.replay(false, |_, _| Ok(())));
     if let Err(error) = read {
-        let place = match &error {
+        let location = match &error {
             StoreError::JournalDamaged { path, .. } | StoreError::Journal { path, .. } => path,
             _ => &folder,
         };
-        report.find(&place.display().to_string(), None, error.to_string());
+        report.find(&location.display().to_string(), None, error.to_string());
     }
 }
 
@@ -36,15 +36,15 @@ pub(super) fn columns(db: &DB, report: &mut Report) -> bool {
             match row {
                 Ok((key, _)) => {
                     report.rows += 1;
-                    // Filters are read only by a look for a single row, in
+                    // Filters are read only by a lookup of a single row, in
                     // pieces of many rows.
-                    let looked = db.get_pinned_cf(family(db, name), key);
-                    if let Err(error) = looked {
+                    let lookup = db.get_pinned_cf(family(db, name), key);
+                    if let Err(error) = lookup {
                         report.find(name, None, error.to_string());
                         break;
                     }
                 }
-                // The error names the file and the place in it.
+                // The error names the file and the offset in it.
                 Err(error) => {
                     report.find(name, None, error.to_string());
                     break;
@@ -56,7 +56,7 @@ pub(super) fn columns(db: &DB, report: &mut Report) -> bool {
     report.findings.len() == before
 }
 
-/// The filters of the tables, which only a look for a single row reads: one in
+/// The filters of the tables, which only a lookup of a single row reads: one in
 /// each table.
 fn filters(db: &DB, report: &mut Report) {
     let tables = match db.live_files() {
@@ -75,7 +75,7 @@ fn filters(db: &DB, report: &mut Report) {
     }
 }
 
-/// What can be looked at although the store does not open.
+/// What can be checked although the store does not open.
 pub(super) fn unopened(folder: &Path, report: &mut Report) {
     let options = Options::default();
     let (rocks, families) = (options::reading(&options), options::families(&options));

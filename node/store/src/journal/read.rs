@@ -61,12 +61,12 @@ const OF_RECORDS: u8 = 1;
 impl BlockRow {
     pub(crate) fn encode(&self) -> Vec<u8> {
         match self {
-            Self::Own(place) => [&[OWN], &place.encode()[..]].concat(),
+            Self::Own(location) => [&[OWN], &location.encode()[..]].concat(),
             Self::OfRecords(parts) => {
                 let mut row = Vec::with_capacity(1 + parts.len() * PART_BYTES);
                 row.push(OF_RECORDS);
-                for (place, bytes) in parts {
-                    row.extend(place.encode());
+                for (location, bytes) in parts {
+                    row.extend(location.encode());
                     row.extend(bytes.to_be_bytes());
                 }
                 row
@@ -80,9 +80,9 @@ impl BlockRow {
             OWN => EntryLocation::decode(rest).map(Self::Own),
             OF_RECORDS if rest.len() % PART_BYTES == 0 => {
                 let part = |part: &[u8]| {
-                    let (place, bytes) = part.split_at_checked(PART_BYTES - 8)?;
+                    let (location, bytes) = part.split_at_checked(PART_BYTES - 8)?;
                     let bytes = u64::from_be_bytes(bytes.try_into().ok()?);
-                    Some((EntryLocation::decode(place)?, bytes))
+                    Some((EntryLocation::decode(location)?, bytes))
                 };
                 let parts = rest.chunks(PART_BYTES).map(part);
                 parts.collect::<Option<_>>().map(Self::OfRecords)
@@ -97,7 +97,7 @@ impl BlockRow {
     }
 }
 
-/// A place and a length.
+/// A location and a length.
 const PART_BYTES: usize = 32;
 
 /// The block of this row; `None` where a segment of it has been given up.
@@ -107,12 +107,12 @@ pub(crate) fn read_block(
     row: &BlockRow,
 ) -> Result<Option<Vec<u8>>, StoreError> {
     let parts = match row {
-        BlockRow::Own(place) => return read_entry(folder, Kind::Block, height, *place),
+        BlockRow::Own(location) => return read_entry(folder, Kind::Block, height, *location),
         BlockRow::OfRecords(parts) => parts,
     };
     let mut block = BlockPayload::default();
-    for (place, bytes) in parts {
-        let Some(record) = read_entry(folder, Kind::Record, height, *place)? else {
+    for (location, bytes) in parts {
+        let Some(record) = read_entry(folder, Kind::Record, height, *location)? else {
             return Ok(None);
         };
         let tail = usize::try_from(*bytes).ok();
@@ -140,29 +140,29 @@ fn transactions(mut bytes: &[u8]) -> Option<Vec<Vec<u8>>> {
     Some(found)
 }
 
-/// The entry at `place`, which belongs to the block of this height; a block's
+/// The entry at `location`, which belongs to the block of this height; a block's
 /// own entry has its number too.
 fn read_entry(
     folder: &Path,
     kind: Kind,
     height: u64,
-    place: EntryLocation,
+    location: EntryLocation,
 ) -> Result<Option<Vec<u8>>, StoreError> {
     let damaged = || StoreError::Damaged {
         what: "block",
         number: height,
     };
-    let path = segment::path(folder, place.segment);
+    let path = segment::path(folder, location.segment);
     let file = match File::open(&path) {
         Ok(file) => file,
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
         Err(source) => return Err(journal_error(&path)(source)),
     };
-    let length = usize::try_from(place.length).map_err(|_| damaged())?;
+    let length = usize::try_from(location.length).map_err(|_| damaged())?;
     let mut entry = vec![0; HEADER_BYTES + length];
-    file.read_exact_at(&mut entry, place.offset)
+    file.read_exact_at(&mut entry, location.offset)
         .map_err(journal_error(&path))?;
-    let is_it = parse(place.segment, &entry).is_some_and(|frame| {
+    let is_it = parse(location.segment, &entry).is_some_and(|frame| {
         frame.kind == kind && (kind == Kind::Record || frame.number == height)
     });
     if is_it {
@@ -192,7 +192,7 @@ pub(crate) struct Replay {
     pub(crate) last_batch: u64,
     pub(crate) last_record: u64,
     /// Where the records stand, oldest first; none is missing up to the last.
-    pub(super) places: VecDeque<EntryLocation>,
+    pub(super) locations: VecDeque<EntryLocation>,
 }
 
 /// The segments of a folder, read one after the other.
@@ -287,7 +287,7 @@ impl Segments {
         mut take: impl FnMut(u64, &[u8]) -> Result<(), StoreError>,
     ) -> Result<Replay, StoreError> {
         let mut found = Replay::default();
-        for (place, number) in self.numbers.iter().enumerate() {
+        for (location, number) in self.numbers.iter().enumerate() {
             if *number < self.first {
                 found.closed.push(closed(*number, &found));
                 continue;
@@ -300,7 +300,7 @@ impl Segments {
                 &mut found,
                 &mut |batch, _, changes| take(batch, changes),
             )?;
-            let last = place + 1 == self.numbers.len();
+            let last = location + 1 == self.numbers.len();
             if !last && !ended {
                 let what = "an entry before the end of the segment";
                 return Err(damage(&self.folder, *number, written, what));
@@ -376,9 +376,9 @@ fn batches(
 ) -> Result<(usize, bool), StoreError> {
     let (mut at, mut written) = (0, 0);
     let mut records = Vec::new();
-    let mut places = Vec::new();
+    let mut locations = Vec::new();
     while let Some(frame) = parse(segment, &bytes[at..]) {
-        let place = EntryLocation {
+        let location = EntryLocation {
             segment,
             offset: at as u64,
             length: frame.payload.len() as u64,
@@ -387,7 +387,7 @@ fn batches(
         match frame.kind {
             Kind::Record => {
                 records.push((frame.number, frame.payload));
-                places.push(place);
+                locations.push(location);
             }
             Kind::Block => {}
             Kind::Commit => {
@@ -397,7 +397,7 @@ fn batches(
                 if let Some((last, _)) = records.last() {
                     found.last_record = *last;
                 }
-                found.places.extend(places.drain(..));
+                found.locations.extend(locations.drain(..));
                 take(frame.number, std::mem::take(&mut records), frame.payload)?;
                 found.last_batch = frame.number;
                 written = at;

@@ -1,4 +1,4 @@
-//! How far the journal was written, beside it.
+//! A file next to the journal that records how far the journal was written.
 //!
 //! A last batch that is damaged, or a tail that is gone, looks like a write that
 //! a power cut tore, and the store would open at an earlier height. So the

@@ -24,7 +24,7 @@ fn grown() -> (TempDir, Chain) {
     (folder, chain)
 }
 
-fn look(folder: &Path, chain: &Chain) -> Report {
+fn run_check(folder: &Path, chain: &Chain) -> Report {
     let trust = |_: &dyn StateRead| Some((chain.cluster, chain.genesis.clone()));
     check(folder, &Options::default(), &trust).unwrap()
 }
@@ -32,7 +32,7 @@ fn look(folder: &Path, chain: &Chain) -> Report {
 #[test]
 fn a_whole_store_is_sound_and_counted() {
     let (folder, chain) = grown();
-    let report = look(folder.path(), &chain);
+    let report = run_check(folder.path(), &chain);
     assert_eq!(report.findings, []);
     assert_eq!(
         (report.height, report.final_height, report.blocks),
@@ -49,7 +49,7 @@ fn after(change: impl FnOnce(&mut dctrl_store::Batch, &Chain)) -> Vec<(String, O
     change(&mut batch, &chain);
     store.commit(batch).unwrap();
     drop(store);
-    let findings = look(folder.path(), &chain).findings;
+    let findings = run_check(folder.path(), &chain).findings;
     findings
         .into_iter()
         .map(|one| (one.place, one.number))
@@ -96,7 +96,7 @@ fn rows_that_do_not_belong_together_are_named_by_column_and_height() {
 fn certificates_of_another_federation_prove_nothing() {
     let (folder, mut chain) = grown();
     chain.cluster = ClusterId(chain.digest(1));
-    let report = look(folder.path(), &chain);
+    let report = run_check(folder.path(), &chain);
     assert!(!report.is_sound());
 }
 
@@ -124,7 +124,7 @@ fn a_lost_end_of_the_journal_is_damage_and_no_earlier_height() {
         matches!(refused, Some(StoreError::JournalDamaged { .. })),
         "{refused:?}"
     );
-    let report = look(crashed.path(), &chain);
+    let report = run_check(crashed.path(), &chain);
     assert!(report.findings[0].place.ends_with(".seg"), "{report:?}");
 }
 
@@ -152,7 +152,7 @@ fn a_journal_without_its_database_is_refused_and_not_begun_anew() {
     let (folder, chain) = grown();
     fs::remove_file(folder.path().join("CURRENT")).unwrap();
     assert!(Store::open(folder.path(), &Options::default()).is_err());
-    assert!(!look(folder.path(), &chain).is_sound());
+    assert!(!run_check(folder.path(), &chain).is_sound());
     assert!(!folder.path().join("CURRENT").exists());
 }
 
@@ -161,7 +161,7 @@ fn what_was_set_aside_is_rebuilt_from_peers_and_kept() {
     let (folder, chain) = grown();
     let before = dump(&crate::support::open(folder.path()));
     fs::write(folder.path().join("CURRENT"), b"nonsense").unwrap();
-    assert!(!look(folder.path(), &chain).is_sound());
+    assert!(!run_check(folder.path(), &chain).is_sound());
     let aside: PathBuf = set_aside(folder.path(), Extent::Everything { mark: "instance" }).unwrap();
     assert_eq!(fs::read(aside.join("CURRENT")).unwrap(), b"nonsense");
     let store = crate::support::open(folder.path());
@@ -169,7 +169,7 @@ fn what_was_set_aside_is_rebuilt_from_peers_and_kept() {
     chain.grow(&store, HEIGHT);
     assert!(dump(&store) == before);
     drop(store);
-    assert!(look(folder.path(), &chain).is_sound());
+    assert!(run_check(folder.path(), &chain).is_sound());
 }
 
 #[test]
@@ -188,6 +188,6 @@ fn a_manifest_that_rocksdb_would_read_for_ever_is_named() {
         .unwrap();
     let text = format!("record of the database's manifest at byte {at} is damaged or missing");
     assert_eq!(refused.to_string(), text);
-    let findings = look(folder.path(), &chain).findings;
+    let findings = run_check(folder.path(), &chain).findings;
     assert!(format!("{findings:?}").contains(&text), "{findings:?}");
 }

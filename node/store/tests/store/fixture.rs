@@ -19,7 +19,7 @@ const PRESENT: &str = "schema-2";
 /// All that there are.
 const VERSIONS: &[&str] = &[PRESENT];
 
-fn place(version: &str) -> PathBuf {
+fn fixture_path(version: &str) -> PathBuf {
     // Cargo runs the tests of a crate in its folder.
     Path::new("tests/fixtures").join(version)
 }
@@ -36,7 +36,7 @@ fn make_the_fixture() {
     let store = open(folder.path());
     chain.grow(&store, HEIGHT);
     // The last blocks are in the journal only, as a kill leaves them.
-    let target = place(PRESENT);
+    let target = fixture_path(PRESENT);
     fs::create_dir_all(target.join("journal")).unwrap();
     for name in ["00000000000000000001.seg", "tip"] {
         let mut bytes = fs::read(folder.path().join("journal").join(name)).unwrap();
@@ -64,7 +64,7 @@ fn folders_of_every_version_open_and_hold_the_same_state() {
         dump(&store)
     };
     for version in VERSIONS {
-        let folder = copy(&place(version));
+        let folder = copy(&fixture_path(version));
         let store = open(folder.path());
         assert!(dump(&store) == expected, "{version}");
         drop(store);

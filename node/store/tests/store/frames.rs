@@ -8,11 +8,11 @@ use prost::Message;
 use crate::support::{body, certify, commit_block, fresh, genesis, with_blocks};
 
 fn positions(frames: &[BusFrame]) -> Vec<(u64, u32)> {
-    let place = |frame: &BusFrame| {
+    let position_of = |frame: &BusFrame| {
         let body = BusBody::decode(&*frame.body).unwrap();
         (body.height, body.sub_index)
     };
-    frames.iter().map(place).collect()
+    frames.iter().map(position_of).collect()
 }
 
 fn topics(names: &[&str]) -> Vec<String> {

@@ -43,9 +43,9 @@ fn what_is_held_is_the_store_of_then_although_that_goes_on() {
     forget_records(&store);
     chain.grow(&store, LAST);
     let backup = copy(&held.folder());
-    let place = held.folder();
+    let held_path = held.folder();
     drop(held);
-    assert!(!place.exists());
+    assert!(!held_path.exists());
 
     let restored = open(backup.path());
     assert!(dump(&restored) == then, "another state");

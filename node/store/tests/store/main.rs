@@ -3,6 +3,8 @@
 #![allow(clippy::unwrap_used, reason = "helpers of tests stop the test")]
 
 #[cfg(test)]
+mod batch_reads;
+#[cfg(test)]
 mod chain;
 #[cfg(test)]
 mod check;
@@ -30,4 +32,3 @@ mod scrub;
 mod support;
 #[cfg(test)]
 mod takeover;
-mod together;

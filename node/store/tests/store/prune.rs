@@ -1,4 +1,4 @@
-//! What the store forgets when it is told to.
+//! What the store deletes when it is pruned.
 
 use dctrl_store::StoreError;
 

@@ -46,12 +46,12 @@ impl Default for Verified {
 }
 
 impl Verified {
-    pub(super) fn contains(&self, fact: &Digest) -> bool {
-        self.0.young.contains_key(fact) || self.0.old.contains_key(fact)
+    pub(super) fn contains(&self, cache_key: &Digest) -> bool {
+        self.0.young.contains_key(cache_key) || self.0.old.contains_key(cache_key)
     }
 
-    pub(super) fn insert(&mut self, fact: Digest) {
-        self.0.insert(fact, ());
+    pub(super) fn insert(&mut self, cache_key: Digest) {
+        self.0.insert(cache_key, ());
     }
 }
 
@@ -84,20 +84,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_newest_facts_stay_and_memory_is_bounded() {
-        let fact = |number: usize| {
+    fn the_newest_entries_stay_and_memory_is_bounded() {
+        let cache_key = |number: usize| {
             let mut digest = [0; 32];
             digest[..8].copy_from_slice(&number.to_be_bytes());
             Digest(digest)
         };
         let mut verified = Verified::default();
         for number in 0..5 * VERIFIED_MIN {
-            verified.insert(fact(number));
-            assert!(verified.contains(&fact(number)));
+            verified.insert(cache_key(number));
+            assert!(verified.contains(&cache_key(number)));
             let oldest = number.saturating_sub(VERIFIED_MIN - 1);
-            assert!(verified.contains(&fact(oldest)));
+            assert!(verified.contains(&cache_key(oldest)));
         }
         assert!(verified.0.young.len() + verified.0.old.len() <= 2 * VERIFIED_MIN);
-        assert!(!verified.contains(&fact(0)));
+        assert!(!verified.contains(&cache_key(0)));
     }
 }

@@ -18,7 +18,7 @@ pub struct Findings {
     pub plain_splits: usize,
     /// Pairs of twins that were both seen strongly.
     pub twins_seen: usize,
-    /// Pairs of twins that were looked at.
+    /// Pairs of twins that were checked.
     pub twins: usize,
     /// Candidates of the hostile part that nobody decided although their
     /// elections reached no coin step.
@@ -72,9 +72,9 @@ pub fn elect(graph: &Graph, coins: &[bool], candidate: usize) -> Election {
     election
 }
 
-/// Judges one graph.
+/// Examines one graph.
 #[must_use]
-pub fn judge(sample: &Sample) -> Findings {
+pub fn examine(sample: &Sample) -> Findings {
     let graph = &sample.graph;
     let mut findings = Findings::default();
     for candidate in candidates(graph) {
@@ -90,12 +90,12 @@ pub fn judge(sample: &Sample) -> Findings {
         findings.undecided += usize::from(due && !coins);
         findings.unlucky += usize::from(due && coins);
     }
-    look_at_twins(sample, &mut findings);
+    count_twins(sample, &mut findings);
     findings
 }
 
 /// Counts the pairs of twins that some events see strongly, one each.
-fn look_at_twins(sample: &Sample, findings: &mut Findings) {
+fn count_twins(sample: &Sample, findings: &mut Findings) {
     let graph = &sample.graph;
     for liar in sample.liars_from..graph.rules().nodes {
         let own: Vec<(usize, Set)> = elements(graph.of_creator(liar))
