@@ -52,7 +52,7 @@ pub struct Description {
     pub permission: Permission,
     /// How long its answer is kept, and with it the request id.
     pub retention: Retention,
-    /// With which number of the program's rules it came; see [`rules`](crate::rules).
+    /// The protocol version that introduced it; see [`rules`](crate::rules).
     pub since_rules: u32,
     /// One sentence for people.
     pub summary: &'static str,
@@ -108,23 +108,23 @@ pub fn find(name: &str) -> Result<&'static Description, Refusal> {
     known(name, NEWEST).ok_or_else(|| unknown(name, NEWEST))
 }
 
-/// The actions that the program's rules with this number have.
-fn all(rules: u32) -> impl Iterator<Item = &'static Description> {
+/// The actions of this protocol version.
+fn all(protocol_version: u32) -> impl Iterator<Item = &'static Description> {
     ACTIONS
         .iter()
-        .filter(move |action| action.since_rules <= rules)
+        .filter(move |action| action.since_rules <= protocol_version)
 }
 
-/// The action with this name, if the rules with this number have one.
+/// The action with this name, if this protocol version has one.
 #[must_use]
-pub fn known(name: &str, rules: u32) -> Option<&'static Description> {
-    all(rules).find(|action| action.name == name)
+pub fn known(name: &str, protocol_version: u32) -> Option<&'static Description> {
+    all(protocol_version).find(|action| action.name == name)
 }
 
-/// What is answered to a name that no action of these rules has: the nearest right one.
+/// What is answered to a name that no action of this protocol version has: the nearest right one.
 #[must_use]
-pub fn unknown(name: &str, rules: u32) -> Refusal {
-    let nearest = all(rules)
+pub fn unknown(name: &str, protocol_version: u32) -> Refusal {
+    let nearest = all(protocol_version)
         .map(|action| action.name)
         .min_by_key(|known| strsim::levenshtein(known, name))
         .unwrap_or_default();
@@ -192,7 +192,7 @@ mod tests {
     #[test]
     fn older_rules_neither_know_nor_propose_an_action_that_came_later() {
         assert!(known("vend.cancel", 0).is_none() && known("vend.cancel", 1).is_some());
-        let nearest = |rules| unknown("vend.cancle", rules).message;
+        let nearest = |protocol_version| unknown("vend.cancle", protocol_version).message;
         assert!(!nearest(0).contains("vend.cancel\""), "{}", nearest(0));
         assert!(nearest(1).contains("vend.cancel\""), "{}", nearest(1));
     }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// Longest number that is looked at, characters.
+/// Longest number that is parsed, characters.
 const CHARACTERS_MAX: usize = 64;
 /// Largest exponent, either way.
 const EXPONENT_MAX: u32 = 30;

@@ -5,12 +5,13 @@
 //! shares: which actions there are and what is signed ([`action`], [`claim`]), how topics match
 //! ([`topic`]), which digests a machine's answers, an approval and a block name
 //! ([`order`], [`proposal`], [`receipt`]), what a new key signs ([`member_key`]), how many decimals a currency has
-//! ([`currency`]), by which number of rules a federation works ([`rules`]), how decimal numbers
+//! ([`currency`]), by which protocol version a federation works ([`rules`]), how decimal numbers
 //! are read ([`decimal`]), what the roles at a [`site`] permit, when a club's days begin
-//! ([`calendar`]), what a [`mail`] may say, how a [`fob`] proves itself, whom a [`door`] lists, what
-//! the parties of a [`contract`] sign, how a device keeps a list of each [`promise`], how a
-//! [`position`] in the log is written, where a [`webhook`] may lead, how a row's [`proof`] is checked,
-//! what a [`partner`] and a [`side`] chain are known by, and how messages look in JSON.
+//! ([`calendar`]), what an email may say ([`mail`]), how a [`fob`] proves itself, whom a [`door`]
+//! lists, what the parties of a [`contract`] sign, how a device keeps a list of tasks
+//! ([`promise`]), how a [`position`] in the log is written, where a [`webhook`] may lead, how a
+//! row's [`proof`] is checked, what a [`partner`] and a [`side`] chain are known by, and how
+//! messages look in JSON.
 //!
 //! Deliberately absent: any decision. Nothing here verifies a signature or
 //! knows a state.

@@ -1,15 +1,15 @@
-//! The kinds of mail, and the templates that give them words.
+//! The kinds of email, and the templates that give them words.
 
 use crate::v1::{MailKind, MailTemplate, Person, Refusal, RefusalCode};
 
-/// For how long a mail that a node has taken is that node's alone.
+/// For how long an email that a node has taken is that node's alone.
 pub const LEASE_MS: u64 = 60_000;
-/// Mails that are taken at once.
+/// Emails that are taken at once.
 pub const TAKEN_MAX: usize = 20;
 const SUBJECT_BYTES_MAX: usize = 200;
 const TEXT_BYTES_MAX: usize = 32 << 10;
 
-/// Which mail goes first.
+/// Which email goes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lane {
     /// Somebody has to act; it knows no quiet hours.
@@ -20,13 +20,13 @@ pub enum Lane {
     Bulk,
 }
 
-/// The Message-ID of a mail, whichever node sends it.
+/// The Message-ID of an email, whichever node sends it.
 #[must_use]
 pub fn message_id(cluster: &[u8; 32], id: u64) -> String {
     format!("<{id}.{}@dctrl.invalid>", hex::encode(&cluster[..8]))
 }
 
-/// Whether a status of RFC 3463 says that the address takes no mail. Other refusals may be the
+/// Whether a status of RFC 3463 says that the address takes no email. Other refusals may be the
 /// sender's own fault, and must not mark everybody.
 #[must_use]
 pub fn is_dead_address(status: &str) -> bool {
@@ -96,7 +96,7 @@ impl MailKind {
 }
 
 impl Person {
-    /// Whether they can get such mail, and want it.
+    /// Whether they can get such email, and want it.
     #[must_use]
     pub fn gets(&self, kind: MailKind) -> bool {
         self.details.as_ref().is_some_and(|one| one.has_mail)

@@ -8,7 +8,7 @@ use crate::v1::{PersonalDetails, Refusal, RefusalCode};
 const FIELD_BYTES_MAX: usize = 254;
 const NOTES_BYTES_MAX: usize = 2_000;
 
-fn is_mail(text: &str) -> bool {
+fn is_email(text: &str) -> bool {
     let parts = |text: &str, more: &str| {
         let fits = |sign: char| sign.is_alphanumeric() || more.contains(sign);
         text.split('.')
@@ -71,7 +71,7 @@ impl PersonalDetails {
             let words = match field {
                 _ if text.is_empty() => return None,
                 _ if text.len() > most => format!("The {field} can have {most} bytes at most."),
-                "mail" if !is_mail(text) => {
+                "mail" if !is_email(text) => {
                     format!("{text:?} is no mail address, such as bob@example.org.")
                 }
                 "born_on" if Day::parse(text).is_none() => {

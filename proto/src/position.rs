@@ -1,4 +1,4 @@
-//! A place in the ordered log, and how a cursor writes it.
+//! A position in the ordered log, and how a cursor writes it.
 
 use std::{fmt, str::FromStr};
 
@@ -25,10 +25,10 @@ impl Cursor {
 
     /// Behind this event.
     #[must_use]
-    pub fn of(told: &BusBody) -> Self {
+    pub fn of(body: &BusBody) -> Self {
         Self {
-            height: told.height,
-            sub_index: told.sub_index,
+            height: body.height,
+            sub_index: body.sub_index,
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What follows from a promise's record, and a device's copy of a list.
+//! What follows from a task's record, and a device's copy of a list.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ impl Field {
     }
 }
 
-/// How long it takes a promise to come again.
+/// How long it takes a task to come again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repeat {
     /// So many.
@@ -168,7 +168,7 @@ impl Promise {
 pub struct Replica {
     /// By id, with those in the trash.
     pub promises: BTreeMap<String, Promise>,
-    /// The last answer, without its promises.
+    /// The last answer, without its tasks.
     pub last: PromiseChanges,
 }
 

@@ -41,7 +41,7 @@ pub struct Field {
     pub name: String,
     /// Such as `uint32` or `list of Outpoint`.
     pub kind: String,
-    /// The comment above or beside it, as one paragraph.
+    /// The comment above or next to it, as one paragraph.
     pub doc: String,
 }
 
@@ -105,7 +105,7 @@ fn kind(field: &FieldDescriptorProto) -> String {
     }
 }
 
-/// The comment above or beside what stands at `path`, as one paragraph.
+/// The comment above or next to what stands at `path`, as one paragraph.
 fn comment(file: &FileDescriptorProto, path: &[i32]) -> String {
     let mut locations = file.source_code_info.iter().flat_map(|info| &info.location);
     let Some(location) = locations.find(|one| one.path == path) else {

@@ -1,6 +1,6 @@
-//! The program's rules, by number.
+//! The protocol versions.
 //!
-//! What an action does is a rule: all nodes must carry it out alike, and a block of the
+//! What an action does is part of the protocol: all nodes must carry it out alike, and a block of the
 //! past must give the same result for ever. So each change of that has a number, which
 //! stands in the federation's state, and a program carries out every number up to its
 //! newest. A federation takes up a higher one when a quorum of its nodes has approved.
@@ -19,8 +19,8 @@ pub const NEWEST: u32 = 2;
 /// What the request id of an approval begins with.
 const APPROVAL: &[u8; 12] = b"dctrl rules ";
 
-/// The request id of a node's approval of the rules with this number: the approval can be
-/// found by it, also where it was ordered by rules that have no such action.
+/// The request id of a node's approval of this protocol version: the approval can be
+/// found by it, even if it was ordered under a version that has no such action.
 #[must_use]
 pub fn approval(rules: u32) -> [u8; REQUEST_ID_BYTES] {
     let mut id = [0; REQUEST_ID_BYTES];

@@ -1,4 +1,4 @@
-//! What ledger, nodes and machines compute alike of a further chain.
+//! What ledger, nodes and machines compute alike of a side chain.
 
 use prost::Message;
 
@@ -15,7 +15,7 @@ pub const READINGS_MAX: usize = 100;
 /// For how long what is signed can be ordered.
 pub const LIFE_MS: u64 = 600_000;
 
-/// The identity of a federation's chain with this name.
+/// The identity of a federation's side chain with this name.
 #[must_use]
 pub fn id(cluster: &[u8], name: &str) -> [u8; 32] {
     hash(&[b"dctrl/side-chain/1\0", cluster, name.as_bytes()])
@@ -27,7 +27,7 @@ pub fn anchor_key(name: &str, height: u64) -> String {
     format!("anchor/{name}/{height:020}")
 }
 
-/// What is signed for a chain at this time, encoded.
+/// What is signed for a side chain at this time, encoded.
 #[must_use]
 pub fn body(chain: &[u8], name: &str, now_ms: u64, payload: &impl Message) -> Vec<u8> {
     let body = ActionBody {
@@ -41,7 +41,7 @@ pub fn body(chain: &[u8], name: &str, now_ms: u64, payload: &impl Message) -> Ve
 }
 
 impl SideChain {
-    /// Where a node is for this chain, whose gossip is at `endpoint`.
+    /// Where a node is for this side chain, whose gossip is at `endpoint`.
     #[must_use]
     pub fn endpoint(&self, endpoint: &str) -> Option<String> {
         let (host, port) = endpoint.rsplit_once(':')?;

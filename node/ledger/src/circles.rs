@@ -25,7 +25,7 @@ fn named(kind: char, ids: impl IntoIterator<Item = String>) -> impl Iterator<Ite
         .map(move |id| format!("{kind}-{id}"))
 }
 
-/// Those of what is told under a topic. Of what visitors see, only the officers' is known.
+/// The circles of the events under a topic. Of what visitors see, only the officers' is known.
 #[must_use]
 pub fn of_record(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<String> {
     // A list is a circle itself, so that sharing it files nothing anew.

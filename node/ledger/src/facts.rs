@@ -19,7 +19,7 @@ use prost::Message;
 
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
-use crate::core::facts::{Fact, Source, sources};
+use crate::core::records::{RecordEvent, Source, sources};
 use crate::core::page::short_of;
 use crate::core::refuse::invalid;
 use crate::core::tables;
@@ -30,12 +30,12 @@ pub const PAGE_EVENTS_MAX: usize = 1000;
 /// Bytes of a page, but for one with a single event: a message may have 1 MiB, and
 /// a payout with many transactions of many coins half of that.
 const PAGE_BYTES_MAX: usize = 512 * 1024;
-/// Rows that are looked at for one page, wanted or not.
+/// Rows that are read for one page, wanted or not.
 const PAGE_ROWS_MAX: usize = 10_000;
 /// Rows read together.
 const STEP_ROWS: usize = 128;
 
-/// One page of facts.
+/// One page of current records.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Page {
     /// Height of the state that was read.
@@ -52,7 +52,7 @@ fn source_from(number: u8) -> Option<&'static Source> {
     later.min_by_key(|source| source.number)
 }
 
-/// The facts of these topics (see [`dctrl_proto::topic`]; none means all) that `reader`
+/// The current records of these topics (see [`dctrl_proto::topic`]; none means all) that `reader`
 /// may see, at most `events_max` and [`PAGE_EVENTS_MAX`], from behind the page that ended
 /// with `cursor`. A page may be empty and have a next one.
 ///
@@ -92,11 +92,11 @@ pub fn page_within(
         while source.is_wanted(topics) && audience::may(reader, source.audience) {
             let rows = state.scan(source.table, after.as_deref(), STEP_ROWS);
             for (key, value) in &rows {
-                let fact = (source.fact)(state, key, value);
-                let sees = |fact: &Fact| visibility::sees(state, reader, &fact.topic, &fact.event);
-                let fact = fact.filter(|fact| allowed(&fact.topic)).filter(sees);
-                let is_shown = fact.is_some();
-                if !page.takes(fact) {
+                let record = (source.record)(state, key, value);
+                let sees = |record: &RecordEvent| visibility::sees(state, reader, &record.topic, &record.event);
+                let record = record.filter(|record| allowed(&record.topic)).filter(sees);
+                let is_shown = record.is_some();
+                if !page.takes(record) {
                     return Ok(page.ends(cursor(&reached, &shown)));
                 }
                 reached.clone_from(key);
@@ -138,9 +138,9 @@ pub fn with_ids(
             Vec::from_iter(state.get(&key).map(|value| (key, value)))
         }
     });
-    rows.filter_map(|(key, value)| (source.fact)(state, &key, &value))
-        .filter(|fact| visibility::sees(state, reader, &fact.topic, &fact.event))
-        .map(|fact| fact.event)
+    rows.filter_map(|(key, value)| (source.record)(state, &key, &value))
+        .filter(|record| visibility::sees(state, reader, &record.topic, &record.event))
+        .map(|record| record.event)
         .collect()
 }
 
@@ -175,15 +175,15 @@ impl<'q> Growing<'q> {
         }
     }
 
-    /// Takes a fact, where it is wanted; false where it belongs on the next page.
-    fn takes(&mut self, fact: Option<Fact>) -> bool {
+    /// Takes a record if it is wanted. Returns false if it belongs on the next page.
+    fn takes(&mut self, record: Option<RecordEvent>) -> bool {
         self.rows += 1;
-        let Some(fact) = fact.filter(|fact| matches_any(self.topics, &fact.topic)) else {
+        let Some(record) = record.filter(|record| matches_any(self.topics, &record.topic)) else {
             return true;
         };
         let body = BusBody {
-            topic: fact.topic,
-            event: Some(fact.event),
+            topic: record.topic,
+            event: Some(record.event),
             ..self.form.clone()
         };
         let bytes = self.bytes + body.encoded_len();
@@ -251,7 +251,7 @@ mod tests {
                 ..Member::default()
             });
             let event = Event::Member(MemberChanged { member });
-            Some(Fact::new("member", event))
+            Some(RecordEvent::new("member", event))
         };
         let mut page_of_two = page();
         assert!(page_of_two.takes(long(1)) && page_of_two.takes(long(2)));

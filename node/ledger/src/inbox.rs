@@ -19,7 +19,7 @@ pub enum Owner {
     Member(String),
     /// What its staff sees, with the sites below it.
     Site(String),
-    /// What is told under its name.
+    /// The events under its name.
     Machine(String),
 }
 
@@ -98,7 +98,7 @@ impl Owner {
         all
     }
 
-    /// What is told grows with the program, so no action asks this.
+    /// New releases emit more events, so no action asks this.
     ///
     /// # Errors
     /// INVALID for a pattern that nothing in this inbox can fit, such as `vend` without its dot.
@@ -120,7 +120,7 @@ impl Owner {
         Err(invalid("topic.unknown", format!("topics[{at}]"), message))
     }
 
-    /// Whether what is told under a topic belongs into this inbox.
+    /// Whether an event under a topic belongs into this inbox.
     #[must_use]
     pub fn is_concerned(&self, state: &dyn StateRead, topic: &str, event: &Event) -> bool {
         // Signs of life, and lists that the next one replaces.
@@ -162,7 +162,7 @@ impl Owner {
     }
 }
 
-/// Nobody is told what they have said themselves.
+/// Nobody is notified of what they have said themselves.
 fn is_written_by(event: &Event, member_id: &str) -> bool {
     match event {
         Event::Message(it) if it.removed_by.is_empty() => it.author_id == member_id,

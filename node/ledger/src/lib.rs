@@ -1,6 +1,6 @@
 //! Apply ordered actions to state.
 //!
-//! Consensus hands in blocks of opaque, signed actions; this crate says what
+//! Consensus delivers blocks of opaque, signed actions; this crate says what
 //! they mean. [`genesis`] makes the state before the first block, [`admit`]
 //! is the cheap guard a node asks before it spends consensus on an action,
 //! and [`apply`] carries out one block: the same state and the same block
@@ -11,7 +11,7 @@
 //! consensus time since the Unix epoch.
 //!
 //! Deliberately absent: clocks, disks, sockets, floats, randomness, hash-map
-//! order, and any effect. What the world is to be told is an output; what
+//! order, and any effect. What the world has to learn is an output; what
 //! the world answers is the next signed action.
 
 // The layers, lowest first: core, identity, jobs, money, vending, club, community, hosting and

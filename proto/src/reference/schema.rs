@@ -120,7 +120,7 @@ fn spelt(name: &str) -> String {
     name.split('_').map(word).collect()
 }
 
-/// With words for people, where there are any. Beside a reference they may stand, too.
+/// With words for people, where there are any. They may also stand next to a reference.
 fn described(mut schema: Value, doc: &str) -> Value {
     if !doc.is_empty() {
         schema["description"] = doc.into();

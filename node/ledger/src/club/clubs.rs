@@ -8,7 +8,7 @@ mod actions {
 }
 pub(crate) mod contracted;
 pub(crate) mod email;
-mod facts;
+mod records;
 pub(crate) mod query;
 mod terms;
 
@@ -49,7 +49,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<MembershipEnd>(),
         action::<MembershipSet>(),
     ],
-    facts: &[facts::CLUBS, facts::MEMBERSHIPS],
+    records: &[records::CLUBS, records::MEMBERSHIPS],
     blocks_site_removal: &[SiteBlocker::any(
         0,
         "the records of its club",
@@ -66,7 +66,7 @@ pub(crate) fn exist(state: &dyn StateRead) -> bool {
 
 pub(crate) fn save(scope: &mut Scope<'_>, club: Club) {
     scope.put(text(club_records::CLUBS, &club.site_id), &club);
-    scope.emit_record(facts::club(club));
+    scope.emit_record(records::club(club));
 }
 
 fn former(site_id: &str, member_id: &str) -> Vec<u8> {
@@ -119,7 +119,7 @@ fn at(state: &dyn StateRead, member_id: &str, site_id: &str) -> Result<Membershi
     })
 }
 
-/// Keeps a membership, and tells if it has changed.
+/// Saves a membership, and emits it if it has changed.
 pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
     let id = &now.member_id;
     let before = club_records::membership(scope, id).unwrap_or_default();
@@ -144,9 +144,9 @@ pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
             text(COUNTS, &now.site_id),
             &(count(scope, &now.site_id) + 1),
         );
-        persons::keepers::settle(scope, persons::person(scope, id));
+        persons::custodians::settle(scope, persons::person(scope, id));
     }
-    scope.emit_record(facts::membership(now.clone()));
+    scope.emit_record(records::membership(now.clone()));
     reports::log::membership(scope, &before, now);
     terms::follow_family(scope, &before, now);
 }

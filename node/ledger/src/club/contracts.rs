@@ -28,7 +28,7 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
 use crate::core::refuse::precond;
@@ -46,7 +46,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<ContractPropose>(),
         action::<ContractSign>(),
     ],
-    facts: &[CONTRACTS],
+    records: &[CONTRACTS],
     deadlines: &[&review::REVIEWS],
     conclude: decided::adopt,
     derived: &[Derived::Index(&LIVE)],
@@ -91,11 +91,11 @@ const CONTRACTS: Source = Source {
         }))
     }),
     table: keys::CONTRACTS,
-    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    record: |_, key, value| Some(record(tables::decode(key, value))),
 };
 
-fn fact(contract: Contract) -> Fact {
-    Fact::new("contract", Event::Contract(contract))
+fn record(contract: Contract) -> RecordEvent {
+    RecordEvent::new("contract", Event::Contract(contract))
 }
 
 fn find(state: &dyn StateRead, id: &str) -> Option<Contract> {
@@ -156,7 +156,7 @@ fn require_unbound(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal
     }
 }
 
-/// Keeps a version beside its contract, with the document that it was proposed in.
+/// Saves a version next to its contract, with the document that it was proposed in.
 fn file(scope: &mut Scope<'_>, contract_id: &str, version: &mut ContractVersion) {
     let key = keys::version(contract_id, version.number);
     if let Some(before) = tables::read::<ContractVersion>(scope, &key) {
@@ -177,7 +177,7 @@ fn drop_proposed(scope: &mut Scope<'_>, contract: &mut Contract, why: &str) {
     }
 }
 
-/// Keeps it, and tells if it has changed.
+/// Saves it, and emits it if it has changed.
 fn save(scope: &mut Scope<'_>, mut contract: Contract) {
     let first = contract.live().next().map(|one| one.says().title.clone());
     if let Some(title) = first {
@@ -196,16 +196,16 @@ fn save(scope: &mut Scope<'_>, mut contract: Contract) {
         scope.put(key, &contract.id);
     }
     scope.put(keys::contract(&contract.id), &contract);
-    scope.emit_record(fact(contract));
+    scope.emit_record(record(contract));
 }
 
-/// Tells all who answer for it by mail, but for who has done the thing.
+/// Emails everybody who answers for it, except whoever acted.
 fn write(scope: &mut Scope<'_>, contract: &Contract, but: &str, what: &str) {
     let words = format!("Contract {}: {what}", contract.id);
     for id in parties::people(&scope.view(), contract)
         .iter()
         .filter(|id| *id != but)
     {
-        email::post(scope, id, "", MailKind::Contract, &words);
+        email::enqueue(scope, id, "", MailKind::Contract, &words);
     }
 }

@@ -6,7 +6,7 @@ mod actions {
     pub(super) mod set;
 }
 mod lists;
-pub(crate) mod passages;
+pub(crate) mod access_log;
 mod reviews;
 
 use dctrl_proto::site::is_office;
@@ -28,7 +28,7 @@ use crate::identity::{club_records, machine_records, members};
 pub(crate) static FEATURE: Feature = Feature {
     name: "doors",
     tables: &[
-        &[machine_records::DOORS, passages::LOG.table],
+        &[machine_records::DOORS, access_log::LOG.table],
         lists::TABLES,
         reviews::TABLES,
     ],
@@ -45,7 +45,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     conclude: lists::conclude,
     audit: lists::audit,
-    access_reported: passages::reported,
+    access_reported: access_log::reported,
     watched: &[machine_records::DOORS],
     ..Feature::NONE
 };

@@ -1,7 +1,7 @@
 //! Dues: invoices, what pays them, and what happens if nothing does.
 //!
 //! Whatever concerns a member opens their [`File`], and closing it draws all conclusions from the
-//! day that it is. So it does not matter how long nobody has looked.
+//! day that it is. So it does not matter how long ago the last review was.
 
 mod actions {
     pub(super) mod billed;
@@ -18,7 +18,7 @@ pub(crate) mod invoices;
 pub(crate) mod issue;
 mod keys;
 pub(crate) mod money;
-pub(crate) mod standing;
+pub(crate) mod status;
 
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::{
@@ -51,7 +51,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<DuesStatement>(),
         action::<DuesTransfer>(),
     ],
-    facts: &[invoices::FACTS],
+    records: &[invoices::INVOICE_RECORDS],
     deadlines: &[&REVIEWS],
     audit: audit::full,
     member_status_changed: review,
@@ -129,9 +129,9 @@ impl File {
         while issue::next(scope, &mut self) {
             money::collect(scope, &mut self);
         }
-        standing::end_in_time(scope, &mut self);
+        status::end_in_time(scope, &mut self);
         dunning::advance(scope, &mut self);
-        standing::conclude(scope, &mut self);
+        status::conclude(scope, &mut self);
         if self.membership.standing().has_ended() {
             let id = &self.membership.member_id;
             money::onto_tab(scope, id, money::credit_sats(scope, id));

@@ -29,12 +29,12 @@ use past::Past;
 
 const MONTHS: &[u8] = b"report-month/";
 const MONTH_TIMES: &[u8] = b"report-month-at/";
-/// By club: the first day of the first month whose report is not mailed.
-const UNMAILED: &[u8] = b"report-unmailed/";
+/// By club: the first day of the first month whose report is not emailed.
+const UNSENT: &[u8] = b"report-unmailed/";
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "reports",
-    tables: &[log::TABLES, &[MONTHS, MONTH_TIMES, UNMAILED]],
+    tables: &[log::TABLES, &[MONTHS, MONTH_TIMES, UNSENT]],
     deadlines: &[&MONTH_ENDS],
     conclude: log::conclude,
     condition_changed: log::cash,
@@ -44,18 +44,18 @@ pub(crate) static FEATURE: Feature = Feature {
 static MONTH_ENDS: Queue = Queue {
     table: MONTHS,
     times: Some(MONTH_TIMES),
-    fire: mail_months,
+    fire: email_monthly_reports,
 };
 
 pub(crate) fn club_changed(scope: &mut Scope<'_>, before: &Club, club: &Club) {
     log::club(scope, before, club);
-    mail_months(scope, &club.site_id);
+    email_monthly_reports(scope, &club.site_id);
 }
 
-/// Mails the reports of each month that has ended, once and in order.
-fn mail_months(scope: &mut Scope<'_>, site_id: &str) {
+/// Emails the reports of each month that has ended, once and in order.
+fn email_monthly_reports(scope: &mut Scope<'_>, site_id: &str) {
     let club = tables::must(club_records::require(scope, site_id));
-    let (zone, key) = (club.clocks(), text(UNMAILED, site_id));
+    let (zone, key) = (club.clocks(), text(UNSENT, site_id));
     let present = zone.day(scope.time_ms()).first(0);
     let mut month = tables::read(scope, &key).map_or(present, |day: String| dues::day(&day));
     while month < present {
@@ -64,7 +64,7 @@ fn mail_months(scope: &mut Scope<'_>, site_id: &str) {
             let is_active =
                 members::find(scope, id).is_some_and(|one| one.status() == MemberStatus::Active);
             if is_active && rights::has(scope, id, site_id, Permission::Read) {
-                email::post(scope, id, site_id, MailKind::Report, &month.month());
+                email::enqueue(scope, id, site_id, MailKind::Report, &month.month());
             }
         }
         month = month.first(1);

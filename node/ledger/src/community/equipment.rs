@@ -19,7 +19,7 @@ use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::caller::Caller;
 use crate::core::deadlines::Queue;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
@@ -46,7 +46,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<AssetReserve>(),
         action::<AssetSet>(),
     ],
-    facts: &[Source {
+    records: &[Source {
         number: 27,
         topic: "asset",
         audience: Audience::Member(|_, event| match event {
@@ -54,7 +54,7 @@ pub(crate) static FEATURE: Feature = Feature {
             _ => Whose::Circle(Circle::default()),
         }),
         table: ASSETS,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     deadlines: &[&OVERDUE],
     derived: &[Derived::Index(&BY_SITE)],
@@ -87,7 +87,7 @@ static OVERDUE: Queue = Queue {
             "“{}” was lent to you until {}. Please bring it back.",
             asset.name, asset.until_on
         );
-        email::post(scope, &asset.holder_id, "", MailKind::Loan, &words);
+        email::enqueue(scope, &asset.holder_id, "", MailKind::Loan, &words);
     },
 };
 
@@ -99,8 +99,8 @@ fn circle(asset: &Asset) -> Circle {
     }
 }
 
-fn fact(asset: Asset) -> Fact {
-    Fact::new("asset", Event::Asset(asset))
+fn record(asset: Asset) -> RecordEvent {
+    RecordEvent::new("asset", Event::Asset(asset))
 }
 
 fn find(state: &dyn StateRead, id: &str) -> Option<Asset> {
@@ -157,7 +157,7 @@ fn require_free(asset: &Asset, but: &str, from_on: &str, until_on: &str) -> Resu
     }
 }
 
-/// Keeps it with what was done, and tells.
+/// Saves it with what was done, and emits it.
 fn save(scope: &mut Scope<'_>, caller: &Caller, mut asset: Asset, what: String) -> String {
     let (id, time_ms) = (asset.id.clone(), scope.time_ms());
     asset.history.push(AssetStep {
@@ -172,6 +172,6 @@ fn save(scope: &mut Scope<'_>, caller: &Caller, mut asset: Asset, what: String) 
         .map(|day| club_records::zone(scope, &asset.site_id).at_ms(day.plus(1), REMINDING_HOUR));
     OVERDUE.set(scope, &id, overdue_ms.filter(|at_ms| *at_ms > time_ms));
     scope.put(text(ASSETS, &id), &asset);
-    scope.emit_record(fact(asset));
+    scope.emit_record(record(asset));
     id
 }

@@ -16,7 +16,7 @@ use dctrl_proto::v1::{MessageEdit, MessagePost, Refusal, SiteMessage};
 use crate::StateRead;
 use crate::core::audience::{Among, Audience, Circle, Whose};
 use crate::core::caller::Caller;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
@@ -41,7 +41,7 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "messages",
     tables: &[&[MESSAGES, WRITERS]],
     actions: &[action::<MessageEdit>(), action::<MessagePost>()],
-    facts: &[Source {
+    records: &[Source {
         number: 30,
         topic: "message.",
         audience: Audience::Member(|state, event| match event {
@@ -49,7 +49,7 @@ pub(crate) static FEATURE: Feature = Feature {
             _ => Whose::Circle(Circle::default()),
         }),
         table: MESSAGES,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     blocks_site_removal: &[SiteBlocker::any(8, "messages", |state, id| {
         newest(state, id).is_some()
@@ -78,13 +78,13 @@ fn readers(message: &SiteMessage) -> Circle {
     }
 }
 
-fn is_removed_since(state: &dyn StateRead, told: &SiteMessage) -> bool {
-    let now = tables::read(state, &key(&told.site_id, told.time_ms));
-    told.removed_by.is_empty() && now.is_some_and(|now: SiteMessage| !now.removed_by.is_empty())
+fn is_removed_since(state: &dyn StateRead, emitted: &SiteMessage) -> bool {
+    let now = tables::read(state, &key(&emitted.site_id, emitted.time_ms));
+    emitted.removed_by.is_empty() && now.is_some_and(|now: SiteMessage| !now.removed_by.is_empty())
 }
 
-fn fact(message: SiteMessage) -> Fact {
-    Fact::new(
+fn record(message: SiteMessage) -> RecordEvent {
+    RecordEvent::new(
         format!("message.{}", message.site_id),
         Event::Message(message),
     )
@@ -136,13 +136,13 @@ fn require_writer(view: &View<'_>, caller: &Caller, site_id: &str) -> Result<(),
     )
 }
 
-/// Keeps it, and tells.
+/// Saves and emits it.
 fn save(scope: &mut Scope<'_>, caller: &Caller, message: SiteMessage) -> String {
     let time_ms = message.time_ms;
     if message.removed_by.is_empty() {
         WRITTEN.add(scope, text(WRITERS, &caller.signing_member().id), 1);
     }
     scope.put(key(&message.site_id, time_ms), &message);
-    scope.emit_record(fact(message));
+    scope.emit_record(record(message));
     time_ms.to_string()
 }

@@ -1,7 +1,7 @@
 //! Tasks in shared lists (chores, pledges and settlements), and the budgets that reward chores.
 //! On the wire a task is called a promise.
 //!
-//! Each change of a promise takes the next revision of its list, and an index by revision is all
+//! Each change of a task takes the next revision of its list, and an index by revision is all
 //! that a device needs to catch up. What is gone is known as that for 30 days; a device that was
 //! away for longer is told to begin anew.
 
@@ -29,7 +29,7 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
@@ -47,46 +47,46 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<PromiseMake>(),
         action::<PromiseStep>(),
     ],
-    facts: &[lists::LISTS, PROMISES],
+    records: &[lists::LISTS, TASKS],
     deadlines: &[&time::DUE],
     blocks_site_removal: &[SiteBlocker::any(6, "lists", lists::exist_at)],
     ..Feature::NONE
 };
 
-const PROMISES: Source = Source {
+const TASKS: Source = Source {
     number: 26,
     topic: "promise.",
     audience: Audience::Member(|state, event| match event {
         Event::Promise(it) if !is_purged(state, it) => lists::whose(state, &it.list_id),
         _ => lists::whose(state, ""),
     }),
-    table: keys::PROMISES,
-    fact: |_, key, value| {
+    table: keys::TASKS,
+    record: |_, key, value| {
         Some(tables::decode(key, value))
             .filter(|it: &Promise| it.state() != PromiseState::Gone)
-            .map(fact)
+            .map(record)
     },
 };
 
 /// Whether it shows words that were deleted for good since.
-fn is_purged(state: &dyn StateRead, told: &Promise) -> bool {
+fn is_purged(state: &dyn StateRead, emitted: &Promise) -> bool {
     let is_gone = |one: &Promise| one.state() == PromiseState::Gone;
-    !is_gone(told)
-        && row(state, &told.list_id, &told.id)
+    !is_gone(emitted)
+        && row(state, &emitted.list_id, &emitted.id)
             .as_ref()
             .is_none_or(is_gone)
 }
 
-fn fact(promise: Promise) -> Fact {
-    Fact::new(
-        format!("promise.{}", promise.list_id),
-        Event::Promise(promise),
+fn record(task: Promise) -> RecordEvent {
+    RecordEvent::new(
+        format!("promise.{}", task.list_id),
+        Event::Promise(task),
     )
 }
 
 /// Also one that is gone.
 fn row(state: &dyn StateRead, list_id: &str, id: &str) -> Option<Promise> {
-    tables::read(state, &keys::promise(list_id, id))
+    tables::read(state, &keys::task(list_id, id))
 }
 
 fn find(state: &dyn StateRead, list: &PromiseList, id: &str) -> Result<Promise, Refusal> {
@@ -103,30 +103,30 @@ fn clock(state: &dyn StateRead, list_id: &str) -> ListClock {
     tables::read(state, &keys::clock(list_id)).unwrap_or_default()
 }
 
-/// Keeps it with the next revision, and tells, if it has changed.
-fn save(scope: &mut Scope<'_>, list: &PromiseList, mut promise: Promise) {
-    time::schedule(scope, list, &promise);
-    let (mut clock, before) = (clock(scope, &list.id), row(scope, &list.id, &promise.id));
+/// Saves it with the next revision and emits it, if it has changed.
+fn save(scope: &mut Scope<'_>, list: &PromiseList, mut task: Promise) {
+    time::schedule(scope, list, &task);
+    let (mut clock, before) = (clock(scope, &list.id), row(scope, &list.id, &task.id));
     match before {
-        Some(before) if before == promise => return,
+        Some(before) if before == task => return,
         Some(before) => scope.delete(keys::change(&list.id, before.revision)),
         None => clock.rows += 1,
     }
     clock.revision += 1;
-    promise.revision = clock.revision;
+    task.revision = clock.revision;
     scope.put(keys::clock(&list.id), &clock);
-    scope.put(keys::change(&list.id, promise.revision), &promise.id);
-    scope.put(keys::promise(&list.id, &promise.id), &promise);
-    scope.emit_record(fact(promise));
+    scope.put(keys::change(&list.id, task.revision), &task.id);
+    scope.put(keys::task(&list.id, &task.id), &task);
+    scope.emit_record(record(task));
 }
 
 /// Nothing is left of it, so that a cursor from before its last change is too old.
-fn forget(scope: &mut Scope<'_>, promise: &Promise) {
-    let mut clock = clock(scope, &promise.list_id);
+fn forget(scope: &mut Scope<'_>, task: &Promise) {
+    let mut clock = clock(scope, &task.list_id);
     clock.rows -= 1;
-    clock.forgotten = clock.forgotten.max(promise.revision);
-    scope.put(keys::clock(&promise.list_id), &clock);
-    scope.delete(keys::change(&promise.list_id, promise.revision));
-    scope.delete(keys::promise(&promise.list_id, &promise.id));
-    time::DUE.set(scope, &keys::name(promise), None);
+    clock.forgotten = clock.forgotten.max(task.revision);
+    scope.put(keys::clock(&task.list_id), &clock);
+    scope.delete(keys::change(&task.list_id, task.revision));
+    scope.delete(keys::task(&task.list_id, &task.id));
+    time::DUE.set(scope, &keys::name(task), None);
 }

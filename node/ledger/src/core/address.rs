@@ -13,7 +13,7 @@ use crate::core::scope::View;
 use crate::core::tables;
 use crate::core::wording::quoted;
 
-/// The chain that the genesis names.
+/// The bitcoin network that the genesis names.
 pub(crate) fn network(genesis: &Genesis) -> Result<Network, Refusal> {
     match genesis.network.as_str() {
         "regtest" => Ok(Network::Regtest),

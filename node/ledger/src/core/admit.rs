@@ -15,7 +15,7 @@ use crate::core::execute::{fresh, open};
 use crate::core::meter::{Exceeded, Limits};
 use crate::core::registry::{self, ActionKind};
 use crate::core::scope::Scope;
-use crate::core::{budget, keys, receipts, rules};
+use crate::core::{budget, keys, receipts, protocol_version};
 use crate::{OneByOne, Signatures, StateRead};
 
 /// An action is tried out in full if its guard takes more work than this, or if its payload is
@@ -104,9 +104,9 @@ fn admit_opened(
     let request = keys::request(&envelope.key, &envelope.body.request_id);
     let unused = scope.get(&request).is_none();
     fresh(unused, envelope, now_ms.max(scope.time_ms()))?;
-    let kind = match registry::find(&envelope.body.name, scope.rules()) {
+    let kind = match registry::find(&envelope.body.name, scope.protocol_version()) {
         Ok(kind) => kind,
-        Err(_) if rules::approves(envelope) => {
+        Err(_) if protocol_version::approves(envelope) => {
             return caller.require(&[Role::Node]).map(|()| admitted);
         }
         Err(refusal) => return Err(refusal),

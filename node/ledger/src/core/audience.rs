@@ -1,4 +1,4 @@
-//! Who may see what is told. Each kind of record says it once, beside its table, and
+//! Who may see which events. Each kind of record says it once, next to its table, and
 //! queries, streams and the bus obey that.
 
 use dctrl_proto::topic::matches;
@@ -7,7 +7,7 @@ use dctrl_proto::v1::bus_body::Event;
 
 use crate::StateRead;
 use crate::core::caller::Principal;
-use crate::core::facts::sources;
+use crate::core::records::sources;
 use crate::core::refuse::{denied, unauth};
 
 /// Who reads.
@@ -35,7 +35,7 @@ impl Reader {
     }
 }
 
-/// Who may see what has a topic, beside officers.
+/// Who may see the events of a topic, in addition to officers.
 #[derive(Clone, Copy)]
 pub(crate) enum Audience {
     /// Everybody: prices, goods, who the nodes are.
@@ -123,8 +123,8 @@ const HAPPENINGS: [(&str, Audience); 2] = [
 ];
 
 pub(crate) fn audiences() -> impl Iterator<Item = (&'static str, Audience)> {
-    let told = sources().map(|source| (source.topic, source.audience));
-    told.chain(HAPPENINGS)
+    let of_records = sources().map(|source| (source.topic, source.audience));
+    of_records.chain(HAPPENINGS)
 }
 
 /// Every topic, with who may see it in words. One that ends in `.` is followed by whose it is.

@@ -1,6 +1,6 @@
 //! Whether the rows of the state agree with each other.
 //!
-//! [`block`] lets the features look at what a block has touched, and stops the
+//! [`block`] lets the features check what a block has touched, and stops the
 //! process when something is wrong: the block is not kept then. [`full`] computes
 //! everything anew, for tests and for people who doubt.
 
@@ -69,7 +69,7 @@ pub(crate) fn block(scope: &Scope<'_>) {
             value: value.as_deref(),
         };
         for feature in feature::all() {
-            (feature.look)(&change, &mut sums);
+            (feature.check_invariants)(&change, &mut sums);
         }
     }
     let problems: Vec<String> = sums.problems().collect();

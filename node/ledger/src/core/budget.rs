@@ -18,7 +18,7 @@ use crate::core::meter::{Exceeded, Limits, WRITTEN_BYTES_PER_UNIT};
 use crate::core::refuse::exhausted;
 
 /// The first protocol version that enforces these limits.
-pub(crate) const SINCE_RULES: u32 = 2;
+pub(crate) const SINCE_VERSION: u32 = 2;
 
 /// The most expensive honest action, news for a club of 10,000, takes about half of this work. The
 /// largest honest record, a payout with all its transactions, has a little over 512 KiB.
@@ -47,7 +47,7 @@ const SIGNER_WORK: u64 = 100_000;
 /// No further deadline of a queue fires once the queue has done this much in one pass.
 pub(crate) const QUEUE_WORK: u64 = 50_000;
 
-/// Transactions of a block that are looked at, and their bytes. The rest is deferred unread.
+/// Transactions of a block that are read, and their bytes. The rest is deferred unread.
 /// Both are several times what one node can get ordered in a layer, so no node fills every block.
 const TRANSACTIONS_MAX: usize = 32_768;
 const TRANSACTION_BYTES_MAX: usize = 16 << 20;
@@ -87,7 +87,7 @@ pub(crate) fn envelope_work(envelope: &Envelope) -> u64 {
     SIGNATURE_WORK + (envelope.signed.body.len() / WRITTEN_BYTES_PER_UNIT) as u64
 }
 
-/// How many of a block's first transactions are looked at.
+/// How many of a block's first transactions are read.
 pub(crate) fn examined(transactions: &[&[u8]]) -> usize {
     let (mut count, mut bytes) = (0, 0);
     let fits = |transaction: &&&[u8]| {

@@ -8,7 +8,7 @@ use dctrl_proto::v1::{FederationPart, FederationRules, Member, Refusal, RulesCha
 
 use crate::StateRead;
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::precond;
 use crate::core::scope::{Scope, View};
 use crate::core::{keys, tables};
@@ -18,10 +18,10 @@ pub(crate) fn present(state: &dyn StateRead) -> FederationRules {
     tables::read(state, keys::DECIDED).unwrap_or_default()
 }
 
-/// Keeps what was decided, and tells: it holds from the next block on.
+/// Saves and emits what was decided. It holds from the next block on.
 pub(crate) fn keep(scope: &mut Scope<'_>, rules: FederationRules) {
     scope.put(keys::DECIDED.to_vec(), &rules);
-    scope.emit_record(told(rules));
+    scope.emit_record(record(rules));
 }
 
 pub(crate) const RULES: Source = Source {
@@ -29,12 +29,12 @@ pub(crate) const RULES: Source = Source {
     topic: "rules",
     audience: Audience::Everybody,
     table: keys::DECIDED,
-    fact: |_, key, value| Some(told(tables::decode(key, value))),
+    record: |_, key, value| Some(record(tables::decode(key, value))),
 };
 
-fn told(rules: FederationRules) -> Fact {
+fn record(rules: FederationRules) -> RecordEvent {
     let rules = Some(rules);
-    Fact::new("rules", Event::Rules(RulesChanged { rules }))
+    RecordEvent::new("rules", Event::Rules(RulesChanged { rules }))
 }
 
 /// Refuses what an operator has paused.
@@ -59,13 +59,13 @@ pub(crate) fn follow(scope: &mut Scope<'_>, member: &Member) {
     let mut named = scope.view().genesis.members.iter();
     let named = named.any(|one| one.id == member.id);
     let mut rules = present(scope);
-    let place = rules.people.iter().position(|one| one.id == member.id);
+    let index = rules.people.iter().position(|one| one.id == member.id);
     let row = Member {
         keys: Vec::new(),
         ..member.clone()
     };
-    match place {
-        Some(place) => rules.people[place] = row,
+    match index {
+        Some(index) => rules.people[index] = row,
         None if named => rules.people.push(row),
         None => return,
     }

@@ -136,7 +136,7 @@ pub(crate) fn kept(state: &dyn StateRead) -> [u8; 32] {
     Accumulator::load(state).with(state.get(keys::ROOT))
 }
 
-/// What a proof needs beside the tree's root.
+/// What a proof needs in addition to the tree's root.
 pub(crate) fn rest(state: &dyn StateRead) -> [u8; 32] {
     Accumulator::load(state).digest()
 }

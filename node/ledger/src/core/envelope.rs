@@ -83,17 +83,17 @@ pub(crate) fn read<'a>(
         invalid("action.size", "", message)
     })?;
     let key: [u8; 32] = exactly("key", &action.key)?;
-    let signature = if scope.rules() > 0 && action.signature.len() > 64 {
+    let signature = if scope.protocol_version() > 0 && action.signature.len() > 64 {
         Signature::Other(key_kinds::find(scope, &key), &action.signature)
     } else {
         let signature = exactly("signature", &action.signature)?;
         ensure(
-            scope.rules() == 0 || key_kinds::is_canonical(&signature),
+            scope.protocol_version() == 0 || key_kinds::is_canonical(&signature),
             forged,
         )?;
         Signature::Ed25519(signature)
     };
-    let body: ActionBody = wire::decode("ActionBody", &action.body, scope.rules())
+    let body: ActionBody = wire::decode("ActionBody", &action.body, scope.protocol_version())
         .map_err(|error| invalid("action.body", "body", format!("Not an action: {error}.")))?;
     ensure(body.cluster == scope.cluster(), || {
         let message = "The action is for another federation.";

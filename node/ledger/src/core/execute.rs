@@ -12,7 +12,7 @@ use crate::core::feature::{self, Feature};
 use crate::core::refuse::ensure;
 use crate::core::scope::Scope;
 use crate::core::void::{self, Steps};
-use crate::core::{audit, deadlines, digest, index, keys, receipts, registry, rules, tree, wire};
+use crate::core::{audit, deadlines, digest, index, keys, receipts, registry, protocol_version, tree, wire};
 use crate::{Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
 
 /// How one transaction of a block ended.
@@ -122,7 +122,7 @@ pub(super) fn apply_steps(
     let applied = BlockApplied {
         actions: u32::try_from(block.transactions.len()).unwrap_or(u32::MAX),
         refused: u32::try_from(refused).unwrap_or(u32::MAX),
-        receipts: receipts::digest(&receipts, scope.rules()),
+        receipts: receipts::digest(&receipts, scope.protocol_version()),
     };
     scope.emit("block", Event::Block(applied));
     let work = scope.work();
@@ -164,7 +164,7 @@ fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signature
     let mut outcomes = Outcomes::default();
     let (mut positions, mut actions) = (Vec::new(), Vec::new());
     for (position, bytes) in all[..examined].iter().enumerate() {
-        match wire::decode::<SignedAction>("SignedAction", bytes, scope.rules()) {
+        match wire::decode::<SignedAction>("SignedAction", bytes, scope.protocol_version()) {
             Err(_) => outcomes.add(position, Ended::Void),
             Ok(action) if scope.is_voided(|| void::action_step(&action)) => {
                 let ended = void::refuse(scope, &action).map_or(Ended::Before, Ended::Now);
@@ -268,7 +268,7 @@ fn carry_out(scope: &mut Scope<'_>, envelope: &Envelope, caller: &Caller) -> Rec
     };
     let expires_at_ms = envelope.body.expires_at_ms;
     receipts::keep(scope, &receipt, expires_at_ms, unused.then_some(request));
-    if rules::approves(envelope) {
+    if protocol_version::approves(envelope) {
         scope.count_upgrades();
     }
     receipt
@@ -281,7 +281,7 @@ fn run(
     unused: bool,
 ) -> Result<String, Refusal> {
     fresh(unused, envelope, scope.time_ms())?;
-    let kind = registry::find(&envelope.body.name, scope.rules())?;
+    let kind = registry::find(&envelope.body.name, scope.protocol_version())?;
     let run = |scope: &mut Scope<'_>| kind.run(scope, caller, &envelope.body.payload);
     if scope.is_bounded() {
         scope.within(budget::ACTION, run)?

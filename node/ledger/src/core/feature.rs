@@ -10,7 +10,7 @@ use dctrl_proto::v1::{Condition, Genesis, Passage, Payment, Refusal, TabView};
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
 use crate::core::deadlines::Queue;
-use crate::core::facts::Source;
+use crate::core::records::Source;
 use crate::core::genesis::Problems;
 use crate::core::index::Derived;
 use crate::core::keys;
@@ -29,8 +29,8 @@ pub(crate) struct Feature {
     pub(crate) derived: &'static [Derived],
     /// What people, machines and nodes can do.
     pub(crate) actions: &'static [ActionKind],
-    /// What is told of its rows.
-    pub(crate) facts: &'static [Source],
+    /// Which of its records are published as events.
+    pub(crate) records: &'static [Source],
     /// Of which rows the state's digest proves that they are there, or not.
     pub(crate) provable: &'static [Provable],
     /// What consensus time alone brings about.
@@ -45,9 +45,9 @@ pub(crate) struct Feature {
     pub(crate) heard: fn(&mut Scope<'_>, u32),
     /// Concludes a block, behind its last action.
     pub(crate) conclude: fn(&mut Scope<'_>),
-    /// Looks at a row that a block has changed, and stops the process where it is
+    /// Checks a row that a block has changed, and stops the process if it is
     /// wrong: the block is not kept then.
-    pub(crate) look: fn(&Change<'_>, &mut Sums),
+    pub(crate) check_invariants: fn(&Change<'_>, &mut Sums),
     /// Says what is wrong with all of its rows.
     pub(crate) audit: fn(&dyn StateRead, &mut Findings),
     /// Its tables whose changes the node's [cache](super::cache) follows, for queries.
@@ -136,7 +136,7 @@ impl Feature {
         tables: &[],
         derived: &[],
         actions: &[],
-        facts: &[],
+        records: &[],
         provable: &[],
         deadlines: &[],
         check: |_, _| {},
@@ -144,7 +144,7 @@ impl Feature {
         realign: |_| {},
         heard: |_, _| {},
         conclude: |_| {},
-        look: |_, _| {},
+        check_invariants: |_, _| {},
         audit: |_, _| {},
         watched: &[],
         blocks_action: |_, _, _| Ok(()),

@@ -1,5 +1,5 @@
 //! The rules of a state: its genesis, and what operators have decided since. Every block
-//! and every admission looks at them, and hardly anything changes them.
+//! and every admission reads them, and hardly anything changes them.
 //!
 //! Each thread remembers the last ones by their bytes, with the wallet that
 //! follows from them. What is remembered follows from the bytes alone, so that

@@ -127,7 +127,7 @@ pub(crate) fn require_free(is_free: bool) -> Result<(), Refusal> {
 }
 
 /// A name that people choose: text without characters that are not seen, or that turn the line
-/// around. The joiners that Persian and Indic names need are allowed beside such letters.
+/// around. The joiners that Persian and Indic names need are allowed next to such letters.
 pub(crate) fn name(field: &str, value: &str) -> Result<(), Refusal> {
     text(field, value)?;
     let before = std::iter::once(' ').chain(value.chars());

@@ -38,7 +38,7 @@ pub(crate) const SWEEPS: &[u8] = b"sweep/";
 const RECEIPTS: &[u8] = b"receipt/";
 const REQUESTS: &[u8] = b"request/";
 const CURSORS: &[u8] = b"cursor/";
-const RULES: &[u8] = b"rules/";
+const PROTOCOL_VERSIONS: &[u8] = b"rules/";
 
 /// Where all of its rows are.
 pub(crate) const TABLES: &[&[u8]] = &[
@@ -54,7 +54,7 @@ pub(crate) const TABLES: &[&[u8]] = &[
     RECEIPTS,
     REQUESTS,
     CURSORS,
-    RULES,
+    PROTOCOL_VERSIONS,
     INDEXED,
     TOTALS,
     INDEX_PROGRESS,
@@ -106,9 +106,9 @@ pub(crate) fn parse_forgotten(key: &[u8]) -> (u64, &[u8]) {
     (u64::from_be_bytes(*at_ms), action_id)
 }
 
-/// From which height on the program's rules have had this number.
-pub(crate) fn rules(number: u32) -> Vec<u8> {
-    [RULES, &number.to_be_bytes()].concat()
+/// From which height on this protocol version has been in force.
+pub(crate) fn protocol_version(number: u32) -> Vec<u8> {
+    [PROTOCOL_VERSIONS, &number.to_be_bytes()].concat()
 }
 
 /// The last frame of a topic.

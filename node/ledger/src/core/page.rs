@@ -13,13 +13,13 @@ pub const PAGE_ROWS_DEFAULT: usize = 100;
 /// Most rows of a page.
 pub const PAGE_ROWS_MAX: usize = 1000;
 
-/// Rows that one request may look at to find those that are wanted and may be shown.
+/// Rows that one request may read to find those that are wanted and may be shown.
 pub(crate) const FILTERED_ROWS_MAX: usize = 10_000;
 
 /// Bytes of a page of large records: a message may have 1 MiB.
 const PAGE_BYTES_MAX: usize = 512 * 1024;
 
-/// What a cursor begins with that names no row, but a place between two.
+/// What a cursor begins with that names no row, but a position between two.
 const BETWEEN: char = '~';
 
 /// One page of a list.
@@ -102,7 +102,7 @@ pub(crate) fn between(table: &[u8], cursor: &str) -> Option<Vec<u8>> {
     Some([table, &place].concat())
 }
 
-/// A place behind `shown` and not behind `last`, which it does not name: the id of a
+/// A position behind `shown` and not behind `last`, which it does not name: the id of a
 /// record may be all that protects it.
 pub(crate) fn short_of(last: &[u8], shown: &[u8]) -> Vec<u8> {
     let same = last

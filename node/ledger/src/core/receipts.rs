@@ -20,7 +20,7 @@ use prost::Message;
 
 use crate::StateRead;
 use crate::core::scope::Scope;
-use crate::core::{keys, registry, rules, tables};
+use crate::core::{keys, registry, protocol_version, tables};
 
 /// How long behind its expiry the answer of a passing action is kept, so that
 /// whoever asks in time learns of it: 1 h.
@@ -47,20 +47,20 @@ pub fn is_kept(state: &dyn StateRead, name: &str, expires_at_ms: u64, now_ms: u6
 pub fn of_block(state: &dyn StateRead, height: u64, mut actions: Vec<[u8; 32]>) -> Vec<Vec<u8>> {
     actions.sort_unstable();
     actions.dedup();
-    let rules = rules::at(state, height);
+    let protocol_version = protocol_version::at(state, height);
     let kept = actions.iter().filter_map(|id| {
         let encoded = state.get(&keys::receipt(id))?;
         let receipt: Receipt = tables::decode(&keys::receipt(id), &encoded);
-        (receipt.height == height && is_for_ever(&receipt.name, rules)).then_some(encoded)
+        (receipt.height == height && is_for_ever(&receipt.name, protocol_version)).then_some(encoded)
     });
     kept.collect()
 }
 
 /// What the block's own frame says of these receipts.
-pub(crate) fn digest(receipts: &[Receipt], rules: u32) -> Vec<u8> {
+pub(crate) fn digest(receipts: &[Receipt], protocol_version: u32) -> Vec<u8> {
     let mut kept: Vec<&Receipt> = receipts
         .iter()
-        .filter(|receipt| is_for_ever(&receipt.name, rules))
+        .filter(|receipt| is_for_ever(&receipt.name, protocol_version))
         .collect();
     kept.sort_unstable_by(|one, other| one.action_id.cmp(&other.action_id));
     let digests: Vec<[u8; 32]> = kept
@@ -84,7 +84,7 @@ pub(crate) fn keep(
     request: Option<Vec<u8>>,
 ) {
     scope.put(keys::receipt(&receipt.action_id), receipt);
-    if !is_for_ever(&receipt.name, scope.rules()) {
+    if !is_for_ever(&receipt.name, scope.protocol_version()) {
         let place = keys::forgotten(forgotten_at_ms(expires_at_ms), &receipt.action_id);
         // It comes and goes with the receipt, and there was none.
         scope.overlay().know_absent(place.clone());
@@ -124,7 +124,7 @@ fn forgotten_at_ms(expires_at_ms: u64) -> u64 {
     expires_at_ms.saturating_add(KEPT_MS)
 }
 
-fn is_for_ever(name: &str, rules: u32) -> bool {
-    registry::known(name, rules)
+fn is_for_ever(name: &str, protocol_version: u32) -> bool {
+    registry::known(name, protocol_version)
         .is_some_and(|kind| kind.description.retention == Retention::ForEver)
 }

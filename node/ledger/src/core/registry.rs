@@ -50,26 +50,26 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
     }
 }
 
-/// The action with this name, if the program's rules with this number have one; a wrong
+/// The action with this name, if this protocol version has one; a wrong
 /// name is answered with the nearest right one.
 ///
 /// # Errors
 /// NOTFOUND.
-pub(crate) fn find(name: &str, rules: u32) -> Result<&'static ActionKind, Refusal> {
-    known(name, rules).ok_or_else(|| {
-        let (name, nearest) = (quoted(name), quoted(nearest_action(name, rules)));
+pub(crate) fn find(name: &str, protocol_version: u32) -> Result<&'static ActionKind, Refusal> {
+    known(name, protocol_version).ok_or_else(|| {
+        let (name, nearest) = (quoted(name), quoted(nearest_action(name, protocol_version)));
         let message = format!("There is no action {name}. The nearest is {nearest}.");
         not_found("action.name", message)
     })
 }
 
-pub(crate) fn known(name: &str, rules: u32) -> Option<&'static ActionKind> {
+pub(crate) fn known(name: &str, protocol_version: u32) -> Option<&'static ActionKind> {
     static BY_NAME: LazyLock<BTreeMap<&str, &ActionKind>> = LazyLock::new(|| {
         let all = feature::all().flat_map(|feature| feature.actions);
         all.map(|kind| (kind.description.name, kind)).collect()
     });
     let kind = *BY_NAME.get(name)?;
-    (kind.description.since_rules <= rules).then_some(kind)
+    (kind.description.since_rules <= protocol_version).then_some(kind)
 }
 
 impl ActionKind {
@@ -105,8 +105,8 @@ impl ActionKind {
     }
 }
 
-fn parse<A: Action>(payload: &[u8], rules: u32) -> Result<A, Refusal> {
-    let action: A = wire::decode(A::ACTION.payload, payload, rules).map_err(|error| {
+fn parse<A: Action>(payload: &[u8], protocol_version: u32) -> Result<A, Refusal> {
+    let action: A = wire::decode(A::ACTION.payload, payload, protocol_version).map_err(|error| {
         let message = format!("Not a payload of {}: {error}.", A::NAME);
         invalid("action.payload", "payload", message)
     })?;
@@ -115,7 +115,7 @@ fn parse<A: Action>(payload: &[u8], rules: u32) -> Result<A, Refusal> {
 }
 
 fn guard<A: Action>(view: &View<'_>, caller: &Caller, payload: &[u8]) -> Result<(), Refusal> {
-    let action = parse::<A>(payload, view.rules)?;
+    let action = parse::<A>(payload, view.protocol_version)?;
     action.guard(view, caller).map(drop)
 }
 
@@ -124,7 +124,7 @@ fn run<A: Action>(
     caller: &Caller,
     payload: &[u8],
 ) -> Result<String, Refusal> {
-    let action = parse::<A>(payload, scope.rules())?;
+    let action = parse::<A>(payload, scope.protocol_version())?;
     let plan = action.guard(&scope.view(), caller)?;
     Ok(action.execute(plan, scope, caller))
 }

@@ -1,5 +1,5 @@
 //! One block while it is applied: the state with changes on top, the block's
-//! height and time, and what the world will be told.
+//! height and time, and the events that it will emit.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use dctrl_proto::v1::{
 use dctrl_wallet::Wallet;
 use prost::Message;
 
-use crate::core::facts::Fact;
+use crate::core::records::RecordEvent;
 use crate::core::founded::Founded;
 use crate::core::meter::{Exceeded, Limits, Meter};
 use crate::core::void::Steps;
@@ -26,8 +26,8 @@ pub(crate) struct Scope<'s> {
     founded: Rc<Founded>,
     meta: LedgerMeta,
     federation: Federation,
-    /// By which number of the program's rules the block is carried out.
-    rules: u32,
+    /// The protocol version by which the block is carried out.
+    protocol_version: u32,
     /// Whether approvals of higher ones are to be counted at the block's end.
     counts_upgrades: bool,
     height: u64,
@@ -39,7 +39,7 @@ pub(crate) struct Scope<'s> {
     steps: Option<&'s mut Steps>,
 }
 
-/// What guards look at.
+/// What guards read.
 #[derive(Clone, Copy)]
 pub(crate) struct View<'v> {
     pub(crate) state: &'v dyn StateRead,
@@ -51,8 +51,8 @@ pub(crate) struct View<'v> {
     pub(crate) federation: &'v Federation,
     /// The seat of whoever joins next.
     pub(crate) next_seat: u32,
-    /// The number of the program's rules.
-    pub(crate) rules: u32,
+    /// The protocol version.
+    pub(crate) protocol_version: u32,
     /// Consensus time.
     pub(crate) time_ms: u64,
 }
@@ -60,7 +60,7 @@ pub(crate) struct View<'v> {
 impl View<'_> {
     /// Whether the protocol version limits the cost of actions and blocks.
     pub(crate) fn is_bounded(&self) -> bool {
-        self.rules >= budget::SINCE_RULES
+        self.protocol_version >= budget::SINCE_VERSION
     }
 
     pub(crate) fn policy(&self) -> &Policy {
@@ -90,7 +90,7 @@ impl<'s> Scope<'s> {
         self
     }
 
-    /// The present state, to look at it only.
+    /// The present state, read-only.
     pub(crate) fn present(state: &'s dyn StateRead) -> Self {
         let meta = tables::meta(state);
         let (height, time_ms) = (meta.height, meta.time_ms);
@@ -109,7 +109,7 @@ impl<'s> Scope<'s> {
             state: Overlay::new(state),
             founded,
             federation: Federation::of(meta.seats.clone()),
-            rules: meta.rules,
+            protocol_version: meta.rules,
             counts_upgrades: false,
             meta,
             height,
@@ -128,7 +128,7 @@ impl<'s> Scope<'s> {
             decided: &self.founded.decided,
             federation: &self.federation,
             next_seat: self.meta.next_seat,
-            rules: self.rules,
+            protocol_version: self.protocol_version,
             time_ms: self.time_ms,
         }
     }
@@ -239,13 +239,13 @@ impl<'s> Scope<'s> {
         self.next_roster.clone()
     }
 
-    /// The number of the program's rules.
-    pub(crate) fn rules(&self) -> u32 {
-        self.rules
+    /// The protocol version.
+    pub(crate) fn protocol_version(&self) -> u32 {
+        self.protocol_version
     }
 
-    /// A node has approved higher rules, or others are asked: the approvals are counted
-    /// at the block's end.
+    /// A node has approved a higher protocol version, or others are asked: the approvals are
+    /// counted at the block's end.
     pub(crate) fn count_upgrades(&mut self) {
         self.counts_upgrades = true;
     }
@@ -254,11 +254,11 @@ impl<'s> Scope<'s> {
         self.counts_upgrades
     }
 
-    /// The program's rules have this number from the next block on.
-    pub(crate) fn take_up(&mut self, rules: u32) {
+    /// This protocol version is in force from the next block on.
+    pub(crate) fn take_up(&mut self, protocol_version: u32) {
         let since_height = self.height + 1;
-        self.put_bytes(keys::rules(rules), &since_height.to_be_bytes());
-        self.meta.rules = rules;
+        self.put_bytes(keys::protocol_version(protocol_version), &since_height.to_be_bytes());
+        self.meta.rules = protocol_version;
         self.put_meta();
     }
 
@@ -329,7 +329,7 @@ impl<'s> Scope<'s> {
         }
     }
 
-    /// Tells the world. The frame names the topic's frame before it, so that
+    /// Emits an event. The frame names the topic's frame before it, so that
     /// a subscriber notices what it missed.
     pub(crate) fn emit(&mut self, topic: &str, event: Event) {
         assert!(topic.len() <= TOPIC_BYTES_MAX, "topic {topic} is too long");
@@ -356,9 +356,9 @@ impl<'s> Scope<'s> {
         self.put(keys::cursor(topic), &cursor);
     }
 
-    /// Tells how a thing is now.
-    pub(crate) fn emit_record(&mut self, fact: Fact) {
-        self.emit(&fact.topic, fact.event);
+    /// Emits the current state of a record.
+    pub(crate) fn emit_record(&mut self, record: RecordEvent) {
+        self.emit(&record.topic, record.event);
     }
 
     /// Closes the block: its height and time become the ledger's.

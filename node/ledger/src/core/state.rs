@@ -1,6 +1,6 @@
 //! State as keys and values: how it is read, and how changes are collected.
 //!
-//! The ledger never writes. It reads through [`StateRead`] and hands back a
+//! The ledger never writes. It reads through [`StateRead`] and returns a
 //! [`ChangeSet`], which the store applies in one batch. [`Changed`] shows a
 //! state with such changes on top; it is a state itself, so that several sets
 //! lie on top of each other. While a block is applied, an [`Overlay`] collects
@@ -81,7 +81,7 @@ fn range<'m, V>(
         .take_while(move |(key, _)| key.starts_with(&prefix))
 }
 
-/// The changes that a scan for `limit` rows has to look at.
+/// The changes that a scan for `limit` rows has to read.
 fn reached<'c>(
     changes: &'c ChangeSet,
     prefix: &[u8],
@@ -261,7 +261,7 @@ impl<'s> Overlay<'s> {
         rows.extend(keys.into_iter().zip(values));
     }
 
-    /// Spares the look at a row that the state below cannot have.
+    /// Avoids reading a row that the state below cannot have.
     pub(crate) fn know_absent(&self, key: Vec<u8>) {
         debug_assert_eq!(self.base.get(&key), None);
         self.base.rows.borrow_mut().insert(key, None);

@@ -1,5 +1,5 @@
-//! The tree by which the state's digest proves single rows, from rules 1 on. Its shape is that of
-//! [`dctrl_proto::proof`].
+//! The tree by which the state's digest proves single rows, from protocol version 1 on. Its shape
+//! is that of [`dctrl_proto::proof`].
 //!
 //! It has the tables that features name as [`Provable`], since each of their changes costs some
 //! cells. Cells are rows like any other, so a state that is taken over brings its tree. A leaf's row
@@ -75,7 +75,7 @@ fn leaf(place: &[u8; 32], salt: &[u8; SALT_BYTES], value: &[u8]) -> Vec<u8> {
 
 /// Brings the tree in line with what the block has changed.
 pub(crate) fn follow(scope: &mut Scope<'_>) {
-    if scope.rules() == 0 {
+    if scope.protocol_version() == 0 {
         return;
     }
     let changed = provables().flat_map(|one| scope.changed(one.table));

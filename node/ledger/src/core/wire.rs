@@ -57,27 +57,27 @@ impl fmt::Display for Malformed {
 
 impl std::error::Error for Malformed {}
 
-/// Decodes `M`, whose name in the `.proto` files is `name`, as protocol version `rules` knows it.
+/// Decodes `M`, whose name in the `.proto` files is `name`, as `protocol_version` knows it.
 ///
 /// # Errors
 /// The bytes are not such a message.
-pub fn decode<M: Message + Default>(name: &str, bytes: &[u8], rules: u32) -> Result<M, Malformed> {
-    let stripped = known_fields(name, bytes, rules).map_err(|detail| Malformed {
-        detail: (rules < PLAIN_SINCE).then_some(detail),
+pub fn decode<M: Message + Default>(name: &str, bytes: &[u8], protocol_version: u32) -> Result<M, Malformed> {
+    let stripped = known_fields(name, bytes, protocol_version).map_err(|detail| Malformed {
+        detail: (protocol_version < PLAIN_SINCE).then_some(detail),
     })?;
     M::decode(stripped.as_deref().unwrap_or(bytes)).map_err(|_| Malformed { detail: None })
 }
 
 /// Checks the bytes. If they have fields that the version does not know, returns a copy without.
-fn known_fields(name: &str, bytes: &[u8], rules: u32) -> Result<Option<Vec<u8>>, Detail> {
+fn known_fields(name: &str, bytes: &[u8], protocol_version: u32) -> Result<Option<Vec<u8>>, Detail> {
     let layout = SCHEMA.named(name);
     let mut check = Check {
         reader: Reader(bytes),
-        rules,
+        protocol_version,
         has_unknown: false,
     };
     check.fields(layout, 0, DEPTH_MAX)?;
-    let stripped = check.has_unknown.then(|| strip(layout, bytes, rules));
+    let stripped = check.has_unknown.then(|| strip(layout, bytes, protocol_version));
     Ok(stripped.transpose()?)
 }
 
@@ -85,7 +85,7 @@ fn known_fields(name: &str, bytes: &[u8], rules: u32) -> Result<Option<Vec<u8>>,
 /// only after it has been read: the order of the faults is part of the released wording.
 struct Check<'a> {
     reader: Reader<'a>,
-    rules: u32,
+    protocol_version: u32,
     has_unknown: bool,
 }
 
@@ -94,7 +94,7 @@ impl Check<'_> {
     fn fields(&mut self, layout: &Layout, left: usize, depth: u32) -> Result<(), Detail> {
         while self.reader.is_before(left)? {
             let (number, wire_type) = self.reader.key()?;
-            let Some(field) = layout.field(number, self.rules) else {
+            let Some(field) = layout.field(number, self.protocol_version) else {
                 self.has_unknown = true;
                 self.reader.skip(number, wire_type, depth)?;
                 continue;
@@ -139,17 +139,17 @@ impl Check<'_> {
 }
 
 /// Copies a checked message without the fields that the version does not know.
-fn strip(layout: &Layout, bytes: &[u8], rules: u32) -> Result<Vec<u8>, Fault> {
+fn strip(layout: &Layout, bytes: &[u8], protocol_version: u32) -> Result<Vec<u8>, Fault> {
     let mut kept = Vec::with_capacity(bytes.len());
     let mut reader = Reader(bytes);
     while !reader.0.is_empty() {
         let start = reader.0;
         let read_so_far = |reader: &Reader<'_>| &start[..start.len() - reader.0.len()];
         let (number, wire_type) = reader.key()?;
-        let kind = layout.field(number, rules).map(|field| field.kind);
+        let kind = layout.field(number, protocol_version).map(|field| field.kind);
         if let Some(Kind::Message(inner)) = kind {
             kept.extend_from_slice(read_so_far(&reader));
-            let inner = strip(SCHEMA.at(inner), reader.delimited()?, rules)?;
+            let inner = strip(SCHEMA.at(inner), reader.delimited()?, protocol_version)?;
             prost::encode_length_delimiter(inner.len(), &mut kept).expect("a vector can grow");
             kept.extend(inner);
         } else {

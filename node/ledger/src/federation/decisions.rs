@@ -17,7 +17,7 @@ mod actions {
     pub(super) mod withdraw;
 }
 mod effect;
-mod facts;
+mod records;
 mod handover;
 pub(crate) mod keys;
 mod open;
@@ -40,7 +40,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<DecisionWithdraw>(),
         action::<FederationPause>(),
     ],
-    facts: &[facts::DECISIONS, decided::RULES],
+    records: &[records::DECISIONS, decided::RULES],
     deadlines: &[&keys::DUE],
     conclude: settle::settle,
     audit: open::audit,

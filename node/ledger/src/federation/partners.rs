@@ -1,6 +1,6 @@
 //! Other federations, whose members are guests here while ours are guests there.
 //!
-//! Two ledgers cannot change at once. So each writes numbered [`letters`] into one row of its own
+//! Two ledgers cannot change at once. So each writes numbered [`messages`] into one row of its own
 //! state, and the other takes that row when its proof holds ([`origin`]): each partner message is
 //! carried out once and in its order, whoever carries it and however late. On that rest [`calls`]
 //! with their deadlines, [`visits`] of our members, [`guests`], and [`money`].
@@ -13,10 +13,10 @@ mod actions {
 }
 pub(crate) mod agree;
 mod calls;
-mod facts;
+mod records;
 pub(crate) mod guests;
 mod keys;
-mod letters;
+mod messages;
 pub(crate) mod money;
 mod origin;
 pub(crate) mod query;
@@ -49,12 +49,12 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<VisitBegin>(),
         action::<VisitEnd>(),
     ],
-    facts: &facts::SOURCES,
+    records: &records::SOURCES,
     deadlines: &[
         &calls::DEADLINES,
         &guests::RESTS,
         &money::MONTHS,
-        &watch::LOOKS,
+        &watch::CHECKS,
     ],
     provable: &[Provable::for_officers(keys::DISPATCHES)],
     conclude: watch::conclude,
@@ -82,16 +82,16 @@ pub(crate) fn all(state: &dyn StateRead) -> Vec<Partner> {
     tables::rows(state, keys::PARTNERS).collect()
 }
 
-/// Keeps it, and tells what has changed.
+/// Saves it, and emits what has changed.
 fn save(scope: &mut Scope<'_>, partner: &Partner) {
     let before = find(scope, &partner.id).ok();
     if before.as_ref() == Some(partner) {
         return;
     }
     scope.put(keys::partner(&partner.id), partner);
-    scope.emit_record(facts::partner(partner.clone()));
-    if before.as_ref().map(facts::reciprocal) != Some(facts::reciprocal(partner)) {
-        scope.emit_record(facts::reciprocal(partner));
+    scope.emit_record(records::partner(partner.clone()));
+    if before.as_ref().map(records::reciprocal) != Some(records::reciprocal(partner)) {
+        scope.emit_record(records::reciprocal(partner));
     }
 }
 

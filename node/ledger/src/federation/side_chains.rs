@@ -14,7 +14,7 @@ use dctrl_proto::v1::{ChainsAnchor, ChainsClose, ChainsCreate, Refusal, SideChai
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
@@ -34,7 +34,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<ChainsClose>(),
         action::<ChainsCreate>(),
     ],
-    facts: &[Source {
+    records: &[Source {
         number: 37,
         topic: "chains",
         audience: Audience::Member(|_, event| match event {
@@ -42,7 +42,7 @@ pub(crate) static FEATURE: Feature = Feature {
             _ => Whose::Circle(Circle::default()),
         }),
         table: CHAINS,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     provable: &[Provable::for_officers(ANCHORS)],
     blocks_site_removal: &[SiteBlocker::any(13, "a chain", |state, id| {
@@ -51,8 +51,8 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-fn fact(chain: SideChain) -> Fact {
-    Fact::new("chains", Event::SideChain(chain))
+fn record(chain: SideChain) -> RecordEvent {
+    RecordEvent::new("chains", Event::SideChain(chain))
 }
 
 fn find(state: &dyn StateRead, name: &str) -> Result<SideChain, Refusal> {
@@ -71,6 +71,6 @@ pub(crate) fn running(state: &dyn StateRead) -> impl Iterator<Item = SideChain> 
 fn save(scope: &mut Scope<'_>, chain: SideChain) -> String {
     let name = chain.name.clone();
     scope.put(text(CHAINS, &name), &chain);
-    scope.emit_record(fact(chain));
+    scope.emit_record(record(chain));
     name
 }

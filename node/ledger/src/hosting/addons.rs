@@ -21,7 +21,7 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
@@ -43,7 +43,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<ReleasePublish>(),
         action::<ReleaseUndo>(),
     ],
-    facts: &[
+    records: &[
         Source {
             number: 34,
             topic: "addon",
@@ -52,7 +52,7 @@ pub(crate) static FEATURE: Feature = Feature {
                 _ => Whose::Circle(Circle::default()),
             }),
             table: ADDONS,
-            fact: |_, key, value| Some(fact(tables::decode(key, value))),
+            record: |_, key, value| Some(record(tables::decode(key, value))),
         },
         releases::SOURCE,
     ],
@@ -76,8 +76,8 @@ fn circle(addon: &Addon) -> Circle {
     }
 }
 
-fn fact(addon: Addon) -> Fact {
-    Fact::new("addon", Event::Addon(addon))
+fn record(addon: Addon) -> RecordEvent {
+    RecordEvent::new("addon", Event::Addon(addon))
 }
 
 fn key(site_id: &str, id: &str) -> Vec<u8> {
@@ -113,7 +113,7 @@ fn following(state: &dyn StateRead, publisher_id: &str, id: &str) -> Vec<Addon> 
 
 fn save(scope: &mut Scope<'_>, addon: &Addon) {
     scope.put(key(&addon.site_id, &addon.id), addon);
-    scope.emit_record(fact(addon.clone()));
+    scope.emit_record(record(addon.clone()));
 }
 
 /// It is to run this release from now on.
@@ -141,7 +141,7 @@ pub(crate) fn boots_from(state: &dyn StateRead, site_id: &str, digest: &[u8]) ->
 
 fn remove(scope: &mut Scope<'_>, addon: &Addon) {
     scope.delete(key(&addon.site_id, &addon.id));
-    scope.emit_record(fact(Addon {
+    scope.emit_record(record(Addon {
         removed: true,
         ..addon.clone()
     }));

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{FilePut, FileRemove, Refusal, ShownTo, SiteFile};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
@@ -32,7 +32,7 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "files",
     tables: &[&[FILES]],
     actions: &[action::<FilePut>(), action::<FileRemove>()],
-    facts: &[Source {
+    records: &[Source {
         number: 33,
         topic: "file",
         audience: Audience::Member(|_, event| match event {
@@ -40,7 +40,7 @@ pub(crate) static FEATURE: Feature = Feature {
             _ => Whose::Circle(Circle::default()),
         }),
         table: FILES,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     derived: &[Derived::Index(&BY_DIGEST)],
     blocks_site_removal: &[SiteBlocker::any(12, "files", exist_at)],
@@ -54,7 +54,7 @@ pub(crate) static BY_DIGEST: Index = Index {
     groups: |key, value| vec![hex::encode(tables::decode::<SiteFile>(key, value).digest)],
 };
 
-/// Who is told of something. What everybody may open is found by its link.
+/// Who gets the events about a file. What everybody may open is found by its link.
 pub(crate) fn circle(site_id: &str, shown_to: ShownTo) -> Circle {
     match shown_to {
         ShownTo::Staff => Circle::staff(site_id),
@@ -72,8 +72,8 @@ pub(crate) fn check_shown(shown_to: i32) -> Result<(), Refusal> {
     })
 }
 
-fn fact(file: SiteFile) -> Fact {
-    Fact::new("file", Event::File(file))
+fn record(file: SiteFile) -> RecordEvent {
+    RecordEvent::new("file", Event::File(file))
 }
 
 fn key(site_id: &str, name: &str) -> Vec<u8> {
@@ -142,7 +142,7 @@ fn require_room(
 }
 
 fn emit_removal(scope: &mut Scope<'_>, file: SiteFile) {
-    scope.emit_record(fact(SiteFile {
+    scope.emit_record(record(SiteFile {
         removed: true,
         ..file
     }));

@@ -18,7 +18,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
 use crate::core::caller::drop_key;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
@@ -38,7 +38,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<InvitationCancel>(),
         action::<InvitationMake>(),
     ],
-    facts: &[Source {
+    records: &[Source {
         number: 18,
         topic: "invitation",
         audience: Audience::Member(|_, event| match event {
@@ -51,14 +51,14 @@ pub(crate) static FEATURE: Feature = Feature {
             _ => Whose::Members(Vec::new()),
         }),
         table: INVITATIONS,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     ..Feature::NONE
 };
 
-fn fact(issued: IssuedInvitation) -> Fact {
+fn record(issued: IssuedInvitation) -> RecordEvent {
     let invitation = Some(issued);
-    Fact::new(
+    RecordEvent::new(
         "invitation",
         Event::Invitation(InvitationChanged { invitation }),
     )
@@ -74,7 +74,7 @@ fn unknown() -> Refusal {
 
 fn save(scope: &mut Scope<'_>, issued: IssuedInvitation) {
     scope.put(text(INVITATIONS, &issued.id), &issued);
-    scope.emit_record(fact(issued));
+    scope.emit_record(record(issued));
 }
 
 /// Ends a guest's, and keeps nothing of it, since a partner can send any number. An empty key is none.
@@ -85,7 +85,7 @@ pub(crate) fn forget(scope: &mut Scope<'_>, key: &[u8]) {
         scope.delete(text(INVITATIONS, &issued.id));
         scope.delete(text(ACCEPTED, &format!("{}/{}", issued.id, issued.made_by)));
         drop_key(scope, key);
-        scope.emit_record(fact(IssuedInvitation {
+        scope.emit_record(record(IssuedInvitation {
             cancelled: true,
             ..issued
         }));

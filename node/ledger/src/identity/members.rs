@@ -7,7 +7,7 @@ mod actions {
     pub(super) mod set;
     pub(super) mod suspend;
 }
-pub(crate) mod facts;
+pub(crate) mod records;
 mod holding;
 pub(crate) mod keys;
 pub(crate) mod limits;
@@ -44,7 +44,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<MemberSet>(),
         action::<MemberSuspend>(),
     ],
-    facts: &[facts::MEMBERS],
+    records: &[records::MEMBERS],
     check,
     found,
     audit: holding::audit,

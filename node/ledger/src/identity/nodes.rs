@@ -31,7 +31,7 @@ pub(crate) mod audit;
 mod change;
 mod check;
 pub(crate) mod consensus;
-pub(crate) mod facts;
+pub(crate) mod records;
 mod heard;
 pub(crate) mod keys;
 mod proposals;
@@ -77,14 +77,14 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<NodeWithdraw>(),
         action::<TimeTick>(),
     ],
-    facts: &[facts::ROSTERS, facts::PROPOSALS],
+    records: &[records::ROSTERS, records::PROPOSALS],
     check: check::founding,
     found,
     // Where fewer nodes are a quorum, what they have approved may be enough.
     realign: |scope| scope.count_upgrades(),
     heard: heard::heard,
     conclude: settle::settle,
-    look: audit::look,
+    check_invariants: audit::check_invariants,
     audit: audit::full,
     ..Feature::NONE
 };

@@ -6,7 +6,7 @@ mod actions {
     pub(super) mod set;
     pub(super) mod share;
 }
-pub(crate) mod keepers;
+pub(crate) mod custodians;
 pub(crate) mod query;
 
 use dctrl_proto::action::Role;
@@ -74,7 +74,7 @@ pub(crate) fn require_care(
     require_no_peer(state, caller, member_id)
 }
 
-/// No operator redirects the mail of another one, or of a copayer.
+/// No operator redirects the email of another one, or of a copayer.
 pub(crate) fn require_no_peer(
     state: &dyn StateRead,
     caller: &Caller,

@@ -10,7 +10,7 @@ mod actions {
     pub(super) mod remove;
     pub(super) mod set;
 }
-mod facts;
+mod records;
 pub(crate) mod groups;
 pub(crate) mod keys;
 pub(crate) mod people;
@@ -40,7 +40,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<SiteRemove>(),
         action::<SiteSet>(),
     ],
-    facts: &[facts::SITES, facts::ROLES],
+    records: &[records::SITES, records::ROLES],
     check,
     found,
     audit: people::audit,
@@ -96,7 +96,7 @@ pub(crate) fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
 
 pub(crate) fn save(scope: &mut Scope<'_>, site: Site) {
     scope.put(keys::site(&site.id), &site);
-    scope.emit_record(facts::site(site, false));
+    scope.emit_record(records::site(site, false));
 }
 
 fn check(genesis: &Genesis, problems: &mut Problems) {

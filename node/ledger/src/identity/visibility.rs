@@ -7,11 +7,11 @@ use dctrl_proto::v1::bus_body::Event;
 
 use crate::StateRead;
 use crate::core::audience::{Among, Audience, Circle, Reader, Whose, audience_of};
-use crate::core::facts::Fact;
+use crate::core::records::RecordEvent;
 use crate::identity::machine_records;
 use crate::identity::sites::{groups, people, rights};
 
-/// Whether a reader may see what is told under a topic.
+/// Whether a reader may see an event under a topic.
 #[must_use]
 pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
     let machine_id = topic.split('.').nth(1).unwrap_or_default();
@@ -56,11 +56,11 @@ pub fn finds(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event)
     guests || sees(state, reader, topic, event)
 }
 
-/// Whether a reader may see the row of a list that is told so.
-pub(crate) fn shows(state: &dyn StateRead, reader: &Reader, told: impl FnOnce() -> Fact) -> bool {
+/// Whether a reader may see the row of a list that is published as this event.
+pub(crate) fn shows(state: &dyn StateRead, reader: &Reader, to_record: impl FnOnce() -> RecordEvent) -> bool {
     *reader == Reader::Officer || {
-        let fact = told();
-        sees(state, reader, &fact.topic, &fact.event)
+        let record = to_record();
+        sees(state, reader, &record.topic, &record.event)
     }
 }
 

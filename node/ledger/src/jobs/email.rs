@@ -28,7 +28,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::persons;
 
-/// A mail that nobody could send for so long is given up.
+/// An email that nobody could send for so long is given up.
 const TRIED_MS_MAX: u64 = 5 * DAY_MS;
 /// One that has ended is known for so long: it may still come back.
 const KEPT_MS: u64 = 30 * DAY_MS;
@@ -55,7 +55,7 @@ static ENDS: Queue = Queue {
 };
 
 pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal> {
-    tables::read(state, &keys::mail(id)).ok_or_else(|| {
+    tables::read(state, &keys::email(id)).ok_or_else(|| {
         not_found(
             "mail",
             format!("There is no mail {id} of the last 30 days."),
@@ -63,8 +63,8 @@ pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal
     })
 }
 
-/// Owes a member a mail, and says its id: 0 where they cannot get it, or do not want it.
-pub(crate) fn post(
+/// Owes a member an email, and says its id: 0 where they cannot get it, or do not want it.
+pub(crate) fn enqueue(
     scope: &mut Scope<'_>,
     member_id: &str,
     site_id: &str,
@@ -79,7 +79,7 @@ pub(crate) fn post(
         scope.time_ms(),
     );
     scope.put(keys::NUMBER.to_vec(), &id);
-    let mut mail = MemberMail {
+    let mut email = MemberMail {
         id,
         member_id: member_id.to_owned(),
         site_id: site_id.to_owned(),
@@ -90,8 +90,8 @@ pub(crate) fn post(
         state: MailState::Waiting.into(),
         ..MemberMail::default()
     };
-    mail.due_ms = turn::after_quiet(scope, &mail, time_ms);
-    save(scope, &mail);
+    email.due_ms = turn::after_quiet(scope, &email, time_ms);
+    save(scope, &email);
     ends_after(scope, id, TRIED_MS_MAX);
     id
 }
@@ -103,10 +103,10 @@ fn ends_after(scope: &mut Scope<'_>, id: u64, ms: u64) {
 }
 
 pub(crate) fn waits(state: &dyn StateRead, id: u64) -> bool {
-    find(state, id).is_ok_and(|mail| mail.state() == MailState::Waiting)
+    find(state, id).is_ok_and(|email| email.state() == MailState::Waiting)
 }
 
-/// A mail that has not gone out is not owed any more.
+/// An email that has not gone out is not owed any more.
 pub(crate) fn withdraw(scope: &mut Scope<'_>, id: u64) {
     if waits(scope, id) {
         remove(scope, id);
@@ -116,24 +116,24 @@ pub(crate) fn withdraw(scope: &mut Scope<'_>, id: u64) {
 
 fn remove(scope: &mut Scope<'_>, id: u64) {
     if let Ok(before) = find(scope, id) {
-        scope.delete(keys::mail(id));
+        scope.delete(keys::email(id));
         for key in keys::indexes(&before) {
             scope.delete(key);
         }
     }
 }
 
-fn save(scope: &mut Scope<'_>, mail: &MemberMail) {
-    remove(scope, mail.id);
-    scope.put(keys::mail(mail.id), mail);
-    for key in keys::indexes(mail) {
-        scope.put(key, &mail.id);
+fn save(scope: &mut Scope<'_>, email: &MemberMail) {
+    remove(scope, email.id);
+    scope.put(keys::email(email.id), email);
+    for key in keys::indexes(email) {
+        scope.put(key, &email.id);
     }
 }
 
-fn end(scope: &mut Scope<'_>, mail: MemberMail, state: MailState) {
-    let person = persons::person(scope, &mail.member_id);
-    if state == MailState::Bounced && person.version == mail.version {
+fn end(scope: &mut Scope<'_>, email: MemberMail, state: MailState) {
+    let person = persons::person(scope, &email.member_id);
+    if state == MailState::Bounced && person.version == email.version {
         persons::save(
             scope,
             &Person {
@@ -142,28 +142,28 @@ fn end(scope: &mut Scope<'_>, mail: MemberMail, state: MailState) {
             },
         );
     }
-    ends_after(scope, mail.id, KEPT_MS);
+    ends_after(scope, email.id, KEPT_MS);
     save(
         scope,
         &MemberMail {
             state: state.into(),
             taken: false,
-            ..mail
+            ..email
         },
     );
 }
 
 fn expire(scope: &mut Scope<'_>, id: &str) {
-    let mail = tables::must(find(scope, id.parse().expect("a mail's id is a number")));
+    let email = tables::must(find(scope, id.parse().expect("a mail's id is a number")));
     // Until the block's end the state has the time of the block before.
     let was_down = scope.time_ms() - tables::meta(scope).time_ms > DAY_MS;
-    if mail.state() != MailState::Waiting
-        || !persons::person(scope, &mail.member_id).gets(mail.kind())
+    if email.state() != MailState::Waiting
+        || !persons::person(scope, &email.member_id).gets(email.kind())
     {
-        remove(scope, mail.id);
+        remove(scope, email.id);
     } else if was_down {
-        ends_after(scope, mail.id, 2 * DAY_MS);
+        ends_after(scope, email.id, 2 * DAY_MS);
     } else {
-        end(scope, mail, MailState::Failed);
+        end(scope, email, MailState::Failed);
     }
 }

@@ -1,5 +1,5 @@
-//! Who does what must be done once in the world: mail, webhooks, broadcasts, programs, anchors and
-//! the post to partners.
+//! Who does what must be done once in the world: email, webhooks, broadcasts, programs, anchors and
+//! partner messages.
 //!
 //! Those who can do a job stand in a ring. The order of the blocks says who is first, and each
 //! successor may act a little later. What they did comes back as signed actions; where these must
@@ -12,7 +12,7 @@ use dctrl_proto::v1::{ExecutorFault, ExecutorFaultKind, ExecutorFaults};
 
 use crate::StateRead;
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
@@ -26,18 +26,18 @@ const RECENT_MAX: usize = 16;
 pub(crate) static FEATURE: Feature = Feature {
     name: "executors",
     tables: &[&[FAULTS, results::JOBS]],
-    facts: &[Source {
+    records: &[Source {
         number: 36,
         topic: "faults",
         audience: Audience::Officers,
         table: FAULTS,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     ..Feature::NONE
 };
 
-fn fact(faults: ExecutorFaults) -> Fact {
-    Fact::new("faults", Event::Faults(faults))
+fn record(faults: ExecutorFaults) -> RecordEvent {
+    RecordEvent::new("faults", Event::Faults(faults))
 }
 
 /// Who of a ring is first.
@@ -142,7 +142,7 @@ pub(crate) fn blame(
         time_ms,
     });
     scope.put(key, &faults);
-    scope.emit_record(fact(faults));
+    scope.emit_record(record(faults));
 }
 
 /// A successor takes a job that `node` had taken.

@@ -19,7 +19,7 @@ use crate::core::tree::Provable;
 pub(crate) static FEATURE: Feature = Feature {
     name: "books",
     tables: &[keys::TABLES],
-    look: audit::look,
+    check_invariants: audit::check_invariants,
     audit: audit::full,
     provable: &[Provable {
         table: keys::ACCOUNTS,

@@ -4,7 +4,7 @@ mod actions {
     pub(super) mod observe;
 }
 pub(crate) mod costs;
-pub(crate) mod facts;
+pub(crate) mod records;
 pub(crate) mod keys;
 pub(crate) mod query;
 pub(crate) mod rates;
@@ -22,7 +22,7 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "prices",
     tables: &[keys::TABLES],
     actions: &[action::<PriceObserve>()],
-    facts: &[facts::RATES],
+    records: &[records::RATES],
     realign: rates::realign,
     audit,
     ..Feature::NONE

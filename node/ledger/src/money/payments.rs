@@ -12,7 +12,7 @@ mod actions {
 mod audit;
 mod belief;
 pub(crate) mod booking;
-pub(crate) mod facts;
+pub(crate) mod records;
 pub(crate) mod keys;
 pub(crate) mod query;
 mod recount;
@@ -36,9 +36,9 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "payments",
     tables: &[keys::TABLES, recount::TABLES],
     actions: &[action::<ChainObserve>(), action::<PaymentObserve>()],
-    facts: &[facts::TIP, facts::PAYMENTS],
+    records: &[records::TIP, records::PAYMENTS],
     realign,
-    look: audit::look,
+    check_invariants: audit::check_invariants,
     audit: audit::full,
     deadlines: &[&recount::QUEUE],
     ..Feature::NONE
@@ -107,7 +107,7 @@ pub(crate) fn realign(scope: &mut Scope<'_>) {
     }
 }
 
-/// Draws the conclusions of a payment's votes and of the chain's tip.
+/// Draws the conclusions of a payment's votes and of bitcoin's tip.
 fn conclude(scope: &mut Scope<'_>, mut payment: Payment) {
     payment
         .votes
@@ -134,16 +134,16 @@ fn conclude(scope: &mut Scope<'_>, mut payment: Payment) {
     }
 }
 
-/// Keeps the payment, and tells where more than its votes has changed.
+/// Saves the payment, and emits it if more than its votes has changed.
 pub(crate) fn keep(scope: &mut Scope<'_>, before: &Payment, payment: Payment) {
     scope.put(payment_key(&payment), &payment);
     payouts::payment_changed(scope, &payment);
     if is_changed(before, &payment) {
-        scope.emit_record(facts::payment(payment));
+        scope.emit_record(records::payment(payment));
     }
 }
 
-/// Payments to one vend that are looked at for what is on its way.
+/// Payments to one vend that are read to find what is on its way.
 const PENDING_MAX: usize = 1000;
 
 /// Payments to the vend that are not counted yet.
@@ -157,7 +157,7 @@ pub(crate) fn pending(scope: &Scope<'_>, vend: &Vend) -> Vec<Payment> {
         .collect()
 }
 
-/// Looks again at what is on its way to a vend: time has passed.
+/// Rechecks what is on its way to a vend: time has passed.
 pub(crate) fn recheck(scope: &mut Scope<'_>, vend: &Vend) {
     for payment in pending(scope, vend) {
         conclude(scope, payment);
@@ -215,7 +215,7 @@ fn attach(scope: &mut Scope<'_>, payment: &mut Payment) {
     forget_reports(scope, payment);
 }
 
-/// Payments whose confirmations still count are looked at with every tip,
+/// Payments whose confirmations still count are checked with every tip,
 /// and they and those that are only seen when the nodes change.
 fn keep_index(scope: &mut Scope<'_>, payment: &Payment) {
     let outpoint = outpoint_of(payment);

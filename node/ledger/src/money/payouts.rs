@@ -38,7 +38,7 @@ mod conflict;
 mod cover;
 mod decide;
 mod expiry;
-pub(crate) mod facts;
+pub(crate) mod records;
 mod fees;
 mod keep;
 pub(crate) mod keys;
@@ -105,7 +105,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<PayoutReject>(),
         action::<PayoutSign>(),
     ],
-    facts: &[facts::PAYOUTS],
+    records: &[records::PAYOUTS],
     deadlines: &[&expiry::QUEUE],
     check: |genesis, problems| {
         if let Ok(wallet) = address::check(genesis) {
@@ -113,7 +113,7 @@ pub(crate) static FEATURE: Feature = Feature {
         }
     },
     realign: tip_moved,
-    look: audit::look,
+    check_invariants: audit::check_invariants,
     audit: audit::full,
     provable: &[Provable::for_officers(keys::PAYOUTS)],
     derived: &[Derived::Total(&cover::OWED)],
@@ -123,23 +123,23 @@ pub(crate) static FEATURE: Feature = Feature {
 
 /// Confirmations from which a coin may be spent and a payout is settled.
 pub(crate) const DEPTH: u32 = 6;
-/// Payouts whose end is open, all together: each is looked at with every block.
+/// Payouts whose end is open, all together: each is checked with every block.
 pub(crate) const OPEN_MAX: usize = 32;
 /// And of one member, unapproved.
 pub(crate) const UNAPPROVED_PER_MEMBER_MAX: usize = 4;
 /// Transactions of one payout.
 pub(crate) const VERSIONS_MAX: usize = 8;
-/// Bytes of one payout's transactions, so that what is told of it stays below the
+/// Bytes of one payout's transactions, so that its event stays below the
 /// 1 MiB of a message whatever the nodes say of its inputs.
 pub(crate) const VERSIONS_BYTES_MAX: usize = 512 * 1024;
-/// What one transaction can come to: its PSBT and all signatures, and beside them
+/// What one transaction can come to: its PSBT and all signatures, and in addition
 /// its inputs and itself when it is complete, which take less than 3/5 of that.
 pub(crate) const VERSION_BYTES_MAX: usize = SIGNED_BYTES_MAX as usize / 5 * 8;
 /// Inputs that a node may name as spent otherwise; no wallet's payout has more.
 pub(crate) const INPUTS_SEEN_MAX: usize = dctrl_wallet::INPUTS_MAX;
 /// Steps that a payout's history keeps; the newest.
 pub(crate) const STEPS_MAX: usize = 64;
-/// What an action has around the PSBT that it hands in, bytes: key, signature,
+/// What an action has around the PSBT that it submits, bytes: key, signature,
 /// cluster, name, request id, expiry, the payout's id, and their lengths.
 const ENVELOPE_BYTES_MAX: u64 = 512;
 

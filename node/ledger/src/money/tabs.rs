@@ -1,4 +1,4 @@
-//! Members' tabs: what can be spent, addresses for top-ups, and what is told.
+//! Members' tabs: what can be spent, addresses for top-ups, and their events.
 
 mod actions {
     pub(super) mod cash;
@@ -10,7 +10,7 @@ mod actions {
     pub(super) mod withdraw_refund;
 }
 pub(crate) mod claims;
-pub(crate) mod facts;
+pub(crate) mod records;
 pub(crate) mod keys;
 mod payable;
 pub(crate) mod prepaid_balance;
@@ -45,7 +45,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<TabTopUp>(),
         action::<TabTransfer>(),
     ],
-    facts: &[facts::TABS, facts::TOP_UPS, facts::REFUNDS],
+    records: &[records::TABS, records::TOP_UPS, records::REFUNDS],
     audit: refunds::audit,
     provable: &[Provable {
         table: keys::TABS,
@@ -83,15 +83,15 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> TabView {
     }
 }
 
-/// Tells how a member's tab is now.
+/// Emits the current state of a member's tab.
 pub(crate) fn emit_record(scope: &mut Scope<'_>, prepaid_balance: &PrepaidBalance) {
     if let PrepaidBalance::Tab(member_id) = prepaid_balance {
         let tab = view(scope, member_id);
-        scope.emit_record(facts::tab(tab));
+        scope.emit_record(records::tab(tab));
     }
 }
 
-/// Keeps a tab and tells.
+/// Saves and emits a tab.
 pub(crate) fn save(scope: &mut Scope<'_>, tab: &Tab) {
     scope.put(keys::tab(&tab.member_id), tab);
     emit_record(scope, &PrepaidBalance::tab(&tab.member_id));
@@ -154,7 +154,7 @@ pub(crate) fn top_up(state: &dyn StateRead, address_index: u32) -> Option<TopUp>
     tables::read(state, &keys::top_up(address_index))
 }
 
-/// A fresh address, whose payments go to a member's tab or dues. It is still to be told.
+/// A fresh address, whose payments go to a member's tab or dues. The caller has to emit it.
 pub(crate) fn address(scope: &mut Scope<'_>, member_id: &str, for_dues: bool) -> TopUp {
     let address_index = scope.take_address_index();
     let address = scope
@@ -183,14 +183,14 @@ pub(crate) fn issue(scope: &mut Scope<'_>, member_id: &str) {
         ..tab(scope, member_id)
     };
     save(scope, &tab);
-    scope.emit_record(facts::top_up(top_up));
+    scope.emit_record(records::top_up(top_up));
 }
 
-/// Tells of the newest address once more.
+/// Emits the newest address once more.
 pub(crate) fn issued(scope: &mut Scope<'_>, member_id: &str) {
     let newest = tab(scope, member_id).address_index;
     if let Some(top_up) = top_up(scope, newest) {
-        scope.emit_record(facts::top_up(top_up));
+        scope.emit_record(records::top_up(top_up));
     }
 }
 

@@ -5,7 +5,7 @@ mod actions {
     pub(super) mod set_product;
     pub(super) mod set_slot;
 }
-pub(crate) mod facts;
+pub(crate) mod records;
 pub(crate) mod keys;
 pub(crate) mod owner;
 pub(crate) mod query;
@@ -36,10 +36,10 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<SlotRestock>(),
         action::<SlotSet>(),
     ],
-    facts: &[facts::PRODUCTS, facts::SLOTS],
+    records: &[records::PRODUCTS, records::SLOTS],
     check,
     found,
-    look: stock::look,
+    check_invariants: stock::check_invariants,
     audit: stock::audit,
     provable: &[Provable {
         table: keys::PRODUCTS,

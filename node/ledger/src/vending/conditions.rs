@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Condition, Machine, MachineReport, Reading};
 
 use crate::StateRead;
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{self, Feature};
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
@@ -19,18 +19,18 @@ const READINGS_MAX: usize = 128;
 pub(crate) static FEATURE: Feature = Feature {
     name: "conditions",
     tables: &[&[CONDITIONS]],
-    facts: &[Source {
+    records: &[Source {
         number: 24,
         topic: "condition.",
         audience: Audience::Machine,
         table: CONDITIONS,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     ..Feature::NONE
 };
 
-fn fact(condition: Condition) -> Fact {
-    Fact::new(
+fn record(condition: Condition) -> RecordEvent {
+    RecordEvent::new(
         format!("condition.{}", condition.machine_id),
         Event::Condition(condition),
     )
@@ -44,7 +44,7 @@ pub(crate) fn of(state: &dyn StateRead, machine_id: &str) -> Condition {
     }
 }
 
-/// Keeps it, and tells if it has changed.
+/// Saves it, and emits it if it has changed.
 pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
     let before = of(scope, &condition.machine_id);
     if condition != before {
@@ -52,7 +52,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
             (feature.condition_changed)(scope, &before, &condition);
         }
         scope.put(text(CONDITIONS, &condition.machine_id), &condition);
-        scope.emit_record(fact(condition));
+        scope.emit_record(record(condition));
     }
 }
 
@@ -67,7 +67,7 @@ pub(crate) fn forget_readings(scope: &mut Scope<'_>, machine_id: &str) {
     );
 }
 
-/// Takes in a report that has words. A sensor's alarm is mailed once an hour at most.
+/// Takes in a report that has words. A sensor's alarm is emailed once an hour at most.
 pub(crate) fn read(scope: &mut Scope<'_>, machine: &Machine, report: &MachineReport) {
     let mut condition = of(scope, &machine.id);
     let readings = &mut condition.readings;

@@ -28,7 +28,7 @@ mod audit;
 mod bolt11;
 mod deadline;
 pub(crate) mod debt;
-mod facts;
+mod records;
 mod invoices;
 mod keys;
 pub(crate) mod sale;
@@ -57,7 +57,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<LightningSettle>(),
         action::<LightningTopUp>(),
     ],
-    facts: &[facts::NODES, facts::INVOICES],
+    records: &[records::NODES, records::INVOICES],
     deadlines: &[&deadline::QUEUE],
     realign: takers::realign,
     audit: audit::full,

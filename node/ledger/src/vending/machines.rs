@@ -8,7 +8,7 @@ mod actions {
     pub(super) mod reset;
     pub(super) mod set;
 }
-pub(crate) mod facts;
+pub(crate) mod records;
 pub(crate) mod keys;
 pub(crate) mod query;
 pub(crate) mod sellable;
@@ -40,7 +40,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<MachineReset>(),
         action::<MachineSet>(),
     ],
-    facts: &[facts::MACHINES],
+    records: &[records::MACHINES],
     check,
     found,
     derived: &[
@@ -54,10 +54,10 @@ pub(crate) static FEATURE: Feature = Feature {
 /// Incarnation of a machine that never lost its journal.
 pub(crate) const FIRST_INCARNATION: u32 = 1;
 
-/// Keeps the machine and tells.
+/// Saves and emits the machine.
 pub(crate) fn save(scope: &mut Scope<'_>, machine: Machine) {
     scope.put(machine_records::key(&machine.id), &machine);
-    scope.emit_record(facts::machine(machine));
+    scope.emit_record(records::machine(machine));
 }
 
 /// Refuses a machine's word from before it lost its journal.

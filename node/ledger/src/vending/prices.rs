@@ -15,7 +15,7 @@ use dctrl_proto::v1::{Cost, Machine, PriceList, PriceListSet};
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::deadlines::Queue;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::registry::action;
@@ -34,7 +34,7 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "price_lists",
     tables: &[&[LISTS, TURNS, TURN_TIMES]],
     actions: &[action::<PriceListSet>()],
-    facts: &[Source {
+    records: &[Source {
         number: 29,
         topic: "prices",
         audience: Audience::Member(|_, event| match event {
@@ -42,7 +42,7 @@ pub(crate) static FEATURE: Feature = Feature {
             _ => Whose::Circle(Circle::default()),
         }),
         table: LISTS,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     deadlines: &[&DAYS],
     conclude: follow_machines,
@@ -59,8 +59,8 @@ static DAYS: Queue = Queue {
     fire: post,
 };
 
-fn fact(list: PriceList) -> Fact {
-    Fact::new("prices", Event::Prices(list))
+fn record(list: PriceList) -> RecordEvent {
+    RecordEvent::new("prices", Event::Prices(list))
 }
 
 /// Without an id, what those of a site begin with.
@@ -151,7 +151,7 @@ pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Ru
     count
 }
 
-/// Posts today's prices at a site and below it, and looks again when they turn.
+/// Posts today's prices at a site and below it, and does so again when they turn.
 pub(crate) fn post(scope: &mut Scope<'_>, site_id: &str) {
     for machine in sites::machines_below(scope, site_id) {
         post_at(scope, &machine);

@@ -1,4 +1,4 @@
-//! Members' programs: which version runs at a site, and what it is told.
+//! Members' programs: which version runs at a site, and which inputs it gets.
 //!
 //! A fault never refuses a sale: it leaves the list price, and is noted in the program's record.
 
@@ -21,7 +21,7 @@ use dctrl_proto::v1::{Program, ProgramReport, ProgramSwitch, Refusal};
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::deadlines::Queue;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
@@ -44,7 +44,7 @@ pub(crate) static FEATURE: Feature = Feature {
         due::TABLES,
     ],
     actions: &[action::<ProgramReport>(), action::<ProgramSwitch>()],
-    facts: &[Source {
+    records: &[Source {
         number: 32,
         topic: "program",
         audience: Audience::Member(|_, event| match event {
@@ -52,7 +52,7 @@ pub(crate) static FEATURE: Feature = Feature {
             _ => Whose::Circle(Circle::default()),
         }),
         table: PROGRAMS,
-        fact: |_, key, value| Some(fact(tables::decode(key, value))),
+        record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
     deadlines: &[&HOURS, &due::NEXT_BLOCK, &due::MACHINES],
     conclude: due::work,
@@ -62,15 +62,15 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-/// By site: when its programs are told something else by time alone.
+/// By site: when the inputs of its programs change by time alone.
 static HOURS: Queue = Queue {
     table: TURNS,
     times: Some(TURN_TIMES),
     fire: run_site,
 };
 
-fn fact(program: Program) -> Fact {
-    Fact::new("program", Event::Program(program))
+fn record(program: Program) -> RecordEvent {
+    RecordEvent::new("program", Event::Program(program))
 }
 
 fn key(site_id: &str, id: &str) -> Vec<u8> {
@@ -109,7 +109,7 @@ pub(crate) fn exist(state: &dyn StateRead) -> bool {
 
 fn save(scope: &mut Scope<'_>, program: &Program) {
     scope.put(key(&program.site_id, &program.id), program);
-    scope.emit_record(fact(program.clone()));
+    scope.emit_record(record(program.clone()));
 }
 
 /// Another version runs from now on, and knows nothing of the one before.

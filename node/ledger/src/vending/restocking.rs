@@ -34,7 +34,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<StockReceive>(),
         action::<StockSend>(),
     ],
-    facts: &[shipments::SHIPMENTS],
+    records: &[shipments::SHIPMENTS],
     derived: &[Derived::Index(&shipments::BY_SITE)],
     blocks_site_removal: &[SiteBlocker::any(
         5,

@@ -21,7 +21,7 @@ mod actions {
 mod audit;
 mod deadline;
 mod end;
-pub(crate) mod facts;
+pub(crate) mod records;
 pub(crate) mod keys;
 mod open;
 mod payment;
@@ -65,9 +65,9 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<VendResolve>(),
         action::<ClaimRedeem>(),
     ],
-    facts: &[facts::VENDS],
+    records: &[records::VENDS],
     deadlines: &[&deadline::QUEUE],
-    look: audit::look,
+    check_invariants: audit::check_invariants,
     audit: audit::full,
     provable: &[Provable {
         table: vend_records::VENDS,
@@ -139,7 +139,7 @@ fn may_follow(from: VendState, to: VendState) -> bool {
     }
 }
 
-/// Takes one step and tells.
+/// Takes one step and emits the vend.
 pub(crate) fn step(scope: &mut Scope<'_>, vend: &mut Vend, to: VendState, detail: &str) {
     let from = vend.state();
     let id = &vend.id;
@@ -167,7 +167,7 @@ pub(crate) fn step(scope: &mut Scope<'_>, vend: &mut Vend, to: VendState, detail
     deadline::schedule(scope, vend);
 }
 
-/// Adds to the history without a change of state, and tells.
+/// Adds to the history without a change of state, and emits the vend.
 pub(crate) fn note(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) {
     if vend.history.len() >= HISTORY_STEPS_MAX {
         vend.history.remove(2);
@@ -181,8 +181,8 @@ pub(crate) fn note(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) {
     save(scope, vend);
 }
 
-/// Keeps the vend and tells, without a step.
+/// Saves and emits the vend, without a step.
 pub(crate) fn save(scope: &mut Scope<'_>, vend: &Vend) {
     scope.put(vend_records::key(&vend.id), vend);
-    scope.emit_record(facts::vend(vend.clone()));
+    scope.emit_record(records::vend(vend.clone()));
 }

@@ -52,7 +52,7 @@ fn report(all: &mut Federation, at: usize, health: &str) {
 }
 
 fn reason(all: &Federation) -> String {
-    let mut releases = all.told.iter().rev().filter_map(|body| {
+    let mut releases = all.emitted.iter().rev().filter_map(|body| {
         if let Some(Event::Release(it)) = &body.event {
             Some(it)
         } else {

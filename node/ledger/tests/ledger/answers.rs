@@ -310,14 +310,14 @@ fn a_block_vouches_for_the_receipts_that_stay() {
     let kept = receipts::of_block(&world.federation.state, height, ids.collect());
     assert_eq!(kept.len(), 3, "the passing one is not among them");
     let digests: Vec<[u8; 32]> = kept.iter().map(|one| receipt_digest(one)).collect();
-    let told = world.federation.outputs().pop().and_then(|body| body.event);
-    let Some(Event::Block(block)) = told else {
+    let emitted = world.federation.outputs().pop().and_then(|body| body.event);
+    let Some(Event::Block(block)) = emitted else {
         panic!("the last frame of a block is its own");
     };
     assert_eq!(block.receipts, receipts_digest(&digests));
     world.take(Step::Order(vec![0]));
-    let told = world.federation.outputs().pop().and_then(|body| body.event);
-    let Some(Event::Block(block)) = told else {
+    let emitted = world.federation.outputs().pop().and_then(|body| body.event);
+    let Some(Event::Block(block)) = emitted else {
         panic!("the last frame of a block is its own");
     };
     assert!(block.receipts.is_empty(), "nothing ended in it");

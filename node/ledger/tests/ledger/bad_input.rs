@@ -230,7 +230,7 @@ fn each_way_in_which_a_pricing_script_fails_is_named() {
     ] {
         crate::sites::decide(&mut federation, deploy("rule", &[("price", body)]));
         federation.guest_quote();
-        let fault = crate::programs::told(&federation).fault;
+        let fault = crate::programs::emitted(&federation).fault;
         assert!(fault.contains(why), "{fault}");
     }
 }

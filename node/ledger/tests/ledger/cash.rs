@@ -59,7 +59,7 @@ fn sums(all: &Federation) -> (i64, u64, u64) {
 }
 
 fn change(all: &Federation) -> Vec<u64> {
-    all.told
+    all.emitted
         .iter()
         .filter_map(|body| match &body.event {
             Some(Event::Change(order)) => Some(order.amount),
@@ -187,7 +187,7 @@ fn the_first_rules_know_neither_cash_nor_alarms() {
         json!({"words": "warm", "cash": {"currency": "no such", "taken": 5}}),
     );
     assert!(
-        all.told
+        all.emitted
             .iter()
             .all(|body| !body.topic.starts_with("condition"))
     );

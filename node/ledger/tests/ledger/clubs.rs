@@ -2,7 +2,7 @@
 
 mod any_order;
 mod dunning;
-mod mail;
+mod email;
 mod paying;
 mod records;
 mod reports;

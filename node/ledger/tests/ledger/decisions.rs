@@ -72,8 +72,8 @@ fn three() -> Federation {
 
 /// How the decisions ended that the last block closed.
 fn ends(federation: &Federation) -> Vec<ProposalState> {
-    let told = federation.outputs().into_iter();
-    let ends = told.filter_map(|body| match body.event {
+    let emitted = federation.outputs().into_iter();
+    let ends = emitted.filter_map(|body| match body.event {
         Some(Event::Decision(it)) => Some(it.state()),
         _ => None,
     });

@@ -47,7 +47,7 @@ fn beat(all: &mut Federation) {
 }
 
 fn list(all: &Federation) -> DoorList {
-    all.told
+    all.emitted
         .iter()
         .rev()
         .find_map(|body| match &body.event {

@@ -8,7 +8,7 @@ use dctrl_proto::v1::decision::Kind;
 use serde_json::json;
 
 use crate::common::{Federation, NODES};
-use crate::programs::{deploy, told};
+use crate::programs::{deploy, emitted};
 use crate::sites::{decide, two_sites};
 
 fn weather() -> Federation {
@@ -26,7 +26,7 @@ fn weather() -> Federation {
 /// The nodes in the order of their turns, and how long after the first each may run.
 fn ring(all: &Federation) -> ([usize; 4], [u64; 4]) {
     let turn_ms = |node: usize| {
-        query::programs_of(&all.state, &format!("node-{node}"))[0].0 - told(all).due_ms
+        query::programs_of(&all.state, &format!("node-{node}"))[0].0 - emitted(all).due_ms
     };
     let mut nodes = [0, 1, 2, 3];
     nodes.sort_by_key(|node| turn_ms(*node));
@@ -50,7 +50,7 @@ fn faults(all: &Federation) -> Vec<ExecutorFaults> {
             None
         }
     };
-    crate::facts::all(&all.state, &["faults"], 0)
+    crate::current_records::all(&all.state, &["faults"], 0)
         .into_iter()
         .filter_map(own)
         .collect()
@@ -59,18 +59,18 @@ fn faults(all: &Federation) -> Vec<ExecutorFaults> {
 #[test]
 fn one_lying_executor_changes_nothing_is_named_with_its_keys_and_stands_last() {
     let mut all = weather();
-    let (([liar, second, third, fourth], waits), turn) = (ring(&all), told(&all).turn);
+    let (([liar, second, third, fourth], waits), turn) = (ring(&all), emitted(&all).turn);
     assert_eq!(waits, [0, 0, TURN_MS, 2 * TURN_MS]);
     for (node, celsius) in [(liar, 99), (liar, 99), (second, 21), (third, 21)] {
         report(&mut all, node, turn, celsius);
         assert!(
-            told(&all).memos.is_empty(),
+            emitted(&all).memos.is_empty(),
             "nobody counts twice, or before the own turn"
         );
     }
     all.wait(TURN_MS);
     report(&mut all, third, turn, 21);
-    assert_eq!(told(&all).memos[0].value, 21);
+    assert_eq!(emitted(&all).memos[0].value, 21);
     let [named] = &faults(&all)[..] else {
         panic!("{:?}", faults(&all))
     };
@@ -89,7 +89,7 @@ fn one_lying_executor_changes_nothing_is_named_with_its_keys_and_stands_last() {
         .find(|one| one.node == format!("node-{fourth}"))
         .unwrap();
     assert_eq!(
-        (late.late, late.differed, told(&all).turn),
+        (late.late, late.differed, emitted(&all).turn),
         (1, 0, turn + 1)
     );
 }
@@ -97,13 +97,13 @@ fn one_lying_executor_changes_nothing_is_named_with_its_keys_and_stands_last() {
 #[test]
 fn results_that_all_differ_fail_with_their_keys_and_so_do_too_few() {
     let mut all = weather();
-    let turn = told(&all).turn;
+    let turn = emitted(&all).turn;
     all.wait(2 * TURN_MS);
     for node in 0..4 {
         report(&mut all, node, turn, node as i64);
     }
     assert_eq!(
-        (&*told(&all).trouble, told(&all).memos.len()),
+        (&*emitted(&all).trouble, emitted(&all).memos.len()),
         ("The nodes' results differ in: memo celsius.", 0)
     );
     all.wait(60_000 + 5 * TURN_MS);
@@ -111,7 +111,7 @@ fn results_that_all_differ_fail_with_their_keys_and_so_do_too_few() {
         report(&mut all, 0, turn + 1, 5);
     }
     assert_eq!(
-        (&*told(&all).trouble, told(&all).turn),
+        (&*emitted(&all).trouble, emitted(&all).turn),
         ("Too few nodes have run it.", turn + 2)
     );
     assert!(faults(&all).is_empty(), "nobody is known to be wrong");

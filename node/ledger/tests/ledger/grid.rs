@@ -1,5 +1,5 @@
 //! The grid of payments in, a row each. Where the order of arrival could
-//! matter, three nodes tell their views in every order, and the fourth lies.
+//! matter, three nodes report their views in every order, and the fourth lies.
 
 use crate::common::{ALICE, Federation, NODES, PRICE, absent, in_block, merges, payment, tip};
 use dctrl_ledger::query;
@@ -42,7 +42,7 @@ pub(crate) fn state_of(federation: &Federation, seen: &PaymentObserve) -> Paymen
 }
 
 /// Plays the same views of three nodes in every order, each time from a fresh
-/// quote, while the fourth node tells of another amount; and checks the end.
+/// quote, while the fourth node reports another amount; and checks the end.
 /// Of three views and more, two nodes' orders are played before the third
 /// node's, as two decide what is believed.
 fn in_every_order(
@@ -64,10 +64,10 @@ fn in_every_order(
         let mut lie = views[0].clone();
         lie.amount_sats = PRICE * 1000;
         federation.see(&NODES[3..], &lie);
-        let mut told = [0; 3];
+        let mut emitted = [0; 3];
         for node in order {
-            federation.see(&NODES[node..=node], &views[told[node]]);
-            told[node] += 1;
+            federation.see(&NODES[node..=node], &views[emitted[node]]);
+            emitted[node] += 1;
         }
         federation.tip(100);
         check(&mut federation, &vend);
@@ -168,10 +168,10 @@ fn a_late_payment_sells_nothing_and_is_credited() {
         let (mut federation, vend) = late();
         let paid = payment(&vend, 1, PRICE);
         let views = [paid.clone(), in_block(&paid, 100)];
-        let mut told = [0; 3];
+        let mut emitted = [0; 3];
         for node in order {
-            federation.see(&NODES[node..=node], &views[told[node]]);
-            told[node] += 1;
+            federation.see(&NODES[node..=node], &views[emitted[node]]);
+            emitted[node] += 1;
         }
         federation.tip(100);
         let balances = [("asset:bitcoin", 1500), (TAB, -1500), (DEBT, 0)];

@@ -19,13 +19,13 @@ fn concerned(all: &Federation) -> String {
         .chain(sites)
         .chain(machines)
         .filter(|(_, owner)| {
-            all.outputs().iter().any(|told| {
+            all.outputs().iter().any(|emitted| {
                 let is_concerned =
-                    owner.is_concerned(&all.state, &told.topic, told.event.as_ref().unwrap());
+                    owner.is_concerned(&all.state, &emitted.topic, emitted.event.as_ref().unwrap());
                 assert!(
-                    !is_concerned || matches_any(&owner.topics(), &told.topic),
+                    !is_concerned || matches_any(&owner.topics(), &emitted.topic),
                     "{owner:?} {}",
-                    told.topic
+                    emitted.topic
                 );
                 is_concerned
             })
@@ -71,15 +71,15 @@ fn a_message_to_some_is_for_them_alone_in_inbox_list_and_search() {
     ] {
         assert_eq!(post(&mut all, BOB, to), "");
         assert_eq!(concerned(&all), expected);
-        let (told, staff) = (all.outputs().remove(0), reader_of(&all, ALICE));
-        let (event, own) = (told.event.unwrap(), circles::of_reader(&all.state, &staff));
-        let is_found = circles::of_record(&all.state, &told.topic, &event)
+        let (emitted, staff) = (all.outputs().remove(0), reader_of(&all, ALICE));
+        let (event, own) = (emitted.event.unwrap(), circles::of_reader(&all.state, &staff));
+        let is_found = circles::of_record(&all.state, &emitted.topic, &event)
             .iter()
             .any(|circle| own.contains(circle));
         assert_eq!(
             [
                 is_found,
-                audience::sees(&all.state, &staff, &told.topic, &event)
+                audience::sees(&all.state, &staff, &emitted.topic, &event)
             ],
             [expected.contains("alice"); 2]
         );
@@ -166,13 +166,13 @@ fn who_hides_is_answered_like_who_is_away() {
 fn who_is_suspended_finds_no_message_that_names_them() {
     let mut all = two_sites();
     post(&mut all, OPERATOR, json!({"member_ids": ["bob"]}));
-    let told = all.outputs().remove(0);
+    let emitted = all.outputs().remove(0);
     let sees = |all: &Federation| {
         audience::sees(
             &all.state,
             &reader_of(all, BOB),
-            &told.topic,
-            told.event.as_ref().unwrap(),
+            &emitted.topic,
+            emitted.event.as_ref().unwrap(),
         )
     };
     assert!(sees(&all));

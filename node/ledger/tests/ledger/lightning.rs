@@ -154,11 +154,11 @@ impl Federation {
     }
 
     fn listed(&self) -> usize {
-        crate::facts::all(&self.state, &["lightning.invoice"], 0).len()
+        crate::current_records::all(&self.state, &["lightning.invoice"], 0).len()
     }
 
     fn taker(&self) -> LightningNode {
-        match crate::facts::all(&self.state, &["lightning.node"], 0)
+        match crate::current_records::all(&self.state, &["lightning.node"], 0)
             .remove(0)
             .event
         {

@@ -170,9 +170,9 @@ fn two_different_receipts_put_the_machine_into_quarantine() {
     receipt.set_outcome(Outcome::Dispensed);
     federation.submit(MACHINE, &receipt).unwrap();
     assert_eq!(federation.state_of(&vend), Credited, "the first stays");
-    let told = federation.outputs();
+    let emitted = federation.outputs();
     assert!(
-        told.iter()
+        emitted.iter()
             .any(|body| matches!(body.event, Some(Event::Evidence(_))))
     );
     let refusal = federation.try_quote("A1").unwrap_err();
@@ -266,8 +266,8 @@ fn a_paid_vend_waits_for_a_silent_machine_and_goes_out_when_it_reports() {
 fn a_heartbeat_is_answered_with_the_time_for_its_nonce() {
     let mut federation = Federation::new();
     federation.heartbeat(true);
-    let told = federation.outputs();
-    let beacon = told.iter().find_map(|body| match &body.event {
+    let emitted = federation.outputs();
+    let beacon = emitted.iter().find_map(|body| match &body.event {
         Some(Event::Beacon(beacon)) => Some((body.topic.clone(), beacon.clone())),
         _ => None,
     });

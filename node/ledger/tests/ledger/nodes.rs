@@ -14,13 +14,13 @@ use crate::common::nodes::{
 };
 use crate::common::{ALICE, Federation, Key, MACHINE, OPERATOR};
 
-/// What was told of proposals, in order.
+/// The events about proposals, in order.
 fn fates(federation: &Federation) -> Vec<ProposalState> {
-    let told = federation.told.iter().filter_map(|body| match &body.event {
+    let emitted = federation.emitted.iter().filter_map(|body| match &body.event {
         Some(Event::Proposal(changed)) => Some(changed.state()),
         _ => None,
     });
-    told.collect()
+    emitted.collect()
 }
 
 fn approval(federation: &mut Federation, seed: u8, digest: &[u8]) -> SignedAction {
@@ -50,11 +50,11 @@ fn a_change_takes_effect_in_the_block_of_the_approval_that_makes_the_quorum() {
     assert_eq!(federation.roster(), next);
     federation.wait(1);
     assert_eq!(federation.next_roster(), None);
-    let told = federation.told.iter().find_map(|body| match &body.event {
+    let emitted = federation.emitted.iter().find_map(|body| match &body.event {
         Some(Event::Roster(changed)) => changed.roster.clone(),
         _ => None,
     });
-    assert_eq!(told, Some(next));
+    assert_eq!(emitted, Some(next));
     assert_eq!(query::proposals(&federation.state), []);
 }
 

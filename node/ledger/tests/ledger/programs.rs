@@ -50,8 +50,8 @@ fn less(which: u8) -> String {
     format!("(i64.sub (call $number (i32.const 0)) (call $number (i32.const {which})))")
 }
 
-pub(crate) fn told(all: &Federation) -> Program {
-    let programs = all.told.iter().rev().find_map(|body| match &body.event {
+pub(crate) fn emitted(all: &Federation) -> Program {
+    let programs = all.emitted.iter().rev().find_map(|body| match &body.event {
         Some(dctrl_proto::v1::bus_body::Event::Program(it)) => Some(it.clone()),
         _ => None,
     });
@@ -127,7 +127,7 @@ fn a_rule_that_fails_leaves_the_list_price_and_the_site_goes_back_alone() {
     ] {
         decide(&mut all, deploy("rule", &[("price", body)]));
         assert_eq!(guests(&mut all), PRICE);
-        assert!(told(&all).fault.contains(why), "{}", told(&all).fault);
+        assert!(emitted(&all).fault.contains(why), "{}", emitted(&all).fault);
     }
     assert_eq!(
         [
@@ -138,7 +138,7 @@ fn a_rule_that_fails_leaves_the_list_price_and_the_site_goes_back_alone() {
         ["site.permission", "program.version", ""]
     );
     assert_eq!(
-        (guests(&mut all), told(&all).fault),
+        (guests(&mut all), emitted(&all).fault),
         (PRICE - 10, String::new())
     );
     for _ in 0..3 {
@@ -149,7 +149,7 @@ fn a_rule_that_fails_leaves_the_list_price_and_the_site_goes_back_alone() {
         assert_eq!(switch(&mut all, OPERATOR, 1), "");
     }
     assert_eq!(
-        told(&all)
+        emitted(&all)
             .versions
             .iter()
             .map(|one| one.number)
@@ -244,7 +244,7 @@ fn each_second_purchase_is_cheaper_once_and_as_the_page_has_said() {
     assert_eq!(
         (
             asked(&mut all, BOB, "bob", "A1").price_sats,
-            told(&all).fault.as_str()
+            emitted(&all).fault.as_str()
         ),
         (PRICE, "`promotion` failed: it trapped.")
     );
@@ -328,7 +328,7 @@ fn a_wish_counts_from_the_node_whose_turn_it_is_and_for_three_periods() {
         .collect();
     turns.sort_unstable();
     assert_eq!(turns[3].0 - turns[0].0, 3 * TURN_MS);
-    let turn = told(&all).turn;
+    let turn = emitted(&all).turn;
     let wish = |all: &mut Federation, node, sats: u64| {
         all.says(node, "program.report", &json!({"site_id": "hall", "id": "rule", "turn": turn, "memos": [{"name": "low", "value": sats}]}))
     };

@@ -1,4 +1,4 @@
-//! Who finds what: the same in lists and among the facts.
+//! Who finds what: the same in lists and among the current records.
 
 use std::collections::BTreeSet;
 
@@ -26,8 +26,8 @@ fn tab(view: &TabView) -> String {
     format!("tab {}", tab.member_id)
 }
 
-/// What a reader finds among the facts, but for what is everybody's.
-fn told(state: &MemoryState, reader: &Reader) -> Names {
+/// What a reader finds among the current records, but for what is everybody's.
+fn emitted(state: &MemoryState, reader: &Reader) -> Names {
     let mut names = Names::new();
     let mut cursor = Vec::new();
     loop {
@@ -136,17 +136,17 @@ fn each_reader_finds_what_concerns_them_in_lists_and_facts_alike() {
         (Reader::Anybody, Names::new()),
     ] {
         assert_eq!(listed(state, &reader), expected, "{reader:?}");
-        let mut told = told(state, &reader);
+        let mut emitted = emitted(state, &reader);
         // What no list has.
-        let topped_up = told.remove("topup alice");
+        let topped_up = emitted.remove("topup alice");
         assert_eq!(topped_up, reader == member("alice"), "{reader:?}");
-        let itself = told.remove("machine m1") || told.remove("machine m2");
+        let itself = emitted.remove("machine m1") || emitted.remove("machine m2");
         assert_eq!(itself, matches!(reader, Reader::Machine(_)), "{reader:?}");
-        assert_eq!(told, expected, "{reader:?}");
+        assert_eq!(emitted, expected, "{reader:?}");
     }
     let all = listed(state, &Reader::Officer);
     assert!(all.is_superset(&alices) && all.contains(&payment(&guests)));
-    assert!(told(state, &Reader::Officer).is_superset(&all));
+    assert!(emitted(state, &Reader::Officer).is_superset(&all));
 }
 
 #[test]

@@ -66,8 +66,8 @@ fn blocks_of_the_first_release_give_what_they_gave_then() {
             };
             let applied = apply(&state, &block);
             state.apply(&applied.changes);
-            let told = [&applied.state_digest[..], &applied.outputs.concat()].concat();
-            if digest(&SHA256, &told).as_ref()[..HASH_BYTES] != *blocks.next() {
+            let emitted = [&applied.state_digest[..], &applied.outputs.concat()].concat();
+            if digest(&SHA256, &emitted).as_ref()[..HASH_BYTES] != *blocks.next() {
                 let receipts = applied.receipts.iter();
                 let receipts: Vec<_> = receipts.map(|one| (&one.name, &one.refusal)).collect();
                 other.push(format!("{name}, block {height}: {receipts:?}"));

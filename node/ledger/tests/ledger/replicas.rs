@@ -379,7 +379,7 @@ proptest! {
         steps in proptest::collection::vec((step(), any::<bool>()), 1..120)
     ) {
         let federation = Federation::with(trusting);
-        let (begin, begun) = (federation.state.clone(), federation.told.len());
+        let (begin, begun) = (federation.state.clone(), federation.emitted.len());
         let mut history = History { federation, waiting: Vec::new() };
         for (step, ends_block) in steps {
             history.happen(step);
@@ -388,9 +388,9 @@ proptest! {
             }
         }
         history.flush();
-        // Whoever begins with facts knows what those know who followed.
-        let (state, told) = (&history.federation.state, &history.federation.told);
-        crate::facts::assert_folds(&begin, &told[begun..], state);
+        // Whoever begins with the current records knows what those know who followed.
+        let (state, emitted) = (&history.federation.state, &history.federation.emitted);
+        crate::current_records::assert_folds(&begin, &emitted[begun..], state);
 
         let mut genesis = genesis();
         trusting(&mut genesis);

@@ -29,10 +29,10 @@ fn machine(federation: &Federation) -> Machine {
     query::machine(&federation.state, "m1").unwrap()
 }
 
-/// Whether the latest block told how the machine is.
-fn told(federation: &Federation) -> bool {
-    let told = federation.outputs();
-    told.iter()
+/// Whether the latest block emitted the machine's state.
+fn emitted(federation: &Federation) -> bool {
+    let emitted = federation.outputs();
+    emitted.iter()
         .any(|body| matches!(body.event, Some(Event::Machine(_))))
 }
 
@@ -68,12 +68,12 @@ fn every_slot_is_sold_from_an_agent_that_does_not_say() {
 fn a_change_of_the_slots_is_told_once() {
     let mut federation = Federation::new();
     says(&mut federation, slots(&["A1", "A2"])).unwrap();
-    assert!(told(&federation));
+    assert!(emitted(&federation));
     says(&mut federation, slots(&["A2", "A1", "A2"])).unwrap();
-    assert!(!told(&federation), "the same slots in another order");
+    assert!(!emitted(&federation), "the same slots in another order");
     assert_eq!(machine(&federation).served, slots(&["A1", "A2"]));
     says(&mut federation, slots(&["A2"])).unwrap();
-    assert!(told(&federation));
+    assert!(emitted(&federation));
 }
 
 #[test]

@@ -52,7 +52,7 @@ pub enum Fault {
     /// It recurses.
     #[error("its calls went too deep")]
     Stack,
-    /// It reads or writes beside its memory.
+    /// It reads or writes outside its memory.
     #[error("it went beyond its memory")]
     Memory,
     /// By zero, or with an overflow.

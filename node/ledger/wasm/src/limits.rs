@@ -1,4 +1,4 @@
-//! The bounds of a program. All are rules of the ledger.
+//! The bounds of a program. All are part of the ledger's protocol.
 
 /// A module fits into one action, with its terms.
 pub const MODULE_BYTES_MAX: usize = 48 << 10;

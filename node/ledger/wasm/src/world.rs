@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-/// What `number` tells. One that is not given is 0.
+/// What `number` returns. One that is not given is 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Number {
     /// In satoshi or minor units.
@@ -23,7 +23,7 @@ pub enum Number {
     Bought = 7,
 }
 
-/// What `text` tells. One that is not given is empty.
+/// What `text` returns. One that is not given is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Text {
     /// Its id.

@@ -47,7 +47,7 @@ pub(crate) fn hold(
         end::end_with(scope, &mut file, last);
     }
     file.close(scope);
-    // One that has just begun runs only now, and so has not yet looked at its last day.
+    // One that has just begun runs only now, and so has not yet checked its last day.
     dues::review(scope, id);
     Ok(())
 }

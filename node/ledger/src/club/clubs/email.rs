@@ -8,10 +8,10 @@ use crate::core::tables;
 use crate::identity::{club_records, sites};
 use crate::jobs::email;
 
-/// All that the ledger has to write a mail with.
+/// All that the ledger has to write an email with.
 #[derive(Clone, Debug)]
 pub struct MailMatter {
-    /// The mail.
+    /// The email.
     pub mail: MemberMail,
     /// In whose name it goes: a site's, or the federation's.
     pub name: String,
@@ -25,7 +25,7 @@ pub struct MailMatter {
     pub invoice: Option<DuesInvoice>,
 }
 
-/// Nothing for a mail that is not known any more.
+/// Nothing for an email that is not known any more.
 #[must_use]
 pub fn mail_matter(state: &dyn StateRead, id: u64) -> Option<MailMatter> {
     let mail = email::find(state, id).ok()?;

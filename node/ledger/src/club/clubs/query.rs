@@ -7,14 +7,14 @@ use dctrl_proto::v1::{
     Refusal, SealedDetails, SiteMember, Standing,
 };
 
-use super::facts;
+use super::records;
 use crate::StateRead;
 use crate::club::dues;
 use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::{page, tables};
-use crate::identity::persons::{self, keepers};
+use crate::identity::persons::{self, custodians};
 use crate::identity::sites::{self, rights};
 use crate::identity::{club_records, members, visibility};
 use crate::jobs::email;
@@ -79,14 +79,14 @@ pub fn club(
     audience::require_known(reader)?;
     let club = club_records::require(state, site_id)?;
     ensure(
-        visibility::shows(state, reader, || facts::club(club.clone())),
+        visibility::shows(state, reader, || records::club(club.clone())),
         || club_records::unknown(site_id),
     )?;
     let site = sites::find(state, site_id).ok_or_else(|| club_records::unknown(site_id))?;
     let mut reply = ClubReply {
         height: tables::meta(state).height,
         name: site.name,
-        keepers: keepers::of_club(state, Some(&club)),
+        keepers: custodians::of_club(state, Some(&club)),
         club: Some(club),
         ..ClubReply::default()
     };
@@ -192,10 +192,10 @@ pub fn membership(
         .flat_map(|one| dues::invoices::newest(state, one));
     let shown = all
         .take(INVOICES_MAX)
-        .filter(|one| visibility::shows(state, reader, || dues::invoices::fact(one.clone())));
+        .filter(|one| visibility::shows(state, reader, || dues::invoices::record(one.clone())));
     Ok(MembershipReply {
         height: tables::meta(state).height,
-        keepers: keepers::of_club(state, club.as_ref()),
+        keepers: custodians::of_club(state, club.as_ref()),
         invoices: shown.collect(),
         upcoming: club
             .as_ref()

@@ -21,9 +21,9 @@ use crate::core::wording::quoted;
 use crate::identity::club_records;
 use crate::money::payouts::{shares, splits};
 
-/// Once, with the first block whose rules know contracts.
+/// Once, with the first block whose protocol version knows contracts.
 pub(super) fn adopt(scope: &mut Scope<'_>) {
-    if scope.rules() > 0
+    if scope.protocol_version() > 0
         && !shares::rows(scope.view().genesis).is_empty()
         && !splits::are_adopted(scope)
     {

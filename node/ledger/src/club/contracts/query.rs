@@ -15,7 +15,7 @@ use crate::identity::visibility;
 const VERSIONS_MAX: usize = 5;
 
 fn shows(state: &dyn StateRead, reader: &Reader, contract: &Contract) -> bool {
-    visibility::shows(state, reader, || contracts::fact(contract.clone()))
+    visibility::shows(state, reader, || contracts::record(contract.clone()))
 }
 
 /// One contract with its last versions.

@@ -43,7 +43,7 @@ pub(super) fn settle(scope: &mut Scope<'_>, contract: &mut Contract, today: Day)
             "Contract {}: {} sats for hosting are open. Top up your tab.",
             contract.id, contract.owed_sats
         );
-        email::post(scope, &payer, "", MailKind::Contract, &words);
+        email::enqueue(scope, &payer, "", MailKind::Contract, &words);
     }
 }
 

@@ -57,7 +57,7 @@ fn belongs(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> bool {
     at.door.offline_hours > 0 && at.for_fob(state, fob_id) == Verdict::Open
 }
 
-/// Keeps the door, and tells it its list.
+/// Saves the door, and emits its list.
 pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
     let fobs: Vec<u8> = tables::walk(scope, &pass(&door, &[]))
         .flat_map(|(_, listed)| listed)
@@ -85,7 +85,7 @@ pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
     scope.delete(text(DOORS, &door.machine_id));
 }
 
-pub(super) fn judge(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
+pub(super) fn update_entry(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
     let key = pass(&at.door, fob_id);
     match (belongs(scope, at, fob_id), scope.get(&key)) {
         (true, None) => scope.put_bytes(key, &fob_id[..LISTED_BYTES]),
@@ -202,12 +202,12 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     let in_doubt: BTreeSet<Vec<u8>> = fobs.map(|fob| fob.id).collect();
     if !in_doubt.is_empty() {
         for at in doors::all(scope) {
-            in_doubt.iter().for_each(|id| judge(scope, &at, id));
+            in_doubt.iter().for_each(|id| update_entry(scope, &at, id));
         }
     }
     for id in doors_in_doubt(scope) {
         if let Ok(at) = doors::entrance(scope, &id) {
-            all_fobs(scope).iter().for_each(|id| judge(scope, &at, id));
+            all_fobs(scope).iter().for_each(|id| update_entry(scope, &at, id));
             sign(scope, at.door);
         }
     }
@@ -216,7 +216,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     }
 }
 
-/// Each list has exactly the fobs that a knock would let in.
+/// Each list has exactly the fobs that an access request would let in.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     if !reviews::are_done(state) {
         return;

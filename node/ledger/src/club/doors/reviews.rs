@@ -6,7 +6,7 @@
 
 use dctrl_proto::v1::SiteMember;
 
-use super::lists::{self, judge};
+use super::lists::{self, update_entry};
 use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::deadlines::Queue;
@@ -78,7 +78,7 @@ fn review_member(scope: &mut Scope<'_>, member_id: &str) {
 fn review_fob(scope: &mut Scope<'_>, id: &str) {
     let fob_id = hex::decode(id).expect("a fob's id was written in hexadecimal");
     for at in doors::all(scope) {
-        judge(scope, &at, &fob_id);
+        update_entry(scope, &at, &fob_id);
     }
 }
 
@@ -93,11 +93,11 @@ fn review_door(scope: &mut Scope<'_>, machine_id: &str) {
     let prefixes = roles.chain([passes.clone()]).collect();
     let visit = |scope: &mut Scope<'_>, key: &[u8], value: &[u8]| {
         if let Some(fob_id) = key.strip_prefix(passes.as_slice()) {
-            return judge(scope, &at, fob_id);
+            return update_entry(scope, &at, fob_id);
         }
         let row: SiteMember = tables::decode(key, value);
         for fob in fobs::of(scope, &row.member_id) {
-            judge(scope, &at, &fob.id);
+            update_entry(scope, &at, &fob.id);
         }
     };
     if sweep::resume(scope, &DOORS, machine_id, prefixes, visit) {

@@ -1,4 +1,4 @@
-//! Invoices as rows: found, kept and told.
+//! Finds, saves and emits invoices.
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Billing, DuesInvoice, DuesState, DuesStep, MailKind, Membe
 use super::keys;
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::scope::Scope;
@@ -17,7 +17,7 @@ use crate::jobs::email;
 
 const STEPS_MAX: usize = 24;
 
-pub(super) const FACTS: Source = Source {
+pub(super) const INVOICE_RECORDS: Source = Source {
     number: 23,
     topic: "dues",
     audience: Audience::Member(|_, event| match event {
@@ -28,11 +28,11 @@ pub(super) const FACTS: Source = Source {
         _ => Whose::Members(Vec::new()),
     }),
     table: keys::INVOICES,
-    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    record: |_, key, value| Some(record(tables::decode(key, value))),
 };
 
-pub(crate) fn fact(invoice: DuesInvoice) -> Fact {
-    Fact::new("dues", Event::Dues(invoice))
+pub(crate) fn record(invoice: DuesInvoice) -> RecordEvent {
+    RecordEvent::new("dues", Event::Dues(invoice))
 }
 
 pub(super) fn id(member_id: &str, count: u32) -> String {
@@ -92,7 +92,7 @@ pub fn invoice_to_bill(state: &dyn StateRead, node: &str, id: &str) -> Option<Du
     (club_records::find(state, &invoice.site_id)?.biller == node).then_some(invoice)
 }
 
-/// Keeps it, and tells if it has changed.
+/// Saves it, and emits it if it has changed.
 pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
     if find(scope, &invoice.id).is_ok_and(|before| before == *invoice) {
         return;
@@ -107,7 +107,7 @@ pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
         scope.delete(asked);
     }
     scope.put(text(keys::INVOICES, &invoice.id), invoice);
-    scope.emit_record(fact(invoice.clone()));
+    scope.emit_record(record(invoice.clone()));
 }
 
 /// Each step is an event with its cause.
@@ -148,13 +148,13 @@ pub(super) fn give_time(
     step(scope, invoice, DuesState::Issued, cause);
 }
 
-/// Writes to the member, in the place of a mail about it that still waits. A reminder rather
+/// Writes to the member, in the place of an email about it that still waits. A reminder rather
 /// gives way to that one.
 pub(super) fn write(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, kind: MailKind, today: Day) {
     invoice.mailed_on = today.to_string();
     if kind != MailKind::Reminder || !email::waits(scope, invoice.mail_id) {
         email::withdraw(scope, invoice.mail_id);
-        invoice.mail_id = email::post(
+        invoice.mail_id = email::enqueue(
             scope,
             &invoice.member_id,
             &invoice.site_id,

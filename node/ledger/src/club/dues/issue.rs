@@ -132,7 +132,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
         invoice.pay_by.clone_from(&invoice.due_on);
         let address = tabs::address(scope, &invoice.member_id, true);
         invoice.address.clone_from(&address.address);
-        scope.emit_record(tabs::facts::top_up(address));
+        scope.emit_record(tabs::records::top_up(address));
         books::transfer(
             scope,
             &invoice.id,

@@ -9,7 +9,7 @@ pub(super) const ASKED: &[u8] = b"dues-asked/";
 pub(super) const TRANSFERS: &[u8] = b"dues-transfer/";
 /// By outpoint: what it adds to its member's `coming_sats`.
 pub(super) const COMING: &[u8] = b"dues-coming/";
-/// When the chain's tip has moved last, and since when it has done so without a long gap.
+/// When bitcoin's tip has moved last, and since when it has done so without a long gap.
 pub(super) const TIP_MOVED: &[u8] = b"dues-tip-moved";
 pub(super) const TIP_STEADY: &[u8] = b"dues-tip-steady";
 

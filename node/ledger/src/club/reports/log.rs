@@ -1,5 +1,6 @@
-//! What reports need and the journal does not say: standings, time zones, stock, cash, where machines
-//! stood, and once a day the time. A row is a `BusBody` with only that much of its event.
+//! What reports need and the journal does not say: members' statuses, time zones, stock, cash,
+//! where machines stood, and once a day the time. A row is a `BusBody` with only that much of its
+//! event.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
@@ -128,7 +129,7 @@ fn follow<T: prost::Message + Default>(
 }
 
 pub(super) fn conclude(scope: &mut Scope<'_>) {
-    if scope.rules() == 0 {
+    if scope.protocol_version() == 0 {
         return;
     }
     let (last, today) = (tables::read::<u64>(scope, DAY), scope.time_ms() / DAY_MS);

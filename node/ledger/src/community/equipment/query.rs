@@ -30,7 +30,7 @@ pub fn inventory(
             && (member_id.is_empty()
                 || one.holder_id == *member_id
                 || one.reservations.iter().any(|it| it.member_id == *member_id))
-            && visibility::shows(state, reader, || equipment::fact(one.clone()))
+            && visibility::shows(state, reader, || equipment::record(one.clone()))
     };
     let id = |one: &Asset| one.id.clone();
     let page =

@@ -23,7 +23,7 @@ pub fn messages(
     audience::require_known(reader)?;
     let site_id = &asked.site_id;
     let any = || {
-        messages::fact(SiteMessage {
+        messages::record(SiteMessage {
             site_id: site_id.clone(),
             ..SiteMessage::default()
         })
@@ -45,7 +45,7 @@ pub fn messages(
         tables::decode,
         |one| {
             looked_at.set(one.time_ms);
-            visibility::shows(state, reader, || messages::fact(one.clone()))
+            visibility::shows(state, reader, || messages::record(one.clone()))
         },
         time,
     )

@@ -1,4 +1,4 @@
-//! Which values the fields of a promise can have.
+//! Which values the fields of a task can have.
 
 use dctrl_proto::promise::Repeat;
 use dctrl_proto::v1::{PromiseFields, PromiseKind, PromiseList, Refusal};
@@ -78,7 +78,7 @@ pub(super) fn check_count(at: &str, tags: &[String]) -> Result<(), Refusal> {
     )
 }
 
-/// Refuses amounts that a promise of this kind has no use for.
+/// Refuses amounts that a task of this kind has no use for.
 pub(super) fn check_amounts(
     at: &str,
     fields: &PromiseFields,

@@ -1,4 +1,4 @@
-//! Keys of lists and promises.
+//! Keys of lists and tasks.
 
 use dctrl_proto::v1::{Promise, PromiseList};
 
@@ -8,14 +8,14 @@ pub(super) const LISTS: &[u8] = b"list/";
 const CLOCKS: &[u8] = b"list-clock/";
 const INDEXES: &[u8] = b"list-by/";
 const SCORES: &[u8] = b"list-score/";
-pub(super) const PROMISES: &[u8] = b"promise/";
+pub(super) const TASKS: &[u8] = b"promise/";
 const CHANGES: &[u8] = b"promise-change/";
 pub(super) const DUE: &[u8] = b"promise-due/";
 pub(super) const DUE_TIMES: &[u8] = b"promise-due-at/";
 
 /// Where all of its rows are.
 pub(super) const TABLES: &[&[u8]] = &[
-    LISTS, CLOCKS, INDEXES, SCORES, PROMISES, CHANGES, DUE, DUE_TIMES,
+    LISTS, CLOCKS, INDEXES, SCORES, TASKS, CHANGES, DUE, DUE_TIMES,
 ];
 
 pub(super) fn list(id: &str) -> Vec<u8> {
@@ -63,20 +63,20 @@ pub(super) fn score(list_id: &str, member_id: &str) -> Vec<u8> {
 }
 
 /// Without an id, what those of a list begin with.
-pub(super) fn promise(list_id: &str, id: &str) -> Vec<u8> {
-    text(PROMISES, &format!("{list_id}/{id}"))
+pub(super) fn task(list_id: &str, id: &str) -> Vec<u8> {
+    text(TASKS, &format!("{list_id}/{id}"))
 }
 
 /// By which its deadline knows it.
-pub(super) fn name(promise: &Promise) -> String {
-    format!("{}/{}", promise.list_id, promise.id)
+pub(super) fn name(task: &Promise) -> String {
+    format!("{}/{}", task.list_id, task.id)
 }
 
 pub(super) fn changes(list_id: &str) -> Vec<u8> {
     text(CHANGES, &format!("{list_id}/"))
 }
 
-/// The id of the promise that has this revision.
+/// The id of the task that has this revision.
 pub(super) fn change(list_id: &str, revision: u64) -> Vec<u8> {
     [changes(list_id), revision.to_be_bytes().to_vec()].concat()
 }

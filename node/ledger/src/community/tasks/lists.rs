@@ -9,7 +9,7 @@ use crate::StateRead;
 use crate::community::tasks::keys;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::caller::Caller;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{denied, ensure, not_found};
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -24,11 +24,11 @@ pub(super) const LISTS: Source = Source {
         _ => whose(state, ""),
     }),
     table: keys::LISTS,
-    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    record: |_, key, value| Some(record(tables::decode(key, value))),
 };
 
-pub(super) fn fact(list: PromiseList) -> Fact {
-    Fact::new(format!("list.{}", list.id), Event::List(list))
+pub(super) fn record(list: PromiseList) -> RecordEvent {
+    RecordEvent::new(format!("list.{}", list.id), Event::List(list))
 }
 
 pub(super) fn find(state: &dyn StateRead, id: &str) -> Option<PromiseList> {
@@ -53,7 +53,7 @@ fn circle(list: &PromiseList) -> Circle {
     }
 }
 
-/// Those who have it now, whenever something was told of it.
+/// Those who have it now, no matter when an event about it was emitted.
 pub(super) fn whose(state: &dyn StateRead, id: &str) -> Whose {
     Whose::Circle(find(state, id).as_ref().map(circle).unwrap_or_default())
 }
@@ -133,7 +133,7 @@ pub(super) fn zone(state: &dyn StateRead, list: &PromiseList) -> Zone {
     }
 }
 
-/// Keeps its next version, or removes it, and tells.
+/// Saves its next version, or removes it, and emits the change.
 pub(super) fn save(scope: &mut Scope<'_>, mut list: PromiseList) {
     for key in find(scope, &list.id).iter().flat_map(keys::indexes) {
         scope.delete(key);
@@ -147,5 +147,5 @@ pub(super) fn save(scope: &mut Scope<'_>, mut list: PromiseList) {
             scope.put(key, &list.id);
         }
     }
-    scope.emit_record(fact(list));
+    scope.emit_record(record(list));
 }

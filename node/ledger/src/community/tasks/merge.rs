@@ -20,21 +20,21 @@ pub(super) fn meant<'f>(
 
 /// `by` says whose edit it is, and of when.
 pub(super) fn merge(
-    promise: &mut Promise,
+    task: &mut Promise,
     before: &PromiseFields,
     after: &PromiseFields,
     by: &PromiseConflict,
 ) {
-    let now = promise.fields.get_or_insert_default();
+    let now = task.fields.get_or_insert_default();
     for field in meant(before, after) {
         let (seen, wanted, there) = (field.only(before), field.only(after), field.only(now));
-        promise.conflicts.retain(|one| {
+        task.conflicts.retain(|one| {
             one.field != field.name || !one.wanted.iter().any(|it| *it == seen || *it == wanted)
         });
         if there == seen {
             (field.copy)(now, after);
         } else if there != wanted {
-            promise.conflicts.push(PromiseConflict {
+            task.conflicts.push(PromiseConflict {
                 field: field.name.to_owned(),
                 wanted: Some(wanted),
                 ..by.clone()

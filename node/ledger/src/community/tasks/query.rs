@@ -95,7 +95,7 @@ pub fn promises(
 ) -> Result<PromiseChanges, Refusal> {
     audience::require_known(reader)?;
     let list = lists::find(state, &asked.list_id)
-        .filter(|list| visibility::shows(state, reader, || lists::fact(list.clone())));
+        .filter(|list| visibility::shows(state, reader, || lists::record(list.clone())));
     let (list, clock) = (
         list.ok_or_else(lists::unknown)?,
         tasks::clock(state, &asked.list_id),

@@ -54,10 +54,10 @@ pub(super) enum Kind {
 }
 
 impl Layout {
-    /// The field with this number, if protocol version `rules` knows it.
-    pub(super) fn field(&self, number: u32, rules: u32) -> Option<&Field> {
+    /// The field with this number, if `protocol_version` knows it.
+    pub(super) fn field(&self, number: u32, protocol_version: u32) -> Option<&Field> {
         let field = self.fields.iter().find(|field| field.number == number);
-        field.filter(|field| field.since <= rules)
+        field.filter(|field| field.since <= protocol_version)
     }
 }
 

@@ -11,7 +11,7 @@ const TIMES: &[u8] = b"decision-time/";
 pub(crate) const TABLES: &[&[u8]] = &[DECISIONS, DUE_TIMES, TIMES];
 
 /// When a decision is void, or a recovery takes effect. All that it brings about is a block,
-/// at whose end what is open is looked at.
+/// at whose end the open decisions are reviewed.
 pub(crate) static DUE: Queue = Queue {
     table: DUE_TIMES,
     times: Some(TIMES),

@@ -9,7 +9,7 @@ use crate::core::audit::Findings;
 use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::federation::decisions::{facts, keys};
+use crate::federation::decisions::{records, keys};
 use crate::identity::members::limits;
 
 /// Decisions that one operator may have open: a liar's are bounded.
@@ -74,7 +74,7 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     }
 }
 
-/// Keeps a decision, and tells.
+/// Saves and emits a decision.
 pub(super) fn save(scope: &mut Scope<'_>, open: OpenDecision, detail: &str) {
     scope.put(keys::decision(&open.id), &open);
     let due_ms = match open.effective_at_ms {
@@ -82,7 +82,7 @@ pub(super) fn save(scope: &mut Scope<'_>, open: OpenDecision, detail: &str) {
         effective_at_ms => effective_at_ms,
     };
     keys::DUE.set(scope, &open.id, Some(due_ms));
-    scope.emit_record(facts::decision(open, ProposalState::Open, detail));
+    scope.emit_record(records::decision(open, ProposalState::Open, detail));
 }
 
 /// An operator approves.
@@ -95,12 +95,12 @@ pub(super) fn approve(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: 
     save(scope, open, "");
 }
 
-/// Ends a decision, and tells why.
+/// Ends a decision, and emits it with the reason.
 pub(super) fn close(scope: &mut Scope<'_>, open: OpenDecision, state: ProposalState, detail: &str) {
     scope.delete(keys::decision(&open.id));
     keys::DUE.set(scope, &open.id, None);
     if let Some(member_id) = recovers(&open).filter(|_| open.effective_at_ms > 0) {
         limits::recover(scope, member_id, false);
     }
-    scope.emit_record(facts::decision(open, state, detail));
+    scope.emit_record(records::decision(open, state, detail));
 }

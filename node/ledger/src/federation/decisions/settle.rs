@@ -10,7 +10,7 @@ use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::identity::members::limits;
 
-/// Looks at open decisions, the oldest first. What one changes counts for the next.
+/// Reviews open decisions, the oldest first. What one changes counts for the next.
 pub(super) fn settle(scope: &mut Scope<'_>) {
     if scope.is_bounded() && !has_news(scope) {
         return;
@@ -25,7 +25,7 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
         for open in open {
             // One before may have closed it.
             if let Ok(open) = open::find(scope, &open.id) {
-                look(scope, open, &mut operators);
+                review(scope, open, &mut operators);
             }
         }
         // With other operators, an older decision may have its majority now. Before protocol
@@ -44,7 +44,7 @@ fn has_news(scope: &Scope<'_>) -> bool {
         .any(|table| !scope.changed(table).is_empty())
 }
 
-fn look(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) {
+fn review(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) {
     let now_ms = scope.time_ms();
     if open.effective_at_ms > now_ms {
         return;

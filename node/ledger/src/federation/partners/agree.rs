@@ -10,7 +10,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{foreign_members, members};
 
-/// Each block looks at all of them.
+/// Each block reads all of them.
 const PARTNERS_MAX: usize = 16;
 /// It leaves room for a guest's own id.
 const ID_BYTES_MAX: usize = 16;

@@ -3,7 +3,7 @@
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{CallState, Partner, PartnerAnswer, PartnerCall, PartnerQuestion};
 
-use super::{change, facts, guests, keys, letters, visits};
+use super::{change, records, guests, keys, messages, visits};
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
@@ -30,7 +30,7 @@ pub(super) fn ask(scope: &mut Scope<'_>, partner: &mut Partner, home_id: &str, s
         member_id: home_id.to_owned(),
         sats,
     };
-    let number = letters::write(scope, partner, Kind::Question(question.clone()));
+    let number = messages::write(scope, partner, Kind::Question(question.clone()));
     let call = PartnerCall {
         partner_id: partner.id.clone(),
         number,
@@ -40,7 +40,7 @@ pub(super) fn ask(scope: &mut Scope<'_>, partner: &mut Partner, home_id: &str, s
     };
     let id = keys::call_id(&partner.id, number);
     scope.put(text(keys::CALLS, &id), &call);
-    scope.emit_record(facts::call(call));
+    scope.emit_record(records::call(call));
     DEADLINES.set(scope, &id, Some(deadline_ms));
     number
 }
@@ -65,7 +65,7 @@ pub(super) fn answer(
         sent_sats: partner.sent_sats,
         received_sats: partner.received_sats,
     };
-    letters::write(scope, partner, Kind::Answer(answer));
+    messages::write(scope, partner, Kind::Answer(answer));
 }
 
 /// The partner's answer. All that it had to say of its members when it was asked has come before.
@@ -94,6 +94,6 @@ fn end(
     DEADLINES.set(scope, &id, None);
     call.set_state(answer.map_or(CallState::Deadline, |_| CallState::Answered));
     call.answer = answer;
-    scope.emit_record(facts::call(call.clone()));
+    scope.emit_record(records::call(call.clone()));
     guests::called_back(scope, partner, &call);
 }

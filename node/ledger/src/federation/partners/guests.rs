@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
     Guest, Invitation, Member, MemberStatus, Partner, PartnerCall, Projection, Refusal,
 };
 
-use super::{calls, change, facts, keys, letters, money};
+use super::{calls, change, records, keys, messages, money};
 use crate::StateRead;
 use crate::core::caller::{Principal, drop_key};
 use crate::core::deadlines::Queue;
@@ -87,39 +87,39 @@ fn save(scope: &mut Scope<'_>, guest: Guest) {
     let key = keys::guest(&guest.partner_id, &projection(&guest).member_id);
     if tables::read(scope, &key).as_ref() != Some(&guest) {
         scope.put(key, &guest);
-        scope.emit_record(facts::guest(guest));
+        scope.emit_record(records::guest(guest));
     }
 }
 
-fn is_fit(told: &Projection) -> bool {
+fn is_fit(reported: &Projection) -> bool {
     let is_key = |key: &Vec<u8>| key.is_empty() || public_key::check("key", key).is_ok();
-    ids::id("member_id", &told.member_id).is_ok()
-        && ids::name("name", &told.name).is_ok()
-        && is_key(&told.key)
-        && is_key(&told.invitation_key)
-        && told.purse_sats <= SATS_MAX
+    ids::id("member_id", &reported.member_id).is_ok()
+        && ids::name("name", &reported.name).is_ok()
+        && is_key(&reported.key)
+        && is_key(&reported.invitation_key)
+        && reported.purse_sats <= SATS_MAX
 }
 
 /// Makes the member that a new guest is here.
-fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, told: &Projection) -> Option<Guest> {
+fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, reported: &Projection) -> Option<Guest> {
     let salted = |round: u32| {
         guest_id(
             &partner.id,
-            &format!("{}/{}/{round:032}", told.member_id, scope.height()),
+            &format!("{}/{}/{round:032}", reported.member_id, scope.height()),
         )
     };
-    let mut ids = std::iter::once(guest_id(&partner.id, &told.member_id)).chain((0..8).map(salted));
+    let mut ids = std::iter::once(guest_id(&partner.id, &reported.member_id)).chain((0..8).map(salted));
     let id = ids
         .find(|id| members::find(scope, id).is_none())
         .filter(|_| partner.guests_ever < GUESTS_MAX)?;
     partner.guests_ever += 1;
     scope.put_bytes(
         foreign_members::key(&id),
-        &keys::guest(&partner.id, &told.member_id),
+        &keys::guest(&partner.id, &reported.member_id),
     );
     let member = Member {
         id: id.clone(),
-        name: told.name.clone(),
+        name: reported.name.clone(),
         roles: vec!["member".to_owned()],
         status: MemberStatus::Active.into(),
         ..Member::default()
@@ -132,50 +132,50 @@ fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, told: &Projection) -> 
     })
 }
 
-/// The partner tells of a member; whether that made sense.
-pub(super) fn told(
+/// Applies the partner's report about a member. Returns whether the report made sense.
+pub(super) fn update(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
-    mut told: Projection,
+    mut reported: Projection,
     source: &BlockHeader,
 ) -> bool {
-    told.ended |= !partner.is_in_force();
-    if !is_fit(&told) {
+    reported.ended |= !partner.is_in_force();
+    if !is_fit(&reported) {
         return false;
     }
-    let known = find(scope, &partner.id, &told.member_id);
-    if known.is_none() && told.ended {
+    let known = find(scope, &partner.id, &reported.member_id);
+    if known.is_none() && reported.ended {
         return true;
     }
-    let Some(mut guest) = known.or_else(|| newcomer(scope, partner, &told)) else {
+    let Some(mut guest) = known.or_else(|| newcomer(scope, partner, &reported)) else {
         return false;
     };
     let was_there = guest.projection.as_ref().is_some_and(|it| !it.ended);
-    partner.guests = partner.guests + u32::from(!told.ended) - u32::from(was_there);
-    if told.ended {
+    partner.guests = partner.guests + u32::from(!reported.ended) - u32::from(was_there);
+    if reported.ended {
         take_keys(scope, &mut guest);
     } else {
-        let_in(scope, &mut guest, &told);
+        let_in(scope, &mut guest, &reported);
     }
-    told.invitation_key.clear();
-    (guest.projection, guest.rest_until_ms) = (Some(told), 0);
+    reported.invitation_key.clear();
+    (guest.projection, guest.rest_until_ms) = (Some(reported), 0);
     (guest.source_height, guest.source_time_ms) = (source.index, source.time.as_millis());
     review(scope, partner, guest);
     true
 }
 
 /// A key that is somebody's here already stays theirs.
-fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, told: &Projection) {
+fn let_in(scope: &mut Scope<'_>, guest: &mut Guest, reported: &Projection) {
     let member_id = &guest.member_id;
-    if !told.key.is_empty() && Principal::find(scope, &told.key).is_none() {
+    if !reported.key.is_empty() && Principal::find(scope, &reported.key).is_none() {
         let member = tables::must(members::require(scope, member_id));
         members::save(
             scope,
-            foreign_members::with_key(member, &told.key, scope.time_ms()),
+            foreign_members::with_key(member, &reported.key, scope.time_ms()),
         );
     }
     let invitation = Invitation {
-        key: told.invitation_key.clone(),
+        key: reported.invitation_key.clone(),
         uses: 1,
         expires_at_ms: scope.time_ms() + DAY_MS,
         member_id: member_id.to_owned(),
@@ -205,8 +205,8 @@ fn take_keys(scope: &mut Scope<'_>, guest: &mut Guest) {
 pub(super) fn end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
     partner.guests = 0;
     for mut guest in all(scope, &partner.id) {
-        if let Some(told) = guest.projection.as_mut().filter(|told| !told.ended) {
-            told.ended = true;
+        if let Some(reported) = guest.projection.as_mut().filter(|reported| !reported.ended) {
+            reported.ended = true;
             take_keys(scope, &mut guest);
             review(scope, partner, guest);
         }
@@ -245,36 +245,36 @@ pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
 /// Brings role and prepaid balance in line with what is known of a guest, and keeps that.
 pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Guest) {
     seat(scope, partner, &guest);
-    let told = projection(&guest).clone();
+    let reported = projection(&guest).clone();
     let own = prepaid_balance::own_sats(scope, &PrepaidBalance::tab(&guest.member_id));
-    let lacks = told
+    let lacks = reported
         .purse_sats
         .saturating_sub(own + money::held_sats(scope, partner, &guest.member_id));
     let now_ms = scope.time_ms();
-    if told.ended {
-        money::send_back(scope, partner, &guest.member_id, &told.member_id);
+    if reported.ended {
+        money::send_back(scope, partner, &guest.member_id, &reported.member_id);
     }
-    if told.ended && own > 0 {
-        money::send(scope, partner, &guest.member_id, &told.member_id, own);
-    } else if !told.ended
-        && told.in_good_standing
+    if reported.ended && own > 0 {
+        money::send(scope, partner, &guest.member_id, &reported.member_id, own);
+    } else if !reported.ended
+        && reported.in_good_standing
         && lacks > 0
         && guest.call == 0
         && guest.rest_until_ms <= now_ms
     {
         // A silent partner gets no pile of questions.
-        if letters::waiting(partner) > 0
+        if messages::waiting(partner) > 0
             && partner.waiting_since_ms + partner.terms().deadline_ms() <= now_ms
         {
             guest.rest_until_ms = now_ms + partner.terms().deadline_ms().max(AGAIN_MS);
         } else {
-            guest.call = calls::ask(scope, partner, &told.member_id, lacks);
+            guest.call = calls::ask(scope, partner, &reported.member_id, lacks);
         }
     }
     RESTS.set(
         scope,
         &guest.member_id,
-        Some(guest.rest_until_ms).filter(|until_ms| *until_ms > now_ms && !told.ended),
+        Some(guest.rest_until_ms).filter(|until_ms| *until_ms > now_ms && !reported.ended),
     );
     save(scope, guest);
 }

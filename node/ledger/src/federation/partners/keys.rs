@@ -8,7 +8,7 @@ pub(super) const DISPATCHES: &[u8] = b"dispatch/";
 pub(super) const CALLS: &[u8] = b"partner-call/";
 pub(super) const VISITS: &[u8] = b"partner-visit/";
 pub(super) const GUESTS: &[u8] = b"partner-guest/";
-const LETTERS: &[u8] = b"partner-letter/";
+const MESSAGES: &[u8] = b"partner-letter/";
 const SPENT: &[u8] = b"partner-spent/";
 pub(super) const CALL_DEADLINES: &[u8] = b"partner-deadline/";
 pub(super) const CALL_TIMES: &[u8] = b"partner-deadline-at/";
@@ -16,8 +16,8 @@ pub(super) const RESTS: &[u8] = b"partner-rest/";
 pub(super) const REST_TIMES: &[u8] = b"partner-rest-at/";
 pub(super) const MONTHS: &[u8] = b"partner-month/";
 pub(super) const MONTH_TIMES: &[u8] = b"partner-month-at/";
-pub(super) const LOOKS: &[u8] = b"partner-look/";
-pub(super) const LOOK_TIMES: &[u8] = b"partner-look-at/";
+pub(super) const CHECKS: &[u8] = b"partner-look/";
+pub(super) const CHECK_TIMES: &[u8] = b"partner-look-at/";
 
 pub(super) const TABLES: &[&[u8]] = &[
     PARTNERS,
@@ -25,7 +25,7 @@ pub(super) const TABLES: &[&[u8]] = &[
     CALLS,
     VISITS,
     GUESTS,
-    LETTERS,
+    MESSAGES,
     foreign_members::FOREIGN,
     SPENT,
     CALL_DEADLINES,
@@ -34,21 +34,21 @@ pub(super) const TABLES: &[&[u8]] = &[
     REST_TIMES,
     MONTHS,
     MONTH_TIMES,
-    LOOKS,
-    LOOK_TIMES,
+    CHECKS,
+    CHECK_TIMES,
 ];
 
 pub(super) fn partner(id: &str) -> Vec<u8> {
     text(PARTNERS, id)
 }
 
-pub(super) fn letters(partner_id: &str) -> Vec<u8> {
-    text(LETTERS, &format!("{partner_id}/"))
+pub(super) fn messages(partner_id: &str) -> Vec<u8> {
+    text(MESSAGES, &format!("{partner_id}/"))
 }
 
 /// One that is not acknowledged.
-pub(super) fn letter(partner_id: &str, number: u64) -> Vec<u8> {
-    [letters(partner_id), number.to_be_bytes().to_vec()].concat()
+pub(super) fn message(partner_id: &str, number: u64) -> Vec<u8> {
+    [messages(partner_id), number.to_be_bytes().to_vec()].concat()
 }
 
 pub(super) fn call_id(partner_id: &str, number: u64) -> String {

@@ -8,7 +8,7 @@ use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{Partner, PartnerStatement, PartnerTransfer};
 
-use super::{all, change, guests, keys, letters, visits};
+use super::{all, change, guests, keys, messages, visits};
 use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
@@ -151,7 +151,7 @@ fn emit_record(
         sats,
         homeward,
     };
-    letters::write(scope, partner, Kind::Transfer(transfer));
+    messages::write(scope, partner, Kind::Transfer(transfer));
 }
 
 /// The partner's transfer; whether it made sense.
@@ -261,7 +261,7 @@ pub(super) fn plan_month(scope: &mut Scope<'_>, partner: &Partner) {
 /// Makes a statement where anything has moved, or asks the first side for one.
 pub(super) fn settle(scope: &mut Scope<'_>, partner: &mut Partner) {
     if !is_first(scope, partner) {
-        letters::write(scope, partner, Kind::Settle(true));
+        messages::write(scope, partner, Kind::Settle(true));
         return;
     }
     let last = partner.statement.unwrap_or_default();
@@ -273,7 +273,7 @@ pub(super) fn settle(scope: &mut Scope<'_>, partner: &mut Partner) {
     };
     if (statement.first_sats, statement.second_sats) != (last.first_sats, last.second_sats) {
         book(scope, partner, statement);
-        letters::write(scope, partner, Kind::Statement(statement));
+        messages::write(scope, partner, Kind::Statement(statement));
     }
 }
 

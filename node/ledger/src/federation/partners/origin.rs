@@ -59,13 +59,13 @@ fn said(
     chain: &RosterChain,
     own: &[u8],
     proof: &RowProof,
-    rules: u32,
+    protocol_version: u32,
 ) -> Result<(Dispatch, BlockHeader), Refusal> {
     let certificate = Certificate::decode(&proof.certificate).map_err(forged)?;
     chain.verify_newest(&certificate).map_err(forged)?;
     let holds = proof.present && proof.state_digest() == Some(certificate.header.state_digest.0);
     ensure(holds, || forged("it is not in its state"))?;
-    let dispatch: Dispatch = wire::decode("Dispatch", &proof.value, rules).map_err(forged)?;
+    let dispatch: Dispatch = wire::decode("Dispatch", &proof.value, protocol_version).map_err(forged)?;
     let is_ours = proof.key == dispatch_key(own)
         && dispatch.destination == own
         && consensus::cluster(&dispatch.origin) == chain.cluster();
@@ -89,7 +89,7 @@ pub(super) fn find(state: &dyn StateRead, origin: &[u8]) -> Result<Partner, Refu
 pub(super) fn prove(
     state: &dyn StateRead,
     deliver: &PartnerDeliver,
-    rules: u32,
+    protocol_version: u32,
 ) -> Result<Proven, Refusal> {
     let mut partner = find(state, &deliver.origin)?;
     let mut chain = RosterChain::new(consensus::cluster(&deliver.origin), roster(&partner));
@@ -98,14 +98,14 @@ pub(super) fn prove(
         .proof
         .as_ref()
         .ok_or_else(|| forged("there is no proof"));
-    let said = proof.and_then(|proof| said(&chain, &tables::meta(state).cluster, proof, rules));
+    let said = proof.and_then(|proof| said(&chain, &tables::meta(state).cluster, proof, protocol_version));
     let news = said.and_then(|(dispatch, header)| {
-        let reads = super::letters::waiting(&partner) < super::letters::UNREAD_FROM;
+        let reads = super::messages::waiting(&partner) < super::messages::UNREAD_FROM;
         let has_letter = reads
             && dispatch
                 .letters
                 .iter()
-                .take(super::letters::AT_ONCE_MAX)
+                .take(super::messages::AT_ONCE_MAX)
                 .any(|one| one.number == partner.read + 1);
         let is_news = has_letter || dispatch.read.min(partner.written) > partner.acknowledged;
         ensure(is_news, || {

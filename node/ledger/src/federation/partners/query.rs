@@ -3,7 +3,7 @@
 use dctrl_consensus::{Roster, RosterChain};
 use dctrl_proto::v1::{Guest, Partner, Refusal};
 
-use super::{all, letters, origin};
+use super::{all, messages, origin};
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
 use crate::identity::foreign_members;
@@ -19,7 +19,7 @@ const TURN_MS: u64 = 2_000;
 pub fn partners_of(state: &dyn StateRead, node: &str) -> Vec<(Partner, Option<u64>)> {
     let with_turn = |partner: Partner| {
         let rank = executors::rank_of_all(state, partner.acknowledged, node)
-            .filter(|_| letters::waiting(&partner) > 0);
+            .filter(|_| messages::waiting(&partner) > 0);
         let turn_ms = rank.map(|rank| partner.waiting_since_ms + rank * TURN_MS);
         (partner, turn_ms)
     };

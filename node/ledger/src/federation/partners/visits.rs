@@ -1,9 +1,9 @@
-//! Our members at a partner: what it is told of them, and what leaves their tabs for it.
+//! Our members at a partner: what we report about them, and what leaves their tabs for it.
 
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{MemberStatus, Partner, PartnerVisit, Projection, Refusal};
 
-use super::{facts, keys, letters, money};
+use super::{records, keys, messages, money};
 use crate::StateRead;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::Scope;
@@ -26,7 +26,7 @@ pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<PartnerVisit> 
 
 pub(super) fn save(scope: &mut Scope<'_>, visit: PartnerVisit) {
     scope.put(keys::visit(&visit.partner_id, &visit.member_id), &visit);
-    scope.emit_record(facts::visit(visit));
+    scope.emit_record(records::visit(visit));
 }
 
 pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &str) -> bool {
@@ -34,23 +34,23 @@ pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &str) -> boo
         && club_records::require_unlocked(state, member_id).is_ok()
 }
 
-/// Tells the partner. An invitation is told once.
+/// Sends the member's data to the partner. An invitation is sent once.
 pub(super) fn project(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
     mut visit: PartnerVisit,
-    mut told: Projection,
+    mut reported: Projection,
 ) {
-    letters::write(scope, partner, Kind::Member(told.clone()));
-    told.invitation_key.clear();
-    told.key.clear();
-    (visit.told, visit.short) = (Some(told), false);
+    messages::write(scope, partner, Kind::Member(reported.clone()));
+    reported.invitation_key.clear();
+    reported.key.clear();
+    (visit.told, visit.short) = (Some(reported), false);
     save(scope, visit);
 }
 
-/// Tells the partner what has changed of a member.
+/// Sends the partner what has changed about a member.
 pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, visit: PartnerVisit) {
-    let Some(before) = visit.told.clone().filter(|told| !told.ended) else {
+    let Some(before) = visit.told.clone().filter(|reported| !reported.ended) else {
         return;
     };
     let member = tables::must(members::require(scope, &visit.member_id));
@@ -79,10 +79,10 @@ pub(super) fn grant(
     let Some(mut visit) = find(scope, &partner.id, member_id) else {
         return 0;
     };
-    let told = visit.told.clone().unwrap_or_default();
-    // What this block has changed of the member is told at its end only.
+    let reported = visit.told.clone().unwrap_or_default();
+    // What this block has changed about the member is sent only at its end.
     let may = partner.is_in_force()
-        && !told.ended
+        && !reported.ended
         && is_in_good_standing(scope, member_id)
         && limits::require_undisputed(&scope.view(), member_id).is_ok();
     if !may {
@@ -93,7 +93,7 @@ pub(super) fn grant(
         keys::spent(&partner.id, member_id),
     );
     let wanted = asked
-        .min(told.purse_sats)
+        .min(reported.purse_sats)
         .min(cap.left(scope, &spent, scope.time_ms()))
         .min(money::credit_left(scope, partner));
     let sats = wanted.min(tabs::view(scope, member_id).available_sats);
@@ -111,8 +111,8 @@ pub(super) fn grant(
 /// left.
 pub(crate) fn require_home(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
     super::all(state).iter().try_for_each(|partner| {
-        let told = find(state, &partner.id, member_id).and_then(|visit| visit.told);
-        ensure(told.is_none_or(|told| told.ended), || {
+        let reported = find(state, &partner.id, member_id).and_then(|visit| visit.told);
+        ensure(reported.is_none_or(|reported| reported.ended), || {
             precond(
                 "member.visit",
                 format!("End your visit at {} first.", partner.id),

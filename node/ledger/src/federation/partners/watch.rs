@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{Partner, PartnerOffer};
 
-use super::{all, calls, guests, keys, letters, money, save, visits};
+use super::{all, calls, guests, keys, messages, money, save, visits};
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -17,9 +17,9 @@ use crate::money::{books, tabs};
 const PROBES: u64 = 3;
 
 /// Calls for a block when a partner is to be asked, or has been silent for too long.
-pub(super) static LOOKS: Queue = Queue {
-    table: keys::LOOKS,
-    times: Some(keys::LOOK_TIMES),
+pub(super) static CHECKS: Queue = Queue {
+    table: keys::CHECKS,
+    times: Some(keys::CHECK_TIMES),
     fire: |_, _| {},
 };
 
@@ -74,7 +74,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
         if (before.written, before.acknowledged, before.read)
             != (partner.written, partner.acknowledged, partner.read)
         {
-            letters::dispatch(scope, &partner);
+            messages::dispatch(scope, &partner);
         }
         save(scope, &partner);
     }
@@ -93,7 +93,7 @@ fn offer(scope: &mut Scope<'_>, partner: &mut Partner) {
         roster_number: scope.roster_number(),
     };
     if partner.ours.as_ref() != Some(&offer) {
-        letters::write(scope, partner, Kind::Offer(offer.clone()));
+        messages::write(scope, partner, Kind::Offer(offer.clone()));
         partner.ours = Some(offer);
     }
 }
@@ -109,7 +109,7 @@ fn probe(scope: &mut Scope<'_>, partner: &mut Partner) {
     }
     partner.welcomes = has_guests && now_ms < partner.vouched_until_ms;
     let times = [partner.probed_ms + pause_ms, partner.vouched_until_ms].into_iter();
-    LOOKS.set(
+    CHECKS.set(
         scope,
         &partner.id,
         times.filter(|at_ms| has_guests && *at_ms > now_ms).min(),

@@ -19,10 +19,10 @@ use crate::jobs::executors::{self, First};
 /// How much later than the one before it a successor anchors.
 const TURN_MS: u64 = 3_000;
 
-/// What a node is to do for a chain.
+/// What a node is to do for a side chain.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChainDuty {
-    /// The chain.
+    /// The side chain.
     pub chain: SideChain,
     /// The keys of the machines whose readings count, by their ids.
     pub machines: BTreeMap<String, Vec<u8>>,
@@ -65,10 +65,10 @@ pub fn chains_of(state: &dyn StateRead, key: &[u8]) -> Vec<ChainDuty> {
         .collect()
 }
 
-/// Refuses who may not see what a machine has told a chain.
+/// Refuses who may not see what a machine has reported to a side chain.
 ///
 /// # Errors
-/// UNAUTH for strangers, and NOTFOUND as if there were no such chain.
+/// UNAUTH for strangers, and NOTFOUND as if there were no such side chain.
 pub fn require_readings(
     state: &dyn StateRead,
     reader: &Reader,
@@ -90,7 +90,7 @@ pub fn require_readings(
     ensure(may, || unknown(name))
 }
 
-/// The first anchor at this height of a chain or behind it.
+/// The first anchor at this height of a side chain or behind it.
 #[must_use]
 pub fn anchor_from(state: &dyn StateRead, name: &str, height: u64) -> Option<Anchor> {
     let after = anchor_key(name, height.checked_sub(1)?);

@@ -1,4 +1,4 @@
-//! The ledger of a further chain: which machines speak there, and what they have read.
+//! The ledger of a side chain: which machines speak there, and what they have read.
 //!
 //! It cannot see the main chain, so its nodes tell it the machines' keys. Taking the same readings
 //! twice changes nothing.
@@ -212,7 +212,7 @@ fn keep(
     (!said.readings.is_empty()).then(|| said.encode_to_vec())
 }
 
-/// What a node has to say so that the chain knows these machines and no others.
+/// What a node has to say so that the side chain knows these machines and no others.
 #[must_use]
 pub fn unsaid(
     state: &dyn StateRead,

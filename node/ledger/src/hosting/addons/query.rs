@@ -47,7 +47,7 @@ pub fn build_log(
 ) -> Result<String, Refusal> {
     let release = releases::find(state, &name.publisher_id, &name.addon_id, name.number);
     let release =
-        release.filter(|it| visibility::shows(state, reader, || releases::fact(it.clone())));
+        release.filter(|it| visibility::shows(state, reader, || releases::record(it.clone())));
     Ok(releases::log(
         state,
         &release.ok_or_else(|| not_found("release", "There is no such release for you."))?,

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{Addon, Release, ReleaseState};
 use super::following;
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -24,7 +24,7 @@ pub(super) const SOURCE: Source = Source {
         _ => Whose::Circle(Circle::default()),
     }),
     table: RELEASES,
-    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    record: |_, key, value| Some(record(tables::decode(key, value))),
 };
 
 /// Any site can name any publisher, and learns nothing by that.
@@ -41,8 +41,8 @@ pub(super) fn sites(release: &Release) -> impl Iterator<Item = &String> {
     release.stages.iter().flat_map(|stage| &stage.site_ids)
 }
 
-pub(super) fn fact(release: Release) -> Fact {
-    Fact::new("release", Event::Release(release))
+pub(super) fn record(release: Release) -> RecordEvent {
+    RecordEvent::new("release", Event::Release(release))
 }
 
 fn key(table: &[u8], publisher_id: &str, addon_id: &str, number: u64) -> Vec<u8> {
@@ -97,7 +97,7 @@ pub(super) fn last_done(state: &dyn StateRead, addon: &Addon, number_max: u64) -
 
 pub(super) fn save(scope: &mut Scope<'_>, release: &Release) {
     scope.put(own_key(RELEASES, release), release);
-    scope.emit_record(fact(release.clone()));
+    scope.emit_record(record(release.clone()));
 }
 
 pub(super) fn keep_log(scope: &mut Scope<'_>, release: &Release, log: &str) {
@@ -123,7 +123,7 @@ pub(super) fn prune(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str) {
         {
             scope.delete(own_key(RELEASES, &release));
             scope.delete(own_key(LOGS, &release));
-            scope.emit_record(fact(Release {
+            scope.emit_record(record(Release {
                 removed: true,
                 ..release
             }));

@@ -7,7 +7,7 @@ use crate::core::audit::Findings;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::scope::Scope;
 use crate::core::{feature, tables};
-use crate::identity::members::{facts, find, keys};
+use crate::identity::members::{records, find, keys};
 
 /// Most keys of one member.
 pub(crate) const KEYS_MAX: usize = 16;
@@ -20,7 +20,7 @@ pub(crate) fn all_keys(member: &Member) -> impl Iterator<Item = &Vec<u8>> {
         .chain(member.keys.iter().map(|one| &one.key))
 }
 
-/// Gives a member this record, and tells. Keys that it does not name are nobody's any more.
+/// Gives a member this record, and emits it. Keys that it does not name are nobody's any more.
 pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
     let before = find(scope, &member.id).unwrap_or_default();
     let who = Principal::Member(member.id.clone());
@@ -40,7 +40,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
     }
     scope.put(keys::member(&member.id), &member);
     let is_same = before.status == member.status;
-    scope.emit_record(facts::member(member));
+    scope.emit_record(records::member(member));
     if !is_same {
         for feature in feature::all() {
             (feature.member_status_changed)(scope, &before.id);

@@ -5,13 +5,13 @@ use dctrl_proto::v1::Member;
 use crate::StateRead;
 use crate::core::audience::Reader;
 use crate::core::page::{Page, kept_by_id};
-use crate::identity::members::{facts, keys};
+use crate::identity::members::{records, keys};
 use crate::identity::visibility;
 
 /// The members that `reader` may see, by id.
 #[must_use]
 pub fn members(state: &dyn StateRead, reader: &Reader, limit: usize, after: &str) -> Page<Member> {
-    let shown = |row: &Member| visibility::shows(state, reader, || facts::member(row.clone()));
+    let shown = |row: &Member| visibility::shows(state, reader, || records::member(row.clone()));
     let id = |row: &Member| row.id.clone();
     kept_by_id(state, keys::MEMBERS, limit, after, shown, id)
 }

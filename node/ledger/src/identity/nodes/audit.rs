@@ -12,8 +12,8 @@ use crate::core::tables;
 use crate::core::votes::quorum_of;
 use crate::identity::nodes::{self, keys};
 
-/// Looks at a roster that a block makes.
-pub(super) fn look(change: &Change<'_>, _: &mut Sums) {
+/// Checks a roster that a block makes.
+pub(super) fn check_invariants(change: &Change<'_>, _: &mut Sums) {
     if change.is_of(keys::ROSTERS)
         && let Some(roster) = change.now()
     {

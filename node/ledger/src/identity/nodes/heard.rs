@@ -1,7 +1,7 @@
 //! Which nodes have been heard of lately.
 //!
 //! The ledger sees no events, only actions: a node counts as heard of when an
-//! action that it signed was carried out. Nodes report the chain's tip and
+//! action that it signed was carried out. Nodes report bitcoin's tip and
 //! the price all the time, and an approval is an action, too, so that those
 //! who approve a change are heard of by that.
 
@@ -15,7 +15,7 @@ use crate::core::votes::quorum_of;
 use crate::identity::nodes::keys;
 
 /// A node that signed nothing for so long may be down: 1 h, in which the
-/// chain's blocks alone let a node speak about six times.
+/// bitcoin blocks alone let a node speak about six times.
 const HEARD_MS_MAX: u64 = 60 * 60 * 1000;
 /// How exactly it is known when a node was heard of: 1 min, so that a node
 /// that says much does not write a row each time.

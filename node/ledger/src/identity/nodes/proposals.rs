@@ -12,7 +12,7 @@ use crate::core::refuse::not_found;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::core::votes::Federation;
-use crate::identity::nodes::{facts, keys};
+use crate::identity::nodes::{records, keys};
 
 /// Proposals that one node or operator may have open: a liar's are bounded.
 pub(crate) const PER_PROPOSER_MAX: usize = 4;
@@ -57,7 +57,7 @@ pub(crate) fn open(scope: &mut Scope<'_>, change: NodeChange, by: &Principal) ->
     proposal
 }
 
-/// Adds a node's approval, and tells.
+/// Adds a node's approval, and emits the proposal.
 pub(crate) fn approve(scope: &mut Scope<'_>, mut proposal: NodeProposal, seat: u32) {
     proposal.approvals.push(NodeApproval {
         seat,
@@ -74,7 +74,7 @@ pub(super) fn save(scope: &mut Scope<'_>, proposal: &NodeProposal) {
     scope.put(keys::node_proposal(&proposal.digest), proposal);
 }
 
-/// Takes the approvals of these seats away, and tells where there was one.
+/// Takes the approvals of these seats away, and emits the proposal if there was one.
 pub(crate) fn withdraw_approvals(
     scope: &mut Scope<'_>,
     mut proposal: NodeProposal,
@@ -89,7 +89,7 @@ pub(crate) fn withdraw_approvals(
     }
 }
 
-/// Closes a proposal, and tells why.
+/// Closes a proposal, and emits it with the reason.
 pub(crate) fn close(
     scope: &mut Scope<'_>,
     proposal: NodeProposal,
@@ -100,14 +100,14 @@ pub(crate) fn close(
     emit_record(scope, proposal, state, detail);
 }
 
-/// Tells the world how a proposal stands.
+/// Emits the state of a proposal.
 pub(crate) fn emit_record(
     scope: &mut Scope<'_>,
     proposal: NodeProposal,
     state: ProposalState,
     detail: &str,
 ) {
-    scope.emit_record(facts::proposal(proposal, state, detail));
+    scope.emit_record(records::proposal(proposal, state, detail));
 }
 
 /// The present nodes that approve.

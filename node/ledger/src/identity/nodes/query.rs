@@ -64,7 +64,7 @@ pub fn rosters(
     Ok(Page { rows, next })
 }
 
-/// Higher rules of the program that some of the present nodes have approved.
+/// Higher protocol versions that some of the present nodes have approved.
 #[must_use]
 pub fn upgrades(state: &dyn StateRead) -> Vec<RulesApproved> {
     let present = tables::meta(state).rules;

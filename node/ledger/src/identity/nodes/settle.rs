@@ -15,7 +15,7 @@ use crate::StateRead;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::identity::nodes::{facts, keys};
+use crate::identity::nodes::{records, keys};
 
 /// The node in `seat` leaves at the end of this block.
 pub(crate) fn leave(scope: &mut Scope<'_>, seat: u32, leave: &NodeLeave) {
@@ -80,7 +80,7 @@ enum Fate {
 
 /// Makes one roster of everything that left and of every proposal that a
 /// quorum of the present nodes approves, the oldest first. Proposals that ran out
-/// are closed. Higher rules begin with a roster, too, though the nodes stay the same:
+/// are closed. A higher protocol version begins with a roster, too, though the nodes stay the same:
 /// the epoch ends with the old ones.
 pub(super) fn settle(scope: &mut Scope<'_>) {
     let proposals = all(scope);
@@ -242,5 +242,5 @@ fn install(scope: &mut Scope<'_>, draft: Draft) {
         let why = "An approval is void: its node has gone.";
         withdraw_approvals(scope, proposal, sits, why);
     }
-    scope.emit_record(facts::roster(roster));
+    scope.emit_record(records::roster(roster));
 }

@@ -1,4 +1,4 @@
-//! Whether the nodes take up higher rules of the program.
+//! Whether the nodes take up a higher protocol version.
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::rules::approval;
@@ -12,15 +12,15 @@ use crate::core::{keys, receipts};
 /// How far ahead of the present number one can be that is approved.
 pub(crate) const AHEAD_MAX: u32 = 4;
 
-/// The highest rules that a quorum of the present nodes has approved, if they are new.
+/// The highest protocol version that a quorum of the present nodes has approved, if it is new.
 /// Their keys and the number lead to the approvals: no row of its own is needed, which
-/// the rules of the first release could not write.
+/// protocol version 0 could not write.
 pub(super) fn approved(scope: &Scope<'_>) -> Option<RosterChange> {
     if !scope.counts_upgrades() {
         return None;
     }
     let nodes = present(scope).nodes;
-    let after = scope.rules() + 1..=scope.rules() + AHEAD_MAX;
+    let after = scope.protocol_version() + 1..=scope.protocol_version() + AHEAD_MAX;
     after.rev().find_map(|rules| {
         let approve = nodes.iter().filter(|node| approves(scope, node, rules));
         let approved_by: Vec<u32> = approve.map(|node| node.seat).collect();
@@ -32,7 +32,7 @@ pub(super) fn approved(scope: &Scope<'_>) -> Option<RosterChange> {
     })
 }
 
-/// Whether the node's operator approves the rules with this number.
+/// Whether the node's operator approves this protocol version.
 pub(super) fn approves(state: &dyn StateRead, node: &RosterNode, rules: u32) -> bool {
     let request = keys::request(&row(node).key, &approval(rules));
     let receipt = state

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::v1::{DataKeeper, Person};
 
-use super::{CHANGED, PERSONS, keepers};
+use super::{CHANGED, PERSONS, custodians};
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::tables;
 use crate::identity::{club_records, sites};
 
-pub use super::{keepers::custodian, person};
+pub use super::{custodians::custodian, person};
 
 /// The height of the last block that gave data custodians something to do.
 #[must_use]
@@ -51,7 +51,7 @@ pub fn person_changes(state: &dyn StateRead, before: Option<PersonsSeen>) -> Per
     let now = PersonsSeen {
         height: tables::meta(state).height,
         changed: persons_changed(state),
-        custodians: keepers::of_club(state, None),
+        custodians: custodians::of_club(state, None),
     };
     let before = before.filter(|before| before.custodians == now.custodians);
     let ids = before
@@ -96,8 +96,8 @@ fn with_lacking(
     let with_lacking = |person: Person| {
         let named = by_site
             .entry(club_records::site_of(state, &person.member_id))
-            .or_insert_with(|| keepers::of_member(state, &person.member_id));
-        let lacking = keepers::lacking(named, &person);
+            .or_insert_with(|| custodians::of_member(state, &person.member_id));
+        let lacking = custodians::lacking(named, &person);
         (person, lacking)
     };
     persons.map(with_lacking).collect()

@@ -10,7 +10,7 @@ use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::members;
-use crate::identity::sites::{self, facts, keys};
+use crate::identity::sites::{self, records, keys};
 
 /// By `SITE/ROLE`: those who have this role at this very site.
 pub(super) static BY_ROLE: Index = Index {
@@ -23,7 +23,7 @@ pub(super) static BY_ROLE: Index = Index {
     },
 };
 
-/// Sites at which one member has roles: each of their calls looks through them.
+/// Sites at which one member has roles: each of their calls reads them all.
 const SITES_PER_MEMBER_MAX: usize = 256;
 
 /// The roles of who runs a site.
@@ -153,10 +153,10 @@ pub(super) fn keep(scope: &mut Scope<'_>, row: &SiteMember) {
     }
 }
 
-/// Keeps a row, and tells.
+/// Saves and emits a row.
 pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
     keep(scope, &row);
-    scope.emit_record(facts::roles(row));
+    scope.emit_record(records::roles(row));
 }
 
 /// Each role is a member's at a site, and each site has a parent or an operator.

@@ -15,7 +15,7 @@ fn holds_office(member: &Member, key: &[u8]) -> bool {
     member.status() == MemberStatus::Active && limits(member, key).is_none_or(|limits| limits.desk)
 }
 
-/// Who the holder of `key` is. A right that has ended leaves a member what is their own.
+/// Who the owner of `key` is. A right that has ended leaves a member what is their own.
 #[must_use]
 pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
     match Principal::find(state, key) {
@@ -44,7 +44,7 @@ pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
     }
 }
 
-/// Who the holder of `key` is, with the roles that they can use with it.
+/// Who the owner of `key` is, with the roles that they can use with it.
 ///
 /// # Errors
 /// UNAUTH for a key that is good for nothing.

@@ -1,11 +1,11 @@
-//! Keys of mail.
+//! Keys of email.
 
 use dctrl_proto::mail::Lane;
 use dctrl_proto::v1::{MailState, MemberMail};
 
 use crate::core::keys::text;
 
-const MAILS: &[u8] = b"mail/";
+const EMAILS: &[u8] = b"mail/";
 const LANES: &[u8] = b"mail-lane/";
 const WAITING: &[u8] = b"mail-waiting/";
 const FAILED: &[u8] = b"mail-failed/";
@@ -21,11 +21,11 @@ pub(super) const END_TIMES: &[u8] = b"mail-end-at/";
 
 /// Where all of its rows are.
 pub(super) const TABLES: &[&[u8]] = &[
-    MAILS, LANES, WAITING, FAILED, TEMPLATES, NEWS, NEWS_SENT, NUMBER, ENDS, END_TIMES,
+    EMAILS, LANES, WAITING, FAILED, TEMPLATES, NEWS, NEWS_SENT, NUMBER, ENDS, END_TIMES,
 ];
 
-pub(super) fn mail(id: u64) -> Vec<u8> {
-    [MAILS, &id.to_be_bytes()].concat()
+pub(super) fn email(id: u64) -> Vec<u8> {
+    [EMAILS, &id.to_be_bytes()].concat()
 }
 
 /// The ids of what waits there, by when it is due.
@@ -41,21 +41,21 @@ pub(super) fn failed(site_id: &str) -> Vec<u8> {
     text(FAILED, &format!("{site_id}/"))
 }
 
-/// All places at which a mail's id stands. Of failed ones the newest is first.
-pub(super) fn indexes(mail: &MemberMail) -> Vec<Vec<u8>> {
-    let id = mail.id.to_be_bytes();
-    match mail.state() {
+/// All index keys under which an email's id stands. Of failed ones the newest is first.
+pub(super) fn indexes(email: &MemberMail) -> Vec<Vec<u8>> {
+    let id = email.id.to_be_bytes();
+    match email.state() {
         MailState::Waiting => vec![
             [
-                &lane(mail.kind().lane())[..],
-                &mail.due_ms.to_be_bytes(),
+                &lane(email.kind().lane())[..],
+                &email.due_ms.to_be_bytes(),
                 &id,
             ]
             .concat(),
-            [&waiting(&mail.site_id)[..], &id].concat(),
+            [&waiting(&email.site_id)[..], &id].concat(),
         ],
         MailState::Sent | MailState::Bounced => Vec::new(),
-        _ => vec![[&failed(&mail.site_id)[..], &(!mail.id).to_be_bytes()].concat()],
+        _ => vec![[&failed(&email.site_id)[..], &(!email.id).to_be_bytes()].concat()],
     }
 }
 

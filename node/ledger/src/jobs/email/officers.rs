@@ -23,7 +23,7 @@ pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, pay
         .filter(|who| !knows(who))
         .filter_map(|who| who.strip_prefix("member/"))
     {
-        email::post(scope, id, "", MailKind::Payout, &payout.id);
+        email::enqueue(scope, id, "", MailKind::Payout, &payout.id);
     }
 }
 
@@ -31,14 +31,14 @@ pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, pay
 pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
     let site_id = tables::must(machine_records::find(scope, &vend.machine_id)).site;
     for id in in_charge(scope, &site_id, Permission::Resolve) {
-        email::post(scope, &id, "", MailKind::Uncertain, &vend.id);
+        email::enqueue(scope, &id, "", MailKind::Uncertain, &vend.id);
     }
 }
 
 /// Those who look after a machine.
 pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, words: &str) {
     for id in in_charge(scope, &machine.site, Permission::Machines) {
-        email::post(
+        email::enqueue(
             scope,
             &id,
             "",
@@ -55,7 +55,7 @@ pub(crate) fn webhook_paused(scope: &mut Scope<'_>, hook: &Webhook) {
         hook.id, hook.site_id, hook.trouble
     );
     for id in in_charge(scope, &hook.site_id, Permission::Manage) {
-        email::post(scope, &id, "", MailKind::Webhook, &words);
+        email::enqueue(scope, &id, "", MailKind::Webhook, &words);
     }
 }
 
@@ -66,7 +66,7 @@ pub(crate) fn addon_unwell(scope: &mut Scope<'_>, addon: &Addon) {
         addon.id, addon.site_id, addon.words
     );
     for id in in_charge(scope, &addon.site_id, Permission::Manage) {
-        email::post(scope, &id, "", MailKind::Addon, &words);
+        email::enqueue(scope, &id, "", MailKind::Addon, &words);
     }
 }
 
@@ -83,7 +83,7 @@ pub(crate) fn rolled_back(scope: &mut Scope<'_>, release: &Release, reached: &[A
         .chain([release.publisher_id.clone()])
         .collect::<BTreeSet<_>>()
     {
-        email::post(scope, &id, "", MailKind::Addon, &words);
+        email::enqueue(scope, &id, "", MailKind::Addon, &words);
     }
 }
 

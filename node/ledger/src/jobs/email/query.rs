@@ -1,4 +1,4 @@
-//! What a sender asks, and what a club sees of its mail.
+//! What a sender asks, and what a club sees of its email.
 
 use dctrl_proto::mail::{Lane, TAKEN_MAX};
 use dctrl_proto::v1::{ClubReply, MailKind, MailTemplate, MemberMail};
@@ -11,36 +11,36 @@ use crate::identity::persons;
 
 const FAILED_MAX: usize = 100;
 
-/// The ids of the next mails that a node may take, lane by lane.
+/// The ids of the next emails that a node may take, lane by lane.
 #[must_use]
 pub fn mails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
-    let all = persons::keepers::of_club(state, None);
+    let all = persons::custodians::of_club(state, None);
     let lanes = [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane);
     let due = lanes.iter().flat_map(|lane| {
         tables::rows(state, lane)
             .map(|id| tables::must(find(state, id)))
-            .take_while(|mail| mail.due_ms <= now_ms)
+            .take_while(|email| email.due_ms <= now_ms)
     });
-    let own = due.filter(|mail| {
-        turn::from_ms(state, &all, mail, node).is_some_and(|from_ms| from_ms <= now_ms)
+    let own = due.filter(|email| {
+        turn::from_ms(state, &all, email, node).is_some_and(|from_ms| from_ms <= now_ms)
     });
-    own.map(|mail| mail.id).take(TAKEN_MAX).collect()
+    own.map(|email| email.id).take(TAKEN_MAX).collect()
 }
 
-/// The earliest time at which [`mails_due`] can name a mail without a new block, if it names none
+/// The earliest time at which [`mails_due`] can name an email without a new block, if it names none
 /// at `now_ms`.
 #[must_use]
 pub fn next_mail_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u64> {
-    let all = persons::keepers::of_club(state, None);
+    let all = persons::custodians::of_club(state, None);
     let mut times_ms = Vec::new();
     for lane in [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane) {
-        for mail in tables::rows(state, &lane).map(|id| tables::must(find(state, id))) {
-            // A lane is ordered by time, so no later mail can come earlier.
-            if mail.due_ms > now_ms {
-                times_ms.push(mail.due_ms);
+        for email in tables::rows(state, &lane).map(|id| tables::must(find(state, id))) {
+            // A lane is ordered by time, so no later email can come earlier.
+            if email.due_ms > now_ms {
+                times_ms.push(email.due_ms);
                 break;
             }
-            times_ms.extend(turn::from_ms(state, &all, &mail, node));
+            times_ms.extend(turn::from_ms(state, &all, &email, node));
         }
     }
     times_ms.into_iter().min()
@@ -59,10 +59,10 @@ pub(crate) fn fill_in(state: &dyn StateRead, site_id: &str, reply: &mut ClubRepl
 }
 
 /// The club's own text for an email, if it has one.
-pub(crate) fn template(state: &dyn StateRead, mail: &MemberMail) -> Option<MailTemplate> {
-    let key = match mail.kind() {
-        MailKind::News => text(keys::NEWS, &mail.about),
-        kind => keys::template(&mail.site_id, &kind.word()),
+pub(crate) fn template(state: &dyn StateRead, email: &MemberMail) -> Option<MailTemplate> {
+    let key = match email.kind() {
+        MailKind::News => text(keys::NEWS, &email.about),
+        kind => keys::template(&email.site_id, &kind.word()),
     };
     tables::read(state, &key)
 }

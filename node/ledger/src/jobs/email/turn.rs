@@ -1,6 +1,6 @@
-//! Who sends a mail, and when.
+//! Who sends an email, and when.
 //!
-//! The data custodians that can read its address and send mail stand in a ring. The mail's id
+//! The data custodians that can read its address and send email stand in a ring. The email's id
 //! elects the first; after a try it is the one behind who has tried. Each further one may take it a
 //! little later, and the order of the blocks lets only one have it.
 
@@ -9,42 +9,42 @@ use dctrl_proto::v1::{DataKeeper, MemberMail};
 
 use crate::StateRead;
 use crate::identity::club_records;
-use crate::identity::persons::{self, keepers};
+use crate::identity::persons::{self, custodians};
 use crate::jobs::executors::{self, First};
 
-/// How much later than the one before it a successor may take a mail.
+/// How much later than the one before it a successor may take an email.
 const TURN_MS: u64 = 15_000;
 
-/// From when on a node may take a mail; never, if it is not in the ring. `all` are the
+/// From when on a node may take an email; never, if it is not in the ring. `all` are the
 /// federation's data custodians.
 pub(super) fn from_ms(
     state: &dyn StateRead,
     all: &[DataKeeper],
-    mail: &MemberMail,
+    email: &MemberMail,
     node: &str,
 ) -> Option<u64> {
-    let person = persons::person(state, &mail.member_id);
+    let person = persons::person(state, &email.member_id);
     let serves = |one: &DataKeeper| {
         one.mail_sites.is_empty()
-            || mail.site_id.is_empty()
-            || one.mail_sites.contains(&mail.site_id)
+            || email.site_id.is_empty()
+            || one.mail_sites.contains(&email.site_id)
     };
     let able = all
         .iter()
-        .filter(|one| one.sends_mail && serves(one) && keepers::holds(one, &person));
+        .filter(|one| one.sends_mail && serves(one) && custodians::holds(one, &person));
     let ring: Vec<&str> = able.map(|one| one.node.as_str()).collect();
     let first = First::Last {
-        node: &mail.sender,
+        node: &email.sender,
         has_failed: true,
-        or: mail.id,
+        or: email.id,
     };
-    Some(mail.due_ms + executors::rank(state, &ring, first, node)? * TURN_MS)
+    Some(email.due_ms + executors::rank(state, &ring, first, node)? * TURN_MS)
 }
 
 /// `at_ms`, or the end of the club's quiet hours in which that lies.
-pub(super) fn after_quiet(state: &dyn StateRead, mail: &MemberMail, at_ms: u64) -> u64 {
+pub(super) fn after_quiet(state: &dyn StateRead, email: &MemberMail, at_ms: u64) -> u64 {
     let Some(club) =
-        club_records::find(state, &mail.site_id).filter(|_| mail.kind().lane() != Lane::Urgent)
+        club_records::find(state, &email.site_id).filter(|_| email.kind().lane() != Lane::Urgent)
     else {
         return at_ms;
     };

@@ -10,11 +10,11 @@ use crate::core::tables;
 use crate::money::books::{self, keys};
 use crate::money::tabs;
 
-/// Looks at an entry or an account that a block has changed.
+/// Checks an entry or an account that a block has changed.
 ///
 /// # Panics
 /// When an account is where it cannot be.
-pub(super) fn look(change: &Change<'_>, sums: &mut Sums) {
+pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
     if change.is_of(keys::ACCOUNTS) {
         let balance = |account: Option<Account>| account.map_or(0, |one| one.balance_sats);
         let (now, name) = (balance(change.now()), keys::parse_account(change.key));

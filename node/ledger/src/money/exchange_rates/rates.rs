@@ -7,7 +7,7 @@ use dctrl_proto::v1::{FiatPrice, PriceVotes, Rate};
 use crate::core::money::SATS_MAX;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::money::exchange_rates::{facts, keys};
+use crate::money::exchange_rates::{records, keys};
 
 /// Satoshi in one bitcoin.
 const SATS_PER_BITCOIN: u128 = 100_000_000;
@@ -33,7 +33,7 @@ pub(crate) fn fresh_median(view: &View<'_>, currency: &str) -> Option<u64> {
     Some(fresh[(fresh.len() - 1) / 2])
 }
 
-/// Brings the agreed rate in line with the fresh observations; tells when it
+/// Brings the agreed rate in line with the fresh observations; emits it when it
 /// changed. The rate before stays where too few observations are fresh.
 pub(crate) fn agree(scope: &mut Scope<'_>, currency: &str) -> Option<Rate> {
     let median = fresh_median(&scope.view(), currency)?;
@@ -50,7 +50,7 @@ pub(crate) fn agree(scope: &mut Scope<'_>, currency: &str) -> Option<Rate> {
         agreed_at_ms: scope.time_ms(),
     };
     scope.put(key, &rate);
-    scope.emit_record(facts::rate(rate.clone()));
+    scope.emit_record(records::rate(rate.clone()));
     Some(rate)
 }
 

@@ -13,8 +13,8 @@ use crate::identity::nodes;
 use crate::money::books;
 use crate::money::payments::keys;
 
-/// Looks at a payment that a block has changed.
-pub(super) fn look(change: &Change<'_>, sums: &mut Sums) {
+/// Checks a payment that a block has changed.
+pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
     if change.is_of(keys::PAYMENTS)
         && let Some(now) = change.now()
     {

@@ -37,7 +37,7 @@ pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &m
         moved(scope, &prepaid_balance, payment, from, to);
     } else if is_deep(scope.policy(), payment) {
         payment.booked = true;
-        let from = standing(payment);
+        let from = current_account(payment);
         give(scope, payment, "top-up", from, &prepaid_balance);
     }
 }
@@ -95,7 +95,7 @@ pub(crate) fn reference(payment: &Payment) -> String {
     format!("{}:{}", hex::encode(&outpoint.txid), outpoint.vout)
 }
 
-pub(crate) fn standing(payment: &Payment) -> &'static str {
+pub(crate) fn current_account(payment: &Payment) -> &'static str {
     account(payment.state()).expect("what counts is in the chain or the mempool")
 }
 

@@ -1,4 +1,4 @@
-//! Keys of payments and of the chain.
+//! Keys of payments and of bitcoin's tip.
 
 use dctrl_proto::v1::Outpoint;
 

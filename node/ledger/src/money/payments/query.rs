@@ -1,4 +1,4 @@
-//! Reads of payments and of the chain.
+//! Reads of payments and of bitcoin's tip.
 
 use dctrl_proto::v1::{ChainTip, Outpoint, Payment, Refusal, Vend};
 
@@ -7,7 +7,7 @@ use crate::core::audience::Reader;
 use crate::core::page::{Page, bad_cursor, between, filtered};
 use crate::core::tables;
 use crate::identity::visibility;
-use crate::money::payments::{facts, keys};
+use crate::money::payments::{records, keys};
 use crate::money::vend_records;
 
 /// The agreed best block; height 0 without hash where there is none yet.
@@ -44,7 +44,7 @@ pub fn payments(
         let of = |vend: Vend| vend.machine_id == machine_id;
         let of_machine =
             machine_id.is_empty() || vend_records::find(state, &payment.vend_id).is_ok_and(of);
-        of_machine && visibility::shows(state, reader, || facts::payment(payment.clone()))
+        of_machine && visibility::shows(state, reader, || records::payment(payment.clone()))
     };
     let cursor = |payment: &Payment| {
         let outpoint = super::outpoint_of(payment);

@@ -1,4 +1,4 @@
-//! Looks again at all payments that are not final, because the chain or the nodes have changed.
+//! Rechecks all payments that are not final, because bitcoin's chain or the nodes have changed.
 //!
 //! Anybody can send the wallet thousands of small payments. So from protocol version 2 on, those
 //! that one block has no room for are recounted in the next ones.

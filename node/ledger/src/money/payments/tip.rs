@@ -1,4 +1,4 @@
-//! The best block of the chain as the federation agrees on it.
+//! The best bitcoin block as the federation agrees on it.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use super::recount;
 use crate::core::feature;
 use crate::core::scope::Scope;
 use crate::core::votes::Federation;
-use crate::money::payments::{self, facts, keys};
+use crate::money::payments::{self, records, keys};
 
 /// Takes in a node's best block.
 pub(crate) fn observe_tip(scope: &mut Scope<'_>, vote: ChainVote) {
@@ -53,7 +53,7 @@ fn agree(votes: &[ChainVote], federation: &Federation) -> Option<(u32, Vec<u8>)>
 
 /// A new tip changes the confirmations of all payments that are not final.
 fn emit_record(scope: &mut Scope<'_>, tip: &ChainTip) {
-    scope.emit_record(facts::tip(tip.clone()));
+    scope.emit_record(records::tip(tip.clone()));
     recount::all(scope, keys::CONFIRMING);
     for feature in feature::all() {
         (feature.tip_moved)(scope);

@@ -10,8 +10,8 @@ use crate::core::tables;
 use crate::money::books;
 use crate::money::payouts::keys;
 
-/// Looks at a payout that a block has changed.
-pub(super) fn look(change: &Change<'_>, sums: &mut Sums) {
+/// Checks a payout that a block has changed.
+pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
     if change.is_of(keys::PAYOUTS)
         && let Some(now) = change.now()
     {

@@ -66,7 +66,7 @@ pub(crate) fn tip_moved(scope: &mut Scope<'_>) {
     }
 }
 
-/// Draws the conclusions of a payout's votes and of the chain's tip.
+/// Draws the conclusions of a payout's votes and of bitcoin's tip.
 fn conclude(scope: &mut Scope<'_>, mut payout: Payout) {
     let federation = scope.federation().clone();
     payout.votes.retain(|vote| federation.has(vote.node));
@@ -78,12 +78,12 @@ fn conclude(scope: &mut Scope<'_>, mut payout: Payout) {
         }
         seen
     });
-    let detail = told(&payout, before.as_ref());
+    let detail = history_detail(&payout, before.as_ref());
     settle::settle(scope, payout, &detail);
 }
 
 /// A step of the history where a transaction comes or goes.
-fn told(payout: &Payout, before: Option<&PayoutSpend>) -> String {
+fn history_detail(payout: &Payout, before: Option<&PayoutSpend>) -> String {
     let place = |seen: Option<&PayoutSpend>| {
         seen.map(|seen| (seen.view, seen.txid.clone(), seen.block_hash.clone()))
     };

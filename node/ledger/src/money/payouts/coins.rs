@@ -18,9 +18,9 @@ use crate::core::tables;
 use crate::money::payments;
 use crate::money::payouts::keys;
 
-/// Coins that are looked at, the first by outpoint: so many that it is dear to
+/// Coins that are read, the first by outpoint: so many that it is dear to
 /// hide others behind many small ones.
-const COINS_LOOKED_AT: usize = 50_000;
+const COINS_SCANNED_MAX: usize = 50_000;
 /// Coins that a payout chooses among: the largest of those.
 const COINS_MAX: usize = 2_000;
 
@@ -57,7 +57,7 @@ pub(super) fn free(state: &dyn StateRead) -> Vec<Coin> {
     let tip = payments::tip(state).height;
     let deep = |height: u32| (tip + 1).saturating_sub(height) >= DEPTH;
     let is_free = |outpoint: &Outpoint| state.get(&keys::coin_locked(outpoint)).is_none();
-    let payments = state.scan(keys::COINS, None, COINS_LOOKED_AT);
+    let payments = state.scan(keys::COINS, None, COINS_SCANNED_MAX);
     let payments = payments
         .iter()
         .map(|(key, value)| tables::decode::<Outpoint>(key, value))
@@ -69,7 +69,7 @@ pub(super) fn free(state: &dyn StateRead) -> Vec<Coin> {
             change: false,
             address_index: payment.address_index,
         });
-    let change = state.scan(keys::CHANGE_COINS, None, COINS_LOOKED_AT);
+    let change = state.scan(keys::CHANGE_COINS, None, COINS_SCANNED_MAX);
     let change = change
         .iter()
         .map(|(key, value)| tables::decode::<ChangeCoin>(key, value))

@@ -32,7 +32,7 @@ fn is_taken(seen: &PayoutSpend, input: &PayoutInput) -> bool {
 }
 
 /// The coins that were taken are no coins any more; what of them the books
-/// still count is lost. Returns what to tell.
+/// still count is lost. Returns the text to report.
 fn take(scope: &mut Scope<'_>, payout: &mut Payout, seen: &PayoutSpend) -> String {
     let mut lost = 0;
     let mut gone = 0;

@@ -6,7 +6,7 @@
 //! their tabs does not lessen it. What other payouts have reserved is gone
 //! already. A payout that pays off what is owed lessens that by as much.
 //!
-//! Fees that are raised later are not looked at: `fee_sats_max` bounds them.
+//! Fees that are raised later are not considered: `fee_sats_max` bounds them.
 
 use dctrl_proto::v1::{Account, Refusal};
 

@@ -1,4 +1,4 @@
-//! Payouts as rows: found, kept, told; and the state that follows from the rest.
+//! Finds, saves and emits payouts, and derives a payout's state from its other fields.
 
 use dctrl_proto::v1::{
     PaymentView, Payout, PayoutKind, PayoutState, PayoutStep, PayoutVersion, Refusal,
@@ -12,7 +12,7 @@ use crate::core::refuse::not_found;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::jobs::email;
-use crate::money::payouts::{facts, keys};
+use crate::money::payouts::{records, keys};
 
 /// The payout with this id.
 ///
@@ -23,7 +23,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Payout, Refusal> {
         .ok_or_else(|| not_found("payout.id", format!("There is no payout {id}.")))
 }
 
-/// Keeps a payout in the state that follows from it, and tells where more
+/// Saves a payout in the state that follows from it, and emits it if more
 /// than the votes changed. A detail makes a step of its history in any case.
 pub(crate) fn save(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
     let before: Option<Payout> = tables::read(scope, &keys::payout(&payout.id));
@@ -52,7 +52,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
         ..payout.clone()
     };
     if before.as_ref().map(silent) != Some(silent(&payout)) {
-        scope.emit_record(facts::payout(payout));
+        scope.emit_record(records::payout(payout));
     }
 }
 

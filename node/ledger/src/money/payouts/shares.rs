@@ -1,7 +1,7 @@
 //! The revenue that operators share: what accrues with each sale, and who is
 //! owed it.
 //!
-//! The shares of a site are in its contract, in thousandths; by rules that know no
+//! The shares of a site are in its contract, in thousandths; in protocol versions that know no
 //! contracts, in the genesis. A sale is cut into
 //! whole satoshi: everybody gets the lower whole number, and what that leaves of
 //! the shared part goes, one satoshi each, to those who lost the largest

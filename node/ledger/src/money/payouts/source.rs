@@ -19,8 +19,8 @@ use crate::money::tabs::{self, refunds};
 /// Less is dust for some kind of address, satoshi.
 const SHARE_SATS_MIN: u64 = 546;
 
-/// Open refunds that a payout looks at, those that have waited longest.
-const REFUNDS_LOOKED_AT: usize = 20_000;
+/// Open refunds that a payout considers, those that have waited longest.
+const REFUNDS_SCANNED_MAX: usize = 20_000;
 /// What a recipient adds to a transaction, virtual bytes: an output, and an input
 /// of 2 of 3 keys for it.
 const RECIPIENT_VSIZE: u128 = 43 + 105;
@@ -104,7 +104,7 @@ fn due_refunds(view: &View<'_>, most: u64) -> Vec<Owed> {
     let fee = u128::from(fees::rate(view).0) * RECIPIENT_VSIZE / 1_000;
     let mut left = most;
     let mut due = Vec::new();
-    for one in refunds::open(view.state, REFUNDS_LOOKED_AT) {
+    for one in refunds::open(view.state, REFUNDS_SCANNED_MAX) {
         let worth_it = fee * 10_000 <= u128::from(one.sats) * bps;
         if worth_it && one.sats <= left {
             left -= one.sats;

@@ -7,7 +7,7 @@ use crate::core::audience::{self, Reader};
 use crate::core::page::{Page, kept_by_id};
 use crate::core::refuse::not_found;
 use crate::identity::{members, visibility};
-use crate::money::tabs::{self, facts, keys};
+use crate::money::tabs::{self, records, keys};
 
 /// One member's tab.
 ///
@@ -24,7 +24,7 @@ pub fn tab(state: &dyn StateRead, member_id: &str) -> Result<TabView, Refusal> {
 /// # Errors
 /// UNAUTH for strangers, DENIED for the others.
 pub fn require_tab(state: &dyn StateRead, reader: &Reader, member_id: &str) -> Result<(), Refusal> {
-    if visibility::shows(state, reader, || facts::tab(tabs::view(state, member_id))) {
+    if visibility::shows(state, reader, || records::tab(tabs::view(state, member_id))) {
         return Ok(());
     }
     audience::require_officer(reader)
@@ -50,7 +50,7 @@ pub fn top_up(state: &dyn StateRead, address_index: u32) -> Option<TopUp> {
 /// The refunds that `reader` may see, by id.
 #[must_use]
 pub fn refunds(state: &dyn StateRead, reader: &Reader, limit: usize, after: &str) -> Page<Refund> {
-    let shown = |row: &Refund| visibility::shows(state, reader, || facts::refund(row.clone()));
+    let shown = |row: &Refund| visibility::shows(state, reader, || records::refund(row.clone()));
     let id = |row: &Refund| row.id.clone();
     kept_by_id(state, keys::REFUNDS, limit, after, shown, id)
 }

@@ -1,4 +1,4 @@
-//! Refunds as rows: kept, told, and which of them still wait.
+//! Saves and emits refunds, and tracks which of them still wait.
 
 use dctrl_proto::v1::{Refund, RefundState};
 
@@ -6,10 +6,10 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::money::tabs::{facts, keys};
+use crate::money::tabs::{records, keys};
 use crate::money::{books, payouts};
 
-/// Keeps a refund and tells of it.
+/// Saves and emits a refund.
 pub(crate) fn save(scope: &mut Scope<'_>, refund: Refund) {
     let open = keys::refund_open(refund.height, &refund.id);
     if refund.state() == RefundState::RefundOpen {
@@ -18,7 +18,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, refund: Refund) {
         scope.delete(open);
     }
     scope.put(keys::refund(&refund.id), &refund);
-    scope.emit_record(facts::refund(refund));
+    scope.emit_record(records::refund(refund));
 }
 
 /// The refunds that wait for a payout, those that have waited longest first.

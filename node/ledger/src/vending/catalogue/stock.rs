@@ -11,7 +11,7 @@ use crate::core::audit::{Change, Findings, Sums};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::vend_records;
-use crate::vending::catalogue::{self, facts, keys};
+use crate::vending::catalogue::{self, records, keys};
 use crate::vending::programs::promotion;
 
 /// Whether the slot's numbers add up.
@@ -20,11 +20,11 @@ pub(crate) fn adds_up(slot: &Slot) -> bool {
     slot.received == on_hand + slot.sold + slot.shrinkage && on_hand <= u64::from(slot.capacity)
 }
 
-/// Keeps the slot and tells.
+/// Saves and emits the slot.
 pub(crate) fn save(scope: &mut Scope<'_>, slot: Slot) {
     assert!(adds_up(&slot), "slot {slot:?} does not add up");
     scope.put(keys::slot(&slot.machine_id, &slot.slot), &slot);
-    scope.emit_record(facts::slot(slot));
+    scope.emit_record(records::slot(slot));
 }
 
 /// Holds one unit for `vend`; the quote's guard saw that there is one.
@@ -74,8 +74,8 @@ fn change(scope: &mut Scope<'_>, vend: &Vend, change: impl FnOnce(&mut Slot)) {
     save(scope, slot);
 }
 
-/// Looks at a slot that a block has changed.
-pub(super) fn look(change: &Change<'_>, _: &mut Sums) {
+/// Checks a slot that a block has changed.
+pub(super) fn check_invariants(change: &Change<'_>, _: &mut Sums) {
     if change.is_of(keys::SLOTS)
         && let Some(slot) = change.now::<Slot>()
     {

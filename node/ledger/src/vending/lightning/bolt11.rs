@@ -1,7 +1,7 @@
 //! What an invoice (BOLT 11) asks a wallet to pay, and for which hash.
 //!
-//! This is part of the rules, so it is read here and not by a library that may learn to take
-//! more. The signature is not looked at: it only says which node is paid.
+//! This is part of the protocol, so it is read here and not by a library that may learn to take
+//! more. The signature is not checked: it only says which node is paid.
 
 use bitcoin::bech32::primitives::decode::CheckedHrpstring;
 use bitcoin::bech32::{Bech32, Fe32, Fe32IterExt};

@@ -3,7 +3,7 @@
 use dctrl_proto::v1::InvoiceState::{self, Claimed, Claiming, Closed, Open, Returned, Returning};
 use dctrl_proto::v1::{LightningInvoice, Refusal};
 
-use super::{deadline, facts, keys, takers, top_up};
+use super::{deadline, records, keys, takers, top_up};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, exists, not_found, precond};
@@ -59,7 +59,7 @@ pub(super) fn has_time(state: &dyn StateRead, invoice: &LightningInvoice) -> boo
     invoice.deadline_height >= payments::tip(state).height.saturating_add(ROOM_BLOCKS)
 }
 
-/// Keeps the row and tells. The copy in its vend is the caller's business.
+/// Saves and emits the row. The copy in its vend is the caller's business.
 pub(super) fn keep(scope: &mut Scope<'_>, invoice: &mut LightningInvoice) {
     if invoice.state() != Open {
         invoice.bolt11.clear();
@@ -72,7 +72,7 @@ pub(super) fn keep(scope: &mut Scope<'_>, invoice: &mut LightningInvoice) {
         remove(scope, invoice.clone());
     } else {
         scope.put(keys::invoice(&invoice.id), invoice);
-        scope.emit_record(facts::invoice(invoice.clone(), false));
+        scope.emit_record(records::invoice(invoice.clone(), false));
     }
 }
 
@@ -88,7 +88,7 @@ pub(super) fn save(scope: &mut Scope<'_>, mut invoice: LightningInvoice) {
 
 pub(super) fn remove(scope: &mut Scope<'_>, invoice: LightningInvoice) {
     scope.delete(keys::invoice(&invoice.id));
-    scope.emit_record(facts::invoice(invoice, true));
+    scope.emit_record(records::invoice(invoice, true));
 }
 
 /// Whether no payment was reported, and one still may be.

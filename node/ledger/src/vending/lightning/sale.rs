@@ -1,4 +1,4 @@
-//! An invoice beside a vend: no can, no payment.
+//! The Lightning invoice of a vend: no can, no payment.
 //!
 //! What takes a vend here changes the copy of the invoice in it; the caller keeps the vend.
 
@@ -7,7 +7,7 @@ use dctrl_proto::v1::InvoiceState::{AwaitsMachine, Claiming, Held};
 use dctrl_proto::v1::VendState::{Authorised, Uncertain};
 use dctrl_proto::v1::{LightningInvoice, Vend};
 
-use super::{deadline, debt, facts, invoices, keys, takers};
+use super::{deadline, debt, records, invoices, keys, takers};
 use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::core::spent::Cap;
@@ -54,7 +54,7 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
     });
     invoices::keep(scope, invoice);
     let topic = format!("machine.{}.invoice", vend.machine_id);
-    scope.emit(&topic, facts::invoice(invoice.clone(), false).event);
+    scope.emit(&topic, records::invoice(invoice.clone(), false).event);
 }
 
 /// Closes an unpaid invoice where the vend does not wait for its whole price any more.

@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::{LightningInvoice, LightningNode, LightningTerms, Refusal};
 
-use super::{debt, facts, invoices, keys};
+use super::{debt, records, invoices, keys};
 use crate::StateRead;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
@@ -47,14 +47,14 @@ pub(super) fn has_room(state: &dyn StateRead, invoice: &LightningInvoice) -> boo
     })
 }
 
-/// Keeps the row, with what the books say of its operator, and tells if that is news.
+/// Saves the row, with what the books say of its operator, and emits it if that is news.
 pub(super) fn save(scope: &mut Scope<'_>, mut node: LightningNode) {
     node.debt_sats = debt::owed_sats(scope, &node.operator_id);
     node.held_sats = debt::held_sats(scope, &node.operator_id);
     let key = keys::node(&node.id);
     if tables::read(scope, &key).as_ref() != Some(&node) {
         scope.put(key, &node);
-        scope.emit_record(facts::node(node));
+        scope.emit_record(records::node(node));
     }
 }
 

@@ -152,7 +152,7 @@ impl Action for PriceListSet {
         } else {
             scope.put(prices::key(&site_id, &id), &list);
         }
-        scope.emit_record(prices::fact(list));
+        scope.emit_record(prices::record(list));
         prices::post(scope, &site_id);
         id
     }

@@ -13,7 +13,7 @@ use crate::core::tables;
 use crate::identity::sites;
 
 const AT_A_SITE_MAX: usize = 4;
-/// Each node looks at all of them with every block.
+/// Each node reads all of them with every block.
 const ALL_MAX: usize = 100;
 const VERSIONS_MAX: usize = 8;
 const URLS_MAX: usize = 8;

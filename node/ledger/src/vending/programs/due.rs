@@ -65,14 +65,14 @@ pub(super) fn mark_below(scope: &mut Scope<'_>, site_id: &str) {
     }
 }
 
-/// The names of the rows of which this block has changed what `told` takes from them.
+/// The names of the rows of which this block has changed what `input_of` takes from them.
 fn changed<M: Message + Default, T: PartialEq>(
     scope: &Scope<'_>,
     table: &[u8],
-    told: fn(M) -> T,
+    input_of: fn(M) -> T,
 ) -> Vec<String> {
     let differs = |key: &Vec<u8>| {
-        tables::read(scope, key).map(told) != tables::read(scope.overlay().base(), key).map(told)
+        tables::read(scope, key).map(input_of) != tables::read(scope.overlay().base(), key).map(input_of)
     };
     let keys = scope.changed(table).into_iter().filter(differs);
     keys.map(|key| String::from_utf8_lossy(&key[table.len()..]).into_owned())
@@ -112,7 +112,7 @@ fn mark_changed(scope: &mut Scope<'_>) {
 
 /// Concludes a block.
 pub(super) fn work(scope: &mut Scope<'_>) {
-    if scope.rules() == 0 {
+    if scope.protocol_version() == 0 {
         return;
     }
     if exist(scope) {

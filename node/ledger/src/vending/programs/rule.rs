@@ -1,4 +1,4 @@
-//! One entry of a program that runs, with what all its runs are told.
+//! One entry of a program that runs, with the inputs that all its runs share.
 
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{Cost, Machine, Program, Slot};
@@ -36,7 +36,7 @@ pub(crate) fn sets_prices(state: &dyn StateRead, machine: &Machine) -> bool {
     super::exist(state) && having(state, &machine.site, Entry::Price).next().is_some()
 }
 
-/// What each entry is told.
+/// The inputs that each entry gets.
 pub(super) fn world(state: &dyn StateRead, program: &Program, time_ms: u64) -> World {
     let (day, hour) = club_records::zone(state, &program.site_id).clock(time_ms);
     let date = day.to_string().replace('-', "").parse().unwrap_or_default();
@@ -88,7 +88,7 @@ impl Rule {
         Some(Self::new(state, program, Entry::Price, time_ms).at(state, machine))
     }
 
-    /// It is told of this machine, but not of alerts, which would feed on themselves.
+    /// Its inputs include this machine, but not alerts, which would feed on themselves.
     pub(super) fn at(mut self, state: &dyn StateRead, machine: &Machine) -> Self {
         let readings = conditions::of(state, &machine.id).readings.into_iter();
         let sensed = readings.filter(|one| !one.sensor.starts_with(alerts::SENSOR));

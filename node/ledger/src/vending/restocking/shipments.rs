@@ -6,7 +6,7 @@ use dctrl_proto::v1::bus_body::Event;
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Reader, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::index::Index;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
@@ -40,11 +40,11 @@ pub(super) const SHIPMENTS: Source = Source {
         })
     }),
     table: TABLE,
-    fact: |_, key, value| Some(fact(tables::decode(key, value))),
+    record: |_, key, value| Some(record(tables::decode(key, value))),
 };
 
-fn fact(shipment: Shipment) -> Fact {
-    Fact::new("shipment", Event::Shipment(shipment))
+fn record(shipment: Shipment) -> RecordEvent {
+    RecordEvent::new("shipment", Event::Shipment(shipment))
 }
 
 pub(super) fn find(state: &dyn StateRead, id: &str) -> Option<Shipment> {
@@ -62,12 +62,12 @@ pub(crate) fn shown(state: &dyn StateRead, reader: &Reader, site_id: &str) -> Ve
         site_id.is_empty() || one.from_site_id == site_id || one.to_site_id == site_id
     };
     let all = tables::rows(state, TABLE).filter(is_meant);
-    all.filter(|one| visibility::shows(state, reader, || fact(one.clone())))
+    all.filter(|one| visibility::shows(state, reader, || record(one.clone())))
         .take(SHOWN_MAX)
         .collect()
 }
 
-/// Keeps it for as long as something is on its way, and tells.
+/// Stores it for as long as something is on its way, and emits it.
 pub(super) fn save(scope: &mut Scope<'_>, shipment: Shipment) -> String {
     let (id, key) = (shipment.id.clone(), text(TABLE, &shipment.id));
     if shipment.lots.is_empty() {
@@ -75,6 +75,6 @@ pub(super) fn save(scope: &mut Scope<'_>, shipment: Shipment) -> String {
     } else {
         scope.put(key, &shipment);
     }
-    scope.emit_record(fact(shipment));
+    scope.emit_record(record(shipment));
     id
 }

@@ -11,9 +11,9 @@ use crate::identity::machine_records;
 use crate::money::{books, payments, vend_records};
 use crate::vending::vends;
 
-/// Looks at a vend that a block has changed: a machine has at most one order out,
+/// Checks a vend that a block has changed: a machine has at most one order out,
 /// the vend it names.
-pub(super) fn look(change: &Change<'_>, _: &mut Sums) {
+pub(super) fn check_invariants(change: &Change<'_>, _: &mut Sums) {
     if change.is_of(vend_records::VENDS)
         && let Some(vend) = change.now::<Vend>()
         && vends::is_ordered(vend.state())

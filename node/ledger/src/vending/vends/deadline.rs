@@ -25,7 +25,7 @@ pub(super) static QUEUE: Queue = Queue {
     },
 };
 
-/// When `vend`, which has just come to its state, must be looked at again.
+/// When `vend`, which has just come to its state, must be checked again.
 fn due_ms(vend: &Vend, now_ms: u64, held_ms: u64) -> Option<u64> {
     match vend.state() {
         state if is_open(state) && now_ms >= vend.expires_at_ms => {

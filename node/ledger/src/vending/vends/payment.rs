@@ -8,7 +8,7 @@ use dctrl_proto::v1::{Payment, Vend};
 use super::risk;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::money::payments::booking::{account, give, is_deep, moved, reference, standing};
+use crate::money::payments::booking::{account, give, is_deep, moved, reference, current_account};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, payments, tabs, vend_records};
 use crate::vending::lightning;
@@ -78,7 +78,7 @@ fn follow(scope: &mut Scope<'_>, vend: &mut Vend, before: &Payment, payment: &mu
 /// Money for a vend that waits for it.
 fn count(scope: &mut Scope<'_>, vend: &mut Vend, payment: &Payment) {
     let sats = payment.amount_sats;
-    let (debit, credit) = (standing(payment), books::vend(vend));
+    let (debit, credit) = (current_account(payment), books::vend(vend));
     books::transfer(scope, &reference(payment), "received", debit, &credit, sats);
     vend.received_sats += sats;
     lightning::sale::follow(scope, vend);
@@ -92,7 +92,7 @@ fn credit(scope: &mut Scope<'_>, vend: &mut Vend, payment: &Payment) {
         scope,
         payment,
         "credit",
-        standing(payment),
+        current_account(payment),
         &PrepaidBalance::of(vend),
     );
     vend.received_sats += sats;

@@ -13,7 +13,7 @@ use crate::core::tables;
 use crate::identity::{sites, visibility};
 use crate::money::vend_records;
 use crate::vending::vends::recent::RecentVends;
-use crate::vending::vends::{facts, keys};
+use crate::vending::vends::{records, keys};
 
 /// One vend.
 ///
@@ -29,8 +29,8 @@ pub fn vend(state: &dyn StateRead, id: &str) -> Result<Vend, Refusal> {
 /// NOTFOUND.
 pub fn found_vend(state: &dyn StateRead, reader: &Reader, id: &str) -> Result<Vend, Refusal> {
     let vend = vend_records::find(state, id)?;
-    let fact = facts::vend(vend.clone());
-    match visibility::finds(state, reader, &fact.topic, &fact.event) {
+    let record = records::vend(vend.clone());
+    match visibility::finds(state, reader, &record.topic, &record.event) {
         true => Ok(vend),
         false => Err(vend_records::no_vend(id)),
     }
@@ -122,7 +122,7 @@ fn first_page(
 
 fn is_wanted(state: &dyn StateRead, reader: &Reader, machine_id: &str, vend: &Vend) -> bool {
     let of_machine = machine_id.is_empty() || vend.machine_id == machine_id;
-    of_machine && visibility::shows(state, reader, || facts::vend(vend.clone()))
+    of_machine && visibility::shows(state, reader, || records::vend(vend.clone()))
 }
 
 /// Vends whose end nobody knows and that `reader` may see, by id; only those of

@@ -12,7 +12,7 @@ use crate::core::page::FILTERED_ROWS_MAX;
 use crate::core::tables;
 use crate::money::vend_records;
 
-/// As many vends as one page of a list would look at.
+/// As many vends as one page of a list would read.
 #[derive(Clone, Default)]
 pub(crate) struct RecentVends {
     /// By address index, which grows with each vend.

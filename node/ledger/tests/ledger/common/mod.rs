@@ -54,8 +54,8 @@ pub(crate) struct Federation {
     pub(crate) height: u64,
     pub(crate) now_ms: u64,
     pub(crate) last: Option<Applied>,
-    /// Everything the blocks have told so far.
-    pub(crate) told: Vec<BusBody>,
+    /// All events that the blocks have emitted so far.
+    pub(crate) emitted: Vec<BusBody>,
     pub(crate) receipt_hash: [u8; 32],
     /// Every block so far: its time and its transactions.
     pub(crate) log: Vec<(u64, Vec<Vec<u8>>)>,
@@ -82,7 +82,7 @@ impl Federation {
             height: 0,
             now_ms: START_MS,
             last: None,
-            told: Vec::new(),
+            emitted: Vec::new(),
             receipt_hash: NO_RECEIPT,
             log: Vec::new(),
             requests: 0,
@@ -114,8 +114,8 @@ impl Federation {
     }
 
     /// Applies a block of encoded actions, one millisecond after the last
-    /// block, and audits everything: also that its frames tell of all that has
-    /// become of the facts.
+    /// block, and audits everything: also that its frames report all that has
+    /// become of the current records.
     pub(crate) fn raw_block(&mut self, transactions: &[&[u8]]) -> Applied {
         self.height += 1;
         self.now_ms += 1;
@@ -139,9 +139,9 @@ impl Federation {
             query::next_deadline_ms(&self.state)
         );
         self.last = Some(applied.clone());
-        let told = self.outputs();
-        crate::facts::assert_folds(&before, &told, &self.state);
-        self.told.extend(told);
+        let emitted = self.outputs();
+        crate::current_records::assert_folds(&before, &emitted, &self.state);
+        self.emitted.extend(emitted);
         applied
     }
 
@@ -290,14 +290,14 @@ impl Federation {
 
     /// The order that was issued last.
     pub(crate) fn order(&self) -> Order {
-        let mut orders = self.told.iter().filter_map(|body| match &body.event {
+        let mut orders = self.emitted.iter().filter_map(|body| match &body.event {
             Some(Event::Order(order)) => Some(order),
             _ => None,
         });
         orders.next_back().unwrap().clone()
     }
 
-    /// What the latest block told.
+    /// The events of the latest block.
     pub(crate) fn outputs(&self) -> Vec<BusBody> {
         let outputs = &self.last.as_ref().unwrap().outputs;
         outputs

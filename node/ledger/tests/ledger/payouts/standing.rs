@@ -24,8 +24,8 @@ fn allow(address: String, remove: bool) -> PayoutAllow {
     }
 }
 
-/// The payout as the last block told of it, which is what the nodes sign.
-fn told(outputs: Vec<BusBody>) -> Option<Payout> {
+/// The payout as the last block emitted it, which is what the nodes sign.
+fn emitted(outputs: Vec<BusBody>) -> Option<Payout> {
     let mut payouts = outputs.into_iter().filter_map(|body| match body.event {
         Some(Event::Payout(changed)) => changed.payout,
         _ => None,
@@ -65,13 +65,13 @@ fn whoever_takes_an_address_off_the_list_changes_what_the_open_payouts_say() {
         detail.ends_with("was taken off the allow-list."),
         "{detail}"
     );
-    assert_eq!(told(federation.outputs()), Some(now), "and is signed so");
+    assert_eq!(emitted(federation.outputs()), Some(now), "and is signed so");
     // Another's address is no news.
     federation.submit(DAVE, &allow(stranger(1), false)).unwrap();
     assert_eq!(federation.payout(&payout.id).history.len(), steps + 1);
     federation.submit(DAVE, &allow(stranger(0), false)).unwrap();
     assert!(listed(&federation.payout(&payout.id)).is_some());
-    // It is only told, not judged: the signatures are taken.
+    // It is only reported, not enforced: the signatures are taken.
     let psbt = signed(newest(&payout), 0);
     federation.hand_in(&payout, psbt).unwrap();
 }

@@ -43,7 +43,7 @@ impl Action for MembershipApply {
     }
 
     fn execute(self, mut membership: Membership, scope: &mut Scope<'_>, _: &Caller) -> String {
-        dues::standing::enter(
+        dues::status::enter(
             scope,
             &mut membership,
             Standing::Applied,

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{DuesInvoice, Membership, MembershipEnd, Refusal, Standing}
 
 use crate::StateRead;
 use crate::club::contracts;
-use crate::club::dues::{self, File, invoices, money, standing};
+use crate::club::dues::{self, File, invoices, money, status};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid, precond};
@@ -100,7 +100,7 @@ impl Action for MembershipEnd {
             let last = last_day(scope, &file);
             end_with(scope, &mut file, last);
         } else {
-            standing::enter(
+            status::enter(
                 scope,
                 &mut file.membership,
                 Standing::Left,
@@ -108,7 +108,7 @@ impl Action for MembershipEnd {
             );
         }
         if self.ban {
-            standing::enter(
+            status::enter(
                 scope,
                 &mut file.membership,
                 Standing::Banned,

@@ -158,7 +158,7 @@ impl Action for MembershipSet {
             persons::require_no_peer(state, caller, id)?;
             details = Some(persons::require_sealed(
                 sealed,
-                &persons::keepers::of_club(state, Some(&club)),
+                &persons::custodians::of_club(state, Some(&club)),
             )?);
         }
         Ok(Plan {

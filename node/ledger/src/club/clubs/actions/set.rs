@@ -193,7 +193,7 @@ impl Action for ClubSet {
             dues::review_soon(scope, &one);
         }
         if before.keepers != club.keepers {
-            persons::keepers::settle_club(scope, &club.site_id);
+            persons::custodians::settle_club(scope, &club.site_id);
         }
         if before.zone_rule != club.zone_rule {
             prices::zone_changed(scope, &club.site_id);

@@ -134,7 +134,7 @@ impl Action for ContractPropose {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let (terms, document) = (self.terms.clone().unwrap_or_default(), document(caller));
         let is_fit = document.len() <= DOCUMENT_BYTES_MAX
-            && wire::decode("ContractTerms", &document, view.rules)
+            && wire::decode("ContractTerms", &document, view.protocol_version)
                 .is_ok_and(|read: ContractTerms| read == terms);
         ensure(is_fit, || {
             invalid("contract.terms", "terms", "The terms have 32 KiB at most.")

@@ -58,7 +58,7 @@ impl Action for DoorOpen {
             verdict: Verdict::Open.into(),
             ..Passage::default()
         };
-        doors::passages::note(scope, &mut passage);
+        doors::access_log::note(scope, &mut passage);
         passage.machine_id
     }
 }

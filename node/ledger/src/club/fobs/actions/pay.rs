@@ -29,7 +29,7 @@ fn may_buy(view: &View<'_>, member_id: &str, site_id: &str, sats: u64) -> bool {
         && tabs::can_spend(state, member_id, sats).is_ok()
 }
 
-/// It does not look whether a PIN is right: a guard can be asked without being counted.
+/// It does not check whether a PIN is right: a guard can be asked without being counted.
 fn require_within(view: &View<'_>, fob: &Fob, sats: u64, has_pin: bool) -> Result<(), Refusal> {
     let within = |most| {
         members::limits::cap(most).allows(view.state, &keys::spent(&fob.id), view.time_ms, sats)

@@ -1,4 +1,4 @@
-//! `promise.edit`: what a device has changed, however long ago it looked.
+//! `promise.edit`: what a device has changed, however long ago it read the list.
 
 use dctrl_proto::v1::{
     Promise, PromiseConflict, PromiseEdit, PromiseFields, PromiseKind, PromiseList, Refusal,
@@ -19,18 +19,18 @@ pub(super) fn require_say(
     state: &dyn StateRead,
     caller: &Caller,
     list: &PromiseList,
-    promise: &Promise,
+    task: &Promise,
     wanted: &PromiseFields,
 ) -> Result<(), Refusal> {
-    match promise.kind() {
-        PromiseKind::Chore if promise.says().pays() || wanted.pays() || promise.reward_sats > 0 => {
+    match task.kind() {
+        PromiseKind::Chore if task.says().pays() || wanted.pays() || task.reward_sats > 0 => {
             lists::require_treasurer(state, caller, list)
         }
         PromiseKind::Chore => Ok(()),
-        _ => ensure(caller.member_id()? == promise.by_id, || {
+        _ => ensure(caller.member_id()? == task.by_id, || {
             denied(
                 "promise.own",
-                format!("This is the promise of {}.", promise.by_id),
+                format!("This is the promise of {}.", task.by_id),
             )
         }),
     }
@@ -67,39 +67,39 @@ impl Action for PromiseEdit {
             fields::require_ahead(view, &list, "after", &wanted.due_on, self.written_at_ms)?;
         }
 
-        let mut promise = was.clone();
+        let mut task = was.clone();
         let by = PromiseConflict {
             member_id: caller.member_id()?.to_owned(),
             time_ms: view.time_ms,
             ..PromiseConflict::default()
         };
-        merge::merge(&mut promise, &before, &after, &by);
-        fields::check_count("after", &promise.says().tags)?;
-        ensure(promise.conflicts.len() <= CONFLICTS_MAX, || {
+        merge::merge(&mut task, &before, &after, &by);
+        fields::check_count("after", &task.says().tags)?;
+        ensure(task.conflicts.len() <= CONFLICTS_MAX, || {
             exhausted(
                 "promise.conflicts",
                 format!("It has {CONFLICTS_MAX} conflicts: settle some first."),
             )
         })?;
-        let (now, then) = (promise.says(), was.says());
+        let (now, then) = (task.says(), was.says());
         let (is_moved, grows_anew) = (
             (&now.due_on, &now.repeat) != (&then.due_on, &then.repeat),
             then.month_sats == 0 && now.month_sats > 0,
         );
         if is_moved {
-            promise.anchor_on.clear();
+            task.anchor_on.clear();
         }
         if grows_anew {
-            promise.round_since_ms = view.time_ms;
+            task.round_since_ms = view.time_ms;
         }
-        if promise != was {
-            promise.kept_until_ms = 0;
+        if task != was {
+            task.kept_until_ms = 0;
         }
-        Ok((list, promise))
+        Ok((list, task))
     }
 
-    fn execute(self, (list, promise): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        tasks::save(scope, &list, promise);
+    fn execute(self, (list, task): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        tasks::save(scope, &list, task);
         self.promise_id
     }
 }

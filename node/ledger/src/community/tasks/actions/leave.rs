@@ -11,7 +11,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 
 fn all(state: &dyn StateRead, list_id: &str) -> Vec<Promise> {
-    tables::rows(state, &keys::promise(list_id, "")).collect()
+    tables::rows(state, &keys::task(list_id, "")).collect()
 }
 
 impl Action for ListLeave {
@@ -52,9 +52,9 @@ impl Action for ListLeave {
 
     fn execute(self, list: PromiseList, scope: &mut Scope<'_>, _: &Caller) -> String {
         if list.removed {
-            for promise in all(scope, &list.id) {
-                tasks::forget(scope, &promise);
-                scope.emit_record(tasks::fact(time::gone(&promise, scope.time_ms())));
+            for task in all(scope, &list.id) {
+                tasks::forget(scope, &task);
+                scope.emit_record(tasks::record(time::gone(&task, scope.time_ms())));
             }
             let scores: Vec<_> = tables::walk(scope, &keys::score(&list.id, "")).collect();
             scores.into_iter().for_each(|(key, _)| scope.delete(key));

@@ -74,7 +74,7 @@ impl Action for PromiseMake {
             )
         })?;
         typed.tags = fields::tags(&typed.tags).into_iter().collect();
-        let promise = Promise {
+        let task = Promise {
             id,
             list_id: list.id.clone(),
             kind: self.kind,
@@ -91,12 +91,12 @@ impl Action for PromiseMake {
             round_since_ms: view.time_ms,
             ..Promise::default()
         };
-        Ok((list, promise))
+        Ok((list, task))
     }
 
-    fn execute(self, (list, promise): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let id = promise.id.clone();
-        tasks::save(scope, &list, promise);
+    fn execute(self, (list, task): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let id = task.id.clone();
+        tasks::save(scope, &list, task);
         id
     }
 }

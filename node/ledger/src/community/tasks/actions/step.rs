@@ -20,50 +20,50 @@ use crate::money::{books, tabs};
 /// A step while it is judged.
 pub(crate) struct Plan {
     list: PromiseList,
-    promise: Promise,
+    task: Promise,
     /// Where the round is fulfilled by it: what that pays.
     pays_sats: Option<u64>,
 }
 
 impl Plan {
     fn claim(&mut self, view: &View<'_>, own: &str) -> Result<(), Refusal> {
-        let promise = &mut self.promise;
-        ensure(promise.kind() == Chore, || {
+        let task = &mut self.task;
+        ensure(task.kind() == Chore, || {
             precond("promise.kind", "Only a chore is claimed.")
         })?;
-        ensure(promise.by_id.is_empty(), || {
+        ensure(task.by_id.is_empty(), || {
             precond(
                 "promise.claimed",
-                format!("{} has claimed it already.", promise.by_id),
+                format!("{} has claimed it already.", task.by_id),
             )
         })?;
-        promise.reward_sats = promise.worth_sats(view.time_ms);
-        promise.claimed_at_ms = view.time_ms;
-        own.clone_into(&mut promise.by_id);
+        task.reward_sats = task.worth_sats(view.time_ms);
+        task.claimed_at_ms = view.time_ms;
+        own.clone_into(&mut task.by_id);
         Ok(())
     }
 
     fn done(&mut self, view: &View<'_>, caller: &Caller, sats_max: u64) -> Result<(), Refusal> {
         let own = caller.member_id()?;
-        if self.promise.by_id.is_empty() {
+        if self.task.by_id.is_empty() {
             self.claim(view, own)?;
         }
-        let Self { list, promise, .. } = self;
-        ensure(promise.by_id == own, || {
+        let Self { list, task, .. } = self;
+        ensure(task.by_id == own, || {
             denied(
                 "promise.own",
-                format!("This is the promise of {}.", promise.by_id),
+                format!("This is the promise of {}.", task.by_id),
             )
         })?;
-        ensure(promise.state() == Pending, || {
+        ensure(task.state() == Pending, || {
             precond("promise.state", "It waits to be confirmed.")
         })?;
-        promise.set_state(Done);
-        let sats = promise.says().sats;
-        if promise.kind() != Settlement {
+        task.set_state(Done);
+        let sats = task.says().sats;
+        if task.kind() != Settlement {
             let is_alone = list.site_id.is_empty() && list.member_ids.is_empty();
             self.pays_sats = is_alone.then_some(0);
-        } else if promise.to_id.is_empty() {
+        } else if task.to_id.is_empty() {
             let tab = tabs::view(view.state, own);
             ensure(tab.balance_sats >= 0 && tab.debt_sats == 0, || {
                 precond("tab.balance", "Your tab is below zero: top it up first.")
@@ -73,30 +73,30 @@ impl Plan {
             require_seen(sats, sats_max)?;
             members::limits::require(view, caller, sats)?;
             tabs::owns(view.state, &PrepaidBalance::tab(own), sats)?;
-            tabs::has_room(view.state, &promise.to_id, sats)?;
+            tabs::has_room(view.state, &task.to_id, sats)?;
             self.pays_sats = Some(sats);
         }
         Ok(())
     }
 
     fn require_other_side(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
-        let (own, promise) = (caller.member_id()?, &self.promise);
-        ensure(!promise.by_id.is_empty(), || {
+        let (own, task) = (caller.member_id()?, &self.task);
+        ensure(!task.by_id.is_empty(), || {
             precond("promise.state", "Nobody has claimed it.")
         })?;
-        ensure(own != promise.by_id, || {
+        ensure(own != task.by_id, || {
             denied(
                 "promise.confirm",
                 "This is for the other side: nobody confirms their own promise.",
             )
         })?;
-        ensure(promise.to_id.is_empty() || promise.to_id == own, || {
+        ensure(task.to_id.is_empty() || task.to_id == own, || {
             denied(
                 "promise.confirm",
-                format!("It is promised to {}.", promise.to_id),
+                format!("It is promised to {}.", task.to_id),
             )
         })?;
-        if promise.reward_sats > 0 {
+        if task.reward_sats > 0 {
             lists::require_treasurer(view.state, caller, &self.list)?;
         }
         Ok(())
@@ -104,9 +104,9 @@ impl Plan {
 
     /// Whoever may say what is promised; of a site's chores only their makers and its staff.
     fn require_maker(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
-        let Self { list, promise, .. } = self;
-        edit::require_say(view.state, caller, list, promise, promise.says())?;
-        if !list.site_id.is_empty() && promise.made_by != caller.member_id()? {
+        let Self { list, task, .. } = self;
+        edit::require_say(view.state, caller, list, task, task.says())?;
+        if !list.site_id.is_empty() && task.made_by != caller.member_id()? {
             lists::require_custodian(view.state, caller, list)?;
         }
         Ok(())
@@ -114,15 +114,15 @@ impl Plan {
 
     fn trash(&mut self, view: &View<'_>, caller: &Caller, step: Move) -> Result<(), Refusal> {
         let tidies =
-            self.promise.reward_sats == 0 && lists::is_custodian(view.state, caller, &self.list);
+            self.task.reward_sats == 0 && lists::is_custodian(view.state, caller, &self.list);
         if !tidies {
             self.require_maker(view, caller)?;
         }
-        let promise = &mut self.promise;
-        ensure(promise.is_trashed() != (step == Move::Trash), || {
+        let task = &mut self.task;
+        ensure(task.is_trashed() != (step == Move::Trash), || {
             precond(
                 "promise.state",
-                if promise.is_trashed() {
+                if task.is_trashed() {
                     "It is in the trash already."
                 } else {
                     "It is not in the trash."
@@ -130,9 +130,9 @@ impl Plan {
             )
         })?;
         match step {
-            Move::Trash => promise.kept_until_ms = view.time_ms + time::KEPT_MS,
-            Move::Restore => promise.kept_until_ms = 0,
-            _ => *promise = time::gone(promise, view.time_ms),
+            Move::Trash => task.kept_until_ms = view.time_ms + time::KEPT_MS,
+            Move::Restore => task.kept_until_ms = 0,
+            _ => *task = time::gone(task, view.time_ms),
         }
         Ok(())
     }
@@ -148,34 +148,34 @@ impl Plan {
             Move::Claim => self.claim(view, own)?,
             Move::Done => self.done(view, caller, step.sats)?,
             Move::Release => {
-                ensure(self.promise.kind() == Chore, || {
+                ensure(self.task.kind() == Chore, || {
                     precond("promise.kind", "Only a chore is released.")
                 })?;
-                if self.promise.by_id != own {
+                if self.task.by_id != own {
                     self.require_other_side(view, caller)?;
                 }
-                rounds::again(&mut self.promise, view.time_ms);
+                rounds::again(&mut self.task, view.time_ms);
             }
             Move::Confirm => {
                 self.require_other_side(view, caller)?;
-                let sats = self.promise.reward_sats;
+                let sats = self.task.reward_sats;
                 require_seen(sats, step.sats)?;
                 if sats > 0 {
                     members::limits::require(view, caller, sats)?;
                 }
-                budget::require(view.state, &self.list.site_id, &self.promise.by_id, sats)?;
+                budget::require(view.state, &self.list.site_id, &self.task.by_id, sats)?;
                 self.pays_sats = Some(sats);
             }
             Move::Refuse => {
                 self.require_other_side(view, caller)?;
-                ensure(self.promise.state() == Done, || {
+                ensure(self.task.state() == Done, || {
                     precond("promise.state", "Nobody has said that it is done.")
                 })?;
-                self.promise.set_state(Pending);
+                self.task.set_state(Pending);
             }
             _ => {
                 self.require_maker(view, caller)?;
-                self.promise.set_state(Withdrawn);
+                self.task.set_state(Withdrawn);
             }
         }
         Ok(())
@@ -204,25 +204,25 @@ impl Action for PromiseStep {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
         let list = lists::own(view.state, caller, &self.list_id)?;
-        let promise = tasks::find(view.state, &list, &self.promise_id)?;
+        let task = tasks::find(view.state, &list, &self.promise_id)?;
         let mut plan = Plan {
             list,
-            promise,
+            task,
             pays_sats: None,
         };
         if let step @ (Move::Trash | Move::Restore | Move::Purge) = self.step() {
             plan.trash(view, caller, step)?;
             return Ok(plan);
         }
-        ensure(plan.promise.is_open(), || {
+        ensure(plan.task.is_open(), || {
             precond("promise.state", "It has ended, or is in the trash.")
         })?;
-        ensure(self.round == plan.promise.round, || {
+        ensure(self.round == plan.task.round, || {
             aborted(
                 "promise.round",
                 format!(
                     "That was for round {}, and it is round {} now.",
-                    self.round, plan.promise.round
+                    self.round, plan.task.round
                 ),
             )
         })?;
@@ -234,7 +234,7 @@ impl Action for PromiseStep {
         self,
         Plan {
             list,
-            mut promise,
+            mut task,
             pays_sats,
         }: Plan,
         scope: &mut Scope<'_>,
@@ -242,7 +242,7 @@ impl Action for PromiseStep {
     ) -> String {
         if let Some(sats) = pays_sats {
             let (by, is_confirmed) = (
-                PrepaidBalance::tab(&promise.by_id),
+                PrepaidBalance::tab(&task.by_id),
                 self.step() == Move::Confirm,
             );
             if sats > 0 {
@@ -251,20 +251,20 @@ impl Action for PromiseStep {
             if sats > 0 && is_confirmed {
                 prepaid_balance::give(
                     scope,
-                    &promise.by_id,
+                    &task.by_id,
                     books::REWARD,
                     &books::budget(&list.site_id),
                     &by,
                     sats,
                 );
             } else if sats > 0 {
-                let text = format!("settlement from {} to {}", promise.by_id, promise.to_id);
+                let text = format!("settlement from {} to {}", task.by_id, task.to_id);
                 prepaid_balance::give(
                     scope,
-                    &promise.to_id,
+                    &task.to_id,
                     &text,
                     &by.credit(),
-                    &PrepaidBalance::tab(&promise.to_id),
+                    &PrepaidBalance::tab(&task.to_id),
                     sats,
                 );
                 tabs::emit_record(scope, &by);
@@ -274,9 +274,9 @@ impl Action for PromiseStep {
                 .ok()
                 .filter(|_| is_confirmed)
                 .unwrap_or_default();
-            rounds::end(scope, &list, &mut promise, Fulfilled, confirmed_by, sats);
+            rounds::end(scope, &list, &mut task, Fulfilled, confirmed_by, sats);
         }
-        tasks::save(scope, &list, promise);
+        tasks::save(scope, &list, task);
         self.promise_id
     }
 }

@@ -11,16 +11,16 @@ use crate::core::money::SATS_MAX;
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::federation::partners::origin::{self, Proven};
-use crate::federation::partners::{self, calls, guests, letters, money};
+use crate::federation::partners::{self, calls, guests, messages, money};
 
 /// Whether it made sense.
 fn carry_out(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
-    letter: PartnerLetter,
+    message: PartnerLetter,
     source: &BlockHeader,
 ) -> bool {
-    match letter.kind {
+    match message.kind {
         Some(Kind::Offer(mut offer)) => {
             // It may always end the contract.
             let is_fit =
@@ -34,10 +34,10 @@ fn carry_out(
             }
             return is_fit;
         }
-        Some(Kind::Member(told)) => return guests::told(scope, partner, told, source),
+        Some(Kind::Member(reported)) => return guests::update(scope, partner, reported, source),
         Some(Kind::Transfer(transfer)) => return money::receive(scope, partner, &transfer),
         Some(Kind::Statement(statement)) => return money::stated(scope, partner, statement),
-        Some(Kind::Question(question)) => calls::answer(scope, partner, letter.number, &question),
+        Some(Kind::Question(question)) => calls::answer(scope, partner, message.number, &question),
         Some(Kind::Answer(answer)) => calls::answered(scope, partner, answer),
         Some(Kind::Settle(_)) if money::is_first(scope, partner) => money::settle(scope, partner),
         Some(Kind::Settle(_)) | None => return false,
@@ -53,7 +53,7 @@ impl Action for PartnerDeliver {
     }
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Proven, Refusal> {
-        origin::prove(view.state, self, view.rules)
+        origin::prove(view.state, self, view.protocol_version)
     }
 
     fn execute(
@@ -64,13 +64,13 @@ impl Action for PartnerDeliver {
     ) -> String {
         if let Some((dispatch, source)) = said {
             let through = dispatch.read.min(partner.written);
-            letters::acknowledge(scope, &mut partner, through);
-            for letter in dispatch.letters.into_iter().take(letters::AT_ONCE_MAX) {
-                if letter.number == partner.read + 1
-                    && letters::waiting(&partner) < letters::UNREAD_FROM
+            messages::acknowledge(scope, &mut partner, through);
+            for message in dispatch.letters.into_iter().take(messages::AT_ONCE_MAX) {
+                if message.number == partner.read + 1
+                    && messages::waiting(&partner) < messages::UNREAD_FROM
                 {
                     partner.read += 1;
-                    let is_fit = carry_out(scope, &mut partner, letter, &source);
+                    let is_fit = carry_out(scope, &mut partner, message, &source);
                     partner.unfit_letters += u64::from(!is_fit);
                 }
             }

@@ -9,7 +9,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids};
-use crate::federation::partners::{self, calls, letters, money};
+use crate::federation::partners::{self, calls, messages, money};
 use crate::money::payouts::{self, Proposed, Source};
 
 impl Action for PartnerAsk {
@@ -20,7 +20,7 @@ impl Action for PartnerAsk {
     }
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<(), Refusal> {
-        letters::require_room(&partners::find(view.state, &self.partner_id)?)
+        messages::require_room(&partners::find(view.state, &self.partner_id)?)
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {
@@ -39,7 +39,7 @@ impl Action for PartnerSettle {
     }
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<(), Refusal> {
-        letters::require_room(&partners::find(view.state, &self.partner_id)?)
+        messages::require_room(&partners::find(view.state, &self.partner_id)?)
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {

@@ -8,7 +8,7 @@ use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
-use crate::federation::partners::{self, letters, visits};
+use crate::federation::partners::{self, messages, visits};
 use crate::identity::{club_records, members};
 
 impl Action for VisitBegin {
@@ -41,7 +41,7 @@ impl Action for VisitBegin {
                 "No contract with that federation is in force.",
             )
         })?;
-        letters::require_room(&partner)?;
+        messages::require_room(&partner)?;
         club_records::require_unlocked(view.state, &member.id)?;
         members::limits::require_undisputed(view, &member.id)?;
         let signs_there = self.invitation_key.is_empty();
@@ -57,14 +57,14 @@ impl Action for VisitBegin {
             )
         })?;
         let mut visit = visits::find(view.state, &partner.id, &member.id).unwrap_or_default();
-        if visit.told.as_ref().is_none_or(|told| told.ended) {
+        if visit.told.as_ref().is_none_or(|reported| reported.ended) {
             visit.signed_by.clear();
         }
         visit.signed_by.retain(|key| *key != caller.key);
         visit.signed_by.push(caller.key.to_vec());
         (visit.partner_id, visit.member_id, visit.day_sats) =
             (partner.id, member.id.clone(), self.day_sats);
-        let told = Projection {
+        let reported = Projection {
             name: if ids::name("name", &member.name).is_ok() {
                 member.name
             } else {
@@ -81,12 +81,12 @@ impl Action for VisitBegin {
             in_good_standing: true,
             ended: false,
         };
-        Ok((visit, told))
+        Ok((visit, reported))
     }
 
-    fn execute(self, (visit, told): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, (visit, reported): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         partners::change(scope, &self.partner_id, |scope, partner| {
-            visits::project(scope, partner, visit, told)
+            visits::project(scope, partner, visit, reported)
         });
         self.partner_id
     }
@@ -103,19 +103,19 @@ impl Action for VisitEnd {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<PartnerVisit, Refusal> {
         let visit = visits::find(view.state, &self.partner_id, caller.member_id()?);
-        let goes_on = |one: &PartnerVisit| one.told.as_ref().is_some_and(|told| !told.ended);
+        let goes_on = |one: &PartnerVisit| one.told.as_ref().is_some_and(|reported| !reported.ended);
         visit
             .filter(goes_on)
             .ok_or_else(|| not_found("visit", "You are no guest there."))
     }
 
     fn execute(self, visit: PartnerVisit, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let told = Projection {
+        let reported = Projection {
             ended: true,
             ..visit.told.clone().unwrap_or_default()
         };
         partners::change(scope, &self.partner_id, |scope, partner| {
-            visits::project(scope, partner, visit, told)
+            visits::project(scope, partner, visit, reported)
         });
         self.partner_id
     }

@@ -1,4 +1,5 @@
-//! `chains.anchor`: a quorum of the chain's nodes has signed it, so whoever brings it adds nothing.
+//! `chains.anchor`: a quorum of the side chain's nodes has signed it, so whoever brings it adds
+//! nothing.
 
 use dctrl_consensus::Certificate;
 use dctrl_proto::side::anchor_key;
@@ -54,8 +55,9 @@ impl Action for ChainsAnchor {
     }
 
     fn execute(self, (mut chain, anchor): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        // This bounds what a chain adds to the state; half of the pause leaves room for clocks. The guard
-        // cannot tell: before an action is ordered it knows only the last block's time.
+        // This bounds what a side chain adds to the state; half of the pause leaves room for
+        // clocks. The guard cannot tell: before an action is ordered it knows only the last block's
+        // time.
         let pause_ms = 500 * u64::from(chain.anchor_s);
         if chain
             .anchor

@@ -14,7 +14,7 @@ use crate::identity::sites::{self, rights};
 use crate::identity::{members, nodes};
 
 const AT_A_SITE_MAX: usize = 20;
-/// Each node looks at all of them again and again.
+/// Each node reads all of them again and again.
 const ALL_MAX: usize = 200;
 
 impl Action for AddonSet {

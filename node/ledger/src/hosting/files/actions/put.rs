@@ -61,7 +61,7 @@ impl Action for FilePut {
             removed: false,
         };
         scope.put(files::key(&file.site_id, &name), &file);
-        scope.emit_record(files::fact(file));
+        scope.emit_record(files::record(file));
         name
     }
 }

@@ -17,7 +17,7 @@ use crate::hosting::webhooks;
 use crate::identity::sites::rights;
 
 const AT_A_SITE_MAX: usize = 10;
-/// Each node looks at all of them with every block.
+/// Each node reads all of them with every block.
 const ALL_MAX: usize = 200;
 const WRAPPED_BYTES: usize = 80;
 

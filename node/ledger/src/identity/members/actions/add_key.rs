@@ -46,7 +46,7 @@ impl Action for KeyAdd {
                 invalid("key.expired", "key.limits.expires_at_ms", message)
             })?;
             for name in &limits.actions {
-                registry::find(name, view.rules)?;
+                registry::find(name, view.protocol_version)?;
             }
         }
         ensure(Principal::find(view.state, &new.key).is_none(), || {

@@ -81,7 +81,7 @@ impl Action for MemberSet {
             precond("member.operator", "The last operator has to stay.")
         })?;
         let before = members::find(view.state, &member.id);
-        if view.rules > 0 {
+        if view.protocol_version > 0 {
             require_alone(before.as_ref(), &member)?;
             rights::require_at_home(view.state, caller, Self::ACTION, &member.id)?;
             if !member.name.is_empty() && before.as_ref().is_none_or(|one| one.name != member.name)

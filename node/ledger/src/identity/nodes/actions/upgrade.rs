@@ -1,4 +1,4 @@
-//! `node.upgrade`: a node's operator approves higher rules of the program.
+//! `node.upgrade`: a node's operator approves a higher protocol version.
 //!
 //! The receipt is the approval, and counts at the end of the block.
 
@@ -20,7 +20,7 @@ impl Action for NodeUpgrade {
 
     /// What is refused because it comes too early counts when its time has come.
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
-        let present = view.rules;
+        let present = view.protocol_version;
         ensure(self.rules > present, || {
             precond(
                 "node.rules",

@@ -8,7 +8,7 @@ use crate::core::refuse::{aborted, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::nodes;
-use crate::identity::persons::keepers;
+use crate::identity::persons::custodians;
 
 const SITES_MAX: usize = 100;
 
@@ -31,7 +31,7 @@ impl Action for KeeperAnnounce {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<DataKeeper, Refusal> {
         let node = nodes::name(view.state, caller);
-        let before = keepers::custodian(view.state, &node).unwrap_or_default();
+        let before = custodians::custodian(view.state, &node).unwrap_or_default();
         ensure(before.key == self.before, || {
             aborted("keeper.before", "The node has announced another key since.")
         })?;
@@ -46,7 +46,7 @@ impl Action for KeeperAnnounce {
     }
 
     fn execute(self, custodian: DataKeeper, scope: &mut Scope<'_>, _: &Caller) -> String {
-        keepers::save(scope, &custodian);
+        custodians::save(scope, &custodian);
         custodian.node
     }
 }

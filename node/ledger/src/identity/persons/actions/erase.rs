@@ -10,7 +10,7 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::persons::{self, keepers};
+use crate::identity::persons::{self, custodians};
 use crate::identity::sites::people;
 use crate::identity::{club_records, members};
 
@@ -63,8 +63,8 @@ impl Action for PersonErase {
         let before = persons::person(scope, &self.member_id);
         // Earlier versions may have been sealed for any of them.
         if before.details.is_some() {
-            for custodian in keepers::of_club(scope, None) {
-                keepers::ask_renewal(scope, &custodian.node);
+            for custodian in custodians::of_club(scope, None) {
+                custodians::ask_renewal(scope, &custodian.node);
             }
         }
         let is_whole = is_whole(scope, caller, &member.id);

@@ -9,7 +9,7 @@ use crate::core::ids;
 use crate::core::refuse::{aborted, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::persons::{self, keepers};
+use crate::identity::persons::{self, custodians};
 
 /// More than the longest details take.
 const SEALED_BYTES_MAX: usize = 4_096;
@@ -31,7 +31,7 @@ pub(crate) fn require_sealed(
     let wraps: Option<_> = details
         .wraps
         .iter()
-        .map(|wrap| keepers::fitted(wrap, named))
+        .map(|wrap| custodians::fitted(wrap, named))
         .collect();
     let wraps = wraps.ok_or_else(|| {
         aborted(
@@ -71,7 +71,7 @@ impl Action for PersonSet {
         persons::require_care(view.state, caller, &self.member_id)?;
         require_sealed(
             &self.details.clone().unwrap_or_default(),
-            &keepers::of_member(view.state, &self.member_id),
+            &custodians::of_member(view.state, &self.member_id),
         )
     }
 

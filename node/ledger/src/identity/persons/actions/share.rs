@@ -7,7 +7,7 @@ use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::nodes;
-use crate::identity::persons::{self, keepers};
+use crate::identity::persons::{self, custodians};
 
 const SHARES_MAX: usize = 100;
 
@@ -32,19 +32,19 @@ impl Action for PersonShare {
     fn execute(self, by: String, scope: &mut Scope<'_>, _: &Caller) -> String {
         for share in self.shares {
             let mut person = persons::person(scope, &share.member_id);
-            let named = keepers::of_member(scope, &share.member_id);
-            if person.version != share.version || !keepers::was_given(&by, &person) {
+            let named = custodians::of_member(scope, &share.member_id);
+            if person.version != share.version || !custodians::was_given(&by, &person) {
                 continue;
             }
-            if share.wrap.is_none() && person.handover && keepers::is_among(&named, &by) {
-                keepers::take_over(scope, person, &named);
+            if share.wrap.is_none() && person.handover && custodians::is_among(&named, &by) {
+                custodians::take_over(scope, person, &named);
             } else if let Some(wrap) = &share.wrap
-                && let Some(wrap) = keepers::fitted(wrap, &keepers::lacking(&named, &person))
+                && let Some(wrap) = custodians::fitted(wrap, &custodians::lacking(&named, &person))
                 && let Some(details) = &mut person.details
             {
                 details.wraps.retain(|one| one.node != wrap.node);
                 details.wraps.push(wrap);
-                keepers::settle(scope, person);
+                custodians::settle(scope, person);
             }
         }
         by

@@ -9,9 +9,9 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{feature, ids};
-use crate::identity::sites::{self, facts, keys, people, rights};
+use crate::identity::sites::{self, records, keys, people, rights};
 
-/// Things that a refusal names.
+/// Records that a refusal names.
 const NAMED_MAX: usize = 10;
 
 impl Action for SiteRemove {
@@ -31,7 +31,7 @@ impl Action for SiteRemove {
             .filter(|row| row.member_id != own);
         let left: Vec<String> = machines
             .map(|id| format!("machine {id}"))
-            .chain(records(state, &site.id))
+            .chain(blocking_records(state, &site.id))
             .chain(below.map(|one| format!("site {}", one.id)))
             .chain(others.map(|row| format!("member {}", row.member_id)))
             .collect();
@@ -51,13 +51,13 @@ impl Action for SiteRemove {
             people::save(scope, row);
         }
         scope.delete(keys::site(&site.id));
-        scope.emit_record(facts::site(site, true));
+        scope.emit_record(records::site(site, true));
         self.site_id
     }
 }
 
 /// What other features still keep at a site, which the next site of this name would inherit.
-fn records(state: &dyn StateRead, site_id: &str) -> Vec<String> {
+fn blocking_records(state: &dyn StateRead, site_id: &str) -> Vec<String> {
     let mut all: Vec<_> = feature::all()
         .flat_map(|it| it.blocks_site_removal)
         .collect();

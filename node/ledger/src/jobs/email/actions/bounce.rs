@@ -1,4 +1,4 @@
-//! `mail.bounce`: a mail that a server had taken has come back.
+//! `mail.bounce`: an email that a server had taken has come back.
 
 use dctrl_proto::v1::{MailBounce, MailState, MemberMail, Refusal};
 

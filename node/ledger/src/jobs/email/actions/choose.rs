@@ -1,5 +1,5 @@
-//! `mail.choose`: only essential mail, or all. A data custodian signs it for who follows the link
-//! in a mail.
+//! `mail.choose`: only essential email, or all. A data custodian signs it for who follows the link
+//! in an email.
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{MailChoose, Person, Refusal};
@@ -21,7 +21,7 @@ impl Action for MailChoose {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let person = persons::person(view.state, &self.member_id);
         if caller.has(Role::Node) {
-            let keeps = persons::keepers::was_given(&nodes::name(view.state, caller), &person);
+            let keeps = persons::custodians::was_given(&nodes::name(view.state, caller), &person);
             ensure(keeps, || {
                 not_found("person", "This node has no address of that member.")
             })?;

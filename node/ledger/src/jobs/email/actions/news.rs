@@ -71,7 +71,7 @@ impl Action for MailNews {
         scope.put(text(keys::NEWS, &id), &template(&self));
         let posted = readers
             .iter()
-            .map(|one| email::post(scope, &one.member_id, &self.site_id, MailKind::News, &id));
+            .map(|one| email::enqueue(scope, &one.member_id, &self.site_id, MailKind::News, &id));
         posted.filter(|id| *id != 0).count().to_string()
     }
 }

@@ -1,4 +1,4 @@
-//! `mail.report`: how it has gone with a mail.
+//! `mail.report`: how it has gone with an email.
 
 use dctrl_proto::v1::{MailReport, MailState, MemberMail, Refusal};
 
@@ -29,7 +29,7 @@ impl Action for MailReport {
         let has_sent = self.state() == MailState::Sent
             && !one.sender.is_empty()
             && one.state() == MailState::Waiting
-            && persons::keepers::was_given(&node, &persons::person(view.state, &one.member_id));
+            && persons::custodians::was_given(&node, &persons::person(view.state, &one.member_id));
         ensure(has_sent || (one.taken && one.sender == node), || {
             precond("mail.sender", "This node does not have that mail.")
         })?;

@@ -1,4 +1,5 @@
-//! `mail.take`: some mails are one node's to send. Whose turn it is shows only in the block's time.
+//! `mail.take`: some emails are one node's to send. Whose turn it is shows only in the block's
+//! time.
 
 use dctrl_proto::mail::{LEASE_MS, TAKEN_MAX};
 use dctrl_proto::v1::{MailState, MailTake, MemberMail, Refusal};
@@ -29,7 +30,7 @@ impl Action for MailTake {
     }
 
     fn execute(self, node: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let (all, now_ms) = (persons::keepers::of_club(scope, None), scope.time_ms());
+        let (all, now_ms) = (persons::custodians::of_club(scope, None), scope.time_ms());
         for id in self.mail_ids {
             let is_own = |one: &MemberMail| {
                 one.state() == MailState::Waiting

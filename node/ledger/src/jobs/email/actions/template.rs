@@ -1,4 +1,4 @@
-//! `mail.template`: a club's own words for mail about dues.
+//! `mail.template`: a club's own words for email about dues.
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{MailTemplate, MailTemplateSet, Refusal};

@@ -50,7 +50,7 @@ impl Action for PayoutAllow {
             "was taken off"
         } else {
             let rules = payouts::rules(scope.view().genesis);
-            let said = scope.rules() > 0;
+            let said = scope.protocol_version() > 0;
             let row = AllowedAddress {
                 address: self.address.clone(),
                 name: self.name,

@@ -32,7 +32,7 @@ impl Action for TabTopUp {
         if fresh {
             tabs::issue(scope, &member_id);
         } else {
-            // Told again, so that whoever asked finds a certified frame.
+            // Emitted again, so that whoever asked finds a certified frame.
             tabs::issued(scope, &member_id);
         }
         member_id

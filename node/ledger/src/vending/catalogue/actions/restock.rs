@@ -36,7 +36,7 @@ impl Action for SlotRestock {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Slot, Refusal> {
-        if view.rules > 0 {
+        if view.protocol_version > 0 {
             rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
         }
         let mut slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;

@@ -12,7 +12,7 @@ use crate::core::scope::{Scope, View};
 use crate::identity::machine_records;
 use crate::identity::sites::{self, rights};
 use crate::money::exchange_rates::costs;
-use crate::vending::catalogue::{self, facts, keys, owner};
+use crate::vending::catalogue::{self, records, keys, owner};
 
 /// Checks a product's record in itself.
 pub(crate) fn check_product(at: &str, product: &Product) -> Result<(), Refusal> {
@@ -77,9 +77,9 @@ pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result
     Ok(product)
 }
 
-/// Keeps a product, and tells.
+/// Saves and emits a product.
 pub(crate) fn save_product(scope: &mut Scope<'_>, product: Product) {
-    if let Some(before) = catalogue::product(scope, &product.id).filter(|_| scope.rules() > 0) {
+    if let Some(before) = catalogue::product(scope, &product.id).filter(|_| scope.protocol_version() > 0) {
         let earlier = EarlierProduct {
             product: Some(before),
             until_ms: scope.time_ms(),
@@ -87,5 +87,5 @@ pub(crate) fn save_product(scope: &mut Scope<'_>, product: Product) {
         keys::EARLIER.add(scope, &product.id, &earlier);
     }
     scope.put(keys::product(&product.id), &product);
-    scope.emit_record(facts::product(product));
+    scope.emit_record(records::product(product));
 }

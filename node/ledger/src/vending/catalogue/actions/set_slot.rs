@@ -74,7 +74,7 @@ impl Action for SlotSet {
         slot.product_id.clone_from(&self.product_id);
         slot.capacity = self.capacity;
         slot.price = prices::posted(view.state, &machine.site, product, view.time_ms);
-        slot.version += u64::from(view.rules > 0);
+        slot.version += u64::from(view.protocol_version > 0);
         Ok(slot)
     }
 

@@ -1,4 +1,4 @@
-//! `lightning.top_up`: a member asks for an invoice, and gets an address beside it.
+//! `lightning.top_up`: a member asks for an invoice, and gets an address as well.
 
 use dctrl_proto::v1::{InvoiceState, LightningInvoice, LightningTopUp, Refusal, TabTopUp};
 

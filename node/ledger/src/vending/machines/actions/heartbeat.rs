@@ -47,7 +47,7 @@ impl Action for MachineHeartbeat {
 
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
         let served = self.served.map(in_order);
-        let told = machine.ready == self.ready
+        let unchanged = machine.ready == self.ready
             && machine.detail == self.detail
             && machine.served == served;
         let first = machine.heartbeat_at_ms == 0;
@@ -56,7 +56,7 @@ impl Action for MachineHeartbeat {
         machine.ready = self.ready;
         machine.detail = self.detail;
         machine.served = served;
-        if first || !told {
+        if first || !unchanged {
             machines::save(scope, machine);
         } else {
             scope.put(machine_records::key(&machine.id), &machine);

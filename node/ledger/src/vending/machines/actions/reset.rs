@@ -26,7 +26,7 @@ impl Action for MachineReset {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
         let machine = rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
-        if view.rules > 0 && !self.key.is_empty() {
+        if view.protocol_version > 0 && !self.key.is_empty() {
             public_key::check_harmless("key", &self.key)?;
         }
         let holder = Principal::find(view.state, &self.key);

@@ -44,7 +44,7 @@ impl Action for MachineSet {
                 denied("site.together", message)
             })?;
         }
-        if view.rules > 0 {
+        if view.protocol_version > 0 {
             public_key::check_harmless("machine.key", &wanted.key)?;
         }
         let holder = Principal::find(view.state, &wanted.key);

@@ -43,7 +43,7 @@ impl Action for ProgramSwitch {
         }
         crate::jobs::executors::results::forget(scope, &programs::errand(&program));
         scope.delete(programs::key(&self.site_id, &self.id));
-        scope.emit_record(programs::fact(Program {
+        scope.emit_record(programs::record(Program {
             removed: true,
             ..program
         }));

@@ -1,10 +1,10 @@
-//! What is told of sites and roles.
+//! The events that publish the current records of sites and roles.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Site, SiteChanged, SiteMember, SiteMemberChanged};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::sites::{self, keys, rights};
 
@@ -22,7 +22,7 @@ pub(super) const SITES: Source = Source {
         _ => false,
     }),
     table: keys::SITES,
-    fact: |_, key, value| Some(site(tables::decode(key, value), false)),
+    record: |_, key, value| Some(site(tables::decode(key, value), false)),
 };
 
 pub(super) const ROLES: Source = Source {
@@ -36,15 +36,15 @@ pub(super) const ROLES: Source = Source {
         _ => Whose::Members(Vec::new()),
     }),
     table: keys::ROLES,
-    fact: |_, key, value| Some(roles(tables::decode(key, value))),
+    record: |_, key, value| Some(roles(tables::decode(key, value))),
 };
 
-pub(super) fn site(site: Site, removed: bool) -> Fact {
+pub(super) fn site(site: Site, removed: bool) -> RecordEvent {
     let site = Some(site);
-    Fact::new("site", Event::Site(SiteChanged { site, removed }))
+    RecordEvent::new("site", Event::Site(SiteChanged { site, removed }))
 }
 
-pub(super) fn roles(member: SiteMember) -> Fact {
+pub(super) fn roles(member: SiteMember) -> RecordEvent {
     let member = Some(member);
-    Fact::new("role", Event::Role(SiteMemberChanged { member }))
+    RecordEvent::new("role", Event::Role(SiteMemberChanged { member }))
 }

@@ -15,7 +15,7 @@ fn mail(club: &Federation, id: u64) -> MemberMail {
     query::mail_matter(&club.state, id).unwrap().mail
 }
 
-/// All nodes try; says who has the first mail then.
+/// All nodes try; says who has the first email then.
 fn race(club: &mut Federation) -> String {
     let tries = NODES.map(|node| club.action(node, &MailTake { mail_ids: vec![1] }));
     club.block(&tries);

@@ -1,8 +1,8 @@
-//! By which number of the program's rules blocks are carried out.
+//! The protocol version by which blocks are carried out.
 //!
 //! The number stands in the state, so that all nodes agree on it, and a block of the past
 //! gives the same result for ever: code that has changed what an action does asks for the
-//! number first ([`View::rules`](crate::core::scope::View)). What each number brought
+//! number first ([`View::protocol_version`](crate::core::scope::View)). What each number brought
 //! stands in [`dctrl_proto::rules`]. How it rises is the business of the nodes.
 
 use dctrl_proto::action::Payload;
@@ -12,17 +12,17 @@ use crate::StateRead;
 use crate::core::envelope::Envelope;
 use crate::core::{keys, tables};
 
-/// Whether the action approves higher rules. Those of the first release have no such
-/// action: they refuse it, and the refusal's receipt is the approval.
+/// Whether the action approves a higher protocol version. Version 0 has no such
+/// action: it refuses it, and the refusal's receipt is the approval.
 pub(crate) fn approves(envelope: &Envelope) -> bool {
     envelope.body.name == NodeUpgrade::NAME
 }
 
-/// By which rules the block at `height` was carried out.
+/// The protocol version by which the block at `height` was carried out.
 pub(crate) fn at(state: &dyn StateRead, height: u64) -> u32 {
     let mut number = tables::meta(state).rules;
     while number > 0 {
-        match state.get(&keys::rules(number)) {
+        match state.get(&keys::protocol_version(number)) {
             Some(since) if since.as_slice() > &height.to_be_bytes()[..] => number -= 1,
             // Where no row says since when, a number was skipped, or stood in the genesis.
             None if number > genesis(state) => number -= 1,

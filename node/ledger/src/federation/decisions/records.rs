@@ -1,11 +1,11 @@
-//! What is told of decisions.
+//! The events that publish the current records of decisions.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{DecisionChanged, OpenDecision, ProposalState};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::federation::decisions::keys;
 
@@ -17,7 +17,7 @@ pub(super) const DECISIONS: Source = Source {
         _ => Whose::Members(Vec::new()),
     }),
     table: keys::DECISIONS,
-    fact: |_, key, value| {
+    record: |_, key, value| {
         Some(decision(
             tables::decode(key, value),
             ProposalState::Open,
@@ -35,11 +35,11 @@ fn whom(decision: Option<&OpenDecision>) -> Option<&String> {
     }
 }
 
-pub(super) fn decision(decision: OpenDecision, state: ProposalState, detail: &str) -> Fact {
+pub(super) fn decision(decision: OpenDecision, state: ProposalState, detail: &str) -> RecordEvent {
     let changed = DecisionChanged {
         decision: Some(decision),
         state: state.into(),
         detail: detail.to_owned(),
     };
-    Fact::new("decision", Event::Decision(changed))
+    RecordEvent::new("decision", Event::Decision(changed))
 }

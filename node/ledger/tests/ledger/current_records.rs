@@ -1,4 +1,4 @@
-//! Facts are what a follower of all frames knows, from wherever it begins.
+//! The current records are what a follower of all frames knows, from wherever it begins.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::common::{Federation, PRICE};
 /// What a follower knows: the newest event of each thing that lasts.
 pub(crate) type Known = BTreeMap<String, Event>;
 
-/// All facts of these topics, taken in pages of so many events.
+/// All current records of these topics, taken in pages of so many events.
 pub(crate) fn all(state: &dyn StateRead, topics: &[&str], events: usize) -> Vec<BusBody> {
     let topics: Vec<String> = topics.iter().map(|topic| (*topic).to_owned()).collect();
     let (mut all, mut cursor) = (Vec::new(), Vec::new());
@@ -36,7 +36,7 @@ pub(crate) fn fold<'b>(known: &mut Known, bodies: impl IntoIterator<Item = &'b B
         let Some(name) = name(&event) else {
             continue;
         };
-        match told(event) {
+        match emitted(event) {
             Some(event) => known.insert(format!("{} {name}", body.topic), event),
             None => known.remove(&format!("{} {name}", body.topic)),
         };
@@ -109,7 +109,7 @@ fn id(event: &Event) -> String {
 
 /// What an event says without what changes untold, who has voted and been
 /// heard, and without what is said of the change alone. Nothing where there is nothing to know.
-fn told(mut event: Event) -> Option<Event> {
+fn emitted(mut event: Event) -> Option<Event> {
     match &mut event {
         Event::Payment(it) => {
             let payment = it.payment.as_mut().unwrap();
@@ -168,7 +168,7 @@ fn told(mut event: Event) -> Option<Event> {
     Some(event)
 }
 
-/// Both ways to the same height: facts there, and facts before and the frames
+/// Both ways to the same height: the records there, and the records before and the frames
 /// since then.
 pub(crate) fn assert_folds(before: &MemoryState, frames: &[BusBody], after: &MemoryState) {
     let (mut followed, mut present) = (Known::new(), Known::new());

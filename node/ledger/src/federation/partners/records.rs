@@ -1,11 +1,11 @@
-//! What is told of partners, calls, visits and guests.
+//! The events that publish the current records of partners, calls, visits and guests.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Guest, Partner, PartnerCall, PartnerVisit, Reciprocal};
 
 use super::keys;
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables::decode;
 
 const THEIRS: Audience = Audience::Member(|_, event| match event {
@@ -20,43 +20,43 @@ pub(super) const SOURCES: [Source; 5] = [
         topic: "partner",
         audience: Audience::Officers,
         table: keys::PARTNERS,
-        fact: |_, key, value| Some(partner(decode(key, value))),
+        record: |_, key, value| Some(partner(decode(key, value))),
     },
     Source {
         number: 39,
         topic: "reciprocal",
         audience: Audience::Everybody,
         table: keys::PARTNERS,
-        fact: |_, key, value| Some(reciprocal(&decode(key, value))),
+        record: |_, key, value| Some(reciprocal(&decode(key, value))),
     },
     Source {
         number: 40,
         topic: "call",
         audience: Audience::Officers,
         table: keys::CALLS,
-        fact: |_, key, value| Some(call(decode(key, value))),
+        record: |_, key, value| Some(call(decode(key, value))),
     },
     Source {
         number: 41,
         topic: "visit",
         audience: THEIRS,
         table: keys::VISITS,
-        fact: |_, key, value| Some(visit(decode(key, value))),
+        record: |_, key, value| Some(visit(decode(key, value))),
     },
     Source {
         number: 42,
         topic: "guest",
         audience: THEIRS,
         table: keys::GUESTS,
-        fact: |_, key, value| Some(guest(decode(key, value))),
+        record: |_, key, value| Some(guest(decode(key, value))),
     },
 ];
 
-pub(super) fn partner(it: Partner) -> Fact {
-    Fact::new("partner", Event::Partner(it))
+pub(super) fn partner(it: Partner) -> RecordEvent {
+    RecordEvent::new("partner", Event::Partner(it))
 }
 
-pub(super) fn reciprocal(it: &Partner) -> Fact {
+pub(super) fn reciprocal(it: &Partner) -> RecordEvent {
     let shown = Reciprocal {
         partner_id: it.id.clone(),
         name: it.name().to_owned(),
@@ -67,17 +67,17 @@ pub(super) fn reciprocal(it: &Partner) -> Fact {
             .unwrap_or_default(),
         in_force: it.is_in_force(),
     };
-    Fact::new("reciprocal", Event::Reciprocal(shown))
+    RecordEvent::new("reciprocal", Event::Reciprocal(shown))
 }
 
-pub(super) fn call(it: PartnerCall) -> Fact {
-    Fact::new("call", Event::Call(it))
+pub(super) fn call(it: PartnerCall) -> RecordEvent {
+    RecordEvent::new("call", Event::Call(it))
 }
 
-pub(super) fn visit(it: PartnerVisit) -> Fact {
-    Fact::new("visit", Event::Visit(it))
+pub(super) fn visit(it: PartnerVisit) -> RecordEvent {
+    RecordEvent::new("visit", Event::Visit(it))
 }
 
-pub(super) fn guest(it: Guest) -> Fact {
-    Fact::new("guest", Event::Guest(it))
+pub(super) fn guest(it: Guest) -> RecordEvent {
+    RecordEvent::new("guest", Event::Guest(it))
 }

@@ -1,10 +1,10 @@
-//! What is told of clubs and memberships.
+//! The events that publish the current records of clubs and memberships.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Club, Membership};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::club_records;
 use crate::identity::sites::rights;
@@ -16,7 +16,7 @@ pub(super) const CLUBS: Source = Source {
         |state, member_id, event| matches!(event, Event::Club(it) if member_id.is_some() && rights::is_shown(state, member_id, &it.site_id)),
     ),
     table: club_records::CLUBS,
-    fact: |_, key, value| Some(club(tables::decode(key, value))),
+    record: |_, key, value| Some(club(tables::decode(key, value))),
 };
 
 pub(super) const MEMBERSHIPS: Source = Source {
@@ -30,13 +30,13 @@ pub(super) const MEMBERSHIPS: Source = Source {
         _ => Whose::Members(Vec::new()),
     }),
     table: club_records::MEMBERSHIPS,
-    fact: |_, key, value| Some(membership(tables::decode(key, value))),
+    record: |_, key, value| Some(membership(tables::decode(key, value))),
 };
 
-pub(super) fn club(club: Club) -> Fact {
-    Fact::new("club", Event::Club(club))
+pub(super) fn club(club: Club) -> RecordEvent {
+    RecordEvent::new("club", Event::Club(club))
 }
 
-pub(super) fn membership(membership: Membership) -> Fact {
-    Fact::new("membership", Event::Membership(membership))
+pub(super) fn membership(membership: Membership) -> RecordEvent {
+    RecordEvent::new("membership", Event::Membership(membership))
 }

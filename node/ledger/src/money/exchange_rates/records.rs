@@ -1,10 +1,10 @@
-//! What is told of rates.
+//! The events that publish the current records of rates.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Rate, RateAgreed};
 
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::money::exchange_rates::keys;
 
@@ -13,10 +13,10 @@ pub(crate) const RATES: Source = Source {
     topic: "price.",
     audience: Audience::Everybody,
     table: keys::RATES,
-    fact: |_, key, value| Some(rate(tables::decode(key, value))),
+    record: |_, key, value| Some(rate(tables::decode(key, value))),
 };
 
-pub(crate) fn rate(rate: Rate) -> Fact {
+pub(crate) fn rate(rate: Rate) -> RecordEvent {
     let topic = format!("price.{}", rate.currency);
-    Fact::new(topic, Event::Rate(RateAgreed { rate: Some(rate) }))
+    RecordEvent::new(topic, Event::Rate(RateAgreed { rate: Some(rate) }))
 }

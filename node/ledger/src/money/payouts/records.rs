@@ -1,10 +1,10 @@
-//! What is told of payouts.
+//! The events that publish the current records of payouts.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Payout, PayoutChanged};
 
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::money::payouts::keys;
 
@@ -13,10 +13,10 @@ pub(crate) const PAYOUTS: Source = Source {
     topic: "payout",
     audience: Audience::Officers,
     table: keys::PAYOUTS,
-    fact: |_, key, value| Some(payout(tables::decode(key, value))),
+    record: |_, key, value| Some(payout(tables::decode(key, value))),
 };
 
-pub(crate) fn payout(payout: Payout) -> Fact {
+pub(crate) fn payout(payout: Payout) -> RecordEvent {
     let payout = Some(payout);
-    Fact::new("payout", Event::Payout(PayoutChanged { payout }))
+    RecordEvent::new("payout", Event::Payout(PayoutChanged { payout }))
 }

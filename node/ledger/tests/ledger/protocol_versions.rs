@@ -1,4 +1,4 @@
-//! How the program's rules rise, and that older ones stay what they were.
+//! How the protocol version rises, and that older ones stay what they were.
 
 use dctrl_ledger::query;
 use dctrl_proto::action::body;

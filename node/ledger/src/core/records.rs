@@ -10,14 +10,14 @@ use crate::StateRead;
 use crate::core::audience::Audience;
 use crate::core::feature;
 
-/// How one thing is.
+/// The current state of one record, as an event with its topic.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Fact {
+pub(crate) struct RecordEvent {
     pub(crate) topic: String,
     pub(crate) event: Event,
 }
 
-impl Fact {
+impl RecordEvent {
     pub(crate) fn new(topic: impl Into<String>, event: Event) -> Self {
         Self {
             topic: topic.into(),
@@ -26,17 +26,17 @@ impl Fact {
     }
 }
 
-/// A table of things that are told of.
+/// A table whose records are published as events.
 pub(crate) struct Source {
-    /// Its place in the order in which one is told, which cursors name: never that
+    /// Its position in the order of reading, which cursors name. It is never that
     /// of another source, nor of one that there was.
     pub(crate) number: u8,
     /// Their topic; one that ends in `.` is followed by whose they are.
     pub(crate) topic: &'static str,
     pub(crate) audience: Audience,
     pub(crate) table: &'static [u8],
-    /// What is told of a row, if anything.
-    pub(crate) fact: fn(&dyn StateRead, &[u8], &[u8]) -> Option<Fact>,
+    /// Makes the event for a row, if the row has one.
+    pub(crate) record: fn(&dyn StateRead, &[u8], &[u8]) -> Option<RecordEvent>,
 }
 
 impl Source {
@@ -47,7 +47,7 @@ impl Source {
     }
 }
 
-/// What is told of all features.
+/// The sources of all features.
 pub(crate) fn sources() -> impl Iterator<Item = &'static Source> {
-    feature::all().flat_map(|feature| feature.facts)
+    feature::all().flat_map(|feature| feature.records)
 }

@@ -1,4 +1,4 @@
-//! What is said to a partner, kept until it is acknowledged.
+//! Messages to a partner. Each is stored until the partner acknowledges it.
 
 use dctrl_proto::partner::dispatch_key;
 use dctrl_proto::v1::partner_letter::Kind;
@@ -40,12 +40,12 @@ pub(super) fn write(scope: &mut Scope<'_>, partner: &mut Partner, kind: Kind) ->
         partner.waiting_since_ms = scope.time_ms();
     }
     partner.written += 1;
-    let letter = PartnerLetter {
+    let message = PartnerLetter {
         number: partner.written,
         kind: Some(kind),
     };
-    scope.put(keys::letter(&partner.id, letter.number), &letter);
-    letter.number
+    scope.put(keys::message(&partner.id, message.number), &message);
+    message.number
 }
 
 /// The partner has carried out all up to this one, which was written.
@@ -53,13 +53,13 @@ pub(super) fn acknowledge(scope: &mut Scope<'_>, partner: &mut Partner, through:
     while partner.acknowledged < through {
         partner.acknowledged += 1;
         partner.waiting_since_ms = scope.time_ms();
-        scope.delete(keys::letter(&partner.id, partner.acknowledged));
+        scope.delete(keys::message(&partner.id, partner.acknowledged));
     }
 }
 
 /// Brings the row that the partner is shown up to date.
 pub(super) fn dispatch(scope: &mut Scope<'_>, partner: &Partner) {
-    let rows = scope.scan(&keys::letters(&partner.id), None, AT_ONCE_MAX);
+    let rows = scope.scan(&keys::messages(&partner.id), None, AT_ONCE_MAX);
     let dispatch = Dispatch {
         origin: scope.cluster().to_vec(),
         destination: partner.cluster().to_vec(),

@@ -1,4 +1,4 @@
-//! What blocks tell the world, and what people can ask.
+//! The events that blocks emit, and what people can ask.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ fn busy_federation() -> Federation {
 fn every_frame_names_the_frame_of_its_topic_before_it() {
     let federation = busy_federation();
     let mut last: BTreeMap<String, (u64, u32)> = BTreeMap::new();
-    for body in &federation.told {
+    for body in &federation.emitted {
         let previous = (body.previous_height, body.previous_sub_index);
         let expected = last.insert(body.topic.clone(), (body.height, body.sub_index));
         assert_eq!(previous, expected.unwrap_or_default(), "{body:?}");

@@ -131,13 +131,13 @@ fn a_cursor_gives_only_what_has_changed_and_one_that_is_too_old_begins_anew() {
     assert!(!board.changes(&near, 0).anew);
 
     // In pages, each of which is older than what was forgotten.
-    let mut told = Vec::new();
-    while told.last().is_none_or(|(_, more)| *more) {
+    let mut emitted = Vec::new();
+    while emitted.last().is_none_or(|(_, more)| *more) {
         let changes = board.changes(&far, 1);
-        told.push((changes.anew, far.hear(changes)));
+        emitted.push((changes.anew, far.hear(changes)));
     }
-    assert_eq!(told.iter().filter(|(anew, _)| *anew).count(), 1);
-    assert!(told[0].0 && far.promises == near.promises && far.promises.len() == 3);
+    assert_eq!(emitted.iter().filter(|(anew, _)| *anew).count(), 1);
+    assert!(emitted[0].0 && far.promises == near.promises && far.promises.len() == 3);
     for (cursor, code) in [
         ("99.0", RefusalCode::Unavailable),
         ("x", RefusalCode::Invalid),
@@ -166,16 +166,16 @@ fn a_list_that_is_shared_no_more_leaks_nothing_not_even_its_past() {
             &board.all.state,
             ["list.".to_owned(), "promise.".to_owned()],
         );
-        let told = board
+        let emitted = board
             .all
-            .told
+            .emitted
             .iter()
             .filter(|body| body.topic.ends_with(&board.id));
         let own = ListPromiseListsRequest {
             member_id: "alice".into(),
         };
         [
-            told.filter(|body| sees(state, reader, &body.topic, body.event.as_ref().unwrap()))
+            emitted.filter(|body| sees(state, reader, &body.topic, body.event.as_ref().unwrap()))
                 .count(),
             facts::page(state, reader, &topics, &[], 0)
                 .unwrap()

@@ -1,10 +1,10 @@
-//! What is told of members.
+//! The events that publish the current records of members.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Member, MemberChanged};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::members::keys;
 
@@ -16,10 +16,10 @@ pub(crate) const MEMBERS: Source = Source {
         _ => Whose::Members(Vec::new()),
     }),
     table: keys::MEMBERS,
-    fact: |_, key, value| Some(member(tables::decode(key, value))),
+    record: |_, key, value| Some(member(tables::decode(key, value))),
 };
 
-pub(crate) fn member(member: Member) -> Fact {
+pub(crate) fn member(member: Member) -> RecordEvent {
     let member = Some(member);
-    Fact::new("member", Event::Member(MemberChanged { member }))
+    RecordEvent::new("member", Event::Member(MemberChanged { member }))
 }

@@ -433,14 +433,14 @@ fn a_key_with_limits_pays_no_more_rewards_than_they_say() {
 fn what_was_told_of_a_promise_is_hidden_once_it_is_deleted_for_good() {
     let mut board = Board::of_bob();
     board.make(BOB, "gift", "Chore", json!({}));
-    let told = Event::Promise(board.get("gift"));
+    let emitted = Event::Promise(board.get("gift"));
     let seen = ["Trash", "Purge"].map(|step| {
         board.step(BOB, "gift", step);
         audience::sees(
             &board.all.state,
             &reader_of(&board.all, ALICE),
             "promise.x",
-            &told,
+            &emitted,
         )
     });
     assert_eq!(seen, [true, false]);

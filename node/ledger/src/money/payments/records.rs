@@ -1,11 +1,11 @@
-//! What is told of payments and of the chain.
+//! The events that publish the current records of payments and of bitcoin's tip.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{ChainTip, Payment, PaymentChanged, PaymentState, TipAgreed};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::money::payments::keys;
 use crate::money::vend_records;
@@ -15,7 +15,7 @@ pub(crate) const TIP: Source = Source {
     topic: "chain",
     audience: Audience::Everybody,
     table: keys::TIP,
-    fact: |_, key, value| {
+    record: |_, key, value| {
         let agreed: ChainTip = tables::decode(key, value);
         (!agreed.hash.is_empty()).then(|| tip(agreed))
     },
@@ -26,7 +26,7 @@ pub(crate) const PAYMENTS: Source = Source {
     topic: "payment",
     audience: Audience::Member(whose),
     table: keys::PAYMENTS,
-    fact: |_, key, value| {
+    record: |_, key, value| {
         let seen: Payment = tables::decode(key, value);
         (seen.state() != PaymentState::Reported).then(|| payment(seen))
     },
@@ -44,15 +44,15 @@ fn whose(state: &dyn StateRead, event: &Event) -> Whose {
     }
 }
 
-pub(crate) fn tip(tip: ChainTip) -> Fact {
+pub(crate) fn tip(tip: ChainTip) -> RecordEvent {
     let agreed = TipAgreed {
         height: tip.height,
         hash: tip.hash,
     };
-    Fact::new("chain", Event::Tip(agreed))
+    RecordEvent::new("chain", Event::Tip(agreed))
 }
 
-pub(crate) fn payment(payment: Payment) -> Fact {
+pub(crate) fn payment(payment: Payment) -> RecordEvent {
     let payment = Some(payment);
-    Fact::new("payment", Event::Payment(PaymentChanged { payment }))
+    RecordEvent::new("payment", Event::Payment(PaymentChanged { payment }))
 }

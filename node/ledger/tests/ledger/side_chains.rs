@@ -1,4 +1,4 @@
-//! A further chain of the hall: what the main chain knows of it, and its own ledger.
+//! A side chain of the hall: what the main chain knows of it, and its own ledger.
 
 use dctrl_ledger::{BlockInput, MemoryState, query, replay, side};
 use dctrl_proto::action::signing_bytes;

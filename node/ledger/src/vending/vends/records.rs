@@ -1,10 +1,10 @@
-//! What is told of vends.
+//! The events that publish the current records of vends.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Vend, VendChanged};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::money::vend_records;
 
@@ -16,10 +16,10 @@ pub(crate) const VENDS: Source = Source {
         _ => Whose::Members(Vec::new()),
     }),
     table: vend_records::VENDS,
-    fact: |_, key, value| Some(vend(tables::decode(key, value))),
+    record: |_, key, value| Some(vend(tables::decode(key, value))),
 };
 
-pub(crate) fn vend(vend: Vend) -> Fact {
+pub(crate) fn vend(vend: Vend) -> RecordEvent {
     let topic = format!("vend.{}", vend.machine_id);
-    Fact::new(topic, Event::Vend(VendChanged { vend: Some(vend) }))
+    RecordEvent::new(topic, Event::Vend(VendChanged { vend: Some(vend) }))
 }

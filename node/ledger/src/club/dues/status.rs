@@ -1,4 +1,4 @@
-//! A member's standing, as it follows from their invoices, their family's and their notice.
+//! A member's status, as it follows from their invoices, their family's and their notice.
 
 use dctrl_proto::v1::{DuesState, MemberStatus, Membership, Standing};
 

@@ -1,10 +1,10 @@
-//! What is told of machines.
+//! The events that publish the current records of machines.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Machine, MachineChanged};
 
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::machine_records;
 
@@ -13,11 +13,11 @@ pub(crate) const MACHINES: Source = Source {
     topic: "machine.",
     audience: Audience::Machine,
     table: machine_records::MACHINES,
-    fact: |_, key, value| Some(machine(tables::decode(key, value))),
+    record: |_, key, value| Some(machine(tables::decode(key, value))),
 };
 
-pub(crate) fn machine(machine: Machine) -> Fact {
+pub(crate) fn machine(machine: Machine) -> RecordEvent {
     let topic = format!("machine.{}.status", machine.id);
     let machine = Some(machine);
-    Fact::new(topic, Event::Machine(MachineChanged { machine }))
+    RecordEvent::new(topic, Event::Machine(MachineChanged { machine }))
 }

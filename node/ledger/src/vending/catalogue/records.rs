@@ -1,10 +1,10 @@
-//! What is told of products and slots.
+//! The events that publish the current records of products and slots.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Product, ProductChanged, Slot, SlotChanged};
 
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::machine_records;
 use crate::identity::sites::rights;
@@ -15,7 +15,7 @@ pub(crate) const PRODUCTS: Source = Source {
     topic: "product",
     audience: Audience::Everybody,
     table: keys::PRODUCTS,
-    fact: |_, key, value| Some(product(tables::decode(key, value))),
+    record: |_, key, value| Some(product(tables::decode(key, value))),
 };
 
 pub(crate) const SLOTS: Source = Source {
@@ -29,15 +29,15 @@ pub(crate) const SLOTS: Source = Source {
         _ => false,
     }),
     table: keys::SLOTS,
-    fact: |_, key, value| Some(slot(tables::decode(key, value))),
+    record: |_, key, value| Some(slot(tables::decode(key, value))),
 };
 
-pub(crate) fn product(product: Product) -> Fact {
+pub(crate) fn product(product: Product) -> RecordEvent {
     let product = Some(product);
-    Fact::new("product", Event::Product(ProductChanged { product }))
+    RecordEvent::new("product", Event::Product(ProductChanged { product }))
 }
 
-pub(crate) fn slot(slot: Slot) -> Fact {
+pub(crate) fn slot(slot: Slot) -> RecordEvent {
     let topic = format!("slot.{}", slot.machine_id);
-    Fact::new(topic, Event::Slot(SlotChanged { slot: Some(slot) }))
+    RecordEvent::new(topic, Event::Slot(SlotChanged { slot: Some(slot) }))
 }

@@ -1,10 +1,10 @@
-//! What is told of tabs, top-ups and refunds.
+//! The events that publish the current records of tabs, top-ups and refunds.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Member, Refund, RefundChanged, TabChanged, TabView, TopUp, TopUpIssued};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::members;
 use crate::money::tabs::{self, keys};
@@ -20,7 +20,7 @@ pub(crate) const TABS: Source = Source {
         _ => Whose::Members(Vec::new()),
     }),
     table: members::keys::MEMBERS,
-    fact: |state, key, value| {
+    record: |state, key, value| {
         let holder: Member = tables::decode(key, value);
         Some(tab(tabs::view(state, &holder.id)))
     },
@@ -34,7 +34,7 @@ pub(crate) const TOP_UPS: Source = Source {
         _ => Whose::Members(Vec::new()),
     }),
     table: keys::TOP_UPS,
-    fact: |_, key, value| Some(top_up(tables::decode(key, value))),
+    record: |_, key, value| Some(top_up(tables::decode(key, value))),
 };
 
 pub(crate) const REFUNDS: Source = Source {
@@ -50,19 +50,19 @@ pub(crate) const REFUNDS: Source = Source {
         Whose::of(refund.map(|one| &one.member_id), asked_by)
     }),
     table: keys::REFUNDS,
-    fact: |_, key, value| Some(refund(tables::decode(key, value))),
+    record: |_, key, value| Some(refund(tables::decode(key, value))),
 };
 
-pub(crate) fn tab(tab: TabView) -> Fact {
-    Fact::new("tab", Event::Tab(TabChanged { tab: Some(tab) }))
+pub(crate) fn tab(tab: TabView) -> RecordEvent {
+    RecordEvent::new("tab", Event::Tab(TabChanged { tab: Some(tab) }))
 }
 
-pub(crate) fn top_up(top_up: TopUp) -> Fact {
+pub(crate) fn top_up(top_up: TopUp) -> RecordEvent {
     let top_up = Some(top_up);
-    Fact::new("topup", Event::TopUp(TopUpIssued { top_up }))
+    RecordEvent::new("topup", Event::TopUp(TopUpIssued { top_up }))
 }
 
-pub(crate) fn refund(refund: Refund) -> Fact {
+pub(crate) fn refund(refund: Refund) -> RecordEvent {
     let refund = Some(refund);
-    Fact::new("refund", Event::Refund(RefundChanged { refund }))
+    RecordEvent::new("refund", Event::Refund(RefundChanged { refund }))
 }

@@ -1,4 +1,4 @@
-//! What is told of invoices, and of the nodes that take payments.
+//! The events that publish the current records of invoices and of the nodes that take payments.
 
 use dctrl_proto::lightning::{INVOICES_TOPIC, NODES_TOPIC};
 use dctrl_proto::v1::bus_body::Event;
@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 use super::keys;
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::machine_records;
 
@@ -18,7 +18,7 @@ pub(super) const NODES: Source = Source {
     topic: NODES_TOPIC,
     audience: Audience::Officers,
     table: keys::NODES,
-    fact: |_, key, value| Some(node(tables::decode(key, value))),
+    record: |_, key, value| Some(node(tables::decode(key, value))),
 };
 
 pub(super) const INVOICES: Source = Source {
@@ -26,7 +26,7 @@ pub(super) const INVOICES: Source = Source {
     topic: INVOICES_TOPIC,
     audience: Audience::Member(whose),
     table: keys::INVOICES,
-    fact: |_, key, value| Some(invoice(tables::decode(key, value), false)),
+    record: |_, key, value| Some(invoice(tables::decode(key, value), false)),
 };
 
 /// A top-up is its member's. Who buys sees the invoice in the vend.
@@ -47,16 +47,16 @@ fn whose(state: &dyn StateRead, event: &Event) -> Whose {
     }
 }
 
-pub(super) fn node(node: LightningNode) -> Fact {
-    Fact::new(
+pub(super) fn node(node: LightningNode) -> RecordEvent {
+    RecordEvent::new(
         NODES_TOPIC,
         Event::LightningNode(LightningNodeChanged { node: Some(node) }),
     )
 }
 
-pub(super) fn invoice(invoice: LightningInvoice, removed: bool) -> Fact {
+pub(super) fn invoice(invoice: LightningInvoice, removed: bool) -> RecordEvent {
     let invoice = Some(invoice);
-    Fact::new(
+    RecordEvent::new(
         INVOICES_TOPIC,
         Event::Invoice(LightningInvoiceChanged { invoice, removed }),
     )

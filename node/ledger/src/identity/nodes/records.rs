@@ -1,10 +1,10 @@
-//! What is told of the nodes.
+//! The events that publish the current records of the nodes.
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{NodeProposal, NodeRoster, ProposalChanged, ProposalState, RosterChanged};
 
 use crate::core::audience::Audience;
-use crate::core::facts::{Fact, Source};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::nodes::keys;
 
@@ -13,7 +13,7 @@ pub(crate) const ROSTERS: Source = Source {
     topic: "roster",
     audience: Audience::Everybody,
     table: keys::ROSTERS,
-    fact: |state, key, value| {
+    record: |state, key, value| {
         let one: NodeRoster = tables::decode(key, value);
         (one.number == tables::meta(state).roster_number).then(|| roster(one))
     },
@@ -24,22 +24,22 @@ pub(crate) const PROPOSALS: Source = Source {
     topic: "proposal",
     audience: Audience::Everybody,
     table: keys::NODE_PROPOSALS,
-    fact: |_, key, value| {
+    record: |_, key, value| {
         let open: NodeProposal = tables::decode(key, value);
         Some(proposal(open, ProposalState::Open, ""))
     },
 };
 
-pub(crate) fn roster(roster: NodeRoster) -> Fact {
+pub(crate) fn roster(roster: NodeRoster) -> RecordEvent {
     let roster = Some(roster);
-    Fact::new("roster", Event::Roster(RosterChanged { roster }))
+    RecordEvent::new("roster", Event::Roster(RosterChanged { roster }))
 }
 
-pub(crate) fn proposal(proposal: NodeProposal, state: ProposalState, detail: &str) -> Fact {
+pub(crate) fn proposal(proposal: NodeProposal, state: ProposalState, detail: &str) -> RecordEvent {
     let changed = ProposalChanged {
         proposal: Some(proposal),
         state: state.into(),
         detail: detail.to_owned(),
     };
-    Fact::new("proposal", Event::Proposal(changed))
+    RecordEvent::new("proposal", Event::Proposal(changed))
 }
