@@ -1,9 +1,9 @@
 //! The protocol versions.
 //!
-//! What an action does is part of the protocol: all nodes must carry it out alike, and a block of the
-//! past must give the same result for ever. So each change of that has a number, which
-//! stands in the federation's state, and a program carries out every number up to its
-//! newest. A federation takes up a higher one when a quorum of its nodes has approved.
+//! What an action does is part of the protocol: all nodes must carry it out alike, and a block of
+//! the past must give the same result for ever. So each change of that has a number, which stands
+//! in the federation's state, and a program carries out every number up to its newest. A federation
+//! takes up a higher one when a quorum of its nodes has approved.
 //!
 //! | number | what came with it |
 //! | --- | --- |
