@@ -7,7 +7,7 @@
 //! A node that begins from a backup notices that this is another disk. It asks the other
 //! nodes to accept it, and takes what has happened since from them (`disk`, `renewal`).
 //!
-//! Deliberately absent: files that settings name beside these, such as certificates and
+//! Deliberately absent: files that settings name in addition to these, such as certificates and
 //! pictures, and the event log, which the node makes again.
 
 mod restore;

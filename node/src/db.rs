@@ -232,7 +232,7 @@ mod tests {
         let (place, everything) = outcome.aside.clone().unwrap();
         assert!(everything && place.join("journal").is_dir() && place.join("instance").exists());
         assert!(outcome.json()["set_aside"].is_string());
-        // Without the file beside the key, too.
+        // Without the file next to the key, too.
         fs::remove_file(home.path().join("node.key.instance")).unwrap();
         let disk = Disk::new(&data, &home.path().join("node.key"));
         assert_ne!(disk.recognise().unwrap(), 0);

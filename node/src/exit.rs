@@ -5,7 +5,7 @@
 //! | 1 | anything else | the message |
 //! | 65 | the data folder is damaged | `dctrl db check`, `dctrl db repair` |
 //! | 70 | a block cannot be applied | the message; it may ask for `dctrl-node void` |
-//! | 74 | the disk failed or is full | a sound disk with room; then a new start |
+//! | 74 | the disk failed or is full | a sound disk with space; then a new start |
 //!
 //! A write or sync that failed is never tried again by the same process:
 //! nobody knows what the disk holds before it is opened anew.
@@ -32,7 +32,7 @@ pub const DISK_FAILED: u8 = 74;
 /// still using or closing the store. This one skips that. The store loses nothing by it, since all
 /// that was acknowledged is in its journal.
 pub fn now(code: u8) -> ! {
-    // If nobody reads the output any more, there is nobody to tell.
+    // If nobody reads the output any more, there is nobody to report to.
     let _ = std::io::stdout().flush();
     signal_hook::low_level::exit(code.into())
 }

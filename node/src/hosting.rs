@@ -82,7 +82,7 @@ pub(crate) fn pieces(shelf: Shelf) -> ReadPiece {
     Arc::new(move |digest, offset| shelf.piece(digest, offset, PIECE_BYTES).ok())
 }
 
-/// The gateway tells of the database's troubles from now on.
+/// The gateway reports the database's troubles from now on.
 pub(crate) fn start(
     config: &Config,
     gateway: &mut Gateway,

@@ -1,4 +1,4 @@
-//! The pages for people and REST, beside the gRPC service.
+//! The pages for people and REST, in addition to the gRPC service.
 
 use std::sync::Arc;
 

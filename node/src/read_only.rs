@@ -13,7 +13,7 @@ use std::{
 
 use anyhow::{Context as _, ensure};
 use clap::Args;
-use dctrl_api::{ApiConfig, Gateway, LiveStatus, NodeFacts, Progress, Service};
+use dctrl_api::{ApiConfig, Gateway, LiveStatus, NodeIdentity, Progress, Service};
 use dctrl_auth::Identity;
 use dctrl_consensus::{Core, Ed25519Signer, PublicKey};
 use dctrl_engine::{boot, membership::Membership, side_chains::Chains, status};
@@ -103,7 +103,7 @@ fn gateway(
     let core = core.map(Mutex::new);
     Ok(Gateway {
         store,
-        facts: Arc::new(NodeFacts {
+        facts: Arc::new(NodeIdentity {
             name: MARK.to_owned(),
             index: u16::MAX,
             cluster: membership.cluster,

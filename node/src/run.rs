@@ -8,7 +8,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use dctrl_api::{ApiConfig, Gateway, NodeFacts, Progress, TlsFiles};
+use dctrl_api::{ApiConfig, Gateway, NodeIdentity, Progress, TlsFiles};
 use dctrl_auth::Identity;
 use dctrl_bench_node::fill::{Fill, NodeFiles, fill};
 use dctrl_client::worker::Health;
@@ -206,7 +206,7 @@ impl Node {
         }
         let instance = Disk::new(&config.data, &config.key).recognise()?;
         let reserve = config.store.reserve_mib << 20;
-        // Before the store, so that it finds the room of the ballast.
+        // Before the store, so that it finds the space of the ballast.
         let disk_space = DiskSpaceGuard::start(&config.data, reserve).map_err(RunError::Space)?;
         let store = Store::open(&config.data, &Options::default()).map_err(BootError::from)?;
         boot::prepare_store(&store, &membership)?;
@@ -232,7 +232,7 @@ impl Node {
 
         let context = zmq::Context::new();
         let zap = Zap::start(&context, AllowList::new())?;
-        // Who may come in is known before anyone can knock.
+        // Who may come in is known before anyone can connect.
         let machines = Machines::new(
             zap.allowed().clone(),
             &self.membership,
@@ -241,7 +241,7 @@ impl Node {
         )?;
         let number = roster.lock().unwrap_or_else(PoisonError::into_inner).number;
         let network = self.network(&zap, number)?;
-        let door = RpcHandler::new(
+        let rpc_handler = RpcHandler::new(
             self.store.clone(),
             admission.clone(),
             progress.clone(),
@@ -249,7 +249,7 @@ impl Node {
             hosting::pieces(shelf.clone()),
             self.chains.clone(),
         );
-        let bus = Arc::new(self.start_bus(&zap, door)?);
+        let bus = Arc::new(self.start_bus(&zap, rpc_handler)?);
         let bus_workers = on_bus::start(
             &self.config,
             &self.membership,
@@ -377,14 +377,14 @@ impl Node {
             .map_or_else(|| hex::encode(&key[..4]), |node| node.name)
     }
 
-    fn start_bus(&self, zap: &Zap, door: RpcHandler) -> Result<Bus, RunError> {
+    fn start_bus(&self, zap: &Zap, rpc_handler: RpcHandler) -> Result<Bus, RunError> {
         let config = BusConfig {
             zap: zap.clone(),
             listen: self.config.bus.listen.clone(),
             rpc_listen: self.config.bus.door.clone(),
             curve_secret: self.identity.curve_secret(),
         };
-        let answer = Box::new(move |caller, request| door.answer(&caller, request));
+        let answer = Box::new(move |caller, request| rpc_handler.answer(&caller, request));
         Ok(Bus::start(config, answer)?)
     }
 
@@ -429,7 +429,7 @@ impl Node {
         };
         Gateway {
             store: self.store.clone(),
-            facts: Arc::new(NodeFacts {
+            facts: Arc::new(NodeIdentity {
                 name: self.name(),
                 index: self.membership.me.map_or(u16::MAX, |me| me.0),
                 cluster: self.membership.cluster,

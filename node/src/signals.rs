@@ -2,8 +2,8 @@
 
 use tokio::signal::unix::{SignalKind, signal};
 
-/// Exit code of a process that was told twice, as a shell shows SIGINT.
-const TOLD_TWICE: u8 = 130;
+/// Exit code of a process that was signalled twice, as a shell shows SIGINT.
+const SIGNALLED_TWICE: u8 = 130;
 
 /// Ends at the first signal. From then on a second one ends the process.
 pub(crate) async fn shutdown() {
@@ -11,7 +11,7 @@ pub(crate) async fn shutdown() {
     tokio::spawn(async {
         first_signal().await;
         tracing::warn!("told twice: ends at once; all that was acknowledged is on disk");
-        crate::exit::now(TOLD_TWICE);
+        crate::exit::now(SIGNALLED_TWICE);
     });
 }
 

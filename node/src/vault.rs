@@ -84,7 +84,7 @@ pub(crate) fn check(config: &Config) -> Result<Option<Server>, VaultError> {
     Ok(has_mail.then(|| Server::new(&config.mail)).transpose()?)
 }
 
-/// Starts it, and has the node's status tell of its troubles. A vault that stays sealed keeps no
+/// Starts it, and has the node's status report its troubles. A vault that stays sealed keeps no
 /// machine from selling.
 pub(crate) fn start(
     config: &Config,

@@ -1,5 +1,5 @@
-//! How far an action has come, from one look at the store: the same answer on
-//! gRPC and at the door, and on every node that has the block.
+//! How far an action has come, from one read of the store: the same answer on
+//! gRPC and on the RPC socket, and on every node that has the block.
 //!
 //! ORDERED means that its receipt is in this node's synced state. FINAL, or
 //! REFUSED, means that this node also holds a certificate for that height or a

@@ -22,7 +22,7 @@ use crate::Gateway;
 pub(crate) enum Asker {
     /// Everybody who reaches this node may read everything: `api.readers = "everybody"`.
     Trusted,
-    /// The holder of a key, as their token has proven.
+    /// The owner of a key, as their token has proven.
     TokenOwner(TokenOwner),
     /// Somebody who has shown nothing.
     Stranger,
@@ -42,36 +42,36 @@ impl Asker {
             return Ok(Self::Stranger);
         };
         let now = clock::now();
-        let holder = token::owner_for(audience, token, &gateway.facts.cluster, now)?;
-        // A stranger's token opens nothing, and takes no room.
-        if holder.terms.once
-            && let Ok(caller) = query::caller(&gateway.store.snapshot(), &holder.key)
+        let token_owner = token::owner_for(audience, token, &gateway.facts.cluster, now)?;
+        // A stranger's token opens nothing, and uses no capacity.
+        if token_owner.terms.once
+            && let Ok(caller) = query::caller(&gateway.store.snapshot(), &token_owner.key)
             && !gateway
                 .seen
-                .is_first(&caller.principal, &holder.terms.id, holder.until, now)?
+                .is_first(&caller.principal, &token_owner.terms.id, token_owner.until, now)?
         {
             let message = "This token is for one request, and has been used.";
             return Err(Refusal::rule(RefusalCode::Unauth, "token.replay", message));
         }
-        Ok(Self::TokenOwner(holder))
+        Ok(Self::TokenOwner(token_owner))
     }
 
-    pub(crate) fn holder(&self) -> Option<&TokenOwner> {
+    pub(crate) fn token_owner(&self) -> Option<&TokenOwner> {
         match self {
-            Self::TokenOwner(holder) => Some(holder),
+            Self::TokenOwner(token_owner) => Some(token_owner),
             Self::Trusted | Self::Stranger => None,
         }
     }
 
     /// When what they have shown is worth nothing any more.
     pub(crate) fn until(&self) -> Option<SystemTime> {
-        self.holder().map(|holder| holder.until)
+        self.token_owner().map(|token_owner| token_owner.until)
     }
 
     /// Whether their token reads all of these topics; the empty pattern is everything.
     pub(crate) fn reads(&self, pattern: &str) -> bool {
-        self.holder()
-            .is_none_or(|holder| holder.terms.scopes.allow(pattern))
+        self.token_owner()
+            .is_none_or(|token_owner| token_owner.terms.scopes.allow(pattern))
     }
 
     /// Refuses a token that does not read all of these topics.
@@ -86,7 +86,7 @@ impl Asker {
     /// Refuses a token that reads nothing of one of these subscriptions.
     pub(crate) fn require_some(&self, topics: &[String]) -> Result<(), Refusal> {
         let lacks = |topic: &&String| {
-            self.holder()
+            self.token_owner()
                 .is_some_and(|it| !it.terms.scopes.allow_some(topic))
         };
         topics
@@ -103,7 +103,7 @@ impl Asker {
         let TokenOwner { key, terms, .. } = match self {
             Self::Trusted => return Ok(Reader::Officer),
             Self::Stranger => return Ok(Reader::Anybody),
-            Self::TokenOwner(holder) => holder,
+            Self::TokenOwner(token_owner) => token_owner,
         };
         let is_revoked = |id: &str| !id.is_empty() && query::is_revoked(state, key, id);
         if is_revoked(&terms.id) || is_revoked(&terms.session) {
@@ -119,16 +119,16 @@ impl Asker {
     /// Such as `member/alice`; empty for whom the federation does not know.
     pub(crate) fn principal(&self, state: &dyn StateRead) -> String {
         let caller = self
-            .holder()
-            .and_then(|holder| query::caller(state, &holder.key).ok());
+            .token_owner()
+            .and_then(|token_owner| query::caller(state, &token_owner.key).ok());
         caller.unwrap_or_default().principal
     }
 
     /// Who they are in the federation.
     pub(crate) fn caller(&self, state: &dyn StateRead) -> Result<CallerReply, Refusal> {
-        let holder = self.holder();
-        let mut caller = query::caller(state, holder.map_or(&[], |holder| &holder.key[..]))?;
-        if holder.is_some_and(|holder| !holder.terms.audience.is_empty()) || !self.reads("member") {
+        let token_owner = self.token_owner();
+        let mut caller = query::caller(state, token_owner.map_or(&[], |token_owner| &token_owner.key[..]))?;
+        if token_owner.is_some_and(|token_owner| !token_owner.terms.audience.is_empty()) || !self.reads("member") {
             caller.member = None;
         }
         Ok(caller)

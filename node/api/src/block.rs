@@ -43,7 +43,7 @@ pub(crate) fn block(snapshot: &Snapshot<'_>, height: u64) -> Result<BlockReply, 
 }
 
 /// Ids of the transactions that are actions; what a faulty node slipped in
-/// beside them has none.
+/// next to them has none.
 pub(crate) fn action_ids(payload: &BlockPayload) -> Vec<[u8; 32]> {
     payload
         .transactions

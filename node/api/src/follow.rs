@@ -50,17 +50,17 @@ pub(crate) fn require(
     verdict
 }
 
-/// Starts a stream, if there is room for one more.
+/// Starts a stream, if there is capacity for one more.
 pub(crate) fn follow(
     gateway: &Gateway,
     stopped: &watch::Receiver<bool>,
-    room: &Arc<Semaphore>,
+    slots: &Arc<Semaphore>,
     asker: Asker,
     reader: Reader,
     request: FollowRequest,
 ) -> Result<Frames, Status> {
     check_topics(&request.topics)?;
-    let permit = Arc::clone(room).try_acquire_owned().map_err(|_| {
+    let permit = Arc::clone(slots).try_acquire_owned().map_err(|_| {
         refusal::exhausted(
             "follow.streams",
             format!(
@@ -84,7 +84,7 @@ pub(crate) fn follow(
     Ok(ReceiverStream::new(receiver))
 }
 
-/// Whether a reader may see what a frame tells; only of `vend_id` unless it is empty.
+/// Whether a reader may see what a frame holds; only of `vend_id` unless it is empty.
 fn is_for(state: &dyn StateRead, reader: &Reader, vend_id: &str, frame: &BusFrame) -> bool {
     let body = BusBody::decode(frame.body.as_slice()).unwrap_or_default();
     let Some(event) = &body.event else {
@@ -146,7 +146,7 @@ struct Follower {
     /// What the asker was at the beginning. The stream ends with that, and never just falls silent.
     reader: Reader,
     frames: mpsc::Sender<Result<BusFrame, Status>>,
-    /// Gives the room back when the stream ends.
+    /// Frees the slot when the stream ends.
     _permit: OwnedSemaphorePermit,
 }
 

@@ -24,7 +24,7 @@ pub type Waiting = Arc<dyn Fn(&[u8; 32]) -> bool + Send + Sync>;
 /// clock, so that what expired is seen to have expired.
 pub type Expire = Arc<dyn Fn(u64) + Send + Sync>;
 
-/// Tells what the pipeline is doing at this moment.
+/// Reports what the pipeline is doing at this moment.
 pub type Live = Arc<dyn Fn() -> LiveStatus + Send + Sync>;
 
 /// Shows so many of the latest events of the graph. Called on a blocking
@@ -46,7 +46,7 @@ pub struct Gateway {
     /// All state is read from its snapshots.
     pub store: Store,
     /// What never changes while the node runs.
-    pub facts: Arc<NodeFacts>,
+    pub facts: Arc<NodeIdentity>,
     /// The way in for actions.
     pub submit: Submit,
     /// What this node has taken and not ordered.
@@ -81,7 +81,7 @@ impl fmt::Debug for Gateway {
 
 /// Who this node is.
 #[derive(Clone, Debug)]
-pub struct NodeFacts {
+pub struct NodeIdentity {
     /// Name in the genesis, such as `alpha`.
     pub name: String,
     /// Position in the roster.

@@ -1,5 +1,5 @@
-//! An inbox, read from the store. There is no queue beside the log: waiting and live events are one
-//! loop, so nothing can fall between them.
+//! An inbox, read from the store. There is no queue besides the log: waiting and live events are
+//! one loop, so nothing can fall between them.
 
 use std::sync::Arc;
 
@@ -160,7 +160,7 @@ impl Delivery {
                 .await?;
             }
             let caught_up = !portion.more && !is_live;
-            // The place of an event that is hidden is not told.
+            // The position of a hidden event is not revealed.
             let is_due = reached.sub_index == u32::MAX
                 && reached.height - told.height >= limits::CURSOR_EVERY;
             if caught_up || portion.is_lost || is_due {

@@ -64,10 +64,10 @@ fn origin(payout: &Payout, txid: Vec<u8>) -> PayoutOrigin {
 
 impl Made {
     /// With what the bitcoin backend has. Blocks until it answers.
-    pub(crate) fn complete(self, look: &Transactions) -> Result<PayoutInputs, Refusal> {
+    pub(crate) fn complete(self, lookup: &Transactions) -> Result<PayoutInputs, Refusal> {
         let mut transactions = self.own;
         if !self.others.is_empty() {
-            transactions.extend(look(&self.others)?);
+            transactions.extend(lookup(&self.others)?);
         }
         Ok(PayoutInputs {
             height: self.height,

@@ -3,7 +3,7 @@
 //! Every answer about state is read from one store snapshot and names its
 //! height. Nothing here changes state: a signed action is handed to the node
 //! through [`Gateway::submit`], and its fate is read back from the store.
-//! The health service and reflection (v1) stand beside it on gRPC; [`rest`] has the same
+//! The health service and reflection (v1) are served with it on gRPC; [`rest`] has the same
 //! service over HTTP and JSON, and [`sockets`] over connections that stay open.
 //!
 //! Times are milliseconds since the Unix epoch, amounts satoshi.
@@ -40,7 +40,7 @@ mod watched;
 
 pub use acknowledge::{ActionId, Question, acknowledge};
 pub use gateway::{
-    Details, Expire, Gateway, Live, LiveStatus, NodeFacts, Progress, ShowWindow, Submit,
+    Details, Expire, Gateway, Live, LiveStatus, NodeIdentity, Progress, ShowWindow, Submit,
     Transactions, Waiting,
 };
 pub use history::{SideStores, with_history};

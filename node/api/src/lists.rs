@@ -52,7 +52,7 @@ pub(crate) fn products(snapshot: &Snapshot<'_>, page: &Page) -> Result<ProductLi
     })
 }
 
-/// A heartbeat's age is told by this node's clock, so that a federation that
+/// A heartbeat's age is measured by this node's clock, so that a federation that
 /// stands still does not show machines as alive.
 pub(crate) fn machines(
     snapshot: &Snapshot<'_>,

@@ -1,4 +1,4 @@
-//! Open the door: bind, then serve until told to stop.
+//! Binds the listener, then serves until the node stops it.
 
 use std::{future::Future, io, net::SocketAddr, path::PathBuf};
 
@@ -104,7 +104,7 @@ pub async fn serve(
     serve_with(Routes::default(), config, gateway, shutdown).await
 }
 
-/// As [`serve`], beside other services.
+/// As [`serve`], together with other services.
 ///
 /// # Errors
 /// As [`serve`].

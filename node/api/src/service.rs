@@ -44,7 +44,7 @@ use crate::{
     rest::drafts::Drafts, search::Finder, status,
 };
 
-/// The scope of what tells of all topics, as the books do.
+/// The scope of what reveals all topics, as the books do.
 const EVERYTHING: &str = "";
 
 type Answer<T> = Result<Response<T>, Status>;
@@ -105,7 +105,7 @@ impl Service {
         &self.gateway.facts.cluster
     }
 
-    /// Room for streams over HTTP.
+    /// Capacity for streams over HTTP.
     pub(crate) fn streams(&self) -> &Capacity {
         &self.streams
     }
@@ -252,8 +252,8 @@ impl Dctrl for Service {
         let _waiter = self.waiter()?;
         // Never closed.
         let _turn = self.lookups.acquire().await;
-        let look = Arc::clone(&self.gateway.transactions);
-        let found = tokio::task::spawn_blocking(move || made.complete(&look))
+        let lookup = Arc::clone(&self.gateway.transactions);
+        let found = tokio::task::spawn_blocking(move || made.complete(&lookup))
             .await
             .map_err(|_| Status::internal("the question was cut off"))?;
         found
@@ -387,7 +387,7 @@ impl Dctrl for Service {
         let height = request.into_inner().height;
         self.read_for(asker, move |snapshot, reader| {
             let mut block = block::block(snapshot, height)?;
-            // Whoever has an action's id is told what became of it.
+            // Whoever has an action's id may learn what became of it.
             if *reader != Reader::Officer || is_narrowed {
                 block.action_ids.clear();
             }

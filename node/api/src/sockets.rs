@@ -64,7 +64,7 @@ enum End {
     OtherKind,
     /// With what is wrong.
     Malformed(String),
-    NoRoom,
+    NoCapacity,
     Stopping,
 }
 
@@ -72,13 +72,13 @@ impl End {
     fn of(error: &io::Error) -> Self {
         match error.kind() {
             io::ErrorKind::TimedOut => Self::Silent,
-            io::ErrorKind::OutOfMemory => Self::NoRoom,
+            io::ErrorKind::OutOfMemory => Self::NoCapacity,
             _ => Self::Gone,
         }
     }
 
-    /// What the client is told, and the close code of RFC 6455.
-    fn told(&self) -> Option<(Refusal, u16)> {
+    /// The error for the client, and the close code of RFC 6455.
+    fn close_reason(&self) -> Option<(Refusal, u16)> {
         let rule = Refusal::rule;
         Some(match self {
             Self::Gone => return None,
@@ -110,7 +110,7 @@ impl End {
                 wrong_field("socket.call", "", format!("This is no call: {what:.200}.")),
                 1007,
             ),
-            Self::NoRoom => (
+            Self::NoCapacity => (
                 rule(
                     RefusalCode::Exhausted,
                     "socket.room",

@@ -47,7 +47,7 @@ pub(crate) fn timeout(timeout_ms: u32) -> Result<Duration, Status> {
 }
 
 /// Where the action stands now; `None` where this node does not know it.
-async fn look(gateway: &Gateway, question: &Question) -> Result<Option<SubmitReply>, Status> {
+async fn current_stage(gateway: &Gateway, question: &Question) -> Result<Option<SubmitReply>, Status> {
     let (question, waiting) = (question.clone(), Arc::clone(&gateway.waiting));
     // Before the snapshot: what has left the waiting list is in the state.
     let waits = waiting(&question.id);
@@ -70,9 +70,9 @@ pub(crate) async fn wait(
     let mut progress = gateway.progress.clone();
     let mut stopped = stopped.clone();
     loop {
-        // Marked as seen before the look, so that no progress is missed between the two.
+        // Marked as seen before the read, so that no progress is missed between the two.
         progress.borrow_and_update();
-        let reached = look(gateway, question).await?;
+        let reached = current_stage(gateway, question).await?;
         let stage = reached.as_ref().map(SubmitReply::stage);
         // There is nothing to wait for where only what is known is asked for.
         if wanted == Stage::Received || stage.is_some_and(|stage| stage >= wanted) {

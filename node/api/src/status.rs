@@ -6,12 +6,12 @@ use dctrl_ledger::query;
 use dctrl_proto::{rules::NEWEST, v1::Status as NodeStatus};
 use dctrl_store::Snapshot;
 
-use crate::{LiveStatus, NodeFacts, read::ReadError};
+use crate::{LiveStatus, NodeIdentity, read::ReadError};
 
 /// The status at the snapshot's height.
 pub(crate) fn status(
     snapshot: &Snapshot<'_>,
-    facts: &NodeFacts,
+    facts: &NodeIdentity,
     live: LiveStatus,
 ) -> Result<NodeStatus, ReadError> {
     let tip = query::chain_tip(snapshot);

@@ -1,4 +1,4 @@
-//! A connection that cannot be held for nothing: it ends after a silence, and takes room of its
+//! A connection that cannot be held for nothing: it ends after a silence, and takes capacity of its
 //! own once it needs a large buffer.
 
 use std::{
@@ -30,7 +30,7 @@ pub(crate) struct Watched<S> {
 
 /// Buffers do not shrink, so the ticket is held to the end.
 struct Weight {
-    room: Capacity,
+    capacity: Capacity,
     address: Option<IpAddr>,
     ticket: Option<Ticket>,
     /// Since the last whole message.
@@ -47,11 +47,11 @@ impl<S> Watched<S> {
         }
     }
 
-    /// A long message needs a place in this room, or reading fails with `OutOfMemory`.
-    pub(crate) fn weighed(stream: S, room: Capacity, address: Option<IpAddr>) -> Self {
+    /// A long message needs a share of this capacity, or reading fails with `OutOfMemory`.
+    pub(crate) fn weighed(stream: S, capacity: Capacity, address: Option<IpAddr>) -> Self {
         Self {
             weight: Some(Weight {
-                room,
+                capacity,
                 address,
                 ticket: None,
                 bytes: 0,
@@ -86,7 +86,7 @@ impl<S: AsyncRead + Unpin> AsyncRead for Watched<S> {
         {
             weight.ticket = Some(
                 weight
-                    .room
+                    .capacity
                     .enter(weight.address)
                     .ok_or(io::ErrorKind::OutOfMemory)?,
             );
@@ -175,10 +175,10 @@ mod tests {
 
     #[tokio::test]
     async fn only_so_many_send_long_messages_and_all_send_short_ones() {
-        let (room, mut open) = (Capacity::new(1, 1), Vec::new());
+        let (capacity, mut open) = (Capacity::new(1, 1), Vec::new());
         for (bytes, is_taken) in [(40_000, true), (40_000, false), (4_000, true)] {
             let (mut client, server) = duplex(1 << 20);
-            let mut server = Watched::weighed(server, room.clone(), None);
+            let mut server = Watched::weighed(server, capacity.clone(), None);
             client.write_all(&[0; 400_000]).await.unwrap();
             for _ in 0..if is_taken { 10 } else { 1 } {
                 assert_eq!(

@@ -23,8 +23,8 @@ use crate::{Hosting, Shown, refused, ticket};
 /// In the place of a ticket, where everybody may.
 const PUBLIC: &str = "public";
 const CONSOLE_LIFE: Duration = Duration::from_secs(3_600);
-/// Between two looks whether who has a console may still.
-const LOOK_AGAIN: Duration = Duration::from_secs(5);
+/// Between two checks that the user of a console still has permission.
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 pub(crate) fn of_runtime(error: RuntimeError) -> Refusal {
     let code = match error {
@@ -108,7 +108,7 @@ impl Hosting {
         Ok((who, name))
     }
 
-    /// The link to an add-on's pages for the holder of a key, if it has some at this node.
+    /// The link to an add-on's pages for the owner of a key, if it has some at this node.
     pub async fn addon_link(&self, key: &Shown, addon: &Addon) -> Option<String> {
         let folder = folder(&addon.site_id, &addon.id);
         let ticket = match addon.shown_to() {
@@ -137,7 +137,7 @@ impl Hosting {
             ));
         };
         let folder = folder(site_id, id);
-        let key = self.tickets.holder(ticket, &folder, now_ms());
+        let key = self.tickets.owner_of(ticket, &folder, now_ms());
         if key.is_none() && ticket != PUBLIC {
             return Err(refused(
                 RefusalCode::Denied,
@@ -173,7 +173,7 @@ impl Hosting {
         shown: &MetadataMap,
         mut typed: Streaming<ConsoleInput>,
     ) -> Result<mpsc::Receiver<Result<Piece, Status>>, Refusal> {
-        let first = tokio::time::timeout(LOOK_AGAIN, typed.message()).await;
+        let first = tokio::time::timeout(POLL_INTERVAL, typed.message()).await;
         let first = first
             .ok()
             .and_then(Result::ok)
@@ -215,7 +215,7 @@ impl Hosting {
                 while begun.elapsed() < CONSOLE_LIFE
                     && Who::of(&store.snapshot(), who.key).has(Permission::Manage, &addon.site_id)
                 {
-                    tokio::time::sleep(LOOK_AGAIN).await;
+                    tokio::time::sleep(POLL_INTERVAL).await;
                 }
                 let _ = pieces.try_send(Err(to_status(&refused(
                     RefusalCode::Denied,

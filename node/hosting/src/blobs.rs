@@ -1,6 +1,6 @@
-//! Keep files by their digest, and tell what they are.
+//! Stores files by their digest, and detects their type.
 //!
-//! What is uploaded passes [`examine`], which tells its type from its bytes and takes out
+//! What is uploaded passes [`examine`], which detects its type from its bytes and takes out
 //! of a picture all that says where and by whom it was made. A [`Shelf`] keeps bytes under
 //! their SHA-256, and [`respond`] hands them to a browser, whole, in part or as a
 //! thumbnail. The shelf is also filled by other nodes, so nothing that reads from it
@@ -35,7 +35,7 @@ pub const BYTES_MAX: usize = 64 << 20;
 /// What is read from the disk at once.
 const READ_BYTES: usize = 64 << 10;
 
-/// The SHA-256 of a file, as `sha256sum` tells it.
+/// The SHA-256 of a file, as `sha256sum` prints it.
 pub type Digest = [u8; 32];
 
 /// The digest under which `bytes` are kept.

@@ -25,7 +25,7 @@ impl Hosting {
     /// Makes sure that the bytes are here.
     ///
     /// # Errors
-    /// UNAVAILABLE where no node gives them, or there is no room.
+    /// UNAVAILABLE where no node gives them, or there is no space.
     pub async fn have(&self, file: &SiteFile) -> Result<Digest, Refusal> {
         let digest: Digest = file.digest.as_slice().try_into().map_err(disk)?;
         // A record that lies about the size would get round the quota.
@@ -47,7 +47,7 @@ impl Hosting {
         if before.is_some_and(|(at, pause)| at.elapsed() < pause) {
             return Err(away);
         }
-        self.require_room(file.bytes).await?;
+        self.require_space(file.bytes).await?;
         let (fetch, shelf, (answer, answered)) = (
             self.parts.fetch.clone(),
             self.parts.shelf.clone(),

@@ -121,7 +121,7 @@ impl Hosting {
             node,
             shown_to: 0,
         };
-        self.require_room(put.bytes).await?;
+        self.require_space(put.bytes).await?;
         self.parts
             .service
             .look(move |state| {
@@ -134,7 +134,7 @@ impl Hosting {
             .await
     }
 
-    pub(crate) async fn require_room(&self, bytes: u64) -> Result<(), Refusal> {
+    pub(crate) async fn require_space(&self, bytes: u64) -> Result<(), Refusal> {
         if self.shelf_bytes().await? + bytes > self.parts.shelf_bytes_max || (self.parts.is_full)()
         {
             return Err(refused(
@@ -177,7 +177,7 @@ impl Hosting {
         Ok((file, digest))
     }
 
-    /// The link to a file for the holder of a key; it ends with a query.
+    /// The link to a file for the owner of a key; it ends with a query.
     #[must_use]
     pub fn file_link(&self, key: &Shown, file: &SiteFile) -> String {
         let path = file_path(&file.site_id, &file.name);
@@ -191,10 +191,10 @@ impl Hosting {
     ///
     /// # Errors
     /// The node cannot read its state.
-    pub async fn file_holder(&self, file: &FileName, ticket: &str) -> Result<Who, Refusal> {
+    pub async fn file_link_owner(&self, file: &FileName, ticket: &str) -> Result<Who, Refusal> {
         let key = self
             .tickets
-            .holder(ticket, &file_path(&file.site_id, &file.name), now_ms());
+            .owner_of(ticket, &file_path(&file.site_id, &file.name), now_ms());
         self.parts
             .service
             .look(move |state| Ok(ticket::who(state, key)))

@@ -35,7 +35,7 @@ pub type Fetch = Arc<dyn Fn(&Digest, u64, &str) -> Option<Vec<u8>> + Send + Sync
 
 /// What the node lends.
 pub struct Parts {
-    /// Tells who asks.
+    /// Identifies the caller.
     pub service: Service,
     /// The node's public key.
     pub key: [u8; 32],

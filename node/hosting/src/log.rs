@@ -19,7 +19,7 @@ const LINES_MAX: usize = 1_000;
 
 /// Of one machine or operator, so that nobody pushes the node's own lines out.
 const DAY_BYTES_MAX: usize = 2 << 20;
-/// What a line costs beside its words.
+/// What a line costs in addition to its words.
 const LINE_BYTES: usize = 100;
 
 /// By who hands lines in: the day, and its bytes.

@@ -1,7 +1,7 @@
 //! Run a site's add-ons in a sandbox: containers and micro-VMs.
 //!
 //! Whoever decides says what is wanted ([`Runtimes::want`]). What this node's [`Settings`] admit
-//! gets a supervisor, one task that makes it run, starts it again when it fails, and tells how it
+//! gets a supervisor, one task that makes it run, starts it again when it fails, and reports how it
 //! fares ([`Runtimes::conditions`]). Nothing here waits for an engine or a hypervisor.
 //!
 //! Deliberately absent: signatures, rights and releases, which are the ledger's; and any way to

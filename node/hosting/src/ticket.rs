@@ -42,7 +42,7 @@ impl Tickets {
             ))
     }
 
-    pub(crate) fn holder(&self, ticket: &str, thing: &str, now_ms: u64) -> Option<Shown> {
+    pub(crate) fn owner_of(&self, ticket: &str, thing: &str, now_ms: u64) -> Option<Shown> {
         let bytes = hex::decode(ticket).ok()?;
         let (said, tag) = bytes.split_at_checked(bytes.len().checked_sub(32)?)?;
         hmac::verify(&self.0, &[thing.as_bytes(), &[0], said].concat(), tag).ok()?;
@@ -62,15 +62,15 @@ mod tests {
         let (tickets, now_ms) = (Tickets::new(), 7 * HOUR_MS - 1);
         let ticket = tickets.issue(&([7; 32], "s".to_owned()), "a", now_ms);
         assert_eq!(
-            tickets.holder(&ticket, "a", now_ms + HOUR_MS),
+            tickets.owner_of(&ticket, "a", now_ms + HOUR_MS),
             Some(([7; 32], "s".to_owned()))
         );
-        assert_eq!(tickets.holder(&ticket, "a", now_ms + HOUR_MS + 1), None);
-        assert_eq!(tickets.holder(&ticket, "b", now_ms), None);
+        assert_eq!(tickets.owner_of(&ticket, "a", now_ms + HOUR_MS + 1), None);
+        assert_eq!(tickets.owner_of(&ticket, "b", now_ms), None);
         assert_eq!(
-            tickets.holder(&ticket.replacen("07", "08", 1), "a", now_ms),
+            tickets.owner_of(&ticket.replacen("07", "08", 1), "a", now_ms),
             None
         );
-        assert_eq!(Tickets::new().holder(&ticket, "a", now_ms), None);
+        assert_eq!(Tickets::new().owner_of(&ticket, "a", now_ms), None);
     }
 }

@@ -18,7 +18,7 @@ pub struct Lightning {
     pub certificate: Option<PathBuf>,
     /// A macaroon of it.
     pub macaroon: Option<PathBuf>,
-    /// The operator is told when less can come in.
+    /// The operator is notified when less can come in.
     pub low_sats: u64,
 }
 

@@ -26,14 +26,14 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
             copy(&from, &to)?;
         } else if from.extension().is_some_and(|it| it == "sst") {
             symlink(from, to)?;
-        } else if from.is_file() && !is_only_room(&entry.file_name().to_string_lossy()) {
+        } else if from.is_file() && !is_reserved_space(&entry.file_name().to_string_lossy()) {
             io::copy(&mut File::open(from)?, &mut File::create(to)?)?;
         }
     }
     Ok(())
 }
 
-fn is_only_room(name: &str) -> bool {
+fn is_reserved_space(name: &str) -> bool {
     name == "ballast" || name.starts_with("spare")
 }
 

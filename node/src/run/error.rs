@@ -25,7 +25,7 @@ pub enum RunError {
     /// The data folder.
     #[error(transparent)]
     Boot(#[from] BootError),
-    /// The files that tell the disk.
+    /// The files that identify the disk.
     #[error(transparent)]
     Disk(#[from] DiskError),
     /// The file system does not say how full it is.

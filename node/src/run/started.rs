@@ -1,4 +1,4 @@
-//! A node at work, until it is told to stop or cannot go on.
+//! A running node, until it is asked to stop or cannot go on.
 
 use std::{future::Future, time::Duration};
 
@@ -59,7 +59,7 @@ impl Parts {
         Ok(all)
     }
 
-    /// Opens the API, the last room.
+    /// Opens the API, the last module.
     pub(super) async fn serve(mut self) -> Result<Started, RunError> {
         let vault_handle = self.vault.as_ref().map(|started| started.vault.clone());
         let (stop_api, stopped) = oneshot::channel();

@@ -98,15 +98,15 @@ impl BusWorkers {
         Arc::new(move || board.sentences())
     }
 
-    /// Tells the deadline worker when consensus time alone changes something.
+    /// Notifies the deadline worker when consensus time alone changes something.
     pub(crate) fn deadline_setter(&self) -> Box<dyn Fn(Option<u64>) + Send> {
         let handle = self.deadlines.clone();
         Box::new(move |next_ms| handle.set_next_deadline(next_ms))
     }
 
-    /// Tells the workers where the nodes are now. Those of a node that has just joined know only the
-    /// nodes of the genesis, which may all be gone. A removed node's workers are not told, so that
-    /// they read its last blocks first.
+    /// Gives the workers the current roster. Those of a node that has just joined know only the
+    /// nodes of the genesis, which may all be gone. A removed node's workers are not updated, so
+    /// that they read its last blocks first.
     pub(crate) fn roster_setter(&self) -> Box<dyn Fn(&NodeRoster) + Send> {
         let (rosters, seat) = (self.rosters.clone(), self.seat.clone());
         Box::new(move |roster| {
@@ -205,7 +205,7 @@ pub(crate) fn start(
     let mut settings = Settings::new(config, membership, identity, context, ROSTERS_FILE, nodes)?;
     // What operators have decided since the genesis.
     settings.policy = rules.policy.unwrap_or_default();
-    // It may know more than was told when the workers ran last.
+    // It may know more than was reported when the workers ran last.
     settings.common.rosters.learn(&roster);
     let (machine, alerts) = settings.machine()?;
     let (deadline_worker, deadlines) = deadlines::start(settings.common.clone())?;
@@ -228,7 +228,7 @@ pub(crate) fn start(
     })
 }
 
-/// Runs one worker beside a node until `stop` ends.
+/// Runs one worker next to a node until `stop` ends.
 ///
 /// # Errors
 /// Keys, genesis or configuration that do not fit.

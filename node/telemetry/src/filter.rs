@@ -6,7 +6,7 @@ use thiserror::Error;
 
 use crate::{BadLevel, Level, Line};
 
-const LETTERS_MAX: usize = 1024;
+const CHARS_MAX: usize = 1024;
 const TERMS_MAX: usize = 32;
 
 /// Terms that all have to hold. The default lets all lines pass.
@@ -51,11 +51,11 @@ impl Filter {
     /// # Errors
     /// For the first term that makes no sense.
     pub fn parse(text: &str, now_ms: u64) -> Result<Self, BadFilter> {
-        let letters: Vec<char> = text.chars().take(LETTERS_MAX + 1).collect();
-        if letters.len() > LETTERS_MAX {
+        let letters: Vec<char> = text.chars().take(CHARS_MAX + 1).collect();
+        if letters.len() > CHARS_MAX {
             return bad(
-                LETTERS_MAX,
-                format!("write at most {LETTERS_MAX} characters"),
+                CHARS_MAX,
+                format!("write at most {CHARS_MAX} characters"),
             );
         }
         let (mut filter, mut at) = (Self::default(), 0);

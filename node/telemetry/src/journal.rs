@@ -29,7 +29,7 @@ pub use read::{Found, PAGE_LINES_MAX};
 use segment::Segment;
 use store::Store;
 
-/// This often the writer tells what was left out, and looks for what is too old.
+/// This often the writer reports what was left out, and looks for what is too old.
 const TIDY_EVERY: Duration = Duration::from_secs(5);
 
 /// How much of the log is kept: the oldest lines go when either is reached. 0 counts as 1.
@@ -205,7 +205,7 @@ fn write_on(shared: &Weak<Shared>) {
     }
 }
 
-/// The line that tells of others.
+/// The line that reports others.
 fn left_out(source: &str, lines: u64, why: &str, time_ms: u64) -> Line {
     Line {
         number: 0,

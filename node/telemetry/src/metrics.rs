@@ -228,7 +228,7 @@ impl Scrape {
         }
     }
 
-    /// As far as `/proc` tells.
+    /// As far as `/proc` shows.
     fn process(&mut self) {
         let read = |name| fs::read_to_string(format!("/proc/self/{name}")).unwrap_or_default();
         let number = |text: &str, word| text.split_whitespace().nth(word)?.parse::<u64>().ok();

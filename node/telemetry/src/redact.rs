@@ -115,8 +115,8 @@ fn is_encoded(byte: u8) -> bool {
 
 /// Whether it reads like a word of a sentence rather than like something drawn by chance.
 fn is_prose(word: &[u8]) -> bool {
-    const LETTERS_MAX: usize = 15;
-    word.len() <= LETTERS_MAX
+    const CHARS_MAX: usize = 15;
+    word.len() <= CHARS_MAX
         && word.first().is_none_or(u8::is_ascii_alphabetic)
         && word.iter().skip(1).all(u8::is_ascii_lowercase)
 }

@@ -86,7 +86,7 @@ pub enum SinkError {
     /// There is none to write to.
     #[error("no database is named: set database.url")]
     NoUrl,
-    /// It is not told more exactly, since any part of a wrong URL may be a password.
+    /// The error says no more, since any part of a wrong URL may be a password.
     #[error(
         "database.url is not understood: write postgresql://USER@HOST:PORT/NAME, \
          with the password in database.password_file and certificates in database.authority"

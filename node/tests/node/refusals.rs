@@ -1,4 +1,4 @@
-//! What keeps a node from starting is told in one go, and names the fault.
+//! What keeps a node from starting is reported all at once, and names the fault.
 
 use std::{fs, path::Path};
 
@@ -58,8 +58,8 @@ fn several_backends_are_rows_and_each_fault_is_named_by_its_row() {
 
     let locked = "[[chain.backend]]\nkind = \"bitcoind\"\nurl = \"http://127.0.0.1:3\"\n";
     let config = load(&format!("{simulated}{locked}")).unwrap();
-    let told = config.chain.backends().unwrap_err().to_string();
-    assert!(told.contains("chain.backend[1].cookie"), "{told}");
+    let error_text = config.chain.backends().unwrap_err().to_string();
+    assert!(error_text.contains("chain.backend[1].cookie"), "{error_text}");
     let pinned = "certificate = \"server.crt\"\n";
     let config = load(&format!("{electrum}{pinned}{simulated}{pinned}")).unwrap();
     let error = config.chain.backends().unwrap_err().to_string();
@@ -102,10 +102,10 @@ fn a_time_of_the_quote_is_taken_where_the_source_has_one_and_refused_where_nobod
         let sources = load(shape, keys).unwrap().price.sources();
         sources.unwrap_err().to_string()
     };
-    let told = refused("kraken", dated);
-    assert!(told.starts_with("price.source[0].time_pointer"), "{told}");
-    let told = refused("pointer", "time_pointer = \"t\"");
-    assert!(told.starts_with("price.source[0].time_pointer"), "{told}");
+    let error_text = refused("kraken", dated);
+    assert!(error_text.starts_with("price.source[0].time_pointer"), "{error_text}");
+    let error_text = refused("pointer", "time_pointer = \"t\"");
+    assert!(error_text.starts_with("price.source[0].time_pointer"), "{error_text}");
     let unit = load("pointer", "time_unit = \"minutes\"").unwrap_err();
     assert!(unit.to_string().contains("price.source[0].time_unit"));
 }
@@ -118,11 +118,11 @@ fn every_problem_of_the_file_is_told_at_once_with_the_nearest_name() {
         .replace("\"simulated\"", "\"floppy\"")
         .replace("\"127.0.0.1:17003\"", "\"everywhere\"");
     let error = config::load(&write_config(folder.path(), &text)).unwrap_err();
-    let told = error.to_string();
+    let error_text = error.to_string();
     for fault in ["bus.listne", "bus.listen", "chain.backend", "api.listen"] {
-        assert!(told.contains(fault), "{fault} is not in: {told}");
+        assert!(error_text.contains(fault), "{fault} is not in: {error_text}");
     }
-    assert!(error.problems.len() >= 3, "{told}");
+    assert!(error.problems.len() >= 3, "{error_text}");
 }
 
 fn genesis_of(name: &str, identity: &Identity) -> Genesis {
@@ -180,8 +180,8 @@ fn check_names_every_fault_of_the_genesis() {
     )
     .unwrap();
     let config = config::load(&write_config(folder.path(), GOOD)).unwrap();
-    let told = check(&config).unwrap_err().to_string();
+    let error_text = check(&config).unwrap_err().to_string();
     for fault in ["descriptor", "network", "endpoint"] {
-        assert!(told.contains(fault), "{fault} is not in: {told}");
+        assert!(error_text.contains(fault), "{fault} is not in: {error_text}");
     }
 }

@@ -1,5 +1,5 @@
 //! The one thread that touches secrets and credentials. Whoever asks it gets an answer, or is
-//! told in time that it is unavailable, which is never a "no".
+//! informed in time that it is unavailable, which is never a "no".
 
 use std::io;
 use std::time::Duration;

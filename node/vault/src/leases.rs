@@ -45,7 +45,7 @@ pub(crate) struct Lease {
 /// A new lease.
 #[derive(Debug, Serialize)]
 pub struct Granted {
-    /// What its holder shows.
+    /// What its owner shows.
     pub lease: Secret,
     /// What others call it.
     pub accessor: String,

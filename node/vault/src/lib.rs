@@ -1,6 +1,6 @@
 //! Keep secrets sealed, and open sessions for who knows a password.
 //!
-//! A [`Vault`] is one file under AES-256-GCM and an audit log beside it. It holds secrets by
+//! A [`Vault`] is one file under AES-256-GCM and an audit log next to it. It holds secrets by
 //! path, the leases by which programs read them, the keys to personal data, and the accounts of
 //! members who sign in at this node ([`sign_in`]). Nothing is answered before the log has it on
 //! disk. One thread touches all of that, and the others ask its [`VaultHandle`].

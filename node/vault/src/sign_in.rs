@@ -34,7 +34,7 @@ pub trait Outside: Send {
     fn cluster(&self) -> [u8; 32];
     /// Whether this is a key of the member's that counts now, and if so whether it has limits.
     fn has_limits(&self, member_id: &str, key: &[u8; 32]) -> Option<bool>;
-    /// Whether the key's holder has revoked this session.
+    /// Whether the key's owner has revoked this session.
     fn is_revoked(&self, key: &[u8; 32], session: &str) -> bool;
     /// Refuses while sign-ins are paused.
     ///

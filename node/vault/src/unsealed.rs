@@ -66,7 +66,7 @@ pub(crate) struct Contents {
     pub(crate) data_keys: DataKeys,
 }
 
-/// Strangers may be told of it, so only the node's log says where the file is.
+/// Strangers may see this error, so only the node's log says where the file is.
 pub(crate) fn disk(path: &Path, error: impl Display) -> Refusal {
     tracing::error!(path = %path.display(), %error, "the vault cannot use a file");
     Refusal::rule(

@@ -4,13 +4,13 @@
 //! Real processes, driven from outside: a relay stands on every connection
 //! ([`relay`]), each node has a network of its own ([`nets`]), processes are killed and frozen by their own ids ([`world`]),
 //! disks forget what was not synced ([`volume`]), people use the federation all
-//! the while ([`load`]) and remember every final answer ([`promises`]). In the
+//! the while ([`load`]) and remember every final answer ([`final_answers`]). In the
 //! end everything is asked again, of every node ([`checks`]).
 //!
 //! Federation and schedule follow from the seed; what processes make of the
 //! time does not, so a seed replays the faults, and not every interleaving.
 //!
-//! Deliberately absent: any look into a node. What is not told at a public
+//! Deliberately absent: inspecting a node. What is not shown at a public
 //! RPC socket or in the machine's trace is not judged.
 
 mod apart;
@@ -22,7 +22,7 @@ mod flood;
 mod load;
 mod manifest;
 mod nets;
-mod promises;
+mod final_answers;
 pub(crate) mod relay;
 mod report;
 mod schedule;

@@ -1,14 +1,14 @@
 //! The campaign `lines`: the real agent drives simulated GPIO lines of a real kernel.
 //!
 //! The agent runs in a guest, by each version of the kernel's interface, against a
-//! federation on the host. What is judged is the kernel's trace of the lines beside the
+//! federation on the host. What is checked is the kernel's trace of the lines against the
 //! ledger, never the agent's word.
 //!
 //! Where to look
 //! - `guest`: the handle on the guest; `inside` is its other end.
 //! - `stage`: a federation, a guest and its wiring.
-//! - `deaths`, `refusals`, `senses`, `readers`, `door`: the scenes.
-//! - `judge`: what a trace may show. Pure.
+//! - `deaths`, `refusals`, `inputs`, `readers`, `door`: the scenes.
+//! - `analysis`: what a trace may show. Pure.
 //!
 //! Deliberately absent: power cuts in a write. The guest's files are in memory.
 
@@ -18,7 +18,7 @@ mod door;
 mod guest;
 mod inputs;
 pub mod inside;
-mod judge;
+mod analysis;
 mod readers;
 mod refusals;
 mod stage;

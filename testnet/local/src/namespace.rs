@@ -1,7 +1,7 @@
 //! A network namespace that a process of ours keeps open, and `ip` in it.
 //!
 //! It is made within a network namespace of our own ([`crate::chaos`]), so that
-//! nobody else sees it, and ends with its holder.
+//! nobody else sees it, and ends with the process that holds it.
 
 use std::{
     ffi::OsString,
@@ -19,7 +19,7 @@ use crate::process::Process;
 const OPENING_LIMIT: Duration = Duration::from_secs(10);
 
 /// How often it is looked for.
-const LOOK: Duration = Duration::from_millis(5);
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// One network namespace.
 #[derive(Debug)]
@@ -43,7 +43,7 @@ impl Namespace {
         // Until `unshare` has done its work it is still in our own.
         while fs::read_link(&inner).map_or(true, |found| found == ours) {
             ensure!(begun.elapsed() < OPENING_LIMIT, "no namespace comes");
-            std::thread::sleep(LOOK);
+            std::thread::sleep(POLL_INTERVAL);
         }
         namespace.ip(&["link", "set", "lo", "up"])?;
         Ok(namespace)

@@ -37,7 +37,7 @@ impl Programs {
     }
 
     /// The programs that the environment names, or else those that cargo built
-    /// beside the running program.
+    /// next to the running program.
     ///
     /// # Errors
     /// If they are not found.
@@ -71,7 +71,7 @@ impl Programs {
     /// The driver of federations, this program's own crate.
     ///
     /// # Errors
-    /// If it was not built beside the others.
+    /// If it was not built next to the others.
     pub fn testnet(&self) -> Result<PathBuf> {
         let program = self.folder.join("dctrl-testnet");
         ensure!(program.is_file(), "there is no {}", program.display());

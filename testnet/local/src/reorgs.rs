@@ -4,7 +4,7 @@
 //! One federation lives through a round for each depth. In a round customers stand
 //! at every step of a vend, twice at each ([`round`]): of each two payments, one
 //! comes back in another block and one is replaced by a transaction that gives
-//! the same coin back to its payer. Beside them payouts wait in the mempool, are in
+//! the same coin back to its payer. Meanwhile payouts wait in the mempool, are in
 //! the newest block, and in the oldest one that is undone. Behind each round the
 //! books are compared with the coins that bitcoind itself finds for the wallet's
 //! descriptor ([`checks`]).

@@ -1,4 +1,4 @@
-//! Telling a person what happens, step by step.
+//! Prints what happens for a person to read, step by step.
 
 use std::{
     fmt::Display,

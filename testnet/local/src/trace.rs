@@ -53,7 +53,7 @@ impl Trace {
         Self { file }
     }
 
-    /// Length of the file, bytes: it grows by each edge, and a look at it costs
+    /// Length of the file, bytes: it grows by each edge, and checking it costs
     /// less than the edges.
     pub(crate) fn length(&self) -> u64 {
         fs::metadata(&self.file).map_or(0, |found| found.len())

@@ -12,25 +12,25 @@ use crate::process::Ended;
 /// How often a condition is asked again.
 pub const POLL: Duration = Duration::from_millis(40);
 
-/// What a look at the world gave.
-pub(crate) type Look<T> = Result<Option<T>>;
+/// The result of one poll.
+pub(crate) type Attempt<T> = Result<Option<T>>;
 
-/// Asks `look` until it gives something or `deadline` has passed. A look that
+/// Asks `attempt` until it gives something or `deadline` has passed. An attempt that
 /// fails counts as nothing yet: a process that starts refuses connections.
 ///
 /// # Errors
 /// After the deadline, naming `what` was awaited and the last failure; and at once
-/// where a look finds that a process which must live has ended.
+/// if an attempt finds that a process which must live has ended.
 pub async fn until<T>(
     deadline: Duration,
     what: impl Display,
-    mut look: impl AsyncFnMut() -> Look<T>,
+    mut attempt: impl AsyncFnMut() -> Attempt<T>,
 ) -> Result<T> {
     let start = Instant::now();
     loop {
-        // A look must not outlive the deadline either.
+        // An attempt must not outlive the deadline either.
         let left = deadline.saturating_sub(start.elapsed());
-        let why = match tokio::time::timeout(left.max(POLL), look()).await {
+        let why = match tokio::time::timeout(left.max(POLL), attempt()).await {
             Ok(Ok(Some(found))) => return Ok(found),
             Ok(Ok(None)) => String::new(),
             Ok(Err(error)) if error.is::<Ended>() => {
@@ -71,13 +71,13 @@ mod tests {
 
     #[tokio::test]
     async fn a_failing_look_is_repeated_until_it_succeeds() {
-        let mut looks = 0;
+        let mut attempts = 0;
         let found = until(Duration::from_secs(5), "it", async || {
-            looks += 1;
-            match looks {
+            attempts += 1;
+            match attempts {
                 1 => Err(anyhow!("refused")),
                 2 => Ok(None),
-                _ => Ok(Some(looks)),
+                _ => Ok(Some(attempts)),
             }
         })
         .await;

@@ -1,5 +1,5 @@
 //! The clocks of nodes. The world's time is nanoseconds since the run began;
-//! a node is told a date that may be far from it.
+//! a node is given a date that may be far from it.
 
 use dctrl_consensus::Timestamp;
 

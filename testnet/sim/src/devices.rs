@@ -108,7 +108,7 @@ impl World<'_> {
             .values()
             .flat_map(|one| &one.conflicts)
             .for_each(|_| self.count("conflicts_shown"));
-        self.truth.judge(&fresh.promises)
+        self.truth.verify(&fresh.promises)
     }
 }
 

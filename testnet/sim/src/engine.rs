@@ -17,7 +17,7 @@ pub(crate) use crate::setting::{Crafted, Setting};
 
 use crate::people::People;
 
-/// What a core is told.
+/// The inputs of a core.
 #[derive(Debug)]
 pub(crate) enum Stimulus {
     Submit(Bytes),
@@ -60,7 +60,7 @@ pub(crate) struct Engine {
     core: Core,
     seat: Seat,
     people: People,
-    /// The members of the core's epoch, as far as its effects have told.
+    /// The members of the core's epoch, as far as its effects have shown.
     members: Vec<Seat>,
 }
 

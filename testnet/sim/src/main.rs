@@ -228,7 +228,7 @@ fn run_campaign(arguments: &Arguments) -> anyhow::Result<()> {
     let began = Instant::now();
     let mut drawn = 0;
     let total = campaign.run(|report| {
-        tell(report, arguments.json);
+        print_run(report, arguments.json);
         if !report.violations.is_empty() && drawn < DRAWN_MAX {
             drawn += 1;
             if let Err(error) = draw(report, arguments) {
@@ -252,7 +252,7 @@ fn run_campaign(arguments: &Arguments) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn tell(report: &Report, failures_only: bool) {
+fn print_run(report: &Report, failures_only: bool) {
     let (seed, nodes) = (report.seed, report.nodes);
     for violation in &report.violations {
         eprintln!("seed {seed} with {nodes} nodes: {violation}");

@@ -18,7 +18,7 @@ pub(crate) struct Runner {
     pub(crate) batch: usize,
 }
 
-/// A run whose report tells all that happened in it.
+/// A run whose report lists all that happened in it.
 pub(crate) trait Run: Sync + RefUnwindSafe {
     type Report: Send;
 
@@ -61,8 +61,8 @@ impl Runner {
             if batch.is_empty() {
                 return;
             }
-            for (place, done) in self.spread_batch(&batch, &work) {
-                each(&batch[place], done);
+            for (position, done) in self.spread_batch(&batch, &work) {
+                each(&batch[position], done);
             }
         }
     }
@@ -78,16 +78,16 @@ impl Runner {
             for _ in 0..self.threads.clamp(1, jobs.len()) {
                 scope.spawn(|| {
                     loop {
-                        let place = next.fetch_add(1, Ordering::Relaxed);
-                        let Some(job) = jobs.get(place) else { break };
+                        let position = next.fetch_add(1, Ordering::Relaxed);
+                        let Some(job) = jobs.get(position) else { break };
                         let came = work(job);
-                        done.lock().expect("no thread panics").push((place, came));
+                        done.lock().expect("no thread panics").push((position, came));
                     }
                 });
             }
         });
         let mut done = done.into_inner().expect("no thread panicked");
-        done.sort_by_key(|(place, _)| *place);
+        done.sort_by_key(|(position, _)| *position);
         done
     }
 }

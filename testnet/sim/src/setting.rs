@@ -1,4 +1,4 @@
-//! What all processes of one run are told alike.
+//! The settings that all processes of one run share.
 
 use bytes::Bytes;
 use dctrl_consensus::crypto::{Ed25519Signer, Signer, sha256};

@@ -30,7 +30,7 @@ pub(crate) struct States {
 
 /// What an [`Install`] leads to.
 pub(crate) enum Installed {
-    /// To be told to the core.
+    /// To be passed to the core.
     Progress(Digest, InstallProgress),
     /// This state is the present one, by this step.
     Present(Box<(App, Finish)>),

@@ -29,7 +29,7 @@ const HONEST: usize = 3;
 const DELAY: u64 = 10 * MILLISECOND;
 /// Virtual time within which all must be well after the last round.
 const TIMEOUT: u64 = 20_000 * MILLISECOND;
-/// Cases between two times at which the sum is told of them.
+/// Cases between two times at which their sum is reported.
 const BATCH: usize = 4096;
 /// Failing cases that are kept for the report.
 const KEPT_MAX: usize = 8;

@@ -87,7 +87,7 @@ impl Config {
 
     /// Where a setting that is missing belongs, to end a sentence with.
     #[must_use]
-    pub fn place_for(&self, setting: &str) -> String {
+    pub fn location_of(&self, setting: &str) -> String {
         match &self.file {
             Some(file) => format!("set `{setting}` in {}", file.display()),
             None => format!(
@@ -158,10 +158,10 @@ mod tests {
     #[test]
     fn what_is_missing_belongs_into_the_file_that_was_taken() {
         let mut config = Config::default();
-        let said = config.place_for("nodes");
+        let said = config.location_of("nodes");
         assert!(said.contains("/etc/dctrl/dctrl.toml"), "{said}");
         config.file = Some("hall.toml".into());
-        assert_eq!(config.place_for("nodes"), "set `nodes` in hall.toml");
+        assert_eq!(config.location_of("nodes"), "set `nodes` in hall.toml");
         let failure = config.blame(Failure::usage("config.key", "no such file"));
         let expected = "USAGE (config.key): no such file (named in hall.toml)";
         assert_eq!(failure.to_string(), expected);

@@ -33,8 +33,8 @@ impl Context {
     pub fn new(global: &Global) -> Result<Self, Failure> {
         let config = settings(global)?;
         if config.nodes.is_empty() {
-            let place = config.place_for("nodes");
-            let message = format!("no node to ask: name one with --node, or {place}");
+            let location = config.location_of("nodes");
+            let message = format!("no node to ask: name one with --node, or {location}");
             return Err(Failure::usage("config.nodes", message));
         }
         let genesis = genesis_of(&config)?;
@@ -63,8 +63,8 @@ impl Context {
     /// If no file is configured: nothing is taken from a node on trust.
     pub fn genesis(&self) -> Result<&Genesis, Failure> {
         self.genesis.as_ref().ok_or_else(|| {
-            let place = self.config.place_for("genesis");
-            let message = format!("a genesis file is needed to sign and to verify: {place}");
+            let location = self.config.location_of("genesis");
+            let message = format!("a genesis file is needed to sign and to verify: {location}");
             Failure::usage("config.genesis", message)
         })
     }
@@ -75,8 +75,8 @@ impl Context {
     /// If no key is configured, or its file is not fit.
     pub fn identity(&self) -> Result<Identity, Failure> {
         let file = self.config.key.as_deref().ok_or_else(|| {
-            let place = self.config.place_for("key");
-            let message = format!("no key to sign with: name one with --key, or {place}");
+            let location = self.config.location_of("key");
+            let message = format!("no key to sign with: name one with --key, or {location}");
             Failure::usage("config.key", message)
         })?;
         load_identity(file).map_err(|failure| {
@@ -133,8 +133,8 @@ fn bearer(config: &Config, genesis: Option<&Genesis>, key_is_named: bool) -> Bea
         Err(error) => return stranger(format!("{error:#}")),
     };
     let Some(genesis) = genesis else {
-        let place = config.place_for("genesis");
-        return stranger(format!("that takes a genesis file: {place}"));
+        let location = config.location_of("genesis");
+        return stranger(format!("that takes a genesis file: {location}"));
     };
     let cluster = cluster_id(genesis);
     Bearer::new(move || token::issue(&identity, &cluster, clock::now()))

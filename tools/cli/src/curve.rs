@@ -1,7 +1,7 @@
 //! Find out who answers at a node's port, or why nobody does, for `dctrl federation check`.
 //! This is a minimal client of ZMTP 3 (RFC 23) with CURVE (RFC 26); `dryoc` does the encryption.
 //!
-//! [`knock`] runs the first half of the handshake, which proves that the server holds the expected
+//! [`start_handshake`] runs the first half of the handshake. It proves the server has the expected
 //! key and needs no key of our own. [`Welcome::enter`] runs the second half, in which the server
 //! admits or refuses our key.
 //!
@@ -37,7 +37,7 @@ const FIRST: u64 = 1;
 /// Bytes of a cookie, which the server wants back.
 const COOKIE_BYTES: usize = 96;
 
-/// The holder of the expected key has answered.
+/// The owner of the expected key has answered.
 #[derive(Debug)]
 pub(crate) struct Welcome {
     stream: TcpStream,
@@ -57,11 +57,11 @@ pub(crate) struct Session {
     number: u64,
 }
 
-/// Connects to `tcp://host:port`, and has the holder of the key `server` answer.
+/// Connects to `tcp://host:port`, and has the owner of the key `server` answer.
 ///
 /// # Errors
 /// Who answers there instead, or why nobody does.
-pub(crate) async fn knock(endpoint: &str, server: &[u8; 32]) -> Result<Welcome, Silence> {
+pub(crate) async fn start_handshake(endpoint: &str, server: &[u8; 32]) -> Result<Welcome, Silence> {
     let address = endpoint.strip_prefix("tcp://").unwrap_or(endpoint);
     let connected = tokio::time::timeout(TIMEOUT, TcpStream::connect(address)).await;
     let stream = connected.map_err(|_| Silence::NoAnswer)??;

@@ -1,7 +1,7 @@
 //! The chain of rosters that the command line has once believed, and its file.
 //!
 //! A member that was removed must not be believed again after a restart, so
-//! what was learned is kept beside the genesis. Where the folder cannot be
+//! what was learned is kept next to the genesis. Where the folder cannot be
 //! written the run goes on with what it has learned, and says so.
 
 use std::{

@@ -51,8 +51,8 @@ pub(crate) fn cargo(project: &Project) -> Command {
         .current_dir(&project.root)
         .env("CARGO_TARGET_DIR", &project.target);
     for (name, _) in env::vars_os() {
-        let told = ["CARGO_PKG_", "CARGO_MANIFEST_"];
-        if told
+        let prefixes = ["CARGO_PKG_", "CARGO_MANIFEST_"];
+        if prefixes
             .iter()
             .any(|it| name.as_encoded_bytes().starts_with(it.as_bytes()))
         {

@@ -29,8 +29,8 @@ pub(super) async fn served() -> Response {
         .into_response()
 }
 
-fn to(place: impl std::fmt::Display) -> Value {
-    json!({"$ref": format!("#/{place}")})
+fn to(target: impl std::fmt::Display) -> Value {
+    json!({"$ref": format!("#/{target}")})
 }
 
 fn schema(name: &str) -> Value {
@@ -81,10 +81,10 @@ impl Parts {
     /// The node receives one message, and sends the other.
     fn exchange(&mut self, name: &str, summary: &str, channel: &str, [call, answer]: [&str; 2]) {
         let message = |name| [to(format_args!("channels/{channel}/messages/{name}"))];
-        let place = to(format_args!("channels/{channel}"));
+        let target = to(format_args!("channels/{channel}"));
         let operation = json!({
-            "action": "receive", "summary": summary, "channel": place, "messages": message(call),
-            "reply": {"channel": place, "messages": message(answer)},
+            "action": "receive", "summary": summary, "channel": target, "messages": message(call),
+            "reply": {"channel": target, "messages": message(answer)},
         });
         self.operations.insert(name.to_owned(), operation);
     }
@@ -223,8 +223,8 @@ mod tests {
     fn every_method_and_topic_is_described_and_every_reference_leads_somewhere() {
         let document = document();
         for part in document.to_string().split(r##""$ref":"#"##).skip(1) {
-            let place = part.split('"').next().unwrap();
-            assert!(document.pointer(place).is_some(), "{place}");
+            let target = part.split('"').next().unwrap();
+            assert!(document.pointer(target).is_some(), "{target}");
         }
         let operations = document["operations"].as_object().unwrap();
         assert_eq!(

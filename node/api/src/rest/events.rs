@@ -108,7 +108,7 @@ fn wanted(headers: &HeaderMap, query: Option<&str>) -> Result<FollowRequest, Ref
     Ok(wanted)
 }
 
-/// What the frame tells, and the frame itself, by whose certificate a program that does
+/// The frame's event, and the frame itself, by whose certificate a program that does
 /// not trust the node can check it.
 fn event(frame: Result<BusFrame, Status>) -> Event {
     let frame = match frame {

@@ -8,7 +8,7 @@ pub(super) const EVENT: &str = "event";
 pub(super) const KINDS: [&str; 7] = [
     "contract", "member", "product", "message", "promise", "asset", EVENT,
 ];
-/// Where they are told.
+/// Where they are announced.
 pub(super) const TOPICS: [&str; 8] = [
     "contract", "member", "product", "message.", "promise.", "asset", "vend.", "payout",
 ];
@@ -27,7 +27,7 @@ pub(super) struct Document {
     pub(super) rests_on: String,
 }
 
-/// Whose records have other readers now, though nothing is told of them.
+/// Whose records have other readers now, though no event mentions them.
 pub(super) fn changes_audience(event: &Event) -> Option<String> {
     match event {
         Event::Role(it) => Some(format!("member/{}", it.member.as_ref()?.member_id)),

@@ -56,7 +56,7 @@ impl Index {
             .execute_batch("DELETE FROM records; INSERT INTO terms (terms) VALUES ('delete-all');")
     }
 
-    /// Takes in what is told, with the audiences that `state` gives it.
+    /// Takes in emitted events, with the audiences that `state` gives it.
     ///
     /// # Errors
     /// If its file cannot be written.
@@ -114,14 +114,14 @@ impl Index {
         let mut last = self
             .0
             .prepare_cached("SELECT max(number) FROM records WHERE number BETWEEN ?1 AND ?2")?;
-        // Those without a time have all the room before the first one that has.
-        let room = if first == 0 {
+        // Those without a time have all the numbers before the first one that has.
+        let span = if first == 0 {
             1 << 48
         } else {
             1 << NUMBER_BITS
         };
         let number = last
-            .query_row([first, first + room - 1], |row| {
+            .query_row([first, first + span - 1], |row| {
                 row.get::<_, Option<i64>>(0)
             })?
             .unwrap_or(first)

@@ -1,4 +1,4 @@
-//! How the index comes to know the records: first all that there are, then what is told.
+//! Fills the index: first with all current records, then with each new event.
 
 use std::time::Instant;
 
@@ -31,7 +31,7 @@ impl Reading {
         until: Instant,
     ) -> Result<bool, ReadError> {
         let topics = TOPICS.map(str::to_owned);
-        let told = [&topics[..], &["role".to_owned()]].concat();
+        let followed = [&topics[..], &["role".to_owned()]].concat();
         while Instant::now() < until {
             let Some(position) = self.position else {
                 index.clear()?;
@@ -45,7 +45,7 @@ impl Reading {
                 self.cursor = Some(page.next).filter(|next| !next.is_empty());
                 continue;
             }
-            let portion = match snapshot.frames(position, &told, STEP) {
+            let portion = match snapshot.frames(position, &followed, STEP) {
                 Err(StoreError::Pruned { .. }) => {
                     self.position = None;
                     continue;

@@ -74,7 +74,7 @@ impl World {
     }
 
     /// Of which the index hears nothing.
-    fn untold(&mut self, who: &str, name: &str, payload: Value) -> (String, Vec<BusBody>) {
+    fn apply_unindexed(&mut self, who: &str, name: &str, payload: Value) -> (String, Vec<BusBody>) {
         let (action, height) = (
             action::find(name).unwrap(),
             dctrl_ledger::query::meta(&self.state).height + 1,
@@ -111,8 +111,8 @@ impl World {
     }
 
     fn does(&mut self, who: &str, name: &str, payload: Value) -> String {
-        let (subject, told) = self.untold(who, name, payload);
-        self.index.hear(&self.state, &told).unwrap();
+        let (subject, emitted) = self.apply_unindexed(who, name, payload);
+        self.index.hear(&self.state, &emitted).unwrap();
         subject
     }
 
@@ -281,12 +281,12 @@ fn hidden_records_change_no_hit_count_or_order() {
 fn a_right_that_is_withdrawn_bites_before_the_index_has_heard_of_it() {
     let mut world = World::new();
     let list = world.fill();
-    world.untold(
+    world.apply_unindexed(
         "alice",
         "list.set",
         json!({"list_id": list, "expected_version": 1, "name": "Flat"}),
     );
-    world.untold(
+    world.apply_unindexed(
         "olga",
         "site.grant",
         json!({"site_id": "hall", "member_id": "stefan"}),

@@ -7,7 +7,7 @@ use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 const QUERY_BYTES_MAX: usize = 1_000;
 const ASKED_MAX: usize = 8;
 /// Of a word; the longest address has 62.
-const LETTERS_MAX: usize = 64;
+const CHARS_MAX: usize = 64;
 /// Of a snippet, in words: before the first that was looked for, and in all.
 const BEFORE: usize = 6;
 const SHOWN: usize = 28;
@@ -24,7 +24,7 @@ fn folded(word: &str) -> String {
         .flat_map(char::to_lowercase);
     let letters: String = letters
         .filter(|sign| sign.is_alphanumeric() || stands_alone(*sign))
-        .take(LETTERS_MAX)
+        .take(CHARS_MAX)
         .collect();
     letters.replace('ß', "ss").replace('ς', "σ")
 }
@@ -32,7 +32,7 @@ fn folded(word: &str) -> String {
 /// Each word, and where it stands.
 pub(super) fn of(text: &str) -> impl Iterator<Item = (Range<usize>, String)> {
     let mut signs = text.char_indices().peekable();
-    let places = std::iter::from_fn(move || {
+    let spans = std::iter::from_fn(move || {
         let (start, first) =
             signs.find(|(_, sign)| sign.is_alphanumeric() || stands_alone(*sign))?;
         let goes_on = |sign: char| {
@@ -42,8 +42,8 @@ pub(super) fn of(text: &str) -> impl Iterator<Item = (Range<usize>, String)> {
         while signs.next_if(|(_, sign)| goes_on(*sign)).is_some() {}
         Some(start..signs.peek().map_or(text.len(), |(end, _)| *end))
     });
-    places
-        .map(|place| (place.clone(), folded(&text[place])))
+    spans
+        .map(|span| (span.clone(), folded(&text[span])))
         .filter(|(_, word)| !word.is_empty())
 }
 
@@ -69,7 +69,7 @@ pub(super) fn found_in(text: &str, asked: &[String]) -> usize {
 /// The text around the first word that was asked for, as parts of which every second is such a word.
 pub(super) fn snippet(text: &str, asked: &[String]) -> Vec<String> {
     let words: Vec<(Range<usize>, bool)> = of(text)
-        .map(|(place, word)| (place, asked.iter().any(|begin| word.starts_with(begin))))
+        .map(|(span, word)| (span, asked.iter().any(|begin| word.starts_with(begin))))
         .collect();
     let first = words
         .iter()
@@ -84,10 +84,10 @@ pub(super) fn snippet(text: &str, asked: &[String]) -> Vec<String> {
         if first == 0 { 0 } else { words[first].0.start },
         Vec::new(),
     );
-    let plain = |place: Range<usize>| text[place].replace(char::is_whitespace, " ");
-    for (place, _) in words[first..last].iter().filter(|(_, is_asked)| *is_asked) {
-        parts.extend([plain(at..place.start), text[place.clone()].to_owned()]);
-        at = place.end;
+    let plain = |span: Range<usize>| text[span].replace(char::is_whitespace, " ");
+    for (span, _) in words[first..last].iter().filter(|(_, is_asked)| *is_asked) {
+        parts.extend([plain(at..span.start), text[span.clone()].to_owned()]);
+        at = span.end;
     }
     parts.push(plain(at..end) + if end < text.len() { " …" } else { "" });
     if first > 0 {

@@ -36,7 +36,7 @@ impl Service {
         let submitted = tokio::task::spawn_blocking(move || submit(action))
             .await
             .map_err(|_| Status::internal("the submission was cut off"))?;
-        // What came too late has an end too, which the ledger's time tells.
+        // What came too late has an end too, which the ledger's time determines.
         let (wanted, refused) = match submitted {
             Ok(_) => (wanted, None),
             Err(refused) if refused.rule == EXPIRED => (Stage::Final, Some(refused)),

@@ -1,4 +1,4 @@
-//! Who asks, for the services that stand beside this one.
+//! Identifies the caller for the other services on the same listener.
 
 use dctrl_ledger::{
     StateRead,
@@ -74,12 +74,12 @@ impl Service {
         self.look(move |state| {
             asker.reader(state)?;
             let session = asker
-                .holder()
-                .map(|holder| holder.terms.session.clone())
+                .token_owner()
+                .map(|token_owner| token_owner.terms.session.clone())
                 .unwrap_or_default();
             Ok(Who {
                 session,
-                ..Who::of(state, asker.holder().map(|holder| holder.key))
+                ..Who::of(state, asker.token_owner().map(|token_owner| token_owner.key))
             })
         })
         .await
@@ -88,12 +88,12 @@ impl Service {
     /// Reads one state.
     ///
     /// # Errors
-    /// Those of `look`.
+    /// Those of `inspect`.
     pub async fn look<T: Send + 'static>(
         &self,
-        look: impl FnOnce(&dyn StateRead) -> Result<T, Refusal> + Send + 'static,
+        inspect: impl FnOnce(&dyn StateRead) -> Result<T, Refusal> + Send + 'static,
     ) -> Result<T, Refusal> {
-        read(&self.gateway, |snapshot| Ok(look(snapshot)?))
+        read(&self.gateway, |snapshot| Ok(inspect(snapshot)?))
             .await
             .map_err(|status| refusal::of(&status))
     }

@@ -14,7 +14,7 @@ use crate::{
     rest::reads::{READS, shown},
 };
 
-/// An answer, with the room that it takes until it is written.
+/// An answer, with the capacity that it uses until it is written.
 pub(super) type Outgoing = (Answer, Option<Ticket>);
 
 pub(super) struct Open {

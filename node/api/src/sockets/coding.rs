@@ -65,7 +65,7 @@ impl Body {
         }
     }
 
-    /// Who reads JSON cannot read a frame's bytes, and is given what they tell, too.
+    /// A JSON client cannot read a frame's bytes, so it also gets the decoded event.
     pub(super) fn frame(&self, frame: &BusFrame) -> Self {
         #[derive(Serialize)]
         struct Decoded<'f> {

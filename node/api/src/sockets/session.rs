@@ -24,7 +24,7 @@ const STREAMS_MAX: usize = 16;
 const QUEUE_MAX: usize = 4;
 /// For the client to take one answer.
 const WRITE_LIMIT: Duration = Duration::from_secs(30);
-/// Until the next look whether a client may send again.
+/// Until the next check whether a client may send again.
 const SLOWED: Duration = Duration::from_millis(50);
 /// For last answers at a stop, and again for the goodbye.
 const PARTING: Duration = Duration::from_secs(1);
@@ -108,7 +108,7 @@ impl<W: Wire> Session<W> {
             ));
         }
         let is_stream = streams(&call.method);
-        let ticket = match self.room(&call.method) {
+        let ticket = match self.reserve(&call.method) {
             Ok(ticket) => ticket,
             Err(refusal) => return self.send(Answer::refused(call.id, refusal)).await,
         };
@@ -125,17 +125,17 @@ impl<W: Wire> Session<W> {
     }
 
     /// The service itself counts the streams of all connections.
-    fn room(&self, method: &str) -> Result<Option<Ticket>, Refusal> {
+    fn reserve(&self, method: &str) -> Result<Option<Ticket>, Refusal> {
         let refuse = |rule, message: String| Refusal::rule(RefusalCode::Exhausted, rule, message);
         if !streams(method) {
             let waits = matches!(method, "Submit" | "GetAction");
-            let room = if waits {
+            let capacity = if waits {
                 &self.shared.waits
             } else {
                 &self.shared.calls
             };
             let message = "Too many calls are open; wait for some answers.";
-            return room
+            return capacity
                 .enter(self.client.0)
                 .map(Some)
                 .ok_or_else(|| refuse("http.rate", message.to_owned()));
@@ -172,7 +172,7 @@ impl<W: Wire> Session<W> {
 
     async fn part(&mut self, end: &End) {
         let (mut code, mut rule) = (None, String::new());
-        if let Some((refusal, close_code)) = end.told() {
+        if let Some((refusal, close_code)) = end.close_reason() {
             (code, rule) = (Some(close_code), refusal.rule.clone());
             let _ = self.wire.send(Answer::refused(0, refusal)).await;
         }

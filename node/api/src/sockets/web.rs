@@ -1,4 +1,4 @@
-//! WebSocket (RFC 6455), beside the pages.
+//! WebSocket (RFC 6455), on the same listener as the pages.
 
 use std::{io, sync::Arc};
 

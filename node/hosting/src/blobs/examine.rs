@@ -19,7 +19,7 @@ pub struct Accepted {
     pub height: u32,
 }
 
-/// Tells what `bytes` are and cleans a picture. What it accepts, it accepts again unchanged.
+/// Detects what `bytes` are and cleans a picture. What it accepts, it accepts again unchanged.
 ///
 /// Blocks: a picture is unpacked on trial, and one process unpacks one at a time. So the
 /// caller bounds how many uploads wait.

@@ -1,7 +1,7 @@
-//! Tell what a file is from its beginning.
+//! Detects the type of a file from its first bytes.
 //!
 //! Only [`HEAD_BYTES`] are looked at, so that an upload and a download agree cheaply. Text
-//! is told before signatures are, because a list of cars may well begin with `BM`.
+//! is detected before signatures are, because a list of cars may well begin with `BM`.
 
 use infer::MatcherType;
 

@@ -84,8 +84,8 @@ pub async fn respond(
     let (status, range) = match wanted(method, headers, &tag, length) {
         Wanted::Whole => (StatusCode::OK, 0..length),
         Wanted::Part(range) => {
-            let told = format!("bytes {}-{}/{length}", range.start, range.end - 1);
-            response = response.header(header::CONTENT_RANGE, told);
+            let content_range = format!("bytes {}-{}/{length}", range.start, range.end - 1);
+            response = response.header(header::CONTENT_RANGE, content_range);
             (StatusCode::PARTIAL_CONTENT, range)
         }
         Wanted::Beyond => {

@@ -1,6 +1,6 @@
 //! Keep bytes in a folder under their digest.
 //!
-//! A file's name is its digest in hexadecimal; its thumbnails lie beside it as
+//! A file's name is its digest in hexadecimal; its thumbnails are next to it as
 //! `DIGEST.SIDE`. Whatever has such a name is whole. One process opens a folder once, and
 //! clones the [`Shelf`].
 
@@ -204,7 +204,7 @@ impl Shelf {
 
 fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
     REPLACEMENT.write(path, bytes).inspect_err(|_| {
-        // On a full disk the draft would keep the room that the ledger needs.
+        // On a full disk the draft would keep the space that the ledger needs.
         let _ = fs::remove_file(path.with_added_extension(DRAFT));
     })
 }

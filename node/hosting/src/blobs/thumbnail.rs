@@ -32,20 +32,20 @@ const JPEG_QUALITY: u8 = 85;
 /// Those who want a thumbnail that is not made yet.
 #[derive(Debug)]
 pub(crate) struct Queue {
-    places: Semaphore,
+    queue_slots: Semaphore,
     turn: Arc<Semaphore>,
 }
 
 impl Queue {
     pub(crate) fn new() -> Self {
         Self {
-            places: Semaphore::new(THUMBNAILS_WAITING_MAX),
+            queue_slots: Semaphore::new(THUMBNAILS_WAITING_MAX),
             turn: Arc::new(Semaphore::new(1)),
         }
     }
 
     async fn turn(&self, wait_max: Duration) -> Result<OwnedSemaphorePermit, ServeError> {
-        let _place = self.places.try_acquire().map_err(|_| ServeError::Busy)?;
+        let _place = self.queue_slots.try_acquire().map_err(|_| ServeError::Busy)?;
         let turn = timeout(wait_max, Arc::clone(&self.turn).acquire_owned()).await;
         turn.ok().and_then(Result::ok).ok_or(ServeError::Busy)
     }

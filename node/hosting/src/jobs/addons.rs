@@ -78,7 +78,7 @@ impl AddonWorker {
                         .get(&spec.name)
                         .filter(|it| it.revision == spec.revision);
                     specs.push(spec);
-                    condition.and_then(|it| judge(it, addon, release))
+                    condition.and_then(|it| assess(it, addon, release))
                 }
                 Err(word) => {
                     // What it had runs on until the files are here.
@@ -140,7 +140,7 @@ fn report(addon: &Addon, (health, words): Word) -> AddonReport {
 }
 
 /// Nothing while it is on its way: one that starts again stays what it was until it has proven itself.
-fn judge(condition: &Condition, addon: &Addon, release: &Release) -> Option<Word> {
+fn assess(condition: &Condition, addon: &Addon, release: &Release) -> Option<Word> {
     let health = match condition.health {
         Health::Healthy if condition.since.elapsed().as_secs() >= release.healthy_s.into() => {
             AddonHealth::Healthy

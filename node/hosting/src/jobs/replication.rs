@@ -22,7 +22,7 @@ use crate::{
     blobs::{Digest, Shelf},
 };
 
-/// Beside the node that has taken a file.
+/// In addition to the node that has taken a file.
 const COPIES: usize = 2;
 const PIECE_TIMEOUT: Duration = Duration::from_secs(10);
 /// For all pieces from one node.
@@ -71,7 +71,7 @@ pub fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detours) -> 
 }
 
 fn whole(rpc: &RpcClient, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
-    // One byte tells whether the record has the right size.
+    // One byte shows whether the record has the right size.
     let last = GetPiece {
         digest: digest.to_vec(),
         offset: bytes.checked_sub(1)?,
@@ -178,7 +178,7 @@ impl ReplicationWorker {
     }
 }
 
-/// Deletes what nothing names, and where room is short what is here only because somebody asked for
+/// Deletes what nothing names, and if space is short what is here only because somebody asked for
 /// it. Returns what this node is to keep: first what it boots, then the newest.
 fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf, is_pressed: bool) -> Vec<SiteFile> {
     let (booted, nodes) = (query::booted_at(state, node), query::roster(state).nodes);

@@ -79,7 +79,7 @@ impl Addon {
         lock(&self.state).condition.health
     }
 
-    pub(crate) fn tell(&self, health: Health, words: &str) {
+    pub(crate) fn set_health(&self, health: Health, words: &str) {
         let words = sentence(words);
         let state = &mut *lock(&self.state);
         let condition = &mut state.condition;
@@ -101,13 +101,13 @@ impl Addon {
     /// Says that it is on its way, unless it has failed: that stands until it is healthy.
     pub(crate) fn starting(&self, words: &str) {
         if self.health() != Health::Failing {
-            self.tell(Health::Starting, words);
+            self.set_health(Health::Starting, words);
         }
     }
 
     /// Says that it failed, and waits until it may be started again.
     pub(crate) async fn fail(&self, words: &str) {
-        self.tell(Health::Failing, words);
+        self.set_health(Health::Failing, words);
         let pause = lock(&self.state).back_off;
         tokio::time::sleep(pause).await;
         let mut state = lock(&self.state);

@@ -1,4 +1,4 @@
-//! The supervisor of a container: it starts it, looks after it, and starts it again.
+//! The supervisor of a container: it starts it, monitors it, and starts it again.
 //!
 //! The engine itself restarts nothing, so that every death is counted. A container that died is
 //! started again rather than made anew, which keeps its log.
@@ -23,7 +23,7 @@ use self::engine::Trouble;
 use crate::runtimes::{
     Cage, Health,
     addon::Addon,
-    limits::{LOOK_AGAIN, LOOK_SOON, STRIKES_MAX, WARM_UP},
+    limits::{POLL_INTERVAL, POLL_INTERVAL_SHORT, STRIKES_MAX, WARM_UP},
     proxy,
 };
 
@@ -35,7 +35,7 @@ pub(crate) async fn keep(engine: &Engine, addon: &Addon) {
             let Err(trouble) = run(engine, addon).await;
             addon.set_pages(None);
             // An engine that goes down takes its containers along, which is not their fault.
-            if engine.look().await {
+            if engine.probe().await {
                 addon.fail(&trouble.to_string()).await;
             }
         }
@@ -59,7 +59,7 @@ async fn run(engine: &Engine, addon: &Addon) -> Result<Infallible, Trouble> {
     };
     addon.starting("It is being started.");
     engine.provide(addon, image).await?;
-    let (began, mut warm, mut strikes, mut pause) = (Instant::now(), false, 0, LOOK_SOON);
+    let (began, mut warm, mut strikes, mut pause) = (Instant::now(), false, 0, POLL_INTERVAL_SHORT);
     loop {
         sleep(pause).await;
         let found = engine.inspect(addon).await?.ok_or(Trouble::Gone)?;
@@ -74,15 +74,15 @@ async fn run(engine: &Engine, addon: &Addon) -> Result<Infallible, Trouble> {
         };
         let waking = answer.is_none_or(|status| status == StatusCode::SERVICE_UNAVAILABLE);
         if answer.is_some_and(|status| status.is_success() || status.is_redirection()) {
-            addon.tell(Health::Healthy, "It runs.");
-            (warm, strikes, pause) = (true, 0, LOOK_AGAIN);
+            addon.set_health(Health::Healthy, "It runs.");
+            (warm, strikes, pause) = (true, 0, POLL_INTERVAL);
         } else if waking && !warm && began.elapsed() < WARM_UP {
             addon.starting("It runs, and has not yet passed its health check.");
         } else {
             strikes += 1;
             if strikes == STRIKES_MAX {
                 let trouble = answer.map_or(Trouble::Deaf, Trouble::Sick);
-                addon.tell(Health::Failing, &trouble.to_string());
+                addon.set_health(Health::Failing, &trouble.to_string());
                 engine.halt(&addon.stem).await?;
                 return Err(trouble);
             }

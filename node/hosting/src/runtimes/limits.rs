@@ -11,10 +11,10 @@ pub(crate) const CONTAINER_MIB_MIN: u32 = 8;
 /// Less does not start a kernel.
 pub(crate) const MACHINE_MIB_MIN: u32 = 32;
 
-/// Between two looks at something that is about to change.
-pub(crate) const LOOK_SOON: Duration = Duration::from_millis(400);
-/// Between two looks at a healthy container, and at the engine.
-pub(crate) const LOOK_AGAIN: Duration = Duration::from_secs(2);
+/// Between two polls of something that is about to change.
+pub(crate) const POLL_INTERVAL_SHORT: Duration = Duration::from_millis(400);
+/// Between two polls of a healthy container, and of the engine.
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// The pause before the first restart; each further one is twice as long.
 pub(crate) const BACK_OFF_FIRST: Duration = Duration::from_millis(500);
 /// The longest pause. Who was healthy for so long begins with the first again.
@@ -52,7 +52,7 @@ pub(crate) const EXEC_BYTES_MAX: usize = 256 << 10;
 
 /// Between two searches for a hypervisor.
 pub(crate) const SEARCH_AGAIN: Duration = Duration::from_secs(30);
-/// For a hypervisor to tell its version, or to take its orders.
+/// For a hypervisor to report its version, or to take its orders.
 pub(crate) const HYPERVISOR_TIMEOUT: Duration = Duration::from_secs(20);
 /// Of an answer of Firecracker.
 pub(crate) const FAULT_BYTES_MAX: usize = 4 << 10;

@@ -31,7 +31,7 @@ use self::{
 use crate::runtimes::{
     Health,
     addon::{Addon, Leave},
-    limits::{LOOK_SOON, PIECE_BYTES},
+    limits::{POLL_INTERVAL_SHORT, PIECE_BYTES},
 };
 
 /// A kernel that panics resets the machine, and to a hypervisor that is a good end.
@@ -72,7 +72,7 @@ pub(crate) async fn keep(hall: &Hall, addon: &Addon) {
     }
     addon.tape.close();
     if let Some(words) = &record.ended {
-        addon.tell(Health::Ended, words);
+        addon.set_health(Health::Ended, words);
     }
     if addon.dismissed().await == Leave::Unwanted {
         // The sweep tries again.
@@ -128,8 +128,8 @@ async fn run(
     let keyboard = child.stdin.take();
     let attending = async {
         hypervisor.boot(guest, home).await?;
-        sleep(LOOK_SOON).await;
-        addon.tell(Health::Healthy, "It runs.");
+        sleep(POLL_INTERVAL_SHORT).await;
+        addon.set_health(Health::Healthy, "It runs.");
         type_in(keyboard, &mut *addon.tape.typed.lock().await).await;
         std::future::pending().await
     };

@@ -110,7 +110,7 @@ async fn exchange(
     let beat = pulse.clone();
     tokio::spawn(async move {
         let serving = async {
-            // How it failed is told by the answer, or by its body.
+            // The answer, or its body, says how it failed.
             let _ = connection.with_upgrades().await;
             if let Ok((client, server)) = upgraded.await {
                 tunnel::join(client, server, &pulse).await;

@@ -13,7 +13,7 @@ use crate::runtimes::{
     addon::{Addon, Leave, lock},
     admission::Quota,
     container::{self, Engine},
-    limits::LOOK_AGAIN,
+    limits::POLL_INTERVAL,
     machine::{self, Hall},
     proxy::Proxy,
 };
@@ -30,8 +30,8 @@ pub(crate) struct Roster {
 
 #[derive(Default)]
 struct Book {
-    /// Whether we were told what is wanted, and have not stopped.
-    told: bool,
+    /// Whether we have received what is wanted, and have not stopped.
+    is_configured: bool,
     stopped: bool,
     addons: BTreeMap<String, Arc<Addon>>,
     /// By stem. A supervisor holds it for life, so the next one begins when the last has cleared
@@ -71,7 +71,7 @@ impl Roster {
         if book.stopped {
             return;
         }
-        book.told = true;
+        book.is_configured = true;
         let mut before = std::mem::take(&mut book.addons);
         let mut names = BTreeSet::new();
         specs.retain(|spec| names.insert(spec.name.clone()));
@@ -92,7 +92,7 @@ impl Roster {
             let kept = stays.then(|| before.remove(&spec.name)).flatten();
             let addon = kept.unwrap_or_else(|| Arc::new(Addon::new(&self.owner, spec)));
             match verdict {
-                Err(refusal) => addon.tell(Health::Refused, &refusal.to_string()),
+                Err(refusal) => addon.set_health(Health::Refused, &refusal.to_string()),
                 Ok(()) if stays => {}
                 Ok(()) => self.keep(book, addon.clone()),
             }
@@ -138,7 +138,7 @@ impl Roster {
     /// Dismisses all supervisors; their turns are free when they are done.
     pub(crate) fn stop(&self) -> Vec<Arc<Turn<()>>> {
         let mut book = lock(&self.book);
-        (book.told, book.stopped) = (false, true);
+        (book.is_configured, book.stopped) = (false, true);
         book.chores.iter().for_each(AbortHandle::abort);
         for addon in std::mem::take(&mut book.addons).values() {
             addon.dismiss(Leave::Shutdown);
@@ -152,7 +152,7 @@ impl Roster {
         let claims = |addon: &Arc<Addon>| {
             addon.stem == stem && holds(&addon.spec.sandbox) && addon.health() != Health::Refused
         };
-        book.told && !book.addons.values().any(claims)
+        book.is_configured && !book.addons.values().any(claims)
     }
 }
 
@@ -177,6 +177,6 @@ async fn sweep(roster: Weak<Roster>) {
         if let Err(error) = swept.await {
             tracing::debug!(%error, "unwanted containers are left for later");
         }
-        sleep(LOOK_AGAIN).await;
+        sleep(POLL_INTERVAL).await;
     }
 }

@@ -12,9 +12,9 @@ use tracing_subscriber::{Layer, layer::Context, registry::LookupSpan};
 use super::{Journal, Origin};
 use crate::{Level, Line, line::clean_name};
 
-/// Causes of an error that are told.
+/// Causes of an error that are logged.
 const CAUSES_MAX: usize = 8;
-/// It tells each row that it writes, which would be another row to write.
+/// It logs each row that it writes, which would be another row to write.
 const DATABASE_CLIENT: &str = "tokio_postgres";
 
 pub(super) struct Lines(pub(super) Journal);

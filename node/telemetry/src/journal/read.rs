@@ -81,7 +81,7 @@ pub(super) fn earlier(
 
 /// Of one segment at most; none only where there are none.
 pub(super) fn later(segments: &[Segment], after: u64) -> io::Result<Later> {
-    let place = segments.iter().find_map(|segment| segment.place_of(after));
+    let place = segments.iter().find_map(|segment| segment.position_of(after));
     let mut lines: Vec<(u64, Line)> = Vec::new();
     for segment in segments
         .iter()
@@ -91,7 +91,7 @@ pub(super) fn later(segments: &[Segment], after: u64) -> io::Result<Later> {
         let newer = segment.lines(&text).filter(|(number, _)| *number > after);
         let parsed = |(number, json)| {
             segment
-                .place_of(number)
+                .position_of(number)
                 .zip(serde_json::from_str(json).ok())
         };
         lines.extend(newer.filter_map(parsed).take(PAGE_LINES_MAX));

@@ -84,12 +84,12 @@ impl Segment {
         text.lines().filter_map(|json| {
             let (number, _) = json.strip_prefix("{\"number\":")?.split_once(',')?;
             let number = number.parse().ok()?;
-            (self.place_of(number).is_some() && json.ends_with("}}")).then_some((number, json))
+            (self.position_of(number).is_some() && json.ends_with("}}")).then_some((number, json))
         })
     }
 
     /// Which of all lines of the folder has this number, from 1, if it is of this segment.
-    pub(super) fn place_of(&self, number: u64) -> Option<u64> {
+    pub(super) fn position_of(&self, number: u64) -> Option<u64> {
         let is_here = (self.first..self.numbers_end).contains(&number);
         is_here.then(|| self.lines_before + (number - self.first) + 1)
     }

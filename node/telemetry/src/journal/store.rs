@@ -33,8 +33,8 @@ pub(super) struct Store {
     pub(super) file: Option<File>,
     next_number: u64,
     lines_ever: u64,
-    /// What the disk did not take and no line tells yet, and why.
-    untold: Option<(u64, io::Error)>,
+    /// What the disk did not take and no line reports yet, and why.
+    unreported: Option<(u64, io::Error)>,
 }
 
 impl Store {
@@ -50,7 +50,7 @@ impl Store {
             next_number = next_number.max(last.numbers_end);
             let newest = last.lines(&last.text()?).next_back().map(|line| line.0);
             lines_ever = newest
-                .and_then(|it| last.place_of(it))
+                .and_then(|it| last.position_of(it))
                 .unwrap_or(last.lines_before);
         }
         let mut end = next_number;
@@ -66,7 +66,7 @@ impl Store {
             file: None,
             next_number,
             lines_ever,
-            untold: None,
+            unreported: None,
         })
     }
 
@@ -77,20 +77,20 @@ impl Store {
     /// Numbers the lines and writes them, as far as the disk takes them.
     pub(super) fn append(&mut self, lines: Vec<Line>, now_ms: u64) -> Counts {
         let mut counts = Counts::default();
-        if let Some((untold, error)) = &self.untold {
+        if let Some((unreported, error)) = &self.unreported {
             let why = format!("the disk did not take them: {error}");
             let time_ms = lines.first().map_or(now_ms, |line| line.time_ms);
             if self
-                .write(left_out(env!("CARGO_CRATE_NAME"), *untold, &why, time_ms))
+                .write(left_out(env!("CARGO_CRATE_NAME"), *unreported, &why, time_ms))
                 .is_ok()
             {
-                self.untold = None;
+                self.unreported = None;
                 counts.kept += 1;
             }
         }
         for line in lines {
             if let Err(error) = self.write(line) {
-                self.untold = Some((self.untold.take().map_or(0, |it| it.0) + 1, error));
+                self.unreported = Some((self.unreported.take().map_or(0, |it| it.0) + 1, error));
                 counts.left_out += 1;
             } else {
                 counts.kept += 1;

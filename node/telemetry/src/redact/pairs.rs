@@ -8,7 +8,7 @@ use super::{
 };
 
 /// This much of a value decides whether it is secret.
-const LOOK_BYTES_MAX: usize = 160;
+const SCAN_BYTES_MAX: usize = 160;
 
 /// What stands between a name and its value.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -40,7 +40,7 @@ pub(super) fn secret(text: &[u8], word: Range<usize>) -> Option<Cut> {
         return is_secret.then_some((start..end, MARK));
     }
     let name = names::of(&text[word])?;
-    let near = &text[..text.len().min(start + LOOK_BYTES_MAX)];
+    let near = &text[..text.len().min(start + SCAN_BYTES_MAX)];
     let (seen, is_quoted) = value(near, start, joint, name);
     let is_sentence = joint == Joint::Colon && !is_quoted && is_prose(&near[seen.clone()]);
     let is_secret = match name {

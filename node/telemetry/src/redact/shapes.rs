@@ -7,7 +7,7 @@ use super::{behind, end_of, follows, is_encoded, is_prose, is_word};
 /// How secrets begin: of webhooks, and LND's macaroons in hexadecimal and in base 64.
 const BEGINNINGS: [&[u8]; 4] = [b"whsec_", b"0201036c6e64", b"0201036C6E64", b"AgEDbG5k"];
 /// An extended key has 111 letters; a good part of one is taken out, too.
-const EXTENDED_LETTERS_MIN: usize = 40;
+const EXTENDED_CHARS_MIN: usize = 40;
 /// Between `BEGIN` and the dashes of a PEM block.
 const LABEL_BYTES_MAX: usize = 48;
 /// What follows `Bearer` and is shorter is a placeholder.
@@ -44,7 +44,7 @@ pub(super) fn secret(text: &[u8], word: Range<usize>) -> Option<Range<usize>> {
 /// An extended private key (BIP 32, SLIP 132), or one in the wallet import format.
 fn is_private_key(letters: &[u8]) -> bool {
     let fits = match (letters, letters.len()) {
-        ([_, b'p', b'r', b'v', ..], length) => length >= EXTENDED_LETTERS_MIN,
+        ([_, b'p', b'r', b'v', ..], length) => length >= EXTENDED_CHARS_MIN,
         ([b'5' | b'9', ..], 51) | ([b'K' | b'L' | b'c', ..], 52) => true,
         _ => false,
     };

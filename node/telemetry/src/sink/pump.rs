@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{Journal, lock, redact};
 
-/// Between two looks for something new, and the first wait after a failure.
+/// Between two polls for something new, and the first wait after a failure.
 const PAUSE: Duration = Duration::from_millis(500);
 const BACK_OFF_MAX: Duration = Duration::from_secs(15);
 /// Of one statement. QuestDB takes messages of 1 MiB.
@@ -53,7 +53,7 @@ impl Pump {
             let is_last = *stop.borrow();
             let before = self.cursors.clone();
             let outcome = self.round(&mut link).await;
-            self.tell(outcome.as_ref().err());
+            self.report_trouble(outcome.as_ref().err());
             if self.cursors != before {
                 let cursors = self.cursors.clone();
                 let _ = spawn_blocking(move || cursors.save()).await;
@@ -193,7 +193,7 @@ impl Pump {
         Fate::Refused
     }
 
-    fn tell(&self, trouble: Option<&Trouble>) {
+    fn report_trouble(&self, trouble: Option<&Trouble>) {
         let trouble = trouble.map(|trouble| redact(&trouble.to_string()).into_owned());
         let before = mem::replace(&mut lock(&self.status).trouble, trouble.clone());
         match trouble {

@@ -91,7 +91,7 @@ pub(crate) fn damage(
 }
 
 fn changed(kind: Kind, before: &[u8], chance: &mut Chance) -> Option<Vec<u8>> {
-    // Behind the last byte that says anything is only room.
+    // Behind the last byte that says anything is only reserved space.
     let used = before.iter().rposition(|byte| *byte != 0)? + 1;
     let mut after = before.to_vec();
     match kind {

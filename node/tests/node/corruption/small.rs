@@ -10,7 +10,7 @@ use dctrl_engine::disk::Disk;
 use crate::corruption::damage::{Chance, copy, damage, files};
 use crate::corruption::tally::{Tally, Verdict};
 
-/// The mark in the data folder, or the guard beside the key.
+/// The mark in the data folder, or the guard next to the key.
 pub(crate) fn disk(chance: &mut Chance, tally: &mut Tally) {
     let home = tempfile::tempdir().unwrap();
     let (data, key) = (home.path().join("data"), home.path().join("node.key"));
@@ -32,7 +32,7 @@ pub(crate) fn disk(chance: &mut Chance, tally: &mut Tally) {
     let found = disk.recognise().unwrap();
     let again = disk.recognise().unwrap();
     let verdict = match (found, of_mark) {
-        // The mark tells the disk, and the guard is written again.
+        // The mark identifies the disk, and the guard is written again.
         (8, false) if fs::read(&guard).unwrap() == good => Verdict::Detected,
         (8, true) => Verdict::Harmless,
         (0 | 3, _) | (8, false) => Verdict::Served,

@@ -82,7 +82,7 @@ impl Images {
         }
     }
 
-    /// Damages one file of a copy, and looks what becomes of it.
+    /// Damages one file of a copy, and checks what becomes of it.
     pub(crate) fn case(&self, chance: &mut Chance, tally: &mut Tally) {
         let image = self.home.path().join(chance.one(&["closed", "crashed"]));
         let mut all = files(&image);
@@ -108,7 +108,7 @@ impl Images {
             file.display(),
             image.file_name().unwrap().display()
         );
-        let (verdict, healed) = self.judge(case.path());
+        let (verdict, healed) = self.assess(case.path());
         tally.add(wanted, verdict, healed, &what);
     }
 
@@ -123,7 +123,7 @@ impl Images {
         older.join(chance.one(alike))
     }
 
-    fn judge(&self, case: &Path) -> (Verdict, bool) {
+    fn assess(&self, case: &Path) -> (Verdict, bool) {
         let trust = |_: &dyn StateRead| Some((self.chain.cluster, self.chain.genesis.clone()));
         let report = check(case, &options(), &trust);
         let sound = report.as_ref().is_ok_and(|report| report.is_sound());
@@ -182,7 +182,7 @@ fn stage(store: &Store) {
     assert!(install.put(0, &chunk).unwrap());
 }
 
-/// Cuts the room behind the entries off, so that copies are short.
+/// Cuts the reserved space behind the entries off, so that copies are short.
 fn trim(journal: &Path) {
     for file in files(journal) {
         let path = journal.join(file);

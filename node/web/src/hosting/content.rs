@@ -36,7 +36,7 @@ pub(crate) async fn file(
         )
     })?;
     let who = match param("ticket") {
-        Some(ticket) => hosting.file_holder(&file, &ticket).await?,
+        Some(ticket) => hosting.file_link_owner(&file, &ticket).await?,
         None => {
             app.site
                 .service

@@ -124,7 +124,7 @@ impl Campaign {
                 "round {number}: {} faults, progress on all nodes {healed:.1} s after the heal, \
                  {} final actions",
                 round.faults.len(),
-                stage.people.load().promises().finals().len(),
+                stage.people.load().final_answers().finals().len(),
             ));
         }
         story.step("Healed; everything is asked again");
@@ -222,7 +222,7 @@ impl Campaign {
             report.findings.violation(surprise.clone());
         }
         report.findings.violation_count += count - surprises.len();
-        report.judge_bounds();
+        report.check_bounds();
         for killed in stage.world.federation.stop().await {
             report
                 .findings
@@ -289,11 +289,11 @@ impl Stage {
         let healed = Instant::now();
         loop {
             self.tend()?;
-            if self.people.load().promises().all_answered_since(healed) {
+            if self.people.load().final_answers().all_answered_since(healed) {
                 break;
             }
             if healed.elapsed() >= PROGRESS_LIMIT {
-                let silent = self.people.load().promises().silent_since(healed);
+                let silent = self.people.load().final_answers().silent_since(healed);
                 self.stuck.push(format!(
                     "{} s after the heal of round {round} these nodes give no final answer: \
                      {silent:?}",

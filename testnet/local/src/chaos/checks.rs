@@ -17,7 +17,7 @@ use tokio::task::JoinSet;
 
 use super::{
     load::Load,
-    promises::{Id, Work, compare, miscounted},
+    final_answers::{Id, Work, compare, miscounted},
 };
 use crate::{federation::Federation, story::Story, wait::until};
 
@@ -28,7 +28,7 @@ const SETTLE_LIMIT: Duration = Duration::from_secs(240);
 /// How long each thing is waited for in any case.
 const SETTLE_LEAST: Duration = Duration::from_secs(2);
 
-/// Findings that are told as text.
+/// Findings that are reported as text.
 const FINDINGS_MAX: usize = 60;
 
 /// What was found.
@@ -71,7 +71,7 @@ impl Findings {
 pub(super) async fn all(federation: &Federation, load: &Arc<Load>, story: &Story) -> Findings {
     let mut findings = Findings::default();
     let begun = Instant::now();
-    let told = |what: &str, findings: &Findings| {
+    let progress = |what: &str, findings: &Findings| {
         let (seconds, wrong) = (begun.elapsed().as_secs_f64(), findings.violation_count);
         story.tell(format!(
             "{what}: {wrong} violations until here, {seconds:.1} s"
@@ -81,16 +81,16 @@ pub(super) async fn all(federation: &Federation, load: &Arc<Load>, story: &Story
     if let Err(error) = states::settled(federation).await {
         findings.violation(format!("the nodes do not come together: {error:#}"));
     }
-    told("all nodes hold the same last block", &findings);
-    promises(federation, load, &mut findings).await;
-    told("every node was asked for every final answer", &findings);
+    progress("all nodes hold the same last block", &findings);
+    final_answers(federation, load, &mut findings).await;
+    progress("every node was asked for every final answer", &findings);
     states::check(federation, load, &mut findings).await;
-    told("states and certificates are compared", &findings);
+    progress("states and certificates are compared", &findings);
     books::check(federation, load, &mut findings).await;
-    told("every paid vend and all books are looked at", &findings);
+    progress("every paid vend and all books are looked at", &findings);
     let (wrong, count) = {
-        let promises = load.promises();
-        let (wrong, count) = promises.wrongs();
+        let final_answers = load.final_answers();
+        let (wrong, count) = final_answers.wrongs();
         (wrong.to_vec(), count)
     };
     for what in wrong {
@@ -104,21 +104,21 @@ pub(super) async fn all(federation: &Federation, load: &Arc<Load>, story: &Story
 /// Actions that people gave up on: they took effect or not, and every node
 /// has to say the same.
 async fn answer_open(load: &Load, nodes: usize, findings: &mut Findings) {
-    let open = load.promises().open();
+    let open = load.final_answers().open();
     for id in open {
         for node in 0..nodes {
             if let Ok(receipt) = load.ask(node, id, 1).await {
-                load.promises().told(id, node, &receipt, Instant::now());
+                load.final_answers().record_final(id, node, &receipt, Instant::now());
             }
         }
     }
-    findings.unanswered = load.promises().open().len();
+    findings.unanswered = load.final_answers().open().len();
 }
 
 /// Every final answer must be found on every node, and the counted ones must
 /// have had one effect each.
-async fn promises(federation: &Federation, load: &Arc<Load>, findings: &mut Findings) {
-    let promised = load.promises().finals().clone();
+async fn final_answers(federation: &Federation, load: &Arc<Load>, findings: &mut Findings) {
+    let promised = load.final_answers().finals().clone();
     findings.final_actions = promised.len();
     let mut asked = JoinSet::new();
     for node in 0..federation.len() {
@@ -189,8 +189,8 @@ async fn found_on(load: &Load, node: usize, id: Id, patient: bool) -> Option<Rec
 async fn settle<T>(
     since: Instant,
     what: &str,
-    look: impl AsyncFnMut() -> Result<Option<T>>,
+    attempt: impl AsyncFnMut() -> Result<Option<T>>,
 ) -> Result<T> {
     let left = SETTLE_LIMIT.saturating_sub(since.elapsed());
-    until(left.max(SETTLE_LEAST), what, look).await
+    until(left.max(SETTLE_LEAST), what, attempt).await
 }

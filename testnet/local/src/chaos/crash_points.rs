@@ -11,7 +11,7 @@ use crate::programs::Programs;
 pub(super) const VARIABLE: &str = "DCTRL_CRASH";
 
 /// Most places that a program may name.
-const PLACES_MAX: usize = 1_000;
+const POINTS_MAX: usize = 1_000;
 
 /// Those of the node, as it says itself.
 ///
@@ -25,7 +25,7 @@ pub(super) fn of_node(programs: &Programs) -> Result<Vec<String>> {
     let text = String::from_utf8(said.stdout)?;
     let crash_points: Vec<String> = text.lines().map(str::to_owned).collect();
     ensure!(
-        said.status.success() && (1..=PLACES_MAX).contains(&crash_points.len()),
+        said.status.success() && (1..=POINTS_MAX).contains(&crash_points.len()),
         "`dctrl-node crash-points` names {} places",
         crash_points.len()
     );

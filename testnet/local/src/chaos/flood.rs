@@ -91,7 +91,7 @@ impl Flood {
                 for _ in 0..CONNECTIONS {
                     number += 1;
                     let random = Random::part(seed, &format!("flood {number}"));
-                    clients.spawn(knock(*port, manner, random, attempts.clone()));
+                    clients.spawn(run_client(*port, manner, random, attempts.clone()));
                 }
             }
         }
@@ -104,7 +104,7 @@ impl Flood {
     }
 }
 
-async fn knock(port: u16, manner: Manner, mut random: Random, attempts: Arc<AtomicU64>) {
+async fn run_client(port: u16, manner: Manner, mut random: Random, attempts: Arc<AtomicU64>) {
     loop {
         // Not all at once.
         tokio::time::sleep(PAUSE + Duration::from_millis(random.below(300))).await;

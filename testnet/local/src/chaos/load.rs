@@ -24,7 +24,7 @@ use dctrl_proto::{
 };
 use tokio::{sync::watch, task::JoinSet};
 
-use super::promises::{Id, Promises, Work};
+use super::final_answers::{Id, FinalAnswers, Work};
 use crate::{Payer, client::Client, federation::Federation, random::Random, trace::now_ms};
 
 /// Customers.
@@ -50,7 +50,7 @@ pub(super) struct Load {
     cluster: [u8; 32],
     prepaid_balance: Payer,
     machines: Vec<String>,
-    promises: Mutex<Promises>,
+    final_answers: Mutex<FinalAnswers>,
     latencies_ms: Mutex<Vec<u64>>,
     seed: u64,
     pace: Duration,
@@ -107,7 +107,7 @@ impl Running {
             cluster: cluster_id(genesis),
             prepaid_balance,
             machines: machines.map(|machine| machine.id.clone()).collect(),
-            promises: Mutex::new(Promises::new(nodes)),
+            final_answers: Mutex::new(FinalAnswers::new(nodes)),
             latencies_ms: Mutex::default(),
             seed,
             pace,
@@ -144,8 +144,8 @@ impl Running {
 }
 
 impl Load {
-    pub(super) fn promises(&self) -> MutexGuard<'_, Promises> {
-        self.promises.lock().unwrap_or_else(PoisonError::into_inner)
+    pub(super) fn final_answers(&self) -> MutexGuard<'_, FinalAnswers> {
+        self.final_answers.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Milliseconds from each action's first submission until it was final, of
@@ -202,7 +202,7 @@ impl Load {
         random: &mut Random,
     ) -> Option<Receipt> {
         let (id, begun) = (action_id(&action), Instant::now());
-        self.promises().asks(id, work);
+        self.final_answers().asks(id, work);
         let mut attempt = 0u64;
         while !self.stopped() {
             let node = if attempt.is_multiple_of(2) {
@@ -212,7 +212,7 @@ impl Load {
             };
             attempt += 1;
             if let Ok(receipt) = self.attempt(node, &action).await {
-                self.promises().told(id, node, &receipt, Instant::now());
+                self.final_answers().record_final(id, node, &receipt, Instant::now());
                 let took = begun.elapsed().as_millis();
                 self.latencies_ms
                     .lock()

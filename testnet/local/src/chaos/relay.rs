@@ -27,7 +27,7 @@ use tokio::{
     task::JoinHandle,
 };
 
-use super::weather::{Passage, Weather};
+use super::weather::{LinkState, Weather};
 use crate::random::Random;
 
 /// Who dials, and who is dialled.
@@ -114,13 +114,13 @@ impl Relays {
             .entry(link)
             .or_insert_with(|| watch::channel(Sky::default()).0);
         let random = Random::part(self.seed, &format!("door {}", self.rpc_sockets.len()));
-        let door = Door {
+        let link_port = LinkPort {
             target,
             sky: sky.subscribe(),
             operations: self.operations.clone(),
         };
         self.rpc_sockets
-            .push(tokio::spawn(door.serve(listener, random)));
+            .push(tokio::spawn(link_port.serve(listener, random)));
         Ok(port)
     }
 
@@ -129,7 +129,7 @@ impl Relays {
         if let Some(sky) = self.links.get(&link) {
             sky.send_modify(|sky| {
                 sky.weather = weather;
-                sky.resets += u64::from(weather.passage == Passage::Refused);
+                sky.resets += u64::from(weather.passage == LinkState::Refused);
             });
         }
     }
@@ -156,21 +156,21 @@ impl Relays {
 
 impl Drop for Relays {
     fn drop(&mut self) {
-        for door in &self.rpc_sockets {
-            door.abort();
+        for link_port in &self.rpc_sockets {
+            link_port.abort();
         }
     }
 }
 
 /// One port of a link.
 #[derive(Clone)]
-struct Door {
+struct LinkPort {
     target: SocketAddr,
     sky: watch::Receiver<Sky>,
     operations: Arc<Operations>,
 }
 
-impl Door {
+impl LinkPort {
     async fn serve(self, listener: TcpListener, mut random: Random) {
         let crash_points = Arc::new(Semaphore::new(CONNECTIONS_MAX));
         let mut connections = tokio::task::JoinSet::new();
@@ -185,9 +185,9 @@ impl Door {
             let Ok(place) = crash_points.clone().try_acquire_owned() else {
                 continue;
             };
-            let (door, random) = (self.clone(), Random::new(random.draw()));
+            let (link_port, random) = (self.clone(), Random::new(random.draw()));
             connections.spawn(async move {
-                door.connect(client, random).await;
+                link_port.connect(client, random).await;
                 drop(place);
             });
         }
@@ -199,13 +199,13 @@ impl Door {
             resets: before,
         } = *self.sky.borrow_and_update();
         match weather.passage {
-            Passage::Open => {}
-            Passage::Refused => {
+            LinkState::Open => {}
+            LinkState::Refused => {
                 self.operations.torn.fetch_add(1, Ordering::Relaxed);
                 return;
             }
-            Passage::Swallowed => return pump::swallow(client, self.sky, &self.operations).await,
-            Passage::Stalled => {
+            LinkState::Swallowed => return pump::swallow(client, self.sky, &self.operations).await,
+            LinkState::Stalled => {
                 if pump::opened(&mut self.sky).await.is_err() {
                     return;
                 }

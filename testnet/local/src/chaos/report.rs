@@ -68,7 +68,7 @@ impl Report {
     }
 
     /// Resources beyond their bounds are findings too.
-    pub(super) fn judge_bounds(&mut self) {
+    pub(super) fn check_bounds(&mut self) {
         let watch = &self.watch;
         let slope = watch.slope_mb_per_min().unwrap_or(0.0);
         let bounds = [

@@ -27,7 +27,7 @@ use clap::Args;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
-use self::{fleet::Post, shift::Shared, tally::Tally, verdict::Verdict};
+use self::{fleet::Station, shift::Shared, tally::Tally, verdict::Verdict};
 use super::{
     checks::{self, Findings},
     load::Running,
@@ -131,7 +131,7 @@ async fn campaign(
         bitcoind: None,
     };
     let mut federation = Federation::init(options, programs.clone(), folder).await?;
-    let (genesis, posts) = fleet::found(&federation, &programs, arguments.machines, seed)?;
+    let (genesis, stations) = fleet::found(&federation, &programs, arguments.machines, seed)?;
     federation.start_chain().await?;
     for node in 0..federation.len() {
         federation.start_node(node)?;
@@ -144,13 +144,13 @@ async fn campaign(
     let people = Running::alone(&federation, &genesis, prepaid_balance, seed, Duration::ZERO)?;
     let shared = Arc::new(Shared::new(people.load().clone(), arguments.vends));
     story.step("Agents die, and customers pay");
-    let posts = serve(posts, &shared, story).await?;
+    let stations = serve(stations, &shared, story).await?;
     story.step("All agents live again; everything is asked");
     let load = people.stop(FINISH_LIMIT).await;
     load.mine(LAST_BLOCKS).await?;
     let mut findings = checks::all(&federation, &load, story).await;
-    let verdict = verdict::judge(&federation, &load, &mut findings).await;
-    fleet::stop(posts, &mut findings).await;
+    let verdict = verdict::assess(&federation, &load, &mut findings).await;
+    fleet::stop(stations, &mut findings).await;
     for killed in federation.stop().await {
         findings.violation(format!("{killed} did not stop when asked"));
     }
@@ -160,17 +160,17 @@ async fn campaign(
 }
 
 /// Lets every machine serve its customer until there were enough vends.
-async fn serve(posts: Vec<Post>, shared: &Arc<Shared>, story: &Story) -> Result<Vec<Post>> {
+async fn serve(stations: Vec<Station>, shared: &Arc<Shared>, story: &Story) -> Result<Vec<Station>> {
     let mut shifts = JoinSet::new();
-    for post in posts {
-        shifts.spawn(shift::work(post, shared.clone()));
+    for station in stations {
+        shifts.spawn(shift::work(station, shared.clone()));
     }
     let mut back = Vec::new();
     let mut progress = tokio::time::interval(PROGRESS);
     loop {
         tokio::select! {
-            post = shifts.join_next() => match post {
-                Some(post) => back.push(post.context("a shift has panicked")?),
+            station = shifts.join_next() => match station {
+                Some(station) => back.push(station.context("a shift has panicked")?),
                 None => return Ok(back),
             },
             _ = progress.tick() => story.tell(shared.tally().progress()),
@@ -185,7 +185,7 @@ fn report(
     verdict: &Verdict,
     story: &mut Story,
 ) -> Value {
-    tally.judge(&mut findings);
+    tally.assess(&mut findings);
     story.step(format!(
         "{} paid vends, the agent died in {} of them; {} violations",
         findings.vends, tally.harmed, findings.violation_count

@@ -58,7 +58,7 @@ pub(super) enum Refused {
     Folder,
     /// The folder holds something.
     NotEmpty,
-    /// There is no room.
+    /// There is no space.
     Full,
 }
 
@@ -79,7 +79,7 @@ struct Inode {
     opens: u32,
 }
 
-/// What is told of an inode.
+/// The reported attributes of an inode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Attributes {
     pub(super) inode: u64,
@@ -194,7 +194,7 @@ impl Volume {
         })
     }
 
-    /// Gives a file room up to `end`; where `grows`, it is so long then.
+    /// Gives a file space up to `end`; where `grows`, it is so long then.
     pub(super) fn allocate(&mut self, inode: u64, end: u64, grows: bool) -> Result<(), Refused> {
         let length = self.data(inode)?.bytes().len() as u64;
         if end <= length {

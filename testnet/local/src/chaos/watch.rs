@@ -40,7 +40,7 @@ pub(super) struct Watch {
     pub(super) resident_mb_max: f64,
     pub(super) files_max: usize,
     pub(super) disk_mb_max: f64,
-    /// Of all nodes together, at the first and the last look.
+    /// Of all nodes together, at the first and the last sample.
     pub(super) disk_mb: Option<(f64, f64)>,
 }
 

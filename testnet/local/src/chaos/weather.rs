@@ -5,13 +5,13 @@ use serde::{Deserialize, Serialize};
 /// Whether bytes come through.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Passage {
+pub(crate) enum LinkState {
     /// They do.
     #[default]
     Open,
     /// They wait until the link opens again; new connections too.
     Stalled,
-    /// They vanish, and the sender is told nothing: a half-open connection.
+    /// They vanish, and the sender is not notified: a half-open connection.
     /// Connections that lost bytes end when the link opens again.
     Swallowed,
     /// Connections are reset, and new ones at once.
@@ -30,12 +30,12 @@ pub(crate) struct Weather {
     /// One bit is flipped in about so many bytes; 0 for never.
     pub(crate) flip_every: u64,
     /// Whether bytes come through.
-    pub(crate) passage: Passage,
+    pub(crate) passage: LinkState,
 }
 
 impl Weather {
     /// A link that lets nothing through in this manner.
-    pub(crate) fn closed(passage: Passage) -> Self {
+    pub(crate) fn closed(passage: LinkState) -> Self {
         Self {
             passage,
             ..Self::default()

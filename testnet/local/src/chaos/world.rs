@@ -104,7 +104,7 @@ impl World {
         }
     }
 
-    /// Looks after all processes: those that are due start, and those that
+    /// Supervises all processes: those that are due start, and those that
     /// ended are noticed.
     ///
     /// # Errors

@@ -28,13 +28,13 @@ const STEP_LIMIT: Duration = Duration::from_secs(150);
 /// Between two moves that lead to a point.
 const MOVE_EVERY: Duration = Duration::from_millis(400);
 
-/// Blocks of the chain found at once: more than a notifier looks through again.
+/// Blocks of the chain found at once: more than a notifier scans again.
 const CHAIN_BLOCKS: u32 = 8;
-/// A notifier looks whether an observation was applied after 10 s.
+/// A notifier checks whether an observation was applied after 10 s.
 const CONFIRMED_IN: Duration = Duration::from_secs(12);
 
 /// A reserve that no disk has, MiB.
-const ALL_ROOM: (&str, &str) = ("DCTRL_NODE__STORE__RESERVE_MIB", "1048576");
+const HUGE_RESERVE: (&str, &str) = ("DCTRL_NODE__STORE__RESERVE_MIB", "1048576");
 
 /// Where a paid vend rests once the machine has answered.
 pub(super) const ENDS: [VendState; 4] = [
@@ -93,7 +93,7 @@ impl Campaign {
         occasion.prepare_node(&self.federation.node_dir(VICTIM))?;
         let mut environment = vec![("DCTRL_CRASH", point)];
         if occasion == Occasion::LittleRoom {
-            environment.push(ALL_ROOM);
+            environment.push(HUGE_RESERVE);
         }
         self.federation.start_node_with(VICTIM, &environment)?;
         if occasion == Occasion::NewRoster {

@@ -249,16 +249,16 @@ async fn blocks(reader: &Reader, browser: &Browser<'_>) -> Result<()> {
         "{many}"
     );
     browser.open(&reader.pages).await?;
-    browser.look("audit-read-only").await?;
+    browser.check_page("audit-read-only").await?;
     browser.fill("q", " 2 ").await?;
     browser.touch("#find").await?;
     browser.read(".action").await?;
-    browser.look("audit-block").await?;
+    browser.check_page("audit-block").await?;
     browser.touch(".action").await?;
     browser.shows("block 2").await?;
     for page in ["blocks", "rosters", "forks"] {
         browser.open(&format!("{}/{page}", reader.pages)).await?;
-        browser.look(&format!("audit-{page}")).await?;
+        browser.check_page(&format!("audit-{page}")).await?;
     }
     Ok(())
 }
@@ -270,7 +270,7 @@ async fn graph(stopped: &Reader, browser: &Browser<'_>) -> Result<()> {
         .context("the folder has no graph")?;
     browser.open(&stopped.pages).await?;
     browser.read("#events").await?;
-    browser.look("audit-stopped").await?;
+    browser.check_page("audit-stopped").await?;
     browser.fill("q", &id.to_lowercase()).await?;
     browser.touch("#find").await?;
     browser.shows(&format!("Event {id}")).await

@@ -299,7 +299,7 @@ impl Browser<'_> {
 
     /// Takes pictures by day, by night and narrow, and checks the page by the rules of WCAG 2.2 AA.
     /// Where scripts are off, axe is, too; the same page was looked at with them.
-    pub(super) async fn look(&self, name: &str) -> Result<()> {
+    pub(super) async fn check_page(&self, name: &str) -> Result<()> {
         for scheme in ["dark", "light"] {
             let features = json!([{"name": "prefers-color-scheme", "value": scheme}]);
             let media = Cdp("Emulation.setEmulatedMedia", json!({"features": features}));

@@ -13,7 +13,7 @@ use super::Stage;
 use super::browser::{Browser, KIOSK, PHONE};
 use super::fittings::{let_in, run};
 use crate::chaos::relay::{Link, Relays};
-use crate::chaos::weather::{Passage, Weather};
+use crate::chaos::weather::{LinkState, Weather};
 use crate::federation::Federation;
 use crate::story::Story;
 
@@ -73,7 +73,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
                 .into(),
         )
         .await?;
-    let office = Phone {
+    let admin_browser = Phone {
         browser: studio.browser(KIOSK).await?,
         home: home.clone(),
     };
@@ -85,41 +85,41 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         browser: studio.browser(PHONE).await?,
         home: format!("http://127.0.0.1:{port}/"),
     };
-    for (one, id) in [(&office, "operator"), (&bob, "bob"), (&alice, "alice")] {
+    for (one, id) in [(&admin_browser, "operator"), (&bob, "bob"), (&alice, "alice")] {
         one.open("me").await?;
         let_in(federation, &one.browser, id).await?;
     }
 
     story.step("The operator makes the site's list; what is added shows on both phones by itself");
-    let list = format!("me/lists/{}", make_list(federation, &office).await?);
-    for one in [&office, &bob, &alice] {
+    let list = format!("me/lists/{}", make_list(federation, &admin_browser).await?);
+    for one in [&admin_browser, &bob, &alice] {
         one.open(&list).await?;
         one.browser.shows("Nothing is open.").await?;
     }
-    let ids = add_chores(federation, &office).await?;
+    let ids = add_chores(federation, &admin_browser).await?;
     for one in [&bob, &alice] {
         one.browser.read(&format!("#promise-{}", ids[1])).await?;
     }
-    alice.browser.look("chores-list").await?;
+    alice.browser.check_page("chores-list").await?;
     let (conflict, late_claim) = apart(&alice, &bob, &relays, &list, &ids, story).await?;
 
     story.step("The operator confirms what Alice has done, and the reward is on her tab");
-    confirm(&office, &alice, &ids[0]).await?;
+    confirm(&admin_browser, &alice, &ids[0]).await?;
 
-    let found = around::go(federation, [&office, &bob, &alice], story).await?;
-    for one in [office, bob, alice] {
+    let found = around::go(federation, [&admin_browser, &bob, &alice], story).await?;
+    for one in [admin_browser, bob, alice] {
         one.browser.close().await?;
     }
     Ok(json!({"reward_sats": 700, "conflict": conflict, "late_claim": late_claim, "found": found}))
 }
 
-async fn confirm(office: &Phone<'_>, alice: &Phone<'_>, id: &str) -> Result<()> {
-    office
+async fn confirm(admin_browser: &Phone<'_>, alice: &Phone<'_>, id: &str) -> Result<()> {
+    admin_browser
         .browser
         .read(&format!("#promise-{id} .refuse"))
         .await?;
-    office.browser.look("chores-confirm").await?;
-    office
+    admin_browser.browser.check_page("chores-confirm").await?;
+    admin_browser
         .browser
         .touch(&format!("#promise-{id} .confirm"))
         .await?;
@@ -130,14 +130,14 @@ async fn confirm(office: &Phone<'_>, alice: &Phone<'_>, id: &str) -> Result<()> 
     Ok(())
 }
 
-async fn make_list(federation: &Federation, office: &Phone<'_>) -> Result<String> {
-    office.open("me/lists").await?;
-    office.browser.touch("#new summary").await?;
-    office.browser.fill("name", "Chores").await?;
-    office.browser.write("#new select", "alpha").await?;
-    office.browser.touch("#new button").await?;
-    office.browser.read(".rows a").await?;
-    office.browser.look("chores-lists").await?;
+async fn make_list(federation: &Federation, admin_browser: &Phone<'_>) -> Result<String> {
+    admin_browser.open("me/lists").await?;
+    admin_browser.browser.touch("#new summary").await?;
+    admin_browser.browser.fill("name", "Chores").await?;
+    admin_browser.browser.write("#new select", "alpha").await?;
+    admin_browser.browser.touch("#new button").await?;
+    admin_browser.browser.read(".rows a").await?;
+    admin_browser.browser.check_page("chores-lists").await?;
     let lists = federation
         .cli()
         .line("lists list --key keys/alice.key")
@@ -149,19 +149,19 @@ async fn make_list(federation: &Federation, office: &Phone<'_>) -> Result<String
 }
 
 /// The ids of one with a reward, and of one without.
-async fn add_chores(federation: &Federation, office: &Phone<'_>) -> Result<[String; 2]> {
-    office.browser.touch("#new-chore summary").await?;
+async fn add_chores(federation: &Federation, admin_browser: &Phone<'_>) -> Result<[String; 2]> {
+    admin_browser.browser.touch("#new-chore summary").await?;
     for (name, text) in [
         ("title", "Take the bottles back"),
         ("sats", "700"),
         ("tags", "Kitchen"),
     ] {
-        office.browser.fill(&format!("fields.{name}"), text).await?;
+        admin_browser.browser.fill(&format!("fields.{name}"), text).await?;
     }
-    office.browser.write("#new-chore select", "every 2").await?;
-    office.browser.look("chores-new").await?;
-    office.browser.touch("#new-chore button").await?;
-    office.browser.shows("every 2 weeks · #kitchen").await?;
+    admin_browser.browser.write("#new-chore select", "every 2").await?;
+    admin_browser.browser.check_page("chores-new").await?;
+    admin_browser.browser.touch("#new-chore button").await?;
+    admin_browser.browser.shows("every 2 weeks · #kitchen").await?;
     run(
         federation,
         &["promises add chores Sweep --key keys/bob.key"],
@@ -203,7 +203,7 @@ async fn apart(
     story: &mut Story,
 ) -> Result<(String, String)> {
     story.step("Alice has no network. She opens the list anew, edits it, claims one chore and does the other");
-    relays.set(LINK, Weather::closed(Passage::Refused));
+    relays.set(LINK, Weather::closed(LinkState::Refused));
     alice.open(list).await?;
     alice.browser.shows("No network").await?;
     alice.edit(sweep, &[("title", "Sweep the yard")]).await?;
@@ -223,7 +223,7 @@ async fn apart(
         .touch(&format!("#promise-{bottles} .done"))
         .await?;
     alice.browser.read("#later li:nth-child(4)").await?;
-    alice.browser.look("chores-offline").await?;
+    alice.browser.check_page("chores-offline").await?;
 
     story.step("Meanwhile Bob changes the same chore, and claims it");
     change_and_claim(bob, sweep).await?;
@@ -252,7 +252,7 @@ async fn apart(
     );
     let late = alice.browser.read("#later .fault").await?;
     ensure!(late.contains("bob has claimed it already"), "{late}");
-    alice.browser.look("chores-conflict").await?;
+    alice.browser.check_page("chores-conflict").await?;
     alice.browser.touch("#later button").await?;
     bob.browser.touch(".conflict button.take").await?;
     alice

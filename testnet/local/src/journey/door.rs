@@ -32,19 +32,19 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let home = &federation.pages_url(0);
     story.step("The operator fits a door");
     let mut front = fit(federation).await?;
-    let (screen, office, phone) = (
+    let (screen, admin_browser, phone) = (
         studio.browser(KIOSK).await?,
         studio.browser(PHONE).await?,
         studio.browser(PHONE).await?,
     );
-    for (browser, id) in [(&office, "operator"), (&phone, "alice")] {
+    for (browser, id) in [(&admin_browser, "operator"), (&phone, "alice")] {
         browser.open(&format!("{home}me")).await?;
         let_in(federation, browser, id).await?;
     }
     prints(federation, "doors list", "online").await?;
     screen.open(&front.screen_url).await?;
     front.opens_for(RED).await?;
-    screen.look("door-open").await?;
+    screen.check_page("door-open").await?;
 
     story.step("Alice loses her fob, and blocks it with her phone, which opens the door, too");
     for touched in ["#fobs", ".fob-revoke summary", ".fob-revoke button"] {
@@ -57,7 +57,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 
     story.step("A new fob is held to the reader, and given to her at the desk");
     let unknown = front.refuses(&screen, BLUE, "does not open").await?;
-    give(federation, &office, home).await?;
+    give(federation, &admin_browser, home).await?;
     front.opens_for(BLUE).await?;
 
     story.step("She lets it pay, and more with a PIN");
@@ -66,19 +66,19 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 
     story.step("Somebody leaves by the button and holds the door; then it is forced");
     leave_and_force(federation, &mut front).await?;
-    office.open(&format!("{home}desk")).await?;
-    office.shows("front: forced open").await?;
-    office.look("door-alarm").await?;
+    admin_browser.open(&format!("{home}desk")).await?;
+    admin_browser.shows("front: forced open").await?;
+    admin_browser.check_page("door-alarm").await?;
     front.sensors.say("contact 0")?;
 
     let too_old = offline(federation, &mut front, &screen, story).await?;
-    office.open(&format!("{home}desk/doors")).await?;
-    office.shows("the list was too old").await?;
-    office.look("door-log").await?;
-    block(federation, &office).await?;
+    admin_browser.open(&format!("{home}desk/doors")).await?;
+    admin_browser.shows("the list was too old").await?;
+    admin_browser.check_page("door-log").await?;
+    block(federation, &admin_browser).await?;
     story.step("A club's list brings more fobs; then the door is switched off");
     listed::go(federation, &mut front, &screen).await?;
-    for browser in [screen, office, phone] {
+    for browser in [screen, admin_browser, phone] {
         browser.close().await?;
     }
     front.holds()?;
@@ -109,22 +109,22 @@ async fn fit(federation: &Federation) -> Result<Front> {
     Ok(front)
 }
 
-async fn give(federation: &Federation, office: &Browser<'_>, home: &str) -> Result<()> {
+async fn give(federation: &Federation, admin_browser: &Browser<'_>, home: &str) -> Result<()> {
     prints(federation, LOG, "An unknown fob").await?;
-    office.open(&format!("{home}desk/doors")).await?;
-    office.touch(".give summary").await?;
-    office.fill("member_id", "alice").await?;
-    office.fill("label", "<b>blue").await?;
-    office.look("door-give").await?;
-    office.touch(".give button").await?;
-    office.read("#done").await.map(drop)
+    admin_browser.open(&format!("{home}desk/doors")).await?;
+    admin_browser.touch(".give summary").await?;
+    admin_browser.fill("member_id", "alice").await?;
+    admin_browser.fill("label", "<b>blue").await?;
+    admin_browser.check_page("door-give").await?;
+    admin_browser.touch(".give button").await?;
+    admin_browser.read("#done").await.map(drop)
 }
 
-async fn block(federation: &Federation, office: &Browser<'_>) -> Result<()> {
-    office.fill("member", "Alice ").await?;
-    office.touch("#find").await?;
-    office.shows("<b>blue").await?;
-    office.touch(".rows button").await?;
+async fn block(federation: &Federation, admin_browser: &Browser<'_>) -> Result<()> {
+    admin_browser.fill("member", "Alice ").await?;
+    admin_browser.touch("#find").await?;
+    admin_browser.shows("<b>blue").await?;
+    admin_browser.touch(".rows button").await?;
     prints(federation, "doors list", "on its list: 0").await
 }
 
@@ -158,7 +158,7 @@ async fn offline(
     story.step("The list is too old; the battery clock is dead");
     front.power_cut(screen, Some(73)).await?;
     let too_old = front.refuses(screen, BLUE, "too old").await?;
-    screen.look("door-too-old").await?;
+    screen.check_page("door-too-old").await?;
     front.power_cut(screen, None).await?;
     front
         .refuses(screen, BLUE, "does not know the time")

@@ -5,7 +5,7 @@
 mod biller;
 mod keepers;
 mod pages;
-mod post;
+mod emails;
 mod testbed;
 mod weeks;
 
@@ -38,17 +38,17 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 
     story.step("Today: news for 100 members, and a sender dies halfway");
     testbed.arrive().await?;
-    let killed_after = post::kill_a_sender(testbed).await?;
+    let killed_after = emails::kill_a_sender(testbed).await?;
     story.step("Bob cannot buy on the tab; he pays, and can");
-    let (office, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
-    pages::pay(testbed, &office, &phone).await?;
+    let (admin_browser, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
+    pages::pay(testbed, &admin_browser, &phone).await?;
     story.step("He changes his details; the desk takes somebody in, and reads the reports");
-    pages::admin(testbed, &office, &phone).await?;
-    office.close().await?;
+    pages::admin(testbed, &admin_browser, &phone).await?;
+    admin_browser.close().await?;
     phone.close().await?;
     story.step("Each has the news; one wants no more, and one address bounces");
-    let repeated = post::all_arrive(testbed).await?;
-    post::less_mail(testbed, studio).await?;
+    let repeated = emails::all_arrive(testbed).await?;
+    emails::less_mail(testbed, studio).await?;
     story.step(
         "A keeper comes back with an empty vault; a member is erased; another node takes over",
     );
@@ -58,7 +58,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("All nodes give the same reports");
     let reports = keepers::same_reports(testbed).await?;
     Ok(json!({
-        "imported": imported, "not_locked_because": paused, "news": post::READERS, "sender_killed_after": killed_after,
+        "imported": imported, "not_locked_because": paused, "news": emails::READERS, "sender_killed_after": killed_after,
         "repeated_with_the_same_message_id": repeated, "reports_equal_on_all_nodes": reports,
     }))
 }

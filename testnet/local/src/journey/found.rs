@@ -47,7 +47,7 @@ stock = 20
 
 /// What the journey has.
 struct Stage<'a> {
-    places: Vec<Computer>,
+    computers: Vec<Computer>,
     chain: Process,
     story: &'a mut Story,
 }
@@ -61,12 +61,12 @@ pub(super) async fn go(programs: &Programs, story: &mut Story) -> Result<Value> 
         .tempdir()?;
     story.step("Four operators, each with a computer of their own");
     lan::bridge()?;
-    let places = NAMES.iter().zip(1..);
-    let places = places.map(|(name, number)| Computer::new(name, number, programs, folder.path()));
+    let computers = NAMES.iter().zip(1..);
+    let computers = computers.map(|(name, number)| Computer::new(name, number, programs, folder.path()));
     let mut chain = Command::new(programs.node());
     chain.args(["sim-chain", "--listen", &format!("{COMMON}:{CHAIN_PORT}")]);
     let mut stage = Stage {
-        places: places.collect::<Result<_>>()?,
+        computers: computers.collect::<Result<_>>()?,
         chain: Process::start("chain", &chain, &folder.path().join("chain.log"))?,
         story,
     };
@@ -76,14 +76,14 @@ pub(super) async fn go(programs: &Programs, story: &mut Story) -> Result<Value> 
         stage
             .story
             .tell(format!("The whole folder is kept: {}", kept.display()));
-        for log in stage.places.iter().flat_map(Computer::logs) {
+        for log in stage.computers.iter().flat_map(Computer::logs) {
             stage
                 .story
                 .tell(format!("--- {}\n{}", log.display(), tail(log)));
         }
     }
-    for place in &mut stage.places {
-        place.stop().await;
+    for computer in &mut stage.computers {
+        computer.stop().await;
     }
     stage.chain.kill();
     gone
@@ -111,8 +111,8 @@ impl Stage<'_> {
 
         self.story
             .step("All start. Three agree, and delta stays outside");
-        for place in &mut self.places {
-            place.start_node(&Clock::Right)?;
+        for computer in &mut self.computers {
+            computer.start_node(&Clock::Right)?;
         }
         self.other_genesis().await?;
         self.story
@@ -129,7 +129,7 @@ impl Stage<'_> {
         self.story.step("Somebody buys a can");
         let pulses = self.sell().await?;
         Ok(json!({
-            "operators": self.places.len(), "digest": digest, "secrets_kept": secrets,
+            "operators": self.computers.len(), "digest": digest, "secrets_kept": secrets,
             "card_of_a_wrong_clock_named": card_clock_named, "wrong_clock_named": wrong.is_some(),
             "other_genesis_named": true, "joined_with_other_genesis": false, "pulses": pulses,
         }))
@@ -137,8 +137,8 @@ impl Stage<'_> {
 
     /// How often the machine's pin switched for one can.
     async fn sell(&mut self) -> Result<usize> {
-        self.places[0].start_agent("machine-m1/agent.toml")?;
-        let alpha = &self.places[0];
+        self.computers[0].start_agent("machine-m1/agent.toml")?;
+        let alpha = &self.computers[0];
         let quote = ["vend", "quote", "--machine", "m1", "--slot", "A1"];
         let quote = until(LIMIT, "the machine to sell", async || {
             let (ok, said) = alpha.json(&quote).await?;

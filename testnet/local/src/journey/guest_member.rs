@@ -41,10 +41,10 @@ async fn with_north(stage: Stage<'_>, north: &mut Federation) -> Result<Value> {
     } = stage;
     story.step("A second federation starts; the two swap cards, and each decides on its half");
     contract::found(north, south).await?;
-    let (phone, office) = (studio.browser(PHONE).await?, studio.browser(KIOSK).await?);
+    let (phone, admin_browser) = (studio.browser(PHONE).await?, studio.browser(KIOSK).await?);
     let mut front = Front::fit(south).await?;
     run(south, &["doors set front --name Workshop"]).await?;
-    open_the_site(south, &office).await?;
+    open_the_site(south, &admin_browser).await?;
 
     story.step("Alice of the north becomes a guest with her phone, and buys in the south");
     become_guest(north, south, &phone).await?;
@@ -69,12 +69,12 @@ async fn with_north(stage: Stage<'_>, north: &mut Federation) -> Result<Value> {
     let silent_ms = silence(north, south, (&mut front, &screen), story).await?;
 
     story.step("The north ends the contract: the door stays shut, and her purse comes home");
-    let ended_ms = end(north, south, &office).await?;
+    let ended_ms = end(north, south, &admin_browser).await?;
     let refused = front.refuses(&screen, FOB, "does not open").await?;
     prints(south, "doors log front --limit 1", "other roles").await?;
     front.holds()?;
     prints(north, "prove tab alice", "198,500 sats").await?;
-    for browser in [phone, office, screen] {
+    for browser in [phone, admin_browser, screen] {
         browser.close().await?;
     }
     Ok(json!({
@@ -83,14 +83,14 @@ async fn with_north(stage: Stage<'_>, north: &mut Federation) -> Result<Value> {
     }))
 }
 
-async fn open_the_site(south: &Federation, office: &Browser<'_>) -> Result<()> {
-    office.open(&format!("{}me", south.pages_url(0))).await?;
-    let_in(south, office, "operator").await?;
-    office
+async fn open_the_site(south: &Federation, admin_browser: &Browser<'_>) -> Result<()> {
+    admin_browser.open(&format!("{}me", south.pages_url(0))).await?;
+    let_in(south, admin_browser, "operator").await?;
+    admin_browser
         .open(&format!("{}desk/partners", south.pages_url(0)))
         .await?;
-    office.touch("#partner-north .site button").await?;
-    office.shows("Close to its members").await
+    admin_browser.touch("#partner-north .site button").await?;
+    admin_browser.shows("Close to its members").await
 }
 
 async fn become_guest(north: &Federation, south: &Federation, phone: &Browser<'_>) -> Result<()> {
@@ -101,16 +101,16 @@ async fn become_guest(north: &Federation, south: &Federation, phone: &Browser<'_
         .fill("purse_sats", &PREPAID_BALANCE_SATS.to_string())
         .await?;
     phone.fill("day_sats", "60000").await?;
-    phone.look("guest-begin").await?;
+    phone.check_page("guest-begin").await?;
     phone.touch(".begin").await?;
     phone.read("#there").await?;
-    phone.look("guest-link").await?;
+    phone.check_page("guest-link").await?;
     prints(south, "prove tab north-alice", "50,000 sats").await?;
     phone.touch("#there").await?;
     phone.fill("name", "Alice").await?;
     phone.touch("#accept").await?;
     phone.read("#guest").await?;
-    phone.look("guest-there").await
+    phone.check_page("guest-there").await
 }
 
 async fn buy(north: &Federation, south: &Federation, phone: &Browser<'_>) -> Result<()> {
@@ -165,16 +165,16 @@ async fn silence(
 }
 
 /// After how long she was shut out.
-async fn end(north: &Federation, south: &Federation, office: &Browser<'_>) -> Result<u128> {
-    office.open(&format!("{}me", north.pages_url(0))).await?;
-    let_in(north, office, "operator").await?;
-    office
+async fn end(north: &Federation, south: &Federation, admin_browser: &Browser<'_>) -> Result<u128> {
+    admin_browser.open(&format!("{}me", north.pages_url(0))).await?;
+    let_in(north, admin_browser, "operator").await?;
+    admin_browser
         .open(&format!("{}desk/partners", north.pages_url(0)))
         .await?;
-    office.touch(".end summary").await?;
-    office.look("guest-desk").await?;
+    admin_browser.touch(".end summary").await?;
+    admin_browser.check_page("guest-desk").await?;
     let since = Instant::now();
-    office.touch(".end button").await?;
+    admin_browser.touch(".end button").await?;
     prints(south, "partners list", "ended by them").await?;
     let ended_ms = since.elapsed().as_millis();
     ensure!(ended_ms < 60_000, "it took {ended_ms} ms");

@@ -46,14 +46,14 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step(format!("Somebody stands before the machine: {screen}"));
     browser.open(&screen).await?;
     browser.read(&slot()).await?;
-    browser.look("kiosk-choose").await?;
+    browser.check_page("kiosk-choose").await?;
     story.step("Somebody changes their mind, and then again");
     browser.touch(&slot()).await?;
     browser.read("svg.qr").await?;
-    browser.look("kiosk-pay").await?;
+    browser.check_page("kiosk-pay").await?;
     go_back(&browser).await?;
     browser.read(".mark.over").await?;
-    browser.look("kiosk-over").await?;
+    browser.check_page("kiosk-over").await?;
     go_back(&browser).await?;
     let tap_to_qr_ms = browser.touch_until(&slot(), "svg.qr").await?;
     let asked = bill(&browser.scan().await?)?;
@@ -76,7 +76,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("The wallet pays, and the can drops");
     pay(federation, &browser, &asked).await?;
     browser.read(".mark.take").await?;
-    browser.look("kiosk-take").await?;
+    browser.check_page("kiosk-take").await?;
     let pulses = federation.trace().pulses()?.len();
     ensure!(pulses == 1, "{pulses} pulses for one can");
 
@@ -106,7 +106,7 @@ async fn pay(federation: &Federation, browser: &Browser<'_>, bill: &Bill) -> Res
     let chain = federation.chain()?;
     chain.pay(&bill.address, bill.sats).await?;
     browser.read(".mark.seen").await?;
-    browser.look("kiosk-seen").await?;
+    browser.check_page("kiosk-seen").await?;
     chain.mine(1).await?;
     Ok(())
 }
@@ -134,7 +134,7 @@ async fn jam(federation: &mut Federation, browser: &Browser<'_>) -> Result<Vend>
     let asked = bill(&browser.scan().await?)?;
     pay(federation, browser, &asked).await?;
     browser.read(".mark.held").await?;
-    browser.look("kiosk-jam").await?;
+    browser.check_page("kiosk-jam").await?;
     let code = browser.read("#claim").await?;
     let client = federation.client()?;
     let vends = client.vends(MACHINE).await?;
@@ -146,7 +146,7 @@ async fn jam(federation: &mut Federation, browser: &Browser<'_>) -> Result<Vend>
         "the code to take along is another one"
     );
     browser.open(&taken).await?;
-    browser.look("phone-held").await?;
+    browser.check_page("phone-held").await?;
     let (cli, key) = (federation.cli(), federation.dir().join("keys/alice.key"));
     let key = key.to_str().context("a path without UTF-8")?;
     let redeem = [
@@ -161,6 +161,6 @@ async fn jam(federation: &mut Federation, browser: &Browser<'_>) -> Result<Vend>
     browser.open(&federation.screen_url()).await?;
     go_back(browser).await?;
     browser.read("#trouble").await?;
-    browser.look("kiosk-off").await?;
+    browser.check_page("kiosk-off").await?;
     client.vend(&vend.id).await
 }

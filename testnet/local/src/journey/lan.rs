@@ -160,7 +160,7 @@ impl Computer {
         Ok(())
     }
 
-    /// Beside the folder, which holds what the operator has.
+    /// Next to the folder, which holds what the operator has.
     fn log(&self, what: &str) -> PathBuf {
         self.dir.with_extension(format!("{what}.log"))
     }

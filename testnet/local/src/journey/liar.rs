@@ -67,7 +67,7 @@ pub(super) async fn lie(
 
     browser.touch(&slot).await?;
     let quote = nodes.wish().await?;
-    browser.look("kiosk-asking").await?;
+    browser.check_page("kiosk-asking").await?;
     nodes.one_says(LIE, &quote);
     tokio::time::sleep(SHOWN_BY).await;
     ensure!(
@@ -83,7 +83,7 @@ pub(super) async fn lie(
         "an address outside the wallet is shown"
     );
     ensure!(text.contains("not genuine"), "nobody is warned: {text}");
-    browser.look("kiosk-lie").await?;
+    browser.check_page("kiosk-lie").await?;
 
     browser.touch("#back").await?;
     browser.touch(&slot).await?;
@@ -94,7 +94,7 @@ pub(super) async fn lie(
 
     drop(nodes);
     browser.read("#offline").await?;
-    browser.look("kiosk-offline").await?;
+    browser.check_page("kiosk-offline").await?;
     Ok(2)
 }
 
@@ -126,7 +126,7 @@ impl<'a> Nodes<'a> {
         })
     }
 
-    /// What the machine asks for; told once.
+    /// What the machine asks for; reported once.
     async fn wish(&self) -> Result<VendQuote> {
         until(QUOTE_LIMIT, "the machine to ask for a price", async || {
             let mut heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);

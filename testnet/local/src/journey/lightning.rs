@@ -13,7 +13,7 @@ use super::{
     Stage,
     browser::{Browser, KIOSK, PHONE, PLAIN},
     kiosk::{go_back, slot},
-    member::open_office,
+    member::open_admin_browser,
     sticker,
 };
 use crate::{
@@ -51,7 +51,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     screen.open(&federation.screen_url()).await?;
     screen.read(&slot()).await?;
     let tap_to_qr_ms = screen.touch_until(&slot(), "svg.qr").await?;
-    screen.look("lightning-pay").await?;
+    screen.check_page("lightning-pay").await?;
     let paid = lightning
         .wallet
         .run(&["pay", &screen.scan().await?])
@@ -65,7 +65,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.touch(&slot()).await?;
     phone.read("#wallet").await?;
     let link = phone.link("#wallet").await?;
-    phone.look("lightning-phone").await?;
+    phone.check_page("lightning-phone").await?;
     lightning.wallet.run(&["pay", &link]).await?;
     phone.read(".mark.take").await?;
     phone.close().await?;
@@ -83,11 +83,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     twins::node_dies(federation, lightning, true).await?;
 
     story.step("The operator tops up by Lightning, and settles at the desk");
-    let office = studio.browser(PHONE).await?;
-    let owed_sats = settle(federation, lightning, &office).await?;
+    let admin_browser = studio.browser(PHONE).await?;
+    let owed_sats = settle(federation, lightning, &admin_browser).await?;
     story.step("The operator pays dues by Lightning");
-    dues(federation, lightning, &office).await?;
-    office.close().await?;
+    dues(federation, lightning, &admin_browser).await?;
+    admin_browser.close().await?;
     story.step("The operator closes the channel, and takes the coins out");
     close(federation, lightning).await?;
     Ok(json!({
@@ -129,41 +129,41 @@ async fn timed(federation: &Federation, lightning: &Lightning) -> Result<Vec<u64
 async fn settle(
     federation: &Federation,
     lightning: &Lightning,
-    office: &Browser<'_>,
+    admin_browser: &Browser<'_>,
 ) -> Result<Value> {
     let (home, cli) = (federation.pages_url(0), federation.cli());
     let owed =
         async || anyhow::Ok(cli.line("lightning list").await?["nodes"][0]["debt_sats"].take());
     let before = owed().await?;
     ensure!(before == (TIMED + 4) * 1500, "{before} sats are owed");
-    open_office(federation, office, &format!("{home}me")).await?;
+    open_admin_browser(federation, admin_browser, &format!("{home}me")).await?;
     let first = cli.line("lightning top-up --sats 100").await?;
     lightning
         .wallet
         .run(&["pay", text(&first["invoice"]["bolt11"])?])
         .await?;
-    office.open(&format!("{home}me")).await?;
-    office.shows("Topped up").await?;
-    office.touch("#by-lightning").await?;
-    office.write("details[open] [name=sats]", "800").await?;
-    office.touch("#ask-invoice").await?;
-    office.read("#top-up #wallet").await?;
-    let link = office.link("#top-up #wallet").await?;
-    office.look("lightning-top-up").await?;
+    admin_browser.open(&format!("{home}me")).await?;
+    admin_browser.shows("Topped up").await?;
+    admin_browser.touch("#by-lightning").await?;
+    admin_browser.write("details[open] [name=sats]", "800").await?;
+    admin_browser.touch("#ask-invoice").await?;
+    admin_browser.read("#top-up #wallet").await?;
+    let link = admin_browser.link("#top-up #wallet").await?;
+    admin_browser.check_page("lightning-top-up").await?;
     lightning.wallet.run(&["pay", &link]).await?;
-    office.shows("Topped up").await?;
-    let balance = office.read("#balance").await?;
+    admin_browser.shows("Topped up").await?;
+    let balance = admin_browser.read("#balance").await?;
     ensure!(balance.starts_with("900"), "the tab has {balance}");
-    office.open(&format!("{home}desk")).await?;
-    office.touch("#lightning summary").await?;
-    office.write("#lightning [name=sats]", "900").await?;
-    office.look("lightning-desk").await?;
-    office.touch("#settle").await?;
+    admin_browser.open(&format!("{home}desk")).await?;
+    admin_browser.touch("#lightning summary").await?;
+    admin_browser.write("#lightning [name=sats]", "900").await?;
+    admin_browser.check_page("lightning-desk").await?;
+    admin_browser.touch("#settle").await?;
     until(LIMIT, "the debt to be as before", async || {
         Ok((owed().await? == before).then_some(()))
     })
     .await?;
-    office.touch(".loss button").await?;
+    admin_browser.touch(".loss button").await?;
     until(LIMIT, "the loss to be off the list", async || {
         Ok((!cli.line("doctor").await?.to_string().contains("dismiss")).then_some(()))
     })
@@ -171,7 +171,7 @@ async fn settle(
     Ok(before)
 }
 
-async fn dues(federation: &Federation, lightning: &Lightning, office: &Browser<'_>) -> Result<()> {
+async fn dues(federation: &Federation, lightning: &Lightning, admin_browser: &Browser<'_>) -> Result<()> {
     for line in [
         "sites set lab",
         "club set lab --keepers alpha",
@@ -181,17 +181,17 @@ async fn dues(federation: &Federation, lightning: &Lightning, office: &Browser<'
     ] {
         federation.cli().line(line).await?;
     }
-    office
+    admin_browser
         .open(&format!("{}me/dues", federation.pages_url(0)))
         .await?;
-    office.touch("#by-lightning").await?;
-    office.read("#wallet").await?;
-    office.look("lightning-dues").await?;
+    admin_browser.touch("#by-lightning").await?;
+    admin_browser.read("#wallet").await?;
+    admin_browser.check_page("lightning-dues").await?;
     lightning
         .wallet
-        .run(&["pay", &office.link("#wallet").await?])
+        .run(&["pay", &admin_browser.link("#wallet").await?])
         .await?;
-    office.shows("700 sats have come").await
+    admin_browser.shows("700 sats have come").await
 }
 
 async fn close(federation: &Federation, lightning: &Lightning) -> Result<()> {

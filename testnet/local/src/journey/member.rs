@@ -23,17 +23,17 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let me = format!("{home}/me");
 
     story.step("The operator lets the browser on the desk in, with the key file");
-    let office = studio.browser(KIOSK).await?;
-    open_office(federation, &office, &me).await?;
+    let admin_browser = studio.browser(KIOSK).await?;
+    open_admin_browser(federation, &admin_browser, &me).await?;
 
     story.step("Somebody with a phone wants to become a member");
     let phone = studio.browser(PHONE).await?;
     phone.open(&me).await?;
     phone.touch("#join").await?;
     let code = phone.read("#code").await?;
-    phone.look("member-code").await?;
-    office.open(&format!("{home}/desk")).await?;
-    register(&office, &code).await?;
+    phone.check_page("member-code").await?;
+    admin_browser.open(&format!("{home}/desk")).await?;
+    register(&admin_browser, &code).await?;
     phone.read("#balance").await?;
 
     story.step("Bob pays cash, and buys on the tab with one touch");
@@ -41,10 +41,10 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     federation.cli().json(&cash).await?;
     phone.touch("#buy").await?;
     phone.read(&format!("#tab-{MACHINE}-A1")).await?;
-    phone.look("member-buy").await?;
+    phone.check_page("member-buy").await?;
     phone.touch(&format!("#tab-{MACHINE}-A1")).await?;
     phone.read(".mark.take").await?;
-    phone.look("member-bought").await?;
+    phone.check_page("member-bought").await?;
     let pulses = federation.trace().pulses()?.len();
     ensure!(pulses == 1, "{pulses} pulses for one can");
 
@@ -57,37 +57,37 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     admit(&phone, &code).await?;
     second.read("#balance").await?;
     phone.read("#devices li:nth-child(2) button").await?;
-    phone.look("member-devices").await?;
+    phone.check_page("member-devices").await?;
     phone.touch("#devices li:nth-child(2) button").await?;
     second.open(&me).await?;
     second.read("#knock").await?;
-    for browser in [office, phone, second] {
+    for browser in [admin_browser, phone, second] {
         browser.close().await?;
     }
     Ok(json!({"pulses": pulses}))
 }
 
 /// A browser that may do all that the operator may.
-pub(super) async fn open_office(
+pub(super) async fn open_admin_browser(
     federation: &Federation,
-    office: &Browser<'_>,
+    admin_browser: &Browser<'_>,
     me: &str,
 ) -> Result<()> {
-    office.open(me).await?;
-    office.look("member-stranger").await?;
-    super::fittings::let_in(federation, office, "operator").await?;
-    office.look("member-operator").await
+    admin_browser.open(me).await?;
+    admin_browser.check_page("member-stranger").await?;
+    super::fittings::let_in(federation, admin_browser, "operator").await?;
+    admin_browser.check_page("member-operator").await
 }
 
 /// Makes a member of whoever shows a code.
-async fn register(office: &Browser<'_>, code: &str) -> Result<()> {
-    office.read("#find").await?;
-    office.look("member-desk").await?;
-    office.write("[name=code]", &code.to_lowercase()).await?;
-    office.touch("#find").await?;
-    office.write("[name='member.id']", "bob").await?;
-    office.write("[name='member.name']", "Bob").await?;
-    office.touch("#register").await
+async fn register(admin_browser: &Browser<'_>, code: &str) -> Result<()> {
+    admin_browser.read("#find").await?;
+    admin_browser.check_page("member-desk").await?;
+    admin_browser.write("[name=code]", &code.to_lowercase()).await?;
+    admin_browser.touch("#find").await?;
+    admin_browser.write("[name='member.id']", "bob").await?;
+    admin_browser.write("[name='member.name']", "Bob").await?;
+    admin_browser.touch("#register").await
 }
 
 /// Lets in the browser that shows a code, with a daily limit.
@@ -96,6 +96,6 @@ async fn admit(phone: &Browser<'_>, code: &str) -> Result<()> {
     phone.touch("#find").await?;
     phone.write("[name='key.label']", "tablet").await?;
     phone.fill("key.limits.day_sats_max", "100").await?;
-    phone.look("member-admit").await?;
+    phone.check_page("member-admit").await?;
     phone.touch("#admit").await
 }

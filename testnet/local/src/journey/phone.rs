@@ -36,16 +36,16 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         ("phone-missing", "/nothing"),
     ] {
         browser.open(&format!("{home}{at}")).await?;
-        browser.look(name).await?;
+        browser.check_page(name).await?;
     }
     browser.open(&url).await?;
-    browser.look("phone-choose").await?;
+    browser.check_page("phone-choose").await?;
     browser.touch(&slot(SLOT_FIAT)).await?;
     browser.read("svg.qr").await?;
-    browser.look("phone-pay").await?;
+    browser.check_page("phone-pay").await?;
     browser.touch("#cancel").await?;
     browser.read(".mark.over").await?;
-    browser.look("phone-over").await?;
+    browser.check_page("phone-over").await?;
     browser.open(&url).await?;
     let tap_to_qr_ms = browser.touch_until(&slot(SLOT_FIAT), "svg.qr").await?;
     let link = browser.link("#wallet").await?;
@@ -54,25 +54,25 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("Somebody pays with play money, and watches");
     browser.touch("#play").await?;
     browser.read(".mark.seen").await?;
-    browser.look("phone-seen").await?;
+    browser.check_page("phone-seen").await?;
     browser.read(".mark.take").await?;
-    browser.look("phone-take").await?;
+    browser.check_page("phone-take").await?;
 
     story.step("The same without scripts, on a small phone");
     let plain = studio.browser(PLAIN).await?;
     plain.open(&url).await?;
-    plain.look("plain-choose").await?;
+    plain.check_page("plain-choose").await?;
     plain.touch(&slot(SLOT_SATS)).await?;
     plain.read("#cancel").await?;
-    plain.look("plain-pay").await?;
+    plain.check_page("plain-pay").await?;
     plain.touch("#play").await?;
     plain.read(".mark.take").await?;
-    plain.look("plain-take").await?;
+    plain.check_page("plain-take").await?;
     plain.close().await?;
 
     story.step("The site's node dies during the payment: another one's page goes on");
     let moved_to = lose_the_node(federation, &browser, &url).await?;
-    browser.look("phone-elsewhere").await?;
+    browser.check_page("phone-elsewhere").await?;
     browser.close().await?;
     let pulses = federation.trace().pulses()?.len();
     ensure!(pulses == 3, "{pulses} pulses for three purchases");

@@ -32,8 +32,8 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     } = stage;
     let (weather, server) = start(federation).await?;
     let home = federation.pages_url(0);
-    let (office, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
-    for (browser, id) in [(&office, "operator"), (&phone, "alice")] {
+    let (admin_browser, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
+    for (browser, id) in [(&admin_browser, "operator"), (&phone, "alice")] {
         browser.open(&format!("{home}me")).await?;
         let_in(federation, browser, id).await?;
     }
@@ -70,9 +70,9 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         posted(federation).await? == LIST_PRICE,
         "one operator has set a price"
     );
-    office.open(&format!("{home}desk")).await?;
-    office.shows("runs the module with SHA-256").await?;
-    office.look("program-proposed").await?;
+    admin_browser.open(&format!("{home}desk")).await?;
+    admin_browser.shows("runs the module with SHA-256").await?;
+    admin_browser.check_page("program-proposed").await?;
 
     story.step("A second operator approves; a node asks how hot it is, and Alice pays less");
     run(
@@ -85,12 +85,12 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     ensure!(RULE_PRICES.contains(&rule_sats), "she has paid {rule_sats}");
 
     story.step("The next version loops: it is cut off, the list price holds, and the desk says so");
-    let loop_sats = looping(federation, &office, &phone).await?;
+    let loop_sats = looping(federation, &admin_browser, &phone).await?;
 
-    around::go(federation, &office, &phone, story).await?;
+    around::go(federation, &admin_browser, &phone, story).await?;
     let are_equal = agree(federation).await?;
     server.abort();
-    for browser in [office, phone] {
+    for browser in [admin_browser, phone] {
         browser.close().await?;
     }
     Ok(
@@ -155,7 +155,7 @@ async fn buy(federation: &Federation, phone: &Browser<'_>, picture: &str) -> Res
         .text()
         .await?
         .replace(|sign: char| sign == ',' || sign.is_whitespace(), "");
-    phone.look(picture).await?;
+    phone.check_page(picture).await?;
     phone.touch(&button).await?;
     phone.read(".mark.take").await?;
     let sats = federation
@@ -204,7 +204,7 @@ async fn start(federation: &mut Federation) -> Result<(SocketAddr, JoinHandle<io
 /// What is paid under it; then the site goes back.
 async fn looping(
     federation: &Federation,
-    office: &Browser<'_>,
+    admin_browser: &Browser<'_>,
     phone: &Browser<'_>,
 ) -> Result<u64> {
     build(federation, LOOP)?;
@@ -217,12 +217,12 @@ async fn looping(
     let loop_sats = buy(federation, phone, "program-list-price").await?;
     ensure!(loop_sats == LIST_PRICE, "she has paid {loop_sats}");
     prints(federation, "doctor", "it ran out of fuel").await?;
-    office
+    admin_browser
         .open(&format!("{}desk/programs", federation.pages_url(0)))
         .await?;
-    office.shows("it ran out of fuel").await?;
-    office.look("program-fault").await?;
-    office.touch("#program-heat .rows button").await?;
+    admin_browser.shows("it ran out of fuel").await?;
+    admin_browser.check_page("program-fault").await?;
+    admin_browser.touch("#program-heat .rows button").await?;
     until(LIMIT, "version 1 to set the price again", async || {
         Ok(RULE_PRICES
             .contains(&posted(federation).await?)

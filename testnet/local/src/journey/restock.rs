@@ -94,11 +94,11 @@ async fn pick(phone: &Browser<'_>, home: &str) -> Result<Vec<String>> {
     phone.touch("#route summary").await?;
     phone.fill("id", "monday").await?;
     phone.write("#route select", MACHINE).await?;
-    phone.look("restock-route").await?;
+    phone.check_page("restock-route").await?;
     phone.touch("#route button").await?;
     phone.touch("#route-monday").await?;
     phone.read("#route-monday[aria-current]").await?;
-    phone.look("restock-pick").await?;
+    phone.check_page("restock-pick").await?;
     let picked: Vec<String> = phone
         .read("#bring")
         .await?
@@ -124,7 +124,7 @@ async fn fill(phone: &Browser<'_>) -> Result<String> {
     let refused = phone.read("form .fault").await?;
     ensure!(refused.contains("20 were expected, not 18"), "{refused}");
     phone.fill("reason", "Two burst in the frost").await?;
-    phone.look("restock-count").await?;
+    phone.check_page("restock-count").await?;
     for slot in ["A1", "A2", "A3"] {
         phone.touch(&format!("#slot-{slot} #keep")).await?;
     }
@@ -132,6 +132,6 @@ async fn fill(phone: &Browser<'_>) -> Result<String> {
     phone
         .shows("2 missing, 2 put in (Two burst in the frost)")
         .await?;
-    phone.look("restock-done").await?;
+    phone.check_page("restock-done").await?;
     Ok(refused)
 }

@@ -14,7 +14,7 @@ use super::{
     Stage,
     browser::{Browser, KIOSK, PHONE, PLAIN},
     mailbox::{self, Mailbox},
-    member::open_office,
+    member::open_admin_browser,
 };
 use crate::{
     federation::{Federation, MACHINE},
@@ -55,9 +55,9 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
         .await?;
 
     story.step("The operator makes an invitation at the desk, and Bob's phone scans it");
-    let office = studio.browser(KIOSK).await?;
-    open_office(federation, &office, &format!("{home}me")).await?;
-    let link = invite(&office, home).await?;
+    let admin_browser = studio.browser(KIOSK).await?;
+    open_admin_browser(federation, &admin_browser, &format!("{home}me")).await?;
+    let link = invite(&admin_browser, home).await?;
     let phone = studio.browser(PHONE).await?;
     join(&phone, &link).await?;
 
@@ -81,40 +81,40 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     story.step("Bob sees that session on the phone, and signs it out");
     phone.open(&format!("{home}me")).await?;
     phone.read("#sessions button").await?;
-    phone.look("sign-in-sessions").await?;
+    phone.check_page("sign-in-sessions").await?;
     phone.touch("#sessions button").await?;
     phone.shows("Nobody is signed in").await?;
 
     story.step("The operator works without scripts, and is asked for a mailed code again");
     admin::without_scripts(federation, &plain, &mut mailbox).await?;
-    admin::with_scripts(federation, &office).await?;
+    admin::with_scripts(federation, &admin_browser).await?;
 
     story.step("Bob has forgotten his password, and gets a new one");
     let code = recovery.first().context("no recovery codes")?;
     reset::forget(&phone, home, code, &mut mailbox).await?;
-    for browser in [office, phone, plain] {
+    for browser in [admin_browser, phone, plain] {
         browser.close().await?;
     }
     Ok(json!({"pulses": pulses}))
 }
 
 /// The link, as a camera reads it.
-async fn invite(office: &Browser<'_>, home: &str) -> Result<String> {
-    office.open(&format!("{home}desk/people")).await?;
-    office.touch("#site-alpha .invite summary").await?;
-    office.look("sign-in-people").await?;
-    office.touch("#site-alpha .invite button").await?;
-    office.touch("#invite").await?;
-    office.read("#link").await?;
-    office.look("sign-in-invitation").await?;
-    office.scan().await
+async fn invite(admin_browser: &Browser<'_>, home: &str) -> Result<String> {
+    admin_browser.open(&format!("{home}desk/people")).await?;
+    admin_browser.touch("#site-alpha .invite summary").await?;
+    admin_browser.check_page("sign-in-people").await?;
+    admin_browser.touch("#site-alpha .invite button").await?;
+    admin_browser.touch("#invite").await?;
+    admin_browser.read("#link").await?;
+    admin_browser.check_page("sign-in-invitation").await?;
+    admin_browser.scan().await
 }
 
 async fn join(phone: &Browser<'_>, link: &str) -> Result<()> {
     phone.open(link).await?;
     phone.write("[name=member_id]", "Bob").await?;
     phone.write("[name=name]", "Bob <b>Müller</b>").await?;
-    phone.look("sign-in-join").await?;
+    phone.check_page("sign-in-join").await?;
     phone.touch("#accept").await?;
     phone
         .shows("Bob <b>Müller</b>\nbob · member at alpha")
@@ -131,18 +131,18 @@ async fn choose_password(browser: &Browser<'_>, id: &str, address: &str) -> Resu
 async fn set_up(phone: &Browser<'_>) -> Result<(totp_rs::Totp, Vec<String>)> {
     phone.touch("#set-up").await?;
     choose_password(phone, "bob", "bob@example.org").await?;
-    phone.look("sign-in-new").await?;
+    phone.check_page("sign-in-new").await?;
     phone.touch("#begin").await?;
     phone.read("#here").await?;
-    phone.look("sign-in-allow").await?;
+    phone.check_page("sign-in-allow").await?;
     phone.touch("#here").await?;
     phone
         .write("[name='key.limits.day_sats_max']", "2000")
         .await?;
-    phone.look("sign-in-admit").await?;
+    phone.check_page("sign-in-admit").await?;
     phone.touch("#admit").await?;
     phone.read("#secret").await?;
-    phone.look("sign-in-app").await?;
+    phone.check_page("sign-in-app").await?;
     let scanned = url::Url::parse(&phone.scan().await?)?;
     let (_, secret) = scanned
         .query_pairs()
@@ -153,7 +153,7 @@ async fn set_up(phone: &Browser<'_>) -> Result<(totp_rs::Totp, Vec<String>)> {
         .build()?;
     confirm(phone, "code", &app.generate_current().to_string()).await?;
     let recovery = phone.read("#recovery").await?;
-    phone.look("sign-in-recovery").await?;
+    phone.check_page("sign-in-recovery").await?;
     Ok((app, recovery.lines().map(str::to_owned).collect()))
 }
 
@@ -176,7 +176,7 @@ async fn buy(federation: &Federation, plain: &Browser<'_>) -> Result<usize> {
     plain.touch("#buy").await?;
     plain.touch(&format!("#tab-{MACHINE}-A1")).await?;
     plain.read("#balance").await?;
-    plain.look("sign-in-plain").await?;
+    plain.check_page("sign-in-plain").await?;
     let pulses = async || Ok(Some(federation.trace().pulses()?.len()).filter(|count| *count > 0));
     let pulses = until(1000 * POLL, "the can", pulses).await?;
     ensure!(pulses == 1, "{pulses} pulses for one can");

@@ -34,15 +34,15 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         "sites grant alpha alice --role member",
     ];
     run(federation, &lines).await?;
-    let (office, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
-    for (browser, id) in [(&office, "operator"), (&phone, "alice")] {
+    let (admin_browser, phone) = (studio.browser(KIOSK).await?, studio.browser(PHONE).await?);
+    for (browser, id) in [(&admin_browser, "operator"), (&phone, "alice")] {
         browser.open(&format!("{home}me")).await?;
         let_in(federation, browser, id).await?;
     }
 
     story.step("The operator drafts a contract at the desk, and signs it for site and federation");
-    draft(&office, home).await?;
-    let id = office
+    draft(&admin_browser, home).await?;
+    let id = admin_browser
         .address()
         .await?
         .rsplit('/')
@@ -54,15 +54,15 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.open(&format!("{home}me")).await?;
     phone.touch("#to-sign a").await?;
     phone.read("#sign").await?;
-    phone.look("split-sign").await?;
+    phone.check_page("split-sign").await?;
     phone.touch("#sign").await?;
     phone.shows("It waits for copayer-3.").await?;
     sign(federation, &id, "copayer-3").await?;
 
     story.step("The site sets a price of its own, which the machine shows and a customer pays");
-    price(&office, home).await?;
-    office.open(&federation.screen_url()).await?;
-    office.shows("200\u{202f}000").await?;
+    price(&admin_browser, home).await?;
+    admin_browser.open(&federation.screen_url()).await?;
+    admin_browser.shows("200\u{202f}000").await?;
     federation.earn(PRICE_SATS).await?;
     prints(
         federation,
@@ -77,8 +77,8 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     phone.touch(".contract-notice summary").await?;
     phone.touch(".contract-notice button").await?;
     phone.shows("alice has given notice").await?;
-    phone.look("split-notice").await?;
-    for browser in [office, phone] {
+    phone.check_page("split-notice").await?;
+    for browser in [admin_browser, phone] {
         browser.close().await?;
     }
     Ok(json!({
@@ -87,9 +87,9 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     }))
 }
 
-async fn draft(office: &Browser<'_>, home: &str) -> Result<()> {
-    office.open(&format!("{home}me/contracts")).await?;
-    office.touch("#shares").await?;
+async fn draft(admin_browser: &Browser<'_>, home: &str) -> Result<()> {
+    admin_browser.open(&format!("{home}me/contracts")).await?;
+    admin_browser.touch("#shares").await?;
     for (name, text) in [
         ("title", "Drinks at alpha"),
         ("who0", "Alice"),
@@ -100,26 +100,26 @@ async fn draft(office: &Browser<'_>, home: &str) -> Result<()> {
         ("address1", RECIPIENTS[1]),
         ("budget", "10"),
     ] {
-        office.fill(name, text).await?;
+        admin_browser.fill(name, text).await?;
     }
-    office.look("split-terms").await?;
-    office.touch("#next").await?;
-    office
+    admin_browser.check_page("split-terms").await?;
+    admin_browser.touch("#next").await?;
+    admin_browser
         .write(
             "#review textarea",
             "Alice fills the machine.\n<b>Empties</b> go back.",
         )
         .await?;
-    office.look("split-review").await?;
-    office.touch("#propose").await?;
-    office.read("#to-sign").await?;
-    office.look("split-contracts").await?;
-    office.touch("#to-sign a").await?;
-    office.touch("#sign").await?;
-    office
+    admin_browser.check_page("split-review").await?;
+    admin_browser.touch("#propose").await?;
+    admin_browser.read("#to-sign").await?;
+    admin_browser.check_page("split-contracts").await?;
+    admin_browser.touch("#to-sign a").await?;
+    admin_browser.touch("#sign").await?;
+    admin_browser
         .shows("It waits for alice, and for copayer-3.")
         .await?;
-    office.shows("<b>Empties</b> go back.").await
+    admin_browser.shows("<b>Empties</b> go back.").await
 }
 
 /// Signs the newest version with the command line.
@@ -131,14 +131,14 @@ async fn sign(federation: &Federation, id: &str, member: &str) -> Result<()> {
     cli.line(&sign).await.map(drop)
 }
 
-async fn price(office: &Browser<'_>, home: &str) -> Result<()> {
-    office.open(&format!("{home}desk/prices")).await?;
-    office.fill("id", "Gala").await?;
-    office.fill("of-club-mate", &PRICE_SATS.to_string()).await?;
-    office.touch("#next").await?;
-    office.touch("#set").await?;
-    office.read("#list-gala").await?;
-    office.look("split-prices").await
+async fn price(admin_browser: &Browser<'_>, home: &str) -> Result<()> {
+    admin_browser.open(&format!("{home}desk/prices")).await?;
+    admin_browser.fill("id", "Gala").await?;
+    admin_browser.fill("of-club-mate", &PRICE_SATS.to_string()).await?;
+    admin_browser.touch("#next").await?;
+    admin_browser.touch("#set").await?;
+    admin_browser.read("#list-gala").await?;
+    admin_browser.check_page("split-prices").await
 }
 
 /// Also gives what is said of the changed PSBT.

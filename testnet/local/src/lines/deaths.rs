@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::{
     inside::{End, Whom},
-    judge::{LATE_US_MAX, Output, Pulse},
+    analysis::{LATE_US_MAX, Output, Pulse},
     stage::{SLOTS, Settings, Stage},
 };
 use crate::federation::MACHINE;
@@ -27,7 +27,7 @@ enum Twist {
     None,
     /// Its first guard was killed before the order.
     SecondGuard,
-    /// The guard is told to end, as by a service manager.
+    /// The guard is signalled to end, as by a service manager.
     GuardTold,
     /// The next agent starts at once.
     Successor,

@@ -11,7 +11,7 @@ use super::{
     boot::Image,
     guest::{Guest, LIMIT},
     inside::LOG,
-    judge::{self, LATE_US_MAX, Output},
+    analysis::{self, LATE_US_MAX, Output},
     stage::Stage,
 };
 use crate::{
@@ -101,7 +101,7 @@ async fn logs(guest: &mut Guest, words: &str) -> Result<()> {
 /// Since the last time the lock has given way so often, each time for as long as it should.
 async fn has_opened(guest: &mut Guest, times: usize) -> Result<()> {
     tokio::time::sleep(Duration::from_micros(2 * OPEN_US)).await;
-    let pulses = judge::pulses(&guest.trace()?, &[LOCK])?;
+    let pulses = analysis::pulses(&guest.trace()?, &[LOCK])?;
     ensure!(
         pulses.len() == times
             && pulses
@@ -129,7 +129,7 @@ pub(super) async fn opens(stage: &mut Stage, image: &Image) -> Result<Value> {
     .await?;
     guest.kill().await?;
     ensure!(
-        judge::pulses(&guest.trace()?, &[LOCK])?.len() == 1 && guest.is_high(LOCK.line)?,
+        analysis::pulses(&guest.trace()?, &[LOCK])?.len() == 1 && guest.is_high(LOCK.line)?,
         "a door whose agent is killed stays open"
     );
     for name in ["a.journal", "tip", "door-list", "door-time"] {

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::{
     guest::{LIMIT, TRIES_MAX},
-    judge::Output,
+    analysis::Output,
     stage::{SLOTS, Settings, Stage},
 };
 use crate::{federation::MACHINE, wait::until};

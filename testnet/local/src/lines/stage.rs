@@ -8,7 +8,7 @@ use dctrl_proto::v1::{Genesis, Machine, Vend, VendState};
 use super::{
     boot::{HOST, Image},
     guest::{Guest, LIMIT},
-    judge::{self, Order, Output, Pulse},
+    analysis::{self, Order, Output, Pulse},
 };
 use crate::{
     federation::{Federation, MACHINE, Options},
@@ -224,17 +224,17 @@ impl Stage {
             state,
             is_jammed,
         };
-        Ok((vend, judge::judge(&self.pulses()?, Some(order))?))
+        Ok((vend, analysis::assess(&self.pulses()?, Some(order))?))
     }
 
     /// The pulses since the last time; all outputs must rest now.
     pub(super) fn pulses(&mut self) -> Result<Vec<Pulse>> {
         self.all_rest()?;
-        judge::pulses(&self.guest.trace()?, &self.outputs)
+        analysis::pulses(&self.guest.trace()?, &self.outputs)
     }
 
     pub(super) fn nothing_moved(&mut self) -> Result<()> {
-        judge::judge(&self.pulses()?, None).map(drop)
+        analysis::assess(&self.pulses()?, None).map(drop)
     }
 
     /// By the chip, which also knows the level of a line that nobody holds.

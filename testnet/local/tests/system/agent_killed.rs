@@ -15,11 +15,11 @@ const ENDS: [VendState; 4] = [
     VendState::Credited,
 ];
 
-/// Kills the agent at `place` during a vend, starts it again, and gives the
+/// Kills the agent at `crash_point` during a vend, starts it again, and gives the
 /// vend at its end with the pulses of its order.
-async fn die_at(place: &str) -> Result<(Vend, Vec<Pulse>)> {
+async fn die_at(crash_point: &str) -> Result<(Vend, Vec<Pulse>)> {
     let mut stage = Stage::start(Options::default()).await?;
-    stage.start_agent(&[("DCTRL_CRASH", place)])?;
+    stage.start_agent(&[("DCTRL_CRASH", crash_point)])?;
     stage.sells().await?;
     let vend = stage.quote(SLOT_SATS).await?;
     stage.pay(&vend).await?;
@@ -28,7 +28,7 @@ async fn die_at(place: &str) -> Result<(Vend, Vec<Pulse>)> {
     let agent = stage.agent().context("the agent was started")?;
     until(
         STEP_LIMIT,
-        format!("the agent to die at {place}"),
+        format!("the agent to die at {crash_point}"),
         async || Ok((!agent.is_alive()).then_some(())),
     )
     .await?;

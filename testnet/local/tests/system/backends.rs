@@ -11,14 +11,14 @@ use serde_json::Value;
 use crate::stage::{STEP_LIMIT, Stage};
 
 /// How long a payout that is ready is seen to be kept back: longer than a node
-/// lets pass between two looks.
+/// lets pass between two polls.
 const KEPT_BACK: Duration = Duration::from_secs(3);
 /// From here on two backends contradict each other without a grace.
 const APART_BLOCKS: u32 = 7;
 /// Takes the rewards of the second bitcoind, which has no wallet.
 const MINER: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
-/// Lets a node ask a second bitcoind beside its own.
+/// Lets a node ask a second bitcoind in addition to its own.
 fn asks_a_second(stage: &Stage, node: usize, second: &Bitcoind) -> Result<()> {
     let file = stage.node_dir(node).join("node.toml");
     let text = fs::read_to_string(&file)?;

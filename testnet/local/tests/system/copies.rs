@@ -1,4 +1,4 @@
-//! Disks that are older than what was sent from them, and copies that run beside
+//! Disks that are older than what was sent from them, and copies that run alongside
 //! the original: no node signs two histories, and each gets its seat back.
 
 use std::{
@@ -25,8 +25,8 @@ const COPIED: usize = 3;
 /// Without it the copied node is needed for every block.
 const OTHER: usize = 2;
 /// Place among the federation's ports that no node has.
-const PLACE_OF_COPY: u16 = 8;
-/// For so long a copy is watched, beside the sales in that time.
+const INDEX_OF_COPY: u16 = 8;
+/// For so long a copy is watched, in addition to the sales in that time.
 const WATCHED: Duration = Duration::from_secs(10);
 
 /// Copies a folder with everything in it, as a backup of files does.
@@ -72,7 +72,7 @@ async fn start() -> Result<Option<(Stage, Image)>> {
     Ok(Some((stage, image)))
 }
 
-/// The disk as it is now, in a file beside it; the node goes on behind that.
+/// The disk as it is now, in a file next to it; the node goes on behind that.
 async fn snapshot(stage: &mut Stage, image: &Image, folder: &Path) -> Result<Image> {
     stage.kill_node(COPIED);
     ensure!(image.run(&["sync"])?, "the disk cannot be mounted");
@@ -93,7 +93,7 @@ fn second_home(stage: &Stage) -> Result<(PathBuf, String)> {
     }
     let mut text = fs::read_to_string(from.join("node.toml"))?;
     let own = stage.node_ports(u16::try_from(COPIED)?);
-    let free = stage.node_ports(PLACE_OF_COPY);
+    let free = stage.node_ports(INDEX_OF_COPY);
     for (own, free) in own.iter().zip(free) {
         text = text.replace(&format!("127.0.0.1:{own}"), &format!("127.0.0.1:{free}"));
     }
@@ -103,7 +103,7 @@ fn second_home(stage: &Stage) -> Result<(PathBuf, String)> {
             .replace("http://", "")
             .replace('/', "")
     };
-    let text = text.replace(&pages(u16::try_from(COPIED)?), &pages(PLACE_OF_COPY));
+    let text = text.replace(&pages(u16::try_from(COPIED)?), &pages(INDEX_OF_COPY));
     let partners = |[gossip, ..]: [u16; 4]| format!("127.0.0.1:{}", gossip + 8);
     let text = text.replace(&partners(own), &partners(free));
     fs::write(to.join("node.toml"), text)?;

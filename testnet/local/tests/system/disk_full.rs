@@ -18,7 +18,7 @@ use crate::{
 /// What a failed disk ends a node with.
 const DISK_FAILED: i32 = 74;
 
-/// Bytes of the file system: room for a reserve of 128 MiB and the ballast.
+/// Bytes of the file system: space for a reserve of 128 MiB and the ballast.
 const IMAGE_BYTES: u64 = 512 << 20;
 
 /// What is left in the first step: less than the reserve, and enough to follow.
@@ -52,7 +52,7 @@ fn free(folder: &Path) -> Result<u64> {
     Ok(found.blocks_available() * found.fragment_size())
 }
 
-/// What the command line is told where it asks one node for a quote.
+/// The answer that the command line gets if it asks one node for a quote.
 async fn quote_at(stage: &Stage, node: usize) -> Result<String> {
     let [.., api] = stage.node_ports(u16::try_from(node)?);
     let url = format!("http://127.0.0.1:{api}");
@@ -104,7 +104,7 @@ async fn a_small_disk_refuses_work_before_it_is_full_and_takes_it_again_with_roo
     ensure!(fill(&filler, || Ok(false))?, "the disk is not full");
     let vend = stage.vend(SLOT_SATS).await?;
 
-    // It may go on in the room that its files have taken before, or end; what
+    // It may go on in the space that its files have taken before, or end; what
     // it took over is whole in either case.
     let node = stage.node(SMALL).context("it was started")?;
     match node.ended()? {

@@ -127,14 +127,14 @@ fn db(data: &Path) -> Result<Value> {
     Ok(serde_json::from_slice(&checked.stdout)?)
 }
 
-/// Whether it is told by a program, or made again at each start.
+/// Whether it is reported by a program, or made again at each start.
 fn passes(name: &str) -> bool {
     let said = name.ends_with(".log") && name.starts_with(char::is_alphabetic);
     let again = ["ballast", "spare", "control", "dctrl.lock", "LOCK"].contains(&name);
     said || again || name.starts_with("LOG") || name.starts_with("OPTIONS-")
 }
 
-/// Copies what lasts, without the room that files reserve.
+/// Copies what lasts, without the space that files reserve.
 fn copy(from: &Path, to: &Path) -> Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {

@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::stage::Stage;
 
 /// Certified events after `height`, verified by the command line, as one node
-/// tells them.
+/// reports them.
 async fn events(stage: &Stage, node: u16, height: u64) -> Result<Vec<Value>> {
     let [_, _, _, api] = stage.node_ports(node);
     let url = format!("http://127.0.0.1:{api}");
@@ -22,7 +22,7 @@ async fn events(stage: &Stage, node: u16, height: u64) -> Result<Vec<Value>> {
         .collect()
 }
 
-/// Position of an event, whatever stands beside it.
+/// Position of an event, whatever stands next to it.
 fn position(event: &Value) -> Result<(u64, u64)> {
     let body = event.get("body").unwrap_or(event);
     let number = |key: &str| body.get(key).and_then(Value::as_u64);

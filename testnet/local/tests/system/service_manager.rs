@@ -1,4 +1,4 @@
-//! What node and agent tell the service manager that has started them.
+//! The notifications that node and agent send to the service manager that has started them.
 
 use std::{io::ErrorKind, os::unix::net::UnixDatagram, path::Path, time::Duration};
 

@@ -11,8 +11,8 @@ use crate::stage::{STEP_LIMIT, Stage};
 /// Exit code where an actor did not stop in its time.
 const UNSTOPPED: i32 = 4;
 
-/// Exit code of a process that was told twice.
-const TOLD_TWICE: i32 = 130;
+/// Exit code of a process that was signalled twice.
+const SIGNALLED_TWICE: i32 = 130;
 
 /// Longer than all phases of a stop may take together.
 const STOP_LIMIT: Duration = Duration::from_secs(40);
@@ -120,7 +120,7 @@ async fn a_second_signal_ends_a_node_at_once() -> Result<()> {
     node.ask_to_stop();
     let status = node.stopped(STOP_LIMIT).await.context("it ends")?;
     ensure!(
-        status.code() == Some(TOLD_TWICE),
+        status.code() == Some(SIGNALLED_TWICE),
         "the node ended with {status}"
     );
     stage.start_node(0)?;

@@ -1,6 +1,6 @@
 //! All transports of the first node.
 
-pub(crate) mod door;
+pub(crate) mod rpc_socket;
 mod grpc;
 mod methods;
 mod rest;
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use tonic::transport::Channel;
 
 use crate::stage::Stage;
-use door::Door;
+use rpc_socket::RpcSocket;
 use sockets::Line;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub(crate) enum Way {
     Grpc,
     Rest,
     Socket(Kind),
-    Door,
+    RpcSocket,
 }
 
 pub(crate) const KINDS: [Kind; 3] = [Kind::Frames, Kind::Binary, Kind::Json];
@@ -37,7 +37,7 @@ pub(crate) const WAYS: [Way; 6] = [
     Way::Socket(KINDS[0]),
     Way::Socket(KINDS[1]),
     Way::Socket(KINDS[2]),
-    Way::Door,
+    Way::RpcSocket,
 ];
 /// The RPC socket knows no tokens.
 pub(crate) const ASKING: &[Way] = WAYS.split_at(5).0;
@@ -110,7 +110,7 @@ pub(crate) struct Ways {
     paths: Value,
     listeners: Listeners,
     lines: [RefCell<Option<Line>>; 3],
-    door: Door,
+    rpc_socket: RpcSocket,
 }
 
 impl Ways {
@@ -131,14 +131,14 @@ impl Ways {
             rest,
             listeners,
             lines: Default::default(),
-            door: Door::open(node, own)?,
+            rpc_socket: RpcSocket::open(node, own)?,
         })
     }
 
     /// Its [`verdict`].
     pub(crate) async fn submit(&self, way: Way, action: &SignedAction) -> Result<String> {
-        if way == Way::Door {
-            return self.door.ask(Request::Submit(action.clone()));
+        if way == Way::RpcSocket {
+            return self.rpc_socket.ask(Request::Submit(action.clone()));
         }
         verdict(
             &self
@@ -161,7 +161,7 @@ impl Ways {
                 kept.replace(Some(line));
                 said
             }
-            Way::Door => bail!("the door takes only actions"),
+            Way::RpcSocket => bail!("the door takes only actions"),
         };
         let count = said.as_ref().map_or(1, Vec::len);
         ensure!(count == 1 || question.streams(), "{count} answers");

@@ -45,7 +45,7 @@ impl Actor for AncientEvent {
             // Skips one on the wire, so that the rest waits for its parent.
             events.remove(0);
         }
-        stage.tell_all(&Message::Events(events));
+        stage.send_to_all(&Message::Events(events));
         self.crafter.next_turn(stage);
     }
 

@@ -49,7 +49,7 @@ impl Actor for ForkBomber {
                 .collect();
             stage.lied(Mark::ForkBomb);
             last = events.last().cloned();
-            stage.tell(to, &Message::Events(events));
+            stage.send_message(to, &Message::Events(events));
         }
         if stage.chance(500) {
             last.into_iter()

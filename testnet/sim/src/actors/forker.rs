@@ -60,7 +60,7 @@ impl Forker {
 }
 
 /// What a copy of a key that is in use twice is shown of a message: nothing
-/// that tells of the other copy.
+/// that reports the other copy.
 /// `me` is the index of the key in an epoch.
 pub(crate) fn blinded(mut message: Message, me: impl Fn(u64) -> Option<NodeIndex>) -> Message {
     match &mut message {

@@ -42,7 +42,7 @@ impl Withholder {
 impl Mask for Withholder {
     fn outgoing(&mut self, to: Seat, message: Message, stage: &mut Stage<'_>) {
         if self.lucky[to] || !matches!(message, Message::Events(_)) {
-            stage.tell(to, &message);
+            stage.send_message(to, &message);
         } else {
             stage.lied(Mark::Withheld);
         }
@@ -82,7 +82,7 @@ impl Mask for Replayer {
     }
 
     fn outgoing(&mut self, to: Seat, message: Message, stage: &mut Stage<'_>) {
-        stage.tell(to, &message);
+        stage.send_message(to, &message);
         self.keep(&message);
         for _ in 0..stage.chance.below(4) {
             let old = pick(stage.chance, self.kept.len());
@@ -122,7 +122,7 @@ impl Mask for TimestampSkewer {
     }
 }
 
-/// Hears nothing that one node says, and tells it nothing.
+/// Hears nothing that one node says, and sends it nothing.
 pub(crate) struct Censor {
     victim: Seat,
 }
@@ -157,7 +157,7 @@ impl Mask for Censor {
         if to == self.victim {
             stage.lied(Mark::Censored);
         } else {
-            stage.tell(to, &message);
+            stage.send_message(to, &message);
         }
     }
 }
@@ -170,7 +170,7 @@ impl Mask for CertificateWithholder {
         if matches!(message, Message::Signatures(_)) {
             stage.lied(Mark::SignatureWithheld);
         } else {
-            stage.tell(to, &message);
+            stage.send_message(to, &message);
         }
     }
 }
@@ -181,7 +181,7 @@ pub(crate) struct ChainLiar;
 impl Mask for ChainLiar {
     fn outgoing(&mut self, to: Seat, message: Message, stage: &mut Stage<'_>) {
         let Message::Signatures(mut signatures) = message else {
-            return stage.tell(to, &message);
+            return stage.send_message(to, &message);
         };
         let signer = stage.setting.signer(stage.me);
         for signed in &mut signatures {
@@ -195,7 +195,7 @@ impl Mask for ChainLiar {
                 stage.lied(Mark::FalseSignature);
             }
         }
-        stage.tell(to, &Message::Signatures(signatures));
+        stage.send_message(to, &Message::Signatures(signatures));
     }
 }
 

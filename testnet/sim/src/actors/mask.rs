@@ -22,7 +22,7 @@ pub(crate) trait Mask {
 
     /// What is done in place of sending this message to this seat.
     fn outgoing(&mut self, to: Seat, message: Message, stage: &mut Stage<'_>) {
-        stage.tell(to, &message);
+        stage.send_message(to, &message);
     }
 
     /// The clock that the core is shown.

@@ -65,7 +65,7 @@ impl Mask for SnapshotPoisoner {
             Message::State(answer) if stage.chance(800) => {
                 stage.lied(Mark::PoisonedSnapshot);
                 let answer = Self::poisoned(answer, stage);
-                stage.tell(to, &Message::State(answer));
+                stage.send_message(to, &Message::State(answer));
             }
             // Whoever wants blocks is told that there are none, so that it
             // asks for the state.
@@ -74,9 +74,9 @@ impl Mask for SnapshotPoisoner {
                     index: blocks.index,
                     first: blocks.index + 1,
                 };
-                stage.tell(to, &Message::BlocksGone(gone));
+                stage.send_message(to, &Message::BlocksGone(gone));
             }
-            other => stage.tell(to, &other),
+            other => stage.send_message(to, &other),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Lies about who is a member: events, signatures and blocks of epochs and
 //! rosters that are over, or that never were.
 //!
-//! It follows the rules beside that, so it knows what there is to lie about;
+//! Otherwise it follows the protocol, so it knows what there is to lie about;
 //! and it goes on when it was removed, under the index that it had.
 
 use bytes::Bytes;
@@ -165,7 +165,7 @@ impl Mask for RosterAttacker {
     }
 
     fn outgoing(&mut self, to: Seat, message: Message, stage: &mut Stage<'_>) {
-        stage.tell(to, &message);
+        stage.send_message(to, &message);
         if self.lies >= LIES_MAX || stage.chance(600) {
             return;
         }
@@ -179,7 +179,7 @@ impl Mask for RosterAttacker {
         // Whoever was removed speaks to all that there are.
         let everyone: Vec<Seat> = stage.others().collect();
         for to in everyone {
-            lie.iter().for_each(|lie| stage.tell(to, lie));
+            lie.iter().for_each(|lie| stage.send_message(to, lie));
         }
     }
 }

@@ -43,11 +43,11 @@ impl Stage<'_> {
         index_now.unwrap_or_else(|| index(self.me))
     }
 
-    pub(crate) fn tell(&mut self, to: Seat, message: &Message) {
+    pub(crate) fn send_message(&mut self, to: Seat, message: &Message) {
         self.send(to, message.encode(), 0);
     }
 
-    pub(crate) fn tell_all(&mut self, message: &Message) {
+    pub(crate) fn send_to_all(&mut self, message: &Message) {
         let bytes = message.encode();
         for to in self.others() {
             self.send(to, bytes.clone(), 0);

@@ -57,24 +57,24 @@ impl SyncLiar {
 impl Mask for SyncLiar {
     fn outgoing(&mut self, to: Seat, message: Message, stage: &mut Stage<'_>) {
         if stage.chance(400) {
-            return stage.tell(to, &message);
+            return stage.send_message(to, &message);
         }
         stage.lied(Mark::FalseSummary);
         match message {
             Message::Known(known) => {
                 let known = Self::summary(known, to, stage);
-                stage.tell(to, &Message::Known(known));
+                stage.send_message(to, &Message::Known(known));
             }
             Message::Request(_) => {
                 let request = Self::question(stage);
-                stage.tell(to, &Message::Request(request));
+                stage.send_message(to, &Message::Request(request));
             }
             // A part of what was asked for, and the children first.
             Message::Events(mut events) => {
                 events.reverse();
                 let kept = stage.chance.below(events.len() as u64 + 1);
                 events.truncate(usize::try_from(kept).unwrap_or(0));
-                stage.tell(to, &Message::Events(events));
+                stage.send_message(to, &Message::Events(events));
             }
             Message::Signatures(_)
             | Message::Evidence(_)

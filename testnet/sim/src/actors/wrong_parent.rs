@@ -69,7 +69,7 @@ impl Actor for WrongParent {
             self.crafter.append(event.clone());
             event
         };
-        stage.tell_all(&Message::Events(vec![event]));
+        stage.send_to_all(&Message::Events(vec![event]));
         self.crafter.next_turn(stage);
     }
 

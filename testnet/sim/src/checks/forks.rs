@@ -61,7 +61,7 @@ impl Forks {
         }
     }
 
-    /// A node came back; what it holds is told anew.
+    /// A node came back; what it holds is reported anew.
     pub(crate) fn restarted(&mut self, seat: Seat) {
         self.taken
             .values_mut()

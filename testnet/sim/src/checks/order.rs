@@ -88,14 +88,14 @@ impl Order {
 
     /// The round or layer of a block.
     pub(crate) fn round(&self, index: u64) -> Option<u64> {
-        let place = usize::try_from(index.checked_sub(1)?).ok()?;
-        self.agreed.get(place).map(|agreed| agreed.header.round)
+        let offset = usize::try_from(index.checked_sub(1)?).ok()?;
+        self.agreed.get(offset).map(|agreed| agreed.header.round)
     }
 
     /// The hash of the header that the node arrived at.
     pub(crate) fn hash(&self, seat: Seat, index: u64) -> Option<Digest> {
-        let place = usize::try_from(index.checked_sub(1)?).ok()?;
-        self.chains[seat].get(place).copied()
+        let offset = usize::try_from(index.checked_sub(1)?).ok()?;
+        self.chains[seat].get(offset).copied()
     }
 
     /// A node came back, and its disk says that it executed this much.
@@ -122,37 +122,37 @@ impl Order {
     /// A node executed a block.
     pub(crate) fn executed_block(&mut self, it: &Ordered<'_>) -> Result<(), String> {
         let (seat, index) = (it.seat, it.block.index);
-        let place = self.chains[seat].len();
-        if index != place as u64 + 1 {
-            return Err(format!("node {seat} executed block {index} behind {place}"));
+        let offset = self.chains[seat].len();
+        if index != offset as u64 + 1 {
+            return Err(format!("node {seat} executed block {index} behind {offset}"));
         }
         let hash = it.header.hash();
-        if let Some(agreed) = self.agreed.get(place)
+        if let Some(agreed) = self.agreed.get(offset)
             && agreed.hash != hash
         {
-            if let Some(holder) = self.holder(place) {
+            if let Some(node_with_block) = self.node_with_block(offset) {
                 let what = difference(&agreed.header, it.header);
                 return Err(format!(
-                    "nodes {seat} and {holder} have another {what} in {index}"
+                    "nodes {seat} and {node_with_block} have another {what} in {index}"
                 ));
             }
             // All who executed it have lost it with their disks before anyone
             // could see that they had.
-            self.forget_from(place);
+            self.forget_from(offset);
         }
         self.chains[seat].push(hash);
-        if self.agreed.len() == place {
+        if self.agreed.len() == offset {
             self.first(it, hash)?;
         }
         Ok(())
     }
 
     /// A node that still holds the block that was agreed on at this place.
-    fn holder(&self, place: usize) -> Option<Seat> {
-        let hash = self.agreed.get(place)?.hash;
+    fn node_with_block(&self, offset: usize) -> Option<Seat> {
+        let hash = self.agreed.get(offset)?.hash;
         self.chains
             .iter()
-            .position(|chain| chain.get(place) == Some(&hash))
+            .position(|chain| chain.get(offset) == Some(&hash))
     }
 
     /// The time of the world before which an action cannot be dated. The median
@@ -173,8 +173,8 @@ impl Order {
         }
     }
 
-    fn forget_from(&mut self, place: usize) {
-        for agreed in self.agreed.drain(place..) {
+    fn forget_from(&mut self, offset: usize) {
+        for agreed in self.agreed.drain(offset..) {
             for action in agreed.actions {
                 self.blocks.remove(&action);
             }

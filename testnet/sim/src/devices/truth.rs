@@ -77,7 +77,7 @@ impl Truth {
 
     /// All that was typed is there, as a value or as a conflict, unless somebody who has seen it has
     /// replaced it, or it was 30 days in the trash. What only one has changed is in no conflict.
-    pub(super) fn judge(&self, list: &BTreeMap<String, Promise>) -> Result<()> {
+    pub(super) fn verify(&self, list: &BTreeMap<String, Promise>) -> Result<()> {
         let touched = self
             .made
             .iter()

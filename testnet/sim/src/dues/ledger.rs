@@ -114,7 +114,7 @@ impl Ledger {
         (1..4).for_each(|who| self.sign(who, payload));
     }
 
-    /// Orders what was signed, none of which may be refused, and gives what is told.
+    /// Orders what was signed, none of which may be refused, and gives the emitted events.
     pub(super) fn block(&mut self, time_ms: u64) -> Result<Vec<BusBody>> {
         let waiting = std::mem::take(&mut self.waiting);
         let transactions: &Vec<&[u8]> = &waiting.iter().map(Vec::as_slice).collect();

@@ -28,7 +28,7 @@ const FEE_EVERY: u64 = 60 * SECOND;
 /// Fee rates that nodes see, satoshi for 1000 virtual bytes.
 const FEE_RATES: (u64, u64) = (1_000, 4_000);
 
-/// The payout that an event of the bus tells of.
+/// The payout that an event of the bus is about.
 pub(super) fn payout_of(body: &BusBody) -> Option<Payout> {
     match &body.event {
         Some(Event::Payout(changed)) => changed.payout.clone(),
@@ -38,7 +38,7 @@ pub(super) fn payout_of(body: &BusBody) -> Option<Payout> {
 
 impl World {
     /// What the state says of payouts is read once in each life: votes alone
-    /// are not told on the bus.
+    /// are not emitted on the bus.
     pub(super) fn read_payouts(&mut self, seat: Seat) {
         let node = &mut self.nodes[seat];
         if self.plan.payouts == 0 || node.notifier.payouts_from.is_some() {
@@ -80,7 +80,7 @@ impl World {
         if self.nodes[seat].notifier.payouts.is_empty() {
             return true;
         }
-        if !self.look_at_payouts(seat) {
+        if !self.poll_payouts(seat) {
             return true;
         }
         let now_ms = self.nodes[seat].now_ms(self.now);
@@ -99,14 +99,14 @@ impl World {
                 return false;
             }
         }
-        self.tell_of_the_chain();
-        if self.look_at_payouts(seat) {
+        self.send_bitcoin_hints();
+        if self.poll_payouts(seat) {
             self.say_of_payouts(seat);
         }
         true
     }
 
-    fn look_at_payouts(&mut self, seat: Seat) -> bool {
+    fn poll_payouts(&mut self, seat: Seat) -> bool {
         let mut payouts = std::mem::replace(
             &mut self.nodes[seat].notifier.payouts,
             super::notifier::payouts(seat),

@@ -1,5 +1,5 @@
 //! Final frames go out to the machines that listen, over a bus that loses and
-//! doubles them, and are told again at a node's RPC socket.
+//! doubles them, and are replayed at a node's RPC socket.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -17,7 +17,7 @@ use crate::scenario::MILLISECOND;
 
 /// Frames in one answer of an RPC socket.
 const FRAMES_PER_REPLY_MAX: usize = 256;
-/// Blocks that one answer of an RPC socket looks through.
+/// Blocks that one answer of an RPC socket scans.
 const HEIGHTS_PER_REPLY_MAX: u64 = 256;
 /// The longest way between a machine and a node.
 const WAY_MAX: u64 = 40 * MILLISECOND;
@@ -182,7 +182,7 @@ impl World {
         }
     }
 
-    /// A node has more to tell: it is asked on, and nobody else.
+    /// A node has more to send: it is asked on, and nobody else.
     pub(super) fn ask_on(&mut self, machine: usize, seat: Seat, covered: u64) {
         let life = self.agents[machine].life;
         if let Some(way) = self.machine_way() {
@@ -196,7 +196,7 @@ impl World {
         }
     }
 
-    /// A node tells a machine again what there was after a position.
+    /// A node replays to a machine what there was after a position.
     pub(super) fn replay(&mut self, machine: usize, life: u64, seat: Seat, after: (u64, u32)) {
         if !self.nodes[seat].is_up() {
             return;

@@ -26,8 +26,8 @@ use crate::payouts::{self, newest};
 use crate::prng::Prng;
 use crate::scenario::{SECOND, pick};
 
-/// Between two looks of the copayers.
-const LOOK_EVERY: u64 = 2 * SECOND;
+/// Between two polls by the copayers.
+const POLL_EVERY: u64 = 2 * SECOND;
 /// The copayer who cheats, where one does.
 const CHEAT: usize = COPAYERS - 1;
 /// What a deposit of the patron brings, satoshi.
@@ -104,12 +104,12 @@ pub(super) fn is_over(payout: &Payout) -> bool {
 impl World {
     pub(super) fn plan_copayers(&mut self) {
         if self.plan.payouts > 0 {
-            let at = self.now + LOOK_EVERY;
+            let at = self.now + POLL_EVERY;
             self.agenda.plan(at, Happening::Copayers);
         }
     }
 
-    pub(super) fn copayers_look(&mut self) {
+    pub(super) fn poll_copayers(&mut self) {
         self.plan_copayers();
         self.bring_money();
         self.propose();
@@ -141,7 +141,7 @@ impl World {
             return;
         }
         let patron = self.founding.patron.clone();
-        let Some(seat) = self.counter() else { return };
+        let Some(seat) = self.answering_node() else { return };
         let tab = query::tab(&self.nodes[seat].store().state, PATRON);
         let tab = tab.ok().and_then(|view| view.tab).unwrap_or_default();
         if tab.address.is_empty() || tab.address_used || tab.address == self.copayers.paid {
@@ -161,7 +161,7 @@ impl World {
         if self.wants_more() && self.chance.chance(300) {
             self.think_of_payout();
         }
-        let Some(seat) = self.counter() else { return };
+        let Some(seat) = self.answering_node() else { return };
         let now_ms = self.nodes[seat].now_ms(self.now);
         let known = |address: &String| {
             let payouts = self.checks.books.payouts.values();
@@ -202,7 +202,7 @@ impl World {
             purpose: "shares".to_owned(),
             ..PayoutPropose::default()
         };
-        let Some(seat) = self.counter() else { return };
+        let Some(seat) = self.answering_node() else { return };
         let (number, now_ms) = (self.next_request(), self.nodes[seat].now_ms(self.now));
         let party = &self.founding.copayers[creator];
         let action = party.sign(&self.founding.cluster, number, now_ms, &propose);

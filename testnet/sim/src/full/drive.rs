@@ -102,11 +102,11 @@ impl World {
         }
     }
 
-    /// Does what the pipeline has told; true where an answer is to be sent.
+    /// Handles the pipeline's outputs; true if an answer is to be sent.
     fn perform_all(&mut self, seat: Seat) -> bool {
         let mut answers = false;
-        for told in self.nodes[seat].process.take_told() {
-            match told {
+        for output in self.nodes[seat].process.take_outputs() {
+            match output {
                 Output::Send { to, frame } => self.send(seat, &to, &frame),
                 Output::Executed(header) => self.executed(seat, &header),
                 Output::Final(certificate) => self.certified(seat, &certificate),
@@ -142,7 +142,7 @@ impl World {
         answers
     }
 
-    /// What the ledger of a node has told.
+    /// What the ledger of a node has emitted.
     fn hear_ledger(&mut self, seat: Seat) {
         let node = &mut self.nodes[seat];
         let height = node.store().height;
@@ -253,7 +253,7 @@ impl World {
         found.into_iter().for_each(|what| self.violation(what));
         let found = self.checks.outcomes(&self.seen);
         found.into_iter().for_each(|what| self.violation(what));
-        self.look_for_vend();
+        self.check_vend_step();
     }
 
     /// Writes what the pipeline gave to the disk.

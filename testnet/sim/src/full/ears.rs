@@ -2,7 +2,7 @@
 //! topic, by the real sequencer; and how far it has heard everything.
 //!
 //! Mirrored is the bookkeeping of replays in `node/common/client`: what f+1 nodes say
-//! that they have told is all that there was.
+//! that they have sent is all that there was.
 
 use std::collections::VecDeque;
 
@@ -13,14 +13,14 @@ use dctrl_client::follow::{Position, Verified};
 pub(super) struct Ears {
     sequencer: Sequencer,
     pub(super) ready: VecDeque<Verified>,
-    /// By node, up to where it has told everything in this life.
+    /// By node, up to where it has sent everything in this life.
     covered: Vec<Option<u64>>,
-    /// By node, whether it has ever told all that it had.
+    /// By node, whether it has ever sent all that it had.
     answered: Vec<bool>,
     /// Everything up to here was heard.
     heard: Position,
-    /// The last position of which the machine was told.
-    pub(super) told: Option<Position>,
+    /// The last position that the machine received.
+    pub(super) last_heard: Option<Position>,
     pub(super) asked_at: Option<u64>,
 }
 
@@ -33,7 +33,7 @@ impl Ears {
             covered: vec![None; nodes],
             answered: vec![false; nodes],
             heard: begin,
-            told: None,
+            last_heard: None,
             asked_at: None,
         }
     }
@@ -46,7 +46,7 @@ impl Ears {
         self.sequencer.has_gaps()
     }
 
-    /// A node has told everything up to this height; `all` where it has no
+    /// A node has sent everything up to this height; `all` where it has no
     /// more.
     pub(super) fn covers(&mut self, node: usize, height: u64, all: bool) {
         self.covered[node] = self.covered[node].max(Some(height));
@@ -54,7 +54,7 @@ impl Ears {
     }
 
     /// How far everything was heard, by the word of one honest node, once so
-    /// many have told all that they had when the process began.
+    /// many have sent all that they had when the process began.
     pub(super) fn caught_up(&mut self) -> Option<Position> {
         if let Some(settled) = self.settled() {
             self.heard = self.heard.max(settled);
@@ -74,7 +74,7 @@ impl Ears {
         Some(Position::end_of(*heights.get(faulty)?))
     }
 
-    /// From where a node is asked to tell again.
+    /// From where a node is asked to replay.
     pub(super) fn ask_from(&self) -> Position {
         self.heard
     }

@@ -1,5 +1,5 @@
 //! The federation of one run: its genesis, its keys, and the rules that all
-//! its nodes are told.
+//! its nodes are configured with.
 
 use std::rc::Rc;
 

@@ -12,7 +12,7 @@ use dctrl_proto::action::action_id;
 use dctrl_proto::v1::SignedAction;
 use prost::Message;
 
-use super::parties::Judge;
+use super::parties::Verifier;
 use super::plan::Planted;
 use super::planted;
 use crate::people::Seat;
@@ -36,7 +36,7 @@ pub(super) struct Ledger {
     pub(super) done: VecDeque<Rc<Done>>,
     /// Blocks have become final that were not published.
     pub(super) certified: bool,
-    /// Blocks of which the world was told, up to here.
+    /// Blocks that were reported to the world, up to here.
     pub(super) acknowledged: u64,
     /// What executing has shown to be wrong.
     pub(super) wrong: Vec<String>,
@@ -99,7 +99,7 @@ impl Application for Ledger {
 /// nodes share what one of them found; now and then each finds it anew, and
 /// the two must be equal.
 pub(super) struct Executor {
-    judge: Rc<Judge>,
+    verifier: Rc<Verifier>,
     done: RefCell<BTreeMap<Digest, Rc<Done>>>,
     order: RefCell<VecDeque<Digest>>,
     /// One block of so many is executed by every node itself.
@@ -108,9 +108,9 @@ pub(super) struct Executor {
 }
 
 impl Executor {
-    pub(super) fn new(judge: Rc<Judge>, again_every: u64, planted: Option<Planted>) -> Self {
+    pub(super) fn new(verifier: Rc<Verifier>, again_every: u64, planted: Option<Planted>) -> Self {
         Self {
-            judge,
+            verifier,
             done: RefCell::default(),
             order: RefCell::default(),
             again_every,
@@ -133,7 +133,7 @@ impl Executor {
         {
             return (Rc::clone(known), true);
         }
-        let mut applied = apply(block, state, &*self.judge);
+        let mut applied = apply(block, state, &*self.verifier);
         if let Some(planted) = self.planted {
             planted::spoil(planted, &mut applied);
         }

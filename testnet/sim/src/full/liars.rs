@@ -10,7 +10,7 @@ use super::world::World;
 use crate::people::Seat;
 use crate::prng::Prng;
 
-/// What comes out of a node beside its gossip.
+/// What comes out of a node in addition to its gossip.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Mouth {
     Honest,

@@ -149,10 +149,10 @@ impl World {
                 continue;
             }
             let caught_up = agent.ears.caught_up();
-            if caught_up.is_none() || agent.ears.told >= caught_up {
+            if caught_up.is_none() || agent.ears.last_heard >= caught_up {
                 return;
             }
-            agent.ears.told = caught_up;
+            agent.ears.last_heard = caught_up;
             if let Some(position) = caught_up {
                 self.input(machine, Input::CaughtUp(position));
             }
@@ -341,7 +341,7 @@ impl World {
         action: &SignedAction,
     ) -> Result<dctrl_ledger::Admitted, dctrl_proto::v1::Refusal> {
         use prost::Message as _;
-        let admitted = self.nodes[seat].admit(self.now, action, &self.judge)?;
+        let admitted = self.nodes[seat].admit(self.now, action, &self.verifier)?;
         if admitted.already.is_some() {
             self.seen.hit("already_applied");
         } else {

@@ -234,7 +234,7 @@ impl World {
         // One block is within the model's bound.
         let _ = self.market.chain.mine(1);
         self.check_spends(self.market.chain.tip().height);
-        self.tell_of_the_chain();
+        self.send_bitcoin_hints();
         let every = self.plan.block_every;
         let wait = self.chance.between(every / 2, every * 3 / 2);
         self.agenda.plan(self.now + wait, Happening::Mine);
@@ -256,7 +256,7 @@ impl World {
             }
         }
         self.check_spends(first);
-        self.tell_of_the_chain();
+        self.send_bitcoin_hints();
     }
 
     /// Now and then a backend does not answer, or lags.
@@ -280,7 +280,7 @@ impl World {
     }
 
     /// Each node's backend gives hints of what happened; some are lost.
-    pub(super) fn tell_of_the_chain(&mut self) {
+    pub(super) fn send_bitcoin_hints(&mut self) {
         use dctrl_bitcoin::model::Event;
         let notices = self.market.chain.take_notices();
         let mut hints: Vec<Hint> = Vec::new();

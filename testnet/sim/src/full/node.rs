@@ -6,7 +6,7 @@ use dctrl_proto::v1::{Refusal, SignedAction};
 
 use super::ledger::Ledger;
 use super::notifier::Notifier;
-use super::parties::Judge;
+use super::parties::Verifier;
 use crate::disk::Fate;
 use crate::marks::Marks;
 use crate::people::Seat;
@@ -56,13 +56,13 @@ impl Node {
         &self,
         now: u64,
         action: &SignedAction,
-        judge: &Judge,
+        verifier: &Verifier,
     ) -> Result<Admitted, Refusal> {
         let mut all = admit_all(
             &self.store().state,
             self.now_ms(now),
             std::slice::from_ref(action),
-            judge,
+            verifier,
         );
         let Some(verdict) = all.pop() else {
             unreachable!("each action has a verdict")

@@ -18,7 +18,7 @@ use dctrl_proto::v1::{Receipt, SignedAction};
 use prost::Message;
 
 use super::node::Node;
-use super::parties::Judge;
+use super::parties::Verifier;
 use crate::people::Seat;
 
 /// How much later each next executor of a payout acts.
@@ -37,7 +37,7 @@ pub(super) enum About {
 /// The own node's RPC socket.
 pub(super) struct OwnRpc<'a> {
     pub(super) node: &'a Node,
-    pub(super) judge: &'a Judge,
+    pub(super) verifier: &'a Verifier,
     pub(super) now: u64,
     /// What was let in, and is to be ordered.
     pub(super) taken: RefCell<Vec<Bytes>>,
@@ -45,7 +45,7 @@ pub(super) struct OwnRpc<'a> {
 
 impl Submitter for OwnRpc<'_> {
     fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, RpcError> {
-        let admitted = self.node.admit(self.now, action, self.judge);
+        let admitted = self.node.admit(self.now, action, self.verifier);
         let admitted = admitted.map_err(RpcError::Refused)?;
         if admitted.already.is_none() {
             let bytes = Bytes::from(action.encode_to_vec());
@@ -75,7 +75,7 @@ pub(super) struct Notifier {
     /// Of payouts the frames above this height are news; none before the state
     /// was read.
     pub(super) payouts_from: Option<u64>,
-    /// When the backend is asked about payouts again, and told of the fee rate.
+    /// When the backend is asked about payouts again, and given the fee rate.
     pub(super) pay_at: u64,
     pub(super) fee_at: u64,
 }

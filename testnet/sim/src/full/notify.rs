@@ -74,7 +74,7 @@ impl World {
     /// Reads the frames of the own node; false where the process died of it.
     fn read_frames(&mut self, seat: Seat) -> bool {
         let own = u32::try_from(seat).ok();
-        self.read_facts(seat);
+        self.read_records(seat);
         self.read_payouts(seat);
         let (first, last) = {
             let node = &self.nodes[seat];
@@ -115,7 +115,7 @@ impl World {
 
     /// Where the store has forgotten the next frames, the notifier reads the state
     /// instead, as it does at an RPC socket.
-    fn read_facts(&mut self, seat: Seat) {
+    fn read_records(&mut self, seat: Seat) {
         let node = &mut self.nodes[seat];
         let next = node.notifier.read + 1;
         let first = node
@@ -223,7 +223,7 @@ impl World {
         let node = &self.nodes[seat];
         let rpc = OwnRpc {
             node,
-            judge: &self.judge,
+            verifier: &self.verifier,
             now: self.now,
             taken: RefCell::default(),
         };

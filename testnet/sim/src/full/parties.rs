@@ -1,4 +1,4 @@
-//! Who takes part beside the nodes: members, machines, and how all of them
+//! Who takes part in addition to the nodes: members, machines, and how all of them
 //! sign.
 //!
 //! In most runs a signature is a hash that anybody could make, which costs a
@@ -19,7 +19,7 @@ use dctrl_proto::v1::SignedAction;
 use prost::Message;
 use zeroize::Zeroizing;
 
-/// Facts about signatures that are remembered; then they are found anew.
+/// Verdicts on signatures that are remembered; then they are found anew.
 const REMEMBERED_MAX: usize = 1 << 15;
 
 /// How long an action of people and nodes may wait for its order.
@@ -95,12 +95,12 @@ fn simulated(key: &[u8; 32], body: &[u8]) -> [u8; 64] {
 /// Judges the signatures of actions for all nodes of a run: a verdict is a
 /// fact, so they may share it.
 #[derive(Default)]
-pub(super) struct Judge {
+pub(super) struct Verifier {
     real_only: bool,
     held: RefCell<BTreeSet<Digest>>,
 }
 
-impl Judge {
+impl Verifier {
     pub(super) fn new(real_only: bool) -> Self {
         Self {
             real_only,
@@ -131,7 +131,7 @@ impl Judge {
     }
 }
 
-impl Signatures for Judge {
+impl Signatures for Verifier {
     fn hold(&self, claims: &[Claim<'_>]) -> Vec<bool> {
         claims.iter().map(|claim| self.holds(claim)).collect()
     }

@@ -1,4 +1,4 @@
-//! Buyers, staff and the operator; copayers have a room of their own.
+//! Buyers, staff and the operator; copayers have a module of their own.
 
 use dctrl_bitcoin::Hash;
 use dctrl_ledger::query;
@@ -19,8 +19,8 @@ use crate::scenario::{MILLISECOND, SECOND, pick};
 
 /// How often a purchase is tried at most.
 const TRIES_MAX: u32 = 40;
-/// Between two looks at what became of something.
-const LOOK_EVERY: u64 = 700 * MILLISECOND;
+/// Between two polls of what became of something.
+const POLL_EVERY: u64 = 700 * MILLISECOND;
 /// Between two rounds of staff and operator.
 const ROUNDS_EVERY: u64 = 5 * SECOND;
 /// An uncertain vend is decided after so long.
@@ -28,7 +28,7 @@ const DECIDE_AFTER_MS: u64 = 20_000;
 
 impl World {
     /// A node that answers, if there is one.
-    pub(super) fn counter(&mut self) -> Option<Seat> {
+    pub(super) fn answering_node(&mut self) -> Option<Seat> {
         let first = pick(&mut self.chance, self.plan.nodes);
         let seats = (0..self.plan.nodes).map(|offset| (first + offset) % self.plan.nodes);
         seats.into_iter().find(|seat| self.nodes[*seat].is_up())
@@ -46,7 +46,7 @@ impl World {
         }
         match self.market.purchases[purchase].step {
             Step::Begin => self.ask_for_a_quote(purchase),
-            Step::Asked => self.look_for_the_quote(purchase),
+            Step::Asked => self.poll_quote(purchase),
             Step::Quoted => self.pay(purchase),
             Step::PaidOnce => self.pay_once_more(purchase),
             Step::Done => return,
@@ -54,7 +54,7 @@ impl World {
         if self.market.purchases[purchase].step == Step::Done {
             return;
         }
-        let wait = LOOK_EVERY + self.chance.below(LOOK_EVERY);
+        let wait = POLL_EVERY + self.chance.below(POLL_EVERY);
         again(self, wait);
     }
 
@@ -63,7 +63,7 @@ impl World {
     }
 
     fn ask_for_a_quote(&mut self, purchase: usize) {
-        let Some(seat) = self.counter() else { return };
+        let Some(seat) = self.answering_node() else { return };
         let number = self.next_request();
         let one = &self.market.purchases[purchase];
         let quote = VendQuote {
@@ -112,8 +112,8 @@ impl World {
         pushes
     }
 
-    fn look_for_the_quote(&mut self, purchase: usize) {
-        let Some(seat) = self.counter() else { return };
+    fn poll_quote(&mut self, purchase: usize) {
+        let Some(seat) = self.answering_node() else { return };
         if self.stormy() && self.chance.chance(50) {
             return self.seen.hit("replies_lost");
         }
@@ -198,7 +198,7 @@ impl World {
     pub(super) fn pay_to(&mut self, script: Vec<u8>, sats: u64) -> Option<Hash> {
         let paid = self.market.chain.pay(script.clone(), sats).ok()?.txid;
         self.market.paid.insert(paid, (script, sats));
-        self.tell_of_the_chain();
+        self.send_bitcoin_hints();
         Some(paid)
     }
 
@@ -214,7 +214,7 @@ impl World {
                     if self.market.chain.replace(&before, elsewhere, price).is_ok() {
                         self.seen.hit("payments_replaced");
                     }
-                    self.tell_of_the_chain();
+                    self.send_bitcoin_hints();
                 }
             }
             _ => {}
@@ -224,7 +224,7 @@ impl World {
 
     /// Somebody's action, at a node that answers.
     pub(super) fn hand_in<P: Payload>(&mut self, who: &Party, payload: &P) -> bool {
-        let Some(seat) = self.counter() else {
+        let Some(seat) = self.answering_node() else {
             return false;
         };
         let number = self.next_request();

@@ -20,7 +20,7 @@ pub enum Size {
     /// As many buyers as a site has, with every fault.
     Usual,
     /// The same, and customers at every machine all the time: many vends for
-    /// what a run costs beside them.
+    /// what a run costs apart from them.
     Busy,
     /// One machine and one buyer, and nothing goes wrong.
     One,
@@ -45,7 +45,7 @@ pub enum Planted {
     IgnoreSuspension,
     /// A machine's receipts never reach a node.
     LoseReceipts,
-    /// A node keeps every frame that it ever told.
+    /// A node keeps every frame that it ever emitted.
     UnboundedQueue,
     /// No node says that a payment is gone.
     NeverGone,
@@ -85,7 +85,7 @@ pub(super) struct Plan {
     pub(super) sync_max: u64,
     pub(super) cast: Cast,
     pub(super) failures: Failures,
-    /// By seat, what the node says beside its gossip.
+    /// By seat, what the node says in addition to its gossip.
     pub(super) mouths: Vec<Mouth>,
     pub(super) quote_ms: u32,
     /// Between two blocks of the chain, on average.
@@ -272,7 +272,7 @@ impl Plan {
     }
 }
 
-/// Who lies beside its gossip: as many as may be faulty beside the others.
+/// Who lies outside its gossip: as many as may be faulty in addition to the others.
 fn mouths(chance: &mut Prng, cast: &Cast, faulty: usize) -> Vec<Mouth> {
     let mut mouths = vec![Mouth::Honest; cast.parts.len()];
     let left = faulty.saturating_sub(cast.faulty().count_ones() as usize);

@@ -5,7 +5,7 @@
 //! are named as the real store names its own (`store.commit`), for each kind of
 //! batch by what it holds at most: before it is written, torn, written and not
 //! synced, synced, and applied. The pipeline's own are before and behind its
-//! telling the world. A follower's are at its cursor, and before and behind what
+//! notifying the world. A follower's are at its cursor, and before and behind what
 //! it broadcasts.
 
 use dctrl_agent::crash::CRASH_POINTS;

@@ -20,8 +20,8 @@ const STEPS_MAX: u64 = 20_000_000;
 /// How long everything may take to come right after the healing: a vend whose
 /// machine is not free waits for ten minutes.
 const TIMEOUT: u64 = 15 * 60 * SECOND;
-/// Steps between two looks at all that waits.
-const LOOK_EVERY: u64 = 512;
+/// Steps between two checks of all that waits.
+const POLL_EVERY: u64 = 512;
 /// In one run of so many, the disks of all nodes are read again.
 const ALL_REPLAYED_EVERY: u64 = 8;
 /// Confirmations behind which the ledger must have booked a payment.
@@ -46,7 +46,7 @@ impl World {
             self.now = time;
             self.happen(happening);
             self.maybe_strike();
-            if self.steps.is_multiple_of(LOOK_EVERY) {
+            if self.steps.is_multiple_of(POLL_EVERY) {
                 let bounds = check_bounds(self);
                 self.check(bounds);
                 self.check(self.check_locks());
@@ -85,7 +85,7 @@ impl World {
             && self.checks.books.open_vends().next().is_none()
             && self.copayers_are_done()
             && self.sound().all(|node| self.is_level(node))
-            && self.receipts_are_told()
+            && self.receipts_are_confirmed()
             && self.payments_are_known().is_ok()
     }
 
@@ -94,7 +94,7 @@ impl World {
     }
 
     /// Every machine knows that its receipts were applied.
-    fn receipts_are_told(&self) -> bool {
+    fn receipts_are_confirmed(&self) -> bool {
         self.agents.iter().all(|agent| {
             agent
                 .durable()
@@ -244,7 +244,7 @@ impl World {
         }
     }
 
-    /// The planted error: a node forgets the last block that it told as final.
+    /// The planted error: a node forgets the last block that it reported as final.
     fn forget_final(&mut self) {
         if self.plan.planted == Some(Planted::ForgetFinal) {
             let last = self.nodes[0].store().final_height;

@@ -1,5 +1,5 @@
 //! The whole federation under one seed: virtual time and all that happens in
-//! it. What follows from a happening stands in the rooms beside this one.
+//! it. What follows from a happening is in the sibling modules.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -17,7 +17,7 @@ use super::grid::Struck;
 use super::ledger::{Done, Executor};
 use super::market::Market;
 use super::node::Node;
-use super::parties::Judge;
+use super::parties::Verifier;
 use super::plan::{Plan, Planted};
 use super::seen::Seen;
 use crate::agenda::Agenda;
@@ -70,7 +70,7 @@ pub(super) enum Happening {
         life: u64,
         frames: Rc<Vec<BusFrame>>,
     },
-    /// A machine asks a node to tell again.
+    /// A machine asks a node to replay.
     Replay {
         machine: usize,
         life: u64,
@@ -128,7 +128,7 @@ pub(super) struct World {
     pub(super) plan: Plan,
     pub(super) seed: u64,
     pub(super) founding: Rc<Founding>,
-    pub(super) judge: Rc<Judge>,
+    pub(super) verifier: Rc<Verifier>,
     pub(super) executor: Rc<Executor>,
     pub(super) chance: Prng,
     pub(super) now: u64,
@@ -160,7 +160,7 @@ pub(super) struct World {
 impl World {
     pub(super) fn new(plan: Plan, seed: u64, rules: Rules) -> Self {
         let founding = Founding::of(&plan, seed, rules);
-        let judge = Rc::new(Judge::new(plan.real_signatures));
+        let verifier = Rc::new(Verifier::new(plan.real_signatures));
         let mut chance = Prng::new(!seed);
         let mut violations = Vec::new();
         let founded = dctrl_ledger::genesis(&founding.genesis)
@@ -194,12 +194,12 @@ impl World {
             .collect();
         let again_every = chance.between(3, 40);
         let mut world = Self {
-            executor: Rc::new(Executor::new(Rc::clone(&judge), again_every, plan.planted)),
+            executor: Rc::new(Executor::new(Rc::clone(&verifier), again_every, plan.planted)),
             network: Network::new(plan.nodes),
             market: Market::new(&plan, &mut chance),
             copayers: Copayers::new(&plan),
             checks: Checks::new(&founded, plan.nodes),
-            judge,
+            verifier,
             founding,
             chance,
             now: 0,
@@ -318,7 +318,7 @@ impl World {
             Happening::Reorganise { depth, drop } => self.reorganise(depth, drop),
             Happening::Buy { purchase } => self.buy(purchase),
             Happening::Rounds => self.rounds(),
-            Happening::Copayers => self.copayers_look(),
+            Happening::Copayers => self.poll_copayers(),
             Happening::Heal => self.heal(),
         }
     }
@@ -330,7 +330,7 @@ impl World {
 
     /// A process passes a named place: whether it dies there.
     pub(super) fn passes(&mut self, point: &'static str) -> bool {
-        self.look_for_agent(point);
+        self.check_agent_step(point);
         let dies = self.crash_points.kills(point);
         if dies {
             self.killed_at(point);

@@ -12,7 +12,7 @@
 //! be played without the others.
 //!
 //! Deliberately absent: chance about when and how deep, which the campaigns of
-//! both worlds have, with every other fault beside it.
+//! both worlds have, with every other fault as well.
 
 mod cell;
 mod total;

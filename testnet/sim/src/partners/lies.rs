@@ -79,7 +79,7 @@ pub(super) fn of_a_node(side: &Side, prng: &mut Prng) -> Result<(Option<PartnerD
     Ok((Some(deliver), true))
 }
 
-fn letter(side: &Side, seen: &Partner, prng: &mut Prng) -> Option<Kind> {
+fn partner_message(side: &Side, seen: &Partner, prng: &mut Prng) -> Option<Kind> {
     let mut number = |near: u64| match prng.below(8) {
         0 => u64::MAX - prng.below(2),
         1 => prng.bits() >> prng.below(64),
@@ -162,7 +162,7 @@ pub(super) fn made_up(
 ) -> Result<PartnerDeliver> {
     let letters = (1..=prng.between(1, 4)).map(|later| PartnerLetter {
         number: seen.read + later,
-        kind: letter(side, seen, prng),
+        kind: partner_message(side, seen, prng),
     });
     let dispatch = Dispatch {
         origin: side.cluster.to_vec(),

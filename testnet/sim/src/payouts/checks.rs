@@ -30,8 +30,8 @@ fn txid(version: &PayoutVersion) -> Hash {
 }
 
 impl World {
-    /// The ledger tells of a payout.
-    pub(super) fn check_told(&mut self, payout: &Payout) {
+    /// The ledger emits a payout.
+    pub(super) fn check_emitted(&mut self, payout: &Payout) {
         let id = &payout.id;
         for (number, older) in payout.versions.iter().enumerate() {
             for newer in &payout.versions[number + 1..] {

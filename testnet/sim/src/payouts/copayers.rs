@@ -45,7 +45,7 @@ pub(super) struct Intent {
 /// What people remember.
 #[derive(Default)]
 pub(super) struct People {
-    /// Told addresses that nobody has paid yet.
+    /// Announced addresses that nobody has paid yet.
     pub(super) addresses: Vec<String>,
     /// All that was ever paid in.
     pub(super) deposits: Vec<Hash>,

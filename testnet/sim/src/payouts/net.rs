@@ -189,31 +189,31 @@ impl Net {
 
     /// Whether a block's transaction spends what is the wallet's.
     pub(super) fn spends_ours(&self, spend: &dctrl_bitcoin::Transaction) -> bool {
-        let ours = |place: &OutputId| {
-            let output = self.output(place);
+        let ours = |outpoint: &OutputId| {
+            let output = self.output(outpoint);
             output.is_some_and(|output| self.is_ours(&output.script))
         };
         spend.inputs.iter().any(ours)
     }
 
     /// What spends an output in the chain.
-    pub(super) fn mined_spender(&self, place: &OutputId) -> Option<Hash> {
+    pub(super) fn mined_spender(&self, outpoint: &OutputId) -> Option<Hash> {
         let mined = self.blocks.iter().rev().flat_map(|one| &one.transactions);
-        let mut spends = mined.filter(|one| one.inputs.contains(place));
+        let mut spends = mined.filter(|one| one.inputs.contains(outpoint));
         spends.next().map(|one| one.txid)
     }
 
     /// An output, whether its transaction is in the chain or not.
-    pub(super) fn output(&self, place: &OutputId) -> Option<&Output> {
-        let parent = self.txs.get(&place.0)?;
+    pub(super) fn output(&self, outpoint: &OutputId) -> Option<&Output> {
+        let parent = self.txs.get(&outpoint.0)?;
         let mut outputs = parent.slim.outputs.iter();
-        outputs.find(|output| output.vout == place.1)
+        outputs.find(|output| output.vout == outpoint.1)
     }
 
     /// Where a coin is, for people.
-    pub(super) fn describe(&self, place: &OutputId) -> String {
-        let (txid, vout) = place;
-        let spends = |one: &&dctrl_bitcoin::Transaction| one.inputs.contains(place);
+    pub(super) fn describe(&self, outpoint: &OutputId) -> String {
+        let (txid, vout) = outpoint;
+        let spends = |one: &&dctrl_bitcoin::Transaction| one.inputs.contains(outpoint);
         let mined = self.blocks.iter().flat_map(|block| &block.transactions);
         let by = mined.clone().find(spends).map(|one| one.txid);
         let made = self.height_of(txid);
@@ -249,8 +249,8 @@ impl Net {
         let hash = Hash(sha256(b"dctrl-sim-payout-block\0", &parts).0);
         let height = tip.height + 1;
         for one in &transactions {
-            for place in &one.inputs {
-                let there = self.unspent.remove(place).is_some();
+            for outpoint in &one.inputs {
+                let there = self.unspent.remove(outpoint).is_some();
                 assert!(there || self.double_spends, "a block spends what is there");
             }
             for output in &one.outputs {
@@ -264,7 +264,7 @@ impl Net {
             previous: tip.hash,
             transactions,
         });
-        self.look_through(&[]);
+        self.rebuild_mempools(&[]);
     }
 
     /// The newest blocks are gone. Their transactions wait again, but for those
@@ -277,9 +277,9 @@ impl Net {
                 for output in &one.outputs {
                     self.unspent.remove(&(one.txid, output.vout));
                 }
-                for place in &one.inputs {
-                    if let Some(output) = self.output(place).cloned() {
-                        self.unspent.insert(*place, output);
+                for outpoint in &one.inputs {
+                    if let Some(output) = self.output(outpoint).cloned() {
+                        self.unspent.insert(*outpoint, output);
                     }
                 }
                 self.mined.remove(&one.txid);
@@ -289,6 +289,6 @@ impl Net {
             self.stale.insert(block.hash, block);
         }
         returned.retain(|txid| !forgotten(txid));
-        self.look_through(&returned);
+        self.rebuild_mempools(&returned);
     }
 }

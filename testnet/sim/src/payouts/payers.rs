@@ -42,7 +42,7 @@ impl World {
             .collect()
     }
 
-    fn holders(&self, payment: &Hash) -> impl Iterator<Item = &Payout> {
+    fn payouts_with(&self, payment: &Hash) -> impl Iterator<Item = &Payout> {
         let coin = (*payment, 0);
         let all = self.known.values();
         all.filter(move |payout| {
@@ -55,12 +55,12 @@ impl World {
 
     /// Whether an open payout spends it.
     fn is_held(&self, payment: &Hash) -> bool {
-        self.holders(payment).any(|payout| !is_over(payout))
+        self.payouts_with(payment).any(|payout| !is_over(payout))
     }
 
     /// What rests on it is not settled, and no thief's.
     fn may_be_taken_back(&self, payment: &Hash) -> bool {
-        if self.holders(payment).any(|payout| payout.settled) {
+        if self.payouts_with(payment).any(|payout| payout.settled) {
             return false;
         }
         let Some(spender) = self.net.mined_spender(&(*payment, 0)) else {

@@ -71,8 +71,8 @@ pub(super) fn spoil_all(planted: Planted, applied: &mut Applied) {
     }
 }
 
-/// Spoils what the world is told of a payout.
-pub(super) fn spoil_told(planted: Planted, payout: &mut Payout) {
+/// Spoils the payout event that the world receives.
+pub(super) fn spoil_emitted(planted: Planted, payout: &mut Payout) {
     match planted {
         Planted::FreeReplacement => {
             let mut later = payout.versions.iter_mut().skip(1);
@@ -92,7 +92,7 @@ pub(super) fn spoil_told(planted: Planted, payout: &mut Payout) {
     }
 }
 
-/// Spoils what a node's broadcaster is told of a payout.
+/// Spoils the payout event that a node's broadcaster receives.
 pub(super) fn spoil_watched(planted: Option<Planted>, payout: &mut Payout) {
     if planted == Some(Planted::Unwatched) {
         payout.origins.clear();

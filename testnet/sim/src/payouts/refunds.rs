@@ -56,7 +56,7 @@ impl World {
         self.send(creator, &propose, Sent::Proposal(intent));
     }
 
-    /// The ledger tells whom a payout of refunds pays: they must have asked.
+    /// The ledger reports whom a payout of refunds pays: they must have asked.
     pub(super) fn check_refunds(&mut self, payout: &Payout) {
         let Some(intent) = self.intents.get(&payout.id).filter(|one| one.refunds) else {
             return;

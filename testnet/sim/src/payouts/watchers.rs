@@ -1,4 +1,4 @@
-//! The nodes' hands: what each sees of the chain and says, what it broadcasts,
+//! The nodes' workers: what each sees of bitcoin and says, what it broadcasts,
 //! and how it dies in between.
 
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use super::world::{Sent, World};
 
 /// How much later each next executor acts.
 const TAKE_OVER_MS: u64 = 10_000;
-/// Blocks that a notifier looks through when it begins.
+/// Blocks that a notifier scans when it begins.
 const RESCAN_BLOCKS: u32 = 300;
 /// A fee rate is said this often.
 const FEE_EVERY_MS: u64 = 600_000;
@@ -101,7 +101,7 @@ impl World {
             watcher.sight.compare_mempool();
         }
         let backend = backend(&self.net, watcher, seat, self.now_ms);
-        // Where it fails the node abstains, and asks again with the next look.
+        // If it fails, the node abstains and asks again at the next poll.
         let _ = watcher.sight.refresh(&backend, &|| true);
         for (subject, saying) in self.watchers[seat].sight.unsaid() {
             self.watchers[seat].sight.said(&subject);
@@ -126,7 +126,7 @@ impl World {
 
     /// The broadcaster.
     fn act(&mut self, seat: usize) {
-        if !self.look(seat) {
+        if !self.poll_backend(seat) {
             return;
         }
         for order in self.watchers[seat].payouts.take_due(self.now_ms) {
@@ -140,7 +140,7 @@ impl World {
                 return self.kill(seat);
             }
         }
-        if !self.look(seat) {
+        if !self.poll_backend(seat) {
             return;
         }
         for (id, said) in self.watchers[seat].payouts.unsaid() {
@@ -166,7 +166,7 @@ impl World {
         }
     }
 
-    fn look(&mut self, seat: usize) -> bool {
+    fn poll_backend(&mut self, seat: usize) -> bool {
         let watcher = &mut self.watchers[seat];
         let backend = backend(&self.net, watcher, seat, self.now_ms);
         let seen = watcher.payouts.look(&backend).is_ok();
@@ -201,7 +201,7 @@ impl World {
     }
 
     /// Forgets everything and comes back later with the ledger's state: votes
-    /// alone are not told on the bus.
+    /// alone are not emitted on the bus.
     fn kill(&mut self, seat: usize) {
         let wait_ms = self.chance.between(1_000, 90_000);
         let watcher = &mut self.watchers[seat];

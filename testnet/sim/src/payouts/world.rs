@@ -40,7 +40,7 @@ pub(super) enum Sent {
     Refund(Asked),
     /// It must be refused; what it tried.
     Attack(&'static str),
-    /// A notifier of this seat says what it sees, and is told of a refusal.
+    /// A notifier of this seat says what it sees, and is notified of a refusal.
     Observation(usize, Subject),
 }
 
@@ -60,7 +60,7 @@ pub(super) struct World {
     pub(super) blocks: u64,
     pub(super) actions: u64,
     pub(super) frames: Vec<Rc<BusBody>>,
-    /// Payouts as the bus told them last.
+    /// Payouts as the bus reported them last.
     pub(super) known: BTreeMap<String, Payout>,
     /// What people wanted, by the payout that was made of it.
     pub(super) intents: BTreeMap<String, Intent>,
@@ -175,7 +175,7 @@ impl World {
         }
         for bytes in &applied.outputs {
             match BusBody::decode(bytes.as_slice()) {
-                Ok(body) => self.told(body),
+                Ok(body) => self.on_event(body),
                 Err(error) => self.violation(format!("a frame cannot be read: {error}")),
             }
         }
@@ -212,17 +212,17 @@ impl World {
         }
     }
 
-    fn told(&mut self, body: BusBody) {
+    fn on_event(&mut self, body: BusBody) {
         let body = Rc::new(body);
         self.frames.push(Rc::clone(&body));
         match &body.event {
             Some(Event::Payout(changed)) => {
                 let mut payout = changed.payout.clone().unwrap_or_default();
                 if let Some(planted) = self.plan.planted {
-                    planted::spoil_told(planted, &mut payout);
+                    planted::spoil_emitted(planted, &mut payout);
                 }
                 self.check_refunds(&payout);
-                self.check_told(&payout);
+                self.check_emitted(&payout);
                 let before = self.known.insert(payout.id.clone(), payout.clone());
                 self.note_undone(before.as_ref(), &payout);
                 if before.map(|one| one.state()) != Some(payout.state()) {

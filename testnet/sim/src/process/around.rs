@@ -18,7 +18,7 @@ use super::store::Store;
 use crate::clock::Clock;
 use crate::people::{People, Seat};
 
-/// What the pipeline wants, or tells.
+/// What the pipeline wants, or reports.
 #[derive(Debug)]
 pub(crate) enum Output {
     Send {
@@ -112,7 +112,7 @@ pub(crate) struct Around {
     keeps_states: bool,
     /// A state that was taken over and checked.
     pub(crate) checked: Option<ChangeSet>,
-    pub(super) told: Vec<Output>,
+    pub(super) pending_outputs: Vec<Output>,
 }
 
 impl Around {
@@ -134,7 +134,7 @@ impl Around {
             peers: Vec::new(),
             keeps_states,
             checked: None,
-            told: Vec::new(),
+            pending_outputs: Vec::new(),
         }
     }
 
@@ -204,7 +204,7 @@ impl Around {
         self.flight = None;
         self.is_held = false;
         self.checked = None;
-        self.told.clear();
+        self.pending_outputs.clear();
     }
 }
 
@@ -226,7 +226,7 @@ impl Network for Around {
             Recipient::All => self.peers.clone(),
             Recipient::One(key) => self.people.seat(&key).into_iter().collect(),
         };
-        self.told.push(Output::Send { to, frame });
+        self.pending_outputs.push(Output::Send { to, frame });
     }
 
     fn flush(&mut self) {}
@@ -293,7 +293,7 @@ impl Disk for Around {
         let state = state.ok_or_else(|| Ended::Refused("no state was checked".to_owned()))?;
         let taken = self.store.take_over(finish, state);
         taken.map_err(Ended::Refused)?;
-        self.told.push(Output::TookOver(Box::new(finish.clone())));
+        self.pending_outputs.push(Output::TookOver(Box::new(finish.clone())));
         Ok(())
     }
 
@@ -308,11 +308,11 @@ impl Disk for Around {
 
 impl Archive for Around {
     fn serve(&mut self, by: PublicKey, question: Question) {
-        self.told.push(Output::Asked { by, question });
+        self.pending_outputs.push(Output::Asked { by, question });
     }
 
     fn install(&mut self, step: Install) {
-        self.told.push(Output::Install(step));
+        self.pending_outputs.push(Output::Install(step));
     }
 
     fn wants(&mut self, _seal: &BlockHeader) -> bool {
@@ -320,7 +320,7 @@ impl Archive for Around {
     }
 
     fn look(&mut self, _final_height: u64) {
-        self.told.push(Output::Look);
+        self.pending_outputs.push(Output::Look);
     }
 }
 
@@ -328,26 +328,26 @@ impl Watch for Around {
     fn settled(&mut self, _core: &Core) {}
 
     fn epoch(&mut self, start: EpochStart) {
-        self.told.push(Output::Epoch(start));
+        self.pending_outputs.push(Output::Epoch(start));
     }
 
     fn executed(&mut self, header: &BlockHeader) {
-        self.told.push(Output::Executed(header.clone()));
+        self.pending_outputs.push(Output::Executed(header.clone()));
     }
 
     fn certified(&mut self, certificate: &Certificate) {
-        self.told.push(Output::Final(certificate.clone()));
+        self.pending_outputs.push(Output::Final(certificate.clone()));
     }
 
     fn refused(&mut self, _from: PublicKey, reason: RefusalReason) {
-        self.told.push(Output::Refused(reason));
+        self.pending_outputs.push(Output::Refused(reason));
     }
 
     fn forked(&mut self, proof: ForkProof) {
-        self.told.push(Output::Forked(proof));
+        self.pending_outputs.push(Output::Forked(proof));
     }
 
     fn set_back(&mut self, seq: u64) {
-        self.told.push(Output::SetBack(seq));
+        self.pending_outputs.push(Output::SetBack(seq));
     }
 }

@@ -168,9 +168,9 @@ impl<A: Ordered> Process<A> {
         }
     }
 
-    /// What the pipeline has told since the last time.
-    pub(crate) fn take_told(&mut self) -> Vec<Output> {
-        std::mem::take(&mut self.around.told)
+    /// The pipeline's outputs since the last time.
+    pub(crate) fn take_outputs(&mut self) -> Vec<Output> {
+        std::mem::take(&mut self.around.pending_outputs)
     }
 
     /// When the process is to have a turn by itself, where that is news.

@@ -19,7 +19,7 @@ impl World {
 
     /// Where a user who wants to go to this seat is served: there, unless it
     /// says that it is no member.
-    pub(super) fn counter_for(&self, seat: Seat) -> Seat {
+    pub(super) fn serving_node_for(&self, seat: Seat) -> Seat {
         let cast = &self.scenario.cast;
         if !self.scenario.churns || !cast.honest(seat) || self.serves_users(seat) != Some(false) {
             return seat;
@@ -60,7 +60,7 @@ impl World {
         let Some(place) = place.filter(|_| self.order.block_of(number).is_none()) else {
             return;
         };
-        let seat = self.counter_for(self.waiting[place].seat);
+        let seat = self.serving_node_for(self.waiting[place].seat);
         let waiting = &mut self.waiting[place];
         waiting.seat = seat;
         waiting.attempt += 1;

@@ -19,7 +19,7 @@ const TIME_TO_DETECT: u64 = 10 * SECOND;
 pub(super) struct Split {
     certified: BTreeMap<u64, Digest>,
     happened: bool,
-    /// By seat, whether the node has told its driver.
+    /// By seat, whether the node has notified its driver.
     alarmed: Vec<bool>,
 }
 
@@ -53,7 +53,7 @@ impl World {
         }
     }
 
-    /// Runs until a split must have come out, and looks whether it has.
+    /// Runs until a split must have come out, and checks whether it has.
     pub(super) fn check_detection(&mut self) {
         self.run_until(self.scenario.heal_at + TIME_TO_DETECT);
         self.marks.hit(Mark::Colluded);

@@ -35,7 +35,7 @@ impl World {
     pub(super) fn submit(&mut self, seat: Seat, number: u32, attempt: u32) {
         let action = Action { number, attempt };
         let change = self.changes.get(&number).copied();
-        let seat = self.counter_for(seat);
+        let seat = self.serving_node_for(seat);
         let cast = &self.scenario.cast;
         let honest = cast.honest(seat).then_some(seat);
         // What a node with another disk has ordered before it cannot know.

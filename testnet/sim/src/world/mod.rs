@@ -15,7 +15,7 @@ mod network;
 mod phases;
 mod stage;
 mod strike;
-mod told;
+mod outputs;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -243,7 +243,7 @@ impl World {
         }
     }
 
-    /// Runs all phases and tells what was found.
+    /// Runs all phases and reports what was found.
     pub(crate) fn run(mut self, seed: u64, rules: Rules) -> Report {
         self.run_phases();
         Report {

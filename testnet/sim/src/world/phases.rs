@@ -16,8 +16,8 @@ const STEPS_MAX: u64 = 3_000_000;
 const TIMEOUT: u64 = 60 * SECOND;
 /// How often a federation may be found busy with what liars bring up late.
 const QUIET_TRIES: u32 = 6;
-/// Steps between two looks at all nodes.
-const LOOK_EVERY: u64 = 64;
+/// Steps between two checks of all nodes.
+const CHECK_EVERY: u64 = 64;
 /// Rounds within which an action must be ordered after the network is whole and
 /// its node has sent it out in an event.
 const ROUNDS_TO_HEAL: u64 = 12;
@@ -48,16 +48,16 @@ impl World {
             steps += 1;
             self.now = time;
             self.happen(happening);
-            let look = steps % LOOK_EVERY == 0;
-            if look {
+            let is_check_due = steps % CHECK_EVERY == 0;
+            if is_check_due {
                 self.check_bounds();
             }
             let healed = self.now >= self.scenario.heal_at;
-            if !self.violations.is_empty() || (healed && look && self.settled()) {
+            if !self.violations.is_empty() || (healed && is_check_due && self.settled()) {
                 return;
             }
             if self.now > timeout || steps > STEPS_MAX {
-                // Where little happens, as at a single node, the last look is long ago.
+                // Where little happens, as at a single node, the last check is long ago.
                 if self.settled() {
                     return;
                 }

@@ -91,7 +91,7 @@ fn target(request: &Parts) -> String {
 /// The pages of the nodes, of which there is one at least.
 fn nodes(context: &Context) -> Result<Vec<Upstream>, Failure> {
     if context.config.pages.is_empty() {
-        let place = context.config.place_for("pages");
+        let place = context.config.location_of("pages");
         return Err(Failure::usage(
             "config.pages",
             format!("no node's pages to ask: {place}"),

@@ -18,7 +18,7 @@ pub struct RecordsArgs {
 
 /// A record as it is now.
 #[derive(Serialize)]
-struct Fact {
+struct CurrentRecord {
     topic: String,
     #[serde(flatten)]
     event: Event,
@@ -44,7 +44,7 @@ pub async fn run(context: &mut Context, args: RecordsArgs) -> Result<(), Failure
             let line = printable(&format!("{} {}", body.topic, what(&body))) + "\n";
             if let Some(event) = body.event {
                 let topic = body.topic;
-                context.out.show(&Fact { topic, event }, |_| line)?;
+                context.out.show(&CurrentRecord { topic, event }, |_| line)?;
             }
         }
         if !reply.more {

@@ -45,15 +45,15 @@ async fn who_holds_the_key_is_told_from_who_does_not() {
         }
     });
 
-    let welcome = knock(&endpoint, &node.curve_public()).await.unwrap();
+    let welcome = start_handshake(&endpoint, &node.curve_public()).await.unwrap();
     let mut session = welcome.enter(&friend).await.unwrap();
     for message in [&b"a question"[..], &[7; 70_000], b""] {
         assert_eq!(session.ask(message).await.unwrap(), message);
     }
-    let welcome = knock(&endpoint, &node.curve_public()).await.unwrap();
+    let welcome = start_handshake(&endpoint, &node.curve_public()).await.unwrap();
     let refused = welcome.enter(&other).await.unwrap_err();
     assert!(matches!(refused, Silence::Shut), "{refused:?}");
-    let wrong = knock(&endpoint, &other.curve_public()).await.unwrap_err();
+    let wrong = start_handshake(&endpoint, &other.curve_public()).await.unwrap_err();
     assert!(matches!(wrong, Silence::OtherKey), "{wrong:?}");
 }
 
@@ -68,10 +68,10 @@ async fn what_is_no_node_is_told_from_nothing() {
             .write_all(b"HTTP/1.1 400 Bad Request\r\n\r\n")
             .unwrap();
     });
-    let stranger = knock(&endpoint, &key).await.unwrap_err();
+    let stranger = start_handshake(&endpoint, &key).await.unwrap_err();
     assert!(matches!(stranger, Silence::Stranger), "{stranger:?}");
     web.join().unwrap();
-    let closed = knock(&endpoint, &key).await.unwrap_err();
+    let closed = start_handshake(&endpoint, &key).await.unwrap_err();
     assert!(matches!(closed, Silence::Closed), "{closed:?}");
 }
 

@@ -105,7 +105,7 @@ impl NodePlan {
         format!("tcp://127.0.0.1:{}", self.port + 1)
     }
 
-    /// ZeroMQ endpoint of the door.
+    /// ZeroMQ endpoint of the RPC socket.
     #[must_use]
     pub fn door(&self) -> String {
         format!("tcp://127.0.0.1:{}", self.port + 2)

@@ -90,7 +90,7 @@ Description: federation of bitcoin-paid vending machines
 /// That of this machine, for which cargo has built.
 ///
 /// # Errors
-/// If dpkg does not tell.
+/// If dpkg does not report it.
 pub(super) fn architecture() -> Result<String> {
     let text = output(Command::new("dpkg").arg("--print-architecture"))?;
     Ok(text.trim().to_owned())

@@ -26,7 +26,7 @@ use crate::{
 const EXPECTED: &str = "target/rocksdb-1";
 const LIBRARY: &str = "librocksdb.a";
 /// Files that are compiled as one: more take more memory, fewer more time.
-const TOGETHER: usize = 15;
+const FILES_PER_UNIT: usize = 15;
 /// What the crate replaces by a file of its own.
 const VERSION_FILE: &str = "util/build_version.cc";
 
@@ -167,7 +167,7 @@ fn parts(list: &str) -> Vec<String> {
     let lines: Vec<String> = files
         .map(|file| format!("#include \"rocksdb/{file}\"\n"))
         .collect();
-    lines.chunks(TOGETHER).map(<[String]>::concat).collect()
+    lines.chunks(FILES_PER_UNIT).map(<[String]>::concat).collect()
 }
 
 /// Complete or not there at all.

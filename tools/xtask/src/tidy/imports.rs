@@ -1,7 +1,7 @@
 //! Who may import whom: what the table of crates in xtask's README says.
 //!
-//! Only `[dependencies]` count. A test may drive what its room may not import,
-//! but a room's product code may not.
+//! Only `[dependencies]` count. A test may drive what its crate may not import,
+//! but a crate's product code may not.
 
 use std::fs;
 

@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, path::PathBuf};
 
 use super::Finding;
 
-/// What may stand there beside dot-files.
+/// What may stand there in addition to dot-files.
 const ALLOWED: [&str; 12] = [
     "Cargo.lock",
     "Cargo.toml",

@@ -1,5 +1,5 @@
 //! What becomes of an action, as those who wait for it and those who ask later
-//! are told.
+//! are reported.
 
 use std::time::Duration;
 

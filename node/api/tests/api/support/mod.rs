@@ -11,7 +11,7 @@ use std::sync::{
     atomic::{AtomicUsize, Ordering},
 };
 
-use dctrl_api::{Api, ApiConfig, Gateway, LiveStatus, NodeFacts, Progress, serve};
+use dctrl_api::{Api, ApiConfig, Gateway, LiveStatus, NodeIdentity, Progress, serve};
 use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_consensus::{
     ClusterId, Digest, Ed25519Signer, NodeIndex, PublicKey, Roster, RosterMember, Signer,
@@ -131,7 +131,7 @@ impl TestNode {
         let members = genesis.nodes.iter().zip(&signers).map(member).collect();
         let (progress, receiver) = watch::channel(Progress::default());
         let pool = Arc::new(Mutex::new(Vec::new()));
-        let facts = NodeFacts {
+        let facts = NodeIdentity {
             name: "node-1".to_owned(),
             index: 0,
             cluster,
@@ -310,7 +310,7 @@ impl TestNode {
 
 fn gateway(
     store: Store,
-    facts: NodeFacts,
+    facts: NodeIdentity,
     progress: watch::Receiver<Progress>,
     pool: Arc<Mutex<Vec<SignedAction>>>,
 ) -> Gateway {

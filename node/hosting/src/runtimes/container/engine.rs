@@ -13,7 +13,7 @@ use tokio::{
 use crate::runtimes::{
     Health,
     addon::Addon,
-    limits::{ENGINE_TIMEOUT, JOBS_MAX, LOOK_AGAIN},
+    limits::{ENGINE_TIMEOUT, JOBS_MAX, POLL_INTERVAL},
 };
 
 const UNSET: &str = "No container engine is set: name Docker's socket in the setting `engine`.";
@@ -45,7 +45,7 @@ pub(crate) struct Engine {
     /// Held while something is made or removed, so that sweep and supervisors do not cross.
     pub(super) changing: Mutex<()>,
     pub(super) jobs: Semaphore,
-    /// `None` before the first look.
+    /// `None` before the first probe.
     ability: watch::Sender<Option<Result<String, String>>>,
 }
 
@@ -70,12 +70,12 @@ impl Engine {
         let mut was_there = None;
         while self.socket.is_some() {
             // The whole look makes the engine start programs, so it is not for every round.
-            let is_there = (was_there == Some(true) && self.pings().await) || self.look().await;
+            let is_there = (was_there == Some(true) && self.pings().await) || self.probe().await;
             if was_there.replace(is_there) != Some(is_there) {
                 let (Ok(words) | Err(words)) = self.ability();
                 tracing::info!("{words}");
             }
-            sleep(LOOK_AGAIN).await;
+            sleep(POLL_INTERVAL).await;
         }
     }
 
@@ -85,7 +85,7 @@ impl Engine {
     }
 
     /// Whether it is there just now, and fit.
-    pub(super) async fn look(&self) -> bool {
+    pub(super) async fn probe(&self) -> bool {
         let found = self.describe().await;
         let is_there = found.is_ok();
         self.ability.send_replace(Some(found));
@@ -111,13 +111,14 @@ impl Engine {
         ))
     }
 
-    /// Waits until the engine is there, and tells the add-on meanwhile why it is not.
+    /// Waits until the engine is there, and meanwhile sets the add-on's health to say why it is
+    /// not.
     pub(super) async fn reached(&self, addon: &Addon) {
         let mut ability = self.ability.subscribe();
         loop {
             match &*ability.borrow_and_update() {
                 Some(Ok(_)) => return,
-                Some(Err(why)) => addon.tell(Health::Unavailable, why),
+                Some(Err(why)) => addon.set_health(Health::Unavailable, why),
                 None => {}
             }
             // We hold the sender.

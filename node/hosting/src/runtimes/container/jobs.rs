@@ -17,7 +17,7 @@ use super::{
 use crate::runtimes::{
     Cage, Executed, RuntimeError,
     addon::Addon,
-    limits::{ENGINE_TIMEOUT, EXEC_BYTES_MAX, EXEC_TIMEOUT, LOG_BYTES_MAX, LOOK_SOON},
+    limits::{ENGINE_TIMEOUT, EXEC_BYTES_MAX, EXEC_TIMEOUT, LOG_BYTES_MAX, POLL_INTERVAL_SHORT},
 };
 
 impl Engine {
@@ -115,7 +115,7 @@ async fn execute(
             executed.code = i32::try_from(code).unwrap_or(-1);
             return Ok(());
         }
-        sleep(LOOK_SOON).await;
+        sleep(POLL_INTERVAL_SHORT).await;
     }
 }
 

@@ -1,4 +1,4 @@
-//! All that a container may do, as the engine is told.
+//! All that a container may do, in the form that is sent to the engine.
 
 use std::collections::HashMap;
 

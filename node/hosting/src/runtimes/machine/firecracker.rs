@@ -13,7 +13,7 @@ use tokio::{
 };
 
 use super::{Trouble, hypervisor::Guest};
-use crate::runtimes::limits::{FAULT_BYTES_MAX, HYPERVISOR_TIMEOUT, LOOK_SOON};
+use crate::runtimes::limits::{FAULT_BYTES_MAX, HYPERVISOR_TIMEOUT, POLL_INTERVAL_SHORT};
 
 const SOCKET: &str = "api.socket";
 
@@ -47,7 +47,7 @@ async fn put(socket: &str, path: &str, order: &Value) -> Result<(), Trouble> {
     let stream = loop {
         match UnixStream::connect(socket).await {
             Ok(stream) => break TokioIo::new(stream),
-            Err(_) => sleep(LOOK_SOON).await,
+            Err(_) => sleep(POLL_INTERVAL_SHORT).await,
         }
     };
     let shaken = hyper::client::conn::http1::handshake(stream).await;

@@ -50,13 +50,13 @@ impl Hall {
         }
     }
 
-    /// Waits for a hypervisor, and tells the add-on meanwhile why there is none.
+    /// Waits for a hypervisor, and meanwhile sets the add-on's health to say why there is none.
     pub(super) async fn reached(&self, addon: &Addon) -> Hypervisor {
         let mut found = self.found.subscribe();
         loop {
             match &*found.borrow_and_update() {
                 Some(Ok(hypervisor)) => return hypervisor.clone(),
-                Some(Err(why)) => addon.tell(Health::Unavailable, why),
+                Some(Err(why)) => addon.set_health(Health::Unavailable, why),
                 None => {}
             }
             // We hold the sender.

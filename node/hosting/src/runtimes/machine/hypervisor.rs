@@ -23,7 +23,7 @@ pub(super) const SETPRIV: &str = "setpriv";
 const QEMU: &str = "-machine microvm,rtc=on,pit=on,pic=on -cpu max -nodefaults -no-user-config \
     -display none -nic none -no-reboot -chardev stdio,id=console,signal=off -serial chardev:console \
     -sandbox on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny";
-/// Taken where Linux does not tell; a wrong one makes the guest's clock run wrong.
+/// Used if Linux does not report it; a wrong one makes the guest's clock run wrong.
 const CLOCK_KHZ_GUESS: u64 = 2_000_000;
 
 /// What a hypervisor is to run.

@@ -37,19 +37,19 @@ impl Reel {
         self.end - self.last.len() as u64
     }
 
-    fn since(&self, place: u64) -> impl Iterator<Item = u8> {
-        let skipped = place.saturating_sub(self.start()) as usize;
+    fn since(&self, position: u64) -> impl Iterator<Item = u8> {
+        let skipped = position.saturating_sub(self.start()) as usize;
         self.last.range(skipped..).copied()
     }
 
-    /// What a reader at `place` gets next, which it moves on.
-    fn next(&self, place: &mut u64) -> Option<Bytes> {
-        if *place < self.start() {
-            let lost = self.start() - std::mem::replace(place, self.start());
+    /// What a reader at `position` gets next, which it moves on.
+    fn next(&self, position: &mut u64) -> Option<Bytes> {
+        if *position < self.start() {
+            let lost = self.start() - std::mem::replace(position, self.start());
             return Some(note(&format!("{lost} bytes were lost: read faster.")).into());
         }
-        let piece: Vec<u8> = self.since(*place).take(PIECE_BYTES).collect();
-        *place += piece.len() as u64;
+        let piece: Vec<u8> = self.since(*position).take(PIECE_BYTES).collect();
+        *position += piece.len() as u64;
         (!piece.is_empty()).then(|| piece.into())
     }
 }
@@ -95,20 +95,20 @@ impl Tape {
         self.reel.borrow().end
     }
 
-    pub(super) fn has_since(&self, place: u64, sought: &[u8]) -> bool {
-        let written: Vec<u8> = self.reel.borrow().since(place).collect();
+    pub(super) fn has_since(&self, position: u64, sought: &[u8]) -> bool {
+        let written: Vec<u8> = self.reel.borrow().since(position).collect();
         written.windows(sought.len()).any(|it| it == sought)
     }
 
-    async fn play(&self, mut place: u64, reader: &mpsc::Sender<Bytes>) {
+    async fn play(&self, mut position: u64, reader: &mpsc::Sender<Bytes>) {
         let mut reel = self.reel.subscribe();
-        while let Ok(room) = reader.reserve().await {
-            let piece = match reel.wait_for(|it| it.end > place || it.closed).await {
-                Ok(reel) => reel.next(&mut place),
+        while let Ok(permit) = reader.reserve().await {
+            let piece = match reel.wait_for(|it| it.end > position || it.closed).await {
+                Ok(reel) => reel.next(&mut position),
                 Err(_) => None,
             };
             let Some(piece) = piece else { return };
-            room.send(piece);
+            permit.send(piece);
         }
     }
 }
@@ -134,11 +134,11 @@ pub(crate) fn console(addon: Arc<Addon>, runtime: &Handle) -> Result<Console, Ru
         })?;
     let (reader, output) = mpsc::channel(PIECES_MAX);
     let input = addon.tape.keyboard.clone();
-    let place = addon.tape.end().saturating_sub(RECENT_BYTES);
+    let position = addon.tape.end().saturating_sub(RECENT_BYTES);
     runtime.spawn(async move {
         tokio::select! {
             biased;
-            () = addon.tape.play(place, &reader) => {}
+            () = addon.tape.play(position, &reader) => {}
             () = reader.closed() => {}
             _ = addon.dismissed() => {}
         }

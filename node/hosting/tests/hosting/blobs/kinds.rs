@@ -6,7 +6,7 @@ use crate::blobs::samples::quarters;
 const ZIP: &[u8] = b"PK\x03\x04\x14\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\x01\0\0\0a";
 const PDF: &[u8] = b"%PDF-1.7\n1 0 obj\n";
 
-fn told(name: &str, bytes: &[u8]) -> Result<&'static str, &'static str> {
+fn type_of(name: &str, bytes: &[u8]) -> Result<&'static str, &'static str> {
     let examined = examine(name, bytes.to_vec());
     (examined.map(|file| file.media_type)).map_err(|unfit| unfit.rule())
 }
@@ -29,10 +29,10 @@ fn what_is_no_picture_is_kept_as_it_came_under_its_sha256() {
 
 #[test]
 fn a_file_has_from_one_byte_to_the_limit() {
-    assert_eq!(told("a.txt", b""), Err("file.empty"));
-    assert_eq!(told("a", &vec![0; BYTES_MAX + 1]), Err("file.bytes"));
+    assert_eq!(type_of("a.txt", b""), Err("file.empty"));
+    assert_eq!(type_of("a", &vec![0; BYTES_MAX + 1]), Err("file.bytes"));
     assert_eq!(
-        told("a", &vec![0; BYTES_MAX]),
+        type_of("a", &vec![0; BYTES_MAX]),
         Ok("application/octet-stream")
     );
 }
@@ -56,19 +56,19 @@ fn text_is_text_in_any_encoding_and_whatever_it_begins_with() {
         b"<?xml version=\"1.0\"?><table/>",
     ];
     for text in texts {
-        assert_eq!(told("notes.txt", text), Ok("text/plain"), "{text:?}");
+        assert_eq!(type_of("notes.txt", text), Ok("text/plain"), "{text:?}");
     }
 }
 
 #[test]
 fn the_type_is_what_the_bytes_say() {
-    assert_eq!(told("a.txt", ZIP), Ok("application/zip"));
-    assert_eq!(told("a", PDF), Ok("application/pdf"));
-    assert_eq!(told("A.PDF", PDF), Ok("application/pdf"));
-    assert_eq!(told("rule", b"\0asm\x01\0\0\0"), Ok("application/wasm"));
+    assert_eq!(type_of("a.txt", ZIP), Ok("application/zip"));
+    assert_eq!(type_of("a", PDF), Ok("application/pdf"));
+    assert_eq!(type_of("A.PDF", PDF), Ok("application/pdf"));
+    assert_eq!(type_of("rule", b"\0asm\x01\0\0\0"), Ok("application/wasm"));
     for start in [&b"MZ"[..], b"\x7fELF", b"GIF", b"\x89PNG", b"\x01\x02"] {
         let kernel = [start, &[0; 600]].concat();
-        assert_eq!(told("vmlinuz-6.1", &kernel), Ok("application/octet-stream"));
+        assert_eq!(type_of("vmlinuz-6.1", &kernel), Ok("application/octet-stream"));
     }
 }
 
@@ -76,14 +76,14 @@ fn the_type_is_what_the_bytes_say() {
 fn a_name_promises_no_picture_or_pdf_that_is_not_there() {
     let png = quarters(ImageFormat::Png, 4, 4);
     for name in ["a.jpg", "A.JPEG", "a.tar.Png", "a.gif. ", ".webp", "a.pdf"] {
-        assert_eq!(told(name, ZIP), Err("file.type"), "{name}");
-        assert_eq!(told(name, b"words"), Err("file.type"), "{name}");
+        assert_eq!(type_of(name, ZIP), Err("file.type"), "{name}");
+        assert_eq!(type_of(name, b"words"), Err("file.type"), "{name}");
     }
-    assert_eq!(told("a.jpg", PDF), Err("file.type"));
-    assert_eq!(told("a.pdf", &png), Err("file.type"));
-    assert_eq!(told("a.jpg", &png), Ok("image/png"));
-    assert_eq!(told("jpg", ZIP), Ok("application/zip"));
-    assert_eq!(told("a.jpg.zip", ZIP), Ok("application/zip"));
+    assert_eq!(type_of("a.jpg", PDF), Err("file.type"));
+    assert_eq!(type_of("a.pdf", &png), Err("file.type"));
+    assert_eq!(type_of("a.jpg", &png), Ok("image/png"));
+    assert_eq!(type_of("jpg", ZIP), Ok("application/zip"));
+    assert_eq!(type_of("a.jpg.zip", ZIP), Ok("application/zip"));
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::{
     chaos::{
         load::{Load, customer::has_ended},
         manifest::SLOT_COUNTED,
-        promises::Sale,
+        final_answers::Sale,
     },
     federation::{Federation, MACHINE},
 };
@@ -29,7 +29,7 @@ pub(super) async fn counted(federation: &Federation, node: usize) -> Result<u64>
 }
 
 pub(super) async fn check(federation: &Federation, load: &Load, findings: &mut Findings) {
-    let sales = load.promises().sales.clone();
+    let sales = load.final_answers().sales.clone();
     findings.vends = sales.len();
     if let Err(error) = vends(federation, load, &sales, findings).await {
         findings.violation(format!("paid sales without an end: {error:#}"));

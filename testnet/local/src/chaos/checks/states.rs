@@ -117,11 +117,11 @@ async fn blocks(clients: &[Client], height: u64) -> Vec<(usize, BlockReply)> {
 type Promised = BTreeMap<u64, Vec<Vec<u8>>>;
 
 fn promised_by_height(load: &Load) -> Promised {
-    let promises = load.promises();
+    let final_answers = load.final_answers();
     let mut by_height = Promised::new();
-    for (id, promise) in promises.finals() {
+    for (id, final_answer) in final_answers.finals() {
         by_height
-            .entry(promise.height)
+            .entry(final_answer.height)
             .or_default()
             .push(id.to_vec());
     }

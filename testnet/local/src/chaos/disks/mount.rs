@@ -22,7 +22,7 @@ use crate::chaos::volume::{Attributes, ROOT, Refused};
 /// How long the kernel may believe an answer.
 const NO_TIME: Duration = Duration::ZERO;
 
-/// Bytes of a block, as is told.
+/// Bytes of a block, as reported.
 const BLOCK: u32 = 4096;
 
 /// Longest name.

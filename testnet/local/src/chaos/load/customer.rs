@@ -11,7 +11,7 @@ use super::{AGAIN, Load};
 use crate::{
     chaos::{
         manifest::SLOT_SOLD,
-        promises::{Sale, Work},
+        final_answers::{Sale, Work},
     },
     federation::MACHINE,
     random::Random,
@@ -97,7 +97,7 @@ pub(in crate::chaos) async fn pay(load: &Load, vend: &Vend) -> Result<(), anyhow
     load.prepaid_balance
         .pay(&vend.address, vend.price_sats)
         .await?;
-    load.promises().sales.push(Sale {
+    load.final_answers().sales.push(Sale {
         vend: vend.id.clone(),
         sats: vend.price_sats,
     });

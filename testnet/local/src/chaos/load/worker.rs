@@ -6,7 +6,7 @@ use dctrl_proto::v1::{Product, ProductSet, SlotRestock, product::Price};
 
 use super::Load;
 use crate::{
-    chaos::{manifest::SLOT_COUNTED, promises::Work},
+    chaos::{manifest::SLOT_COUNTED, final_answers::Work},
     federation::MACHINE,
     random::Random,
 };
@@ -35,7 +35,7 @@ pub(super) async fn work(load: Arc<Load>, home: usize) {
                 match receipt.refusal {
                     None => version += 1,
                     Some(refusal) => load
-                        .promises()
+                        .final_answers()
                         .wrong(format!("the product p{home} changed by itself: {refusal}")),
                 }
             }

@@ -84,7 +84,7 @@ fn serve(listeners: Vec<(Listener, u16)>, stopped: oneshot::Receiver<()>) {
         let mut rpc_sockets = JoinSet::new();
         for (listener, port) in listeners {
             if let Ok(listener) = TcpListener::from_std(listener) {
-                rpc_sockets.spawn(door(listener, port));
+                rpc_sockets.spawn(forward_port(listener, port));
             }
         }
         // An error, since the other end is dropped, which is how it stops.
@@ -92,7 +92,7 @@ fn serve(listeners: Vec<(Listener, u16)>, stopped: oneshot::Receiver<()>) {
     });
 }
 
-async fn door(listener: TcpListener, port: u16) {
+async fn forward_port(listener: TcpListener, port: u16) {
     let mut connections = JoinSet::new();
     loop {
         while connections.try_join_next().is_some() {}

@@ -13,7 +13,7 @@ use tokio::{
 };
 
 use super::{Operations, Sky};
-use crate::{chaos::weather::Passage, random::Random};
+use crate::{chaos::weather::LinkState, random::Random};
 
 /// Bytes that travel as one piece.
 const PIECE_BYTES: usize = 16 << 10;
@@ -60,14 +60,14 @@ pub(super) async fn swallow(
     };
     tokio::select! {
         () = taken => {}
-        _ = sky.wait_for(|sky| sky.weather.passage != Passage::Swallowed) => {}
+        _ = sky.wait_for(|sky| sky.weather.passage != LinkState::Swallowed) => {}
     }
 }
 
 /// Waits until bytes may pass.
 pub(super) async fn opened(sky: &mut watch::Receiver<Sky>) -> io::Result<()> {
     let gone = |_| io::Error::from(io::ErrorKind::NotConnected);
-    let open = |sky: &Sky| sky.weather.passage != Passage::Stalled;
+    let open = |sky: &Sky| sky.weather.passage != LinkState::Stalled;
     sky.wait_for(open).await.map(drop).map_err(gone)
 }
 
@@ -100,7 +100,7 @@ async fn take(
         }
         piece.truncate(count);
         let weather = sky.borrow().weather;
-        if weather.passage == Passage::Swallowed {
+        if weather.passage == LinkState::Swallowed {
             operations
                 .swallowed
                 .fetch_add(count as u64, Ordering::Relaxed);

@@ -63,7 +63,7 @@ async fn a_stalled_link_lets_through_when_it_opens_and_loses_nothing() {
     let (relays, port) = stage().await;
     let mut stream = dial(port).await;
     echo(&mut stream, b"up").await.expect("echo");
-    relays.set(LINK, Weather::closed(Passage::Stalled));
+    relays.set(LINK, Weather::closed(LinkState::Stalled));
     let waiting = tokio::spawn(async move { echo(&mut stream, b"late").await });
     tokio::task::yield_now().await;
     assert!(!waiting.is_finished());
@@ -79,7 +79,7 @@ async fn a_reset_ends_connections_and_a_refusal_new_ones_too() {
     echo(&mut stream, b"up").await.expect("echo");
     relays.reset(LINK);
     assert!(echo(&mut stream, b"gone").await.is_err());
-    relays.set(LINK, Weather::closed(Passage::Refused));
+    relays.set(LINK, Weather::closed(LinkState::Refused));
     let mut next = dial(port).await;
     assert!(echo(&mut next, b"no").await.is_err());
     relays.clear();
@@ -92,7 +92,7 @@ async fn a_connection_whose_bytes_were_swallowed_ends_when_the_link_opens() {
     let (relays, port) = stage().await;
     let mut stream = dial(port).await;
     echo(&mut stream, b"up").await.expect("echo");
-    relays.set(LINK, Weather::closed(Passage::Swallowed));
+    relays.set(LINK, Weather::closed(LinkState::Swallowed));
     stream.write_all(b"lost").await.expect("taken");
     while relays.operations().swallowed.load(Ordering::Relaxed) < 4 {
         tokio::task::yield_now().await;

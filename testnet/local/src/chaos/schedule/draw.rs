@@ -8,7 +8,7 @@ use crate::{
         nets::Way,
         relay::Link,
         volume::Keep,
-        weather::{Passage, Weather},
+        weather::{LinkState, Weather},
     },
     random::Random,
 };
@@ -305,9 +305,9 @@ impl Drawing<'_> {
                 flip_every: self.random.between(200, 5_000),
                 ..Weather::default()
             },
-            4 | 5 => Weather::closed(Passage::Stalled),
-            6 => Weather::closed(Passage::Swallowed),
-            _ => Weather::closed(Passage::Refused),
+            4 | 5 => Weather::closed(LinkState::Stalled),
+            6 => Weather::closed(LinkState::Swallowed),
+            _ => Weather::closed(LinkState::Refused),
         }
     }
 

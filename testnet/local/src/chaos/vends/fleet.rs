@@ -30,7 +30,7 @@ use crate::{
 const BEGINS_FILES_EVERY: u16 = 3;
 
 /// One machine and its agent.
-pub(super) struct Post {
+pub(super) struct Station {
     pub(super) machine: String,
     pub(super) random: Random,
     pub(super) trace: Trace,
@@ -53,7 +53,7 @@ pub(super) enum End {
 }
 
 /// Puts machines into the genesis of a federation that was made and not
-/// started, and their agents' files beside it.
+/// started, and their agents' files next to it.
 ///
 /// # Errors
 /// If a file cannot be read or written.
@@ -62,9 +62,9 @@ pub(super) fn found(
     programs: &Programs,
     machines: u16,
     seed: u64,
-) -> Result<(Genesis, Vec<Post>)> {
+) -> Result<(Genesis, Vec<Station>)> {
     let mut genesis = load::genesis(federation)?;
-    let mut posts = Vec::new();
+    let mut stations = Vec::new();
     for number in 1..=machines {
         let machine = format!("m{number}");
         let folder = federation.machine_dir(&machine);
@@ -89,7 +89,7 @@ pub(super) fn found(
         }
         let begins_files = number % BEGINS_FILES_EVERY == 0;
         settle(&folder, &machine, begins_files)?;
-        posts.push(Post {
+        stations.push(Station {
             random: Random::part(seed, &machine),
             trace: federation.trace_of(&machine),
             begins_files,
@@ -104,7 +104,7 @@ pub(super) fn found(
     manifest::stock(&mut genesis);
     let file = federation.dir().join("genesis.json");
     fs::write(file, serde_json::to_vec_pretty(&genesis)?)?;
-    Ok((genesis, posts))
+    Ok((genesis, stations))
 }
 
 fn settle(folder: &Path, machine: &str, begins_files: bool) -> Result<()> {
@@ -119,7 +119,7 @@ fn settle(folder: &Path, machine: &str, begins_files: bool) -> Result<()> {
     fs::write(&file, text).with_context(|| file.display().to_string())
 }
 
-impl Post {
+impl Station {
     /// Starts the agent, to die at a step or not. The old one must be gone.
     ///
     /// # Errors
@@ -165,12 +165,12 @@ fn aborted(status: ExitStatus) -> bool {
 }
 
 /// Asks all agents to stop.
-pub(super) async fn stop(mut posts: Vec<Post>, findings: &mut Findings) {
-    for process in posts.iter_mut().filter_map(|post| post.process.as_mut()) {
+pub(super) async fn stop(mut stations: Vec<Station>, findings: &mut Findings) {
+    for process in stations.iter_mut().filter_map(|station| station.process.as_mut()) {
         process.ask_to_stop();
     }
-    for post in &mut posts {
-        if let Some(mut process) = post.process.take()
+    for station in &mut stations {
+        if let Some(mut process) = station.process.take()
             && process.stopped(STOP_LIMIT).await.is_none()
         {
             findings.violation(format!("{} did not stop when asked", process.name()));

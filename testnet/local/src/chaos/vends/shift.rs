@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail, ensure};
 use dctrl_proto::v1::{MachineReset, Vend};
 
 use super::{
-    fleet::{End, Post},
+    fleet::{End, Station},
     steps::{Moment, Step},
     tally::Tally,
 };
@@ -19,17 +19,17 @@ use crate::chaos::{
         Load,
         customer::{self, has_ended},
     },
-    promises::Work,
+    final_answers::Work,
 };
 
 /// How often the agent and its pin are looked at.
 const GLANCE: Duration = Duration::from_millis(10);
 
 /// How often the federation is asked how the vend is.
-const LOOK: Duration = Duration::from_millis(120);
+const POLL_INTERVAL: Duration = Duration::from_millis(120);
 
 /// The same where the answer decides when the agent dies.
-const LOOK_CLOSELY: Duration = Duration::from_millis(25);
+const POLL_INTERVAL_SHORT: Duration = Duration::from_millis(25);
 
 /// How long a vend may take, with all deaths in it: an order lives a minute,
 /// and counts as uncertain a little later.
@@ -86,26 +86,26 @@ impl Shared {
 }
 
 /// Serves customers until no more vends are wanted; then the agent lives.
-pub(super) async fn work(mut post: Post, shared: Arc<Shared>) -> Post {
+pub(super) async fn work(mut station: Station, shared: Arc<Shared>) -> Station {
     while shared.tally().claim() {
-        let harmed = match post.vend(&shared).await {
+        let harmed = match station.vend(&shared).await {
             Ok(deaths) => deaths > 0,
             Err(error) => {
-                let machine = &post.machine;
+                let machine = &station.machine;
                 shared.tally().problem(format!("{machine}: {error:#}"));
                 false
             }
         };
         shared.tally().vended(harmed);
     }
-    post.kill();
-    if let Err(error) = post.start(None) {
+    station.kill();
+    if let Err(error) = station.start(None) {
         shared.tally().problem(format!("{error:#}"));
     }
-    post
+    station
 }
 
-impl Post {
+impl Station {
     /// One vend from the quote to its end; how often the agent died in it.
     async fn vend(&mut self, shared: &Shared) -> Result<u32> {
         let vend = self.quoted(shared).await?;
@@ -160,7 +160,7 @@ impl Post {
                 Err(refusal) if begun.elapsed() > SELL_LIMIT => {
                     bail!("it does not sell any more: {refusal}")
                 }
-                Err(_) => shared.load.rest(LOOK).await,
+                Err(_) => shared.load.rest(POLL_INTERVAL).await,
             }
         }
     }
@@ -197,8 +197,8 @@ impl Post {
                 Step::Blow {
                     moment: Moment::Order,
                     ..
-                } => LOOK_CLOSELY,
-                _ => LOOK,
+                } => POLL_INTERVAL_SHORT,
+                _ => POLL_INTERVAL,
             };
             if ended.is_none() && looked.elapsed() > every {
                 looked = Instant::now();

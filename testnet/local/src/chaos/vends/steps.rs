@@ -118,7 +118,7 @@ impl Step {
     }
 }
 
-/// A new file begins with each record of a vend; an order may be told again
+/// A new file begins with each record of a vend; an order may be emitted again
 /// at the start, before the one that is meant.
 fn visits_max(name: &str) -> u64 {
     if name.contains("summary") {

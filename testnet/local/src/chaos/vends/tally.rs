@@ -143,7 +143,7 @@ impl Tally {
     }
 
     /// What was strange, and steps that a campaign of this size has to meet.
-    pub(super) fn judge(&self, findings: &mut Findings) {
+    pub(super) fn assess(&self, findings: &mut Findings) {
         for problem in &self.problems {
             findings.violation(problem.clone());
         }
@@ -183,7 +183,7 @@ mod tests {
             tally.harmed = wanted;
             tally.died("agent.pulse_high");
             let mut findings = Findings::default();
-            tally.judge(&mut findings);
+            tally.assess(&mut findings);
             findings.violation_count
         };
         assert_eq!((judged(16), judged(2_000)), (0, 1));

@@ -41,7 +41,7 @@ pub(super) struct Verdict {
 
 /// Judges each paid vend: dispensed with a receipt and one pulse, credited in
 /// full and without a pulse, or on the operators' list of every node.
-pub(super) async fn judge(
+pub(super) async fn assess(
     federation: &Federation,
     load: &Load,
     findings: &mut Findings,
@@ -73,7 +73,7 @@ async fn all(
         lists.push(listed(&federation.client_of(node)).await?);
     }
     let client = federation.client()?;
-    let sales = load.promises().sales.clone();
+    let sales = load.final_answers().sales.clone();
     let mut orders: BTreeSet<Order> = BTreeSet::new();
     for sale in sales {
         let vend = client.vend(&sale.vend).await?;

@@ -10,7 +10,7 @@ use crate::story::Story;
 /// Gives the kinds in which Alice finds a word.
 pub(super) async fn go(
     federation: &Federation,
-    [office, bob, alice]: [&Phone<'_>; 3],
+    [admin_browser, bob, alice]: [&Phone<'_>; 3],
     story: &mut Story,
 ) -> Result<String> {
     story.step("Bob writes to all and corrects it, while Alice reads");
@@ -31,8 +31,8 @@ pub(super) async fn go(
         .browser
         .shows("The <i>broom</i> is broken. I have glued it.")
         .await?;
-    alice.browser.look("chores-messages").await?;
-    webhook(federation, office, story).await?;
+    alice.browser.check_page("chores-messages").await?;
+    webhook(federation, admin_browser, story).await?;
 
     story.step("The site lends Bob a broom, and sends drinks to another site");
     run(
@@ -44,22 +44,22 @@ pub(super) async fn go(
         ],
     )
     .await?;
-    office.open("me/things").await?;
-    office
+    admin_browser.open("me/things").await?;
+    admin_browser
         .browser
         .touch("#asset-broom-1 .asset-lend summary")
         .await?;
-    office.browser.fill("member_id", "bob").await?;
-    office
+    admin_browser.browser.fill("member_id", "bob").await?;
+    admin_browser
         .browser
         .touch("#asset-broom-1 .asset-lend button")
         .await?;
-    office.browser.shows("Lent to bob").await?;
-    office
+    admin_browser.browser.shows("Lent to bob").await?;
+    admin_browser
         .browser
         .shows("6 × club-mate from alpha to roof")
         .await?;
-    office.browser.look("chores-things").await?;
+    admin_browser.browser.check_page("chores-things").await?;
 
     story.step(
         "Alice finds the broom wherever she may look; in Bob's own list only while he shares it",
@@ -68,23 +68,23 @@ pub(super) async fn go(
 }
 
 /// A node refuses a URL without TLS before it connects.
-async fn webhook(federation: &Federation, office: &Phone<'_>, story: &mut Story) -> Result<()> {
+async fn webhook(federation: &Federation, admin_browser: &Phone<'_>, story: &mut Story) -> Result<()> {
     story.step("A webhook fails; the desk says why");
     run(
         federation,
         &[
             &format!(
                 "webhooks set alpha chat --url {}hook --topic message. --sender alpha",
-                office.home
+                admin_browser.home
             ),
             "messages post alpha Thanks",
         ],
     )
     .await?;
     prints(federation, "webhooks list alpha", "has failed").await?;
-    office.open("desk/webhooks").await?;
-    office.browser.shows("the URL has no TLS").await?;
-    office.browser.look("chores-webhooks").await
+    admin_browser.open("desk/webhooks").await?;
+    admin_browser.browser.shows("the URL has no TLS").await?;
+    admin_browser.browser.check_page("chores-webhooks").await
 }
 
 async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {
@@ -103,7 +103,7 @@ async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {
     alice.browser.fill("q", "BRÖOM").await?;
     alice.browser.touch("#find").await?;
     alice.browser.shows("2 promises").await?;
-    alice.browser.look("chores-search").await?;
+    alice.browser.check_page("chores-search").await?;
     run(
         federation,
         &["lists set flat --unshare alice --key keys/bob.key"],

@@ -11,7 +11,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::chaos::relay::Relays;
-use crate::chaos::weather::{Passage, Weather};
+use crate::chaos::weather::{LinkState, Weather};
 use crate::federation::Federation;
 use crate::journey::browser::Browser;
 use crate::journey::fittings;
@@ -93,9 +93,9 @@ impl Front {
         self.relays.set(
             LINK,
             Weather::closed(if works {
-                Passage::Open
+                LinkState::Open
             } else {
-                Passage::Refused
+                LinkState::Refused
             }),
         );
     }

@@ -49,7 +49,7 @@ pub(super) async fn go(
         .await?;
     phone.fill("day_sats", "3000").await?;
     phone.fill("pin_day_sats", "5000").await?;
-    phone.look("door-my-fobs").await?;
+    phone.check_page("door-my-fobs").await?;
     phone.touch(".confirm").await?;
     phone.shows("lets you choose the PIN").await?;
 
@@ -62,20 +62,20 @@ pub(super) async fn go(
 
     reader.tap(BLUE).await?;
     screen.shows("it pays for what you choose").await?;
-    screen.look("door-fob-first").await?;
+    screen.check_page("door-fob-first").await?;
     screen.touch(&slot()).await?;
     take(screen).await?;
 
     choose_and_tap(screen, &reader).await?;
     enter(screen, "Your PIN", "1111").await?;
     screen.shows("was wrong").await?;
-    screen.look("door-pin").await?;
+    screen.check_page("door-pin").await?;
     enter(screen, "was wrong", "0815").await?;
     take(screen).await?;
 
     choose_and_tap(screen, &reader).await?;
     screen.shows("more than this fob may spend").await?;
-    screen.look("door-over-the-sum").await?;
+    screen.check_page("door-over-the-sum").await?;
     let (accounts, _) = federation.client()?.balances().await?;
     let (_, owed) = accounts
         .into_iter()

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use super::{Testbed, post::DOOMED, testbed::LIMIT, weeks::CARLA};
+use super::{Testbed, emails::DOOMED, testbed::LIMIT, weeks::CARLA};
 use crate::wait::until;
 use anyhow::{Result, ensure};
 use dctrl_proto::v1::{ClubReply, PersonalDetails};

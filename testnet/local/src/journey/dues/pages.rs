@@ -6,31 +6,31 @@ use dctrl_proto::v1::DuesState;
 use super::{Testbed, weeks::BOB};
 use crate::federation::MACHINE;
 use crate::journey::browser::Browser;
-use crate::journey::member::open_office;
+use crate::journey::member::open_admin_browser;
 
 pub(super) async fn pay(
     testbed: &Testbed<'_>,
-    office: &Browser<'_>,
+    admin_browser: &Browser<'_>,
     phone: &Browser<'_>,
 ) -> Result<()> {
     let home = testbed.federation.pages_url(0);
-    open_office(testbed.federation, office, &format!("{home}me")).await?;
-    office.open(&format!("{home}desk/members")).await?;
-    office.write("[name=find]", "locked").await?;
-    office.touch("#find").await?;
-    office.read("[name=find][value=locked]").await?;
-    office.shows("Bob Müller").await?;
-    office.look("dues-members").await?;
-    office.touch(&format!("[href$='/{BOB}']")).await?;
-    office.read("#standing.locked").await?;
-    office.look("dues-member").await?;
-    office.touch("#first-key").await?;
-    office.touch("#invite").await?;
-    phone.open(&office.read("#link").await?).await?;
+    open_admin_browser(testbed.federation, admin_browser, &format!("{home}me")).await?;
+    admin_browser.open(&format!("{home}desk/members")).await?;
+    admin_browser.write("[name=find]", "locked").await?;
+    admin_browser.touch("#find").await?;
+    admin_browser.read("[name=find][value=locked]").await?;
+    admin_browser.shows("Bob Müller").await?;
+    admin_browser.check_page("dues-members").await?;
+    admin_browser.touch(&format!("[href$='/{BOB}']")).await?;
+    admin_browser.read("#standing.locked").await?;
+    admin_browser.check_page("dues-member").await?;
+    admin_browser.touch("#first-key").await?;
+    admin_browser.touch("#invite").await?;
+    phone.open(&admin_browser.read("#link").await?).await?;
     phone.write("[name=name]", "Bob").await?;
     phone.touch("#accept").await?;
     phone.read("#standing.locked").await?;
-    phone.look("dues-locked").await?;
+    phone.check_page("dues-locked").await?;
 
     testbed
         .run(&format!("tab cash {BOB} --sats 5000 --reason cash"))
@@ -43,7 +43,7 @@ pub(super) async fn pay(
     phone.shows("locked for unpaid dues").await?;
     phone.open(&format!("{home}me/dues")).await?;
     phone.read("#address").await?;
-    phone.look("dues-pay").await?;
+    phone.check_page("dues-pay").await?;
     let link = phone.link("#bill [href^=bitcoin]").await?;
     let (address, amount) = link
         .trim_start_matches("bitcoin:")
@@ -61,14 +61,14 @@ pub(super) async fn pay(
     testbed.invoice(BOB, DuesState::Paid).await?;
     phone.touch("#dues").await?;
     phone.read("#standing.active ~ #invoices").await?;
-    phone.look("dues-paid").await?;
+    phone.check_page("dues-paid").await?;
     testbed.run("payout propose --to bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080=30000 --purpose solder").await?;
     Ok(())
 }
 
 pub(super) async fn admin(
     testbed: &Testbed<'_>,
-    office: &Browser<'_>,
+    admin_browser: &Browser<'_>,
     phone: &Browser<'_>,
 ) -> Result<()> {
     let home = testbed.federation.pages_url(0);
@@ -81,7 +81,7 @@ pub(super) async fn admin(
     phone.write("[name='plain.iban']", "0").await?;
     phone.touch("#save").await?;
     phone.read("#done").await?;
-    phone.look("dues-details").await?;
+    phone.check_page("dues-details").await?;
     let details = testbed.run(&format!("members details {BOB}")).await?;
     ensure!(
         details["iban"] == "DE89370400440532013000" && details["number"] == "1",
@@ -91,21 +91,21 @@ pub(super) async fn admin(
     testbed
         .run("members apply lab full --key keys/alice.key")
         .await?;
-    office.open(&format!("{home}desk")).await?;
-    office.shows("to lab-3 has come back").await?;
-    office.look("dues-desk").await?;
-    office.touch("#club-lab [href$='/alice']").await?;
-    office.touch("#take-in").await?;
-    office.read("#standing.pending_payment").await?;
-    office.touch("#invoices li:last-child summary").await?;
-    office.touch("#invoices li:last-child button").await?;
-    office.read("#standing.active").await?;
+    admin_browser.open(&format!("{home}desk")).await?;
+    admin_browser.shows("to lab-3 has come back").await?;
+    admin_browser.check_page("dues-desk").await?;
+    admin_browser.touch("#club-lab [href$='/alice']").await?;
+    admin_browser.touch("#take-in").await?;
+    admin_browser.read("#standing.pending_payment").await?;
+    admin_browser.touch("#invoices li:last-child summary").await?;
+    admin_browser.touch("#invoices li:last-child button").await?;
+    admin_browser.read("#standing.active").await?;
     for kind in ["income", "members", "aging"] {
-        office
+        admin_browser
             .open(&format!("{home}desk/reports?kind={kind}"))
             .await?;
-        office.read(".plot").await?;
-        office.look(&format!("dues-report-{kind}")).await?;
+        admin_browser.read(".plot").await?;
+        admin_browser.check_page(&format!("dues-report-{kind}")).await?;
     }
     ensure!(
         testbed

@@ -1,6 +1,6 @@
 //! From the club's founding to the lock. Bob does not pay, and Carla pays at the bank.
 
-use super::{Testbed, post::READERS};
+use super::{Testbed, emails::READERS};
 use anyhow::{Result, ensure};
 use dctrl_proto::v1::DuesState::{Due, Grace, Issued, Locked, Overdue, Paid, Paused};
 use dctrl_proto::v1::{Billing, ClubReply, DuesStep, MembershipReply};

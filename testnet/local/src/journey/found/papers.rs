@@ -25,10 +25,10 @@ impl Stage<'_> {
         made.run(&["testnet", "init", "--dir", seeds_text])
             .await?
             .ok()?;
-        let copayers = &self.places[..3];
-        for (place, number) in copayers.iter().zip(1..) {
+        let copayers = &self.computers[..3];
+        for (computer, number) in copayers.iter().zip(1..) {
             let seed = seeds.join(format!("keys/copayer-{number}.json"));
-            fs::rename(seed, place.dir.join("seed.json"))?;
+            fs::rename(seed, computer.dir.join("seed.json"))?;
             let key = [
                 "wallet",
                 "key",
@@ -37,8 +37,8 @@ impl Stage<'_> {
                 "--network",
                 "regtest",
             ];
-            let record = place.dctrl(&key).await?;
-            fs::write(place.dir.join(format!("{}.bsms", place.name)), record)?;
+            let record = computer.dctrl(&key).await?;
+            fs::write(computer.dir.join(format!("{}.bsms", computer.name)), record)?;
         }
         fs::remove_dir_all(seeds)?;
         self.swap("bsms", copayers)?;
@@ -51,52 +51,52 @@ impl Stage<'_> {
             "regtest",
         ];
         gather.extend(["alpha.bsms", "bravo.bsms", "charlie.bsms"]);
-        let wallet = self.places[0].dctrl(&gather).await?;
-        for place in &self.places {
-            fs::write(place.dir.join("wallet.txt"), &wallet)?;
-            fs::write(place.dir.join("rules.toml"), RULES)?;
+        let wallet = self.computers[0].dctrl(&gather).await?;
+        for computer in &self.computers {
+            fs::write(computer.dir.join("wallet.txt"), &wallet)?;
+            fs::write(computer.dir.join("rules.toml"), RULES)?;
         }
         Ok(())
     }
 
     /// Whether the card of a wrong clock was named, where there was one.
     pub(super) async fn cards(&self, wrong: Option<&Clock>) -> Result<bool> {
-        for (at, place) in self.places.iter().enumerate() {
+        for (at, computer) in self.computers.iter().enumerate() {
             let clock = wrong.filter(|_| at == CHARLIE).unwrap_or(&Clock::Right);
-            self.card(place, clock).await?;
+            self.card(computer, clock).await?;
         }
-        self.swap("card.json", &self.places)?;
+        self.swap("card.json", &self.computers)?;
         if wrong.is_none() {
             return Ok(false);
         }
-        let (ok, said) = self.places[0].json(&gathering()).await?;
+        let (ok, said) = self.computers[0].json(&gathering()).await?;
         ensure!(!ok && only(&said, "file", "charlie.card.json"), "{said}");
         self.story.tell(&said["faults"][0]["fault"]);
-        self.card(&self.places[CHARLIE], &Clock::Right).await?;
-        self.swap("card.json", &self.places)?;
+        self.card(&self.computers[CHARLIE], &Clock::Right).await?;
+        self.swap("card.json", &self.computers)?;
         Ok(true)
     }
 
-    async fn card(&self, place: &Computer, clock: &Clock) -> Result<()> {
-        let (host, record) = (place.address.to_string(), format!("{}.bsms", place.name));
+    async fn card(&self, computer: &Computer, clock: &Clock) -> Result<()> {
+        let (host, record) = (computer.address.to_string(), format!("{}.bsms", computer.name));
         let url = format!("http://{COMMON}:{CHAIN_PORT}");
-        let mut line = vec!["federation", "card", "--name", place.name, "--host", &host];
+        let mut line = vec!["federation", "card", "--name", computer.name, "--host", &host];
         line.extend(["--network", "simulated", "--chain-url", &url]);
-        if place.dir.join("seed.json").exists() {
+        if computer.dir.join("seed.json").exists() {
             line.extend(["--copayer", &record]);
         }
-        if place.name == NAMES[0] {
+        if computer.name == NAMES[0] {
             line.extend(["--machine", "m1"]);
         }
-        place.says(clock, &line).await?.ok().map(drop)
+        computer.says(clock, &line).await?.ok().map(drop)
     }
 
     /// Sends everybody's file with this ending to all others.
     fn swap(&self, ending: &str, from: &[Computer]) -> Result<()> {
-        for place in from {
-            let name = format!("{}.{ending}", place.name);
-            for other in self.places.iter().filter(|other| other.name != place.name) {
-                fs::copy(place.dir.join(&name), other.dir.join(&name))?;
+        for computer in from {
+            let name = format!("{}.{ending}", computer.name);
+            for other in self.computers.iter().filter(|other| other.name != computer.name) {
+                fs::copy(computer.dir.join(&name), other.dir.join(&name))?;
             }
         }
         Ok(())
@@ -105,11 +105,11 @@ impl Stage<'_> {
     /// The digest that the first three read to each other, and delta does not have.
     pub(super) async fn gather(&self) -> Result<String> {
         let rules = RULES.replace("1500", "1");
-        fs::write(self.places[DELTA].dir.join("rules.toml"), rules)?;
+        fs::write(self.computers[DELTA].dir.join("rules.toml"), rules)?;
         let mut digests = Vec::new();
-        for place in &self.places {
-            let (ok, said) = place.json(&gathering()).await?;
-            ensure!(ok, "{}: {said}", place.name);
+        for computer in &self.computers {
+            let (ok, said) = computer.json(&gathering()).await?;
+            ensure!(ok, "{}: {said}", computer.name);
             digests.push(said["digest"].as_str().context("no digest")?.to_owned());
         }
         let same = digests[..DELTA].iter().all(|one| *one == digests[0]);
@@ -120,19 +120,19 @@ impl Stage<'_> {
     /// How many secrets there are, none of which is in another folder than its own.
     pub(super) fn secrets(&self) -> Result<usize> {
         let mut count = 0;
-        for place in &self.places {
-            let own = files(&place.dir)?;
+        for computer in &self.computers {
+            let own = files(&computer.dir)?;
             let secrets = own.iter().flat_map(|(_, text)| secrets_in(text));
             for secret in secrets {
                 count += 1;
-                for other in self.places.iter().filter(|other| other.name != place.name) {
+                for other in self.computers.iter().filter(|other| other.name != computer.name) {
                     let found = files(&other.dir)?;
                     let leaked = found.iter().find(|(_, text)| text.contains(&secret));
                     let leaked = leaked.map(|(file, _)| file.display());
                     ensure!(
                         leaked.is_none(),
                         "a secret of {} is in {leaked:?}",
-                        place.name
+                        computer.name
                     );
                 }
             }

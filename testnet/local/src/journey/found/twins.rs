@@ -15,7 +15,7 @@ impl Stage<'_> {
         self.blames(0, &["delta"]).await?;
         self.blames(DELTA, &["your genesis"]).await?;
         let final_height = async |at: usize| {
-            let (_, status) = self.places[at].json(&["status"]).await?;
+            let (_, status) = self.computers[at].json(&["status"]).await?;
             anyhow::Ok(status["final_height"].as_u64())
         };
         until(LIMIT, "three nodes to agree", async || {
@@ -29,24 +29,24 @@ impl Stage<'_> {
 
     /// Waits until `check` names these, and nobody else.
     async fn blames(&self, at: usize, blamed: &[&str]) -> Result<()> {
-        let place = &self.places[at];
-        let what = format!("{} to name {}", place.name, blamed.join(", "));
+        let computer = &self.computers[at];
+        let what = format!("{} to name {}", computer.name, blamed.join(", "));
         let said = until(LIMIT, what, async || {
-            let (ok, said) = place.json(&["federation", "check"]).await?;
+            let (ok, said) = computer.json(&["federation", "check"]).await?;
             ensure!(!ok && names(&said) == blamed, "{said}");
             Ok(Some(said))
         });
         for fault in said.await?["faults"].as_array().into_iter().flatten() {
             let [of, fault] = ["at", "fault"].map(|name| fault[name].as_str().unwrap_or_default());
             self.story
-                .tell(format!("{} reads: {of}: {fault}", place.name));
+                .tell(format!("{} reads: {of}: {fault}", computer.name));
         }
         Ok(())
     }
 
     /// delta gathers by the same rules as the others.
     pub(super) async fn join(&mut self) -> Result<()> {
-        let delta = &mut self.places[DELTA];
+        let delta = &mut self.computers[DELTA];
         delta.stop().await;
         fs::write(delta.dir.join("rules.toml"), RULES)?;
         fs::remove_file(delta.dir.join("genesis.json"))?;
@@ -58,23 +58,23 @@ impl Stage<'_> {
 
     /// What it signed with that clock is refused for an hour, so that it begins anew.
     pub(super) async fn wrong_clock(&mut self, wrong: &Clock) -> Result<()> {
-        let charlie = &mut self.places[CHARLIE];
+        let charlie = &mut self.computers[CHARLIE];
         charlie.stop().await;
         charlie.start_node(wrong)?;
         self.blames(0, &["charlie"]).await?;
-        let charlie = &mut self.places[CHARLIE];
+        let charlie = &mut self.computers[CHARLIE];
         charlie.stop().await;
         charlie.forget()?;
         charlie.start_node(&Clock::Right)
     }
 
     pub(super) async fn all_well(&self) -> Result<()> {
-        for place in &self.places {
+        for computer in &self.computers {
             until(
                 LIMIT,
-                format!("{} to find all well", place.name),
+                format!("{} to find all well", computer.name),
                 async || {
-                    let (ok, said) = place.json(&["federation", "check"]).await?;
+                    let (ok, said) = computer.json(&["federation", "check"]).await?;
                     ensure!(ok && said["ok"] == true, "{said}");
                     Ok(Some(()))
                 },

@@ -95,7 +95,7 @@ pub(super) async fn jam(
     screen.read("svg.qr").await?;
     comes_back(lightning, &screen.scan().await?).await?;
     screen.shows("go back to your wallet").await?;
-    screen.look("lightning-jam").await?;
+    screen.check_page("lightning-jam").await?;
     let newest = federation
         .client()?
         .vends(MACHINE)

@@ -1,4 +1,5 @@
-//! What else a site has beside its rules: files, an add-on that no node allows, and the log.
+//! What else a site has besides its pricing script: files, an add-on that no node allows, and the
+//! log.
 
 use std::fs;
 
@@ -12,7 +13,7 @@ use crate::web;
 
 pub(super) async fn go(
     federation: &Federation,
-    office: &Browser<'_>,
+    admin_browser: &Browser<'_>,
     phone: &Browser<'_>,
     story: &mut Story,
 ) -> Result<()> {
@@ -39,21 +40,21 @@ pub(super) async fn go(
     )
     .await?;
     prints(federation, "releases list", "Rolled back").await?;
-    office.open(&format!("{home}desk/addons")).await?;
-    office
+    admin_browser.open(&format!("{home}desk/addons")).await?;
+    admin_browser
         .shows("does not have alpha in `addons.sites`")
         .await?;
-    office.look("program-addons").await?;
-    office.touch("#addon-camera .rows a").await?;
-    office.shows("Compiling <b>camera</b>").await?;
-    office.look("program-build-log").await?;
+    admin_browser.check_page("program-addons").await?;
+    admin_browser.touch("#addon-camera .rows a").await?;
+    admin_browser.shows("Compiling <b>camera</b>").await?;
+    admin_browser.check_page("program-build-log").await?;
 
     story.step("The operator follows that release through the logs of all nodes");
-    office
+    admin_browser
         .open(&format!("{home}desk/log?filter=action%3Drelease.publish"))
         .await?;
-    let id = office.read("#lines a").await?;
-    office.look("program-log").await?;
+    let id = admin_browser.read("#lines a").await?;
+    admin_browser.check_page("program-log").await?;
     for node in ["alpha", "bravo", "charlie", "delta"] {
         prints(
             federation,
@@ -62,10 +63,10 @@ pub(super) async fn go(
         )
         .await?;
     }
-    office
+    admin_browser
         .open(&format!("{home}desk/log?filter=level%3Aloud"))
         .await?;
-    office.shows("At column").await?;
+    admin_browser.shows("At column").await?;
     phone.open(&format!("{home}desk/log")).await?;
     phone.shows("The log is for the operators").await
 }
@@ -120,5 +121,5 @@ async fn files(federation: &Federation, phone: &Browser<'_>, home: &str) -> Resu
             .ok()
     });
     ensure!(statuses == [200, 404, 404].map(Some), "{statuses:?}");
-    phone.look("program-files").await
+    phone.check_page("program-files").await
 }

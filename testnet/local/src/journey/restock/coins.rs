@@ -50,7 +50,7 @@ pub(super) async fn go(
     choose(screen).await?;
     ensure!(bus.insert_coin(100), "the coin is not taken");
     screen.shows("are in").await?;
-    screen.look("restock-coins").await?;
+    screen.check_page("restock-coins").await?;
     bus.press_return();
     has_given(bus, 100).await?;
     screen.read(".mark.over").await?;
@@ -78,7 +78,7 @@ pub(super) async fn go(
     choose(screen).await?;
     ensure!(bus.insert_note(500), "the note is not taken");
     screen.read(".mark.take").await?;
-    screen.look("restock-change").await?;
+    screen.check_page("restock-change").await?;
     has_given(bus, 400).await?;
     let (pulses, faults) = (federation.trace().pulses()?.len(), bus.faults());
     ensure!(

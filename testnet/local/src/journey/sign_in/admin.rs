@@ -32,7 +32,7 @@ pub(super) async fn without_scripts(
 
     plain.touch("[href='/desk']").await?;
     plain.read("[name=added]").await?;
-    plain.look("sign-in-desk").await?;
+    plain.check_page("sign-in-desk").await?;
     details(plain, mailbox).await?;
     plain.touch("[href='/me']").await?;
     plain.touch("#sign-out").await?;
@@ -45,7 +45,7 @@ pub(super) async fn without_scripts(
 async fn details(plain: &Browser<'_>, mailbox: &mut Mailbox) -> Result<()> {
     plain.touch("[href='/desk/reports']").await?;
     plain.read("#csv").await?;
-    plain.look("sign-in-report").await?;
+    plain.check_page("sign-in-report").await?;
     plain.touch("[href='/me']").await?;
     plain.touch("#my-details").await?;
     plain.write("[name='plain.name']", "Olga Örn").await?;
@@ -53,7 +53,7 @@ async fn details(plain: &Browser<'_>, mailbox: &mut Mailbox) -> Result<()> {
     let code = mailbox.code().await?;
     confirm(plain, "_code", "0").await?;
     plain.shows("That code is wrong").await?;
-    plain.look("sign-in-step-up").await?;
+    plain.check_page("sign-in-step-up").await?;
     confirm(plain, "_code", &code).await?;
     plain
         .read("#done ~ #details [value='Olga Örn']")
@@ -61,13 +61,13 @@ async fn details(plain: &Browser<'_>, mailbox: &mut Mailbox) -> Result<()> {
         .map(drop)
 }
 
-pub(super) async fn with_scripts(federation: &Federation, office: &Browser<'_>) -> Result<()> {
+pub(super) async fn with_scripts(federation: &Federation, admin_browser: &Browser<'_>) -> Result<()> {
     let home = &federation.pages_url(0);
     federation.vault("seal", "").await?;
     let password = json!({"member_id": "bob", "password": PASSWORD});
     ensure!(web::post(&format!("{home}auth/password"), &password)?.status == 503);
-    office.open(&format!("{home}desk")).await?;
-    office.shows("vault is sealed").await?;
+    admin_browser.open(&format!("{home}desk")).await?;
+    admin_browser.shows("vault is sealed").await?;
     ensure!(
         federation
             .cli()
@@ -78,10 +78,10 @@ pub(super) async fn with_scripts(federation: &Federation, office: &Browser<'_>) 
     );
     federation.vault("unseal", "").await?;
 
-    office.touch("[href='/chain']").await?;
-    office.read("#events a").await?;
-    office.look("sign-in-chain").await?;
-    office.touch("#tip").await?;
-    office.shows("Signed").await?;
-    office.look("sign-in-block").await
+    admin_browser.touch("[href='/chain']").await?;
+    admin_browser.read("#events a").await?;
+    admin_browser.check_page("sign-in-chain").await?;
+    admin_browser.touch("#tip").await?;
+    admin_browser.shows("Signed").await?;
+    admin_browser.check_page("sign-in-block").await
 }

@@ -13,11 +13,11 @@ pub(super) async fn forget(
 ) -> Result<()> {
     const NEW: &str = "noch eine Dose";
     phone.open(&format!("{home}sign-in")).await?;
-    phone.look("sign-in-password").await?;
+    phone.check_page("sign-in-password").await?;
     phone.touch("#forgot").await?;
     phone.read("#send").await?;
     phone.write("[name=member_id]", "bob").await?;
-    phone.look("sign-in-forgot").await?;
+    phone.check_page("sign-in-forgot").await?;
     phone.touch("#send").await?;
     let mail = mailbox.next("A new password").await?;
     phone
@@ -28,12 +28,12 @@ pub(super) async fn forget(
         )
         .await?;
     phone.write("[name=password]", NEW).await?;
-    phone.look("sign-in-reset").await?;
+    phone.check_page("sign-in-reset").await?;
     confirm(phone, "code", code).await?;
     phone.touch("[href='/sign-in']").await?;
     phone.write("[name=member_id]", "bob").await?;
     phone.write("[name=password]", NEW).await?;
     phone.touch("#sign-in").await?;
     phone.read("#confirm").await?;
-    phone.look("sign-in-code").await
+    phone.check_page("sign-in-code").await
 }

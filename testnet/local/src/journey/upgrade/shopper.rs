@@ -85,7 +85,7 @@ impl Shopper {
         let wanted = self.bought.load(Ordering::SeqCst) + more;
         until(2 * VEND_LIMIT, format!("{more} purchases"), async || {
             let done = self.bought.load(Ordering::SeqCst) >= wanted;
-            // Why it ended is told by `stop`.
+            // `stop` reports why it ended.
             Ok((done || self.task.is_finished()).then_some(()))
         })
         .await?;

@@ -15,7 +15,7 @@ const BLOCKS: u32 = 6;
 const TIMES_MAX: u32 = 100;
 
 /// The name of an end that may be.
-fn judge(vend: &Vend, has_can: bool, has_paid: bool) -> Result<&'static str> {
+fn assess(vend: &Vend, has_can: bool, has_paid: bool) -> Result<&'static str> {
     let invoice = vend.lightning.clone().unwrap_or_default();
     let is_claimed = invoice.state() == InvoiceState::Claimed;
     Ok(match (has_can, has_paid) {
@@ -53,7 +53,7 @@ impl Campaign<'_> {
                 self.lightning.mine(self.federation, BLOCKS).await?;
             };
             let has_can = pulsed.contains(&vend.sequence) && !one.jams;
-            let end = judge(&vend, has_can, has_paid).with_context(|| format!("{vend:?}"))?;
+            let end = assess(&vend, has_can, has_paid).with_context(|| format!("{vend:?}"))?;
             *ends.entry(end).or_default() += 1;
             if vend.state() == VendState::Dispensed {
                 owed += i64::try_from(vend.price_sats)?;
@@ -98,9 +98,9 @@ mod tests {
         let sold = vend(VendState::Dispensed, InvoiceState::Claimed);
         let failed = vend(VendState::Credited, InvoiceState::Returned);
         for (has_can, has_paid) in [(true, true), (true, false), (false, true), (false, false)] {
-            assert_eq!(judge(&sold, has_can, has_paid).is_ok(), has_can && has_paid);
+            assert_eq!(assess(&sold, has_can, has_paid).is_ok(), has_can && has_paid);
             assert_eq!(
-                judge(&failed, has_can, has_paid).is_ok(),
+                assess(&failed, has_can, has_paid).is_ok(),
                 !has_can && !has_paid
             );
         }

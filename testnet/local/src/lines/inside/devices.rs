@@ -22,7 +22,7 @@ pub(crate) const LIVE: &str = "/config/gpio-sim/machine/live";
 pub(crate) const KEYBOARD: &str = "/dev/input/event0";
 
 /// A power of two: the kernel numbers lines from a multiple of it on, so the number in
-/// the trace tells the offset.
+/// the trace gives the offset.
 const LINE_COUNT: u32 = 32;
 
 pub(super) struct Devices {

@@ -1,4 +1,4 @@
-//! `dctrl authproxy` beside programs that speak plain HTTP.
+//! `dctrl authproxy` together with programs that speak plain HTTP.
 
 use std::{collections::BTreeMap, fs, process::Command};
 

@@ -13,7 +13,7 @@ use super::{
     traps::answered,
 };
 use crate::stage::Stage;
-use crate::ways::door::{Door, socket};
+use crate::ways::rpc_socket::{RpcSocket, socket};
 
 const REVOKED_WITHIN: Duration = Duration::from_secs(2);
 
@@ -40,7 +40,7 @@ fn quote(machine: &str) -> serde_json::Value {
     json!({"machine_id": machine, "slot": "A1"})
 }
 
-async fn opens_its_own_machine_only(stage: &Stage, cast: &Cast, door: &Door) -> Result<()> {
+async fn opens_its_own_machine_only(stage: &Stage, cast: &Cast, rpc_socket: &RpcSocket) -> Result<()> {
     for command in [
         "key new keys/m10.key",
         "machines set m10 --site alpha --public-key keys/m10.key",
@@ -57,7 +57,7 @@ async fn opens_its_own_machine_only(stage: &Stage, cast: &Cast, door: &Door) -> 
     ] {
         answered(cast, &cast.sign(Machine, "vend.quote", &body)?, expected).await?;
     }
-    ensure!(door.ask(facts("machine.m1.status"))?.is_empty());
+    ensure!(rpc_socket.ask(facts("machine.m1.status"))?.is_empty());
     for topic in [
         "machine.m10.status",
         "vend.m10",
@@ -67,22 +67,22 @@ async fn opens_its_own_machine_only(stage: &Stage, cast: &Cast, door: &Door) -> 
         "invitation",
         "payout",
     ] {
-        ensure!(door.ask(facts(topic))? == "DENIED topic.denied", "{topic}");
+        ensure!(rpc_socket.ask(facts(topic))? == "DENIED topic.denied", "{topic}");
     }
     Ok(())
 }
 
 pub(super) async fn disk(stage: &Stage, cast: &Cast) -> Result<()> {
     let (cli, key, node) = (stage.cli(), &cast.keys[&Machine], &cast.genesis.nodes[1]);
-    let (bus, door) = (
+    let (bus, rpc_socket) = (
         socket(zmq::SUB, node, &node.bus_endpoint, key)?,
-        Door::open(node, key)?,
+        RpcSocket::open(node, key)?,
     );
     bus.set_subscribe(b"")?;
     bus.recv_multipart(0)?;
     let token = streams::token(stage, Machine).await?;
     let stream = streams::follow(stage, &token).await?;
-    opens_its_own_machine_only(stage, cast, &door).await?;
+    opens_its_own_machine_only(stage, cast, &rpc_socket).await?;
     let tabs = || {
         web::ask(
             "GET",
@@ -119,11 +119,11 @@ pub(super) async fn disk(stage: &Stage, cast: &Cast) -> Result<()> {
     .await?;
     ensure!(tabs()?.status == 401);
     ensure!(
-        !door
+        !rpc_socket
             .ask(facts("machine.m1.status"))
             .is_ok_and(|said| said.is_empty())
     );
-    // A node tells its tip each second.
+    // A node announces its tip each second.
     ensure!(bus.poll(zmq::POLLIN, 1500)? == 0, "{:?}", heard(&bus));
     Ok(())
 }

@@ -107,7 +107,7 @@ async fn actions(testbed: &Testbed, ways: &Ways) -> Result<()> {
         let said = agreed(ways, &Question::new("Submit", &submission(&signed), None))
             .await
             .context(action.name)?;
-        let all = [verdict(&said)?, ways.submit(Way::Door, &signed).await?];
+        let all = [verdict(&said)?, ways.submit(Way::RpcSocket, &signed).await?];
         ensure!(
             all.iter().all(|one| *one == expected),
             "{}: {expected:?} over {first:?}, then {all:?}",

@@ -18,7 +18,7 @@ use crate::{
 
 const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../proto/examples");
 const HERE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/system/connected");
-/// The Python that has deno beside it; `cargo xtask setup readers` fetches both.
+/// The Python that has deno next to it; `cargo xtask setup readers` fetches both.
 const READERS: &str = "DCTRL_READERS";
 
 pub(super) struct Examples {

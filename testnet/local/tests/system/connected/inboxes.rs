@@ -156,7 +156,7 @@ async fn presence(testbed: &Testbed, members: &[Identity]) -> Result<()> {
 }
 
 /// The texts that a device of m-1 finds, with its own cursor.
-async fn look(testbed: &Testbed, device: &str) -> Result<Vec<String>> {
+async fn read_inbox(testbed: &Testbed, device: &str) -> Result<Vec<String>> {
     let at = |file: &str| testbed.stage.dir().join(file).display().to_string();
     let words = [
         "inbox",
@@ -188,7 +188,7 @@ async fn look(testbed: &Testbed, device: &str) -> Result<Vec<String>> {
 
 /// The first node is stopped. The cursor comes from another one.
 async fn away(testbed: &mut Testbed) -> Result<()> {
-    ensure!(look(testbed, "phone").await? == ["first", "second"]);
+    ensure!(read_inbox(testbed, "phone").await? == ["first", "second"]);
     for line in [
         "third --to m-1",
         "other --to m-2,m-3",
@@ -208,8 +208,8 @@ async fn away(testbed: &mut Testbed) -> Result<()> {
         Ok((testbed.stage.client_of(0).status().await?.final_height >= height).then_some(()))
     })
     .await?;
-    ensure!(look(testbed, "phone").await? == ["third", "fourth"]);
-    ensure!(look(testbed, "phone").await?.is_empty());
-    ensure!(look(testbed, "laptop").await? == ["first", "second", "third", "fourth"]);
+    ensure!(read_inbox(testbed, "phone").await? == ["third", "fourth"]);
+    ensure!(read_inbox(testbed, "phone").await?.is_empty());
+    ensure!(read_inbox(testbed, "laptop").await? == ["first", "second", "third", "fourth"]);
     Ok(())
 }

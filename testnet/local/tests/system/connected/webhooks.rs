@@ -80,14 +80,14 @@ pub(super) async fn all(
     hook_is("sent by a successor", |hook| hook["delivered"] == 8).await?;
 
     let posts = receiver.posts().all.clone();
-    judge(&posts)?;
+    assess(&posts)?;
     examples
         .verifies(&json!({"secret": made["secret"], "posts": posts}))
         .await
 }
 
 /// Each is taken once and in order, and has one id, whoever sends it and how often.
-fn judge(posts: &[Value]) -> Result<()> {
+fn assess(posts: &[Value]) -> Result<()> {
     let (mut seen, mut ids) = (Vec::new(), BTreeMap::new());
     for post in posts {
         let body: Value = serde_json::from_str(post["body"].as_str().context("no body")?)?;

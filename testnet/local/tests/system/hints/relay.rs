@@ -12,7 +12,7 @@ use std::{
 use anyhow::Result;
 
 /// How often the end is looked for, milliseconds.
-const LOOK_MS: i64 = 20;
+const POLL_MS: i64 = 20;
 
 type Message = Vec<Vec<u8>>;
 
@@ -86,7 +86,7 @@ fn relay(pipes: &mut [Pipe], faulty: bool, ends: &AtomicBool) -> Faults {
             .iter()
             .map(|pipe| pipe.input.as_poll_item(zmq::POLLIN));
         let mut items: Vec<_> = inputs.collect();
-        if zmq::poll(&mut items, LOOK_MS).is_err() {
+        if zmq::poll(&mut items, POLL_MS).is_err() {
             break;
         }
         for pipe in pipes.iter_mut() {

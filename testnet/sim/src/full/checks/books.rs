@@ -154,14 +154,14 @@ impl Books {
     fn take_payment(&mut self, key: &[u8], after: Option<Payment>, seen: &mut Seen) {
         if let Some(before) = self.payments.get(key).filter(|before| before.booked) {
             let (state, sats) = (before.state(), signed(before.amount_sats));
-            *self.standing(state) -= sats;
+            *self.total_for(state) -= sats;
         }
         let Some(after) = after else {
             self.payments.remove(key);
             return;
         };
         if after.booked {
-            *self.standing(after.state()) += signed(after.amount_sats);
+            *self.total_for(after.state()) += signed(after.amount_sats);
         }
         if after.state() == PaymentState::Reorged {
             seen.hit("payments_reorged");
@@ -170,7 +170,7 @@ impl Books {
     }
 
     /// Where a booked payment of this state is summed up.
-    fn standing(&mut self, state: PaymentState) -> &mut i64 {
+    fn total_for(&mut self, state: PaymentState) -> &mut i64 {
         match state {
             PaymentState::Confirmed | PaymentState::Final => &mut self.in_chain,
             PaymentState::Seen | PaymentState::Reorged => &mut self.waiting,

@@ -22,8 +22,8 @@ impl Pulses {
         incarnation: u32,
         sequence: u64,
     ) -> Result<(), String> {
-        let place = (machine.to_owned(), incarnation, sequence);
-        let pulses = self.given.entry(place).or_default();
+        let order_key = (machine.to_owned(), incarnation, sequence);
+        let pulses = self.given.entry(order_key).or_default();
         *pulses += 1;
         if *pulses > 1 {
             return Err(format!(
@@ -39,20 +39,20 @@ impl Pulses {
         incarnation: u32,
         sequence: u64,
     ) -> bool {
-        let place = (machine.to_owned(), incarnation, sequence);
-        self.given.contains_key(&place)
+        let order_key = (machine.to_owned(), incarnation, sequence);
+        self.given.contains_key(&order_key)
     }
 
     /// So many cans fell, or will.
     pub(in crate::full) fn dropped(&mut self, machine: &str, pulse: &Pulse, cans: u64) {
-        let place = (machine.to_owned(), pulse.incarnation, pulse.sequence);
-        self.cans.insert(place, cans);
+        let order_key = (machine.to_owned(), pulse.incarnation, pulse.sequence);
+        self.cans.insert(order_key, cans);
     }
 
     /// Whether anything fell for an order.
     pub(in crate::full) fn fell(&self, machine: &str, incarnation: u32, sequence: u64) -> bool {
-        let place = (machine.to_owned(), incarnation, sequence);
-        self.cans.get(&place).is_some_and(|cans| *cans > 0)
+        let order_key = (machine.to_owned(), incarnation, sequence);
+        self.cans.get(&order_key).is_some_and(|cans| *cans > 0)
     }
 
     /// How many lines went high.

@@ -1,5 +1,5 @@
 //! One reorganisation of a given depth, when the first vend has just come to a
-//! given step; beside that nothing goes wrong.
+//! given step; apart from that nothing goes wrong.
 
 mod steps;
 
@@ -84,7 +84,7 @@ impl World {
     }
 
     /// A block is final: whether a vend has come to the step.
-    pub(super) fn look_for_vend(&mut self) {
+    pub(super) fn check_vend_step(&mut self) {
         let Some(blow) = self.plan.blow.filter(|_| self.blow == Struck::NotYet) else {
             return;
         };
@@ -110,7 +110,7 @@ impl World {
     }
 
     /// An agent passes a named place: whether that is the step.
-    pub(super) fn look_for_agent(&mut self, point: &'static str) {
+    pub(super) fn check_agent_step(&mut self, point: &'static str) {
         let Some(blow) = self.plan.blow.filter(|_| self.blow == Struck::NotYet) else {
             return;
         };

@@ -1,5 +1,5 @@
 //! One reorganisation of a given depth, when the first payout has just come to a
-//! given step; beside that nothing goes wrong.
+//! given step; apart from that nothing goes wrong.
 //!
 //! Until the blow blocks are found only where the step needs them, so that the
 //! coins of the payout are exactly six deep when it is proposed.

@@ -38,8 +38,8 @@ impl Net {
     }
 
     /// What waits at `at` and spends an output.
-    pub(in super::super) fn spender(&self, at: usize, place: &OutputId) -> Option<Hash> {
-        self.pools[at].spends.get(place).copied()
+    pub(in super::super) fn spender(&self, at: usize, outpoint: &OutputId) -> Option<Hash> {
+        self.pools[at].spends.get(outpoint).copied()
     }
 
     /// A mempool hears of a transaction.
@@ -70,7 +70,7 @@ impl Net {
         }
         let spends = tx.slim.inputs.iter();
         let rivals: BTreeSet<Hash> = spends
-            .filter_map(|place| pool.spends.get(place).copied())
+            .filter_map(|outpoint| pool.spends.get(outpoint).copied())
             .collect();
         // Children go with what they spend, and their fees with them.
         let gone = descendants(pool, &self.txs, rivals.clone());
@@ -87,7 +87,7 @@ impl Net {
         tx.slim
             .inputs
             .iter()
-            .all(|place| self.unspent.contains_key(place) || pool.order.contains(&place.0))
+            .all(|outpoint| self.unspent.contains_key(outpoint) || pool.order.contains(&outpoint.0))
     }
 
     /// The miners take it whatever else waits for the same coins.
@@ -98,7 +98,7 @@ impl Net {
             Err(No::Fee) => {
                 let pool = &mut self.pools[at];
                 let spends = tx.slim.inputs.iter();
-                let rivals = spends.filter_map(|place| pool.spends.get(place).copied());
+                let rivals = spends.filter_map(|outpoint| pool.spends.get(outpoint).copied());
                 let rivals: BTreeSet<Hash> = rivals.collect();
                 let gone = descendants(pool, &self.txs, rivals);
                 drop_from(pool, &self.txs, &gone);
@@ -110,7 +110,7 @@ impl Net {
         }
     }
 
-    /// Everything of one mempool is told to another.
+    /// Everything of one mempool is relayed to another.
     pub(in super::super) fn relay(&mut self, from: usize, to: usize) {
         for txid in self.pools[from].order.clone() {
             let _ = self.accept(to, txid);
@@ -125,7 +125,7 @@ impl Net {
 
     /// Each mempool is built anew: what came back first, then what waited, as
     /// far as it can still be mined.
-    pub(super) fn look_through(&mut self, returned: &[Hash]) {
+    pub(super) fn rebuild_mempools(&mut self, returned: &[Hash]) {
         for at in 0..self.pools.len() {
             if returned.is_empty() && self.pools[at].order.is_empty() {
                 continue;
@@ -145,8 +145,8 @@ impl Net {
 
 fn add(pool: &mut Pool, tx: &Tx) {
     pool.order.push(tx.slim.txid);
-    for place in &tx.slim.inputs {
-        pool.spends.insert(*place, tx.slim.txid);
+    for outpoint in &tx.slim.inputs {
+        pool.spends.insert(*outpoint, tx.slim.txid);
     }
 }
 
@@ -169,9 +169,9 @@ fn descendants(
 fn drop_from(pool: &mut Pool, txs: &BTreeMap<Hash, Rc<Tx>>, gone: &BTreeSet<Hash>) {
     pool.order.retain(|txid| !gone.contains(txid));
     for txid in gone {
-        for place in &txs[txid].slim.inputs {
-            if pool.spends.get(place) == Some(txid) {
-                pool.spends.remove(place);
+        for outpoint in &txs[txid].slim.inputs {
+            if pool.spends.get(outpoint) == Some(txid) {
+                pool.spends.remove(outpoint);
             }
         }
     }

@@ -7,7 +7,7 @@
 //! what each payout of refunds or shares has paid off.
 //!
 //! All else rests on vends, tabs, refunds, cash and sales, which are not
-//! exported: of those accounts only the journal tells.
+//! exported: only the journal shows those accounts.
 
 use std::collections::BTreeMap;
 

@@ -6,7 +6,7 @@ use super::network::Network;
 
 /// The node's ports, from the first one on.
 const BUS: u16 = 1;
-const DOOR: u16 = 2;
+const RPC: u16 = 2;
 const API: u16 = 3;
 const PAGES: u16 = 4;
 /// How many ports a node has.
@@ -28,7 +28,7 @@ pub(super) struct NodeSetup<'a> {
 impl NodeSetup<'_> {
     /// The endpoints that `host` makes of the ports: gossip, bus and door.
     pub(super) fn endpoints(&self, host: &str) -> [String; 3] {
-        [0, BUS, DOOR].map(|port| format!("tcp://{host}:{}", self.port + port))
+        [0, BUS, RPC].map(|port| format!("tcp://{host}:{}", self.port + port))
     }
 
     fn chain_url(&self) -> String {

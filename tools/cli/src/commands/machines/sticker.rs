@@ -42,8 +42,8 @@ pub(super) async fn run(context: &mut Context, args: StickerArgs) -> Result<(), 
     }
     let pages = args.pages.or_else(|| context.config.pages.first().cloned());
     let pages = pages.ok_or_else(|| {
-        let place = context.config.place_for("pages");
-        let message = format!("no pages to lead to: name their URL with --pages, or {place}");
+        let location = context.config.location_of("pages");
+        let message = format!("no pages to lead to: name their URL with --pages, or {location}");
         Failure::usage("config.pages", message)
     })?;
     let url = format!("{}/m/{}", pages.trim().trim_end_matches('/'), args.id);

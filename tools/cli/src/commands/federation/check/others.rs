@@ -10,13 +10,13 @@ use serde::Serialize;
 use tokio::task::JoinSet;
 
 use super::{super::digest::Spoken, Fault};
-use crate::curve::{Silence, knock};
+use crate::curve::{Silence, start_handshake};
 
 /// What is seen of a node from here.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub(super) struct Seen {
     pub(super) name: String,
-    /// Whether the holder of its key answers there.
+    /// Whether the owner of its key answers there.
     pub(super) gossip: bool,
     pub(super) bus: bool,
     pub(super) door: bool,
@@ -59,7 +59,7 @@ async fn probe(node: &Node, who: Option<&Identity>) -> (Seen, Vec<Fault>) {
     let Ok(key) = <[u8; 32]>::try_from(node.curve_key.as_slice()) else {
         return (Seen::default(), Vec::new());
     };
-    let at = |endpoint| async move { knock(endpoint, &key).await.map(drop) };
+    let at = |endpoint| async move { start_handshake(endpoint, &key).await.map(drop) };
     let (gossip, bus, door) = tokio::join!(
         at(&node.gossip_endpoint),
         at(&node.bus_endpoint),
@@ -128,7 +128,7 @@ async fn greet(
     key: &[u8; 32],
     who: Option<&Identity>,
 ) -> Result<Option<Heard>, Silence> {
-    let welcome = knock(endpoint, key).await?;
+    let welcome = start_handshake(endpoint, key).await?;
     let Some(who) = who else {
         return Ok(None);
     };

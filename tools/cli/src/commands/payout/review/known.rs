@@ -3,7 +3,7 @@
 //!
 //! It stands in the payout that the nodes have signed, so a machine without
 //! network has it proven like the rest; as of the block of that frame, which is
-//! named beside it. A payout of a ledger that does not say it is shown as such.
+//! named next to it. A payout of a ledger that does not say it is shown as such.
 
 use dctrl_proto::v1::{Payout, PayoutRules, PayoutStanding};
 use dctrl_ui::terminal::{table::printable, text::time};

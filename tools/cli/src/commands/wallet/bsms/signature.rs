@@ -24,7 +24,7 @@ fn digest(text: &str) -> Message {
 /// Signs a text.
 ///
 /// # Errors
-/// The nonce's point cannot be told, which has a chance of 2⁻¹²⁷.
+/// The nonce's point cannot be determined, which has a chance of 2⁻¹²⁷.
 pub(super) fn sign(text: &str, secret: &SecretKey) -> Result<String, Failure> {
     let curve = Secp256k1::new();
     let signature = curve.sign_ecdsa(&digest(text), secret);

@@ -67,7 +67,7 @@ pub(super) fn pulses(trace: &[Change], outputs: &[Output]) -> Result<Vec<Pulse>>
 }
 
 /// The order's pulse, if it had one.
-pub(super) fn judge(pulses: &[Pulse], order: Option<Order>) -> Result<Option<Pulse>> {
+pub(super) fn assess(pulses: &[Pulse], order: Option<Order>) -> Result<Option<Pulse>> {
     let (pulse, order) = match (pulses, order) {
         ([], None) => return Ok(None),
         (_, None) => bail!("a pulse without an order: {pulses:?}"),
@@ -135,7 +135,7 @@ mod tests {
             state,
             is_jammed,
         });
-        judge(&pulses(&trace, &outputs)?, order)
+        assess(&pulses(&trace, &outputs)?, order)
     }
 
     #[test]

@@ -23,7 +23,7 @@ pub(super) enum Work {
 
 /// One final answer.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct Promise {
+pub(super) struct FinalAnswer {
     pub(super) work: Work,
     pub(super) height: u64,
     /// Encoded, as the node gave it.
@@ -41,8 +41,8 @@ pub(super) struct Sale {
 
 /// Everything that was promised.
 #[derive(Debug)]
-pub(super) struct Promises {
-    finals: BTreeMap<Id, Promise>,
+pub(super) struct FinalAnswers {
+    finals: BTreeMap<Id, FinalAnswer>,
     open: BTreeMap<Id, Work>,
     wrong: Vec<String>,
     wrong_count: usize,
@@ -50,7 +50,7 @@ pub(super) struct Promises {
     pub(super) sales: Vec<Sale>,
 }
 
-impl Promises {
+impl FinalAnswers {
     pub(super) fn new(nodes: usize) -> Self {
         Self {
             finals: BTreeMap::new(),
@@ -70,12 +70,12 @@ impl Promises {
     }
 
     /// `node` says that an action is final with this receipt.
-    pub(super) fn told(&mut self, id: Id, node: usize, receipt: &Receipt, now: Instant) {
+    pub(super) fn record_final(&mut self, id: Id, node: usize, receipt: &Receipt, now: Instant) {
         let work = self.open.remove(&id);
         if let Some(answered) = self.answered.get_mut(node) {
             *answered = Some(now);
         }
-        let promise = Promise {
+        let final_answer = FinalAnswer {
             work: work.unwrap_or(Work::Other),
             height: receipt.height,
             receipt: receipt.encode_to_vec(),
@@ -83,9 +83,9 @@ impl Promises {
         };
         match self.finals.get(&id) {
             None => {
-                self.finals.insert(id, promise);
+                self.finals.insert(id, final_answer);
             }
-            Some(before) if before.receipt == promise.receipt => {}
+            Some(before) if before.receipt == final_answer.receipt => {}
             Some(before) => {
                 let (first, action) = (before.node, hex::encode(id));
                 self.wrong(format!(
@@ -109,7 +109,7 @@ impl Promises {
     }
 
     /// Every final answer.
-    pub(super) fn finals(&self) -> &BTreeMap<Id, Promise> {
+    pub(super) fn finals(&self) -> &BTreeMap<Id, FinalAnswer> {
         &self.finals
     }
 
@@ -145,14 +145,14 @@ pub(super) struct Comparison {
 /// Compares final answers with what a node says now: the encoded receipts of
 /// the actions that it holds as final.
 pub(super) fn compare(
-    promised: &BTreeMap<Id, Promise>,
+    promised: &BTreeMap<Id, FinalAnswer>,
     found: &BTreeMap<Id, Vec<u8>>,
 ) -> Comparison {
     let mut comparison = Comparison::default();
-    for (id, promise) in promised {
+    for (id, final_answer) in promised {
         match found.get(id) {
             None => comparison.lost.push(*id),
-            Some(receipt) if *receipt != promise.receipt => comparison.changed.push(*id),
+            Some(receipt) if *receipt != final_answer.receipt => comparison.changed.push(*id),
             Some(_) => {}
         }
     }
@@ -178,42 +178,42 @@ mod tests {
         }
     }
 
-    fn promised() -> Promises {
-        let mut promises = Promises::new(4);
+    fn promised() -> FinalAnswers {
+        let mut final_answers = FinalAnswers::new(4);
         for action in 1..=3u8 {
-            promises.asks([action; 32], Work::Count);
-            promises.told([action; 32], 0, &receipt(action.into()), Instant::now());
+            final_answers.asks([action; 32], Work::Count);
+            final_answers.record_final([action; 32], 0, &receipt(action.into()), Instant::now());
         }
-        promises
+        final_answers
     }
 
-    fn held(promises: &Promises) -> BTreeMap<Id, Vec<u8>> {
-        let rows = promises.finals().iter();
-        rows.map(|(id, promise)| (*id, promise.receipt.clone()))
+    fn held(final_answers: &FinalAnswers) -> BTreeMap<Id, Vec<u8>> {
+        let rows = final_answers.finals().iter();
+        rows.map(|(id, final_answer)| (*id, final_answer.receipt.clone()))
             .collect()
     }
 
     #[test]
     fn a_node_that_holds_everything_unchanged_is_sound() {
-        let promises = promised();
-        let compared = compare(promises.finals(), &held(&promises));
+        let final_answers = promised();
+        let compared = compare(final_answers.finals(), &held(&final_answers));
         assert_eq!(compared, Comparison::default());
     }
 
     #[test]
     fn a_lost_final_action_is_found() {
-        let promises = promised();
-        let mut held = held(&promises);
+        let final_answers = promised();
+        let mut held = held(&final_answers);
         held.remove(&[2; 32]);
-        assert_eq!(compare(promises.finals(), &held).lost, [[2; 32]]);
+        assert_eq!(compare(final_answers.finals(), &held).lost, [[2; 32]]);
     }
 
     #[test]
     fn a_final_action_with_another_receipt_is_found() {
-        let promises = promised();
-        let mut held = held(&promises);
+        let final_answers = promised();
+        let mut held = held(&final_answers);
         held.insert([3; 32], receipt(9).encode_to_vec());
-        assert_eq!(compare(promises.finals(), &held).changed, [[3; 32]]);
+        assert_eq!(compare(final_answers.finals(), &held).changed, [[3; 32]]);
     }
 
     #[test]
@@ -225,23 +225,23 @@ mod tests {
 
     #[test]
     fn two_nodes_that_answer_differently_contradict_each_other() {
-        let mut promises = promised();
-        promises.told([1; 32], 2, &receipt(1), Instant::now());
-        assert_eq!(promises.wrongs().1, 0);
-        promises.told([1; 32], 2, &receipt(5), Instant::now());
-        assert_eq!(promises.wrongs().1, 1);
+        let mut final_answers = promised();
+        final_answers.record_final([1; 32], 2, &receipt(1), Instant::now());
+        assert_eq!(final_answers.wrongs().1, 0);
+        final_answers.record_final([1; 32], 2, &receipt(5), Instant::now());
+        assert_eq!(final_answers.wrongs().1, 1);
     }
 
     #[test]
     fn an_action_is_open_until_it_is_answered_and_a_node_silent_until_it_answers() {
-        let mut promises = Promises::new(2);
+        let mut final_answers = FinalAnswers::new(2);
         let begun = Instant::now();
-        promises.asks([1; 32], Work::Count);
-        assert_eq!(promises.open(), [[1; 32]]);
+        final_answers.asks([1; 32], Work::Count);
+        assert_eq!(final_answers.open(), [[1; 32]]);
         let later = begun + std::time::Duration::from_secs(1);
-        promises.told([1; 32], 1, &receipt(1), later);
-        assert!(promises.open().is_empty());
-        assert_eq!(promises.silent_since(begun), [0]);
-        assert!(!promises.all_answered_since(begun));
+        final_answers.record_final([1; 32], 1, &receipt(1), later);
+        assert!(final_answers.open().is_empty());
+        assert_eq!(final_answers.silent_since(begun), [0]);
+        assert!(!final_answers.all_answered_since(begun));
     }
 }

@@ -27,9 +27,9 @@ pub(crate) fn socket(
     Ok(socket)
 }
 
-pub(crate) struct Door(zmq::Socket, Cell<u64>);
+pub(crate) struct RpcSocket(zmq::Socket, Cell<u64>);
 
-impl Door {
+impl RpcSocket {
     pub(crate) fn open(node: &Node, own: &Identity) -> Result<Self> {
         Ok(Self(
             socket(zmq::DEALER, node, &node.door_endpoint, own)?,

@@ -83,7 +83,7 @@ pub(super) async fn less_mail(testbed: &Testbed<'_>, studio: &Studio) -> Result<
     ensure!(web::ask("POST", &link.replace("/lab-", "/lab-1"), &[], "")?.status == 404);
     let plain = studio.browser(PLAIN).await?;
     plain.open(link).await?;
-    plain.look("dues-less-mail").await?;
+    plain.check_page("dues-less-mail").await?;
     plain.touch("#opt-out").await?;
     plain.read("#done").await?;
     plain.close().await?;

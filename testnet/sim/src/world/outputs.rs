@@ -1,4 +1,4 @@
-//! What the pipelines of nodes tell, done and checked.
+//! Carries out and checks the outputs of the nodes' pipelines.
 
 use bytes::Bytes;
 use dctrl_consensus::{
@@ -29,10 +29,10 @@ impl Next {
 }
 
 impl World {
-    /// Does what the node's pipeline has told since the last time.
+    /// Handles the outputs of the node's pipeline since the last time.
     pub(super) fn hear(&mut self, seat: Seat) -> Next {
         let mut next = Next::default();
-        for told in self.nodes[seat].process.take_told() {
+        for told in self.nodes[seat].process.take_outputs() {
             match told {
                 Output::Send { to, frame } => self.send(seat, &to, &frame),
                 Output::Executed(header) => self.executed(seat, &header),
