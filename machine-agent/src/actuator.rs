@@ -1,4 +1,4 @@
-//! The hands of the machine: a closed set, because each one moves a motor.
+//! The machine's actuators. The set is closed, because each one moves a motor.
 //!
 //! Whatever the kind, a pulse is bounded ([`PULSE_MS_MAX`]), the line is at rest
 //! from the start, after every pulse and when the agent stops or panics, and
@@ -35,8 +35,8 @@ pub const PULSE_MS_MAX: u32 = 5_000;
 /// Most lines of one machine.
 pub const LINES_MAX: usize = 64;
 
-/// Pause between two looks at a line while something is awaited.
-const LOOK: Duration = Duration::from_millis(1);
+/// Pause between two polls of a line while something is awaited.
+const POLL_INTERVAL: Duration = Duration::from_millis(1);
 
 /// Why an actuator cannot be used.
 #[derive(Debug, thiserror::Error)]

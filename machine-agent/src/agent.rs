@@ -41,7 +41,7 @@ pub use error::AgentError;
 
 /// Events that wait for the loop.
 const EVENTS_MAX: usize = 256;
-/// Actions that wait for a door.
+/// Actions that wait to be sent to a node's RPC socket.
 const ACTIONS_MAX: usize = 64;
 /// The state machine hears of time this often while it has an order in hand.
 const TICK: Duration = Duration::from_millis(50);
@@ -127,7 +127,7 @@ impl Agent {
             input_devices::fob_key(config)?,
         );
         let cluster = federation.cluster;
-        let place = screen::ScreenContext {
+        let screen_context = screen::ScreenContext {
             config,
             genesis: &genesis,
             context: zmq::Context::new(),
@@ -136,7 +136,7 @@ impl Agent {
             nodes,
             identity: Arc::clone(&identity),
         };
-        let (follower, door) = link::connect(&place, durable.followed)?;
+        let (follower, rpc) = link::connect(&screen_context, durable.followed)?;
         let mut nonce_seed = [0; 32];
         getrandom::fill(&mut nonce_seed).map_err(AgentError::Randomness)?;
         let facts = Facts {
@@ -148,9 +148,9 @@ impl Agent {
             nonce_seed,
         };
 
-        let (actions, to_door) = sync_channel(ACTIONS_MAX);
+        let (actions, to_rpc) = sync_channel(ACTIONS_MAX);
         let mut others = input_devices::listen(config, &to_events, &stop)?;
-        others.push(link::submit(door, to_door, Arc::clone(&stop)));
+        others.push(link::submit(rpc, to_rpc, Arc::clone(&stop)));
         let wake_follow = follower.waker();
         let follow = link::follow(follower, to_events, Arc::clone(&stop));
         Ok(Self {
@@ -162,14 +162,14 @@ impl Agent {
             evidence: config.journal.clone(),
             actions,
             events,
-            telemetry: Telemetry::start(&place, &stop),
+            telemetry: Telemetry::start(&screen_context, &stop),
             stop,
             threads: Threads {
                 follow: Some(follow),
                 wake_follow,
                 others,
             },
-            screen: screen::start(place),
+            screen: screen::start(screen_context),
             alarms: Alarms::new(&config.sensor),
             cashier: Cashier::of(config, &drivers),
             entrance,
@@ -180,9 +180,9 @@ impl Agent {
         })
     }
 
-    /// Tells `phase` how far a stop has come.
+    /// Reports to `phase` how far a stop has come.
     #[must_use]
-    pub fn tell(mut self, phase: Arc<Phase>) -> Self {
+    pub fn with_phase(mut self, phase: Arc<Phase>) -> Self {
         self.phase = phase;
         self
     }
@@ -271,7 +271,7 @@ impl Agent {
             self.at_door(door::Input::Tick)?;
             let due = self.alarms.tick(clock::now().boot_ms);
             self.measured(due)?;
-            // An interlock holds before the next order is looked at.
+            // An interlock holds before the next order is checked.
             self.self_test()?;
             self.perform(input)?;
             self.offer_cash();
@@ -279,7 +279,7 @@ impl Agent {
         Ok(())
     }
 
-    /// Hands an event to whom it concerns, and says what the state machine is told.
+    /// Hands an event to whom it concerns, and returns the input for the state machine.
     fn take(&mut self, event: Event) -> Result<Input, AgentError> {
         match event {
             Event::Frame(frame) => {
@@ -296,7 +296,7 @@ impl Agent {
             Event::Gauge(name, Ok(value)) => self.on_sensor(&name, value, 0)?,
             Event::Gauge(name, Err(why)) => self.on_health(&name, Err(why))?,
             Event::Read(reader, read) => self.on_read(reader, read)?,
-            Event::Driver(name, told) => self.on_driver(&name, told)?,
+            Event::Driver(name, reported) => self.on_driver(&name, reported)?,
             Event::Tick => {}
         }
         Ok(Input::Tick)
@@ -369,7 +369,7 @@ impl Agent {
     fn send(&self, sending: crate::machine::Sending) {
         let name = sending.name;
         if let Err(TrySendError::Full(_)) = self.actions.try_send(sending) {
-            tracing::debug!(name, "the queue to the door is full");
+            tracing::debug!(name, "the queue to the RPC socket is full");
         }
         match name {
             "machine.accept" => dctrl_host::crash::point("agent.after_accept_sent"),
@@ -393,7 +393,7 @@ fn by_driver(config: &Config, drivers: &[Arc<Driver>]) -> Option<Actuator> {
     }))
 }
 
-/// Opens the actuator unless it is a driver, and tells what its lines do.
+/// Opens the actuator unless it is a driver, and reports what its lines do.
 fn at_rest(
     config: &Config,
     slots: &BTreeMap<String, SlotLine>,
@@ -448,8 +448,8 @@ mod tests {
     #[test]
     fn threads_that_end_because_they_were_told_to_are_not_lost() {
         let gone = || Err(RecvTimeoutError::Disconnected);
-        let told = heard(gone(), &AtomicBool::new(true));
-        assert!(matches!(told, Ok(None)));
+        let after_stop = heard(gone(), &AtomicBool::new(true));
+        assert!(matches!(after_stop, Ok(None)));
         let alone = heard(gone(), &AtomicBool::new(false));
         assert!(matches!(alone, Err(AgentError::LinkLost)));
     }

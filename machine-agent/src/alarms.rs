@@ -77,7 +77,7 @@ impl Gauge {
 /// All sensors, readers and drivers of a machine. The reports that it makes lack their time.
 pub struct Alarms {
     gauges: BTreeMap<String, Gauge>,
-    told: BTreeMap<String, Report>,
+    reported: BTreeMap<String, Report>,
 }
 
 impl Alarms {
@@ -100,7 +100,7 @@ impl Alarms {
         };
         Self {
             gauges: usual.iter().chain(rows).map(gauge).collect(),
-            told: BTreeMap::new(),
+            reported: BTreeMap::new(),
         }
     }
 
@@ -130,15 +130,15 @@ impl Alarms {
                 ..Report::default()
             });
         };
-        let told = self.told.get(sensor).filter(|_| gauge.value.is_some());
-        let is_outside = gauge.is_outside(value, told.is_some_and(|told| told.alarm));
+        let reported = self.reported.get(sensor).filter(|_| gauge.value.is_some());
+        let is_outside = gauge.is_outside(value, reported.is_some_and(|reported| reported.alarm));
         gauge.value = Some(value);
         gauge.outside_since_ms = is_outside.then(|| gauge.outside_since_ms.unwrap_or(now_ms));
         let report = gauge.report(now_ms)?;
-        let is_news = told.is_none_or(|told| {
-            told.alarm != report.alarm || told.value.abs_diff(value) >= gauge.unit().unsigned_abs()
+        let is_news = reported.is_none_or(|reported| {
+            reported.alarm != report.alarm || reported.value.abs_diff(value) >= gauge.unit().unsigned_abs()
         });
-        if is_news { self.tell(report) } else { None }
+        if is_news { self.emit(report) } else { None }
     }
 
     /// The alarms whose time has come.
@@ -161,7 +161,7 @@ impl Alarms {
         if let Some(gauge) = self.gauges.get_mut(part) {
             gauge.value = None;
         }
-        self.tell(Report {
+        self.emit(Report {
             sensor: part.to_owned(),
             value: alarm.into(),
             words,
@@ -170,15 +170,15 @@ impl Alarms {
         })
     }
 
-    fn tell(&mut self, report: Report) -> Option<Report> {
-        let before = self.told.insert(report.sensor.clone(), report.clone());
+    fn emit(&mut self, report: Report) -> Option<Report> {
+        let before = self.reported.insert(report.sensor.clone(), report.clone());
         (before.as_ref() != Some(&report)).then_some(report)
     }
 
     /// The last report of each.
     #[must_use]
     pub fn all(&self) -> Vec<Report> {
-        self.told.values().cloned().collect()
+        self.reported.values().cloned().collect()
     }
 
     /// Whether the machine may move.
@@ -188,8 +188,8 @@ impl Alarms {
     pub fn interlock(&self) -> Result<(), String> {
         let locks = self.gauges.values().filter(|gauge| gauge.row.stops_sales);
         let alarm = locks
-            .filter_map(|gauge| self.told.get(&gauge.row.name))
-            .find(|told| told.alarm);
-        alarm.map_or(Ok(()), |told| Err(told.words.clone()))
+            .filter_map(|gauge| self.reported.get(&gauge.row.name))
+            .find(|reported| reported.alarm);
+        alarm.map_or(Ok(()), |reported| Err(reported.words.clone()))
     }
 }

@@ -52,7 +52,7 @@ pub fn check(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentErro
             return Ok(());
         }
         let lines = config.lines(&slots)?;
-        GpioActuator::look(&config.chip(), &lines, config.drop_sensor())?;
+        GpioActuator::check_lines(&config.chip(), &lines, config.drop_sensor())?;
     } else if config.vending_driver().is_none() {
         let mut actuator = config.open_actuator(&slots)?;
         actuator.make_safe()?;
@@ -175,7 +175,7 @@ mod tests {
     use super::*;
     use dctrl_proto::v1::Genesis;
 
-    fn told(actuator: &str) -> (Vec<String>, Vec<String>) {
+    fn checked(actuator: &str) -> (Vec<String>, Vec<String>) {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("agent.toml");
         let first = "genesis = \"g\"\nkey = \"k\"\nmachine = \"m1\"\njournal = \"j\"\n";
@@ -189,7 +189,7 @@ mod tests {
     #[test]
     fn the_level_at_rest_is_told_and_where_the_chip_itself_would_vend() {
         let wired = |active_low: bool, line: u32| {
-            told(&format!(
+            checked(&format!(
                 "kind = \"gpio\"\nchip = \"/dev/gpiochip-none\"\nactive_low = {active_low}\n\
                  [[slot]]\nname = \"B7\"\nline = {line}\npulse_ms = 90\n"
             ))
@@ -208,7 +208,7 @@ mod tests {
     #[test]
     fn a_slot_that_cannot_be_ordered_is_named() {
         let text = "kind = \"script\"\n[[slot]]\nname = \"left drawer\"\n";
-        let (_, doubts) = told(text);
+        let (_, doubts) = checked(text);
         assert!(doubts[0].contains("\"left drawer\""), "{doubts:?}");
     }
 }

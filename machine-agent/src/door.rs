@@ -37,7 +37,7 @@ pub struct Times {
 pub enum Input {
     /// The fob with this id was read.
     Fob(Vec<u8>),
-    /// A certified answer to a knock, or a fresh order.
+    /// A certified answer to an access request, or a fresh order.
     Order(DoorOrder),
     /// A certified list that is newer than all before.
     List(DoorList),
@@ -78,10 +78,10 @@ struct Asked {
 pub struct Doorkeeper {
     times: Times,
     list: Option<DoorList>,
-    /// Of the last knock.
+    /// Of the last access request.
     nonce: u64,
     asked: Option<Asked>,
-    /// Nothing was heard since a knock went unanswered.
+    /// Nothing was heard since an access request went unanswered.
     is_silent: bool,
     open_until_ms: u64,
     /// The lock gave way while the door stood open for somebody else.

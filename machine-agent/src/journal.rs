@@ -175,11 +175,11 @@ impl Journal {
     }
 
     fn note(&self) -> Result<(), JournalError> {
-        let place = SyncedEnd {
+        let synced_end = SyncedEnd {
             generation: self.generation,
             length: self.length,
         };
-        self.tip.note(place).map_err(at(&self.path))
+        self.tip.note(synced_end).map_err(at(&self.path))
     }
 
     /// Appends a record and syncs it.

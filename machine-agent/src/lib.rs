@@ -7,7 +7,7 @@
 //! Where to look
 //! - [`machine`]: the decisions, a pure state machine `step(now, input) -> effects`.
 //! - [`journal`]: what survives a power cut; written and synced before the operation.
-//! - [`actuator`]: the hands, a closed set: GPIO line, local program, driver, fake.
+//! - [`actuator`]: the outputs, a closed set: GPIO line, local program, driver, fake.
 //! - [`sensor`]: door, drop and tilt, debounced and numbered.
 //! - [`alarms`]: what their values mean.
 //! - [`door`]: the decisions of a door, also without a network.

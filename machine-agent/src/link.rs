@@ -1,10 +1,10 @@
 //! The two threads that talk to the federation.
 //!
-//! One follows the machine's topics and hands in certified frames, the other
-//! hands actions to a node's door. Both are joined by bounded queues: frames
+//! One follows the machine's topics and delivers certified frames, the other
+//! submits actions to a node's RPC socket. Both are joined by bounded queues: frames
 //! wait for the machine (the bus replays them), actions that find the queue
 //! full are dropped (the machine says them again). Where a quorum of nodes has
-//! forgotten what comes next, the follower goes on behind it, and the machine is told.
+//! forgotten what comes next, the follower goes on behind it, and notifies the machine.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -25,44 +25,44 @@ const ANSWERS: [&str; 3] = ["lightning.hash", "machine.accept", "machine.receipt
 /// A stop lets a receipt and an acceptance go out for so long. A receipt is said
 /// again after the next start anyway.
 const FAREWELL: Duration = Duration::from_secs(3);
-/// How often it is looked whether everything has come that there was.
-const CATCH_UP_LOOK: Duration = Duration::from_millis(50);
-/// The same, once it has come: it only serves to note the place.
+/// How often the thread checks whether the follower has caught up.
+const CATCH_UP_POLL: Duration = Duration::from_millis(50);
+/// The same, once it has come: it only serves to record the position.
 const AT_REST: Duration = Duration::from_secs(2);
 
 /// What is said where nothing can come any more.
 const TOO_FEW: &str = "the nodes that are followed have forgotten what comes next, but are too \
                        few to be believed: name more of them";
 
-/// Connects to bus and doors, to go on behind what the journal has dealt with.
+/// Connects to the bus and the RPC sockets, to go on behind what the journal has dealt with.
 pub(crate) fn connect(
-    place: &screen::ScreenContext<'_>,
+    screen_context: &screen::ScreenContext<'_>,
     after: LogPosition,
 ) -> Result<(Follower, RpcClient), FollowError> {
     let follower = Follower::start(FollowerConfig {
-        context: place.context.clone(),
-        federation: place.federation.clone(),
-        rosters: place.rosters.clone(),
-        nodes: place.nodes.clone(),
-        curve_secret: place.identity.curve_secret(),
-        topics: vec![format!("machine.{}.", place.config.machine)],
+        context: screen_context.context.clone(),
+        federation: screen_context.federation.clone(),
+        rosters: screen_context.rosters.clone(),
+        nodes: screen_context.nodes.clone(),
+        curve_secret: screen_context.identity.curve_secret(),
+        topics: vec![format!("machine.{}.", screen_context.config.machine)],
         after: Position {
             height: after.height,
             sub_index: after.sub_index,
         },
     })?;
-    Ok((follower, door(place)))
+    Ok((follower, rpc_client(screen_context)))
 }
 
-pub(crate) fn door(place: &screen::ScreenContext<'_>) -> RpcClient {
-    let curve_secret = place.identity.curve_secret();
+pub(crate) fn rpc_client(screen_context: &screen::ScreenContext<'_>) -> RpcClient {
+    let curve_secret = screen_context.identity.curve_secret();
     RpcClient::connect(
-        place.context.clone(),
-        &place.federation,
-        &place.nodes,
+        screen_context.context.clone(),
+        &screen_context.federation,
+        &screen_context.nodes,
         curve_secret,
     )
-    .among(place.rosters.clone())
+    .among(screen_context.rosters.clone())
 }
 
 /// Follows the bus until `stop` is set or nobody listens.
@@ -72,11 +72,11 @@ pub(crate) fn follow(
     stop: Arc<AtomicBool>,
 ) -> JoinHandle<Result<(), FollowError>> {
     thread::spawn(move || {
-        let mut told: Option<Position> = None;
+        let mut reported: Option<Position> = None;
         let mut warned = false;
         while !stop.load(Ordering::Relaxed) {
-            let settled = told == Some(follower.settled());
-            let wait = if settled { AT_REST } else { CATCH_UP_LOOK };
+            let settled = reported == Some(follower.settled());
+            let wait = if settled { AT_REST } else { CATCH_UP_POLL };
             if let Some(frame) = follower.next(wait)? {
                 if events.send(Event::Frame(Box::new(frame))).is_err() {
                     break;
@@ -89,7 +89,7 @@ pub(crate) fn follow(
                     if events.send(Event::Skipped(forgotten.go_on)).is_err() {
                         break;
                     }
-                    told = None;
+                    reported = None;
                     continue;
                 }
                 Some(forgotten) if !warned => {
@@ -100,8 +100,8 @@ pub(crate) fn follow(
                 _ => {}
             }
             let settled = follower.settled();
-            if follower.caught_up() && told != Some(settled) {
-                told = Some(settled);
+            if follower.caught_up() && reported != Some(settled) {
+                reported = Some(settled);
                 if events.send(Event::CaughtUp(settled)).is_err() {
                     break;
                 }
@@ -111,10 +111,10 @@ pub(crate) fn follow(
     })
 }
 
-/// Hands actions to a door until nobody can send any more. Behind a stop only
+/// Submits actions to an RPC socket until nobody can send any more. Behind a stop only
 /// what the last vend had to say goes out, and not for long.
 pub(crate) fn submit(
-    door: RpcClient,
+    rpc: RpcClient,
     actions: Receiver<Sending>,
     stop: Arc<AtomicBool>,
 ) -> JoinHandle<()> {
@@ -130,9 +130,9 @@ pub(crate) fn submit(
                 }
             }
             if sending.another {
-                door.prefer_next();
+                rpc.prefer_next();
             }
-            hand_in(&door, &sending, timeout);
+            hand_in(&rpc, &sending, timeout);
         }
     })
 }
@@ -140,18 +140,18 @@ pub(crate) fn submit(
 /// A refusal is one node's word, and one that is behind the others does not know
 /// the order yet that is answered: each node is asked then until one takes it. With
 /// anything else the next node is asked the next time.
-fn hand_in(door: &RpcClient, sending: &Sending, timeout: Duration) {
+fn hand_in(rpc: &RpcClient, sending: &Sending, timeout: Duration) {
     let name = sending.name;
     let deadline = Instant::now() + timeout;
     let nodes = if ANSWERS.contains(&name) {
-        // Without any the door says so.
-        door.nodes().max(1)
+        // If there is no node, the RPC client reports that.
+        rpc.nodes().max(1)
     } else {
         1
     };
     for _ in 0..nodes {
         let left = deadline.saturating_duration_since(Instant::now());
-        match door.submit(&sending.action, left) {
+        match rpc.submit(&sending.action, left) {
             Ok(submitted) => {
                 let refusal = submitted.receipt.and_then(|receipt| receipt.refusal);
                 if let Some(refusal) = refusal {
@@ -163,7 +163,7 @@ fn hand_in(door: &RpcClient, sending: &Sending, timeout: Duration) {
             }
             Err(RpcError::Refused(refusal)) => {
                 tracing::warn!(name, %refusal, "a node refused an action");
-                door.prefer_next();
+                rpc.prefer_next();
             }
             Err(error) => {
                 tracing::warn!(name, %error, "an action was not handed in");

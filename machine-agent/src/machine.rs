@@ -45,7 +45,7 @@ pub use time::{TimeBase, drifted};
 
 use outgoing::{Beat, Retry};
 
-/// Orders that are held until they can be looked at.
+/// Orders that are held until they can be checked.
 const PENDING_MAX: usize = 8;
 /// Conflicting orders that are kept as evidence in one run.
 const EVIDENCE_MAX: usize = 64;
@@ -129,7 +129,7 @@ pub enum Input {
 pub enum Effect {
     /// Append to the journal and sync, before anything that follows.
     Append(Box<Record>),
-    /// Hand to a node's door; may be lost, is repeated.
+    /// Submit to a node's RPC socket; may be lost, is repeated.
     Send(Sending),
     /// Pulse a line once and answer [`Input::Pulsed`].
     Pulse(Pulse),
@@ -175,7 +175,7 @@ pub struct Machine {
     /// first beacon of its incarnation.
     oldest_issue: Option<(u64, u64)>,
     caught_up: Option<Position>,
-    /// How the machine is, and where that was told.
+    /// The machine's status, and the position at which it was reported.
     status: Option<(Position, v1::Machine)>,
     readiness: Result<(), String>,
     lost: bool,
@@ -334,13 +334,13 @@ impl Machine {
         }
     }
 
-    fn on_status(&mut self, told_at: Position, status: v1::Machine, out: &mut Vec<Effect>) {
+    fn on_status(&mut self, reported_at: Position, status: v1::Machine, out: &mut Vec<Effect>) {
         if status.id != self.facts.machine_id {
             return;
         }
         self.on_applied(&status.last_receipt_hash, out);
         self.on_reported(status.incarnation, status.last_report_number, out);
-        self.status = Some((told_at, status));
+        self.status = Some((reported_at, status));
     }
 
     /// Takes up the incarnation that the federation knows, once everything
@@ -393,11 +393,11 @@ impl Machine {
             && self.pending.is_empty()
             && position.height >= self.durable.followed.height + POSITION_EVERY
         {
-            let place = LogPosition {
+            let log_position = LogPosition {
                 height: position.height,
                 sub_index: position.sub_index,
             };
-            self.append(Record::Followed(place), out);
+            self.append(Record::Followed(log_position), out);
         }
     }
 }

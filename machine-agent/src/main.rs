@@ -17,7 +17,7 @@ use dctrl_host::process::{log_to_stderr, write_manual};
 use nix::sys::signal::{SigSet, Signal};
 
 /// Exit code of a process that was told twice, as a shell shows SIGINT.
-const TOLD_TWICE: i32 = 130;
+const SIGNALLED_TWICE: i32 = 130;
 
 /// Actuate one machine: obey certified orders, report what happened.
 #[derive(Parser)]
@@ -78,7 +78,7 @@ fn main() -> anyhow::Result<()> {
     let ended = agent.and_then(|agent| {
         tracing::info!(machine = config.machine, "the agent runs");
         dctrl_host::process::ready();
-        agent.tell(phase).run()
+        agent.with_phase(phase).run()
     });
     restore_terminal();
     ended?;
@@ -90,13 +90,13 @@ fn main() -> anyhow::Result<()> {
 fn print_reads(config: &Config) -> anyhow::Result<()> {
     anyhow::ensure!(!config.reader.is_empty(), "the settings have no [[reader]]");
     let (to, reads) = std::sync::mpsc::sync_channel(0);
-    for (row, place) in config.reader.iter().zip(1..) {
+    for (row, reader_number) in config.reader.iter().zip(1..) {
         let to = to.clone();
-        let deliver = Box::new(move |read| to.send((place, read)).is_ok());
+        let deliver = Box::new(move |read| to.send((reader_number, read)).is_ok());
         reader::start(config, row, Arc::default(), deliver)?;
     }
     drop(to);
-    for (place, read) in reads {
+    for (reader_number, read) in reads {
         let said = match read {
             Read::Fob(number) => format!("fob {number} (hex {number:X})"),
             Read::Digit(digit) => format!("key {digit}"),
@@ -105,7 +105,7 @@ fn print_reads(config: &Config) -> anyhow::Result<()> {
             Read::Health(Ok(())) => "ready".to_owned(),
             Read::Health(Err(why)) => format!("not ready: {why}"),
         };
-        writeln!(std::io::stdout(), "reader {place}: {said}")?;
+        writeln!(std::io::stdout(), "reader {reader_number}: {said}")?;
     }
     Ok(())
 }
@@ -132,7 +132,7 @@ fn stop_on_signal(stop: Arc<AtomicBool>, phase: Arc<Phase>) -> anyhow::Result<()
         if let Ok(signal) = signals.wait() {
             tracing::warn!(%signal, "told twice: ends at once");
             switch_off(&phase);
-            std::process::exit(TOLD_TWICE);
+            std::process::exit(SIGNALLED_TWICE);
         }
     });
     Ok(())

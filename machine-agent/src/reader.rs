@@ -21,7 +21,7 @@ use std::time::Duration;
 
 use crate::clock;
 use crate::config::{Config, ReaderConfig};
-use crate::waiting::STOP_LOOK;
+use crate::waiting::STOP_POLL;
 use device::{Device, Wiring};
 
 /// A fob counts again once it was not read for this long.
@@ -81,7 +81,7 @@ pub fn check(config: &Config, row: &ReaderConfig) -> Result<(), ReaderError> {
 /// this returns.
 ///
 /// # Errors
-/// A row that is incomplete. What is wrong with a device is told by [`Read::Health`].
+/// A row that is incomplete. What is wrong with a device is reported by [`Read::Health`].
 pub fn start(
     config: &Config,
     row: &ReaderConfig,
@@ -92,21 +92,21 @@ pub fn start(
     let mut device = wiring.open();
     Ok(thread::spawn(move || {
         let mut news = News::default();
-        let mut tell = |read| !news.is_new(&read, clock::monotonic()) || deliver(read);
+        let mut emit = |read| !news.is_new(&read, clock::monotonic()) || deliver(read);
         while !stop.load(Ordering::Relaxed) {
             let health = device.as_ref().map(|_| ()).map_err(String::clone);
-            if !tell(Read::Health(health)) {
+            if !emit(Read::Health(health)) {
                 return;
             }
             match device.as_mut().map(Device::read) {
                 Ok(Ok(reads)) => {
-                    if !reads.into_iter().all(&mut tell) {
+                    if !reads.into_iter().all(&mut emit) {
                         return;
                     }
                 }
                 Ok(Err(error)) => device = Err(format!("{wiring}: {error}")),
                 Err(_) => {
-                    thread::sleep(STOP_LOOK);
+                    thread::sleep(STOP_POLL);
                     device = wiring.open();
                 }
             }

@@ -1,4 +1,4 @@
-//! What the machine shows to people, and what they tell it.
+//! What the machine shows to people, and the input that it takes from them.
 //!
 //! The screen trusts no single node. It asks for a price itself, with the machine's own
 //! key, and shows an address only if a quorum has signed it and the federation's wallet
@@ -10,7 +10,7 @@
 //! - [`pad`]: a fob and its PIN,
 //! - [`codes`]: the claim codes of those who have left,
 //! - [`screen_state`]: both, and whoever waits for a change,
-//! - [`listener`]: hears what the nodes tell,
+//! - [`listener`]: receives the nodes' records and events,
 //! - [`quoter`]: asks the federation for prices,
 //! - [`scene`]: what is to be shown,
 //! - [`page`] and [`serve`]: a page for a browser on the machine itself,
@@ -89,8 +89,8 @@ pub(crate) struct Screen {
     pub(crate) screen_state: Arc<ScreenState>,
 }
 
-/// How it looks.
-pub(crate) struct Look {
+/// What determines the screen's appearance.
+pub(crate) struct Appearance {
     /// The machine's name.
     pub(crate) machine: String,
     /// The federation's.
@@ -118,20 +118,20 @@ pub(crate) struct ScreenContext<'a> {
 
 /// Starts the screen that the settings name. A machine without one goes on: phones can buy
 /// from it.
-pub(crate) fn start(place: ScreenContext<'_>) -> Option<Screen> {
-    open(place).unwrap_or_else(|error| {
+pub(crate) fn start(screen_context: ScreenContext<'_>) -> Option<Screen> {
+    open(screen_context).unwrap_or_else(|error| {
         tracing::error!("there is no screen: {error}");
         None
     })
 }
 
-fn open(place: ScreenContext<'_>) -> Result<Option<Screen>, ScreenError> {
-    let config = place.config;
+fn open(screen_context: ScreenContext<'_>) -> Result<Option<Screen>, ScreenError> {
+    let config = screen_context.config;
     if config.screen == ScreenKind::None {
         return Ok(None);
     }
-    let look = look(config, place.genesis)?;
-    let wallet = wallet(place.genesis)?;
+    let appearance = appearance(config, screen_context.genesis)?;
+    let wallet = wallet(screen_context.genesis)?;
     let clock::Now { boot_ms, wall_ms } = clock::now();
     let now = Moment {
         boot_ms,
@@ -139,18 +139,18 @@ fn open(place: ScreenContext<'_>) -> Result<Option<Screen>, ScreenError> {
     };
     let checkout = Checkout::new(&config.machine, wallet, &config.journal, now);
     let common = Common {
-        context: place.context,
-        federation: place.federation,
-        rosters: place.rosters,
-        nodes: place.nodes,
-        identity: place.identity,
+        context: screen_context.context,
+        federation: screen_context.federation,
+        rosters: screen_context.rosters,
+        nodes: screen_context.nodes,
+        identity: screen_context.identity,
         seat: Arc::new(|| None),
         clock: Arc::new(|| clock::now().wall_ms),
     };
 
     let health = Health::default();
     let mut running = Running::new("screen", health.clone());
-    let (screen_state, asks) = ScreenState::new(&config.machine, checkout, place.genesis);
+    let (screen_state, asks) = ScreenState::new(&config.machine, checkout, screen_context.genesis);
     screen_state.set_up(config);
     let screen_state = Arc::new(screen_state);
     keys::start(&mut running, config, &screen_state)?;
@@ -168,9 +168,9 @@ fn open(place: ScreenContext<'_>) -> Result<Option<Screen>, ScreenError> {
             &mut running,
             config.screen_listen,
             Arc::clone(&screen_state),
-            look,
+            appearance,
         )?,
-        ScreenKind::Terminal => terminal::start(&mut running, Arc::clone(&screen_state), look)?,
+        ScreenKind::Terminal => terminal::start(&mut running, Arc::clone(&screen_state), appearance)?,
     }
     Ok(Some(Screen {
         running,
@@ -191,16 +191,16 @@ pub(crate) fn check(config: &Config, genesis: &Genesis) -> Result<Option<String>
         }
         ScreenKind::Terminal => "this terminal shows what is sold".to_owned(),
     };
-    look(config, genesis)?;
+    appearance(config, genesis)?;
     wallet(genesis)?;
     Ok(Some(shown))
 }
 
-fn look(config: &Config, genesis: &Genesis) -> Result<Look, ScreenError> {
+fn appearance(config: &Config, genesis: &Genesis) -> Result<Appearance, ScreenError> {
     let accent = config.screen_accent.as_deref().map(Accent::from_str);
     let pictures = config.screen_pictures.as_deref().map(Pictures::read);
     let pages = config.screen_pages.as_deref();
-    Ok(Look {
+    Ok(Appearance {
         machine: config.machine.clone(),
         federation: genesis.name.clone(),
         accent: accent.transpose()?,

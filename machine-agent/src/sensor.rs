@@ -23,10 +23,10 @@ pub use debounce::Debouncer;
 use crate::actuator::{ActuatorError, Chip, Input, Level};
 use crate::clock;
 use crate::machine::Report;
-use crate::waiting::{self, STOP_LOOK};
+use crate::waiting::{self, STOP_POLL};
 
-/// Pause between two looks at a plain file, which cannot be waited on.
-const FILE_LOOK: Duration = Duration::from_millis(5);
+/// Pause between two polls of a plain file, which cannot be waited on.
+const FILE_POLL: Duration = Duration::from_millis(5);
 /// Longest line of a FIFO or file, bytes.
 const LINE_BYTES_MAX: usize = 256;
 /// Longest name of a sensor, bytes.
@@ -135,7 +135,7 @@ impl Watch {
             .debouncer
             .due_ms()
             .map_or(Duration::MAX, Duration::from_millis);
-        due.saturating_sub(clock::monotonic()).min(STOP_LOOK)
+        due.saturating_sub(clock::monotonic()).min(STOP_POLL)
     }
 
     fn settle(&mut self, at: Duration) {
@@ -193,7 +193,7 @@ impl Watch {
         while self.goes_on() {
             self.settle(clock::monotonic());
             match file.read(&mut chunk) {
-                Ok(0) => thread::sleep(FILE_LOOK),
+                Ok(0) => thread::sleep(FILE_POLL),
                 Ok(length) => {
                     unfinished.extend_from_slice(&chunk[..length]);
                     self.take_lines(&mut unfinished);

@@ -15,7 +15,7 @@ pub use cut::Cut;
 /// Exit code where a part of the agent did not stop in its time.
 pub const UNSTOPPED: u8 = 4;
 
-/// How long a stop may take: the longest pulse, what sensors and doors may take
+/// How long a stop may take: the longest pulse, what sensors and RPC calls may take
 /// behind it, and a little more.
 pub const STOP_MAX: Duration = Duration::from_secs(15);
 

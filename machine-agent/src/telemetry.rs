@@ -33,26 +33,26 @@ struct Reported {
     alarm: bool,
     at_ms: u64,
     /// Newer than that.
-    untold: Option<Report>,
+    unreported: Option<Report>,
 }
 
 pub(crate) struct Telemetry {
     sender: SyncSender<(SideReading, Instant)>,
-    told: BTreeMap<String, Reported>,
+    reported: BTreeMap<String, Reported>,
     last_ms: u64,
 }
 
 impl Telemetry {
     /// Where the settings name a chain. Its thread ends with this, and keeps no stop waiting.
-    pub(crate) fn start(place: &screen::ScreenContext<'_>, stop: &Arc<AtomicBool>) -> Option<Self> {
-        let chain = place.config.chain.as_ref()?.trim().to_lowercase();
+    pub(crate) fn start(screen_context: &screen::ScreenContext<'_>, stop: &Arc<AtomicBool>) -> Option<Self> {
+        let chain = screen_context.config.chain.as_ref()?.trim().to_lowercase();
         let (sender, readings) = sync_channel(WAITING_MAX);
         let recorder = Recorder {
-            door: link::door(place),
-            identity: Arc::clone(&place.identity),
-            id: side::id(&place.federation.cluster, &chain),
+            rpc: link::rpc_client(screen_context),
+            identity: Arc::clone(&screen_context.identity),
+            id: side::id(&screen_context.federation.cluster, &chain),
             chain,
-            machine_id: place.config.machine.clone(),
+            machine_id: screen_context.config.machine.clone(),
             stop: Arc::clone(stop),
         };
         thread::spawn(move || recorder.run(&readings));
@@ -62,7 +62,7 @@ impl Telemetry {
     fn new(sender: SyncSender<(SideReading, Instant)>) -> Self {
         Self {
             sender,
-            told: BTreeMap::new(),
+            reported: BTreeMap::new(),
             last_ms: 0,
         }
     }
@@ -87,18 +87,18 @@ impl Telemetry {
         if report.words.is_empty() {
             return None;
         }
-        match self.told.get_mut(&report.sensor) {
-            Some(told) if told.alarm == report.alarm => {
-                told.untold = Some(report);
+        match self.reported.get_mut(&report.sensor) {
+            Some(reported) if reported.alarm == report.alarm => {
+                reported.unreported = Some(report);
                 None
             }
             _ => {
-                let told = Reported {
+                let reported = Reported {
                     alarm: report.alarm,
                     at_ms: boot_ms,
-                    untold: None,
+                    unreported: None,
                 };
-                self.told.insert(report.sensor.clone(), told);
+                self.reported.insert(report.sensor.clone(), reported);
                 Some(report)
             }
         }
@@ -106,25 +106,25 @@ impl Telemetry {
 
     /// The main chain has heard of this part by another way.
     pub(crate) fn forget(&mut self, sensor: &str) {
-        self.told.remove(sensor);
+        self.reported.remove(sensor);
     }
 
     /// The last values that the main chain should hear of now.
     pub(crate) fn due(&mut self, boot_ms: u64) -> Vec<Report> {
         let due = self
-            .told
+            .reported
             .values_mut()
-            .filter(|told| told.untold.is_some() && told.at_ms + MAIN_EVERY_MS <= boot_ms);
-        let take = |told: &mut Reported| {
-            told.at_ms = boot_ms;
-            told.untold.take()
+            .filter(|reported| reported.unreported.is_some() && reported.at_ms + MAIN_EVERY_MS <= boot_ms);
+        let take = |reported: &mut Reported| {
+            reported.at_ms = boot_ms;
+            reported.unreported.take()
         };
         due.filter_map(take).collect()
     }
 }
 
 struct Recorder {
-    door: RpcClient,
+    rpc: RpcClient,
     identity: Arc<Identity>,
     chain: String,
     id: [u8; 32],
@@ -164,12 +164,12 @@ impl Recorder {
         });
         let (chain, mut last) = (&self.chain, None);
         // Only some of the nodes may be in the chain.
-        for _ in 0..self.door.nodes() {
+        for _ in 0..self.rpc.nodes() {
             let record = RecordReadings {
                 chain: chain.clone(),
                 signed: signed.clone(),
             };
-            match self.door.record(record, TIMEOUT) {
+            match self.rpc.record(record, TIMEOUT) {
                 Ok(kept) if kept || tries < 2 => return kept,
                 Ok(_) => last = Some("the chain orders nothing".to_owned()),
                 Err(dctrl_client::follow::RpcError::Refused(refusal))
@@ -181,7 +181,7 @@ impl Recorder {
                 }
                 Err(error) => last = Some(error.to_string()),
             }
-            self.door.prefer_next();
+            self.rpc.prefer_next();
         }
         if tries > DOUBLED_MAX && tries.is_power_of_two() {
             tracing::warn!(chain, why = last, "readings are not taken");

@@ -11,8 +11,8 @@ use nix::errno::Errno;
 use nix::fcntl::OFlag;
 use nix::poll::{PollFd, PollFlags, ppoll};
 
-/// A thread that hears nothing looks this often whether it is to stop.
-pub(crate) const STOP_LOOK: Duration = Duration::from_millis(500);
+/// A thread that hears nothing checks this often whether it is to stop.
+pub(crate) const STOP_POLL: Duration = Duration::from_millis(500);
 
 /// Waits for `patience` at most; whether one of `files` has data or an error to give.
 pub(crate) fn readable<'a>(

@@ -24,8 +24,8 @@ use std::time::{Duration, Instant};
 use queues::{Shared, Vend};
 
 /// How long an order may lie until it is seen.
-const LOOK: Duration = Duration::from_millis(10);
-/// How long a drop waits for the threads. Only a `tell` that blocks, or a
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
+/// How long a drop waits for the threads. Only a `emit` that blocks, or a
 /// process that the kernel cannot kill, takes longer.
 const STOP_MAX: Duration = Duration::from_millis(1500);
 /// The longest timeout that a frame can carry.
@@ -47,7 +47,7 @@ pub struct Program {
 /// What happened at the board.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Event {
-    /// The first result, and each change. An error tells people why the
+    /// The first result, and each change. An error explains why the
     /// machine is degraded.
     Health(Result<(), String>),
     /// A coin or note is in the machine for good. It may come while nothing is
@@ -94,12 +94,12 @@ pub struct Driver {
 }
 
 impl Driver {
-    /// Starts the program. `tell` gets the events in order, on a thread of its
+    /// Starts the program. `emit` gets the events in order, on a thread of its
     /// own. It may block, and may call this driver.
     ///
     /// # Errors
     /// If a thread cannot be made. All else is an [`Event::Health`].
-    pub fn start(program: Program, tell: Box<dyn Fn(Event) + Send>) -> std::io::Result<Self> {
+    pub fn start(program: Program, emit: Box<dyn Fn(Event) + Send>) -> std::io::Result<Self> {
         let mut driver = Self {
             shared: Arc::default(),
             threads: Vec::new(),
@@ -109,7 +109,7 @@ impl Driver {
         })?;
         driver.spawn("driver-events", move |shared| {
             while let Some(event) = shared.next_event() {
-                tell(event);
+                emit(event);
             }
         })?;
         Ok(driver)
@@ -173,7 +173,7 @@ impl Drop for Driver {
         let deadline = Instant::now() + STOP_MAX;
         for thread in self.threads.drain(..) {
             while !thread.is_finished() && Instant::now() < deadline {
-                thread::sleep(LOOK);
+                thread::sleep(POLL_INTERVAL);
             }
             if thread.is_finished() {
                 // A panic has been printed where it happened.

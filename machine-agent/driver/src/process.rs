@@ -13,9 +13,9 @@ use nix::unistd::Pid;
 use crate::fault::Fault;
 use crate::log::Log;
 use crate::wire::Order;
-use crate::{LOOK, Program};
+use crate::{POLL_INTERVAL, Program};
 
-/// What a pipe holds, and so what is read at one look.
+/// What a pipe holds, and so what is read in one poll.
 pub(crate) const PIPE_BYTES: usize = 64 * 1024;
 
 pub(crate) struct Process<'a> {
@@ -66,11 +66,11 @@ impl<'a> Process<'a> {
             })
     }
 
-    /// Waits for one look at most, and returns what the driver has written.
+    /// Waits for one poll interval at most, and returns what the driver has written.
     pub(crate) fn receive(&mut self) -> Result<&[u8], Fault> {
         // Prints do not end the wait, so a driver that prints without end only slows itself.
         let mut awaited = [PollFd::new(self.reports.as_fd(), PollFlags::POLLIN)];
-        let _ = poll(&mut awaited, LOOK.as_millis() as u16);
+        let _ = poll(&mut awaited, POLL_INTERVAL.as_millis() as u16);
         self.copy_prints();
         match self.reports.read(&mut self.buffer) {
             Err(error) if error.kind() == ErrorKind::WouldBlock => Ok(&[]),

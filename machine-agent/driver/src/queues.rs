@@ -56,8 +56,8 @@ impl Shared {
         self.changed.notify_all();
     }
 
-    pub(crate) fn tell(&self, event: Event) {
-        self.change(|queues| queues.tell(event));
+    pub(crate) fn emit(&self, event: Event) {
+        self.change(|queues| queues.emit(event));
     }
 
     /// Waits for an event; `None` after the last.
@@ -93,7 +93,7 @@ impl Queues {
         if self.connected && self.payouts.len() < PAYOUTS_MAX {
             self.payouts.push_back(minor);
         } else {
-            self.tell(Event::CashOut { minor: 0 });
+            self.emit(Event::CashOut { minor: 0 });
         }
     }
 
@@ -120,7 +120,7 @@ impl Queues {
         }
     }
 
-    fn tell(&mut self, event: Event) {
+    fn emit(&mut self, event: Event) {
         match &event {
             Event::Health(health) if self.health.as_ref() == Some(health) => return,
             Event::Health(health) => self.health = Some(health.clone()),
@@ -128,8 +128,8 @@ impl Queues {
             Event::Sensor { name, .. } if self.events.len() >= EVENTS_CROWDED => {
                 let same =
                     |old: &Event| matches!(old, Event::Sensor { name: old, .. } if old == name);
-                if let Some(place) = self.events.iter().rposition(same) {
-                    self.events.remove(place);
+                if let Some(index) = self.events.iter().rposition(same) {
+                    self.events.remove(index);
                 }
             }
             _ => {}

@@ -168,7 +168,7 @@ impl<'a> Run<'a> {
             _ => {}
         }
         if !self.ending || matches!(event, Event::CashIn { .. } | Event::CashOut { .. }) {
-            self.shared.tell(event);
+            self.shared.emit(event);
         }
         Ok(())
     }
@@ -183,7 +183,7 @@ impl<'a> Run<'a> {
             }
             Life::Shown(_) if self.board.is_none() && now - self.began > self.silence_max => {
                 let reason = "the driver has not said yet that its board works";
-                self.shared.tell(Event::Health(Err(reason.to_owned())));
+                self.shared.emit(Event::Health(Err(reason.to_owned())));
             }
             Life::Shown(_) => {}
         }

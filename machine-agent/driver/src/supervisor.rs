@@ -42,5 +42,5 @@ pub(crate) fn supervise(program: &Program, shared: &Shared) {
 
 pub(crate) fn degrade(shared: &Shared, reason: String) {
     tracing::warn!("{reason}");
-    shared.tell(Event::Health(Err(reason)));
+    shared.emit(Event::Health(Err(reason)));
 }

@@ -1,6 +1,6 @@
 //! A simulated MDB bus on a pseudo-terminal, and the example driver to run on it.
 //!
-//! It judges what is said, not when: MDB's milliseconds cannot be kept on a
+//! It checks what is sent, not when: MDB's milliseconds cannot be kept on a
 //! busy computer. It shares no code with the example.
 
 mod bus;

@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use super::{ActuatorError, LOOK, Level, cut_short, failed, pulsed, unknown};
+use super::{ActuatorError, POLL_INTERVAL, Level, cut_short, failed, pulsed, unknown};
 use crate::machine::{Pulse, PulseEnd};
 use crate::stopping::Cut;
 
@@ -31,7 +31,7 @@ pub use line::{Chip, Interface};
 const HANDOVER_MAX: Duration = Duration::from_millis(500);
 /// So late it is noticed that the process must end, while all lines rest and the drop
 /// is awaited.
-const CUT_LOOK: Duration = Duration::from_millis(50);
+const CUT_POLL: Duration = Duration::from_millis(50);
 
 /// How long goods may take to pass the drop sensor.
 const PASSING_MAX: Duration = Duration::from_millis(500);
@@ -59,7 +59,7 @@ impl Output {
         loop {
             match chip.request(offset, Purpose::Output(on.other())) {
                 Err(_) if chip.is_ours(offset).is_ok() && Instant::now() < end => {
-                    std::thread::sleep(LOOK)
+                    std::thread::sleep(POLL_INTERVAL)
                 }
                 line => return Ok(Self { line: line?, on }),
             }
@@ -110,7 +110,7 @@ impl Sensor {
             if left.is_zero() || cut.is_cut() {
                 return Ok(false);
             }
-            Input::wait(std::slice::from_ref(&self.line), left.min(CUT_LOOK))?;
+            Input::wait(std::slice::from_ref(&self.line), left.min(CUT_POLL))?;
         }
         Ok(true)
     }
@@ -119,7 +119,7 @@ impl Sensor {
     /// count for the next order.
     fn let_pass(&self, cut: &Cut) {
         let end = Instant::now() + PASSING_MAX;
-        while self.sees() == Ok(true) && Instant::now() < end && cut.holds(LOOK) {}
+        while self.sees() == Ok(true) && Instant::now() < end && cut.holds(POLL_INTERVAL) {}
     }
 
     fn sees(&self) -> Result<bool, String> {
@@ -195,12 +195,12 @@ impl GpioActuator {
             .map(|info| info.label)
     }
 
-    /// Looks whether all lines could be had, and the drop sensor rests. The outputs
+    /// Checks whether all lines could be had, and the drop sensor rests. The outputs
     /// are not requested: a level that is set wrongly must not move the goods.
     ///
     /// # Errors
     /// A chip or line that is missing, or that somebody else holds.
-    pub fn look(
+    pub fn check_lines(
         chip: &Chip,
         lines: &BTreeMap<u32, Level>,
         sensor: Option<DropSensor>,

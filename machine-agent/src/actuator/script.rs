@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::Outcome;
 
-use super::{ActuatorError, LOOK, failed, pulsed, unknown};
+use super::{ActuatorError, POLL_INTERVAL, failed, pulsed, unknown};
 use crate::machine::{Pulse, PulseEnd};
 use crate::stopping::Cut;
 
@@ -80,7 +80,7 @@ fn wait(child: &mut Child, deadline: Instant) -> Option<ExitStatus> {
     loop {
         match child.try_wait() {
             Ok(Some(status)) => return Some(status),
-            Ok(None) if Instant::now() < deadline => thread::sleep(LOOK),
+            Ok(None) if Instant::now() < deadline => thread::sleep(POLL_INTERVAL),
             _ => {
                 // It may have ended meanwhile; either way its answer is lost.
                 let _ = child.kill();

@@ -1,4 +1,4 @@
-//! Claims about the hands.
+//! Tests of the actuators.
 
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;

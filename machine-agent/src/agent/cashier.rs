@@ -22,7 +22,7 @@ const BACKLOG_MAX: usize = 16;
 pub(super) struct Cashier {
     driver: Arc<Driver>,
     currency: String,
-    /// What the driver was told last; it counts down from there.
+    /// What was last sent to the driver; it counts down from there.
     due: Option<u32>,
     /// The federation has rules that know cash: it has kept the words of a report.
     is_understood: bool,
@@ -65,7 +65,7 @@ impl Agent {
 
     pub(super) fn on_cash(&mut self, taken: u32, given: u32) -> Result<(), AgentError> {
         let Some(cashier) = &self.cashier else {
-            tracing::error!(taken, given, "a driver without a `currency` tells of cash");
+            tracing::error!(taken, given, "a driver without a `currency` reports cash");
             return Ok(());
         };
         let vend_id = self

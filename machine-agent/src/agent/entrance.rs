@@ -1,4 +1,4 @@
-//! Performs what a door decides. A passage is in the journal before the lock gives way.
+//! Performs what a door decides. The access log entry is in the journal before the lock opens.
 
 use std::sync::atomic::Ordering;
 
@@ -51,7 +51,7 @@ impl Entrance {
             exit.is_some(),
             getrandom::u64().map_err(AgentError::Randomness)?,
         );
-        // Only a line tells at the start how it stands.
+        // Only a line reports its state at the start.
         doorkeeper.step(
             0,
             None,
@@ -79,7 +79,7 @@ impl Agent {
             {
                 Input::List(list.clone())
             }
-            // The nonce of a knock shows by itself that its answer is fresh.
+            // The nonce of an access request shows by itself that its answer is fresh.
             Some(Event::Door(order)) if is_fresh || (order.nonce != 0 && !frame.superseded) => {
                 Input::Order(*order)
             }

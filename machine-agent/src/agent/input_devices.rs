@@ -1,7 +1,7 @@
-//! Sensors, readers and drivers: their threads, and what becomes of what they tell.
+//! Sensors, readers and drivers: their threads, and how their events are handled.
 
 use dctrl_auth::Identity;
-use dctrl_driver::{Event as Told, Program};
+use dctrl_driver::{Event as DriverEvent, Program};
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
@@ -66,8 +66,8 @@ pub(super) fn drivers(config: &Config, events: &SyncSender<Event>) -> io::Result
             arguments: row.arguments,
             silence_max: Duration::from_millis(row.silence_ms),
         };
-        let tell = Box::new(move |told| drop(events.send(Event::Driver(name.clone(), told))));
-        drivers.push(Arc::new(Driver::start(program, tell)?));
+        let emit = Box::new(move |event| drop(events.send(Event::Driver(name.clone(), event))));
+        drivers.push(Arc::new(Driver::start(program, emit)?));
     }
     Ok(drivers)
 }
@@ -175,22 +175,22 @@ impl Agent {
         Ok(())
     }
 
-    pub(super) fn on_driver(&mut self, driver: &str, told: Told) -> Result<(), AgentError> {
-        match told {
-            Told::Health(health) => self.on_health(&format!("driver-{driver}"), health)?,
-            Told::CashIn { minor } => self.on_cash(minor, 0)?,
-            Told::CashOut { minor } => self.on_cash(0, minor)?,
-            Told::Sensor { name, value } => self.on_sensor(&name, value, 0)?,
-            Told::Fob(bytes) => self.on_fob(
+    pub(super) fn on_driver(&mut self, driver: &str, event: DriverEvent) -> Result<(), AgentError> {
+        match event {
+            DriverEvent::Health(health) => self.on_health(&format!("driver-{driver}"), health)?,
+            DriverEvent::CashIn { minor } => self.on_cash(minor, 0)?,
+            DriverEvent::CashOut { minor } => self.on_cash(0, minor)?,
+            DriverEvent::Sensor { name, value } => self.on_sensor(&name, value, 0)?,
+            DriverEvent::Fob(bytes) => self.on_fob(
                 bytes
                     .iter()
                     .fold(0, |number, byte| number << 8 | u128::from(*byte)),
             )?,
-            Told::ReturnLever => self
+            DriverEvent::ReturnLever => self
                 .screen
                 .iter()
                 .for_each(|screen| screen.screen_state.give_up()),
-            Told::Key(name) => self.press(&Key::named(&name)),
+            DriverEvent::Key(name) => self.press(&Key::named(&name)),
         }
         Ok(())
     }

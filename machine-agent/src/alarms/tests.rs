@@ -24,12 +24,12 @@ fn a_fridge_is_an_alarm_after_its_time_and_does_not_flutter() {
         (31, 8_100, None),
         (90, 8_200, None),
     ];
-    for (second, value, told) in values {
+    for (second, value, expected) in values {
         assert_eq!(
             alarms
                 .feed(second * 1000, "fridge", value)
                 .map(|it| it.alarm),
-            told,
+            expected,
             "{second}"
         );
     }

@@ -130,7 +130,7 @@ impl Config {
             .find_map(|row| Some(row.currency.as_ref()?.trim().to_uppercase()))
     }
 
-    /// The place among the drivers of the one that moves the goods.
+    /// The index among the drivers of the one that moves the goods.
     #[must_use]
     pub fn vending_driver(&self) -> Option<usize> {
         let name = self
@@ -145,7 +145,7 @@ impl Config {
     fn misfits(&self) -> [(bool, &'static str); 10] {
         let (kind, currency) = (self.actuator.kind.as_str(), self.currency());
         let names: BTreeSet<_> = self.driver.iter().map(|row| &row.name).collect();
-        let is_told = self.sensor_lines.is_some() || !self.driver.is_empty();
+        let is_reported = self.sensor_lines.is_some() || !self.driver.is_empty();
         [
             (
                 self.is_door() && !matches!(kind, "gpio" | "fake"),
@@ -193,7 +193,7 @@ impl Config {
             ),
             (
                 self.sensor.iter().any(|row| {
-                    row.line.is_some() == row.file.is_some() && (row.line.is_some() || !is_told)
+                    row.line.is_some() == row.file.is_some() && (row.line.is_some() || !is_reported)
                 }),
                 "a [[sensor]] has either a `line` or a `file`",
             ),

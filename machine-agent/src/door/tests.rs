@@ -180,10 +180,10 @@ fn forced_and_held_are_told_once_and_end_when_it_closes() {
             "it stood open at the start"
         );
         bench.step(Input::Contact(false));
-        let mut told = bench.step(Input::Contact(true));
+        let mut reported = bench.step(Input::Contact(true));
         assert_eq!(bench.wait(59_999), []);
-        told.extend(bench.wait(1).into_iter().chain(bench.wait(99_000)));
-        assert_eq!(told, [Effect::Stands(Some(verdict))]);
+        reported.extend(bench.wait(1).into_iter().chain(bench.wait(99_000)));
+        assert_eq!(reported, [Effect::Stands(Some(verdict))]);
         assert_eq!(bench.step(Input::Contact(false)), [Effect::Stands(None)]);
     }
 }

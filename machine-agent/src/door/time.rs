@@ -11,13 +11,13 @@ use crate::machine::drifted;
 /// A battery clock that is further off was never set, and may begin anew at each start. One that
 /// keeps local time is within this.
 const BATTERY_OFF_MS_MAX: u64 = 15 * 3_600_000;
-/// A battery clock tells whole seconds.
+/// A battery clock reports whole seconds.
 const BATTERY_STEP_MS: u64 = 1_000;
 
 /// One reading of the clocks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Clocks {
-    /// The kernel's name of this boot; empty where it does not tell.
+    /// The kernel's name of this boot; empty if the kernel gives none.
     pub boot: String,
     /// Since then.
     pub boot_ms: u64,

@@ -1,7 +1,7 @@
 //! How far the journal was written, beside it.
 //!
 //! A line that is gone looks like one that was never written, and it may say
-//! that the pulse was given. So after each synced line its place is noted here,
+//! that the pulse was given. So after each synced line its position is noted here,
 //! without a sync of its own: what stands here is never ahead of the journal,
 //! and a journal that ends before it is damaged. A note that cannot be read
 //! says nothing.
@@ -34,13 +34,13 @@ impl Tip {
     }
 
     /// Call only when the line is synced.
-    pub(super) fn note(&self, place: SyncedEnd) -> io::Result<()> {
-        let (line, _) = encode(&CHAIN_START, &place)?;
+    pub(super) fn note(&self, synced_end: SyncedEnd) -> io::Result<()> {
+        let (line, _) = encode(&CHAIN_START, &synced_end)?;
         self.0.write_all_at(&line, 0)
     }
 }
 
-/// The last place that was noted.
+/// The last position that was noted.
 pub(super) fn read(folder: &Path) -> SyncedEnd {
     let bytes = fs::read(path(folder)).unwrap_or_default();
     let text = decode(&CHAIN_START, &bytes).map(|(text, _)| text);

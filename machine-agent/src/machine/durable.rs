@@ -183,7 +183,7 @@ pub enum Record {
     Followed(LogPosition),
     /// What was not read up to here is never read: the nodes have forgotten it.
     Skipped(LogPosition),
-    /// The federation has told how the machine is behind what was skipped.
+    /// The federation has reported the machine's status after what was skipped.
     Rejoined {
         /// No order up to this one is carried out any more.
         sequence: u64,
@@ -291,7 +291,7 @@ impl Durable {
                     self.reports_done += 1;
                 }
             }
-            Record::Followed(place) => self.followed = *place,
+            Record::Followed(log_position) => self.followed = *log_position,
             Record::Skipped(to) => {
                 self.followed = *to;
                 let blind = self.skipped.is_some_and(|skip| skip.blind);

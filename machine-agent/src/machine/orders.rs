@@ -1,4 +1,4 @@
-//! Which orders are looked at: the machine's own, not older than its journal,
+//! Which orders are accepted for checking: the machine's own, not older than its journal,
 //! in sequence, each once.
 
 use dctrl_proto::order::ORDER_DOMAIN;

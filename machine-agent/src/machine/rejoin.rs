@@ -25,12 +25,12 @@ const MARK_BYTES: usize = 4;
 impl Machine {
     /// The nodes have forgotten what stands up to here.
     pub(super) fn on_skipped(&mut self, to: Position, out: &mut Vec<Effect>) {
-        let place = LogPosition {
+        let log_position = LogPosition {
             height: to.height,
             sub_index: to.sub_index,
         };
         self.caught_up = None;
-        self.append(Record::Skipped(place), out);
+        self.append(Record::Skipped(log_position), out);
         out.push(Effect::Alarm(format!(
             "the nodes have forgotten blocks up to {} before they were read; orders in them \
              are never carried out",
@@ -49,16 +49,16 @@ impl Machine {
         Some(format!("blocks up to {height} were not read ({mark})"))
     }
 
-    /// Goes on with the status that the federation has told of since.
+    /// Goes on with the status that the federation has reported since.
     pub(super) fn rejoin(&mut self, out: &mut Vec<Effect>) {
         let Some(skip) = self.durable.skipped else {
             return;
         };
-        let (Some((told_at, status)), Some(caught_up)) = (&self.status, self.caught_up) else {
+        let (Some((reported_at, status)), Some(caught_up)) = (&self.status, self.caught_up) else {
             return;
         };
         // The orders that the status counts and that can be read have come.
-        let is_new = told_at.height > skip.to.height && *told_at <= caught_up;
+        let is_new = reported_at.height > skip.to.height && *reported_at <= caught_up;
         let of_life = self
             .durable
             .life

@@ -30,7 +30,7 @@ struct Bench {
     evidence: usize,
     alarms: Vec<String>,
     latch: Option<bool>,
-    /// Height of the block that tells.
+    /// Height of the block that carries the event.
     height: u64,
     /// The number of the roster that certifies.
     roster: u64,

@@ -17,7 +17,7 @@ use super::{Read, ReaderError};
 use crate::actuator::{Chip, Input, Level};
 use crate::clock;
 use crate::config::{Config, ReaderConfig, ReaderFormat, ReaderKind};
-use crate::waiting::{self, STOP_LOOK};
+use crate::waiting::{self, STOP_POLL};
 
 /// A row of the settings with all that its kind needs.
 pub(super) enum Wiring {
@@ -90,18 +90,18 @@ fn open_port(path: &Path, baud: u32) -> io::Result<File> {
 }
 
 impl Device {
-    /// What comes within [`STOP_LOOK`]. After an error the device is to be opened again.
+    /// What comes within [`STOP_POLL`]. After an error the device is to be opened again.
     pub(super) fn read(&mut self) -> io::Result<Vec<Read>> {
         match self {
             Self::Wiegand(wires) => wires.read().map_err(io::Error::other),
             Self::Keyboard(keyboard, text) => {
-                if !waiting::readable([keyboard.as_fd()], STOP_LOOK)? {
+                if !waiting::readable([keyboard.as_fd()], STOP_POLL)? {
                     return Ok(Vec::new());
                 }
                 Ok(decode(text, keyboard.fetch_events()?.filter_map(typed)))
             }
             Self::Serial(port, text) => {
-                waiting::readable([port.as_fd()], STOP_LOOK)?;
+                waiting::readable([port.as_fd()], STOP_POLL)?;
                 let mut chunk = [0; 256];
                 match port.read(&mut chunk) {
                     Ok(0) => Err(io::Error::other("has hung up")),
@@ -179,7 +179,7 @@ impl Wires {
 
     fn read(&mut self) -> Result<Vec<Read>, String> {
         let is_busy = self.framer.is_busy() || !self.bits.is_empty();
-        Input::wait(&self.inputs, if is_busy { GAP } else { STOP_LOOK })?;
+        Input::wait(&self.inputs, if is_busy { GAP } else { STOP_POLL })?;
         // The kernel stamps an edge at once, but hands it over a little later.
         let known = clock::monotonic().saturating_sub(GAP);
         for (input, is_one) in self.inputs.iter_mut().zip([false, true]) {

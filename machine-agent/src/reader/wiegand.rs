@@ -128,9 +128,9 @@ mod tests {
     fn any_wrong_or_lost_bit_spoils_a_frame() {
         for (drawing, _) in FOBS {
             let Frame { bits, length } = frames(drawing)[0];
-            for place in 0..length {
-                let bits = bits ^ 1 << place;
-                assert_eq!(Frame { bits, length }.decode(), None, "{drawing} {place}");
+            for bit_index in 0..length {
+                let bits = bits ^ 1 << bit_index;
+                assert_eq!(Frame { bits, length }.decode(), None, "{drawing} {bit_index}");
             }
             assert_eq!(reads(&drawing[1..]), []);
         }

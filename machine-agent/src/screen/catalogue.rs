@@ -1,4 +1,4 @@
-//! What the machine sells, and why not: from facts and frames, newest last.
+//! What the machine sells, and why not: from current records and frames, newest last.
 
 use std::collections::BTreeMap;
 
@@ -44,8 +44,8 @@ impl Catalogue {
         true
     }
 
-    /// Whether a node has told anything of the machine yet.
-    pub(super) fn is_told(&self) -> bool {
+    /// Whether a node has sent anything about the machine yet.
+    pub(super) fn is_loaded(&self) -> bool {
         self.machine.is_some() || !self.slots.is_empty()
     }
 

@@ -37,7 +37,7 @@ const HELD_MS: u64 = 120_000;
 const SEEN_MS: u64 = 300_000;
 const COMING_MS: u64 = 660_000;
 const REFUSED_MS: u64 = 15_000;
-/// A price that is over is told to be so within this, or its end was missed.
+/// The expiry of a price is reported within this time, or its end was missed.
 const LATE_MS: u64 = 60_000;
 /// Whoever touches the screen at the moment in which it changes means what was there before.
 const FRESH_MS: u64 = 1_000;

@@ -32,7 +32,7 @@ impl Codes {
         Self(folder.join(FILE))
     }
 
-    /// Notes a code; that it cannot be is only told.
+    /// Notes a code. A failure to do so is only reported.
     pub(super) fn note(&self, vend: &Vend, code: &str, time_ms: u64) {
         if let Err(error) = self.write(vend, code, time_ms) {
             tracing::warn!(%error, vend = vend.id, "a claim code cannot be noted");

@@ -1,4 +1,4 @@
-//! Hears what the screen shows: first facts of a node, then what a quorum has signed.
+//! Receives what the screen shows: first a node's current records, then what a quorum has signed.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -13,7 +13,7 @@ use super::screen_state::ScreenState;
 /// What happened to the purchase at hand while the agent was away comes within this.
 const CATCH_UP_MAX: Duration = Duration::from_secs(30);
 /// How long it waits at once.
-const CATCH_UP_LOOK: Duration = Duration::from_millis(200);
+const CATCH_UP_POLL: Duration = Duration::from_millis(200);
 
 /// Starts to hear.
 pub(super) fn start(
@@ -34,8 +34,8 @@ pub(super) fn start(
     let follower = common.follow(&all, Position::default())?;
     stop.wakes_follower(&follower);
     // Of past sales there may be very many, and none is asked for.
-    let facts = goods.iter().map(|topic| (*topic).to_owned()).collect();
-    let feed = Feed::new(facts, common.rpc(), follower, health.clone(), stop.clone());
+    let record_topics = goods.iter().map(|topic| (*topic).to_owned()).collect();
+    let feed = Feed::new(record_topics, common.rpc(), follower, health.clone(), stop.clone());
     let (common, screen_state) = (common.clone(), Arc::clone(screen_state));
     // Of the purchase at hand all is heard that happened while the agent was away.
     let missed = screen_state.after();
@@ -47,7 +47,7 @@ pub(super) fn start(
 fn catch_up(mut follower: Follower, screen_state: &ScreenState, stop: &Stop) {
     let deadline = Instant::now() + CATCH_UP_MAX;
     while !stop.is_set() && !follower.caught_up() && Instant::now() < deadline {
-        match follower.next(CATCH_UP_LOOK) {
+        match follower.next(CATCH_UP_POLL) {
             Ok(Some(frame)) => screen_state.hear(frame.body, true),
             Ok(None) if follower.forgotten().is_some() => return,
             Ok(None) => {}
@@ -73,7 +73,7 @@ fn hear(
             }
         }
         match feed.next(IDLE_MAX) {
-            Ok(Some(Update::Fact(body))) => screen_state.hear(body, false),
+            Ok(Some(Update::Record(body))) => screen_state.hear(body, false),
             Ok(Some(Update::Frame(frame))) => screen_state.hear(frame.body, true),
             Ok(None) => {}
             // The health says why.

@@ -14,24 +14,24 @@ use dctrl_ui::{
 };
 use maud::{Markup, html};
 
-use super::Look;
+use super::Appearance;
 use super::scene::{Sale, Scene};
 
 /// Seconds after which a browser without scripts looks again.
 const AGAIN_S: u32 = 2;
 
 /// The whole page; `version` is the number of the last change in it.
-pub(super) fn page(scene: &Scene, hint: &str, look: &Look, version: u64) -> Markup {
+pub(super) fn page(scene: &Scene, hint: &str, appearance: &Appearance, version: u64) -> Markup {
     let live = format!("/live?{version}");
     let frame = Page {
         title: title(scene),
-        site: &look.federation,
+        site: &appearance.federation,
         live: &live,
         again_s: AGAIN_S,
         is_screen: true,
         ..Page::default()
     };
-    frame.with(&body(scene, hint, look))
+    frame.with(&body(scene, hint, appearance))
 }
 
 fn title(scene: &Scene) -> &str {
@@ -49,7 +49,7 @@ fn title(scene: &Scene) -> &str {
     }
 }
 
-fn body(scene: &Scene, hint: &str, look: &Look) -> Markup {
+fn body(scene: &Scene, hint: &str, appearance: &Appearance) -> Markup {
     match scene {
         Scene::Starting => html! {
             div class="end" { h1 { "Starting" } p { "The machine asks the others what it sells." } }
@@ -91,7 +91,7 @@ fn body(scene: &Scene, hint: &str, look: &Look) -> Markup {
                 (act("/back", "back", "act", "Choose again"))
             }
         },
-        Scene::Buying(sale) => sale_of(sale, hint, look),
+        Scene::Buying(sale) => sale_of(sale, hint, appearance),
         Scene::Pin {
             prompt,
             what,
@@ -147,7 +147,7 @@ fn act(action: &str, id: &str, class: &str, text: &str) -> Markup {
     }
 }
 
-fn sale_of(sale: &Sale, hint: &str, look: &Look) -> Markup {
+fn sale_of(sale: &Sale, hint: &str, appearance: &Appearance) -> Markup {
     let Sale {
         stage,
         vend,
@@ -172,7 +172,7 @@ fn sale_of(sale: &Sale, hint: &str, look: &Look) -> Markup {
         };
     }
     if step == Step::Pay {
-        return html! { (head) (checkout(sale, hint, look)) };
+        return html! { (head) (checkout(sale, hint, appearance)) };
     }
     let acts = match step {
         // Nothing can be done while the machine is at work.
@@ -185,13 +185,15 @@ fn sale_of(sale: &Sale, hint: &str, look: &Look) -> Markup {
         Step::Pay | Step::Held | Step::Over => act("/back", "back", "act", "Choose again"),
     };
     match vend::claim_code_note(vend) {
-        Some(worth) => html! { (head) p { (stage.sentence) } (claim(sale, look, worth, &acts)) },
+        Some(worth) => html! {
+            (head) p { (stage.sentence) } (claim(sale, appearance, worth, &acts))
+        },
         None => html! { div class="end" { (head) p { (stage.sentence) } (acts) } },
     }
 }
 
 /// What is to be paid. Of a payment that was too small the code is shown, too.
-fn checkout(sale: &Sale, hint: &str, look: &Look) -> Markup {
+fn checkout(sale: &Sale, hint: &str, appearance: &Appearance) -> Markup {
     let Sale {
         vend,
         product,
@@ -200,7 +202,7 @@ fn checkout(sale: &Sale, hint: &str, look: &Look) -> Markup {
     } = sale;
     let is_begun = vend.received_sats > 0;
     let has_lightning = vend.bolt11().is_some() || vend.lightning.iter().any(|it| it.was_held());
-    let play = look.pages.as_ref().filter(|_| look.plays);
+    let play = appearance.pages.as_ref().filter(|_| appearance.plays);
     let acts = html! {
         @if !hint.is_empty() { p { strong id="hint" role="status" { (hint) } } }
         @if is_begun {
@@ -224,9 +226,9 @@ fn checkout(sale: &Sale, hint: &str, look: &Look) -> Markup {
 }
 
 /// The code that is worth the money, for a phone to take along.
-fn claim(sale: &Sale, look: &Look, worth: &str, acts: &Markup) -> Markup {
+fn claim(sale: &Sale, appearance: &Appearance, worth: &str, acts: &Markup) -> Markup {
     let (vend, code) = (&sale.vend, &sale.code);
-    let taken = match &look.pages {
+    let taken = match &appearance.pages {
         Some(pages) => format!("{pages}/pay/{}?code={code}", vend.id),
         None => code.clone(),
     };

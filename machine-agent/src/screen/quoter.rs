@@ -18,7 +18,7 @@ use super::checkout::Claim;
 use super::pad::{Hitch, Wish};
 use super::screen_state::{Ask, ScreenState};
 
-/// Between two looks at the time.
+/// Pause between two checks of the time.
 const TICK: Duration = Duration::from_millis(500);
 /// After so long a silence a node is asked for a sign.
 const SIGN_AFTER_MS: u64 = 5_000;
@@ -79,13 +79,13 @@ impl Quoter {
                         self.screen_state.hitch(wish, hitch);
                     }
                 }
-                Err(RecvTimeoutError::Timeout) => self.look(),
+                Err(RecvTimeoutError::Timeout) => self.poll(),
                 Err(RecvTimeoutError::Disconnected) => return,
             }
         }
     }
 
-    fn look(&self) {
+    fn poll(&self) {
         // Nothing has this id; any answer is a sign.
         if self.screen_state.silent_ms() > SIGN_AFTER_MS
             && self.rpc.receipt(&[0; 32], ANSWER_TIMEOUT).is_ok()

@@ -57,7 +57,7 @@ struct Inside {
     /// By the clock that nobody can set.
     touched_ms: u64,
     heard_ms: u64,
-    /// Whether the machine was offline, and idle, when that was last looked at.
+    /// Whether the machine was offline, and idle, when that was last checked.
     quiet: (bool, bool),
     /// How far the federation's time is ahead of that clock, by the newest that was heard.
     ahead_ms: Option<u64>,
@@ -89,7 +89,7 @@ impl ScreenState {
     ) -> (Self, Receiver<Ask>) {
         let (asks, asked) = sync_channel(ASKS_MAX);
         let mut catalogue = Catalogue::default();
-        // Names and prices of the beginning, until a node tells the present ones.
+        // Names and prices of the beginning, until a node reports the present ones.
         for product in &genesis.products {
             let product = Some(product.clone());
             catalogue.hear(
@@ -121,11 +121,11 @@ impl ScreenState {
         self.inside.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn tell(&self) {
+    fn notify_change(&self) {
         self.changed.send_modify(|changes| *changes += 1);
     }
 
-    /// Tells of each change by its number.
+    /// Announces each change by its number.
     pub(super) fn changes(&self) -> watch::Receiver<u64> {
         self.changed.subscribe()
     }
@@ -211,7 +211,7 @@ impl ScreenState {
             inside.checkout.refused(&claim, why, now);
         }
         drop(inside);
-        self.tell();
+        self.notify_change();
         asked
     }
 
@@ -222,7 +222,7 @@ impl ScreenState {
         inside.checkout.refused(claim, why, now);
         inside.ways.pad.forget();
         drop(inside);
-        self.tell();
+        self.notify_change();
     }
 
     /// Whether the price for this claim code is still asked for.
@@ -253,13 +253,13 @@ impl ScreenState {
             },
         }
         drop(inside);
-        self.tell();
+        self.notify_change();
     }
 
     /// Somebody is there.
     pub(super) fn wake(&self) {
         self.lock().touched_ms = clock::now().boot_ms;
-        self.tell();
+        self.notify_change();
     }
 
     /// A key was pressed.
@@ -316,7 +316,7 @@ impl ScreenState {
         inside.marked = at + 1;
         inside.touched_ms = clock::now().boot_ms;
         drop(inside);
-        self.tell();
+        self.notify_change();
     }
 
     /// What is to be shown at this moment.
@@ -366,7 +366,7 @@ impl ScreenState {
         if let Some(why) = inside.catalogue.trouble() {
             return Scene::Broken(why);
         }
-        if !inside.catalogue.is_told() {
+        if !inside.catalogue.is_loaded() {
             return Scene::Starting;
         }
         if inside.is_idle(now) {

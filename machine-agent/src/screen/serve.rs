@@ -23,7 +23,7 @@ use tokio::sync::watch;
 
 use super::scene::Scene;
 use super::screen_state::ScreenState;
-use super::{Key, Look, ScreenError, page};
+use super::{Key, Appearance, ScreenError, page};
 
 /// Longest form, bytes.
 const FORM_BYTES_MAX: usize = 1024;
@@ -32,7 +32,7 @@ const PRICE_WAIT: Duration = Duration::from_secs(2);
 
 struct Shared {
     screen_state: Arc<ScreenState>,
-    look: Look,
+    appearance: Appearance,
     stopped: watch::Receiver<bool>,
 }
 
@@ -41,22 +41,22 @@ pub(super) fn start(
     running: &mut Running,
     listen: SocketAddr,
     screen_state: Arc<ScreenState>,
-    look: Look,
+    appearance: Appearance,
 ) -> Result<(), ScreenError> {
     let (stop, stopped) = watch::channel(false);
     let shared = Arc::new(Shared {
         screen_state,
-        look,
+        appearance,
         stopped: stopped.clone(),
     });
-    let place = Endpoint { listen, tls: None };
+    let endpoint = Endpoint { listen, tls: None };
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let mut ends = stopped;
     let shutdown = async move {
         // A dropped sender asks for the same.
         let _ = ends.wait_for(|stopped| *stopped).await;
     };
-    let http = runtime.block_on(dctrl_http::serve(place, routes(shared), shutdown))?;
+    let http = runtime.block_on(dctrl_http::serve(endpoint, routes(shared), shutdown))?;
     running.stop_flag().wakes(move || {
         let _ = stop.send(true);
     });
@@ -104,7 +104,7 @@ async fn file(kind: &'static str, text: &'static str) -> Response {
 }
 
 async fn style(State(shared): State<Arc<Shared>>) -> Response {
-    let accent = shared.look.accent.map(Accent::style).unwrap_or_default();
+    let accent = shared.appearance.accent.map(Accent::style).unwrap_or_default();
     let headers = [
         ("content-type", "text/css"),
         ("cache-control", "max-age=60"),
@@ -113,7 +113,7 @@ async fn style(State(shared): State<Arc<Shared>>) -> Response {
 }
 
 async fn picture(State(shared): State<Arc<Shared>>, Path(product): Path<String>) -> Response {
-    match shared.look.pictures.get(&product) {
+    match shared.appearance.pictures.get(&product) {
         Some((kind, bytes)) => ([("content-type", kind)], bytes.to_vec()).into_response(),
         None => StatusCode::NOT_FOUND.into_response(),
     }
@@ -121,23 +121,23 @@ async fn picture(State(shared): State<Arc<Shared>>, Path(product): Path<String>)
 
 async fn show(State(shared): State<Arc<Shared>>) -> Response {
     let Shared {
-        screen_state, look, ..
+        screen_state, appearance, ..
     } = &*shared;
     // Before the scene: what changes between the two is shown again.
     let version = *screen_state.changes().borrow();
-    let scene = screen_state.scene(&look.pictures);
+    let scene = screen_state.scene(&appearance.pictures);
     let headers = [("content-type", "text/html; charset=utf-8")];
     (
         headers,
-        page::page(&scene, &screen_state.hint(), look, version).into_string(),
+        page::page(&scene, &screen_state.hint(), appearance, version).into_string(),
     )
         .into_response()
 }
 
 async fn changes(State(shared): State<Arc<Shared>>, RawQuery(seen): RawQuery) -> Response {
     let (progress, stopped) = (shared.screen_state.changes(), shared.stopped.clone());
-    let look = move || std::future::ready(Some(shared.screen_state.changes().borrow().to_string()));
-    live::changes(progress, stopped, seen.unwrap_or_default(), look)
+    let read_version = move || std::future::ready(Some(shared.screen_state.changes().borrow().to_string()));
+    live::changes(progress, stopped, seen.unwrap_or_default(), read_version)
 }
 
 fn see() -> Response {
@@ -166,7 +166,7 @@ async fn choose(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Bod
         if shared.screen_state.choose(slot) {
             let asking = |_: &u64| {
                 !matches!(
-                    shared.screen_state.scene(&shared.look.pictures),
+                    shared.screen_state.scene(&shared.appearance.pictures),
                     Scene::Asking(_)
                 )
             };

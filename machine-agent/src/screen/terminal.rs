@@ -19,18 +19,18 @@ use nix::unistd::Pid;
 
 use super::scene::{Sale, Scene};
 use super::screen_state::ScreenState;
-use super::{Key, Look, ScreenError};
+use super::{Key, Appearance, ScreenError};
 
-/// Between two looks at keys and changes.
-const LOOK: Duration = Duration::from_millis(100);
-/// The time that is left to pay is shown anew so often, in looks.
+/// Pause between two polls for keys and changes.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// The time that is left to pay is shown anew so often, in polls.
 const AGAIN: u32 = 10;
 
 /// Draws from a thread of its own.
 pub(super) fn start(
     running: &mut Running,
     screen_state: Arc<ScreenState>,
-    look: Look,
+    appearance: Appearance,
 ) -> Result<(), ScreenError> {
     let stop = running.stop_flag();
     let has_keys = io::stdin().is_terminal();
@@ -40,7 +40,7 @@ pub(super) fn start(
     }
     execute!(io::stdout(), terminal::EnterAlternateScreen, cursor::Hide)?;
     running.spawn(move || {
-        if let Err(error) = draw(&screen_state, &look, &stop, has_keys) {
+        if let Err(error) = draw(&screen_state, &appearance, &stop, has_keys) {
             tracing::error!(%error, "the terminal is gone");
         }
         restore();
@@ -59,17 +59,17 @@ pub fn restore() {
     }
 }
 
-fn draw(screen_state: &ScreenState, look: &Look, stop: &Stop, has_keys: bool) -> io::Result<()> {
+fn draw(screen_state: &ScreenState, appearance: &Appearance, stop: &Stop, has_keys: bool) -> io::Result<()> {
     let changes = screen_state.changes();
-    let (mut shown, mut looks, mut typed) = (None, 0, String::new());
+    let (mut shown, mut polls, mut typed) = (None, 0, String::new());
     while !stop.is_set() {
         let version = *changes.borrow();
-        looks += 1;
-        if shown != Some(version) || looks >= AGAIN {
-            (shown, looks) = (Some(version), 0);
+        polls += 1;
+        if shown != Some(version) || polls >= AGAIN {
+            (shown, polls) = (Some(version), 0);
             let size = terminal::window_size().ok().filter(|size| size.rows > 0);
             let size = size.map(|size| (size.columns.into(), size.rows.into()));
-            let text = fitted(screen_state.scene(&Pictures::default()), look, &typed, size);
+            let text = fitted(screen_state.scene(&Pictures::default()), appearance, &typed, size);
             // In the empty line below the title, so that a code still fits.
             let text = text.replacen("\n\n", &format!("\n{}\n", screen_state.hint()), 1);
             let mut to = io::stdout().lock();
@@ -83,8 +83,8 @@ fn draw(screen_state: &ScreenState, look: &Look, stop: &Stop, has_keys: bool) ->
             to.flush()?;
         }
         if !has_keys {
-            stop.wait(LOOK);
-        } else if event::poll(LOOK)?
+            stop.wait(POLL_INTERVAL);
+        } else if event::poll(POLL_INTERVAL)?
             && let Event::Key(key) = event::read()?
             && key.kind != KeyEventKind::Release
         {
@@ -124,21 +124,21 @@ fn press(screen_state: &ScreenState, code: KeyCode, typed: &mut String) {
 }
 
 /// A code that is cut off is of no use: a small display shows the address without the invoice.
-fn fitted(mut scene: Scene, look: &Look, typed: &str, size: Option<(usize, usize)>) -> String {
-    let whole = text(&scene, look, typed);
+fn fitted(mut scene: Scene, appearance: &Appearance, typed: &str, size: Option<(usize, usize)>) -> String {
+    let whole = text(&scene, appearance, typed);
     let fits = |(columns, rows)| {
         whole.lines().count() <= rows && whole.lines().all(|line| line.chars().count() <= columns)
     };
     match &mut scene {
         Scene::Buying(sale) if sale.vend.bolt11().is_some() && !size.is_none_or(fits) => {
             sale.vend.lightning = None;
-            text(&scene, look, typed)
+            text(&scene, appearance, typed)
         }
         _ => whole,
     }
 }
 
-fn text(scene: &Scene, look: &Look, typed: &str) -> String {
+fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> String {
     let body = match scene {
         Scene::Starting => "Starting: the machine asks the others what it sells.\n".to_owned(),
         Scene::Idle => "Press a key to see what there is.\n".to_owned(),
@@ -165,7 +165,7 @@ fn text(scene: &Scene, look: &Look, typed: &str) -> String {
         }
         Scene::Asking(slot) => format!("One moment: the price of {slot} is on its way.\n"),
         Scene::Refused(why) => format!("NOT NOW\n\n{why}\n\nEnter: choose again\n"),
-        Scene::Buying(sale) => sale_of(sale, look),
+        Scene::Buying(sale) => sale_of(sale, appearance),
         Scene::Pin {
             prompt,
             what,
@@ -181,10 +181,10 @@ fn text(scene: &Scene, look: &Look, typed: &str) -> String {
             )
             .to_owned(),
     };
-    format!("{} - machine {}\n\n{body}", look.federation, look.machine)
+    format!("{} - machine {}\n\n{body}", appearance.federation, appearance.machine)
 }
 
-fn sale_of(sale: &Sale, look: &Look) -> String {
+fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
     let Sale {
         stage,
         vend,
@@ -218,7 +218,7 @@ fn sale_of(sale: &Sale, look: &Look) -> String {
     let Some(worth) = vend::claim_code_note(vend) else {
         return format!("{head}\n{}\n", stage.sentence);
     };
-    let taken = match &look.pages {
+    let taken = match &appearance.pages {
         Some(pages) => format!("{pages}/pay/{}?code={code}", vend.id),
         None => code.clone(),
     };
@@ -235,8 +235,8 @@ mod tests {
 
     use super::*;
 
-    fn look() -> Look {
-        Look {
+    fn appearance() -> Appearance {
+        Appearance {
             machine: "m1".to_owned(),
             federation: "Hall".to_owned(),
             accent: None,
@@ -259,7 +259,7 @@ mod tests {
             goods: vec![good("A1", ""), good("A2", "Sold out")],
             marked: Some("A1".to_owned()),
         };
-        let shown = text(&scene, &look(), "A");
+        let shown = text(&scene, &appearance(), "A");
         assert!(
             shown.contains("> A1   Mate                     5 sats"),
             "{shown}"
@@ -303,7 +303,7 @@ mod tests {
             code: "00ff".to_owned(),
             time_ms: 0,
         };
-        text(&Scene::Buying(Box::new(sale)), &look(), "")
+        text(&Scene::Buying(Box::new(sale)), &appearance(), "")
     }
 
     #[test]
@@ -326,7 +326,7 @@ mod tests {
         };
         let scene = Scene::Buying(Box::new(sale));
         let lines = |size| {
-            fitted(scene.clone(), &look(), "", Some(size))
+            fitted(scene.clone(), &appearance(), "", Some(size))
                 .lines()
                 .count()
         };

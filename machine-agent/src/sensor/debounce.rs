@@ -11,7 +11,7 @@ const SENSORS_MAX: usize = 128;
 
 #[derive(Debug, Clone, Copy)]
 struct Contact {
-    /// What was last passed on; nothing before the first look.
+    /// What was last passed on; nothing before the first poll.
     passed: Option<i64>,
     /// What it showed last.
     seen: i64,

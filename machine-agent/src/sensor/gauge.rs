@@ -1,6 +1,6 @@
 //! A sensor that is a file with one number, as the kernel has them for temperatures.
 
-use crate::waiting::STOP_LOOK;
+use crate::waiting::STOP_POLL;
 use std::fs;
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-const LOOK: Duration = Duration::from_secs(5);
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// A one-wire bus fails now and then: so many failures in a row are none yet.
 const FAILURES_MAX: u32 = 2;
 
@@ -34,7 +34,7 @@ pub(crate) fn start(
         while !stop.load(Ordering::Relaxed) {
             if Instant::now() >= due {
                 let value = read(&path);
-                due = Instant::now() + LOOK;
+                due = Instant::now() + POLL_INTERVAL;
                 failures = if value.is_ok() {
                     0
                 } else {
@@ -44,7 +44,7 @@ pub(crate) fn start(
                     return;
                 }
             }
-            std::thread::sleep(STOP_LOOK);
+            std::thread::sleep(STOP_POLL);
         }
     })
 }

@@ -2,8 +2,8 @@
 //!
 //! Of several backends the first healthy one in the order of preference is
 //! followed. Which one that is, is decided when the tip is asked, with which
-//! every look at the chain begins; until then one look asks one backend. A
-//! backend that fails ends the look, and the next one asks another; when a
+//! every poll of the chain begins; until then one poll asks one backend. A
+//! backend that fails ends the poll, and the next one asks another; when a
 //! preferred one has recovered it is followed again.
 //!
 //! What is the same wherever it is found (a block by its hash, a transaction by its
@@ -25,7 +25,7 @@ use super::{
     client::Client,
 };
 
-/// Scripts that backends are told, about 40 bytes each.
+/// Scripts that are sent to backends, about 40 bytes each.
 const SCRIPTS_MAX: usize = super::watch::SCRIPTS_MAX;
 /// Highest block that is believed: bitcoin counts them in 31 bits, and whoever counts
 /// on from a height here must not run out of numbers.
@@ -47,13 +47,13 @@ struct State {
     genesis: Option<Hash>,
     /// Positions of the backends whose block 0 was seen to be that.
     confirmed: BTreeSet<usize>,
-    /// All that was told by [`ChainSource::follow`].
+    /// All that was passed to [`ChainSource::follow`].
     scripts: Vec<Vec<u8>>,
-    /// How many of them each backend has been told.
-    told: Vec<usize>,
+    /// How many of them have been sent to each backend.
+    scripts_sent: Vec<usize>,
     /// Only the current backend is asked.
     pinned: bool,
-    /// The lowest block that concerns what was told since it was last asked.
+    /// The lowest block that concerns what was sent since it was last asked.
     lowest: Option<u32>,
 }
 
@@ -68,7 +68,7 @@ impl ChainAdaptor {
 
     pub(super) fn of(members: Vec<Box<dyn Client>>, board: Board) -> Self {
         let state = State {
-            told: vec![0; members.len()],
+            scripts_sent: vec![0; members.len()],
             ..State::default()
         };
         Self {
@@ -122,7 +122,7 @@ impl ChainAdaptor {
         self.current.store(index, Ordering::Relaxed);
     }
 
-    /// Looks once whether a backend is of the federation's network.
+    /// Checks once whether a backend is of the federation's network.
     fn confirm(&self, index: usize) -> Result<(), ChainError> {
         let expected = {
             let state = self.state();
@@ -174,7 +174,7 @@ impl ChainAdaptor {
     /// Makes a backend ready to be followed; its tip.
     pub(super) fn try_out(&self, index: usize) -> Result<Tip, ChainError> {
         self.confirm(index)?;
-        self.tell(index)?;
+        self.send_scripts(index)?;
         self.ask(index, |client| {
             let tip = client.tip()?;
             if tip.height > HEIGHT_MAX {
@@ -187,18 +187,18 @@ impl ChainAdaptor {
         })
     }
 
-    /// Tells a backend the scripts that it does not know yet, and hears whether blocks
+    /// Sends a backend the scripts that it does not know yet, and hears whether blocks
     /// that it has shown lacked something.
-    fn tell(&self, index: usize) -> Result<(), ChainError> {
-        let untold = {
+    fn send_scripts(&self, index: usize) -> Result<(), ChainError> {
+        let unsent = {
             let state = self.state();
-            let told = state.told.get(index).copied().unwrap_or(0);
-            state.scripts.get(told..).unwrap_or_default().to_vec()
+            let scripts_sent = state.scripts_sent.get(index).copied().unwrap_or(0);
+            state.scripts.get(scripts_sent..).unwrap_or_default().to_vec()
         };
-        let lowest = self.ask(index, |client| client.follow(&untold))?;
+        let lowest = self.ask(index, |client| client.follow(&unsent))?;
         let mut state = self.state();
-        if let Some(told) = state.told.get_mut(index) {
-            *told += untold.len();
+        if let Some(scripts_sent) = state.scripts_sent.get_mut(index) {
+            *scripts_sent += unsent.len();
         }
         state.lowest = state.lowest.into_iter().chain(lowest).min();
         Ok(())
@@ -298,7 +298,7 @@ impl ChainSource for ChainAdaptor {
         let kept = |block: &Result<Block, _>| !matches!(block, Err(ChainError::NotKept(_)));
         let ask = |index, client: &dyn Client| {
             // Another one may not have been told yet what matters in it.
-            self.tell(index)?;
+            self.send_scripts(index)?;
             client.block(height, hash)
         };
         self.anyone(ask, kept)
@@ -343,7 +343,7 @@ impl ChainSource for ChainAdaptor {
             let room = SCRIPTS_MAX.saturating_sub(state.scripts.len());
             state.scripts.extend(scripts.iter().take(room).cloned());
         }
-        self.tell(self.current.load(Ordering::Relaxed))?;
+        self.send_scripts(self.current.load(Ordering::Relaxed))?;
         Ok(self.state().lowest.take())
     }
 }

@@ -21,7 +21,7 @@ impl Agreed {
     pub(super) fn take(&mut self, ledger_height: u64, tip: Option<Tip>) {
         self.newest = tip;
         let Some(tip) = tip else { return };
-        // A fact may come again, from a later state.
+        // A record may come again, from a later state.
         while self
             .tips
             .back()

@@ -35,7 +35,7 @@ pub enum Backend {
 }
 
 impl Backend {
-    /// Kind and place, for people; no secret.
+    /// Kind and endpoint, for people; no secret.
     #[must_use]
     pub fn describe(&self) -> String {
         match self {

@@ -274,7 +274,7 @@ impl client::Client for Bitcoind {
         match sent {
             Ok(_) => Ok(Sent::Accepted),
             Err(ChainError::Refused { code, message, .. }) => {
-                sent::judge("sendrawtransaction", code, message)
+                sent::classify("sendrawtransaction", code, message)
             }
             Err(error) => Err(error),
         }

@@ -30,7 +30,7 @@ pub enum BackendStatus {
 struct Member {
     key: String,
     what: String,
-    standing: BackendStatus,
+    status: BackendStatus,
     since: Instant,
 }
 
@@ -57,7 +57,7 @@ impl Board {
         let members = names.into_iter().map(|(key, what)| Member {
             key,
             what,
-            standing: BackendStatus::Unasked,
+            status: BackendStatus::Unasked,
             since: Instant::now(),
         });
         Self(Arc::new(Mutex::new(Inner {
@@ -67,13 +67,13 @@ impl Board {
     }
 
     /// How each backend stands, in order of preference: the setting that names
-    /// it, and its standing.
+    /// it, and its status.
     #[must_use]
     pub fn standings(&self) -> Vec<(String, BackendStatus)> {
         let inner = self.lock();
         let members = inner.members.iter();
         members
-            .map(|one| (one.key.clone(), one.standing.clone()))
+            .map(|one| (one.key.clone(), one.status.clone()))
             .collect()
     }
 
@@ -89,16 +89,16 @@ impl Board {
         let inner = self.lock();
         let all = inner.members.iter().enumerate();
         all.map(|(index, one)| {
-            let place = format!("{} ({})", one.key, one.what);
+            let label = format!("{} ({})", one.key, one.what);
             let role = if index == inner.followed {
                 ", followed"
             } else {
                 ""
             };
-            match &one.standing {
-                BackendStatus::Unasked => format!("{place}: not asked yet"),
-                BackendStatus::Good(tip) => format!("{place}: at block {}{role}", tip.height),
-                BackendStatus::Bad(error) => format!("{place}: {error}"),
+            match &one.status {
+                BackendStatus::Unasked => format!("{label}: not asked yet"),
+                BackendStatus::Good(tip) => format!("{label}: at block {}{role}", tip.height),
+                BackendStatus::Bad(error) => format!("{label}: {error}"),
             }
         })
         .collect()
@@ -109,7 +109,7 @@ impl Board {
     pub fn troubles(&self) -> Vec<String> {
         let held = self.held().map(|why| format!("payouts are held: {why}"));
         let inner = self.lock();
-        let bad = inner.members.iter().filter_map(|one| match &one.standing {
+        let bad = inner.members.iter().filter_map(|one| match &one.status {
             BackendStatus::Bad(error) => Some(format!("{} ({}): {error}", one.key, one.what)),
             _ => None,
         });
@@ -148,14 +148,14 @@ impl Board {
         self.set(index, BackendStatus::Bad(error.clone()));
     }
 
-    fn set(&self, index: usize, standing: BackendStatus) {
+    fn set(&self, index: usize, status: BackendStatus) {
         let mut inner = self.lock();
         let Some(member) = inner.members.get_mut(index) else {
             return;
         };
-        let worked = matches!(member.standing, BackendStatus::Good(_));
-        match &standing {
-            BackendStatus::Bad(error) if member.standing != standing => {
+        let worked = matches!(member.status, BackendStatus::Good(_));
+        match &status {
+            BackendStatus::Bad(error) if member.status != status => {
                 tracing::warn!(backend = member.key, %error, "a chain backend fails");
             }
             BackendStatus::Good(tip) if !worked => {
@@ -167,7 +167,7 @@ impl Board {
             }
             _ => {}
         }
-        member.standing = standing;
+        member.status = status;
         member.since = Instant::now();
     }
 
@@ -194,14 +194,14 @@ impl Board {
         let all = inner.members.iter().enumerate();
         let (resting, ready): (Vec<_>, Vec<_>) = all.partition(|(_, one)| {
             let fresh = inner.checked || one.since.elapsed() < RETRY_AFTER;
-            matches!(one.standing, BackendStatus::Bad(_)) && fresh
+            matches!(one.status, BackendStatus::Bad(_)) && fresh
         });
         let order = ready.into_iter().chain(resting);
         order.map(|(index, _)| index).collect()
     }
 
     /// From now on (or no longer) failed backends are asked by somebody else.
-    pub(super) fn look_after(&self, checked: bool) {
+    pub(super) fn set_checked(&self, checked: bool) {
         let mut inner = self.lock();
         inner.checked = checked;
         inner.uncompared = checked;
@@ -219,7 +219,7 @@ impl Board {
     pub(super) fn is_good(&self, index: usize) -> bool {
         let inner = self.lock();
         let member = inner.members.get(index);
-        member.is_some_and(|one| matches!(one.standing, BackendStatus::Good(_)))
+        member.is_some_and(|one| matches!(one.status, BackendStatus::Good(_)))
     }
 
     /// Whether a backend failed so lately that it is left alone. One of
@@ -229,7 +229,7 @@ impl Board {
         inner
             .members
             .get(index)
-            .is_some_and(|one| match one.standing {
+            .is_some_and(|one| match one.status {
                 BackendStatus::Bad(ChainError::WrongChain { .. }) => true,
                 BackendStatus::Bad(_) => one.since.elapsed() < RETRY_AFTER,
                 _ => false,

@@ -1,4 +1,4 @@
-//! Looks after all backends of a node: whether each answers and keeps up, and
+//! Monitors all backends of a node: whether each answers and keeps up, and
 //! whether the one that is followed and a second one say the same.
 //!
 //! It has connections of its own and a thread of its own, so that a backend
@@ -53,7 +53,7 @@ impl Checker {
     ) -> Self {
         adaptor.expect(genesis);
         let board = adaptor.board().clone();
-        board.look_after(true);
+        board.set_checked(true);
         Self {
             board,
             adaptor,
@@ -67,7 +67,7 @@ impl Checker {
 
     /// No more rounds will follow.
     pub(super) fn finish(&self) {
-        self.board.look_after(false);
+        self.board.set_checked(false);
     }
 
     /// Asks every backend once and compares; whether the second one shows
@@ -190,13 +190,13 @@ impl Checker {
         self.adaptor.hash_at(height)
     }
 
-    /// Looks through the blocks of the second backend.
+    /// Scans the blocks of the second backend.
     fn walk(&mut self, second: usize, go_on: &dyn Fn() -> bool) -> Result<(), ChainError> {
         for (script, address_index) in self.cross.take_scripts() {
             self.watch.watch(script, address_index);
         }
         if let Some(height) = self.cross.take_back() {
-            self.watch.look_back(Some(height));
+            self.watch.rescan_above(Some(height));
         }
         self.adaptor.pin(second);
         sync::walk(&self.adaptor, &mut self.watch, self.begin, go_on).map(|_| ())

@@ -92,7 +92,7 @@ pub trait ChainSource {
     }
 
     /// What spends these coins must be shown in blocks and mempool from now on.
-    /// Who shows whole blocks need not be told.
+    /// A backend that shows whole blocks can ignore this.
     ///
     /// # Errors
     /// There is no answer.
@@ -104,7 +104,7 @@ pub trait ChainSource {
     /// From now on these scripts matter as well. The answer is the lowest block that
     /// must be asked for again, since it may have been shown without what concerns
     /// a script: one of these, or an older one of which whoever is asked has heard too
-    /// late. Who shows whole blocks need not be told.
+    /// late. A backend that shows whole blocks can ignore this.
     ///
     /// # Errors
     /// There is no answer, or they are too many. An adaptor keeps them and tells

@@ -20,7 +20,7 @@ use super::{Hash, Tip, watch::Key};
 /// The payments that one backend shows in a range of blocks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct View {
-    /// Blocks above this height have been looked through, up to `tip`.
+    /// Blocks above this height have been scanned, up to `tip`.
     pub(super) above: u32,
     pub(super) tip: u32,
     pub(super) found: BTreeMap<Key, Tip>,
@@ -32,7 +32,7 @@ impl View {
     }
 
     /// Payments on which the two contradict each other, within the blocks that
-    /// both have looked through.
+    /// both have scanned.
     pub(super) fn contradicts(&self, other: &Self) -> BTreeMap<Key, Tip> {
         let only = |one: &Self, other: &Self| {
             let found = one.found.iter();
@@ -70,12 +70,12 @@ impl View {
 
 #[derive(Debug, Default)]
 struct Inner {
-    /// Scripts that the second backend has not been told of.
+    /// Scripts that have not been sent to the second backend.
     scripts: Vec<(Vec<u8>, u32)>,
     first: View,
     /// None while there is no second healthy backend.
     second: Option<View>,
-    /// Above this height the first one has looked again, and the second one has not.
+    /// Above this height the first one has scanned again, and the second one has not.
     back: Option<u32>,
 }
 
@@ -85,7 +85,7 @@ pub(super) struct Cross(Arc<Mutex<Inner>>);
 
 impl Cross {
     /// What the followed backend shows now, the scripts that are new, and above
-    /// which height it was looked through again for them.
+    /// which height it was scanned again for them.
     pub(super) fn show_first(
         &self,
         scripts: Vec<(Vec<u8>, u32)>,
@@ -98,7 +98,7 @@ impl Cross {
         inner.first = view;
     }
 
-    /// Above which height the second backend must be looked through again.
+    /// Above which height the second backend must be scanned again.
     pub(super) fn take_back(&self) -> Option<u32> {
         self.lock().back.take()
     }

@@ -2,11 +2,11 @@
 //!
 //! Such a server indexes by script: it is told which scripts matter, and a
 //! block shows of its transactions those in the scripts' histories. Each is
-//! proven by its Merkle branch to a header that costs what its place demands
+//! proven by its Merkle branch to a header that costs what its height demands
 //! and links to the one below. That a history is complete is the server's word,
 //! which a second backend checks, and so is what waits for a block.
 //!
-//! A server tells of a new block and of what it holds of ours one after the other. So a
+//! A server announces a new block and what it holds of ours one after the other. So a
 //! block may be shown before all of it is known; [`ChainSource::follow`] says then that
 //! it must be asked for again.
 //!
@@ -313,7 +313,7 @@ impl Client for Electrum {
             .work(|_, session| session.call(BROADCAST, json!([hex::encode(raw)])));
         match answer {
             Ok(_) => Ok(Sent::Accepted),
-            Err(ChainError::Refused { message, .. }) => sent::judge(BROADCAST, 0, message),
+            Err(ChainError::Refused { message, .. }) => sent::classify(BROADCAST, 0, message),
             Err(error) => Err(error),
         }
     }

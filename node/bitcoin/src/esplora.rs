@@ -1,7 +1,7 @@
 //! A server of the Esplora HTTP API as a backend.
 //!
 //! It is asked for whole blocks, which prove themselves: the header must cost
-//! what its place demands and link to the one below, and all transactions
+//! what its height demands and link to the one below, and all transactions
 //! together must make its Merkle root, so that none can be left out or made up.
 //! What waits for a block is the server's word.
 //!
@@ -31,7 +31,7 @@ use super::{
     bitcoind::reduced,
     client::{Client, found},
     sent,
-    spv::{self, Rules},
+    spv::{self, HeaderRules},
 };
 use http::Http;
 
@@ -61,7 +61,7 @@ pub struct Esplora {
 #[derive(Clone, Copy, Debug, Default)]
 struct Checked {
     /// The rules of its network, once they are known.
-    rules: Option<Rules>,
+    rules: Option<HeaderRules>,
     /// The last header that was checked, and its height.
     last: Option<(u32, Header)>,
 }
@@ -122,7 +122,7 @@ impl Esplora {
         Ok(header)
     }
 
-    /// Checks that a header costs what its place demands, and links.
+    /// Checks that a header costs what its height demands, and links.
     fn check(&self, height: u32, header: &Header) -> Result<(), ChainError> {
         let Some(lower) = height.checked_sub(1) else {
             return Ok(());
@@ -130,7 +130,7 @@ impl Esplora {
         let Checked { rules, last } = *self.checked.lock().unwrap_or_else(PoisonError::into_inner);
         let rules = match rules {
             Some(rules) => rules,
-            None => Rules::of(self.hash_at(0)?),
+            None => HeaderRules::of(self.hash_at(0)?),
         };
         let known =
             last.filter(|(at, below)| *at == lower && below.block_hash() == header.prev_blockhash);
@@ -268,7 +268,7 @@ impl Client for Esplora {
     fn broadcast(&self, raw: &[u8]) -> Result<Sent, ChainError> {
         match self.http.post("tx", "/tx", &hex::encode(raw)) {
             Ok(_) => Ok(Sent::Accepted),
-            Err(ChainError::Refused { message, .. }) => sent::judge("tx", 0, message),
+            Err(ChainError::Refused { message, .. }) => sent::classify("tx", 0, message),
             Err(error) => Err(error),
         }
     }
@@ -295,7 +295,7 @@ impl Client for Esplora {
     }
 }
 
-/// A clock that asks for a look at the mempool.
+/// A clock that asks for a poll of the mempool.
 #[derive(Debug)]
 pub struct EsploraHints {
     bell: Bell,

@@ -20,8 +20,8 @@ pub(crate) struct Fake {
     pub(crate) fails: Option<ChainError>,
     /// Transactions that it does not show.
     pub(crate) hides: BTreeSet<Hash>,
-    /// Scripts that it was told.
-    pub(crate) told: Vec<Vec<u8>>,
+    /// Scripts that it was asked to follow.
+    pub(crate) followed_scripts: Vec<Vec<u8>>,
     /// Transactions that it refuses.
     pub(crate) refuses: BTreeSet<Vec<u8>>,
     /// Transactions that it has taken.
@@ -120,7 +120,7 @@ impl ChainSource for Shared {
 
     fn follow(&self, scripts: &[Vec<u8>]) -> Result<Option<u32>, ChainError> {
         self.ask(|_| Ok(()))?;
-        self.with(|fake| fake.told.extend_from_slice(scripts));
+        self.with(|fake| fake.followed_scripts.extend_from_slice(scripts));
         Ok(None)
     }
 }

@@ -1,14 +1,14 @@
 //! ChainNotifier: says what this node's backend shows of payments to the
 //! federation, and which block is its newest.
 //!
-//! It learns from its node's facts and from the bus (`vend.`, `topup`, `payment`,
+//! It learns from its node's records and from the bus (`vend.`, `topup`, `payment`,
 //! `chain`) which addresses were issued and what it has said in earlier runs. An
 //! address that it learns of late, because its node is behind the federation, has
-//! it look through the blocks again that were mined since. It says only what has
+//! it scan the blocks again that were mined since. It says only what has
 //! changed: `payment.observe`
 //! for a payment that is somewhere else than it last said, `chain.observe` for
 //! a new newest block, and of many blocks at once only the last. Should the
-//! bus not tell of an earlier view, it is said once more, which is harmless:
+//! bus not report an earlier view, it is said once more, which is harmless:
 //! an observation states what is, not what happened.
 //!
 //! While the backend is down, lags, or lacks a block that the federation has
@@ -49,13 +49,13 @@ const BACKOFF_MAX: Duration = Duration::from_secs(30);
 
 /// A machine may sell on a payment that has waited for ten seconds, or as long as the
 /// genesis says. So while one has come lately, the backend is asked this often whether
-/// it still waits, should nobody tell that it has been replaced,
+/// it still waits, should nobody report that it has been replaced,
 const NEWCOMER_EVERY: Duration = Duration::from_secs(1);
 /// for so long.
 const NEWCOMER_FOR: Duration = Duration::from_secs(60);
 
 /// While the node catches up with the federation, addresses become known late one
-/// after the other: blocks are looked through again when none has come for so long,
+/// after the other: blocks are scanned again when none has come for so long,
 const QUIET: Duration = Duration::from_secs(1);
 /// but not later than this.
 const QUIET_MAX: Duration = Duration::from_secs(60);
@@ -72,7 +72,7 @@ pub struct ChainNotifierConfig {
     /// A file that keeps the last block dealt with, so that a restart walks
     /// on from there; `None` to walk `rescan_blocks` at each start.
     pub cursor: Option<PathBuf>,
-    /// Blocks to look through at a start without cursor.
+    /// Blocks to scan at a start without cursor.
     pub rescan_blocks: u32,
     /// The backend is asked at least this often, whether it gave a hint or not.
     pub poll_every: Duration,
@@ -123,7 +123,7 @@ pub fn start(common: Common, config: ChainNotifierConfig) -> Result<Running, Sta
         config,
         confirmed,
         // The first step asks the backend.
-        news: News::Told,
+        news: News::FromBus,
         ask_at: now,
         asked_at: now,
         scan_at: now,
@@ -207,8 +207,8 @@ struct Notifier {
 
 impl Worker for Notifier {
     fn update(&mut self, update: Update) {
-        self.news = self.news.max(News::told(match update {
-            Update::Fact(body) => self.staging.fact(&body),
+        self.news = self.news.max(News::from_bus(match update {
+            Update::Record(body) => self.staging.on_record(&body),
             Update::Frame(frame) => self.staging.frame(&frame.body),
         }));
     }
@@ -249,10 +249,10 @@ impl Worker for Notifier {
 }
 
 impl Notifier {
-    /// How long to wait for more of what makes the notifier look back: one look
+    /// How long to wait for more of what makes the notifier rescan: one poll
     /// serves all.
     fn quiet(&mut self) -> Duration {
-        if !self.staging.sight.looks_back() {
+        if !self.staging.sight.will_rescan() {
             self.behind_since = None;
             return Duration::ZERO;
         }
@@ -264,7 +264,7 @@ impl Notifier {
         }
     }
 
-    /// Asks the backend, and tells how long to leave it alone.
+    /// Asks the backend, and returns how long to wait before the next poll.
     fn ask(&mut self, context: &Context) -> Duration {
         match self.refresh(context) {
             Ok(()) => {
@@ -317,7 +317,7 @@ impl Notifier {
                 .backends
                 .board()
                 .agree(self.staging.sight.agreed());
-            // What no backend has been told of comes again.
+            // What has not been sent to any backend comes again.
             let fresh = match self.staging.sight.watch.fresh().is_empty() {
                 true => fresh,
                 false => Vec::new(),

@@ -1,5 +1,5 @@
-//! PayoutMgr's hands: broadcast what copayers have signed, and say what the
-//! chain shows of it.
+//! The worker for PayoutMgr: it broadcasts what copayers have signed, and reports what the
+//! bitcoin chain shows of it.
 //!
 //! The ledger names the nodes in the order in which they broadcast; the first
 //! acts at once, each other one only while the transaction is not seen a while
@@ -18,7 +18,7 @@
 //! broadcasts nor votes on payouts.
 //!
 //! Deliberately absent: keys, any choice of what is paid, and a memory: all is
-//! learned from the node's facts, the bus and the backend at each start.
+//! learned from the node's records, the bus and the backend at each start.
 
 mod lineage;
 mod locate;
@@ -162,7 +162,7 @@ impl Broadcaster {
         wait
     }
 
-    /// Asks the backend, and tells how long to leave it alone.
+    /// Asks the backend, and returns how long to wait before the next poll.
     fn ask(&mut self) -> Duration {
         match self.refresh() {
             Ok(()) => {

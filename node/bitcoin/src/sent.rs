@@ -29,7 +29,7 @@ const FEE_LIMIT: [&str; 3] = [
 ];
 
 /// Sorts a refusal; `code` is 0 where only words are known.
-pub(super) fn judge(what: &'static str, code: i64, message: String) -> Result<Sent, ChainError> {
+pub(super) fn classify(what: &'static str, code: i64, message: String) -> Result<Sent, ChainError> {
     let lower = message.to_lowercase();
     let says = |words: &[&str]| words.iter().any(|one| lower.contains(one));
     let refused = |message: String| ChainError::Refused {
@@ -55,19 +55,19 @@ pub(super) fn judge(what: &'static str, code: i64, message: String) -> Result<Se
 mod tests {
     use super::*;
 
-    fn judged(code: i64, message: &str) -> Result<Sent, ChainError> {
-        judge("send", code, message.to_owned())
+    fn classified(code: i64, message: &str) -> Result<Sent, ChainError> {
+        classify("send", code, message.to_owned())
     }
 
     #[test]
     fn a_known_transaction_is_success_and_a_spent_coin_is_a_conflict() {
-        assert_eq!(judged(-27, "anything"), Ok(Sent::Known));
-        assert_eq!(judged(0, "x: txn-already-in-mempool"), Ok(Sent::Known));
-        assert!(matches!(judged(-25, "?"), Ok(Sent::Conflict(_))));
-        let spent = judged(0, "{-25: bad-txns-inputs-missingorspent}");
+        assert_eq!(classified(-27, "anything"), Ok(Sent::Known));
+        assert_eq!(classified(0, "x: txn-already-in-mempool"), Ok(Sent::Known));
+        assert!(matches!(classified(-25, "?"), Ok(Sent::Conflict(_))));
+        let spent = classified(0, "{-25: bad-txns-inputs-missingorspent}");
         assert!(matches!(spent, Ok(Sent::Conflict(_))));
         assert!(matches!(
-            judged(-26, "dust"),
+            classified(-26, "dust"),
             Err(ChainError::Refused { .. })
         ));
     }
@@ -76,12 +76,12 @@ mod tests {
     fn what_is_above_a_servers_own_limit_is_named_and_is_no_conflict() {
         let words = "Fee exceeds maximum configured by user (e.g. -maxtxfee, maxfeerate)";
         for code in [-25, 0] {
-            let refused = judged(code, words).unwrap_err().to_string();
+            let refused = classified(code, words).unwrap_err().to_string();
             assert!(refused.contains("the federation has ordered"), "{refused}");
         }
         let burnt = "Unspendable output exceeds maximum configured by user (maxburnamount)";
         assert!(matches!(
-            judged(-25, burnt),
+            classified(-25, burnt),
             Err(ChainError::Refused { .. })
         ));
     }

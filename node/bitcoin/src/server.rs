@@ -157,7 +157,7 @@ impl Served {
         self.chain.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Changes the chain and tells the watchers, in one critical section so
+    /// Changes the chain and notifies the watchers, in one critical section so
     /// that notices leave in order.
     fn change<D: ChainChange>(&self, chain_change: &D) -> Result<D::Done, Status> {
         let (chain, chain_changes) = &mut *self.lock();

@@ -31,8 +31,8 @@ const BEHIND_BLOCKS_MAX: u32 = 2;
 /// is expected to be reorganised below an agreed block.
 const ON_ITS_WAY_BLOCKS: u32 = 6;
 
-/// A chain that grows while it is asked what waits is looked at again, this often.
-const LOOKS_MAX: usize = 3;
+/// A chain that grows while it is asked what waits is polled again, this often.
+const POLLS_MAX: usize = 3;
 
 /// What an observation is about: a newer one takes the place of an older one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -80,7 +80,7 @@ pub struct Sight {
 
 impl Sight {
     /// Sees nothing yet. `cursor` is the last block that an earlier run had
-    /// dealt with; without it `rescan_blocks` are looked through.
+    /// dealt with; without it `rescan_blocks` are scanned.
     #[must_use]
     pub fn new(network: Network, cursor: Option<Tip>, rescan_blocks: u32) -> Self {
         Self {
@@ -112,7 +112,7 @@ impl Sight {
         self.take(body, own_seat, since)
     }
 
-    /// The same for a fact: what is so at some height, since whenever.
+    /// The same for a current record: what is so at some height, since whenever.
     pub fn fact(&mut self, body: &BusBody, own_seat: Option<u32>) -> bool {
         self.take(body, own_seat, None)
     }
@@ -133,7 +133,7 @@ impl Sight {
             }
             Some(Event::Payment(changed)) => {
                 if let Some(payment) = &changed.payment {
-                    self.watch.told(payment, own_seat);
+                    self.watch.on_payment(payment, own_seat);
                 }
             }
             Some(Event::Tip(tip)) => {
@@ -145,13 +145,13 @@ impl Sight {
             }
             _ => return false,
         }
-        self.looks_back() || !self.watch.unchecked().is_empty()
+        self.will_rescan() || !self.watch.unchecked().is_empty()
     }
 
-    /// Whether the next look goes through blocks again, because an address became
+    /// Whether the next poll goes through blocks again, because an address became
     /// known after blocks that may pay it: this node is behind the federation.
     #[must_use]
-    pub fn looks_back(&self) -> bool {
+    pub fn will_rescan(&self) -> bool {
         self.watch.back().is_some()
     }
 
@@ -171,7 +171,7 @@ impl Sight {
                     tracing::error!(whom, "too many addresses: not watched");
                 } else if new && !self.watch.covers(since, ON_ITS_WAY_BLOCKS) {
                     self.watch
-                        .look_back(since.map(|height| height.saturating_sub(ON_ITS_WAY_BLOCKS)));
+                        .rescan_above(since.map(|height| height.saturating_sub(ON_ITS_WAY_BLOCKS)));
                 }
             }
             Err(error) => {
@@ -194,19 +194,19 @@ impl Sight {
             }
             Hint::Block => true,
             Hint::Gap { topic } => {
-                tracing::debug!(topic, "hints were lost: looking at everything again");
+                tracing::debug!(topic, "hints were lost: checking everything again");
                 self.scan = true;
                 true
             }
         }
     }
 
-    /// The next look compares the whole mempool.
+    /// The next poll compares the whole mempool.
     pub fn compare_mempool(&mut self) {
         self.scan = true;
     }
 
-    /// Whether the next look compares the whole mempool.
+    /// Whether the next poll compares the whole mempool.
     #[must_use]
     pub fn compares_mempool(&self) -> bool {
         self.scan
@@ -234,7 +234,7 @@ impl Sight {
     }
 
     /// Asks the backend where everything is now. `go_on` is asked before each
-    /// block and transaction; the look ends early when it says no.
+    /// block and transaction; the poll ends early when it says no.
     ///
     /// # Errors
     /// The backend gives no answer, or lags: nothing is said until it has
@@ -244,13 +244,13 @@ impl Sight {
         source: &dyn ChainSource,
         go_on: &dyn Fn() -> bool,
     ) -> Result<(), ChainError> {
-        let looked = self.look(source, go_on);
-        self.abstain = looked.is_err();
-        self.scan |= looked.is_err();
-        looked
+        let polled = self.poll(source, go_on);
+        self.abstain = polled.is_err();
+        self.scan |= polled.is_err();
+        polled
     }
 
-    fn look(
+    fn poll(
         &mut self,
         source: &dyn ChainSource,
         go_on: &dyn Fn() -> bool,
@@ -259,7 +259,7 @@ impl Sight {
         if std::mem::take(&mut self.scan) {
             sync::scan_mempool(source, &mut self.watch, &mut self.mempool, go_on)?;
         }
-        for _ in 0..LOOKS_MAX {
+        for _ in 0..POLLS_MAX {
             if !sync::check(source, &mut self.watch)? || !go_on() {
                 break;
             }

@@ -25,9 +25,9 @@ const AMBIGUOUS_BYTES: usize = 64;
 
 /// The rules for headers of one network.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Rules(Option<&'static Params>);
+pub(super) struct HeaderRules(Option<&'static Params>);
 
-impl Rules {
+impl HeaderRules {
     /// Of the network with this block 0; of an unknown network nothing is known
     /// but that headers link.
     pub(super) fn of(genesis: Hash) -> Self {

@@ -1,6 +1,6 @@
 //! Brings a [`Watch`] up to what the backend knows now: the walk from the
 //! last known block, back to the common ancestor after a reorganisation, and
-//! the look into the mempool.
+//! the scan of the mempool.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use super::{
 
 /// A chain that changes during the walk is walked again, this often.
 const WALKS_MAX: usize = 10;
-/// Transactions of the mempool that one look reads whole. What lies beyond
+/// Transactions of the mempool that one poll reads whole. What lies beyond
 /// is met when it is mined.
 const MEMPOOL_READ_MAX: usize = 50_000;
 
@@ -73,7 +73,7 @@ fn go_back(
         Some(Back::Far) => tip.height.saturating_sub(begin.rescan_blocks),
     };
     let hash = source.hash_at(height)?;
-    tracing::info!(height, "addresses became known late: looking back");
+    tracing::info!(height, "addresses became known late: scanning earlier blocks again");
     watch.begin_above(Tip { height, hash });
     Ok(())
 }
@@ -93,7 +93,7 @@ fn drop_stale(source: &dyn ChainSource, watch: &mut Watch, tip: Tip) -> Result<(
     Ok(())
 }
 
-/// Looks whether the blocks that earlier runs believed in still stand.
+/// Checks whether the blocks that earlier runs believed in still stand.
 fn verify(source: &dyn ChainSource, watch: &mut Watch) -> Result<(), ChainError> {
     for (height, hash) in watch.blocks_to_verify() {
         let there = match source.hash_at(height) {

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use dctrl_proto::v1::{Payment, PaymentDoubts, PaymentObserve, PaymentState};
 
 use super::{Block, Hash, Output, Tip, Transaction, seen::Seen};
-use messages::{key, observation, place};
+use messages::{key, location_of, observation};
 use rivals::Rivals;
 use strays::Strays;
 
@@ -41,7 +41,7 @@ pub(super) enum Location {
     Absent,
 }
 
-/// No place that is ever said, so that even an absence is news behind it.
+/// A location that is never reported, so that even an absence is news behind it.
 const NEVER_SAID: (Location, PaymentDoubts) = (
     Location::Unchecked,
     PaymentDoubts {
@@ -56,15 +56,15 @@ struct Known {
     address_index: u32,
     amount_sats: u64,
     coinbase: bool,
-    place: Location,
+    location: Location,
     /// What speaks against it while it waits.
     doubts: PaymentDoubts,
     /// What spends the same coins was seen while it waited.
     disputed: bool,
     /// The view that was said last.
     said: Option<(Location, PaymentDoubts)>,
-    /// What the ledger has of this node instead, as far as it was told since.
-    told: Option<(Location, PaymentDoubts)>,
+    /// What the ledger has of this node instead, as far as it was reported since.
+    in_ledger: Option<(Location, PaymentDoubts)>,
     /// It was said since this process began, so the bus, which tells of
     /// older views while it catches up, knows nothing newer.
     said_here: bool,
@@ -74,9 +74,9 @@ struct Known {
 impl Known {
     /// What there is to say: doubts count only while it waits.
     fn view(&self) -> (Location, PaymentDoubts) {
-        match self.place {
-            Location::Mempool => (self.place, self.doubts),
-            place => (place, PaymentDoubts::default()),
+        match self.location {
+            Location::Mempool => (self.location, self.doubts),
+            location => (location, PaymentDoubts::default()),
         }
     }
 }
@@ -85,7 +85,7 @@ impl Known {
 #[derive(Debug, Default)]
 pub(super) struct Watch {
     scripts: BTreeMap<Vec<u8>, u32>,
-    /// Scripts that no backend has been told of.
+    /// Scripts that have not been sent to any backend.
     fresh: Vec<Vec<u8>>,
     payments: BTreeMap<Key, Known>,
     strays: Strays,
@@ -103,7 +103,7 @@ pub(super) struct Watch {
     went_back: Option<u32>,
 }
 
-/// How far to look back.
+/// How far back to rescan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Back {
     /// To the blocks above this height.
@@ -138,7 +138,7 @@ impl Watch {
 
     /// The next walk begins above this height, or far below the tip; of several
     /// wishes the furthest counts.
-    pub(super) fn look_back(&mut self, above: Option<u32>) {
+    pub(super) fn rescan_above(&mut self, above: Option<u32>) {
         self.back = Some(match (self.back, above) {
             (Some(Back::Far), _) | (_, None) => Back::Far,
             (Some(Back::Above(before)), Some(above)) => Back::Above(above.min(before)),
@@ -168,7 +168,7 @@ impl Watch {
             return false;
         }
         for early in self.seen.to_script(&script) {
-            let place = match early.block {
+            let location = match early.block {
                 Some(block) if self.blocks.contains(&block) => Location::Block(block),
                 _ => Location::Unchecked,
             };
@@ -177,7 +177,7 @@ impl Watch {
                 early.coinbase,
                 &early.output,
                 address_index,
-                place,
+                location,
             );
         }
         self.fresh.push(script.clone());
@@ -218,8 +218,8 @@ impl Watch {
             return;
         };
         for known in self.payments.values_mut() {
-            if known.place == Location::Block(gone) {
-                known.place = Location::Unchecked;
+            if known.location == Location::Block(gone) {
+                known.location = Location::Unchecked;
             }
         }
     }
@@ -248,7 +248,7 @@ impl Watch {
         let buried = |height: u32| top.saturating_sub(height) as usize >= BLOCKS_KEPT;
         let known = self.payments.values();
         known
-            .filter_map(|known| match known.place {
+            .filter_map(|known| match known.location {
                 Location::Block(tip) if known.is_final && buried(tip.height) => None,
                 Location::Block(tip) if !self.blocks.contains(&tip) => Some((tip.height, tip.hash)),
                 _ => None,
@@ -264,8 +264,8 @@ impl Watch {
     /// A block is not in the chain.
     pub(super) fn not_in_chain(&mut self, hash: Hash) {
         for known in self.payments.values_mut() {
-            if matches!(known.place, Location::Block(tip) if tip.hash == hash) {
-                known.place = Location::Unchecked;
+            if matches!(known.location, Location::Block(tip) if tip.hash == hash) {
+                known.location = Location::Unchecked;
             }
         }
     }
@@ -273,8 +273,8 @@ impl Watch {
     /// All unconfirmed payments must be looked for again.
     pub(super) fn recheck(&mut self) {
         for known in self.payments.values_mut() {
-            if known.place == Location::Mempool {
-                known.place = Location::Unchecked;
+            if known.location == Location::Mempool {
+                known.location = Location::Unchecked;
             }
         }
     }
@@ -282,8 +282,8 @@ impl Watch {
     /// A transaction may have left the mempool.
     pub(super) fn removed(&mut self, txid: Hash) {
         for (_, known) in self.payments.range_mut((txid, 0)..=(txid, u32::MAX)) {
-            if known.place == Location::Mempool {
-                known.place = Location::Unchecked;
+            if known.location == Location::Mempool {
+                known.location = Location::Unchecked;
             }
         }
     }
@@ -292,7 +292,7 @@ impl Watch {
     pub(super) fn unchecked(&self) -> BTreeSet<Hash> {
         let unchecked = self.payments.iter();
         unchecked
-            .filter(|(_, known)| known.place == Location::Unchecked)
+            .filter(|(_, known)| known.location == Location::Unchecked)
             .map(|((txid, _), _)| *txid)
             .collect()
     }
@@ -304,8 +304,8 @@ impl Watch {
             self.rivals.forget(txid);
         }
         for (_, known) in self.payments.range_mut((txid, 0)..=(txid, u32::MAX)) {
-            if known.place == Location::Unchecked {
-                known.place = match in_mempool {
+            if known.location == Location::Unchecked {
+                known.location = match in_mempool {
                     Some(_) => Location::Mempool,
                     None => Location::Absent,
                 };
@@ -318,8 +318,8 @@ impl Watch {
         }
     }
 
-    /// The bus tells of a payment, and perhaps of this node's own earlier view.
-    pub(super) fn told(&mut self, payment: &Payment, own_seat: Option<u32>) {
+    /// The bus reports a payment, and perhaps of this node's own earlier view.
+    pub(super) fn on_payment(&mut self, payment: &Payment, own_seat: Option<u32>) {
         let Some(key) = payment.outpoint.as_ref().and_then(key) else {
             return;
         };
@@ -334,8 +334,8 @@ impl Watch {
         let own = votes
             .filter(|vote| Some(vote.node) == own_seat)
             .find_map(|vote| {
-                let place = place(vote.view(), vote.block_height, &vote.block_hash)?;
-                Some((place, vote.doubts.unwrap_or_default()))
+                let location = location_of(vote.view(), vote.block_height, &vote.block_hash)?;
+                Some((location, vote.doubts.unwrap_or_default()))
             });
         let Some(own) = own else {
             return self.note_stray(key, payment);
@@ -347,14 +347,14 @@ impl Watch {
             is_final,
             ..Known::default()
         });
-        known.told = Some(own);
+        known.in_ledger = Some(own);
         if known.said_here {
             return;
         }
         known.said = Some(own);
-        if matches!(own.0, Location::Block(_)) && !matches!(known.place, Location::Block(_)) {
+        if matches!(own.0, Location::Block(_)) && !matches!(known.location, Location::Block(_)) {
             // An earlier run found it there; whether it still is, is verified.
-            known.place = own.0;
+            known.location = own.0;
             self.unverified = true;
         }
     }
@@ -362,10 +362,10 @@ impl Watch {
     /// What has changed since it was last said.
     pub(super) fn unsaid(&self) -> Vec<(Key, PaymentObserve)> {
         let changed = self.payments.iter().filter(|(_, known)| {
-            known.place != Location::Unchecked
+            known.location != Location::Unchecked
                 && known.said != Some(known.view())
                 // Nobody needs to hear that there is nothing.
-                && (known.said.is_some() || known.place != Location::Absent)
+                && (known.said.is_some() || known.location != Location::Absent)
         });
         changed
             .map(|(key, known)| (*key, observation(*key, known)))
@@ -386,7 +386,7 @@ impl Watch {
         if let Some(known) = self.payments.get_mut(&key)
             && matches!(known.said, Some((Location::Absent, _)))
         {
-            known.said = known.told.take();
+            known.said = known.in_ledger.take();
             known.said_here = false;
         }
     }
@@ -398,12 +398,12 @@ impl Watch {
         }
     }
 
-    fn matches(&mut self, transaction: &Transaction, place: Location) {
+    fn matches(&mut self, transaction: &Transaction, location: Location) {
         for output in &transaction.outputs {
             if let Some(address_index) = self.scripts.get(&output.script).copied() {
                 let Transaction { txid, coinbase, .. } = *transaction;
                 // It may pass by behind the block that holds it.
-                match self.found(txid, coinbase, output, address_index, place) {
+                match self.found(txid, coinbase, output, address_index, location) {
                     Location::Block(_) => self.rivals.forget(txid),
                     _ => self.rivals.insert(transaction),
                 }
@@ -418,29 +418,29 @@ impl Watch {
         coinbase: bool,
         output: &Output,
         address_index: u32,
-        place: Location,
+        location: Location,
     ) -> Location {
         self.make_room();
         let known = self.payments.entry((txid, output.vout)).or_insert(Known {
             address_index,
             amount_sats: output.amount_sats,
-            place,
+            location,
             ..Known::default()
         });
         known.coinbase = coinbase;
-        known.disputed &= !matches!(place, Location::Block(_));
+        known.disputed &= !matches!(location, Location::Block(_));
         // A passing transaction says nothing against a block.
-        if !(matches!(known.place, Location::Block(_)) && place == Location::Unchecked) {
-            known.place = place;
+        if !(matches!(known.location, Location::Block(_)) && location == Location::Unchecked) {
+            known.location = location;
         }
-        known.place
+        known.location
     }
 
     fn make_room(&mut self) {
         if self.payments.len() < PAYMENTS_MAX {
             return;
         }
-        let rank = |known: &Known| match known.place {
+        let rank = |known: &Known| match known.location {
             Location::Block(tip) => (!known.is_final, tip.height),
             _ => (true, u32::MAX),
         };

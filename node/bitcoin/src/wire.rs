@@ -1,4 +1,4 @@
-//! The simulated chain's messages and the types of this room.
+//! The simulated chain's messages and the types of this crate.
 
 use dctrl_proto::v1::{self, sim_notice::Notice as Wire};
 

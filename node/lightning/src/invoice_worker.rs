@@ -29,10 +29,10 @@ use dctrl_proto::{
 use crate::{Backend, LightningError, Liquidity, ldk, lnd::Lnd};
 use operation::{Issuer, Report};
 
-/// Pause between two looks at the channels; and while they take nothing, or the node is away.
+/// Pause between two polls of the channels; and while they take nothing, or the node is away.
 const LIQUIDITY_EVERY: Duration = Duration::from_secs(10);
 const AGAIN: Duration = Duration::from_secs(1);
-/// Pause between two looks at open invoices, where the node does not tell of payments.
+/// Pause between two polls of open invoices, if the node does not report payments.
 const POLL: Duration = Duration::from_millis(200);
 
 /// Which Lightning node.
@@ -49,7 +49,7 @@ pub struct Config {
     pub kind: Kind,
     /// The federation's name, which wallets show.
     pub name: String,
-    /// The operator is told when less can come in.
+    /// The operator is alerted when less can come in.
     pub low_sats: u64,
 }
 
@@ -80,7 +80,7 @@ pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
         poll,
         terms: None,
         invoices: BTreeMap::new(),
-        looked_at: String::new(),
+        last_polled: String::new(),
         liquidity: None,
         measure_at: Instant::now(),
         outbox: Outbox::default(),
@@ -110,7 +110,7 @@ struct InvoiceWorker {
     /// This node's that have not ended, by id.
     invoices: BTreeMap<String, LightningInvoice>,
     /// The id of the last one whose turn it was.
-    looked_at: String,
+    last_polled: String,
     liquidity: Option<Liquidity>,
     measure_at: Instant,
     outbox: Outbox<Subject>,
@@ -179,15 +179,15 @@ impl InvoiceWorker {
             )
         };
         let mut all: Vec<_> = self.invoices.iter().collect();
-        all.sort_by_key(|(id, invoice)| (!is_urgent(invoice), **id <= self.looked_at));
-        let mut has_looked = false;
+        all.sort_by_key(|(id, invoice)| (!is_urgent(invoice), **id <= self.last_polled));
+        let mut has_polled = false;
         for (id, invoice) in all.into_iter().take_while(|_| context.keep_going()) {
             if !is_urgent(invoice) {
-                if std::mem::replace(&mut has_looked, true) && since.elapsed() > POLL {
+                if std::mem::replace(&mut has_polled, true) && since.elapsed() > POLL {
                     pause = Duration::ZERO;
                     break;
                 }
-                self.looked_at.clone_from(id);
+                self.last_polled.clone_from(id);
             }
             let subject = Subject::Invoice(id.clone());
             if self.outbox.holds(&subject) {
@@ -212,7 +212,7 @@ impl InvoiceWorker {
         pause
     }
 
-    /// Tells the ledger and the operator what the channels take.
+    /// Reports to the ledger and the operator what the channels take.
     fn measure(&mut self) {
         if Instant::now() >= self.measure_at {
             let answer = self.issuer.backend.liquidity();

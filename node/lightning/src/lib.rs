@@ -3,7 +3,7 @@
 //! - [`invoice_worker`]: follows the ledger's invoices, does what each needs, and reports it,
 //! - [`Backend`]: all that it needs of a Lightning node,
 //! - [`ldk`]: the one that is built in, and [`lnd`]: an operator's own,
-//! - [`manage`]: what the operator does by hand, and how that is told.
+//! - [`manage`]: what the operator does by hand, and how the result is shown.
 //!
 //! Invariant: a payment is claimed or returned only on the ledger's word. A node that is behind
 //! the others cannot know whether the machine has its order already.

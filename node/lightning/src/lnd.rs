@@ -1,4 +1,4 @@
-//! An operator's own LND, by its REST API: hold invoices, and a look at its channels.
+//! An operator's own LND, by its REST API: hold invoices, and the state of its channels.
 
 mod link;
 

@@ -1,4 +1,4 @@
-//! What an operator does with the own Lightning node by hand, and how that is told.
+//! What an operator does with the own Lightning node by hand, and how the result is shown.
 
 use std::fmt;
 
@@ -70,7 +70,7 @@ pub enum Done {
 /// Carries out a command. Outside of any runtime of tokio.
 ///
 /// # Errors
-/// The node is away or refuses. LND is only looked at: its macaroon here need not spend.
+/// The node is away or refuses. LND is only read: its macaroon here need not spend.
 pub fn run(kind: &Kind, command: Command) -> Result<Done, LightningError> {
     let lnd = match kind {
         Kind::Ldk(settings) => return ldk::Client::new(&settings.folder).manage(command),

@@ -39,7 +39,7 @@ impl Worker for CustodyWorker {
 }
 
 impl CustodyWorker {
-    /// The ledger is told whether this node sends email, and for which sites; none means all.
+    /// Reports to the ledger whether this node sends email, and for which sites; none means all.
     #[must_use]
     pub fn new(
         client: NodeClient,
@@ -62,7 +62,7 @@ impl CustodyWorker {
         }
         let (before, sends_mail) = (self.done.clone(), self.sends_mail);
         let read = self.client.read(move |state, node| {
-            // A federation without clubs and mail needs no data custodian.
+            // A federation without clubs and email needs no data custodian.
             (sends_mail || query::persons_changed(state) > 0).then(|| {
                 let custodian = query::custodian(state, node).unwrap_or_else(|| DataKeeper {
                     node: node.to_owned(),

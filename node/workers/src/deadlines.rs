@@ -21,7 +21,7 @@ use crate::StartError;
 pub const STAGGER_MS: u64 = 500;
 /// A deadline that stands although this node ticked is ticked for again.
 const AGAIN_AFTER_MS: u64 = 5_000;
-/// Turns without a door after which it is said.
+/// Turns without a reachable RPC socket after which that is reported.
 const RPC_FAILURES: u32 = 3;
 
 /// Passes the ledger's next deadline to the worker.
@@ -87,7 +87,7 @@ impl DeadlineHandle {
     }
 }
 
-/// When to tick; knows no clock and no door.
+/// When to tick; knows no clock and no RPC socket.
 #[derive(Debug, Default)]
 struct Ticker {
     stagger_ms: u64,
@@ -168,7 +168,7 @@ impl Worker for Deadlines {
     }
 }
 
-/// One look at the clock and the deadline.
+/// One check of the clock and the deadline.
 fn turn(
     common: &Common,
     submitter: &dyn Submitter,

@@ -1,4 +1,4 @@
-//! Keep a hash-chained copy of everything that the bus tells.
+//! Keep a hash-chained copy of every event on the bus.
 //!
 //! One line of JSON for each frame, in the order of the ledger: the logger
 //! holds the frames of a block until all of its leaves are there, so a hole

@@ -1,8 +1,8 @@
 //! Watch exchanges for the price of a bitcoin.
 //!
-//! Sources are polled, judged ([`agree`]) and their median is said as
+//! Sources are polled, compared ([`agree`]) and their median is said as
 //! `price.observe`; a fixed rate needs no source. The federation takes the
-//! median of all nodes; this room only keeps one node's view honest.
+//! median of all nodes; this module only keeps one node's view honest.
 //!
 //! Where a source's answers say of when their price is, that is its age; the
 //! others count from when they answered, so that one whose price stands still is

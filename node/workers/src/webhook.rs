@@ -54,17 +54,17 @@ pub struct Reply {
 impl Message {
     /// Of one event.
     #[must_use]
-    pub fn new(hook: &Webhook, told: &BusBody, frame: &BusFrame) -> Self {
-        let (data, cluster) = (json!(told), hex::encode(&told.cluster));
+    pub fn new(hook: &Webhook, bus_body: &BusBody, frame: &BusFrame) -> Self {
+        let (data, cluster) = (json!(bus_body), hex::encode(&bus_body.cluster));
         let kind = data["event"]
             .as_object()
             .and_then(|event| event.keys().next());
         let time =
-            humantime::format_rfc3339_millis(UNIX_EPOCH + Duration::from_millis(told.time_ms));
+            humantime::format_rfc3339_millis(UNIX_EPOCH + Duration::from_millis(bus_body.time_ms));
         Self {
             id: format!(
                 "msg_{cluster:.16}_{}_{}_{}_{}",
-                hook.site_id, hook.id, told.height, told.sub_index
+                hook.site_id, hook.id, bus_body.height, bus_body.sub_index
             ),
             body:
                 json!({"type": kind, "timestamp": time.to_string(), "data": data, "frame": frame})
@@ -135,12 +135,12 @@ impl WebhookClient {
         let url: Uri = url.parse().map_err(|_| "the URL cannot be read")?;
         let is_tls = url.scheme_str() == Some("https");
         let port = url.port_u16().unwrap_or(if is_tls { 443 } else { 80 });
-        let place = format!("{}:{port}", url.host().unwrap_or_default());
+        let endpoint = format!("{}:{port}", url.host().unwrap_or_default());
         let config = outgoing::config(TIMEOUT).build();
         if self
             .private
             .iter()
-            .any(|one| one.trim().eq_ignore_ascii_case(&place))
+            .any(|one| one.trim().eq_ignore_ascii_case(&endpoint))
         {
             Ok(config.new_agent())
         } else if is_tls {
@@ -195,11 +195,11 @@ mod tests {
     #[test]
     fn the_own_network_is_reached_only_where_it_is_named_and_no_redirect_is_followed() {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let place = listener.local_addr().unwrap();
+        let endpoint = listener.local_addr().unwrap();
         for url in [
-            format!("http://{place}/"),
-            format!("https://{place}/"),
-            format!("https://localhost:{}/", place.port()),
+            format!("http://{endpoint}/"),
+            format!("https://{endpoint}/"),
+            format!("https://localhost:{}/", endpoint.port()),
         ] {
             assert!(
                 post(&["127.0.0.1".into()], &url)
@@ -215,11 +215,11 @@ mod tests {
                 stream.read_exact(&mut byte).unwrap();
                 heard.extend(byte);
             }
-            write!(stream, "HTTP/1.1 307 x\r\nlocation: http://{place}/on\r\nretry-after: 7\r\ncontent-length: 0\r\n\r\n").unwrap();
+            write!(stream, "HTTP/1.1 307 x\r\nlocation: http://{endpoint}/on\r\nretry-after: 7\r\ncontent-length: 0\r\n\r\n").unwrap();
             String::from_utf8(heard).unwrap()
         });
         assert_eq!(
-            post(&[place.to_string()], &format!("http://{place}/first")),
+            post(&[endpoint.to_string()], &format!("http://{endpoint}/first")),
             Ok(Reply {
                 code: 307,
                 retry_after_s: 7

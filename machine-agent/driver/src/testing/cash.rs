@@ -10,7 +10,7 @@ use super::bus::{Bus, Mishap};
 use super::changer::COINS;
 use super::line::Line;
 use super::validator::NOTES;
-use crate::LOOK;
+use crate::POLL_INTERVAL;
 
 /// How long a person tries to insert a piece: a second or more.
 const TRY_POLLS: u64 = 40;
@@ -160,7 +160,7 @@ impl CashBus {
                 return None;
             }
             drop(bus);
-            thread::sleep(LOOK);
+            thread::sleep(POLL_INTERVAL);
         }
     }
 }
@@ -188,7 +188,7 @@ fn takes(bus: &Bus, minor: u32) -> bool {
 fn serve(mut line: Line, bus: &Mutex<Bus>) {
     while !lock(bus).stopping {
         let served = line
-            .read(LOOK)
+            .read(POLL_INTERVAL)
             .and_then(|word| line.write(&lock(bus).hear(word)));
         if let Err(error) = served
             && error.kind() != ErrorKind::WouldBlock

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use super::TIMEOUT;
 use super::line::{ACK, Line, RET, Word, checksum};
-use crate::LOOK;
+use crate::POLL_INTERVAL;
 
 const POLL: u8 = 0x12;
 const DATA_BYTES_MAX: usize = 35;
@@ -59,7 +59,7 @@ impl Controller {
             if !answer.is_empty() {
                 return Ok(answer);
             }
-            thread::sleep(LOOK);
+            thread::sleep(POLL_INTERVAL);
         }
         Err(io::ErrorKind::TimedOut.into())
     }

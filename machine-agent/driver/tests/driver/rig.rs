@@ -92,7 +92,7 @@ pub(crate) fn until(holds: impl Fn() -> bool) {
     }
 }
 
-/// Its `tell` blocks until the test takes the event.
+/// Its `emit` blocks until the test takes the event.
 pub(crate) struct Rig {
     events: mpsc::Receiver<Event>,
     pub(crate) driver: Driver,
@@ -100,8 +100,8 @@ pub(crate) struct Rig {
 
 impl Rig {
     pub(crate) fn start(program: Program) -> Self {
-        let (tell, events) = mpsc::sync_channel(0);
-        let driver = Driver::start(program, Box::new(move |event| drop(tell.send(event))));
+        let (emit, events) = mpsc::sync_channel(0);
+        let driver = Driver::start(program, Box::new(move |event| drop(emit.send(event))));
         Self {
             events,
             driver: driver.unwrap(),

@@ -30,7 +30,7 @@ fn leaves_open(rig: &Rig, slot: &str) {
     assert!(matches!(rig.driver.vend(slot, TIMEOUT), Vended::Unknown(_)));
 }
 
-fn told_process(rig: &Rig) -> std::path::PathBuf {
+fn reported_process(rig: &Rig) -> std::path::PathBuf {
     let Event::Sensor { value, .. } = rig.next() else {
         panic!("no process id")
     };
@@ -85,7 +85,7 @@ fn a_driver_that_hangs_is_replaced_but_not_one_whose_listener_blocks() {
     let (unheard, hanging) = (puppet(silence_max), puppet(silence_max));
     vends(&unheard, "coin");
     leaves_open(&hanging, "pid-hang");
-    assert!(!told_process(&hanging).exists());
+    assert!(!reported_process(&hanging).exists());
     hanging.is_degraded("hangs");
     hanging.becomes_healthy();
     vends(&unheard, "coin");
@@ -161,7 +161,7 @@ fn sigterm_reaches_a_driver_although_the_agent_blocks_it() {
 fn a_drop_reaps_the_process_even_while_the_listener_blocks() {
     let rig = puppet(TIMEOUT);
     vends(&rig, "pid-coin");
-    let process = told_process(&rig);
+    let process = reported_process(&rig);
     assert!(process.exists());
     drop(rig.driver);
     until(|| !process.exists());

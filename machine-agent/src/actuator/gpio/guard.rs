@@ -1,7 +1,7 @@
 //! The process that puts the outputs to rest when the agent dies.
 //!
 //! Many chips go on driving a line whose process is gone. So the agent starts its own
-//! executable once more, tells it the lines through a pipe, and keeps the pipe open.
+//! executable once more, sends it the lines through a pipe, and keeps the pipe open.
 //! However the agent ends, the kernel closes the pipe. The guard then requests each line
 //! at rest, lets it go and ends: the lines are as an orderly stop leaves them, and free
 //! for the next agent.
@@ -18,13 +18,13 @@ use nix::sys::signal::{SigSet, Signal};
 use serde::{Deserialize, Serialize};
 
 use super::line::{Chip, Purpose};
-use crate::actuator::{LOOK, Level};
+use crate::actuator::{POLL_INTERVAL, Level};
 
 /// The kernel may close the pipe before it frees the lines. A line that is still held
 /// after this time is the next agent's, which has put it to rest.
 const FREED_MAX: Duration = Duration::from_secs(2);
 
-/// What a guard is told.
+/// What the agent sends to a guard.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Duty {
     pub(super) chip: Chip,
@@ -101,9 +101,9 @@ pub fn stand_guard() -> io::Result<()> {
     ];
     SigSet::from_iter(endings).thread_block()?;
     let _ = nix::sys::prctl::set_name(c"dctrl-guard");
-    let (mut pipe, mut told) = (io::stdin().lock(), String::new());
-    pipe.read_line(&mut told)?;
-    let Duty { chip, mut rests } = serde_json::from_str(&told)?;
+    let (mut pipe, mut duty_json) = (io::stdin().lock(), String::new());
+    pipe.read_line(&mut duty_json)?;
+    let Duty { chip, mut rests } = serde_json::from_str(&duty_json)?;
     // Either fails only where the agent is gone.
     let _ = writeln!(io::stdout());
     let _ = io::copy(&mut pipe, &mut io::sink());
@@ -114,7 +114,7 @@ pub fn stand_guard() -> io::Result<()> {
         if rests.is_empty() || Instant::now() >= end {
             break;
         }
-        std::thread::sleep(LOOK);
+        std::thread::sleep(POLL_INTERVAL);
     }
     for (line, rest) in rests {
         if !chip.is_ours(line).map_err(io::Error::other)? {

@@ -1,8 +1,7 @@
 //! Lines that are listened to.
 //!
 //! The kernel notes each edge with its time, however short the pulse and however busy
-//! the agent. Only a chip without interrupts, such as some port expanders, is looked at
-//! again and again.
+//! the agent. Only a chip without interrupts, such as some port expanders, is polled.
 
 use std::os::fd::{AsFd, BorrowedFd};
 use std::time::Duration;
@@ -11,7 +10,7 @@ use gpio_cdev::EventType;
 use gpiocdev::line::EdgeKind;
 
 use super::line::{Chip, Line, Purpose};
-use crate::actuator::{ActuatorError, LOOK, Level};
+use crate::actuator::{ActuatorError, POLL_INTERVAL, Level};
 use crate::{clock, waiting};
 
 /// Most edges of a line that the kernel keeps, and that are taken at once: two long
@@ -43,7 +42,7 @@ impl Input {
         // comes again without edges.
         Self::with_edges(chip, offset, towards).or_else(|refusal| {
             let line = chip.request(offset, Purpose::Input)?;
-            tracing::warn!(%refusal, "a line reports no edges: it is looked at each millisecond");
+            tracing::warn!(%refusal, "a line reports no edges: it is polled each millisecond");
             Ok(Self {
                 line,
                 has_edges: false,
@@ -51,7 +50,7 @@ impl Input {
         })
     }
 
-    /// As [`Input::open`], for pulses that looking would miss.
+    /// As [`Input::open`], for pulses that polling would miss.
     pub(crate) fn with_edges(
         chip: &Chip,
         offset: u32,
@@ -73,12 +72,12 @@ impl Input {
         waited.map(|_| ()).map_err(|error| error.to_string())
     }
 
-    /// How much of `length` may pass without a look at the line.
+    /// How much of `length` may pass without polling the line.
     pub(crate) fn unwatched(&self, length: Duration) -> Duration {
         if self.has_edges {
             length
         } else {
-            length.min(LOOK)
+            length.min(POLL_INTERVAL)
         }
     }
 

@@ -29,7 +29,7 @@ const PULL_DOWN: LineRequestFlags = LineRequestFlags::from_bits_retain(1 << 6);
 /// What a line is requested for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
-    /// To be looked at.
+    /// To be polled.
     Input,
     /// To report its edges towards this level, or all.
     Edges(Option<Level>),

@@ -110,15 +110,15 @@ fn an_unknown_slot_or_a_failed_self_test_is_a_failed_vend_without_a_pulse() {
     bench.order(order(2));
     bench.pass(1_000);
     assert_eq!(bench.receipt().outcome(), Outcome::Failed);
-    let told = bench.receipt().reason;
+    let reported = bench.receipt().reason;
     assert!(
-        told.starts_with("the chip is missing é") && told.len() <= 200,
+        reported.starts_with("the chip is missing é") && reported.len() <= 200,
         "as the ledger takes it"
     );
     assert!(bench.pulses.is_empty());
     let heartbeat: MachineHeartbeat = bench.last("machine.heartbeat").unwrap();
     assert!(!heartbeat.ready);
-    assert_eq!(heartbeat.detail, told);
+    assert_eq!(heartbeat.detail, reported);
 }
 
 #[test]

@@ -73,7 +73,7 @@ impl ScreenState {
             pad.forget();
         }
         drop(inside);
-        self.tell();
+        self.notify_change();
     }
 
     /// A fob was read. Whoever holds it there once more while the can falls pays for no other.
@@ -129,14 +129,14 @@ impl ScreenState {
         let took = std::mem::replace(&mut inside.ways.takes_cash, due.is_some());
         drop(inside);
         if took != due.is_some() {
-            self.tell();
+            self.notify_change();
         }
         due.unwrap_or_default()
     }
 
     pub(crate) fn show_verdict(&self, verdict: Verdict) {
         self.lock().ways.verdict = Some((verdict, clock::now().boot_ms + VERDICT_MS));
-        self.tell();
+        self.notify_change();
     }
 
     /// A sentence about fob or cash for the scene of this moment; may be empty.

@@ -34,11 +34,11 @@ fn a_backend_that_fails_is_left_for_the_next_and_followed_again_once_it_works() 
     assert!(adaptor.hash_at(1).is_err(), "one look asks one backend");
     assert_eq!(height(&adaptor), Ok(2));
     assert_eq!(board.followed(), 1);
-    let told = board.troubles();
-    assert!(told[0].contains("chain.backend[0]") && told[0].contains("warming up"));
+    let reported = board.troubles();
+    assert!(reported[0].contains("chain.backend[0]") && reported[0].contains("warming up"));
     pair[0].fails(None);
     assert_eq!(height(&adaptor), Ok(2), "it is left alone for a while");
-    // Whoever looks after backends finds that it works again.
+    // The checker finds that it works again.
     board.good(0, pair[0].tip().unwrap());
     assert_eq!(height(&adaptor), Ok(1));
     assert!(board.troubles().is_empty());
@@ -77,12 +77,12 @@ fn a_backend_learns_what_matters_before_it_is_followed() {
     let (adaptor, _) = adaptor(&pair);
     height(&adaptor).unwrap();
     adaptor.follow(&[vec![1], vec![2]]).unwrap();
-    assert_eq!(pair[0].with(|fake| fake.told.len()), 2);
+    assert_eq!(pair[0].with(|fake| fake.followed_scripts.len()), 2);
     pair[0].fails(down());
     assert!(adaptor.follow(&[vec![3]]).is_err(), "kept nevertheless");
     height(&adaptor).unwrap();
-    let told = pair[1].with(|fake| fake.told.clone());
-    assert_eq!(told, [vec![1], vec![2], vec![3]]);
+    let reported = pair[1].with(|fake| fake.followed_scripts.clone());
+    assert_eq!(reported, [vec![1], vec![2], vec![3]]);
 }
 
 #[test]

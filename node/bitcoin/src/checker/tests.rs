@@ -119,7 +119,7 @@ fn an_address_that_becomes_known_late_is_looked_for_on_both() {
     scene.watch.forget_seen();
     scene.checker.watch.forget_seen();
     scene.watch.watch(late, 8);
-    scene.watch.look_back(None);
+    scene.watch.rescan_above(None);
     scene.round();
     assert_eq!(scene.watch.view().found.len(), 1);
     assert_eq!(scene.board.held(), None);
@@ -176,8 +176,8 @@ fn a_backend_that_lags_behind_another_one_of_the_same_chain_is_left() {
     scene.mine(5);
     scene.pair[1].with(|fake| fake.chain.mine(3).unwrap());
     scene.round();
-    let told = scene.board.troubles();
-    assert!(told[0].contains("5 blocks of 8"), "{told:?}");
+    let reported = scene.board.troubles();
+    assert!(reported[0].contains("5 blocks of 8"), "{reported:?}");
     assert_eq!(scene.follower.tip().unwrap().height, 8);
     assert_eq!(scene.board.held(), None);
 }

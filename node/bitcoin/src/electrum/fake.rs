@@ -128,9 +128,9 @@ impl State {
         session.cost <= COST_HARD_LIMIT
     }
 
-    /// Tells each session what it wants of these in one piece, so that it hears all
+    /// Sends each session what it wants of these in one piece, so that it hears all
     /// of them or none.
-    fn tell(&mut self, notices: &[(&str, Value)]) {
+    fn notify(&mut self, notices: &[(&str, Value)]) {
         for session in &mut self.sessions {
             let wants = |params: &Value| {
                 let script = params[0].as_str();
@@ -157,10 +157,10 @@ impl State {
             .collect()
     }
 
-    /// Tells it.
-    pub(super) fn tell_of(&mut self, txid: Hash) {
+    /// Announces it.
+    pub(super) fn announce(&mut self, txid: Hash) {
         let news = self.news_of(txid);
-        self.tell(&news);
+        self.notify(&news);
     }
 
     /// Of the newest block.
@@ -264,7 +264,7 @@ impl Server {
         let txid = Hash::from_internal(*transaction.compute_txid().as_ref());
         state.transactions.insert(txid, (transaction, 0));
         if !state.is_late {
-            state.tell_of(txid);
+            state.announce(txid);
         }
         txid
     }
@@ -290,6 +290,6 @@ impl Server {
                 news.extend(state.news_of(txid));
             }
         }
-        state.tell(&news);
+        state.notify(&news);
     }
 }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::{
     super::{
         ChainError, Tip,
-        spv::{self, Rules},
+        spv::{self, HeaderRules},
     },
     parse,
     session::Session,
@@ -28,10 +28,10 @@ pub(super) struct Headers {
     known: BTreeMap<u32, Header>,
     tip: Option<Tip>,
     /// The rules of its network, once they are known.
-    rules: Option<Rules>,
+    rules: Option<HeaderRules>,
 }
 
-/// As the server tells its newest one.
+/// As the server reports its newest one.
 #[derive(Deserialize)]
 struct Newest {
     hex: String,
@@ -46,7 +46,7 @@ struct Several {
 }
 
 impl Headers {
-    /// The newest block, where the server has told it.
+    /// The newest block, if the server has reported it.
     pub(super) fn tip(&self) -> Option<Tip> {
         self.tip
     }
@@ -57,8 +57,8 @@ impl Headers {
         self.tip = None;
     }
 
-    /// The server tells its newest header; whether it is another one.
-    pub(super) fn told(&mut self, newest: Value) -> Result<bool, ChainError> {
+    /// Takes the newest header that the server reports. Returns whether it is another one.
+    pub(super) fn on_newest(&mut self, newest: Value) -> Result<bool, ChainError> {
         let newest: Newest = parse("blockchain.headers.subscribe", newest)?;
         let (height, header) = (newest.height, decode(&newest.hex)?);
         let tip = Tip {
@@ -81,10 +81,10 @@ impl Headers {
         Ok(true)
     }
 
-    /// Asks for the newest header, and to be told of each newer one.
+    /// Asks for the newest header, and subscribes to newer ones.
     pub(super) fn ask_newest(&mut self, session: &mut Session) -> Result<bool, ChainError> {
         let newest = session.call("blockchain.headers.subscribe", json!([]))?;
-        self.told(newest)
+        self.on_newest(newest)
     }
 
     /// The header of the block at a height of the present chain.
@@ -118,7 +118,7 @@ impl Headers {
             links &= above != next || last.block_hash() == previous;
         }
         if !links {
-            // The chain has changed, of which the server will tell.
+            // The chain has changed, which the server will report.
             self.forget();
             return Err(none());
         }
@@ -129,7 +129,7 @@ impl Headers {
         Ok(found)
     }
 
-    /// The same, checked: it costs what its place demands and links to the one below.
+    /// The same, checked: it costs what its height demands and links to the one below.
     pub(super) fn proven(
         &mut self,
         session: &mut Session,
@@ -140,7 +140,7 @@ impl Headers {
         };
         let rules = match self.rules {
             Some(rules) => rules,
-            None => Rules::of(spv::hash_of(&self.at(session, 0)?)),
+            None => HeaderRules::of(spv::hash_of(&self.at(session, 0)?)),
         };
         self.rules = Some(rules);
         let below = self.at(session, lower)?;

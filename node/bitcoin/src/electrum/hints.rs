@@ -13,7 +13,7 @@ use super::{
 const REOPEN_DELAY: Duration = Duration::from_secs(2);
 /// While others work with the server they hear what it says; then it is listened to.
 const BUSY_DELAY: Duration = Duration::from_millis(100);
-/// A server that slows down is looked after so often.
+/// A server that slows down is checked this often.
 const SLOW_DELAY: Duration = Duration::from_secs(1);
 /// Silence after which the server is asked for a sign of life.
 const LISTEN_MAX: Duration = Duration::from_secs(60);

@@ -1,7 +1,7 @@
 //! What a server says of the scripts that matter: which transactions touch
 //! them, and where those are.
 //!
-//! Each script is subscribed to once in a session; from then on the server tells when
+//! Each script is subscribed to once in a session; from then on the server reports when
 //! its history changes. At each new block those are asked again that it most likely
 //! concerns, and a few others in turn, should a notice have been late or lost.
 
@@ -53,10 +53,10 @@ pub(super) struct Histories {
     turn: usize,
     /// Statuses that must be asked for; the first time that subscribes.
     unasked: BTreeSet<String>,
-    /// Statuses that the server has told, whose histories are to be fetched.
+    /// Statuses that the server has reported, whose histories are to be fetched.
     unread: BTreeMap<String, Option<String>>,
     /// Everything in the histories, and how many say so.
-    places: BTreeMap<(Hash, i64), usize>,
+    locations: BTreeMap<(Hash, i64), usize>,
 }
 
 /// What was learned by asking.
@@ -101,8 +101,8 @@ impl Histories {
         self.unasked.extend(self.order.iter().cloned());
     }
 
-    /// The server has told that these have changed.
-    pub(super) fn told(&mut self, statuses: BTreeMap<String, Option<String>>) {
+    /// The server has reported that these have changed.
+    pub(super) fn on_statuses(&mut self, statuses: BTreeMap<String, Option<String>>) {
         for (hash, status) in statuses {
             self.note(&hash, status);
         }
@@ -134,7 +134,7 @@ impl Histories {
         self.turn = (self.turn + IN_TURN_ASKED) % self.order.len().max(1);
     }
 
-    /// The server contradicts where it has told this transaction to be.
+    /// The server contradicts where it has reported this transaction to be.
     pub(super) fn doubt(&mut self, txid: Hash) {
         let touches = |known: &Known| known.history.iter().any(|(one, _)| *one == txid);
         let doubted = self.scripts.iter().filter(|(_, known)| touches(known));
@@ -202,26 +202,26 @@ impl Histories {
         let known = self.scripts.get_mut(hash)?;
         known.status = status;
         let before = std::mem::replace(&mut known.history, history.clone());
-        for place in &before {
-            if let Some(count) = self.places.get_mut(place) {
+        for location in &before {
+            if let Some(count) = self.locations.get_mut(location) {
                 *count -= 1;
                 if *count == 0 {
-                    self.places.remove(place);
+                    self.locations.remove(location);
                 }
             }
         }
-        let new = history.iter().filter(|place| !before.contains(place));
+        let new = history.iter().filter(|location| !before.contains(location));
         let lowest = new.filter_map(|(_, at)| u32::try_from(*at).ok().filter(|at| *at > 0));
         let lowest = lowest.min();
-        for place in history {
-            *self.places.entry(place).or_default() += 1;
+        for location in history {
+            *self.locations.entry(location).or_default() += 1;
         }
         lowest
     }
 
     /// The transactions at a height.
     pub(super) fn in_block(&self, height: u32) -> BTreeSet<Hash> {
-        let all = self.places.keys();
+        let all = self.locations.keys();
         all.filter(|(_, at)| *at == i64::from(height))
             .map(|(txid, _)| *txid)
             .collect()
@@ -230,7 +230,7 @@ impl Histories {
     /// The transactions that wait for a block.
     pub(super) fn waiting(&self) -> Vec<Hash> {
         let all: BTreeSet<Hash> = self
-            .places
+            .locations
             .keys()
             .filter(|(_, at)| *at <= 0)
             .map(|(txid, _)| *txid)
@@ -251,10 +251,10 @@ impl Histories {
     /// Whether a transaction waits for a block: with a parent that waits as
     /// well, or without one.
     pub(super) fn waits(&self, txid: Hash) -> Option<bool> {
-        let mut places = self.places.range((txid, i64::MIN)..=(txid, i64::MAX));
+        let mut locations = self.locations.range((txid, i64::MIN)..=(txid, i64::MAX));
         // The highest comes last: one history may have it in a block already.
-        let ((_, highest), _) = places.next_back()?;
-        (*highest <= 0).then(|| *highest < 0 || places.next().is_some())
+        let ((_, highest), _) = locations.next_back()?;
+        (*highest <= 0).then(|| *highest < 0 || locations.next().is_some())
     }
 }
 

@@ -1,5 +1,5 @@
 //! The one connection of a node to one server. All of the node's effects share it, and
-//! with it what the server has told, so that each script is subscribed to once.
+//! with it what the server has reported, so that each script is subscribed to once.
 //!
 //! Where thousands of scripts matter, a server with limits (ElectrumX) needs minutes
 //! for the first answer to all. Until then it counts as warming up; whoever waits for
@@ -46,7 +46,7 @@ struct Connection {
     books: Books,
 }
 
-/// What the server has told.
+/// What the server has reported.
 #[derive(Debug, Default)]
 pub(super) struct Books {
     pub(super) headers: Headers,
@@ -164,7 +164,7 @@ impl Link {
             return Err(ChainError::Unreachable(why.to_owned()));
         }
         let mut session = Session::open(&self.config)?;
-        // Who still indexes tells its newest block, and answers nothing else.
+        // A server that still indexes reports its newest block, and answers nothing else.
         session.call("server.ping", json!([]))?;
         connection.books.headers.forget();
         connection.books.histories.forget_subscriptions();
@@ -177,7 +177,7 @@ impl Link {
         session.listen()?;
         let notices = session.take_notices();
         let mut news = match notices.header {
-            Some(header) => books.headers.told(header)?,
+            Some(header) => books.headers.on_newest(header)?,
             None => false,
         };
         if books.headers.tip().is_none() || session.silence() > SILENCE_MAX {
@@ -185,9 +185,9 @@ impl Link {
         }
         if news {
             books.histories.new_block(books.coins.values());
-            self.news.tell(&Hint::Block, None);
+            self.news.notify(&Hint::Block, None);
         }
-        books.histories.told(notices.scripts);
+        books.histories.on_statuses(notices.scripts);
         Ok(())
     }
 
@@ -206,7 +206,7 @@ impl Link {
                 let is_over = books.histories.progress().is_none();
                 if learned.anything || (is_over && books.warms_up) {
                     let hint = Hint::Gap { topic: "script" };
-                    self.news.tell(&hint, learned.lowest);
+                    self.news.notify(&hint, learned.lowest);
                 }
                 if is_over {
                     break;
@@ -217,8 +217,8 @@ impl Link {
             }
             if books.slow_until.is_some() || Instant::now() >= until {
                 books.warms_up = true;
-                let told = format!("it has told of {done} of {all} addresses");
-                return Err(ChainError::WarmingUp(told));
+                let reason = format!("it has told of {done} of {all} addresses");
+                return Err(ChainError::WarmingUp(reason));
             }
         }
         books.warms_up = false;

@@ -65,13 +65,13 @@ impl News {
         self.lock().stream = stream.map(Arc::new);
         if is_open {
             // What happened before is unknown.
-            self.tell(&Hint::Gap { topic: "server" }, None);
+            self.notify(&Hint::Gap { topic: "server" }, None);
         }
     }
 
-    /// Tells all. One hint is for all that has happened, since whoever looks sees
+    /// Notifies all. One hint is for all that has happened, since whoever polls sees
     /// everything; a gap weighs more than a block.
-    pub(super) fn tell(&self, hint: &Hint, missed: Option<u32>) {
+    pub(super) fn notify(&self, hint: &Hint, missed: Option<u32>) {
         for reader in &mut self.lock().readers {
             reader.missed = reader.missed.into_iter().chain(missed).min();
             if !matches!(reader.hint, Some(Hint::Gap { .. })) {

@@ -283,7 +283,7 @@ impl Session {
 /// many unconfirmed ancestors", which is no limit of the server's own.
 pub(super) const BROADCAST: &str = "blockchain.transaction.broadcast";
 /// What bitcoind says that starts, and servers in front of it that index: electrs
-/// tells its newest block then, and "unavailable index" to all else.
+/// reports its newest block then, and "unavailable index" to all else.
 const WARMING_UP: [&str; 4] = [
     "loading block",
     "warming up",

@@ -75,7 +75,7 @@ fn a_payment_of_which_the_server_tells_behind_its_block_has_that_asked_for_again
     server.mine(Some(late));
     assert!(newest(&server, &adaptor).is_empty());
     assert_eq!(adaptor.follow(&[]), Ok(None));
-    server.state().tell_of(late);
+    server.state().announce(late);
     assert_eq!(adaptor.follow(&[]), Ok(Some(1)));
     assert_eq!(newest(&server, &adaptor), [late]);
     assert_eq!(adaptor.follow(&[]), Ok(None), "once");

@@ -9,15 +9,15 @@ use super::BACKOFF_MIN;
 pub(super) enum News {
     /// Nothing that concerns it.
     Nothing,
-    /// The bus tells of something to be looked for.
-    Told,
+    /// The bus has reported something to be searched for.
+    FromBus,
     /// The backend itself gives a hint.
     Hinted,
 }
 
 impl News {
-    pub(super) fn told(concerns: bool) -> Self {
-        if concerns { Self::Told } else { Self::Nothing }
+    pub(super) fn from_bus(concerns: bool) -> Self {
+        if concerns { Self::FromBus } else { Self::Nothing }
     }
 
     pub(super) fn hinted(concerns: bool) -> Self {
@@ -33,7 +33,7 @@ impl News {
     pub(super) fn during_backoff(self, planned: Instant, asked_at: Instant) -> Instant {
         match self {
             Self::Hinted => planned.min(asked_at + BACKOFF_MIN),
-            Self::Nothing | Self::Told => planned,
+            Self::Nothing | Self::FromBus => planned,
         }
     }
 }
@@ -52,7 +52,7 @@ mod tests {
             News::Hinted.during_backoff(planned, asked),
             asked + BACKOFF_MIN
         );
-        for news in [News::Nothing, News::Told] {
+        for news in [News::Nothing, News::FromBus] {
             assert_eq!(news.during_backoff(planned, asked), planned);
         }
         let soon = asked + BACKOFF_MIN / 2;

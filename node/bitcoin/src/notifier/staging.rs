@@ -15,7 +15,7 @@ use super::super::{
     sight::{Saying, Sight, Subject},
 };
 
-/// Blocks that a restart looks through again, because a quote may reach this
+/// Blocks that a restart scans again, because a quote may reach this
 /// node only after the block that pays it.
 const SETTLED_DEPTH: usize = 6;
 /// Turns without an RPC socket after which it is said.
@@ -67,8 +67,8 @@ impl Staging {
         self.sight.frame(body, (self.common.seat)())
     }
 
-    /// Takes a fact; whether the backend should be asked for news.
-    pub(super) fn fact(&mut self, body: &BusBody) -> bool {
+    /// Takes a current record. Returns whether the backend should be asked for news.
+    pub(super) fn on_record(&mut self, body: &BusBody) -> bool {
         self.sight.fact(body, (self.common.seat)())
     }
 

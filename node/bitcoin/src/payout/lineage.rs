@@ -88,7 +88,7 @@ impl Lineage {
         spends: &[OutputId],
     ) -> BTreeSet<OutputId> {
         let takes = |(origin, of): &(&Hash, &BTreeSet<OutputId>)| {
-            **origin != txid && spends.iter().any(|place| of.contains(place))
+            **origin != txid && spends.iter().any(|output_id| of.contains(output_id))
         };
         let rivals = self.spends.iter().filter(takes);
         let mut undone: BTreeSet<Hash> = rivals.map(|(origin, _)| *origin).collect();

@@ -17,7 +17,7 @@ use crate::{ChainError, ChainSource, Hash};
 ///
 /// # Errors
 /// The backend gives no answer.
-pub(super) fn place(
+pub(super) fn find_spend(
     payout: &Payout,
     walk: &Walk,
     lineage: &Lineage,
@@ -124,12 +124,12 @@ fn spent_of(inputs: &BTreeSet<OutputId>, spends: &[OutputId]) -> BTreeSet<Output
 }
 
 /// Outputs in the words of the federation's messages, ascending.
-fn named(places: &BTreeSet<OutputId>) -> Vec<Outpoint> {
+fn named(output_ids: &BTreeSet<OutputId>) -> Vec<Outpoint> {
     let outpoint = |(txid, vout): &OutputId| Outpoint {
         txid: txid.0.to_vec(),
         vout: *vout,
     };
-    places.iter().map(outpoint).collect()
+    output_ids.iter().map(outpoint).collect()
 }
 
 /// A transaction in its block, with the inputs that `spend` names.

@@ -1,4 +1,4 @@
-//! The open payouts as the bus tells them, and what this node's backend shows
+//! The open payouts as the bus reports them, and what this node's backend shows
 //! of each: everything of the effect that needs no socket, thread or clock. The
 //! simulator drives it, too.
 //!
@@ -15,7 +15,7 @@ use dctrl_proto::v1::{
 
 use super::{
     lineage::Lineage,
-    locate::{outpoints, place},
+    locate::{outpoints, find_spend},
     walk::Walk,
 };
 use crate::{ChainError, ChainSource, Hash, Tip};
@@ -40,7 +40,7 @@ pub struct Order {
     pub txid: Vec<u8>,
     /// In bitcoin's own encoding, signed.
     pub transaction: Vec<u8>,
-    /// This node's place among the executors; 0 acts first.
+    /// This node's position among the executors; 0 acts first.
     pub rank: usize,
 }
 
@@ -88,7 +88,7 @@ impl Payouts {
         self.open.is_empty()
     }
 
-    /// The bus tells of a payout; whether the backend should be asked soon.
+    /// Takes a payout that the bus reports. Returns whether the backend should be asked soon.
     pub fn told(&mut self, payout: Payout) -> bool {
         if is_over(&payout) {
             return self.open.remove(&payout.id).is_some();
@@ -132,7 +132,7 @@ impl Payouts {
         self.open.remove(&id).is_some()
     }
 
-    /// Looks at blocks and mempool.
+    /// Polls the blocks and the mempool.
     ///
     /// # Errors
     /// The backend gives no answer; then nothing has changed here.
@@ -147,7 +147,7 @@ impl Payouts {
             }
             wanted.extend(inputs(&watched.payout));
             if self.lineage.learn(&watched.payout, adaptor) || !watched.walked {
-                // What was looked through without knowing it is looked through again.
+                // What was scanned without knowing it is scanned again.
                 self.walk.back_to(lowest_spend(&watched.payout));
                 watched.walked = true;
             }
@@ -156,7 +156,7 @@ impl Payouts {
         wanted.extend(self.lineage.coins());
         self.walk.on(adaptor, &wanted)?;
         for watched in self.open.values_mut().filter(|one| one.walked) {
-            watched.seen = place(&watched.payout, &self.walk, &self.lineage, adaptor)?;
+            watched.seen = find_spend(&watched.payout, &self.walk, &self.lineage, adaptor)?;
         }
         self.open.retain(|_, one| !is_buried(one, tip.height));
         let left = self.open.values().map(|one| &one.payout);
@@ -214,7 +214,7 @@ impl Payouts {
     /// It never reached the ledger and must be said again.
     pub fn unsay(&mut self, id: &str) {
         if let Some(watched) = self.open.get_mut(id) {
-            // A place that is never seen, so that even an absence is news.
+            // A location that is never seen, so that even an absence is news.
             watched.said = Some(PayoutSpend::default());
         }
     }

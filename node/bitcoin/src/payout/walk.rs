@@ -22,7 +22,7 @@ pub(super) struct Found {
     pub(super) inputs: Vec<OutputId>,
 }
 
-/// The blocks that have been looked through, ascending without gaps.
+/// The blocks that have been scanned, ascending without gaps.
 #[derive(Debug, Default)]
 pub(super) struct Walk {
     blocks: Vec<(Tip, Vec<Found>)>,
@@ -31,7 +31,7 @@ pub(super) struct Walk {
 }
 
 impl Walk {
-    /// Blocks above this height must be looked through, and so many below it as a
+    /// Blocks above this height must be scanned, and so many below it as a
     /// reorganisation may replace: also those that were, since they were looked
     /// through for other coins.
     pub(super) fn back_to(&mut self, height: u32) {

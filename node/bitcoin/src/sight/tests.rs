@@ -158,10 +158,10 @@ fn a_node_that_hears_of_an_address_after_blocks_that_pay_it_finds_the_payment() 
     let mut sight = begun(&chain);
     sight.frame(&agreed(5, 2), None);
     assert!(sight.frame(&quote(6), None), "worth a look");
-    assert!(sight.looks_back());
+    assert!(sight.will_rescan());
     sight.frame(&agreed(7, 100), None);
     sight.refresh(&chain, &|| true).unwrap();
-    assert!(!sight.looks_back());
+    assert!(!sight.will_rescan());
     assert_eq!(payments(&sight), 1);
 }
 
@@ -173,9 +173,9 @@ fn an_address_that_comes_as_a_fact_is_looked_for_as_far_as_after_a_start() {
     sight.fact(&quote(900), None);
     sight.refresh(&chain, &|| true).unwrap();
     assert_eq!(payments(&sight), 1);
-    // Known since: nothing is looked through again.
+    // Known since: nothing is scanned again.
     sight.fact(&quote(950), None);
-    assert!(!sight.looks_back());
+    assert!(!sight.will_rescan());
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn an_address_that_comes_in_time_costs_no_look_back() {
     let mut sight = begun(&chain);
     sight.frame(&agreed(5, 100), None);
     sight.frame(&quote(6), None);
-    assert!(!sight.looks_back());
+    assert!(!sight.will_rescan());
     sight.refresh(&Chain { height: 101 }, &|| true).unwrap();
     assert_eq!(payments(&sight), 0, "block 3 is older than the address");
 }

@@ -20,9 +20,9 @@ fn mined(below: &Header, root: [u8; 32]) -> Header {
     header
 }
 
-fn regtest() -> (Rules, Header) {
+fn regtest() -> (HeaderRules, Header) {
     let genesis = genesis_block(Network::Regtest).header;
-    (Rules::of(hash_of(&genesis)), genesis)
+    (HeaderRules::of(hash_of(&genesis)), genesis)
 }
 
 fn pair(left: [u8; 32], right: [u8; 32]) -> [u8; 32] {

@@ -8,7 +8,7 @@ pub(super) fn key(outpoint: &Outpoint) -> Option<Key> {
     Some((Hash::from_slice(&outpoint.txid)?, outpoint.vout))
 }
 
-pub(super) fn place(view: PaymentView, height: u32, hash: &[u8]) -> Option<Location> {
+pub(super) fn location_of(view: PaymentView, height: u32, hash: &[u8]) -> Option<Location> {
     match view {
         PaymentView::InMempool => Some(Location::Mempool),
         PaymentView::InBlock => Some(Location::Block(Tip {
@@ -21,7 +21,7 @@ pub(super) fn place(view: PaymentView, height: u32, hash: &[u8]) -> Option<Locat
 }
 
 pub(super) fn observation(key: Key, known: &Known) -> PaymentObserve {
-    let (view, block) = match known.place {
+    let (view, block) = match known.location {
         Location::Mempool => (PaymentView::InMempool, None),
         Location::Block(tip) => (PaymentView::InBlock, Some(tip)),
         Location::Absent | Location::Unchecked => (PaymentView::Absent, None),

@@ -1,4 +1,4 @@
-//! What those beside a [`Watch`] are told: a backend that shows only what
+//! What a [`Watch`] reports to its observers: a backend that shows only what
 //! concerns known scripts, and a second walk that is compared with this one.
 
 #[cfg(test)]
@@ -24,7 +24,7 @@ impl Watch {
     pub(crate) fn view(&self) -> View {
         let above = self.blocks.front().map_or(0, |block| block.height);
         let found = self.payments.iter();
-        let found = found.filter_map(|(key, known)| match known.place {
+        let found = found.filter_map(|(key, known)| match known.location {
             Location::Block(tip) if tip.height > above => Some((*key, tip)),
             _ => None,
         });
@@ -43,7 +43,7 @@ impl Watch {
     }
 
     /// The lowest height above which blocks were looked at again since this was
-    /// last asked; whoever walks beside this one must look there as well.
+    /// last asked; a walk that is compared with this one must scan there as well.
     pub(crate) fn take_went_back(&mut self) -> Option<u32> {
         self.went_back.take()
     }

@@ -25,7 +25,7 @@ pub(super) struct Rivals {
     /// The payments that came last, the newest at the end.
     newcomers: VecDeque<Hash>,
     /// When they were last looked for.
-    looked_at: Option<Instant>,
+    checked_at: Option<Instant>,
     /// One came since this was last asked.
     has_news: bool,
 }
@@ -65,7 +65,7 @@ impl Rivals {
         self.newcomers.retain(|one| *one != txid);
     }
 
-    /// The payments beside which this transaction cannot be mined.
+    /// The payments that conflict with this transaction: only one can be mined.
     fn of(&self, transaction: &Transaction) -> BTreeSet<Hash> {
         let coins = transaction.inputs.iter();
         let mut rivals: BTreeSet<Hash> = coins
@@ -100,14 +100,14 @@ impl Watch {
     }
 
     /// The payments that came last must be looked for again, if there are some, and that was
-    /// so long ago. Tells whether they must.
+    /// so long ago. Returns whether they must.
     pub(crate) fn recheck_newcomers(&mut self, now: Instant, every: Duration) -> bool {
-        let looked_at = *self.rivals.looked_at.get_or_insert(now);
-        let early = now.saturating_duration_since(looked_at) < every;
+        let checked_at = *self.rivals.checked_at.get_or_insert(now);
+        let early = now.saturating_duration_since(checked_at) < every;
         if early || self.rivals.newcomers.is_empty() {
             return false;
         }
-        self.rivals.looked_at = Some(now);
+        self.rivals.checked_at = Some(now);
         for txid in self.rivals.newcomers.clone() {
             self.removed(txid);
         }

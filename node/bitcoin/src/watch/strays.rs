@@ -96,8 +96,8 @@ impl Watch {
             is_final: payment.state() == PaymentState::Final,
         };
         let first = self.blocks.front().map(|first| first.height);
-        let place = first.and_then(|first| height.checked_sub(first));
-        match place.and_then(|place| self.blocks.get(place as usize)) {
+        let offset = first.and_then(|first| height.checked_sub(first));
+        match offset.and_then(|offset| self.blocks.get(offset as usize)) {
             Some(own) => self.compare(*own, key, stray),
             None => self.strays.insert(height, key, stray),
         }
@@ -141,7 +141,7 @@ impl Watch {
             ..Known::default()
         });
         // What was said meanwhile stands, unless it was too early.
-        known.told.get_or_insert(NEVER_SAID);
+        known.in_ledger.get_or_insert(NEVER_SAID);
         known.said.get_or_insert(NEVER_SAID);
     }
 }

@@ -171,8 +171,8 @@ fn what_speaks_against_a_payment_is_said_and_taken_back() {
     assert_eq!(say(&mut watch), ["IN_MEMPOOL@0"], "its parent was mined");
 }
 
-/// The bus tells that node 2 had said this.
-fn told(view: PaymentView, height: u32, node: u32) -> Payment {
+/// The bus reports that node 2 had said this.
+fn voted(view: PaymentView, height: u32, node: u32) -> Payment {
     Payment {
         outpoint: Some(Outpoint {
             txid: vec![1; 32],
@@ -194,8 +194,8 @@ fn told(view: PaymentView, height: u32, node: u32) -> Payment {
 #[test]
 fn what_was_said_before_a_restart_is_not_said_again() {
     let mut watch = watching();
-    watch.told(&told(PaymentView::InMempool, 0, 2), Some(2));
-    watch.told(&told(PaymentView::InBlock, 1, 2), Some(2));
+    watch.on_payment(&voted(PaymentView::InMempool, 0, 2), Some(2));
+    watch.on_payment(&voted(PaymentView::InBlock, 1, 2), Some(2));
     watch.connect(&block(1, &[transaction(1, false)]));
     assert!(say(&mut watch).is_empty());
     assert!(
@@ -207,7 +207,7 @@ fn what_was_said_before_a_restart_is_not_said_again() {
 #[test]
 fn what_another_node_said_does_not_count_as_said() {
     let mut watch = watching();
-    watch.told(&told(PaymentView::InBlock, 1, 3), Some(2));
+    watch.on_payment(&voted(PaymentView::InBlock, 1, 3), Some(2));
     watch.connect(&block(1, &[transaction(1, false)]));
     assert_eq!(say(&mut watch), ["IN_BLOCK@1"]);
 }
@@ -215,7 +215,7 @@ fn what_another_node_said_does_not_count_as_said() {
 #[test]
 fn a_block_of_an_earlier_run_is_verified_and_its_loss_is_said() {
     let mut watch = Watch::default();
-    watch.told(&told(PaymentView::InBlock, 1, 2), Some(2));
+    watch.on_payment(&voted(PaymentView::InBlock, 1, 2), Some(2));
     watch.begin_above(tip(50));
     assert_eq!(watch.blocks_to_verify(), BTreeSet::from([(1, tip(1).hash)]));
     watch.not_in_chain(tip(1).hash);
@@ -229,7 +229,7 @@ fn an_older_frame_does_not_undo_what_was_said_since() {
     let mut watch = watching();
     watch.connect(&block(1, &[transaction(1, false)]));
     say(&mut watch);
-    watch.told(&told(PaymentView::InMempool, 0, 2), Some(2));
+    watch.on_payment(&voted(PaymentView::InMempool, 0, 2), Some(2));
     assert!(say(&mut watch).is_empty());
 }
 
@@ -248,7 +248,7 @@ fn a_view_that_was_lost_is_said_again_even_an_absence() {
 
 /// What others believe, confirmed in the block of that height on another branch.
 fn believed(height: u32) -> Payment {
-    let mut payment = told(PaymentView::InBlock, height, 3);
+    let mut payment = voted(PaymentView::InBlock, height, 3);
     payment.set_state(PaymentState::Final);
     payment.block_height = height;
     payment.block_hash = vec![0xee; 32];
@@ -259,7 +259,7 @@ fn believed(height: u32) -> Payment {
 fn a_payment_that_others_believe_in_another_block_than_ours_is_said_to_be_absent() {
     let mut watch = watching();
     watch.connect(&block(1, &[]));
-    watch.told(&believed(2), Some(2));
+    watch.on_payment(&believed(2), Some(2));
     assert!(
         watch.unchecked().is_empty(),
         "our chain may come to that block"
@@ -273,9 +273,9 @@ fn a_payment_that_others_believe_in_another_block_than_ours_is_said_to_be_absent
     let mut watch = watching();
     watch.begin_above(tip(5));
     watch.connect(&block(6, &[]));
-    watch.told(&believed(4), Some(2));
+    watch.on_payment(&believed(4), Some(2));
     assert!(watch.unchecked().is_empty());
-    watch.told(&believed(6), Some(2));
+    watch.on_payment(&believed(6), Some(2));
     check(&mut watch, false);
     assert_eq!(say(&mut watch), ["ABSENT@0"]);
 }
@@ -285,7 +285,7 @@ fn a_payment_in_a_block_that_our_chain_has_too_is_not_denied() {
     let mut watch = watching();
     let mut payment = believed(1);
     payment.block_hash = tip(1).hash.0.to_vec();
-    watch.told(&payment, Some(2));
+    watch.on_payment(&payment, Some(2));
     watch.connect(&block(1, &[]));
     assert!(watch.unchecked().is_empty());
     // Until that block is undone.
@@ -301,9 +301,9 @@ fn a_payment_in_a_block_that_our_chain_has_too_is_not_denied() {
 fn a_payment_that_others_see_is_denied_once_a_block_has_come_and_it_has_not() {
     let mut watch = watching();
     watch.connect(&block(1, &[]));
-    let mut payment = told(PaymentView::InMempool, 0, 3);
+    let mut payment = voted(PaymentView::InMempool, 0, 3);
     payment.set_state(PaymentState::Seen);
-    watch.told(&payment, Some(2));
+    watch.on_payment(&payment, Some(2));
     assert!(watch.unchecked().is_empty(), "it may be on its way");
     watch.connect(&block(2, &[]));
     check(&mut watch, false);
@@ -314,9 +314,9 @@ fn a_payment_that_others_see_is_denied_once_a_block_has_come_and_it_has_not() {
 fn a_payment_that_others_see_is_looked_for_when_the_walk_begins() {
     for (is_there, say_of_it) in [(true, "IN_MEMPOOL@0"), (false, "ABSENT@0")] {
         let mut watch = Watch::default();
-        let mut payment = told(PaymentView::InMempool, 0, 3);
+        let mut payment = voted(PaymentView::InMempool, 0, 3);
         payment.set_state(PaymentState::Seen);
-        watch.told(&payment, Some(2));
+        watch.on_payment(&payment, Some(2));
         watch.begin_above(tip(50));
         check(&mut watch, is_there);
         assert_eq!(say(&mut watch), [say_of_it]);
@@ -327,9 +327,9 @@ fn a_payment_that_others_see_is_looked_for_when_the_walk_begins() {
 fn what_was_said_meanwhile_of_a_payment_that_others_see_stands() {
     let mut watch = watching();
     watch.connect(&block(1, &[]));
-    let mut payment = told(PaymentView::InMempool, 0, 3);
+    let mut payment = voted(PaymentView::InMempool, 0, 3);
     payment.set_state(PaymentState::Seen);
-    watch.told(&payment, Some(2));
+    watch.on_payment(&payment, Some(2));
     watch.see(&transaction(1, false));
     check(&mut watch, true);
     assert_eq!(say(&mut watch), ["IN_MEMPOOL@0"]);
@@ -340,7 +340,7 @@ fn what_was_said_meanwhile_of_a_payment_that_others_see_stands() {
 
 /// This node has seen a payment and lost it again, and the ledger has refused to
 /// hear of its absence.
-fn refused_absence(told_before: impl Fn(&mut Watch), told_behind: impl Fn(&mut Watch)) -> Watch {
+fn refused_absence(event_before: impl Fn(&mut Watch), event_after: impl Fn(&mut Watch)) -> Watch {
     let mut watch = watching();
     watch.connect(&block(1, &[]));
     watch.see(&transaction(1, false));
@@ -349,9 +349,9 @@ fn refused_absence(told_before: impl Fn(&mut Watch), told_behind: impl Fn(&mut W
     watch.recheck();
     check(&mut watch, false);
     assert_eq!(say(&mut watch), ["ABSENT@0"]);
-    told_before(&mut watch);
+    event_before(&mut watch);
     watch.refused((Hash([1; 32]), 0));
-    told_behind(&mut watch);
+    event_after(&mut watch);
     watch
 }
 
@@ -359,18 +359,18 @@ fn refused_absence(told_before: impl Fn(&mut Watch), told_behind: impl Fn(&mut W
 fn an_absence_that_was_ordered_before_what_it_takes_back_is_said_again() {
     // The sighting came to the ledger behind it: own vote, or only that of others.
     for node in [2, 3] {
-        let tell = |watch: &mut Watch| {
-            let mut payment = told(PaymentView::InMempool, 0, node);
+        let send_event = |watch: &mut Watch| {
+            let mut payment = voted(PaymentView::InMempool, 0, node);
             payment.set_state(PaymentState::Seen);
-            watch.told(&payment, Some(2));
+            watch.on_payment(&payment, Some(2));
             watch.connect(&block(2, &[]));
         };
         let nothing = |_: &mut Watch| {};
-        let mut watch = refused_absence(tell, nothing);
+        let mut watch = refused_absence(send_event, nothing);
         assert_eq!(say(&mut watch), ["ABSENT@0"], "told before the refusal");
         watch.refused((Hash([1; 32]), 0));
         assert!(say(&mut watch).is_empty(), "and not for ever");
-        let mut watch = refused_absence(nothing, tell);
+        let mut watch = refused_absence(nothing, send_event);
         check(&mut watch, false);
         assert_eq!(say(&mut watch), ["ABSENT@0"], "told behind it");
     }
@@ -383,9 +383,9 @@ fn a_final_payment_is_looked_for_after_a_start_where_its_block_may_be_undone() {
     let kept = u32::try_from(BLOCKS_KEPT).unwrap();
     for (begun, looked_for) in [(10, true), (kept + 2, true), (kept + 3, false)] {
         let mut watch = Watch::default();
-        let mut payment = told(PaymentView::InBlock, 3, 2);
+        let mut payment = voted(PaymentView::InBlock, 3, 2);
         payment.set_state(PaymentState::Final);
-        watch.told(&payment, Some(2));
+        watch.on_payment(&payment, Some(2));
         watch.begin_above(tip(begun));
         let asked = watch.blocks_to_verify();
         assert_eq!(asked.contains(&(3, tip(3).hash)), looked_for, "{begun}");

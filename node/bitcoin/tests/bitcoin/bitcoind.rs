@@ -144,10 +144,10 @@ impl Drop for Bitcoind {
     }
 }
 
-fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
+fn until<T>(what: &str, mut poll: impl FnMut() -> Option<T>) -> T {
     let deadline = Instant::now() + TIMEOUT;
     loop {
-        if let Some(found) = look() {
+        if let Some(found) = poll() {
             return found;
         }
         assert!(Instant::now() < deadline, "timed out: {what}");
@@ -178,7 +178,7 @@ fn a_real_bitcoind_tells_blocks_payments_replacements_and_reorganisations() {
 
     let mut hints = adaptor.hints(&zmq::Context::new()).unwrap().remove(0);
     assert!(matches!(hints.next(TIMEOUT), Some(Hint::Gap { .. })));
-    // A subscription takes a moment, so blocks are mined until one is told.
+    // A subscription takes a moment, so blocks are mined until one is announced.
     until("a block is told", || {
         bitcoind.mine(1);
         hints

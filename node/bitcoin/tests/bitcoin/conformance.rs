@@ -50,7 +50,7 @@ trait World {
 fn conforms(world: &dyn World, backend: Backend) {
     coins::spends_a_coin_once(world, &backend);
     follows_a_payment(world, &mut Watcher::new(&backend));
-    finds_what_nobody_told(world, &mut Watcher::new(&backend));
+    finds_what_nobody_announced(world, &mut Watcher::new(&backend));
     survives_lost_doubled_and_reordered_hints(world, &mut Watcher::new(&backend));
     follows_reorganisations(world, &mut Watcher::new(&backend), &[1, 2, 6]);
     finds_a_payment_older_than_its_address(world, &mut Watcher::new(&backend));
@@ -74,7 +74,7 @@ fn follows_a_payment_among_thousands(world: &dyn World, watcher: &mut Watcher) {
 
 fn follows_a_payment(world: &dyn World, watcher: &mut Watcher) {
     let address = world.address();
-    watcher.look();
+    watcher.poll();
     watcher.watch(&address);
     world.pay(&address, 1_500);
     watcher.until("it waits", |said| said.waiting == 1);
@@ -83,7 +83,7 @@ fn follows_a_payment(world: &dyn World, watcher: &mut Watcher) {
         said.in_blocks == 1 && said.waiting == 0
     });
     world.mine(2);
-    watcher.look();
+    watcher.poll();
     assert_eq!(
         (watcher.sayings(), watcher.mined()),
         (2, 1),
@@ -92,12 +92,12 @@ fn follows_a_payment(world: &dyn World, watcher: &mut Watcher) {
 }
 
 /// As after an outage of three blocks with payments.
-fn finds_what_nobody_told(world: &dyn World, watcher: &mut Watcher) {
+fn finds_what_nobody_announced(world: &dyn World, watcher: &mut Watcher) {
     let addresses: Vec<String> = (0..3).map(|_| world.address()).collect();
     for address in &addresses {
         watcher.watch(address);
     }
-    watcher.look();
+    watcher.poll();
     for address in &addresses {
         world.pay(address, 2_000);
         world.mine(1);
@@ -111,7 +111,7 @@ fn survives_lost_doubled_and_reordered_hints(world: &dyn World, watcher: &mut Wa
     for address in &addresses {
         watcher.watch(address);
     }
-    watcher.look();
+    watcher.poll();
     for (seed, address) in (1..).zip(&addresses) {
         world.pay(address, 3_000);
         watcher.hear(|hints| faulty(hints, seed));
@@ -127,7 +127,7 @@ fn survives_lost_doubled_and_reordered_hints(world: &dyn World, watcher: &mut Wa
 fn follows_reorganisations(world: &dyn World, watcher: &mut Watcher, depths: &[u32]) {
     let address = world.address();
     watcher.watch(&address);
-    watcher.look();
+    watcher.poll();
     for (count, depth) in (1..).zip(depths.iter().copied()) {
         world.pay(&address, 4_000);
         world.mine(depth);
@@ -146,13 +146,13 @@ fn follows_reorganisations(world: &dyn World, watcher: &mut Watcher, depths: &[u
 fn finds_a_payment_older_than_its_address(world: &dyn World, watcher: &mut Watcher) {
     let (known, late) = (world.address(), world.address());
     watcher.watch(&known);
-    watcher.look();
+    watcher.poll();
     let height = watcher.agree();
     world.pay(&late, 5_000);
     world.mine(2);
     watcher.until_height(height + 2);
     watcher.watch(&late);
-    assert!(!watcher.looks_back(), "the blocks are not read again");
+    assert!(!watcher.will_rescan(), "the blocks are not read again");
     watcher.until("it is in a block", |said| said.in_blocks == 1);
 }
 
@@ -160,13 +160,13 @@ fn finds_a_payment_older_than_its_address(world: &dyn World, watcher: &mut Watch
 fn looks_back_for_an_address_of_unknown_age(world: &dyn World, watcher: &mut Watcher) {
     let (known, late) = (world.address(), world.address());
     watcher.watch(&known);
-    watcher.look();
+    watcher.poll();
     let height = watcher.height();
     world.pay(&late, 6_000);
     world.mine(10);
     watcher.until_height(height + 10);
     watcher.watch(&late);
-    assert!(watcher.looks_back());
+    assert!(watcher.will_rescan());
     watcher.until("it is in a block", |said| said.in_blocks == 1);
 }
 
@@ -185,12 +185,12 @@ fn hears_of_a_replacement_by_what_it_spends(bitcoind: &Bitcoind) {
         zmq_sequence: None,
         ..bitcoind.config()
     }));
-    watcher.look();
-    watcher.is_told(|| bitcoind.mine(1));
+    watcher.poll();
+    watcher.gets_hint(|| bitcoind.mine(1));
     let address = bitcoind.address();
     watcher.watch(&address);
     let coin = bitcoind.coin();
-    watcher.look();
+    watcher.poll();
     bitcoind.replaceable(coin, &address, 50_000);
     watcher.hear_until("it waits", |said| said.waiting == 1);
     bitcoind.replaceable(coin, &bitcoind.address(), 40_000);

@@ -23,8 +23,8 @@ pub fn of(key: &[u8; 32]) -> String {
         .iter()
         .take(5)
         .fold(0_u64, |all, byte| all << 8 | u64::from(*byte));
-    let letter = |place: u32| {
-        let at = number >> (BITS - LETTER_BITS * (place + 1)) & 31;
+    let letter = |index: u32| {
+        let at = number >> (BITS - LETTER_BITS * (index + 1)) & 31;
         char::from(LETTERS[usize::try_from(at).unwrap_or_default()])
     };
     let first: String = (0..4).map(letter).collect();

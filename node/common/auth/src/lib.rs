@@ -1,6 +1,6 @@
 //! Decide who holds which right.
 //!
-//! This room holds the keys of one party ([`Identity`]): an Ed25519 seed
+//! This crate holds the keys of one party ([`Identity`]): an Ed25519 seed
 //! that signs actions, events and blocks, and a CurveZMQ secret that opens the
 //! wire. By [`token`]s the holder of a key shows who asks, and by a [`key_code`] people say which
 //! key they mean. Nodes, agents and tools all keep theirs in the same kind of file

@@ -127,7 +127,7 @@ impl Receiver {
         now: SystemTime,
         whose: impl FnOnce(&str) -> Result<CallerReply, Refusal>,
     ) -> Result<CallerReply, Refusal> {
-        let holder = token::owner_for(&self.audience, &shown.token, &self.cluster, now)?;
+        let owner = token::owner_for(&self.audience, &shown.token, &self.cluster, now)?;
         let forged = || {
             refusal(
                 "message.signature",
@@ -136,7 +136,7 @@ impl Receiver {
         };
         let (stamp, signature) = shown.signature.rsplit_once('.').ok_or_else(forged)?;
         let signature = hex::decode(signature).map_err(|_| forged())?;
-        UnparsedPublicKey::new(&ED25519, holder.key)
+        UnparsedPublicKey::new(&ED25519, owner.key)
             .verify(
                 &signed_bytes(&shown.token, stamp, target, payload),
                 &signature,

@@ -66,16 +66,16 @@ impl Scopes {
     /// Whether a name is allowed, or all that a pattern stands for.
     #[must_use]
     pub fn allow(&self, asked: &str) -> bool {
-        self.judge(asked, covers, meets)
+        self.evaluate(asked, covers, meets)
     }
 
     /// Whether something may be allowed of what a pattern stands for.
     #[must_use]
     pub fn allow_some(&self, asked: &str) -> bool {
-        self.judge(asked, meets, covers)
+        self.evaluate(asked, meets, covers)
     }
 
-    fn judge(
+    fn evaluate(
         &self,
         asked: &str,
         grants: fn(&str, &str) -> bool,

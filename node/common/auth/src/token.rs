@@ -1,5 +1,5 @@
 //! Tokens by which the holder of a key shows who asks: PASETO v4.public, signed by that
-//! key itself and good for some minutes. A node needs nothing but the ledger to judge one.
+//! key itself and good for some minutes. A node needs nothing but the ledger to verify one.
 //!
 //! This crate's README lists the claims.
 

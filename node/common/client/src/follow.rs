@@ -15,7 +15,7 @@
 //! - Nothing is waited for that nobody has: where a quorum of those that are
 //!   followed has forgotten what comes next, [`Follower::forgotten`] says so and
 //!   from where on there is something. Whoever follows decides what to do:
-//!   [`Follower::skip_to`], after reading facts ([`RpcClient::facts`]) or without.
+//!   [`Follower::skip_to`], after reading the records ([`RpcClient::facts`]) or without.
 //! - An event of any length is delivered. One that is too long for the bus is
 //!   replayed in several message parts, and verified like any other.
 //! - Every buffer is bounded. What finds no room is dropped and counted, and

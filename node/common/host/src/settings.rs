@@ -79,7 +79,7 @@ fn fill<T: DeserializeOwned>(
 ) -> Result<T, SettingsError> {
     let mut problems = Vec::new();
     let mut settings = read.unwrap_or_else(|problem| {
-        // What the environment says wrong is still worth telling.
+        // What the environment says wrong is still worth reporting.
         problems.push(problem);
         toml::Table::new()
     });

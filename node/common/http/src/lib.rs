@@ -148,19 +148,19 @@ async fn serve_with(
 ) -> Result<Http, HttpError> {
     let (entrance, address, tls) = endpoint.open(&[b"http/1.1"])?;
     tracing::info!(%address, tls = tls.is_some(), "pages listen");
-    let door = Arc::new(Door {
+    let shared = Arc::new(ServerState {
         routes,
         tls,
         timeouts,
         rates: Rates::default(),
         waiting: Capacity::new(limits::REQUESTS_MAX, limits::REQUESTS_EACH_MAX),
     });
-    let task = tokio::spawn(accept(entrance, door, shutdown));
+    let task = tokio::spawn(accept(entrance, shared, shutdown));
     Ok(Http { address, task })
 }
 
 /// What all connections share.
-struct Door {
+struct ServerState {
     routes: Router,
     tls: Option<TlsAcceptor>,
     timeouts: Timeouts,
@@ -170,14 +170,14 @@ struct Door {
 
 async fn accept(
     entrance: Entrance,
-    door: Arc<Door>,
+    shared: Arc<ServerState>,
     shutdown: impl Future<Output = ()> + Send + 'static,
 ) {
     let (closing, open) = watch::channel(());
     tokio::pin!(shutdown);
     loop {
         tokio::select! {
-            stream = entrance.next() => drop(tokio::spawn(Arc::clone(&door).open(stream, open.clone()))),
+            stream = entrance.next() => drop(tokio::spawn(Arc::clone(&shared).open(stream, open.clone()))),
             () = &mut shutdown => break,
         }
     }
@@ -195,7 +195,7 @@ pub struct Awaited {
 /// Changes at the shutdown, which waits for all that hold one.
 type Watcher = watch::Receiver<()>;
 
-impl Door {
+impl ServerState {
     async fn open(self: Arc<Self>, stream: Admitted, open: Watcher) {
         let peer = stream.peer;
         match self.tls.clone() {
@@ -214,8 +214,8 @@ impl Door {
         };
         let answer = service_fn(move |mut request: hyper::Request<Incoming>| {
             request.extensions_mut().insert(awaited.clone());
-            let door = Arc::clone(&self);
-            async move { Ok::<_, Infallible>(door.answer(request.map(Body::new), peer).await) }
+            let shared = Arc::clone(&self);
+            async move { Ok::<_, Infallible>(shared.answer(request.map(Body::new), peer).await) }
         });
         let served = hyper::server::conn::http1::Builder::new()
             .timer(TokioTimer::new())

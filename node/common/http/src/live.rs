@@ -1,4 +1,4 @@
-//! Tells a page when there is something new to see, by server-sent events.
+//! Notifies a page when there is something new to see, by server-sent events.
 
 use std::{convert::Infallible, future::Future, time::Duration};
 
@@ -12,14 +12,14 @@ use tokio_stream::{Stream, wrappers::ReceiverStream};
 /// Proxies close connections on which nothing comes for a minute.
 const ALIVE_EVERY: Duration = Duration::from_secs(15);
 
-/// An event `change` each time that `look` says something else than before, at first than
-/// `seen`. It is asked whenever `progress` moves. The stream ends when `look` says nothing,
+/// An event `change` each time that `read_version` says something else than before, at first than
+/// `seen`. It is asked whenever `progress` moves. The stream ends when `read_version` says nothing,
 /// the page is closed, or `stopped` becomes true.
 pub fn changes<P, F>(
     mut progress: watch::Receiver<P>,
     mut stopped: watch::Receiver<bool>,
     mut seen: String,
-    look: impl Fn() -> F + Send + 'static,
+    read_version: impl Fn() -> F + Send + 'static,
 ) -> Response
 where
     P: Send + Sync + 'static,
@@ -28,9 +28,9 @@ where
     let (events, stream) = mpsc::channel::<Result<Event, Infallible>>(1);
     tokio::spawn(async move {
         loop {
-            // Marked as seen before the look, so that nothing is missed between the two.
+            // Marked as seen before the read, so that nothing is missed between the two.
             progress.borrow_and_update();
-            let Some(now) = look().await else {
+            let Some(now) = read_version().await else {
                 return;
             };
             if now != seen {
@@ -74,16 +74,16 @@ mod tests {
         let text = Arc::new(Mutex::new("a"));
         let (progress, hears) = watch::channel(());
         let (stop, stopped) = watch::channel(false);
-        let look = {
+        let read_version = {
             let text = Arc::clone(&text);
             move || std::future::ready(Some((*text.lock().unwrap()).to_owned()))
         };
-        let response = changes(hears, stopped, "a".to_owned(), look);
+        let response = changes(hears, stopped, "a".to_owned(), read_version);
         let mut parts = response.into_body().into_data_stream();
         *text.lock().unwrap() = "b";
         progress.send(()).unwrap();
-        let told = parts.next().await.unwrap().unwrap();
-        assert!(told.starts_with(b"event: change"), "{told:?}");
+        let part = parts.next().await.unwrap().unwrap();
+        assert!(part.starts_with(b"event: change"), "{part:?}");
         stop.send(true).unwrap();
         assert!(parts.next().await.is_none());
     }

@@ -65,7 +65,7 @@ fn signed(
 }
 
 /// What both verifiers have.
-macro_rules! holder {
+macro_rules! verifier_methods {
     () => {
         fn verify_tls12_signature(
             &self,
@@ -107,7 +107,7 @@ impl ServerCertVerifier for AnyKeyVerifier {
         Ok(ServerCertVerified::assertion())
     }
 
-    holder!();
+    verifier_methods!();
 }
 
 impl ClientCertVerifier for AnyKeyVerifier {
@@ -124,7 +124,7 @@ impl ClientCertVerifier for AnyKeyVerifier {
         Ok(ClientCertVerified::assertion())
     }
 
-    holder!();
+    verifier_methods!();
 }
 
 fn key_of(connection: &CommonState) -> io::Result<[u8; 32]> {
@@ -242,15 +242,15 @@ mod tests {
     }
 
     fn listen(end: &Mutual) -> (String, mpsc::UnboundedReceiver<[u8; 32]>) {
-        let (tell, told) = mpsc::unbounded_channel();
+        let (key_sender, key_receiver) = mpsc::unbounded_channel();
         let talk = move |(_, key): Met| {
-            tell.send(key).unwrap();
+            key_sender.send(key).unwrap();
             std::future::ready(())
         };
         let http = end
             .serve(([127, 0, 0, 1], 0).into(), talk, std::future::pending())
             .unwrap();
-        (http.address().to_string(), told)
+        (http.address().to_string(), key_receiver)
     }
 
     #[tokio::test]

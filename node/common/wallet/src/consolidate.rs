@@ -14,7 +14,7 @@ pub fn consolidate(wallet: &Wallet, coins: &[Coin], terms: &Terms) -> Result<Pla
     let input_fee = Sizes::of(wallet).input_fee(terms.fee_rate);
     let worth_it = coins.iter().filter(|coin| coin.sats > input_fee);
     let mut smallest: Vec<Coin> = worth_it.copied().collect();
-    smallest.sort_by_key(|coin| (coin.sats, coin.place()));
+    smallest.sort_by_key(|coin| (coin.sats, coin.bip69_key()));
     smallest.truncate(wallet.inputs_max());
     if smallest.len() < 2 {
         return Err(PlanError::Few { input_fee });

@@ -62,9 +62,9 @@ pub struct Coin {
 }
 
 impl Coin {
-    /// Its place in BIP-69: the transaction id in the order of display, then
+    /// Its sort key in BIP-69: the transaction id in the order of display, then
     /// the number of the output.
-    fn place(&self) -> ([u8; 32], u32) {
+    fn bip69_key(&self) -> ([u8; 32], u32) {
         let mut txid: [u8; 32] = *self.outpoint.txid.as_ref();
         txid.reverse();
         (txid, self.outpoint.vout)

@@ -20,7 +20,7 @@ pub(crate) fn build(
     terms: &Terms,
     change: Option<(u32, u64)>,
 ) -> (Psbt, Vec<Coin>, Option<u32>) {
-    inputs.sort_by_key(Coin::place);
+    inputs.sort_by_key(Coin::bip69_key);
     let mut outputs: Vec<(TxOut, bool)> = terms
         .recipients
         .iter()

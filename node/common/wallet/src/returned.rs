@@ -58,7 +58,7 @@ pub(crate) fn same_transaction(ordered: &Psbt, returned: &Psbt) -> Result<(), De
     if expected == found {
         return Ok(());
     }
-    // A changed output is told as such where all else is the same.
+    // A changed output is reported as such if all else is the same.
     let inputs = |psbt: &Psbt| psbt.unsigned_tx.input.clone();
     if inputs(ordered) == inputs(returned) {
         let longest = expected.output.len().max(found.output.len());

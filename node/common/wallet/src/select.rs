@@ -59,7 +59,7 @@ pub(crate) fn select(
         .filter(|coin| !must.contains(coin))
         .filter_map(worth)
         .collect();
-    rest.sort_by_key(|one| (std::cmp::Reverse(one.coin.sats), one.coin.place()));
+    rest.sort_by_key(|one| (std::cmp::Reverse(one.coin.sats), one.coin.bip69_key()));
     let room = target.inputs_max.checked_sub(must.len())?;
     let missing = target.sats - given;
     let exact = match order {

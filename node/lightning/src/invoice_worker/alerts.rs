@@ -1,4 +1,4 @@
-//! What the operator is told, before buyers notice.
+//! Alerts that warn the operator before buyers notice.
 
 use dctrl_client::worker::Health;
 use dctrl_proto::v1::LightningNode;
@@ -72,7 +72,7 @@ mod tests {
     use super::*;
     use crate::Channel;
 
-    fn told(debt_sats: u64, inbound_sats: u64, state: ChannelState) -> String {
+    fn alert_text(debt_sats: u64, inbound_sats: u64, state: ChannelState) -> String {
         let terms = LightningNode {
             debt_sats,
             debt_sats_max: 1000,
@@ -100,9 +100,9 @@ mod tests {
 
     #[test]
     fn the_operator_is_told_while_there_is_still_room() {
-        assert_eq!(told(799, 500, ChannelState::Usable), "");
-        assert!(told(800, 500, ChannelState::Usable).contains("lightning settle"));
-        assert!(told(0, 499, ChannelState::Usable).contains("run dry"));
-        assert!(told(0, 500, ChannelState::Offline).contains("connected"));
+        assert_eq!(alert_text(799, 500, ChannelState::Usable), "");
+        assert!(alert_text(800, 500, ChannelState::Usable).contains("lightning settle"));
+        assert!(alert_text(0, 499, ChannelState::Usable).contains("run dry"));
+        assert!(alert_text(0, 500, ChannelState::Offline).contains("connected"));
     }
 }

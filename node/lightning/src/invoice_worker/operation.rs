@@ -12,7 +12,7 @@ const TEXT_BYTES_MAX: usize = 200;
 /// Of the federation's name in an invoice: each byte makes the QR code finer.
 const NAME_BYTES_MAX: usize = 24;
 
-/// What the ledger is told.
+/// What is reported to the ledger.
 #[derive(Debug, PartialEq)]
 pub(super) enum Report {
     Issue(LightningIssue),

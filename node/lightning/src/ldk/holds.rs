@@ -1,4 +1,4 @@
-//! Held payments. ldk-node tells of each once, and not at all that it has run out: so they are
+//! Held payments. ldk-node reports each once, and never that it has expired, so they are
 //! kept in a file until their deadline.
 
 use std::{
@@ -34,7 +34,7 @@ struct Held {
     deadline_height: u32,
     /// It came through some of these; ldk-node does not say which.
     channels: Vec<String>,
-    /// Its deadline had passed at the last look.
+    /// Its deadline had passed at the last poll.
     #[serde(skip)]
     overdue: bool,
 }
@@ -130,8 +130,8 @@ impl Holds {
         }
     }
 
-    /// Forgets what is claimed, and ends what has run out. That waits for the second look,
-    /// since a claim of the last moment is told a little later.
+    /// Forgets what is claimed, and ends what has run out. That waits for the second poll,
+    /// since a claim of the last moment is reported a little later.
     pub(super) fn tidy(&self) -> Result<(), LightningError> {
         let height = self.node.status().current_best_block.height;
         let mut all = self.lock();

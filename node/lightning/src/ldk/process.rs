@@ -25,7 +25,7 @@ use super::{
 };
 use crate::{LightningError, backend::refused};
 
-/// Pause between two looks at deadlines, and at the login.
+/// Pause between two checks of the deadlines and the login.
 const TICK: Duration = Duration::from_secs(2);
 /// Longest pause before a peer is called again; ldk-node does it once a minute.
 const REDIAL_MAX: Duration = Duration::from_secs(60);
@@ -37,7 +37,7 @@ type End = Result<(), LightningError>;
 /// Runs until standard input ends or `signalled` returns. Outside of any runtime of tokio.
 ///
 /// # Errors
-/// Why it cannot start or go on; the node has been told, too.
+/// Why it cannot start or go on; the node has been notified, too.
 pub fn run(signalled: impl FnOnce() + Send + 'static) -> End {
     // Half a node would look alive, and watch no channel.
     let report = std::panic::take_hook();
@@ -61,7 +61,7 @@ pub fn run(signalled: impl FnOnce() + Send + 'static) -> End {
         signalled();
         Ok(())
     });
-    serve(&settings, &end, &ended).inspect_err(|error| tell(&error.to_string()))
+    serve(&settings, &end, &ended).inspect_err(|error| report_to_node(&error.to_string()))
 }
 
 /// A thread whose end is that of the process.
@@ -71,23 +71,23 @@ fn ends_with(end: &Sender<End>, work: impl FnOnce() -> End + Send + 'static) {
 }
 
 /// A node that does not listen has closed standard input, too.
-fn tell(line: &str) {
+fn report_to_node(line: &str) {
     let _ = writeln!(io::stdout(), "{line}");
 }
 
 fn serve(settings: &Settings, end: &Sender<End>, ended: &Receiver<End>) -> End {
-    let place = &settings.folder;
-    let there = |error| refused(format!("{}: {error}", place.display()));
+    let directory = &settings.folder;
+    let there = |error| refused(format!("{}: {error}", directory.display()));
     // Held until the process is gone: its threads may write to the last.
-    std::mem::forget(folder::take(place).map_err(there)?);
+    std::mem::forget(folder::take(directory).map_err(there)?);
     let (seed, login) = (
-        folder::seed(place).map_err(there)?,
+        folder::seed(directory).map_err(there)?,
         settings.source.login()?,
     );
     let mut builder = Builder::new();
     builder
         .set_network(settings.network)
-        .set_storage_dir_path(place.display().to_string())
+        .set_storage_dir_path(directory.display().to_string())
         .set_entropy_bip39_mnemonic(seed, None)
         .set_custom_logger(Arc::new(Log));
     settings.source.set(&mut builder, &login)?;
@@ -97,11 +97,11 @@ fn serve(settings: &Settings, end: &Sender<End>, ended: &Receiver<End>) -> End {
             .map_err(refused)?;
     }
     let node = Arc::new(builder.build().map_err(refused)?);
-    let holds = Arc::new(Holds::open(node.clone(), place).map_err(there)?);
-    let wallet = Arc::new(Wallet::new(node.clone(), place));
+    let holds = Arc::new(Holds::open(node.clone(), directory).map_err(there)?);
+    let wallet = Arc::new(Wallet::new(node.clone(), directory));
     node.start().map_err(refused)?;
     holds.resume()?;
-    let listener = socket::listen(place).map_err(there)?;
+    let listener = socket::listen(directory).map_err(there)?;
     ends_with(end, {
         let (holds, wallet) = (holds.clone(), wallet.clone());
         move || accept(&listener, &holds, &wallet)
@@ -148,12 +148,12 @@ fn answer(request: Request, holds: &Holds, wallet: &Wallet) -> Result<Value, Lig
 
 /// An event comes again until it is handled, and never after that.
 fn hear(node: &Node, holds: &Holds, wallet: &Wallet) -> End {
-    tell("");
+    report_to_node("");
     loop {
         let event = node.wait_next_event();
         holds.hear(&event)?;
         wallet.hear(&event);
-        tell("");
+        report_to_node("");
         node.event_handled().map_err(refused)?;
     }
 }
@@ -176,7 +176,7 @@ fn redial(node: &Node) {
     }
 }
 
-/// Into the node's log, one level quieter: it tells of each step of a payment.
+/// Into the node's log, one level quieter: it logs each step of a payment.
 struct Log;
 
 impl LogWriter for Log {

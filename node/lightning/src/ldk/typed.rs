@@ -21,21 +21,21 @@ fn plain(typed: &str) -> String {
 /// `KEY@HOST`, with a port or without.
 pub(super) fn peer_of(typed: &str) -> Result<(PublicKey, SocketAddress), LightningError> {
     let text = plain(typed);
-    let (key, place) = text
+    let (key, endpoint) = text
         .split_once('@')
         .ok_or_else(|| refused("a peer is written KEY@HOST:PORT"))?;
     let key = key
         .parse()
         .map_err(|_| refused(format!("{key:?} is no node's key of 66 hexadecimal digits")))?;
-    if place.contains(".onion") {
+    if endpoint.contains(".onion") {
         return Err(refused(
             "the built-in node does not reach peers by Tor: take another address of it",
         ));
     }
-    let found = place.parse().or_else(|_| format!("{place}:{PORT}").parse());
+    let found = endpoint.parse().or_else(|_| format!("{endpoint}:{PORT}").parse());
     Ok((
         key,
-        found.map_err(|_| refused(format!("{place:?} is no HOST:PORT")))?,
+        found.map_err(|_| refused(format!("{endpoint:?} is no HOST:PORT")))?,
     ))
 }
 

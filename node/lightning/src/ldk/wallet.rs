@@ -29,9 +29,9 @@ use crate::{
 
 /// The chain is read every 30 seconds or more often.
 const SYNCED_S: u64 = 5 * 60;
-/// Longest wait for a peer or a payee, and the pause between two looks.
+/// Longest wait for a peer or a payee, and the pause between two polls.
 const WAIT: Duration = Duration::from_secs(90);
-const LOOK: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 pub(super) struct Wallet {
     node: Arc<Node>,
@@ -124,8 +124,8 @@ impl Wallet {
                 Done::Words(folder::seed(&self.folder).map_err(refused)?.to_string())
             }
             Command::Connect { peer } => {
-                let (key, place) = peer_of(&peer)?;
-                self.node.connect(key, place, true).map_err(refused)?;
+                let (key, endpoint) = peer_of(&peer)?;
+                self.node.connect(key, endpoint, true).map_err(refused)?;
                 Done::Connected(key.to_string())
             }
             Command::Open { peer, sats } => Done::Opening(self.open(&peer, sats)?),
@@ -156,10 +156,10 @@ impl Wallet {
 
     /// Waits until the peer has agreed.
     fn open(&self, peer: &str, sats: u64) -> Result<String, LightningError> {
-        let (key, place) = peer_of(peer)?;
+        let (key, endpoint) = peer_of(peer)?;
         let id = self
             .node
-            .open_channel(key, place, sats, None, None)
+            .open_channel(key, endpoint, sats, None, None)
             .map_err(|error| self.unable(error))?;
         let ended = wait_for(|| {
             let (closed, why) = self
@@ -287,11 +287,11 @@ impl Wallet {
     }
 }
 
-fn wait_for<T>(look: impl Fn() -> Option<T>) -> Option<T> {
+fn wait_for<T>(poll: impl Fn() -> Option<T>) -> Option<T> {
     let since = Instant::now();
     loop {
-        match look() {
-            None if since.elapsed() < WAIT => thread::sleep(LOOK),
+        match poll() {
+            None if since.elapsed() < WAIT => thread::sleep(POLL_INTERVAL),
             found => return found,
         }
     }

@@ -39,7 +39,7 @@ fn request(from: impl Read) -> io::Result<(String, Value)> {
     Ok((head, serde_json::from_slice(&body).unwrap_or_default()))
 }
 
-/// Gives these answers in turn, and tells what it was asked.
+/// Gives these answers in turn, and reports what it was asked.
 fn lnd(answers: Vec<(u16, Value)>) -> (Lnd, Receiver<(String, Value)>, TempDir) {
     let (folder, (certificate, key)) = (tempfile::tempdir().unwrap(), certificate());
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
@@ -54,7 +54,7 @@ fn lnd(answers: Vec<(u16, Value)>) -> (Lnd, Receiver<(String, Value)>, TempDir) 
     let tls = ServerConfig::builder()
         .with_no_client_auth()
         .with_single_cert(vec![certificate.der().clone()], key);
-    let (tls, (tell, asked)) = (Arc::new(tls.unwrap()), channel());
+    let (tls, (request_sender, asked)) = (Arc::new(tls.unwrap()), channel());
     thread::spawn(move || {
         for (status, body) in answers {
             let mut stream = StreamOwned::new(
@@ -64,7 +64,7 @@ fn lnd(answers: Vec<(u16, Value)>) -> (Lnd, Receiver<(String, Value)>, TempDir) 
             let Ok(request) = request(&mut stream) else {
                 continue;
             };
-            tell.send(request).unwrap();
+            request_sender.send(request).unwrap();
             let length = body.to_string().len();
             let answer = format!(
                 "HTTP/1.1 {status} X\r\nconnection: close\r\ncontent-length: {length}\r\n\r\n{body}"

@@ -22,7 +22,7 @@ pub struct Links {
     pub opt_out_path: fn(&Identity, &str) -> String,
 }
 
-/// All of a mail that is not personal.
+/// All of an email that is not personal.
 pub(super) struct Draft {
     pub(super) person: Person,
     mail: MemberMail,
@@ -33,7 +33,7 @@ pub(super) struct Draft {
     tables: Vec<(String, String)>,
 }
 
-/// Nothing where the mail is not this node's to send.
+/// Nothing if the email is not this node's to send.
 pub(super) fn draft(state: &dyn StateRead, node: &str, id: u64) -> Option<Draft> {
     let matter =
         query::mail_matter(state, id).filter(|it| it.mail.taken && it.mail.sender == node)?;

@@ -9,12 +9,12 @@ use lettre::{Message, Transport};
 
 use super::Server;
 
-/// For each step. Who gives up on a server that is still scanning a mail sends it twice.
+/// For each step. Who gives up on a server that is still scanning an email sends it twice.
 const TIMEOUT: Duration = Duration::from_secs(120);
-/// Answers to the node's own signing in: they say nothing about the mail.
+/// Answers to the node's own signing in: they say nothing about the email.
 const NOT_SIGNED_IN: [u32; 4] = [530, 534, 535, 538];
 
-/// A mail in text and HTML.
+/// An email in text and HTML.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Email {
     /// With its angle brackets.
@@ -29,13 +29,13 @@ pub(super) struct Email {
     pub(super) text: String,
     /// The same as a document.
     pub(super) html: String,
-    /// Where a POST ends such mail (RFC 8058).
+    /// Where a POST ends such email (RFC 8058).
     pub(super) opt_out: Option<String>,
     /// CSV files by name.
     pub(super) tables: Vec<(String, String)>,
 }
 
-/// Why a mail has not gone out.
+/// Why an email has not gone out.
 #[derive(Clone, Debug)]
 pub(super) struct Unsent {
     /// WAITING where another try may do.

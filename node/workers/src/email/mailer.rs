@@ -12,7 +12,7 @@ use dctrl_vault::{Secret, sign_in::AccountEmail};
 use lettre::Transport;
 
 use super::account;
-use super::queue::{LANE_MAX, Queue};
+use super::queue::{QUEUE_MAX, Queue};
 use super::server::{Mail, Ready, Server};
 
 const ALERT: &str = "account email";
@@ -39,7 +39,7 @@ impl AccountMailer {
         url: String,
         health: Health,
     ) -> Result<Self, StartError> {
-        let (emails, incoming) = mpsc::sync_channel(LANE_MAX);
+        let (emails, incoming) = mpsc::sync_channel(QUEUE_MAX);
         let mut running = Running::new("account-email", health);
         let waker = running.start(Sender {
             incoming,

@@ -1,45 +1,45 @@
-//! Which email about signing in goes next: two lanes, and a wait for those that have failed.
+//! Which email about signing in goes next: two queues, and a wait for those that have failed.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-/// Mails that wait in one lane.
-pub(super) const LANE_MAX: usize = 10_000;
-/// After so many tries, in some 17 minutes, a mail is given up.
+/// Emails that wait in one queue.
+pub(super) const QUEUE_MAX: usize = 10_000;
+/// After so many tries, in some 17 minutes, an email is given up.
 const TRIES_MAX: u32 = 10;
 
 pub(super) struct Waiting<M> {
     pub(super) mail: M,
-    lane: usize,
+    priority: usize,
     number: u64,
     tries: u32,
 }
 
 pub(super) struct Queue<M> {
     /// The urgent one first; in each by when they are due, then as they came.
-    lanes: [BTreeMap<(Instant, u64), Waiting<M>>; 2],
+    queues: [BTreeMap<(Instant, u64), Waiting<M>>; 2],
     count: u64,
 }
 
 impl<M> Queue<M> {
     pub(super) fn new() -> Self {
         Self {
-            lanes: Default::default(),
+            queues: Default::default(),
             count: 0,
         }
     }
 
-    /// False where its lane is full.
+    /// False if its queue is full.
     pub(super) fn add(&mut self, mail: M, is_urgent: bool, now: Instant) -> bool {
-        let (lane, number) = (usize::from(!is_urgent), self.count);
-        let has_room = self.lanes[lane].len() < LANE_MAX;
+        let (priority, number) = (usize::from(!is_urgent), self.count);
+        let has_room = self.queues[priority].len() < QUEUE_MAX;
         if has_room {
             self.count += 1;
-            self.lanes[lane].insert(
+            self.queues[priority].insert(
                 (now, number),
                 Waiting {
                     mail,
-                    lane,
+                    priority,
                     number,
                     tries: 0,
                 },
@@ -49,7 +49,7 @@ impl<M> Queue<M> {
     }
 
     pub(super) fn take(&mut self, now: Instant) -> Option<Waiting<M>> {
-        let mut firsts = self.lanes.iter_mut().filter_map(BTreeMap::first_entry);
+        let mut firsts = self.queues.iter_mut().filter_map(BTreeMap::first_entry);
         firsts
             .find(|first| first.key().0 <= now)
             .map(|first| first.remove())
@@ -59,16 +59,16 @@ impl<M> Queue<M> {
         waiting.tries += 1;
         if waiting.tries < TRIES_MAX {
             let due = now + Duration::from_secs(1 << waiting.tries);
-            self.lanes[waiting.lane].insert((due, waiting.number), waiting);
+            self.queues[waiting.priority].insert((due, waiting.number), waiting);
         }
     }
 
     /// Until the next one is due.
     pub(super) fn wait(&self, now: Instant) -> Duration {
         let first = self
-            .lanes
+            .queues
             .iter()
-            .filter_map(|lane| lane.keys().next())
+            .filter_map(|queue| queue.keys().next())
             .min();
         first.map_or(Duration::MAX, |(due, _)| due.saturating_duration_since(now))
     }
@@ -79,9 +79,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_code_overtakes_a_full_lane_and_does_not_hold_it_up_when_it_fails() {
+    fn a_code_overtakes_a_full_queue_and_does_not_hold_it_up_when_it_fails() {
         let (mut queue, now) = (Queue::new(), Instant::now());
-        assert!((0..LANE_MAX).all(|_| queue.add("news", false, now)));
+        assert!((0..QUEUE_MAX).all(|_| queue.add("news", false, now)));
         assert!(!queue.add("news", false, now) && queue.add("code", true, now));
         let first = queue.take(now).unwrap();
         assert_eq!(first.mail, "code");

@@ -29,27 +29,27 @@ pub enum Security {
     None,
 }
 
-/// Through which server mail goes out.
+/// Through which server email goes out.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct MailConfig {
-    /// Its name; empty where there is no mail.
+    /// Its name; empty if no email is sent.
     pub host: String,
     /// The usual one for its security where none is named.
     pub port: Option<u16>,
     /// How the way there is protected.
     pub security: Security,
-    /// PEM file of an authority beside the public ones.
+    /// PEM file of an authority in addition to the public ones.
     pub authority: Option<PathBuf>,
     /// As whom the node signs in there.
     pub user: Option<String>,
     /// The sender.
     pub from: String,
-    /// The only clubs whose mail is sent; none for all.
+    /// The only clubs whose email is sent; none for all.
     pub sites: Vec<String>,
 }
 
-/// Why no mail can be sent with these settings.
+/// Why no email can be sent with these settings.
 #[derive(Debug, Error)]
 pub enum MailError {
     /// The sender.
@@ -75,7 +75,7 @@ pub(super) struct Mail<'m> {
     pub(super) password: Option<&'m str>,
 }
 
-/// Whether mail can be addressed so.
+/// Whether email can be addressed so.
 #[must_use]
 pub fn is_address(text: &str) -> bool {
     text.parse::<Address>().is_ok()

@@ -9,7 +9,7 @@ use serde_json::value::RawValue;
 /// Hash before the first line.
 pub(super) const FIRST: [u8; 32] = [0; 32];
 
-/// Topic of a line that tells what is missing. No frame's topic begins so.
+/// Topic of a line that records what is missing. No frame's topic begins so.
 const GAP_TOPIC: &str = "_gap";
 
 /// Blocks whose frames are not in the log.
@@ -88,7 +88,7 @@ impl Entry {
         })
     }
 
-    /// What is missing, where the line tells of that.
+    /// What is missing, if the line records a gap.
     #[must_use]
     pub fn gap(&self) -> Option<Gap> {
         let gap: Gap = serde_json::from_str(self.event.get()).ok()?;

@@ -24,8 +24,8 @@ const BATCH_MAX: usize = 512;
 /// How long a hole may stay open before everything after the log's end is
 /// asked for anew.
 const HOLE_MAX: Duration = Duration::from_secs(15);
-/// How often it is looked whether a hole is that old.
-const HOLE_LOOK: Duration = Duration::from_millis(250);
+/// How often the logger checks whether a hole is that old.
+const HOLE_POLL: Duration = Duration::from_millis(250);
 
 /// Why frames are missing.
 const FORGOTTEN: &str = "the nodes that are followed do not keep these blocks any more";
@@ -160,7 +160,7 @@ impl Writer {
     fn turn(&mut self, context: &Context) -> Result<(), Trouble> {
         let health = context.health();
         let mut wait = if self.assembly.has_hole() {
-            HOLE_LOOK
+            HOLE_POLL
         } else {
             IDLE_MAX
         };

@@ -2,7 +2,7 @@
 //! check of its own.
 //!
 //! A line that is damaged is passed over: what it raised is raised once more, what
-//! it cleared is cleared once more, since what is open is told by the ledger.
+//! it cleared is cleared once more, since the ledger says what is open.
 
 use std::{
     collections::BTreeSet,
@@ -135,7 +135,7 @@ impl AlertFile {
                 None => tracing::warn!(path = %path.display(), "a damaged line is passed over"),
             }
         })?;
-        // A torn line was never told to anybody.
+        // A torn line was never reported to anybody.
         file.set_len(bytes)?;
         Ok(Self {
             path: path.to_owned(),

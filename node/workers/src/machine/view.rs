@@ -31,7 +31,7 @@ pub(super) struct View {
 }
 
 impl View {
-    /// Knows of the sensors that an earlier run has told of.
+    /// Knows of the sensors that an earlier run has reported.
     pub(super) fn with_sensors(alerts: &BTreeSet<Alert>) -> Self {
         let mut view = Self::default();
         for Alert { machine, kind } in alerts {

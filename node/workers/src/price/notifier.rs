@@ -24,11 +24,11 @@ use crate::StartError;
 
 /// Most sources and currencies; each costs a call at every poll.
 const SOURCES_MAX: usize = 64;
-/// How often prices are looked through: what was said may have become old.
-const LOOK_EVERY: Duration = Duration::from_secs(5);
+/// How often prices are checked: what was said may have become old.
+const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 /// A smaller move than this is not news, basis points.
 const MOVE_BPS: u32 = 10;
-/// Turns without a door after which it is said.
+/// Turns without a reachable RPC socket after which that is reported.
 const RPC_FAILURES: u32 = 3;
 
 /// How the notifier works.
@@ -291,8 +291,8 @@ impl Speaker {
     fn rest(&self) -> Duration {
         let now_ms = (self.common.clock)();
         let due_ms = self.outbox.due_ms();
-        due_ms.map_or(LOOK_EVERY, |due_ms| {
-            LOOK_EVERY.min(Duration::from_millis(due_ms.saturating_sub(now_ms)))
+        due_ms.map_or(CHECK_INTERVAL, |due_ms| {
+            CHECK_INTERVAL.min(Duration::from_millis(due_ms.saturating_sub(now_ms)))
         })
     }
 

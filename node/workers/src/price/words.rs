@@ -4,7 +4,7 @@ use super::json;
 
 /// Where exchanges say what is wrong, by JSON pointer: Kraken and Bitstamp, then
 /// Coinbase, CoinGecko, and what many others do.
-const PLACES: [&str; 9] = [
+const POINTERS: [&str; 9] = [
     "/error/0",
     "/error/message",
     "/error",
@@ -21,9 +21,9 @@ const WORDS_MAX: usize = 200;
 /// The exchange's own words, in one printable line; `None` where it says nothing
 /// in a place that is known.
 pub(super) fn own_words(body: &[u8]) -> Option<String> {
-    let said = PLACES
+    let said = POINTERS
         .iter()
-        .filter_map(|place| json::text_at(body, place).ok()?)
+        .filter_map(|pointer| json::text_at(body, pointer).ok()?)
         .find(|words| !words.trim().is_empty())?;
     let printable = said.trim().chars().take(WORDS_MAX);
     Some(

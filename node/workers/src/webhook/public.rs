@@ -1,4 +1,4 @@
-//! Names lead to public addresses, or nowhere. What is judged is what is connected to, so a name
+//! Names lead to public addresses, or nowhere. The checked address is the one dialled, so a name
 //! cannot change in between.
 
 use std::net::{IpAddr, Ipv4Addr};

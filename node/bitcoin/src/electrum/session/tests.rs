@@ -51,8 +51,8 @@ fn answers_are_told_apart_by_number_and_notices_are_kept() {
     let answers = session.some("test", &[json!([]), json!([])]).unwrap();
     assert_eq!(answers, [Ok(json!(1)), Ok(json!(2))]);
     let scripts = session.take_notices().scripts;
-    let told = BTreeMap::from([("ab".to_owned(), Some("cd".to_owned()))]);
-    assert_eq!(scripts, told, "the same once");
+    let expected = BTreeMap::from([("ab".to_owned(), Some("cd".to_owned()))]);
+    assert_eq!(scripts, expected, "the same once");
 }
 
 #[test]

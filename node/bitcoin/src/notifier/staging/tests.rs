@@ -239,7 +239,7 @@ fn a_node_that_joined_later_knows_its_votes_by_the_seat_it_was_given() {
     let mut staging = staging(&now_ms);
     let given = seat.clone();
     staging.common.seat = Arc::new(move || u32::try_from(given.load(Ordering::SeqCst)).ok());
-    let told = |txid: u8| BusBody {
+    let event_of = |txid: u8| BusBody {
         event: Some(Event::Payment(PaymentChanged {
             payment: Some(Payment {
                 outpoint: Some(Outpoint {
@@ -256,7 +256,7 @@ fn a_node_that_joined_later_knows_its_votes_by_the_seat_it_was_given() {
         })),
         ..BusBody::default()
     };
-    assert!(!staging.frame(&told(1)), "another node's vote");
+    assert!(!staging.frame(&event_of(1)), "another node's vote");
     seat.store(7, Ordering::SeqCst);
-    assert!(staging.frame(&told(2)), "its own, whose truth it asks for");
+    assert!(staging.frame(&event_of(2)), "its own, whose truth it asks for");
 }

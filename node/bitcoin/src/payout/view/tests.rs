@@ -110,7 +110,7 @@ fn transaction_of(number: u16) -> Hash {
     Hash(txid)
 }
 
-/// Settled in a block of this height, as the ledger tells it: it counts no
+/// Settled in a block of this height, as the ledger reports it: it counts no
 /// confirmations beyond the sixth.
 fn settled(mut payout: Payout, block_height: u32) -> Payout {
     let mut seen = PayoutSpend {
@@ -194,7 +194,7 @@ fn a_settled_payout_is_watched_until_a_hundred_blocks_bury_it() {
     assert!(payouts.is_empty(), "100 confirmations");
 }
 
-/// A chain in which a payout is settled, and the payout as the ledger tells it to a
+/// A chain in which a payout is settled, and the payout as the ledger reports it to a
 /// node that has voted for it.
 fn chain_with_a_settled_payout() -> (SimChain, Payout) {
     let (mut chain, coin) = chain_with_a_coin();

@@ -12,15 +12,15 @@ use crate::conformance::World;
 
 /// How long a server may need to hear of its bitcoind.
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Between two looks at a server that polls its bitcoind.
+/// Between two requests to a server that polls its bitcoind.
 const PAUSE: Duration = Duration::from_millis(50);
 
 type Coin = (Hash, u32);
 
-fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
+fn until<T>(what: &str, mut poll: impl FnMut() -> Option<T>) -> T {
     let deadline = Instant::now() + TIMEOUT;
     loop {
-        if let Some(found) = look() {
+        if let Some(found) = poll() {
             return found;
         }
         assert!(Instant::now() < deadline, "timed out: {what}");

@@ -14,7 +14,7 @@ use dctrl_proto::v1::{BusBody, PaymentView, TipAgreed, TopUp, TopUpIssued, bus_b
 
 /// How long anything may take, on a busy machine.
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Between two looks at a server that polls its bitcoind.
+/// Between two requests to a server that polls its bitcoind.
 const PAUSE: Duration = Duration::from_millis(100);
 /// How far a watcher looks back for what is older than it knows.
 const RESCAN_BLOCKS: u32 = 20;
@@ -109,20 +109,20 @@ impl Watcher {
         self.tip().height
     }
 
-    /// Whether the next look reads blocks again.
-    pub(crate) fn looks_back(&self) -> bool {
-        self.sight.looks_back()
+    /// Whether the next poll reads blocks again.
+    pub(crate) fn will_rescan(&self) -> bool {
+        self.sight.will_rescan()
     }
 
-    /// Looks at the chain and all of the mempool, as the notifier does now and then,
+    /// Polls the chain and all of the mempool, as the notifier does now and then,
     /// and says what is new.
-    pub(crate) fn look(&mut self) {
+    pub(crate) fn poll(&mut self) {
         self.sight.compare_mempool();
-        self.look_at_news();
+        self.poll_news();
     }
 
-    /// Looks as the notifier does when there is a hint.
-    fn look_at_news(&mut self) {
+    /// Polls as the notifier does when there is a hint.
+    fn poll_news(&mut self) {
         if let Err(error) = self.sight.refresh(&self.adaptor, &|| true) {
             eprintln!("a look failed: {error}");
             return;
@@ -137,7 +137,7 @@ impl Watcher {
         }
     }
 
-    /// Hears what the backend hints at, as `faults` lets it through, and looks
+    /// Hears what the backend hints at, as `faults` lets it through, and polls
     /// where that asks for it.
     pub(crate) fn hear(&mut self, faults: impl FnOnce(Vec<Hint>) -> Vec<Hint>) {
         let mut heard = Vec::new();
@@ -149,11 +149,11 @@ impl Watcher {
             news |= self.sight.hint(hint);
         }
         if news {
-            self.look_at_news();
+            self.poll_news();
         }
     }
 
-    /// Hears hints, and looks only where they ask for it.
+    /// Hears hints, and polls only if they ask for it.
     pub(crate) fn hear_until(&mut self, what: &str, is: impl Fn(&Said) -> bool) {
         let deadline = Instant::now() + TIMEOUT;
         while !is(&self.count()) {
@@ -163,7 +163,7 @@ impl Watcher {
     }
 
     /// Waits until hints come: a subscription takes a moment. `happen` makes one.
-    pub(crate) fn is_told(&mut self, happen: impl Fn()) {
+    pub(crate) fn gets_hint(&mut self, happen: impl Fn()) {
         let deadline = Instant::now() + TIMEOUT;
         let mut heard = false;
         while !heard {
@@ -179,7 +179,7 @@ impl Watcher {
     pub(crate) fn until(&mut self, what: &str, is: impl Fn(&Said) -> bool) {
         let deadline = Instant::now() + TIMEOUT;
         loop {
-            self.look();
+            self.poll();
             let said = self.count();
             if is(&said) {
                 return;
@@ -189,14 +189,14 @@ impl Watcher {
         }
     }
 
-    /// Waits for a server that polls its bitcoind, and looks.
+    /// Waits for a server that polls its bitcoind, and polls it.
     pub(crate) fn until_height(&mut self, height: u32) {
         let deadline = Instant::now() + TIMEOUT;
         while self.height() < height {
             assert!(Instant::now() < deadline, "timed out: block {height}");
             self.hear(|hints| hints);
         }
-        self.look();
+        self.poll();
     }
 
     fn count(&self) -> Said {

@@ -1,6 +1,6 @@
 //! Waking a thread that waits on sockets.
 //!
-//! A thread that could look every now and then whether it shall stop would
+//! A thread that could check every now and then whether it shall stop would
 //! never let its machine sleep. Instead it waits for its bell too.
 //!
 //! Deliberately absent: any message. Whoever is woken looks for the reason.

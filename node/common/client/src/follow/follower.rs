@@ -89,7 +89,7 @@ pub struct Follower {
     moved_to: u64,
     links: Vec<Link>,
     bell: Bell,
-    /// What was asked for, and what tells of changes of membership.
+    /// What was asked for, and what reports changes of membership.
     topics: Vec<String>,
     /// That is for the follower alone.
     rosters_hidden: bool,
@@ -207,7 +207,7 @@ impl Follower {
         }
     }
 
-    /// Takes note where a frame tells of a change of membership; true where it
+    /// Takes note if a frame reports a change of membership; true where it
     /// is not for whoever follows.
     fn is_roster(&mut self, frame: &Verified) -> bool {
         let Some(Event::Roster(RosterChanged { roster })) = &frame.body.event else {
@@ -263,7 +263,7 @@ impl Follower {
     }
 
     /// Every matching frame up to here has been handed out by [`Self::next`],
-    /// by the word of one honest node: a safe place to start after a restart.
+    /// by the word of one honest node: a safe position to start from after a restart.
     #[must_use]
     pub fn settled(&self) -> Position {
         self.settled

@@ -1,6 +1,6 @@
 //! Where the present nodes listen, as the federation has said last.
 //!
-//! A change of membership is told in a certified frame of the topic `roster`.
+//! A change of membership is announced in a certified frame of the topic `roster`.
 //! Whoever follows takes note of it, dials who has come, leaves who has gone,
 //! and keeps it in a file, so that after a restart it needs none of the nodes
 //! of the genesis.
@@ -18,7 +18,7 @@ use prost::Message;
 
 use crate::follow::federation::{NODES_MAX, NodeEndpoint, endpoints};
 
-/// The topic of the frames that tell of changes of membership.
+/// The topic of the frames that announce changes of membership.
 pub(crate) const TOPIC: &str = "roster";
 
 /// Longest file that is read, bytes: as many nodes as there may be, and more
@@ -56,7 +56,7 @@ impl NodeEndpoints {
         }
         let node_endpoints = Self::decode(&fs::read(file).ok()?);
         if node_endpoints.is_none() {
-            tracing::warn!(file = %file.display(), "the present nodes' places are damaged");
+            tracing::warn!(file = %file.display(), "the present nodes' endpoints are damaged");
         }
         node_endpoints
     }

@@ -88,7 +88,7 @@ pub struct Rosters(Arc<Mutex<Inner>>);
 struct Inner {
     chain: RosterChain,
     file: Option<PathBuf>,
-    /// Where the present nodes are, once the federation has told.
+    /// Where the present nodes are, once the federation has announced it.
     node_endpoints: Option<NodeEndpoints>,
 }
 
@@ -131,7 +131,7 @@ impl Rosters {
     fn with(chain: RosterChain, file: Option<PathBuf>) -> Self {
         let node_endpoints = file
             .as_ref()
-            .and_then(|file| NodeEndpoints::read(&places_file(file)));
+            .and_then(|file| NodeEndpoints::read(&endpoints_file(file)));
         Self(Arc::new(Mutex::new(Inner {
             chain,
             file,
@@ -139,7 +139,7 @@ impl Rosters {
         })))
     }
 
-    /// Where the present nodes are; `None` before the federation has told of a
+    /// Where the present nodes are; `None` before the federation has announced a
     /// change.
     #[must_use]
     pub fn node_endpoints(&self) -> Option<NodeEndpoints> {
@@ -161,9 +161,9 @@ impl Rosters {
             return false;
         };
         if let Some(file) = &inner.file
-            && let Err(error) = write(&places_file(file), &NodeEndpoints::encode(roster))
+            && let Err(error) = write(&endpoints_file(file), &NodeEndpoints::encode(roster))
         {
-            tracing::error!(%error, "the present nodes' places cannot be kept");
+            tracing::error!(%error, "the present nodes' endpoints cannot be saved");
         }
         inner.node_endpoints = Some(node_endpoints);
         true
@@ -233,8 +233,8 @@ impl Rosters {
     }
 }
 
-/// Beside the chain's file.
-fn places_file(file: &Path) -> PathBuf {
+/// Next to the file of the roster chain.
+fn endpoints_file(file: &Path) -> PathBuf {
     file.with_extension("places")
 }
 

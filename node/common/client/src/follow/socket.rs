@@ -31,7 +31,7 @@ const RECONNECT_MS_MAX: i32 = 2_000;
 /// A connection of which nothing is heard for so long, or that takes nothing for
 /// so long, is made anew: after an answer that is no ZMTP, such as that of a
 /// captive portal, libzmq never connects there again and says nothing of it. Nodes
-/// tell their height every few seconds.
+/// report their height every few seconds.
 pub(crate) const LOST_AFTER: Duration = Duration::from_secs(15);
 
 /// Since when a connection is good for nothing; it is lost [`LOST_AFTER`] that.

@@ -123,9 +123,9 @@ impl FakeFederation {
         *self.nodes[node].vice.lock().unwrap() = vice;
     }
 
-    /// From now on an RPC socket looks through so many heights for one answer, as
+    /// From now on an RPC socket scans so many heights for one answer, as
     /// real ones do.
-    pub fn look_through(&self, heights: u64) {
+    pub fn limit_replay_heights(&self, heights: u64) {
         *self.shared.heights_max.lock().unwrap() = Some(heights);
     }
 
@@ -136,7 +136,7 @@ impl FakeFederation {
         }
     }
 
-    /// What every RPC socket tells of the state at a height, whatever the topics.
+    /// What every RPC socket reports of the state at a height, whatever the topics.
     pub fn state_facts(&self, height: u64, events: Vec<BusBody>) {
         *self.shared.facts.lock().unwrap() = (height, events);
     }

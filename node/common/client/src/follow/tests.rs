@@ -151,7 +151,7 @@ fn a_late_subscriber_gets_everything_after_its_position_and_nothing_before() {
 #[test]
 fn a_long_silence_of_its_topics_does_not_keep_a_follower_from_catching_up() {
     let fake = federation();
-    fake.look_through(10);
+    fake.limit_replay_heights(10);
     for _ in 0..95 {
         block(&fake, &["b"]);
     }
@@ -338,13 +338,13 @@ fn a_body_may_hold_its_time_above_the_blocks_but_never_below() {
     let good = &block(&fake, &["a"])[0];
     let body = body_of(good);
     let mut verifier = Verifier::new(Rosters::of(&fake.federation));
-    let mut judge = |block_ms| {
+    let mut check_at = |block_ms| {
         let bodies = std::slice::from_ref(&body);
         verifier.verify(fake.seal(body.height, block_ms, bodies, 3).remove(0))
     };
-    assert!(judge(body.time_ms - 1).is_ok());
+    assert!(check_at(body.time_ms - 1).is_ok());
     assert!(matches!(
-        judge(body.time_ms + 1),
+        check_at(body.time_ms + 1),
         Err(FrameError::Contradiction("time"))
     ));
 }

@@ -37,7 +37,7 @@ pub struct Common {
 }
 
 impl Common {
-    /// The node's facts of `topics`, and what happens since then.
+    /// The node's current records of `topics`, and what happens since then.
     ///
     /// # Errors
     /// The bus cannot be joined.
@@ -47,7 +47,7 @@ impl Common {
         health: &Health,
         stop: &Arc<Stop>,
     ) -> Result<Feed, StartError> {
-        // It is sent to where the facts end before it is asked for anything.
+        // It is sent to where the records end before it is asked for anything.
         let follower = self.follow(topics, Position::default())?;
         stop.wakes_follower(&follower);
         let topics = topics.iter().map(|topic| (*topic).to_owned()).collect();

@@ -3,13 +3,13 @@
 //! A [`Feed`] reads the ledger's present state at its node's RPC socket, page by page,
 //! and follows the frames from the height of the first page on. So a start does
 //! not grow with the blocks there have been, and needs none that the nodes have
-//! forgotten. Pages may come from later states, and the frames between tell
-//! again of what came before: whoever takes the newest that is told of each thing
-//! ends with the state, and acts only from [`Feed::is_caught_up`] on. Where the
+//! forgotten. Pages may come from later states, and the frames between repeat
+//! what came before. A subscriber that keeps the newest update of each item
+//! ends with the state, and acts only from [`Feed::is_caught_up`] on. If the
 //! nodes have forgotten what comes next (a node that took over a state, a worker
-//! that ran alone and stood still), the facts are read again.
+//! that ran alone and stood still), the records are read again.
 //!
-//! No certificate covers facts. A worker speaks for its own node, so it may
+//! No certificate covers the records. A worker speaks for its own node, so it may
 //! believe that one; where it runs alone, it believes the nodes it is told to
 //! follow.
 
@@ -24,8 +24,8 @@ use dctrl_proto::v1::{BusBody, GetFacts};
 
 use crate::worker::{Health, Stop};
 
-/// How often a worker looks whether it has been told everything.
-const CATCH_UP_LOOK: Duration = Duration::from_millis(250);
+/// How often a worker checks whether it has caught up.
+const CATCH_UP_POLL: Duration = Duration::from_millis(250);
 /// How long a page may take.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(3);
 /// Pause before a page is asked for again that did not come.
@@ -33,14 +33,14 @@ const PAGE_AGAIN: Duration = Duration::from_millis(500);
 /// Pages that did not come after which it is said.
 const PAGE_FAILURES: u32 = 6;
 /// Where frames up to the last page do not come for so long, because the nodes
-/// cannot certify them now, a worker acts on the facts alone.
+/// cannot certify them now, a worker acts on the records alone.
 const GIVE_UP_AFTER: Duration = Duration::from_secs(10);
 
 /// One thing that a subscriber learns.
 #[derive(Debug)]
 pub enum Update {
-    /// How something is; its height is that of the state.
-    Fact(BusBody),
+    /// A current record; its height is that of the state.
+    Record(BusBody),
     /// What has happened.
     Frame(Verified),
 }
@@ -50,7 +50,7 @@ impl Update {
     #[must_use]
     pub fn body(&self) -> &BusBody {
         match self {
-            Self::Fact(body) => body,
+            Self::Record(body) => body,
             Self::Frame(frame) => &frame.body,
         }
     }
@@ -59,7 +59,7 @@ impl Update {
     #[must_use]
     pub fn into_body(self) -> BusBody {
         match self {
-            Self::Fact(body) => body,
+            Self::Record(body) => body,
             Self::Frame(frame) => frame.body,
         }
     }
@@ -69,7 +69,7 @@ impl Update {
 #[derive(Debug)]
 pub struct Lost;
 
-/// Facts that are being read.
+/// Records that are being read.
 #[derive(Debug, Default)]
 struct Reading {
     cursor: Vec<u8>,
@@ -80,7 +80,7 @@ struct Reading {
     failures: u32,
 }
 
-/// Facts and frames of some topics.
+/// Current records and frames of some topics.
 pub struct Feed {
     topics: Vec<String>,
     rpc: RpcClient,
@@ -89,7 +89,7 @@ pub struct Feed {
     stop: Arc<Stop>,
     page: VecDeque<BusBody>,
     reading: Option<Reading>,
-    /// What stands up to here may contradict the facts, and comes before they
+    /// What stands up to here may contradict the records, and comes before they
     /// are acted on.
     until: Position,
     give_up_at: Option<Instant>,
@@ -126,14 +126,14 @@ impl Feed {
         self.follower.waker()
     }
 
-    /// Everything up to the present has been told once. Stays true.
+    /// Everything up to the present has been delivered once. Stays true.
     #[must_use]
     pub fn is_caught_up(&self) -> bool {
         self.caught_up
     }
 
-    /// What is told next; nothing after `rest`, when woken, and now and then
-    /// before everything has been told.
+    /// The next update; nothing after `rest`, when woken, and now and then
+    /// before everything has been delivered.
     ///
     /// # Errors
     /// ZeroMQ is gone.
@@ -147,12 +147,12 @@ impl Feed {
         if self.page.is_empty() && self.reading.is_some() {
             self.read_page();
         }
-        if let Some(fact) = self.page.pop_front() {
-            return Ok(Some(Update::Fact(fact)));
+        if let Some(record) = self.page.pop_front() {
+            return Ok(Some(Update::Record(record)));
         }
         // On a busy bus there is never nothing.
         if self.reading.is_none() && !self.caught_up {
-            self.look();
+            self.check_caught_up();
             if self.caught_up {
                 return Ok(None);
             }
@@ -162,7 +162,7 @@ impl Feed {
         }
         let wait = match self.caught_up {
             true => rest,
-            false => rest.min(CATCH_UP_LOOK),
+            false => rest.min(CATCH_UP_POLL),
         };
         let next = self.follower.next(wait).map_err(|error| {
             let sentence = format!("the bus cannot be followed: {error}");
@@ -170,13 +170,13 @@ impl Feed {
             Lost
         })?;
         if next.is_none() {
-            self.look();
+            self.check_caught_up();
         }
         Ok(next.map(Update::Frame))
     }
 
     /// Whether what has come is all, or the way on is lost.
-    fn look(&mut self) {
+    fn check_caught_up(&mut self) {
         if let Some(forgotten) = self.follower.forgotten() {
             tracing::info!(
                 height = forgotten.height,
@@ -230,7 +230,7 @@ impl Feed {
     }
 
     /// The node may be starting, or be too far behind; another one, or a later
-    /// try, may answer. Then the facts are read from the first page on.
+    /// try, may answer. Then the records are read from the first page on.
     fn page_failed(&mut self, why: &str) {
         let Some(reading) = &mut self.reading else {
             return;

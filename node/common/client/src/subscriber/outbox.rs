@@ -176,7 +176,7 @@ impl<K: Ord + Clone> Outbox<K> {
         Some(earliest.max(self.closed_until_ms))
     }
 
-    /// Hands in what is due and tells what has ended.
+    /// Hands in what is due and returns what has ended.
     pub fn work(&mut self, now_ms: u64, submitter: &dyn Submitter) -> Vec<(K, Ended)> {
         let mut ended = Vec::new();
         if now_ms < self.closed_until_ms {

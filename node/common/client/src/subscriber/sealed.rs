@@ -1,4 +1,4 @@
-//! JSON objects that tell whether they are as they were written.
+//! JSON objects that reveal whether they have changed since they were written.
 //!
 //! The last field is `check`, the first eight bytes of a SHA-256 over the object
 //! without it, in hex. It finds what a disk does; it proves nothing about people.

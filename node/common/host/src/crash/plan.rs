@@ -24,7 +24,7 @@ pub(super) enum Fate {
     Hangs,
 }
 
-/// The place and the visit that somebody asked for.
+/// The crash point and the visit that somebody asked for.
 #[derive(Debug, PartialEq, Eq)]
 struct Wish {
     name: String,
@@ -35,7 +35,7 @@ struct Wish {
 
 pub(super) struct Plan {
     wish: Option<Wish>,
-    /// Where first visits are told.
+    /// Where first visits are recorded.
     file: Option<PathBuf>,
     recording: AtomicBool,
     /// Every point that was visited, and how often: at most as many as there
@@ -75,7 +75,7 @@ impl Plan {
             && let Some(file) = &self.file
         {
             let opened = OpenOptions::new().create(true).append(true).open(file);
-            // What cannot be told is missing in the campaign's list.
+            // What cannot be recorded is missing in the campaign's list.
             let _ = opened.and_then(|mut file| file.write_all(format!("{name}\n").as_bytes()));
         }
         match &self.wish {
@@ -88,21 +88,21 @@ impl Plan {
 /// `NAME`, `NAME@K`, each with `!ERROR` behind it or not. What is not so is a
 /// name that nobody has, so that nothing happens and the test notices.
 fn read(said: &str) -> Wish {
-    let (place, error) = said.split_once('!').unwrap_or((said, ""));
+    let (point, error) = said.split_once('!').unwrap_or((said, ""));
     if error == "hang" {
-        return wish(place, Fate::Hangs);
+        return wish(point, Fate::Hangs);
     }
     let known = ERRORS.iter().find(|(name, _)| *name == error);
     wish(
-        place,
+        point,
         known.map_or(Fate::Dies, |(_, code)| Fate::Fails(*code)),
     )
 }
 
-fn wish(place: &str, fate: Fate) -> Wish {
-    let (name, visit) = match place.split_once('@') {
+fn wish(point: &str, fate: Fate) -> Wish {
+    let (name, visit) = match point.split_once('@') {
         Some((name, visit)) => (name, visit.parse().unwrap_or(u64::MAX)),
-        None => (place, 1),
+        None => (point, 1),
     };
     Wish {
         name: name.to_owned(),

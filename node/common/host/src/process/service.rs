@@ -1,5 +1,5 @@
-//! Tell the service manager how it goes, in the words of `sd_notify(3)`. Without a manager
-//! that asks for them, nothing is told.
+//! Reports the process's state to the service manager, as `sd_notify(3)` describes. If no
+//! manager asks for it, nothing is sent.
 
 use std::time::{Duration, Instant};
 
@@ -10,12 +10,12 @@ const SIGNS: u32 = 3;
 
 /// The program does its work from now on.
 pub fn ready() {
-    tell(NotifyState::Ready);
+    notify_manager(NotifyState::Ready);
 }
 
 /// The program ends, which may take a while.
 pub fn stopping() {
-    tell(NotifyState::Stopping);
+    notify_manager(NotifyState::Stopping);
 }
 
 /// Shows that a loop still turns. A manager that hears nothing for too long ends the
@@ -24,7 +24,7 @@ pub fn stopping() {
 pub struct Watchdog {
     /// `None` where nobody asks.
     every: Option<Duration>,
-    told: Instant,
+    notified_at: Instant,
 }
 
 impl Default for Watchdog {
@@ -32,17 +32,17 @@ impl Default for Watchdog {
     fn default() -> Self {
         Self {
             every: sd_notify::watchdog_enabled().map(|limit| limit / SIGNS),
-            told: Instant::now(),
+            notified_at: Instant::now(),
         }
     }
 }
 
 impl Watchdog {
-    /// The loop has turned once more. Most calls cost no more than a look at the clock.
+    /// The loop has turned once more. Most calls cost no more than reading the clock.
     pub fn turn(&mut self) {
         if self.is_due() {
-            self.told = Instant::now();
-            tell(NotifyState::Watchdog);
+            self.notified_at = Instant::now();
+            notify_manager(NotifyState::Watchdog);
         }
     }
 
@@ -50,7 +50,7 @@ impl Watchdog {
     #[must_use]
     pub fn timeout(&self) -> Duration {
         self.every.map_or(Duration::MAX, |every| {
-            every.saturating_sub(self.told.elapsed())
+            every.saturating_sub(self.notified_at.elapsed())
         })
     }
 
@@ -59,9 +59,9 @@ impl Watchdog {
     }
 }
 
-fn tell(state: NotifyState<'_>) {
+fn notify_manager(state: NotifyState<'_>) {
     if let Err(error) = sd_notify::notify(&[state]) {
-        tracing::warn!(%error, "the service manager cannot be told how it goes");
+        tracing::warn!(%error, "the service manager cannot be notified");
     }
 }
 
@@ -70,8 +70,8 @@ mod tests {
     use super::*;
 
     fn watchdog(every: Option<Duration>) -> Watchdog {
-        let told = Instant::now();
-        Watchdog { every, told }
+        let notified_at = Instant::now();
+        Watchdog { every, notified_at }
     }
 
     #[test]

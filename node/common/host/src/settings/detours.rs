@@ -1,6 +1,6 @@
 //! Where to dial instead of where the federation says that somebody listens.
 //!
-//! The ledger names one endpoint for each door of each node, and everybody
+//! The ledger names one endpoint for each listener of each node, and everybody
 //! dials it. Behind a NAT, a tunnel or a relay another one leads there; whoever
 //! answers proves its key in any case, so a detour needs no trust.
 

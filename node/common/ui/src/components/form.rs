@@ -60,16 +60,16 @@ pub fn payload(fields: &[(&str, &str)]) -> Option<Value> {
             .ok()
             .filter(|_| fields.contains(&(NUMBER, name)));
         let value = number.map_or_else(|| json!(text.replace("\r\n", "\n")), Value::from);
-        let mut place = &mut body;
+        let mut target = &mut body;
         for part in name.splitn(DEPTH_MAX, '.') {
-            place = place
+            target = target
                 .as_object_mut()?
                 .entry(part)
                 .or_insert_with(|| json!({}));
         }
-        match place {
+        match target {
             Value::Array(list) => list.push(value),
-            place => *place = value,
+            target => *target = value,
         }
     }
     Some(body)

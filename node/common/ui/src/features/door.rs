@@ -71,7 +71,7 @@ pub fn policy(door: &Door) -> String {
 #[must_use]
 pub fn fob(fob: &Fob) -> String {
     let (day, with_pin) = (sats(fob.day_sats), sats(fob.pin_day_sats));
-    let place = if fob.everywhere {
+    let scope = if fob.everywhere {
         "everywhere".to_owned()
     } else {
         format!("at {}", fob.site_id)
@@ -83,12 +83,12 @@ pub fn fob(fob: &Fob) -> String {
             fob.site_id
         ),
         (0, 0) => "It opens doors, and pays nothing.".to_owned(),
-        (_, 0) => format!("It pays {day} a day {place}."),
-        _ if fob.is_pin_blocked() => format!("It pays {day} a day {place}. Its PIN is blocked."),
+        (_, 0) => format!("It pays {day} a day {scope}."),
+        _ if fob.is_pin_blocked() => format!("It pays {day} a day {scope}. Its PIN is blocked."),
         _ if !fob.has_pin => {
-            format!("It pays {day} a day {place}, and {with_pin} once it has a PIN.")
+            format!("It pays {day} a day {scope}, and {with_pin} once it has a PIN.")
         }
-        _ => format!("It pays {day} a day {place}, and {with_pin} with its PIN."),
+        _ => format!("It pays {day} a day {scope}, and {with_pin} with its PIN."),
     }
 }
 

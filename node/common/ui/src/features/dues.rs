@@ -126,7 +126,7 @@ pub fn state(invoice: &DuesInvoice) -> Stage {
     }
 }
 
-/// What has become of a mail that did not arrive.
+/// What has become of an email that did not arrive.
 #[must_use]
 pub fn unsent(mail: &MemberMail) -> String {
     let what = match mail.code {

@@ -10,9 +10,9 @@ const HELD: Hold = Hold::Held {
 };
 
 /// A node without channels at which each invoice stands alike.
-struct Standing(Hold, Sender<(&'static str, Hash)>);
+struct FixedBackend(Hold, Sender<(&'static str, Hash)>);
 
-impl Backend for Standing {
+impl Backend for FixedBackend {
     fn invoice(&self, _: &Wanted) -> Result<String, LightningError> {
         panic!("an invoice that nobody can pay")
     }
@@ -33,7 +33,7 @@ impl Backend for Standing {
 fn serve(state: InvoiceState, hold: Hold) -> (Option<Report>, Vec<(&'static str, Hash)>) {
     let (operations, done) = channel();
     let issuer = Issuer {
-        backend: Box::new(Standing(hold, operations)),
+        backend: Box::new(FixedBackend(hold, operations)),
         secret: [1; 32],
         cluster: [2; 32],
         name: "Hall".into(),

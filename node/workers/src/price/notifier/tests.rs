@@ -15,7 +15,7 @@ use crate::price::Shape;
 
 const MINUTE_MS: u64 = 60_000;
 
-/// A door that applies everything and keeps the prices.
+/// An RPC socket that applies everything and keeps the prices.
 #[derive(Default)]
 struct Ledger(RefCell<Vec<(String, u64)>>);
 
@@ -254,7 +254,7 @@ fn a_source_whose_quote_is_old_or_of_the_future_is_named_with_its_age() {
         currency: "EUR".to_owned(),
         decimals: 2,
     };
-    let mut told = |at_ms, now_ms| {
+    let mut reported = |at_ms, now_ms| {
         let quote = Quote {
             minor_per_bitcoin: 6_000_000,
             at_ms: Some(at_ms),
@@ -264,12 +264,12 @@ fn a_source_whose_quote_is_old_or_of_the_future_is_named_with_its_age() {
     };
     let now_ms = 10 * MINUTE_MS;
     assert_eq!(
-        told(now_ms - MINUTE_MS - 1, now_ms),
+        reported(now_ms - MINUTE_MS - 1, now_ms),
         ["bitstamp: by its own time the quote is 60001 ms old"]
     );
     assert_eq!(
-        told(now_ms + MINUTE_MS, now_ms),
+        reported(now_ms + MINUTE_MS, now_ms),
         ["bitstamp: by its own time the quote is 60000 ms in the future"]
     );
-    assert_eq!(told(now_ms - MINUTE_MS, now_ms), [""; 0]);
+    assert_eq!(reported(now_ms - MINUTE_MS, now_ms), [""; 0]);
 }

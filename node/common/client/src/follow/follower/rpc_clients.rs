@@ -151,7 +151,7 @@ impl Follower {
                 let position = Position::end_of(replay.covered_height);
                 self.replays.completed(node, position);
             }
-            // A node looks through a bounded part of its disk for one answer,
+            // A node scans a bounded part of its disk for one answer,
             // which may hold no frame of these topics.
             Need::CatchUp => {
                 let position = end.max(Some(Position::end_of(replay.covered_height)));

@@ -38,9 +38,9 @@ pub(super) struct Shared {
     pub(super) on_submit: Mutex<Option<OnSubmit>>,
     /// Changes of membership, as all RPC sockets show them.
     pub(super) steps: Mutex<Vec<Vec<u8>>>,
-    /// Heights that one replay looks through; none means all.
+    /// Heights that one replay scans; none means all.
     pub(super) heights_max: Mutex<Option<u64>>,
-    /// A height, and the facts there.
+    /// A height, and the current records there.
     pub(super) facts: Mutex<(u64, Vec<BusBody>)>,
 }
 

@@ -1,4 +1,4 @@
-//! Claims about a follower whose place the nodes no longer keep.
+//! Claims about a follower whose position the nodes no longer keep.
 
 use std::time::{Duration, Instant};
 
@@ -36,14 +36,14 @@ fn a_follower_that_was_away_too_long_is_told_and_goes_on_behind_it() {
     }
     forgets(&fake, &[(0, 20), (1, 21), (2, 20), (3, 22)]);
     let mut follower = follower(&fake, &[0, 1, 2, 3], &["a"], Position::end_of(5));
-    let told = forgotten(&mut follower);
-    assert_eq!(told.height, 6);
-    assert!(told.by_quorum);
-    assert!((20..=21).contains(&(told.go_on.height + 1)), "{told:?}");
-    follower.skip_to(told.go_on);
-    let count = usize::try_from(30 - told.go_on.height).unwrap();
+    let notice = forgotten(&mut follower);
+    assert_eq!(notice.height, 6);
+    assert!(notice.by_quorum);
+    assert!((20..=21).contains(&(notice.go_on.height + 1)), "{notice:?}");
+    follower.skip_to(notice.go_on);
+    let count = usize::try_from(30 - notice.go_on.height).unwrap();
     let frames = take(&mut follower, count);
-    assert_eq!(frames[0].position.height, told.go_on.height + 1);
+    assert_eq!(frames[0].position.height, notice.go_on.height + 1);
     let end = Instant::now() + DEADLINE;
     while !(follower.caught_up() && follower.settled() >= Position::end_of(30)) {
         assert!(Instant::now() < end, "it has not caught up");
@@ -76,9 +76,9 @@ fn a_follower_of_one_node_is_told_by_that_one() {
     }
     forgets(&fake, &[(2, 20)]);
     let mut follower = follower(&fake, &[2], &["a"], Position::end_of(5));
-    let told = forgotten(&mut follower);
-    assert_eq!(told.go_on, Position::end_of(19));
-    assert!(!told.by_quorum);
+    let notice = forgotten(&mut follower);
+    assert_eq!(notice.go_on, Position::end_of(19));
+    assert!(!notice.by_quorum);
 }
 
 #[test]
@@ -99,9 +99,9 @@ fn a_node_that_jumps_ahead_while_it_is_followed_tells_so_too() {
     for _ in 0..10 {
         block(&fake, &["a"]);
     }
-    let told = forgotten(&mut follower);
-    assert_eq!(told.go_on, Position::end_of(11));
-    follower.skip_to(told.go_on);
+    let notice = forgotten(&mut follower);
+    assert_eq!(notice.go_on, Position::end_of(11));
+    follower.skip_to(notice.go_on);
     block(&fake, &["a"]);
     let frames = take(&mut follower, 1);
     assert_eq!(frames[0].position.height, 12);

@@ -11,7 +11,7 @@ fn knows_the_first(fake: &FakeFederation) -> crate::follow::Federation {
     federation
 }
 
-/// The federation tells where all its nodes are, but the first one.
+/// The federation announces where all its nodes are, but the first one.
 fn moves_on(fake: &FakeFederation) {
     let seated = |node: &dctrl_proto::v1::Node| RosterNode {
         node: Some(node.clone()),
@@ -78,8 +78,8 @@ fn a_follower_goes_over_to_those_who_have_come_and_misses_nothing() {
     seen.extend(take(&mut follower, 20));
     take(&mut other, 20);
     assert_each_once_in_order(&seen);
-    let told = seen.iter().all(|frame| frame.body.topic == "a");
-    assert!(told, "what tells of the nodes was not asked for");
+    let only_wanted = seen.iter().all(|frame| frame.body.topic == "a");
+    assert!(only_wanted, "what tells of the nodes was not asked for");
     assert_eq!(rosters.node_endpoints().unwrap().nodes.len(), 3);
 }
 

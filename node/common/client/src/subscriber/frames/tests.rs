@@ -28,15 +28,15 @@ fn block(fake: &FakeFederation) {
     fake.commit(1_000 + fake.height(), outputs);
 }
 
-/// What the node tells of its state at this height.
+/// What the node reports of its state at this height.
 fn state(fake: &FakeFederation, height: u64, details: &[&str]) {
-    let fact = |detail: &&str| BusBody {
+    let record = |detail: &&str| BusBody {
         topic: "a".to_owned(),
         height,
         event: Some(says(detail)),
         ..BusBody::default()
     };
-    fake.state_facts(height, details.iter().map(fact).collect());
+    fake.state_facts(height, details.iter().map(record).collect());
 }
 
 fn connect(fake: &FakeFederation) -> Common {
@@ -67,14 +67,14 @@ impl Worker for Counter {
     }
 }
 
-/// What is told until the feed has caught up and said so much.
-fn told(feed: &mut Feed, count: usize) -> Vec<String> {
+/// What is delivered until the feed has caught up and said so much.
+fn read_updates(feed: &mut Feed, count: usize) -> Vec<String> {
     let end = Instant::now() + DEADLINE;
     let mut all = Vec::new();
     while all.len() < count || !feed.is_caught_up() {
         assert!(Instant::now() < end, "only {all:?}");
         let next = feed.next(Duration::from_millis(50)).unwrap();
-        if let Some(Event::Evidence(evidence)) = next.and_then(|told| told.into_body().event) {
+        if let Some(Event::Evidence(evidence)) = next.and_then(|update| update.into_body().event) {
             all.push(evidence.detail);
         }
     }
@@ -89,7 +89,7 @@ fn an_effect_begins_with_facts_and_needs_no_frame_from_before_them() {
     state(&fake, 28, &["one", "two", "three"]);
     let mut feed = feed(&fake);
     assert_eq!(
-        told(&mut feed, 5),
+        read_updates(&mut feed, 5),
         ["one", "two", "three", "frame 29", "frame 30"]
     );
 }
@@ -99,7 +99,7 @@ fn an_effect_whose_node_jumps_ahead_reads_the_facts_again_and_goes_on() {
     let fake = FakeFederation::start(4, |_| {});
     state(&fake, 0, &["at first"]);
     let mut feed = feed(&fake);
-    assert_eq!(told(&mut feed, 1), ["at first"]);
+    assert_eq!(read_updates(&mut feed, 1), ["at first"]);
     // It takes over the state of block 12, and never has the blocks before.
     let vice = |lost_permille| Vice {
         lost_permille,
@@ -116,7 +116,7 @@ fn an_effect_whose_node_jumps_ahead_reads_the_facts_again_and_goes_on() {
     }
     state(&fake, 12, &["after the jump"]);
     block(&fake);
-    assert_eq!(told(&mut feed, 2), ["after the jump", "frame 13"]);
+    assert_eq!(read_updates(&mut feed, 2), ["after the jump", "frame 13"]);
 }
 
 #[test]
