@@ -152,7 +152,9 @@ impl World {
             return false;
         };
         self.now = time;
-        if matches!(recorded, RecordedInput::Wake) && self.wake_at[node].is_some_and(|due| due > time) {
+        if matches!(recorded, RecordedInput::Wake)
+            && self.wake_at[node].is_some_and(|due| due > time)
+        {
             // The engine has asked for a later time since.
             return true;
         }

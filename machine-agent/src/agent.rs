@@ -29,7 +29,7 @@ use crate::clock;
 use crate::config::Config;
 use crate::journal::Journal;
 use crate::link;
-use crate::machine::{Effect, Facts, Input, Machine, OrderInHand, Report, SlotLine};
+use crate::machine::{Effect, Input, Machine, MachineSettings, OrderInHand, Report, SlotLine};
 use crate::screen::{self, Screen};
 use crate::stopping::Phase;
 use crate::telemetry::Telemetry;
@@ -139,7 +139,7 @@ impl Agent {
         let (follower, rpc) = link::connect(&screen_context, durable.followed)?;
         let mut nonce_seed = [0; 32];
         getrandom::fill(&mut nonce_seed).map_err(AgentError::Randomness)?;
-        let facts = Facts {
+        let facts = MachineSettings {
             cluster,
             machine_id: config.machine.clone(),
             slots,

@@ -136,7 +136,8 @@ impl Alarms {
         gauge.outside_since_ms = is_outside.then(|| gauge.outside_since_ms.unwrap_or(now_ms));
         let report = gauge.report(now_ms)?;
         let is_news = reported.is_none_or(|reported| {
-            reported.alarm != report.alarm || reported.value.abs_diff(value) >= gauge.unit().unsigned_abs()
+            reported.alarm != report.alarm
+                || reported.value.abs_diff(value) >= gauge.unit().unsigned_abs()
         });
         if is_news { self.emit(report) } else { None }
     }

@@ -52,7 +52,7 @@ const EVIDENCE_MAX: usize = 64;
 
 /// What the agent knows of itself.
 #[derive(Debug, Clone)]
-pub struct Facts {
+pub struct MachineSettings {
     /// Identity of the federation.
     pub cluster: [u8; 32],
     /// The machine's id.
@@ -157,7 +157,7 @@ pub struct Sending {
 
 /// The agent's decisions and what they rest on.
 pub struct Machine {
-    facts: Facts,
+    facts: MachineSettings,
     identity: Arc<Identity>,
     durable: Durable,
     time: Option<TimeBase>,
@@ -192,7 +192,7 @@ pub struct Machine {
 impl Machine {
     /// The state machine after a start, with what the journal remembers.
     #[must_use]
-    pub fn new(facts: Facts, identity: Arc<Identity>, durable: Durable) -> Self {
+    pub fn new(facts: MachineSettings, identity: Arc<Identity>, durable: Durable) -> Self {
         Self {
             latch_wanted: matches!(durable.stage, Stage::Firing(_)),
             facts,

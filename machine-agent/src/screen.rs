@@ -170,7 +170,9 @@ fn open(screen_context: ScreenContext<'_>) -> Result<Option<Screen>, ScreenError
             Arc::clone(&screen_state),
             appearance,
         )?,
-        ScreenKind::Terminal => terminal::start(&mut running, Arc::clone(&screen_state), appearance)?,
+        ScreenKind::Terminal => {
+            terminal::start(&mut running, Arc::clone(&screen_state), appearance)?
+        }
     }
     Ok(Some(Screen {
         running,

@@ -44,7 +44,10 @@ pub(crate) struct Telemetry {
 
 impl Telemetry {
     /// Where the settings name a chain. Its thread ends with this, and keeps no stop waiting.
-    pub(crate) fn start(screen_context: &screen::ScreenContext<'_>, stop: &Arc<AtomicBool>) -> Option<Self> {
+    pub(crate) fn start(
+        screen_context: &screen::ScreenContext<'_>,
+        stop: &Arc<AtomicBool>,
+    ) -> Option<Self> {
         let chain = screen_context.config.chain.as_ref()?.trim().to_lowercase();
         let (sender, readings) = sync_channel(WAITING_MAX);
         let recorder = Recorder {
@@ -111,10 +114,9 @@ impl Telemetry {
 
     /// The last values that the main chain should hear of now.
     pub(crate) fn due(&mut self, boot_ms: u64) -> Vec<Report> {
-        let due = self
-            .reported
-            .values_mut()
-            .filter(|reported| reported.unreported.is_some() && reported.at_ms + MAIN_EVERY_MS <= boot_ms);
+        let due = self.reported.values_mut().filter(|reported| {
+            reported.unreported.is_some() && reported.at_ms + MAIN_EVERY_MS <= boot_ms
+        });
         let take = |reported: &mut Reported| {
             reported.at_ms = boot_ms;
             reported.unreported.take()

@@ -1,6 +1,6 @@
 //! Whom a door lets in.
 
-use crate::site::is_office;
+use crate::site::is_admin_role;
 use crate::v1::{Door, DoorList};
 
 /// How much of a fob's id stands on a list.
@@ -24,6 +24,6 @@ impl Door {
         let takes = |role: &str| self.roles.iter().any(|one| one == role);
         roles
             .iter()
-            .any(|role| takes(role) || (is_office(role) && takes("member")))
+            .any(|role| takes(role) || (is_admin_role(role) && takes("member")))
     }
 }

@@ -34,7 +34,7 @@ pub fn permits(roles: &[String], permission: Permission) -> bool {
 
 /// Whether a role of a site or of the federation does more than buy.
 #[must_use]
-pub fn is_office(role: &str) -> bool {
+pub fn is_admin_role(role: &str) -> bool {
     !["member", "guest"].contains(&role)
 }
 
@@ -42,7 +42,7 @@ impl CallerReply {
     /// Whether they answer for the whole federation.
     #[must_use]
     pub fn is_officer(&self) -> bool {
-        self.roles.iter().any(|role| is_office(role))
+        self.roles.iter().any(|role| is_admin_role(role))
     }
 
     /// Whether to offer them an action at a place, which may be none of the `sites`. The ledger

@@ -59,7 +59,8 @@ impl Core {
     /// A follower learns of the others only by asking.
     pub(super) fn poll_as_follower(&mut self) {
         if !self.take_over.was_poll_requested() {
-            self.take_over.schedule_poll(self.config.pace.snapshot_gap, self.now);
+            self.take_over
+                .schedule_poll(self.config.pace.snapshot_gap, self.now);
         }
     }
 

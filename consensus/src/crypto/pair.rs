@@ -73,7 +73,8 @@ impl Lane {
     }
 
     fn left(&self) -> Option<&[[u8; BLOCK_BYTES]]> {
-        self.digest_index.map(|_| &self.padded.as_chunks().0[self.done..])
+        self.digest_index
+            .map(|_| &self.padded.as_chunks().0[self.done..])
     }
 }
 

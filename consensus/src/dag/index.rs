@@ -48,7 +48,10 @@ impl Index {
         if self.buckets.len() < 2 * (self.len + 1) {
             let buckets = (self.buckets.len() * 2).max(BUCKETS_MIN);
             let before = std::mem::replace(&mut self.buckets, vec![Bucket::default(); buckets]);
-            for slot in before.iter().filter_map(|bucket| bucket.taken.checked_sub(1)) {
+            for slot in before
+                .iter()
+                .filter_map(|bucket| bucket.taken.checked_sub(1))
+            {
                 self.put(&id_of(slot), slot);
             }
         }

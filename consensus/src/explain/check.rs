@@ -250,7 +250,9 @@ fn number(graph: &Graph, events: &mut [CheckedEvent], order: &[usize]) -> Result
     for &position in order {
         let said = &graph.events[position];
         let fail = |problem| Err(wrong(said, problem));
-        let before = events[position].self_parent.map(|parent| events[parent].seq);
+        let before = events[position]
+            .self_parent
+            .map(|parent| events[parent].seq);
         let seq = before.map_or(0, |before| before + 1);
         match (said.index, before) {
             (Some(index), None) if index > 0 => return fail(EventProblem::NoSelfParent(index)),

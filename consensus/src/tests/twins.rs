@@ -327,7 +327,10 @@ fn torn(weights: Weights, early: bool) -> Vec<Digest> {
     };
     let mut engine = Engine::new(weights, &ordering, &loose());
     let is_delivered = |name: &str| name == "A1" || name == "D1";
-    let (some, rest): (Vec<_>, Vec<_>) = drawing.events.iter().partition(|(name, _)| is_delivered(name));
+    let (some, rest): (Vec<_>, Vec<_>) = drawing
+        .events
+        .iter()
+        .partition(|(name, _)| is_delivered(name));
     let (base, others) = rest.split_at(5);
     let order = match early {
         true => [base, &some[..], others].concat(),

@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use super::{ActuatorError, POLL_INTERVAL, Level, cut_short, failed, pulsed, unknown};
+use super::{ActuatorError, Level, POLL_INTERVAL, cut_short, failed, pulsed, unknown};
 use crate::machine::{Pulse, PulseEnd};
 use crate::stopping::Cut;
 

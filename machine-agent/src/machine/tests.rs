@@ -50,7 +50,7 @@ impl Bench {
             line: 17,
             pulse_ms: 200,
         };
-        let facts = Facts {
+        let facts = MachineSettings {
             cluster: CLUSTER,
             machine_id: "m1".to_owned(),
             slots: [("A1".to_owned(), slot)].into(),

@@ -130,7 +130,11 @@ mod tests {
             let Frame { bits, length } = frames(drawing)[0];
             for bit_index in 0..length {
                 let bits = bits ^ 1 << bit_index;
-                assert_eq!(Frame { bits, length }.decode(), None, "{drawing} {bit_index}");
+                assert_eq!(
+                    Frame { bits, length }.decode(),
+                    None,
+                    "{drawing} {bit_index}"
+                );
             }
             assert_eq!(reads(&drawing[1..]), []);
         }

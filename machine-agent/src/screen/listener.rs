@@ -35,7 +35,13 @@ pub(super) fn start(
     stop.wakes_follower(&follower);
     // Of past sales there may be very many, and none is asked for.
     let record_topics = goods.iter().map(|topic| (*topic).to_owned()).collect();
-    let feed = Feed::new(record_topics, common.rpc(), follower, health.clone(), stop.clone());
+    let feed = Feed::new(
+        record_topics,
+        common.rpc(),
+        follower,
+        health.clone(),
+        stop.clone(),
+    );
     let (common, screen_state) = (common.clone(), Arc::clone(screen_state));
     // Of the purchase at hand all is heard that happened while the agent was away.
     let missed = screen_state.after();

@@ -23,7 +23,7 @@ use tokio::sync::watch;
 
 use super::scene::Scene;
 use super::screen_state::ScreenState;
-use super::{Key, Appearance, ScreenError, page};
+use super::{Appearance, Key, ScreenError, page};
 
 /// Longest form, bytes.
 const FORM_BYTES_MAX: usize = 1024;
@@ -104,7 +104,11 @@ async fn file(kind: &'static str, text: &'static str) -> Response {
 }
 
 async fn style(State(shared): State<Arc<Shared>>) -> Response {
-    let accent = shared.appearance.accent.map(Accent::style).unwrap_or_default();
+    let accent = shared
+        .appearance
+        .accent
+        .map(Accent::style)
+        .unwrap_or_default();
     let headers = [
         ("content-type", "text/css"),
         ("cache-control", "max-age=60"),
@@ -121,7 +125,9 @@ async fn picture(State(shared): State<Arc<Shared>>, Path(product): Path<String>)
 
 async fn show(State(shared): State<Arc<Shared>>) -> Response {
     let Shared {
-        screen_state, appearance, ..
+        screen_state,
+        appearance,
+        ..
     } = &*shared;
     // Before the scene: what changes between the two is shown again.
     let version = *screen_state.changes().borrow();
@@ -136,7 +142,8 @@ async fn show(State(shared): State<Arc<Shared>>) -> Response {
 
 async fn changes(State(shared): State<Arc<Shared>>, RawQuery(seen): RawQuery) -> Response {
     let (progress, stopped) = (shared.screen_state.changes(), shared.stopped.clone());
-    let read_version = move || std::future::ready(Some(shared.screen_state.changes().borrow().to_string()));
+    let read_version =
+        move || std::future::ready(Some(shared.screen_state.changes().borrow().to_string()));
     live::changes(progress, stopped, seen.unwrap_or_default(), read_version)
 }
 

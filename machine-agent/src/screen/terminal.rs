@@ -19,7 +19,7 @@ use nix::unistd::Pid;
 
 use super::scene::{Sale, Scene};
 use super::screen_state::ScreenState;
-use super::{Key, Appearance, ScreenError};
+use super::{Appearance, Key, ScreenError};
 
 /// Pause between two polls for keys and changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -59,7 +59,12 @@ pub fn restore() {
     }
 }
 
-fn draw(screen_state: &ScreenState, appearance: &Appearance, stop: &Stop, has_keys: bool) -> io::Result<()> {
+fn draw(
+    screen_state: &ScreenState,
+    appearance: &Appearance,
+    stop: &Stop,
+    has_keys: bool,
+) -> io::Result<()> {
     let changes = screen_state.changes();
     let (mut shown, mut polls, mut typed) = (None, 0, String::new());
     while !stop.is_set() {
@@ -69,7 +74,12 @@ fn draw(screen_state: &ScreenState, appearance: &Appearance, stop: &Stop, has_ke
             (shown, polls) = (Some(version), 0);
             let size = terminal::window_size().ok().filter(|size| size.rows > 0);
             let size = size.map(|size| (size.columns.into(), size.rows.into()));
-            let text = fitted(screen_state.scene(&Pictures::default()), appearance, &typed, size);
+            let text = fitted(
+                screen_state.scene(&Pictures::default()),
+                appearance,
+                &typed,
+                size,
+            );
             // In the empty line below the title, so that a code still fits.
             let text = text.replacen("\n\n", &format!("\n{}\n", screen_state.hint()), 1);
             let mut to = io::stdout().lock();
@@ -124,7 +134,12 @@ fn press(screen_state: &ScreenState, code: KeyCode, typed: &mut String) {
 }
 
 /// A code that is cut off is of no use: a small display shows the address without the invoice.
-fn fitted(mut scene: Scene, appearance: &Appearance, typed: &str, size: Option<(usize, usize)>) -> String {
+fn fitted(
+    mut scene: Scene,
+    appearance: &Appearance,
+    typed: &str,
+    size: Option<(usize, usize)>,
+) -> String {
     let whole = text(&scene, appearance, typed);
     let fits = |(columns, rows)| {
         whole.lines().count() <= rows && whole.lines().all(|line| line.chars().count() <= columns)
@@ -181,7 +196,10 @@ fn text(scene: &Scene, appearance: &Appearance, typed: &str) -> String {
             )
             .to_owned(),
     };
-    format!("{} - machine {}\n\n{body}", appearance.federation, appearance.machine)
+    format!(
+        "{} - machine {}\n\n{body}",
+        appearance.federation, appearance.machine
+    )
 }
 
 fn sale_of(sale: &Sale, appearance: &Appearance) -> String {

@@ -46,9 +46,12 @@ impl Asker {
         // A stranger's token opens nothing, and uses no capacity.
         if token_owner.terms.once
             && let Ok(caller) = query::caller(&gateway.store.snapshot(), &token_owner.key)
-            && !gateway
-                .seen
-                .is_first(&caller.principal, &token_owner.terms.id, token_owner.until, now)?
+            && !gateway.seen.is_first(
+                &caller.principal,
+                &token_owner.terms.id,
+                token_owner.until,
+                now,
+            )?
         {
             let message = "This token is for one request, and has been used.";
             return Err(Refusal::rule(RefusalCode::Unauth, "token.replay", message));
@@ -127,8 +130,13 @@ impl Asker {
     /// Who they are in the federation.
     pub(crate) fn caller(&self, state: &dyn StateRead) -> Result<CallerReply, Refusal> {
         let token_owner = self.token_owner();
-        let mut caller = query::caller(state, token_owner.map_or(&[], |token_owner| &token_owner.key[..]))?;
-        if token_owner.is_some_and(|token_owner| !token_owner.terms.audience.is_empty()) || !self.reads("member") {
+        let mut caller = query::caller(
+            state,
+            token_owner.map_or(&[], |token_owner| &token_owner.key[..]),
+        )?;
+        if token_owner.is_some_and(|token_owner| !token_owner.terms.audience.is_empty())
+            || !self.reads("member")
+        {
             caller.member = None;
         }
         Ok(caller)

@@ -328,7 +328,7 @@ impl Dctrl for Service {
         &self,
         request: Request<ListPromiseListsRequest>,
     ) -> Answer<PromiseLists> {
-        self.query("list.*", request, query::promise_lists).await
+        self.query("list.*", request, query::task_lists).await
     }
 
     async fn get_promises(&self, request: Request<GetPromisesRequest>) -> Answer<PromiseChanges> {

@@ -47,7 +47,10 @@ pub(crate) fn timeout(timeout_ms: u32) -> Result<Duration, Status> {
 }
 
 /// Where the action stands now; `None` where this node does not know it.
-async fn current_stage(gateway: &Gateway, question: &Question) -> Result<Option<SubmitReply>, Status> {
+async fn current_stage(
+    gateway: &Gateway,
+    question: &Question,
+) -> Result<Option<SubmitReply>, Status> {
     let (question, waiting) = (question.clone(), Arc::clone(&gateway.waiting));
     // Before the snapshot: what has left the waiting list is in the state.
     let waits = waiting(&question.id);

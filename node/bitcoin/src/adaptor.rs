@@ -193,7 +193,11 @@ impl ChainAdaptor {
         let unsent = {
             let state = self.state();
             let scripts_sent = state.scripts_sent.get(index).copied().unwrap_or(0);
-            state.scripts.get(scripts_sent..).unwrap_or_default().to_vec()
+            state
+                .scripts
+                .get(scripts_sent..)
+                .unwrap_or_default()
+                .to_vec()
         };
         let lowest = self.ask(index, |client| client.follow(&unsent))?;
         let mut state = self.state();

@@ -197,7 +197,11 @@ impl ChainSource for Simulated {
         let mut spenders = Vec::new();
         for one in self.get_mempool()?.transactions {
             let one = wire::read_transaction("GetMempool", one)?;
-            if one.inputs.iter().any(|output_id| outputs.contains(output_id)) {
+            if one
+                .inputs
+                .iter()
+                .any(|output_id| outputs.contains(output_id))
+            {
                 spenders.push(one.txid);
             }
         }

@@ -73,7 +73,10 @@ fn go_back(
         Some(Back::Far) => tip.height.saturating_sub(begin.rescan_blocks),
     };
     let hash = source.hash_at(height)?;
-    tracing::info!(height, "addresses became known late: scanning earlier blocks again");
+    tracing::info!(
+        height,
+        "addresses became known late: scanning earlier blocks again"
+    );
     watch.begin_above(Tip { height, hash });
     Ok(())
 }

@@ -65,7 +65,10 @@ impl Signatures for ActionSignatures {
 impl ActionSignatures {
     fn known(&self, digests: &[Digest]) -> Vec<bool> {
         let verified = lock(&self.0.verified);
-        digests.iter().map(|cache_key| verified.contains(cache_key)).collect()
+        digests
+            .iter()
+            .map(|cache_key| verified.contains(cache_key))
+            .collect()
     }
 
     /// The checks of the claims that are not known and whose key is one, and their indices.

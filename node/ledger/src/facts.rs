@@ -19,8 +19,8 @@ use prost::Message;
 
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
-use crate::core::records::{RecordEvent, Source, sources};
 use crate::core::page::short_of;
+use crate::core::records::{RecordEvent, Source, sources};
 use crate::core::refuse::invalid;
 use crate::core::tables;
 use crate::identity::visibility;
@@ -93,7 +93,9 @@ pub fn page_within(
             let rows = state.scan(source.table, after.as_deref(), STEP_ROWS);
             for (key, value) in &rows {
                 let record = (source.record)(state, key, value);
-                let sees = |record: &RecordEvent| visibility::sees(state, reader, &record.topic, &record.event);
+                let sees = |record: &RecordEvent| {
+                    visibility::sees(state, reader, &record.topic, &record.event)
+                };
                 let record = record.filter(|record| allowed(&record.topic)).filter(sees);
                 let is_shown = record.is_some();
                 if !page.takes(record) {

@@ -123,7 +123,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         }
         around.passes("node.acknowledge.after")?;
         if done.checkpoint {
-            around.look(self.core.summary().final_index);
+            around.refresh(self.core.summary().final_index);
         }
         Ok(())
     }

@@ -159,7 +159,7 @@ pub trait Archive {
     fn wants(&mut self, seal: &BlockHeader) -> bool;
 
     /// A state may have been kept aside, and old blocks may be forgotten.
-    fn look(&mut self, final_height: u64);
+    fn refresh(&mut self, final_height: u64);
 }
 
 /// Observes the pipeline: for people, and for those who check what peers send.

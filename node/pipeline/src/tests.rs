@@ -112,7 +112,7 @@ impl Network for Notes {
 impl Archive for Notes {
     fn serve(&mut self, _: PublicKey, _: Question) {}
     fn install(&mut self, _: Install) {}
-    fn look(&mut self, _: u64) {}
+    fn refresh(&mut self, _: u64) {}
     fn wants(&mut self, _: &BlockHeader) -> bool {
         false
     }

@@ -85,7 +85,8 @@ impl Store {
         fs::create_dir_all(&folder).map_err(at(&folder))?;
         dctrl_host::crash::point("store.checkpoint.before");
         if !export_path.exists() {
-            let made = Checkpoint::new(self.db()).and_then(|one| one.create_checkpoint(&export_path));
+            let made =
+                Checkpoint::new(self.db()).and_then(|one| one.create_checkpoint(&export_path));
             made.map_err(read_error("checkpoint"))?;
         }
         dctrl_host::crash::point("store.checkpoint.made");
@@ -123,7 +124,9 @@ impl Store {
         let folder = seals(self.home());
         let (db, state) = open(&folder.join(name(height)), height)?;
         let manifest_path = folder.join(name(height)).with_extension(MANIFEST_SUFFIX);
-        let kept = fs::read(&manifest_path).ok().and_then(|bytes| decode(&bytes));
+        let kept = fs::read(&manifest_path)
+            .ok()
+            .and_then(|bytes| decode(&bytes));
         let (manifest, starts) = match kept {
             Some(kept) if kept.0.height == height => kept,
             _ => {

@@ -53,10 +53,7 @@ impl Filter {
     pub fn parse(text: &str, now_ms: u64) -> Result<Self, BadFilter> {
         let letters: Vec<char> = text.chars().take(CHARS_MAX + 1).collect();
         if letters.len() > CHARS_MAX {
-            return bad(
-                CHARS_MAX,
-                format!("write at most {CHARS_MAX} characters"),
-            );
+            return bad(CHARS_MAX, format!("write at most {CHARS_MAX} characters"));
         }
         let (mut filter, mut at) = (Self::default(), 0);
         while at < letters.len() {

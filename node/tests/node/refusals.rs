@@ -59,7 +59,10 @@ fn several_backends_are_rows_and_each_fault_is_named_by_its_row() {
     let locked = "[[chain.backend]]\nkind = \"bitcoind\"\nurl = \"http://127.0.0.1:3\"\n";
     let config = load(&format!("{simulated}{locked}")).unwrap();
     let error_text = config.chain.backends().unwrap_err().to_string();
-    assert!(error_text.contains("chain.backend[1].cookie"), "{error_text}");
+    assert!(
+        error_text.contains("chain.backend[1].cookie"),
+        "{error_text}"
+    );
     let pinned = "certificate = \"server.crt\"\n";
     let config = load(&format!("{electrum}{pinned}{simulated}{pinned}")).unwrap();
     let error = config.chain.backends().unwrap_err().to_string();
@@ -103,9 +106,15 @@ fn a_time_of_the_quote_is_taken_where_the_source_has_one_and_refused_where_nobod
         sources.unwrap_err().to_string()
     };
     let error_text = refused("kraken", dated);
-    assert!(error_text.starts_with("price.source[0].time_pointer"), "{error_text}");
+    assert!(
+        error_text.starts_with("price.source[0].time_pointer"),
+        "{error_text}"
+    );
     let error_text = refused("pointer", "time_pointer = \"t\"");
-    assert!(error_text.starts_with("price.source[0].time_pointer"), "{error_text}");
+    assert!(
+        error_text.starts_with("price.source[0].time_pointer"),
+        "{error_text}"
+    );
     let unit = load("pointer", "time_unit = \"minutes\"").unwrap_err();
     assert!(unit.to_string().contains("price.source[0].time_unit"));
 }
@@ -120,7 +129,10 @@ fn every_problem_of_the_file_is_told_at_once_with_the_nearest_name() {
     let error = config::load(&write_config(folder.path(), &text)).unwrap_err();
     let error_text = error.to_string();
     for fault in ["bus.listne", "bus.listen", "chain.backend", "api.listen"] {
-        assert!(error_text.contains(fault), "{fault} is not in: {error_text}");
+        assert!(
+            error_text.contains(fault),
+            "{fault} is not in: {error_text}"
+        );
     }
     assert!(error.problems.len() >= 3, "{error_text}");
 }
@@ -182,6 +194,9 @@ fn check_names_every_fault_of_the_genesis() {
     let config = config::load(&write_config(folder.path(), GOOD)).unwrap();
     let error_text = check(&config).unwrap_err().to_string();
     for fault in ["descriptor", "network", "endpoint"] {
-        assert!(error_text.contains(fault), "{fault} is not in: {error_text}");
+        assert!(
+            error_text.contains(fault),
+            "{fault} is not in: {error_text}"
+        );
     }
 }

@@ -12,13 +12,13 @@
 //!
 //! Deliberately absent: power cuts in a write. The guest's files are in memory.
 
+mod analysis;
 mod boot;
 mod deaths;
 mod door;
 mod guest;
 mod inputs;
 pub mod inside;
-mod analysis;
 mod readers;
 mod refusals;
 mod stage;

@@ -11,8 +11,8 @@ use dctrl_consensus::{
 use crate::{
     draw::name,
     election::{NO, YES},
-    graph::{Graph, Set, bit, elements},
     examine::{candidates, elect},
+    graph::{Graph, Set, bit, elements},
     prng::Prng,
     random::Sample,
 };

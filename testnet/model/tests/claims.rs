@@ -2,8 +2,8 @@
 
 use dctrl_model::{
     check::{layers, product, product_layers, random, votes},
-    graph::Graph,
     examine::{candidates, elect, examine},
+    graph::Graph,
     key::fingerprint,
     random::sample,
     rules::{Planted, Rules},

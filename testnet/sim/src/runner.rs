@@ -81,7 +81,9 @@ impl Runner {
                         let position = next.fetch_add(1, Ordering::Relaxed);
                         let Some(job) = jobs.get(position) else { break };
                         let came = work(job);
-                        done.lock().expect("no thread panics").push((position, came));
+                        done.lock()
+                            .expect("no thread panics")
+                            .push((position, came));
                     }
                 });
             }

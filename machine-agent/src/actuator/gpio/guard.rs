@@ -18,7 +18,7 @@ use nix::sys::signal::{SigSet, Signal};
 use serde::{Deserialize, Serialize};
 
 use super::line::{Chip, Purpose};
-use crate::actuator::{POLL_INTERVAL, Level};
+use crate::actuator::{Level, POLL_INTERVAL};
 
 /// The kernel may close the pipe before it frees the lines. A line that is still held
 /// after this time is the next agent's, which has put it to rest.

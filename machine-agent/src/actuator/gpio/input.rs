@@ -10,7 +10,7 @@ use gpio_cdev::EventType;
 use gpiocdev::line::EdgeKind;
 
 use super::line::{Chip, Line, Purpose};
-use crate::actuator::{ActuatorError, POLL_INTERVAL, Level};
+use crate::actuator::{ActuatorError, Level, POLL_INTERVAL};
 use crate::{clock, waiting};
 
 /// Most edges of a line that the kernel keeps, and that are taken at once: two long

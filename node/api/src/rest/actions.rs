@@ -132,7 +132,11 @@ fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Refusal> {
     let reader = &mut serde_json::Deserializer::from_slice(body);
     serde_path_to_error::deserialize(reader).map_err(|error| {
         let field_path = error.path().to_string();
-        let field_path = if field_path == "." { String::new() } else { field_path };
+        let field_path = if field_path == "." {
+            String::new()
+        } else {
+            field_path
+        };
         wrong_field("http.json", &field_path, format!("{}.", error.inner()))
     })
 }

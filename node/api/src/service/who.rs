@@ -79,7 +79,10 @@ impl Service {
                 .unwrap_or_default();
             Ok(Who {
                 session,
-                ..Who::of(state, asker.token_owner().map(|token_owner| token_owner.key))
+                ..Who::of(
+                    state,
+                    asker.token_owner().map(|token_owner| token_owner.key),
+                )
             })
         })
         .await

@@ -17,7 +17,11 @@ pub(super) enum News {
 
 impl News {
     pub(super) fn from_bus(concerns: bool) -> Self {
-        if concerns { Self::FromBus } else { Self::Nothing }
+        if concerns {
+            Self::FromBus
+        } else {
+            Self::Nothing
+        }
     }
 
     pub(super) fn hinted(concerns: bool) -> Self {

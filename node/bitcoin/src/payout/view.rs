@@ -15,7 +15,7 @@ use dctrl_proto::v1::{
 
 use super::{
     lineage::Lineage,
-    locate::{outpoints, find_spend},
+    locate::{find_spend, outpoints},
     walk::Walk,
 };
 use crate::{ChainError, ChainSource, Hash, Tip};

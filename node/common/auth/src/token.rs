@@ -135,7 +135,7 @@ pub struct TokenOwner {
 ///
 /// # Errors
 /// UNAUTH, with a rule that says what is wrong with it.
-pub fn holder(token: &str, cluster: &[u8; 32], now: SystemTime) -> Result<TokenOwner, Refusal> {
+pub fn owner(token: &str, cluster: &[u8; 32], now: SystemTime) -> Result<TokenOwner, Refusal> {
     owner_for("", token, cluster, now)
 }
 

@@ -177,7 +177,7 @@ impl Archive for Around {
         self.states.wants(seal)
     }
 
-    fn look(&mut self, final_height: u64) {
+    fn refresh(&mut self, final_height: u64) {
         self.states.refresh(final_height);
     }
 }

@@ -284,7 +284,9 @@ impl Worker {
     fn run(mut self, to_do: &Receiver<Work>) {
         while let Ok(work) = to_do.recv() {
             let done = match work {
-                Work::Refresh { final_height } => self.refresh(final_height).map_err(InstallError::from),
+                Work::Refresh { final_height } => {
+                    self.refresh(final_height).map_err(InstallError::from)
+                }
                 Work::Install(step) => self.install(step),
             };
             if let Err(error) = done {

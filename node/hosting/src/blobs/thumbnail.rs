@@ -45,7 +45,10 @@ impl Queue {
     }
 
     async fn turn(&self, wait_max: Duration) -> Result<OwnedSemaphorePermit, ServeError> {
-        let _place = self.queue_slots.try_acquire().map_err(|_| ServeError::Busy)?;
+        let _place = self
+            .queue_slots
+            .try_acquire()
+            .map_err(|_| ServeError::Busy)?;
         let turn = timeout(wait_max, Arc::clone(&self.turn).acquire_owned()).await;
         turn.ok().and_then(Result::ok).ok_or(ServeError::Busy)
     }

@@ -115,7 +115,7 @@ impl Worker for ReplicationWorker {
         context.block_on(async {
             let newest = self
                 .client
-                .read(|state, _| ["file", "addon"].map(|topic| query::last_told(state, topic)));
+                .read(|state, _| ["file", "addon"].map(|topic| query::last_event(state, topic)));
             let (newest, left) = (newest.await, ROUND.saturating_sub(self.round_at.elapsed()));
             if newest == self.seen && !left.is_zero() {
                 return Ok(Next::After(left));

@@ -31,7 +31,7 @@ use self::{
 use crate::runtimes::{
     Health,
     addon::{Addon, Leave},
-    limits::{POLL_INTERVAL_SHORT, PIECE_BYTES},
+    limits::{PIECE_BYTES, POLL_INTERVAL_SHORT},
 };
 
 /// A kernel that panics resets the machine, and to a hypervisor that is a good end.

@@ -8,8 +8,8 @@ mod actions {
 }
 pub(crate) mod contracted;
 pub(crate) mod email;
-mod records;
 pub(crate) mod query;
+mod records;
 mod terms;
 
 use dctrl_proto::v1::{

@@ -28,9 +28,9 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::precond;
 use crate::core::registry::action;
 use crate::core::scope::Scope;

@@ -5,11 +5,11 @@ mod actions {
     pub(super) mod open;
     pub(super) mod set;
 }
-mod lists;
 pub(crate) mod access_log;
+mod lists;
 mod reviews;
 
-use dctrl_proto::site::is_office;
+use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Door, DoorKnock, DoorOpen, DoorOrder, DoorSet, Machine, MemberStatus, Refusal, Verdict,
@@ -93,7 +93,7 @@ impl Entrance {
             .is_none_or(|one| one.status() != MemberStatus::Active)
         {
             Verdict::Suspended
-        } else if !roles.iter().any(|role| is_office(role))
+        } else if !roles.iter().any(|role| is_admin_role(role))
             && club_records::require_unlocked(state, member_id).is_err()
         {
             Verdict::Locked

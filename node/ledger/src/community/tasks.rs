@@ -29,8 +29,8 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::core::audience::Audience;
-use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
+use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
@@ -78,10 +78,7 @@ fn is_purged(state: &dyn StateRead, emitted: &Promise) -> bool {
 }
 
 fn record(task: Promise) -> RecordEvent {
-    RecordEvent::new(
-        format!("promise.{}", task.list_id),
-        Event::Promise(task),
-    )
+    RecordEvent::new(format!("promise.{}", task.list_id), Event::Promise(task))
 }
 
 /// Also one that is gone.

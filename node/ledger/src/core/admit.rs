@@ -15,7 +15,7 @@ use crate::core::execute::{fresh, open};
 use crate::core::meter::{Exceeded, Limits};
 use crate::core::registry::{self, ActionKind};
 use crate::core::scope::Scope;
-use crate::core::{budget, keys, receipts, protocol_version};
+use crate::core::{budget, keys, protocol_version, receipts};
 use crate::{OneByOne, Signatures, StateRead};
 
 /// An action is tried out in full if its guard takes more work than this, or if its payload is

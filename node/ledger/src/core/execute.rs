@@ -12,7 +12,9 @@ use crate::core::feature::{self, Feature};
 use crate::core::refuse::ensure;
 use crate::core::scope::Scope;
 use crate::core::void::{self, Steps};
-use crate::core::{audit, deadlines, digest, index, keys, receipts, registry, protocol_version, tree, wire};
+use crate::core::{
+    audit, deadlines, digest, index, keys, protocol_version, receipts, registry, tree, wire,
+};
 use crate::{Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
 
 /// How one transaction of a block ended.

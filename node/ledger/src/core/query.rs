@@ -44,6 +44,6 @@ pub fn receipt(state: &dyn StateRead, action_id: &[u8]) -> Option<Receipt> {
 
 /// The position of the last event with this topic.
 #[must_use]
-pub fn last_told(state: &dyn StateRead, topic: &str) -> Option<dctrl_proto::v1::TopicCursor> {
+pub fn last_event(state: &dyn StateRead, topic: &str) -> Option<dctrl_proto::v1::TopicCursor> {
     tables::read(state, &super::keys::cursor(topic))
 }

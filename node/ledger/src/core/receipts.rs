@@ -20,7 +20,7 @@ use prost::Message;
 
 use crate::StateRead;
 use crate::core::scope::Scope;
-use crate::core::{keys, registry, protocol_version, tables};
+use crate::core::{keys, protocol_version, registry, tables};
 
 /// How long behind its expiry the answer of a passing action is kept, so that
 /// whoever asks in time learns of it: 1 h.
@@ -51,7 +51,8 @@ pub fn of_block(state: &dyn StateRead, height: u64, mut actions: Vec<[u8; 32]>) 
     let kept = actions.iter().filter_map(|id| {
         let encoded = state.get(&keys::receipt(id))?;
         let receipt: Receipt = tables::decode(&keys::receipt(id), &encoded);
-        (receipt.height == height && is_for_ever(&receipt.name, protocol_version)).then_some(encoded)
+        (receipt.height == height && is_for_ever(&receipt.name, protocol_version))
+            .then_some(encoded)
     });
     kept.collect()
 }

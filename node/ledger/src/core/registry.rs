@@ -106,10 +106,11 @@ impl ActionKind {
 }
 
 fn parse<A: Action>(payload: &[u8], protocol_version: u32) -> Result<A, Refusal> {
-    let action: A = wire::decode(A::ACTION.payload, payload, protocol_version).map_err(|error| {
-        let message = format!("Not a payload of {}: {error}.", A::NAME);
-        invalid("action.payload", "payload", message)
-    })?;
+    let action: A =
+        wire::decode(A::ACTION.payload, payload, protocol_version).map_err(|error| {
+            let message = format!("Not a payload of {}: {error}.", A::NAME);
+            invalid("action.payload", "payload", message)
+        })?;
     action.check()?;
     Ok(action)
 }

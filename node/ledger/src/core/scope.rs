@@ -11,9 +11,9 @@ use dctrl_proto::v1::{
 use dctrl_wallet::Wallet;
 use prost::Message;
 
-use crate::core::records::RecordEvent;
 use crate::core::founded::Founded;
 use crate::core::meter::{Exceeded, Limits, Meter};
+use crate::core::records::RecordEvent;
 use crate::core::void::Steps;
 use crate::core::votes::Federation;
 use crate::core::{budget, index, keys, tables};
@@ -257,7 +257,10 @@ impl<'s> Scope<'s> {
     /// This protocol version is in force from the next block on.
     pub(crate) fn take_up(&mut self, protocol_version: u32) {
         let since_height = self.height + 1;
-        self.put_bytes(keys::protocol_version(protocol_version), &since_height.to_be_bytes());
+        self.put_bytes(
+            keys::protocol_version(protocol_version),
+            &since_height.to_be_bytes(),
+        );
         self.meta.rules = protocol_version;
         self.put_meta();
     }

@@ -61,7 +61,11 @@ impl std::error::Error for Malformed {}
 ///
 /// # Errors
 /// The bytes are not such a message.
-pub fn decode<M: Message + Default>(name: &str, bytes: &[u8], protocol_version: u32) -> Result<M, Malformed> {
+pub fn decode<M: Message + Default>(
+    name: &str,
+    bytes: &[u8],
+    protocol_version: u32,
+) -> Result<M, Malformed> {
     let stripped = known_fields(name, bytes, protocol_version).map_err(|detail| Malformed {
         detail: (protocol_version < PLAIN_SINCE).then_some(detail),
     })?;
@@ -69,7 +73,11 @@ pub fn decode<M: Message + Default>(name: &str, bytes: &[u8], protocol_version: 
 }
 
 /// Checks the bytes. If they have fields that the version does not know, returns a copy without.
-fn known_fields(name: &str, bytes: &[u8], protocol_version: u32) -> Result<Option<Vec<u8>>, Detail> {
+fn known_fields(
+    name: &str,
+    bytes: &[u8],
+    protocol_version: u32,
+) -> Result<Option<Vec<u8>>, Detail> {
     let layout = SCHEMA.named(name);
     let mut check = Check {
         reader: Reader(bytes),
@@ -77,7 +85,9 @@ fn known_fields(name: &str, bytes: &[u8], protocol_version: u32) -> Result<Optio
         has_unknown: false,
     };
     check.fields(layout, 0, DEPTH_MAX)?;
-    let stripped = check.has_unknown.then(|| strip(layout, bytes, protocol_version));
+    let stripped = check
+        .has_unknown
+        .then(|| strip(layout, bytes, protocol_version));
     Ok(stripped.transpose()?)
 }
 
@@ -146,7 +156,9 @@ fn strip(layout: &Layout, bytes: &[u8], protocol_version: u32) -> Result<Vec<u8>
         let start = reader.0;
         let read_so_far = |reader: &Reader<'_>| &start[..start.len() - reader.0.len()];
         let (number, wire_type) = reader.key()?;
-        let kind = layout.field(number, protocol_version).map(|field| field.kind);
+        let kind = layout
+            .field(number, protocol_version)
+            .map(|field| field.kind);
         if let Some(Kind::Message(inner)) = kind {
             kept.extend_from_slice(read_so_far(&reader));
             let inner = strip(SCHEMA.at(inner), reader.delimited()?, protocol_version)?;

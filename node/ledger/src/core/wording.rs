@@ -47,7 +47,9 @@ pub(crate) fn roles(roles: &[Role]) -> String {
 /// The action of this protocol version whose name is most like `name`. Of several that are
 /// equally close, it is the first in the alphabet.
 pub(crate) fn nearest_action(name: &str, protocol_version: u32) -> &'static str {
-    let known = ACTIONS.iter().filter(|action| action.since_rules <= protocol_version);
+    let known = ACTIONS
+        .iter()
+        .filter(|action| action.since_rules <= protocol_version);
     let ranked = known.map(|action| (edits(name, action.name), action.name));
     ranked.min().map_or("", |(_, nearest)| nearest)
 }

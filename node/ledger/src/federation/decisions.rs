@@ -17,12 +17,12 @@ mod actions {
     pub(super) mod withdraw;
 }
 mod effect;
-mod records;
 mod handover;
 pub(crate) mod keys;
 mod open;
 pub(crate) mod operators;
 pub(crate) mod query;
+mod records;
 mod settle;
 
 use dctrl_proto::v1::{DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPause};

@@ -13,13 +13,13 @@ mod actions {
 }
 pub(crate) mod agree;
 mod calls;
-mod records;
 pub(crate) mod guests;
 mod keys;
 mod messages;
 pub(crate) mod money;
 mod origin;
 pub(crate) mod query;
+mod records;
 pub(crate) mod visits;
 mod watch;
 

@@ -14,9 +14,9 @@ use dctrl_proto::v1::{ChainsAnchor, ChainsClose, ChainsCreate, Refusal, SideChai
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
+use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;

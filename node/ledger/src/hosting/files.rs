@@ -11,10 +11,10 @@ use dctrl_proto::v1::{FilePut, FileRemove, Refusal, ShownTo, SiteFile};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
+use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};
 use crate::core::registry::action;
 use crate::core::scope::Scope;

@@ -18,9 +18,9 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
 use crate::core::caller::drop_key;
-use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::Feature;
 use crate::core::keys::text;
+use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;

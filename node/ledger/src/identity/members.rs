@@ -7,11 +7,11 @@ mod actions {
     pub(super) mod set;
     pub(super) mod suspend;
 }
-pub(crate) mod records;
 mod holding;
 pub(crate) mod keys;
 pub(crate) mod limits;
 pub(crate) mod query;
+pub(crate) mod records;
 
 pub(crate) use holding::{KEYS_MAX, all_keys, save};
 

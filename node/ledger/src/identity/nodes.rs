@@ -31,11 +31,11 @@ pub(crate) mod audit;
 mod change;
 mod check;
 pub(crate) mod consensus;
-pub(crate) mod records;
 mod heard;
 pub(crate) mod keys;
 mod proposals;
 pub(crate) mod query;
+pub(crate) mod records;
 mod settle;
 mod upgrade;
 

@@ -10,11 +10,11 @@ mod actions {
     pub(super) mod remove;
     pub(super) mod set;
 }
-mod records;
 pub(crate) mod groups;
 pub(crate) mod keys;
 pub(crate) mod people;
 pub(crate) mod query;
+mod records;
 pub(crate) mod rights;
 
 use dctrl_proto::v1::{

@@ -57,7 +57,11 @@ pub fn finds(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event)
 }
 
 /// Whether a reader may see the row of a list that is published as this event.
-pub(crate) fn shows(state: &dyn StateRead, reader: &Reader, to_record: impl FnOnce() -> RecordEvent) -> bool {
+pub(crate) fn shows(
+    state: &dyn StateRead,
+    reader: &Reader,
+    to_record: impl FnOnce() -> RecordEvent,
+) -> bool {
     *reader == Reader::Officer || {
         let record = to_record();
         sees(state, reader, &record.topic, &record.event)

@@ -12,10 +12,10 @@ use dctrl_proto::v1::{ExecutorFault, ExecutorFaultKind, ExecutorFaults};
 
 use crate::StateRead;
 use crate::core::audience::Audience;
-use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
+use crate::core::records::{RecordEvent, Source};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::nodes;

@@ -4,10 +4,10 @@ mod actions {
     pub(super) mod observe;
 }
 pub(crate) mod costs;
-pub(crate) mod records;
 pub(crate) mod keys;
 pub(crate) mod query;
 pub(crate) mod rates;
+pub(crate) mod records;
 
 use dctrl_proto::v1::{PriceObserve, PriceVotes};
 

@@ -12,9 +12,9 @@ mod actions {
 mod audit;
 mod belief;
 pub(crate) mod booking;
-pub(crate) mod records;
 pub(crate) mod keys;
 pub(crate) mod query;
+pub(crate) mod records;
 mod recount;
 mod tip;
 

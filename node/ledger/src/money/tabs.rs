@@ -10,11 +10,11 @@ mod actions {
     pub(super) mod withdraw_refund;
 }
 pub(crate) mod claims;
-pub(crate) mod records;
 pub(crate) mod keys;
 mod payable;
 pub(crate) mod prepaid_balance;
 pub(crate) mod query;
+pub(crate) mod records;
 pub(crate) mod refunds;
 
 use dctrl_proto::v1::{

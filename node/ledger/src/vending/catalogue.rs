@@ -5,10 +5,10 @@ mod actions {
     pub(super) mod set_product;
     pub(super) mod set_slot;
 }
-pub(crate) mod records;
 pub(crate) mod keys;
 pub(crate) mod owner;
 pub(crate) mod query;
+pub(crate) mod records;
 pub(crate) mod stock;
 
 pub(crate) use actions::set_slot::{CAPACITY_MAX, SLOTS_PER_MACHINE_MAX};

@@ -5,10 +5,10 @@ use dctrl_proto::v1::{Condition, Machine, MachineReport, Reading};
 
 use crate::StateRead;
 use crate::core::audience::Audience;
-use crate::core::records::{RecordEvent, Source};
 use crate::core::feature::{self, Feature};
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
+use crate::core::records::{RecordEvent, Source};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::jobs::email;

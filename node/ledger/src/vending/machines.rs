@@ -8,9 +8,9 @@ mod actions {
     pub(super) mod reset;
     pub(super) mod set;
 }
-pub(crate) mod records;
 pub(crate) mod keys;
 pub(crate) mod query;
+pub(crate) mod records;
 pub(crate) mod sellable;
 
 use dctrl_proto::order::NO_RECEIPT;

@@ -21,13 +21,13 @@ mod actions {
 mod audit;
 mod deadline;
 mod end;
-pub(crate) mod records;
 pub(crate) mod keys;
 mod open;
 mod payment;
 pub(crate) mod query;
 pub(crate) mod quotes;
 pub(crate) mod recent;
+pub(crate) mod records;
 mod risk;
 mod window;
 

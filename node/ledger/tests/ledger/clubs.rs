@@ -154,9 +154,9 @@ impl Federation {
 
     /// All that a node could send within a day.
     fn outbox(&self) -> Vec<MemberMail> {
-        let ids = query::mails_due(&self.state, "node-0", self.now_ms + 24 * HOUR);
+        let ids = query::emails_due(&self.state, "node-0", self.now_ms + 24 * HOUR);
         ids.into_iter()
-            .map(|id| query::mail_matter(&self.state, id).unwrap().mail)
+            .map(|id| query::email_context(&self.state, id).unwrap().mail)
             .collect()
     }
 

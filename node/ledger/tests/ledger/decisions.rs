@@ -25,7 +25,7 @@ pub(crate) fn propose(
     seed: u8,
     kind: Kind,
 ) -> Result<String, Refusal> {
-    let decided = query::rules_since(&federation.state);
+    let decided = query::policy_since(&federation.state);
     let rules_since_height = match &kind {
         Kind::Policy(_) => decided.0,
         Kind::Payouts(_) => decided.1,

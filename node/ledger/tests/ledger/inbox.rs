@@ -72,7 +72,10 @@ fn a_message_to_some_is_for_them_alone_in_inbox_list_and_search() {
         assert_eq!(post(&mut all, BOB, to), "");
         assert_eq!(concerned(&all), expected);
         let (emitted, staff) = (all.outputs().remove(0), reader_of(&all, ALICE));
-        let (event, own) = (emitted.event.unwrap(), circles::of_reader(&all.state, &staff));
+        let (event, own) = (
+            emitted.event.unwrap(),
+            circles::of_reader(&all.state, &staff),
+        );
         let is_found = circles::of_record(&all.state, &emitted.topic, &event)
             .iter()
             .any(|circle| own.contains(circle));

@@ -172,7 +172,8 @@ fn two_different_receipts_put_the_machine_into_quarantine() {
     assert_eq!(federation.state_of(&vend), Credited, "the first stays");
     let emitted = federation.outputs();
     assert!(
-        emitted.iter()
+        emitted
+            .iter()
             .any(|body| matches!(body.event, Some(Event::Evidence(_))))
     );
     let refusal = federation.try_quote("A1").unwrap_err();

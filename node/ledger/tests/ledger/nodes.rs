@@ -16,10 +16,13 @@ use crate::common::{ALICE, Federation, Key, MACHINE, OPERATOR};
 
 /// The events about proposals, in order.
 fn fates(federation: &Federation) -> Vec<ProposalState> {
-    let emitted = federation.emitted.iter().filter_map(|body| match &body.event {
-        Some(Event::Proposal(changed)) => Some(changed.state()),
-        _ => None,
-    });
+    let emitted = federation
+        .emitted
+        .iter()
+        .filter_map(|body| match &body.event {
+            Some(Event::Proposal(changed)) => Some(changed.state()),
+            _ => None,
+        });
     emitted.collect()
 }
 
@@ -50,10 +53,13 @@ fn a_change_takes_effect_in_the_block_of_the_approval_that_makes_the_quorum() {
     assert_eq!(federation.roster(), next);
     federation.wait(1);
     assert_eq!(federation.next_roster(), None);
-    let emitted = federation.emitted.iter().find_map(|body| match &body.event {
-        Some(Event::Roster(changed)) => changed.roster.clone(),
-        _ => None,
-    });
+    let emitted = federation
+        .emitted
+        .iter()
+        .find_map(|body| match &body.event {
+            Some(Event::Roster(changed)) => changed.roster.clone(),
+            _ => None,
+        });
     assert_eq!(emitted, Some(next));
     assert_eq!(query::proposals(&federation.state), []);
 }

@@ -188,7 +188,7 @@ fn ask(state: &dyn StateRead, question: &str) -> String {
             }
             "lists" => {
                 let asked = ListPromiseListsRequest { member_id };
-                Box::new(query::promise_lists(state, reader, &asked).unwrap())
+                Box::new(query::task_lists(state, reader, &asked).unwrap())
             }
             "search" => Box::new(circles::of_reader(state, reader)),
             "pick list" => Box::new(

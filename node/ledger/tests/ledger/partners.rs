@@ -263,10 +263,14 @@ fn a_call_ends_once_and_an_answer_behind_its_deadline_is_counted() {
         pair.wait(wait_ms);
         pair.talk();
         pair.wait(200_000);
-        let own = pair.south.emitted.iter().filter_map(|body| match &body.event {
-            Some(Event::Call(it)) if it.number.to_string() == number => Some(it.state()),
-            _ => None,
-        });
+        let own = pair
+            .south
+            .emitted
+            .iter()
+            .filter_map(|body| match &body.event {
+                Some(Event::Call(it)) if it.number.to_string() == number => Some(it.state()),
+                _ => None,
+            });
         (own.collect::<Vec<_>>(), partner(&pair.south).late_answers)
     };
     assert_eq!(

@@ -32,7 +32,8 @@ fn machine(federation: &Federation) -> Machine {
 /// Whether the latest block emitted the machine's state.
 fn emitted(federation: &Federation) -> bool {
     let emitted = federation.outputs();
-    emitted.iter()
+    emitted
+        .iter()
         .any(|body| matches!(body.event, Some(Event::Machine(_))))
 }
 

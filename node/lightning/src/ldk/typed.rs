@@ -32,7 +32,9 @@ pub(super) fn peer_of(typed: &str) -> Result<(PublicKey, SocketAddress), Lightni
             "the built-in node does not reach peers by Tor: take another address of it",
         ));
     }
-    let found = endpoint.parse().or_else(|_| format!("{endpoint}:{PORT}").parse());
+    let found = endpoint
+        .parse()
+        .or_else(|_| format!("{endpoint}:{PORT}").parse());
     Ok((
         key,
         found.map_err(|_| refused(format!("{endpoint:?} is no HOST:PORT")))?,

@@ -58,7 +58,8 @@ impl Relay {
                     connections.push(Connection::open(number, client, &target));
                 }
                 let deaf = own.deaf_up_to.load(Ordering::SeqCst);
-                connections.retain_mut(|connection| connection.pass(connection.number <= deaf, &own));
+                connections
+                    .retain_mut(|connection| connection.pass(connection.number <= deaf, &own));
                 own.rounds.fetch_add(1, Ordering::SeqCst);
                 thread::sleep(REST);
             }

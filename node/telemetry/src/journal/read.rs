@@ -81,7 +81,9 @@ pub(super) fn earlier(
 
 /// Of one segment at most; none only where there are none.
 pub(super) fn later(segments: &[Segment], after: u64) -> io::Result<Later> {
-    let place = segments.iter().find_map(|segment| segment.position_of(after));
+    let place = segments
+        .iter()
+        .find_map(|segment| segment.position_of(after));
     let mut lines: Vec<(u64, Line)> = Vec::new();
     for segment in segments
         .iter()

@@ -81,7 +81,12 @@ impl Store {
             let why = format!("the disk did not take them: {error}");
             let time_ms = lines.first().map_or(now_ms, |line| line.time_ms);
             if self
-                .write(left_out(env!("CARGO_CRATE_NAME"), *unreported, &why, time_ms))
+                .write(left_out(
+                    env!("CARGO_CRATE_NAME"),
+                    *unreported,
+                    &why,
+                    time_ms,
+                ))
                 .is_ok()
             {
                 self.unreported = None;

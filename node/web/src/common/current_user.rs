@@ -12,7 +12,7 @@ use dctrl_host::clock;
 use dctrl_hosting::Hosting;
 use dctrl_proto::{
     action::Description,
-    site::{Permission, is_office, permits},
+    site::{Permission, is_admin_role, permits},
     v1::{
         CallerReply, GetCallerRequest, GetFacts, MachineView, Member, Refusal, RefusalCode,
         dctrl_server::Dctrl,
@@ -68,7 +68,7 @@ impl FromRequestParts<Arc<AppState>> for Visitor {
         )]));
         let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
         let token::TokenOwner { key, terms, .. } =
-            token::holder(text, app.site.cluster(), clock::now())?;
+            token::owner(text, app.site.cluster(), clock::now())?;
         let session = parts.extensions.get::<Session>().map(|_| terms.session);
         let request = with_credentials(GetCallerRequest::default(), &credentials);
         let mut caller = match reply_or_refusal(app.site.service.get_caller(request).await) {
@@ -139,7 +139,7 @@ impl CurrentUser {
     /// Whether the user may open the admin pages.
     pub(crate) fn has_admin_access(&self) -> bool {
         let mut roles = self.caller.sites.iter().flat_map(|row| &row.roles);
-        self.caller.is_officer() || roles.any(|role| is_office(role))
+        self.caller.is_officer() || roles.any(|role| is_admin_role(role))
     }
 
     /// Whether this key may do less than the member may.

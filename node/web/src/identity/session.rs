@@ -106,7 +106,7 @@ pub(crate) async fn authenticate(
         return next.run(request).await;
     };
     let lasts = |presented: &Secret| {
-        token::holder(presented.expose(), site.cluster(), clock::now() + LEFT_MIN).is_ok()
+        token::owner(presented.expose(), site.cluster(), clock::now() + LEFT_MIN).is_ok()
     };
     if let Some(token) = jar.get(headers, TOKEN).filter(lasts) {
         return next.run(with_token(request, &token, refresh)).await;

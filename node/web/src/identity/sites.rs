@@ -9,7 +9,7 @@ use dctrl_auth::{fresh_request_id, invitation};
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
-    site::{Permission, ROLES, is_office, permits},
+    site::{Permission, ROLES, is_admin_role, permits},
     v1::{Invitation, InvitationMake, IssuedInvitation, Site, SiteGrant},
 };
 use dctrl_ui::components::{form, qr};
@@ -116,7 +116,7 @@ fn of_site(user: &CurrentUser, site: &Site, records: &Records) -> Markup {
     let roles = ROLES
         .iter()
         .rev()
-        .filter(|(role, _)| grants || !is_office(role));
+        .filter(|(role, _)| grants || !is_admin_role(role));
     let mut roles: Vec<(&str, &str)> = roles.map(|(role, _)| (*role, *role)).collect();
     roles.sort_by_key(|(role, _)| *role != "member");
     let mut people: Vec<_> = records
@@ -124,7 +124,7 @@ fn of_site(user: &CurrentUser, site: &Site, records: &Records) -> Markup {
         .iter()
         .filter(|row| row.site_id == site.id)
         .collect();
-    people.sort_by_key(|row| !row.roles.iter().any(|role| is_office(role)));
+    people.sort_by_key(|row| !row.roles.iter().any(|role| is_admin_role(role)));
     html! {
         section id={"site-" (site.id)} {
             h2 { (site.name) @if site.private { " (private)" } }

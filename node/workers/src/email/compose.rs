@@ -36,7 +36,7 @@ pub(super) struct Draft {
 /// Nothing if the email is not this node's to send.
 pub(super) fn draft(state: &dyn StateRead, node: &str, id: u64) -> Option<Draft> {
     let matter =
-        query::mail_matter(state, id).filter(|it| it.mail.taken && it.mail.sender == node)?;
+        query::email_context(state, id).filter(|it| it.mail.taken && it.mail.sender == node)?;
     let (mail, mut tables) = (matter.mail, Vec::new());
     let (path, what) = match mail.kind() {
         MailKind::Payout => ("/desk", payout(&query::payout(state, &mail.about).ok()?)),

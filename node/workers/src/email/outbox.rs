@@ -51,10 +51,10 @@ impl OutboxSender {
     async fn send_due(&self, context: &Context) -> Result<Next, Error> {
         let now = now_ms();
         let due = self.client.read(move |state, node| {
-            let ids = query::mails_due(state, node, now);
+            let ids = query::emails_due(state, node, now);
             let next_ms = ids
                 .is_empty()
-                .then(|| query::next_mail_ms(state, node, now));
+                .then(|| query::next_email_ms(state, node, now));
             (ids, next_ms.flatten())
         });
         let (mail_ids, next_ms) = due.await;

@@ -289,7 +289,12 @@ impl Stage {
         let healed = Instant::now();
         loop {
             self.tend()?;
-            if self.people.load().final_answers().all_answered_since(healed) {
+            if self
+                .people
+                .load()
+                .final_answers()
+                .all_answered_since(healed)
+            {
                 break;
             }
             if healed.elapsed() >= PROGRESS_LIMIT {

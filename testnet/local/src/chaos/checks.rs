@@ -16,8 +16,8 @@ use serde::Serialize;
 use tokio::task::JoinSet;
 
 use super::{
-    load::Load,
     final_answers::{Id, Work, compare, miscounted},
+    load::Load,
 };
 use crate::{federation::Federation, story::Story, wait::until};
 
@@ -108,7 +108,8 @@ async fn answer_open(load: &Load, nodes: usize, findings: &mut Findings) {
     for id in open {
         for node in 0..nodes {
             if let Ok(receipt) = load.ask(node, id, 1).await {
-                load.final_answers().record_final(id, node, &receipt, Instant::now());
+                load.final_answers()
+                    .record_final(id, node, &receipt, Instant::now());
             }
         }
     }

@@ -24,7 +24,7 @@ use dctrl_proto::{
 };
 use tokio::{sync::watch, task::JoinSet};
 
-use super::final_answers::{Id, FinalAnswers, Work};
+use super::final_answers::{FinalAnswers, Id, Work};
 use crate::{Payer, client::Client, federation::Federation, random::Random, trace::now_ms};
 
 /// Customers.
@@ -145,7 +145,9 @@ impl Running {
 
 impl Load {
     pub(super) fn final_answers(&self) -> MutexGuard<'_, FinalAnswers> {
-        self.final_answers.lock().unwrap_or_else(PoisonError::into_inner)
+        self.final_answers
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Milliseconds from each action's first submission until it was final, of
@@ -212,7 +214,8 @@ impl Load {
             };
             attempt += 1;
             if let Ok(receipt) = self.attempt(node, &action).await {
-                self.final_answers().record_final(id, node, &receipt, Instant::now());
+                self.final_answers()
+                    .record_final(id, node, &receipt, Instant::now());
                 let took = begun.elapsed().as_millis();
                 self.latencies_ms
                     .lock()

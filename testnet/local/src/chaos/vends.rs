@@ -160,7 +160,11 @@ async fn campaign(
 }
 
 /// Lets every machine serve its customer until there were enough vends.
-async fn serve(stations: Vec<Station>, shared: &Arc<Shared>, story: &Story) -> Result<Vec<Station>> {
+async fn serve(
+    stations: Vec<Station>,
+    shared: &Arc<Shared>,
+    story: &Story,
+) -> Result<Vec<Station>> {
     let mut shifts = JoinSet::new();
     for station in stations {
         shifts.spawn(shift::work(station, shared.clone()));

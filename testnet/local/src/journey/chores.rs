@@ -85,7 +85,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         browser: studio.browser(PHONE).await?,
         home: format!("http://127.0.0.1:{port}/"),
     };
-    for (one, id) in [(&admin_browser, "operator"), (&bob, "bob"), (&alice, "alice")] {
+    for (one, id) in [
+        (&admin_browser, "operator"),
+        (&bob, "bob"),
+        (&alice, "alice"),
+    ] {
         one.open("me").await?;
         let_in(federation, &one.browser, id).await?;
     }
@@ -156,12 +160,21 @@ async fn add_chores(federation: &Federation, admin_browser: &Phone<'_>) -> Resul
         ("sats", "700"),
         ("tags", "Kitchen"),
     ] {
-        admin_browser.browser.fill(&format!("fields.{name}"), text).await?;
+        admin_browser
+            .browser
+            .fill(&format!("fields.{name}"), text)
+            .await?;
     }
-    admin_browser.browser.write("#new-chore select", "every 2").await?;
+    admin_browser
+        .browser
+        .write("#new-chore select", "every 2")
+        .await?;
     admin_browser.browser.check_page("chores-new").await?;
     admin_browser.browser.touch("#new-chore button").await?;
-    admin_browser.browser.shows("every 2 weeks · #kitchen").await?;
+    admin_browser
+        .browser
+        .shows("every 2 weeks · #kitchen")
+        .await?;
     run(
         federation,
         &["promises add chores Sweep --key keys/bob.key"],

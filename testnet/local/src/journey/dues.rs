@@ -3,9 +3,9 @@
 //! locked; a sender of mail dies.
 
 mod biller;
+mod emails;
 mod keepers;
 mod pages;
-mod emails;
 mod testbed;
 mod weeks;
 

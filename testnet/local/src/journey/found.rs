@@ -62,7 +62,8 @@ pub(super) async fn go(programs: &Programs, story: &mut Story) -> Result<Value> 
     story.step("Four operators, each with a computer of their own");
     lan::bridge()?;
     let computers = NAMES.iter().zip(1..);
-    let computers = computers.map(|(name, number)| Computer::new(name, number, programs, folder.path()));
+    let computers =
+        computers.map(|(name, number)| Computer::new(name, number, programs, folder.path()));
     let mut chain = Command::new(programs.node());
     chain.args(["sim-chain", "--listen", &format!("{COMMON}:{CHAIN_PORT}")]);
     let mut stage = Stage {

@@ -84,7 +84,9 @@ async fn with_north(stage: Stage<'_>, north: &mut Federation) -> Result<Value> {
 }
 
 async fn open_the_site(south: &Federation, admin_browser: &Browser<'_>) -> Result<()> {
-    admin_browser.open(&format!("{}me", south.pages_url(0))).await?;
+    admin_browser
+        .open(&format!("{}me", south.pages_url(0)))
+        .await?;
     let_in(south, admin_browser, "operator").await?;
     admin_browser
         .open(&format!("{}desk/partners", south.pages_url(0)))
@@ -166,7 +168,9 @@ async fn silence(
 
 /// After how long she was shut out.
 async fn end(north: &Federation, south: &Federation, admin_browser: &Browser<'_>) -> Result<u128> {
-    admin_browser.open(&format!("{}me", north.pages_url(0))).await?;
+    admin_browser
+        .open(&format!("{}me", north.pages_url(0)))
+        .await?;
     let_in(north, admin_browser, "operator").await?;
     admin_browser
         .open(&format!("{}desk/partners", north.pages_url(0)))

@@ -108,7 +108,7 @@ impl<'a> Nodes<'a> {
             genesis.products.clone_from(&founded.products);
             genesis.slots.clone_from(&founded.slots);
         });
-        fake.state_facts(0, slots(&founded.slots));
+        fake.set_records(0, slots(&founded.slots));
         let heard = Heard::default();
         let wishes = Arc::clone(&heard);
         fake.on_submit(Box::new(move |action| {

@@ -145,7 +145,9 @@ async fn settle(
     admin_browser.open(&format!("{home}me")).await?;
     admin_browser.shows("Topped up").await?;
     admin_browser.touch("#by-lightning").await?;
-    admin_browser.write("details[open] [name=sats]", "800").await?;
+    admin_browser
+        .write("details[open] [name=sats]", "800")
+        .await?;
     admin_browser.touch("#ask-invoice").await?;
     admin_browser.read("#top-up #wallet").await?;
     let link = admin_browser.link("#top-up #wallet").await?;
@@ -171,7 +173,11 @@ async fn settle(
     Ok(before)
 }
 
-async fn dues(federation: &Federation, lightning: &Lightning, admin_browser: &Browser<'_>) -> Result<()> {
+async fn dues(
+    federation: &Federation,
+    lightning: &Lightning,
+    admin_browser: &Browser<'_>,
+) -> Result<()> {
     for line in [
         "sites set lab",
         "club set lab --keepers alpha",

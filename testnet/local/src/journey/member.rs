@@ -83,7 +83,9 @@ pub(super) async fn open_admin_browser(
 async fn register(admin_browser: &Browser<'_>, code: &str) -> Result<()> {
     admin_browser.read("#find").await?;
     admin_browser.check_page("member-desk").await?;
-    admin_browser.write("[name=code]", &code.to_lowercase()).await?;
+    admin_browser
+        .write("[name=code]", &code.to_lowercase())
+        .await?;
     admin_browser.touch("#find").await?;
     admin_browser.write("[name='member.id']", "bob").await?;
     admin_browser.write("[name='member.name']", "Bob").await?;

@@ -134,7 +134,9 @@ async fn sign(federation: &Federation, id: &str, member: &str) -> Result<()> {
 async fn price(admin_browser: &Browser<'_>, home: &str) -> Result<()> {
     admin_browser.open(&format!("{home}desk/prices")).await?;
     admin_browser.fill("id", "Gala").await?;
-    admin_browser.fill("of-club-mate", &PRICE_SATS.to_string()).await?;
+    admin_browser
+        .fill("of-club-mate", &PRICE_SATS.to_string())
+        .await?;
     admin_browser.touch("#next").await?;
     admin_browser.touch("#set").await?;
     admin_browser.read("#list-gala").await?;

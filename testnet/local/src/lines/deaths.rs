@@ -9,8 +9,8 @@ use nix::sys::signal::Signal;
 use serde_json::{Value, json};
 
 use super::{
-    inside::{End, Whom},
     analysis::{LATE_US_MAX, Output, Pulse},
+    inside::{End, Whom},
     stage::{SLOTS, Settings, Stage},
 };
 use crate::federation::MACHINE;

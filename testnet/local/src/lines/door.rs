@@ -8,10 +8,10 @@ use dctrl_host::clock;
 use serde_json::{Value, json};
 
 use super::{
+    analysis::{self, LATE_US_MAX, Output},
     boot::Image,
     guest::{Guest, LIMIT},
     inside::LOG,
-    analysis::{self, LATE_US_MAX, Output},
     stage::Stage,
 };
 use crate::{

@@ -7,8 +7,8 @@ use dctrl_proto::v1::VendState;
 use serde_json::{Value, json};
 
 use super::{
-    guest::{LIMIT, TRIES_MAX},
     analysis::Output,
+    guest::{LIMIT, TRIES_MAX},
     stage::{SLOTS, Settings, Stage},
 };
 use crate::{federation::MACHINE, wait::until};

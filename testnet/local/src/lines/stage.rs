@@ -6,9 +6,9 @@ use anyhow::{Context, Result, ensure};
 use dctrl_proto::v1::{Genesis, Machine, Vend, VendState};
 
 use super::{
+    analysis::{self, Order, Output, Pulse},
     boot::{HOST, Image},
     guest::{Guest, LIMIT},
-    analysis::{self, Order, Output, Pulse},
 };
 use crate::{
     federation::{Federation, MACHINE, Options},

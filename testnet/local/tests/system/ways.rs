@@ -1,9 +1,9 @@
 //! All transports of the first node.
 
-pub(crate) mod rpc_socket;
 mod grpc;
 mod methods;
 mod rest;
+pub(crate) mod rpc_socket;
 pub(crate) mod sockets;
 
 use std::cell::RefCell;

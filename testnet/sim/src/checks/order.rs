@@ -124,7 +124,9 @@ impl Order {
         let (seat, index) = (it.seat, it.block.index);
         let offset = self.chains[seat].len();
         if index != offset as u64 + 1 {
-            return Err(format!("node {seat} executed block {index} behind {offset}"));
+            return Err(format!(
+                "node {seat} executed block {index} behind {offset}"
+            ));
         }
         let hash = it.header.hash();
         if let Some(agreed) = self.agreed.get(offset)

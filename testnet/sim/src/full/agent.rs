@@ -11,7 +11,9 @@ use std::sync::Arc;
 
 use dctrl_agent::clock::Now;
 use dctrl_agent::journal::image::Image;
-use dctrl_agent::machine::{Durable, Effect, Facts, Input, Machine, PulseEnd, Record, SlotLine};
+use dctrl_agent::machine::{
+    Durable, Effect, Input, Machine, MachineSettings, PulseEnd, Record, SlotLine,
+};
 use dctrl_auth::Identity;
 
 use super::ears::Ears;
@@ -30,7 +32,7 @@ const DRIFT_PPM: u64 = 500;
 /// A machine, its agent up or down.
 pub(super) struct Agent {
     pub(super) id: String,
-    facts: Facts,
+    facts: MachineSettings,
     identity: Arc<Identity>,
     pub(super) machine: Option<Machine>,
     pub(super) ears: Ears,
@@ -74,7 +76,7 @@ impl Agent {
         let nodes = founding.nodes.len();
         Self {
             id: machine_id(number),
-            facts: Facts {
+            facts: MachineSettings {
                 cluster: founding.cluster,
                 machine_id: machine_id(number),
                 slots,

@@ -141,7 +141,9 @@ impl World {
             return;
         }
         let patron = self.founding.patron.clone();
-        let Some(seat) = self.answering_node() else { return };
+        let Some(seat) = self.answering_node() else {
+            return;
+        };
         let tab = query::tab(&self.nodes[seat].store().state, PATRON);
         let tab = tab.ok().and_then(|view| view.tab).unwrap_or_default();
         if tab.address.is_empty() || tab.address_used || tab.address == self.copayers.paid {
@@ -161,7 +163,9 @@ impl World {
         if self.wants_more() && self.chance.chance(300) {
             self.think_of_payout();
         }
-        let Some(seat) = self.answering_node() else { return };
+        let Some(seat) = self.answering_node() else {
+            return;
+        };
         let now_ms = self.nodes[seat].now_ms(self.now);
         let known = |address: &String| {
             let payouts = self.checks.books.payouts.values();
@@ -202,7 +206,9 @@ impl World {
             purpose: "shares".to_owned(),
             ..PayoutPropose::default()
         };
-        let Some(seat) = self.answering_node() else { return };
+        let Some(seat) = self.answering_node() else {
+            return;
+        };
         let (number, now_ms) = (self.next_request(), self.nodes[seat].now_ms(self.now));
         let party = &self.founding.copayers[creator];
         let action = party.sign(&self.founding.cluster, number, now_ms, &propose);

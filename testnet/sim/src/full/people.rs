@@ -63,7 +63,9 @@ impl World {
     }
 
     fn ask_for_a_quote(&mut self, purchase: usize) {
-        let Some(seat) = self.answering_node() else { return };
+        let Some(seat) = self.answering_node() else {
+            return;
+        };
         let number = self.next_request();
         let one = &self.market.purchases[purchase];
         let quote = VendQuote {
@@ -113,7 +115,9 @@ impl World {
     }
 
     fn poll_quote(&mut self, purchase: usize) {
-        let Some(seat) = self.answering_node() else { return };
+        let Some(seat) = self.answering_node() else {
+            return;
+        };
         if self.stormy() && self.chance.chance(50) {
             return self.seen.hit("replies_lost");
         }

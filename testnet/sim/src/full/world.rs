@@ -194,7 +194,11 @@ impl World {
             .collect();
         let again_every = chance.between(3, 40);
         let mut world = Self {
-            executor: Rc::new(Executor::new(Rc::clone(&verifier), again_every, plan.planted)),
+            executor: Rc::new(Executor::new(
+                Rc::clone(&verifier),
+                again_every,
+                plan.planted,
+            )),
             network: Network::new(plan.nodes),
             market: Market::new(&plan, &mut chance),
             copayers: Copayers::new(&plan),

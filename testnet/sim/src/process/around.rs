@@ -293,7 +293,8 @@ impl Disk for Around {
         let state = state.ok_or_else(|| Ended::Refused("no state was checked".to_owned()))?;
         let taken = self.store.take_over(finish, state);
         taken.map_err(Ended::Refused)?;
-        self.pending_outputs.push(Output::TookOver(Box::new(finish.clone())));
+        self.pending_outputs
+            .push(Output::TookOver(Box::new(finish.clone())));
         Ok(())
     }
 
@@ -319,7 +320,7 @@ impl Archive for Around {
         self.keeps_states
     }
 
-    fn look(&mut self, _final_height: u64) {
+    fn refresh(&mut self, _final_height: u64) {
         self.pending_outputs.push(Output::Look);
     }
 }
@@ -336,7 +337,8 @@ impl Watch for Around {
     }
 
     fn certified(&mut self, certificate: &Certificate) {
-        self.pending_outputs.push(Output::Final(certificate.clone()));
+        self.pending_outputs
+            .push(Output::Final(certificate.clone()));
     }
 
     fn refused(&mut self, _from: PublicKey, reason: RefusalReason) {

@@ -12,10 +12,10 @@ mod drive;
 mod failures;
 mod happening;
 mod network;
+mod outputs;
 mod phases;
 mod stage;
 mod strike;
-mod outputs;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -44,7 +44,9 @@ pub async fn run(context: &mut Context, args: RecordsArgs) -> Result<(), Failure
             let line = printable(&format!("{} {}", body.topic, what(&body))) + "\n";
             if let Some(event) = body.event {
                 let topic = body.topic;
-                context.out.show(&CurrentRecord { topic, event }, |_| line)?;
+                context
+                    .out
+                    .show(&CurrentRecord { topic, event }, |_| line)?;
             }
         }
         if !reply.more {

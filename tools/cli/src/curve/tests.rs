@@ -45,15 +45,21 @@ async fn who_holds_the_key_is_told_from_who_does_not() {
         }
     });
 
-    let welcome = start_handshake(&endpoint, &node.curve_public()).await.unwrap();
+    let welcome = start_handshake(&endpoint, &node.curve_public())
+        .await
+        .unwrap();
     let mut session = welcome.enter(&friend).await.unwrap();
     for message in [&b"a question"[..], &[7; 70_000], b""] {
         assert_eq!(session.ask(message).await.unwrap(), message);
     }
-    let welcome = start_handshake(&endpoint, &node.curve_public()).await.unwrap();
+    let welcome = start_handshake(&endpoint, &node.curve_public())
+        .await
+        .unwrap();
     let refused = welcome.enter(&other).await.unwrap_err();
     assert!(matches!(refused, Silence::Shut), "{refused:?}");
-    let wrong = start_handshake(&endpoint, &other.curve_public()).await.unwrap_err();
+    let wrong = start_handshake(&endpoint, &other.curve_public())
+        .await
+        .unwrap_err();
     assert!(matches!(wrong, Silence::OtherKey), "{wrong:?}");
 }
 

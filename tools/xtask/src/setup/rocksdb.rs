@@ -167,7 +167,10 @@ fn parts(list: &str) -> Vec<String> {
     let lines: Vec<String> = files
         .map(|file| format!("#include \"rocksdb/{file}\"\n"))
         .collect();
-    lines.chunks(FILES_PER_UNIT).map(<[String]>::concat).collect()
+    lines
+        .chunks(FILES_PER_UNIT)
+        .map(<[String]>::concat)
+        .collect()
 }
 
 /// Complete or not there at all.

@@ -258,5 +258,8 @@ fn a_node_that_joined_later_knows_its_votes_by_the_seat_it_was_given() {
     };
     assert!(!staging.frame(&event_of(1)), "another node's vote");
     seat.store(7, Ordering::SeqCst);
-    assert!(staging.frame(&event_of(2)), "its own, whose truth it asks for");
+    assert!(
+        staging.frame(&event_of(2)),
+        "its own, whose truth it asks for"
+    );
 }

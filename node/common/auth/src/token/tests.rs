@@ -9,7 +9,7 @@ fn made() -> SystemTime {
 }
 
 fn rule(token: &str) -> String {
-    holder(token, &CLUSTER, made()).unwrap_err().rule
+    owner(token, &CLUSTER, made()).unwrap_err().rule
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn each_fault_of_a_token_has_its_reason() {
         "exp": "2027-01-15T08:10:00Z",
     });
     let good = signed(&alice, &claims.to_string(), "", "");
-    holder(&good, &CLUSTER, made()).unwrap();
+    owner(&good, &CLUSTER, made()).unwrap();
     for (name, value, reason) in [
         ("exp", json!("2027-01-15T07:58:00Z"), "token.expired"),
         ("nbf", json!("2027-01-15T08:02:00Z"), "token.early"),

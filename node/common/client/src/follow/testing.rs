@@ -137,7 +137,7 @@ impl FakeFederation {
     }
 
     /// What every RPC socket reports of the state at a height, whatever the topics.
-    pub fn state_facts(&self, height: u64, events: Vec<BusBody>) {
+    pub fn set_records(&self, height: u64, events: Vec<BusBody>) {
         *self.shared.facts.lock().unwrap() = (height, events);
     }
 

@@ -68,7 +68,10 @@ fn the_type_is_what_the_bytes_say() {
     assert_eq!(type_of("rule", b"\0asm\x01\0\0\0"), Ok("application/wasm"));
     for start in [&b"MZ"[..], b"\x7fELF", b"GIF", b"\x89PNG", b"\x01\x02"] {
         let kernel = [start, &[0; 600]].concat();
-        assert_eq!(type_of("vmlinuz-6.1", &kernel), Ok("application/octet-stream"));
+        assert_eq!(
+            type_of("vmlinuz-6.1", &kernel),
+            Ok("application/octet-stream")
+        );
     }
 }
 

@@ -10,7 +10,7 @@ use crate::jobs::email;
 
 /// All that the ledger has to write an email with.
 #[derive(Clone, Debug)]
-pub struct MailMatter {
+pub struct EmailContext {
     /// The email.
     pub mail: MemberMail,
     /// In whose name it goes: a site's, or the federation's.
@@ -27,9 +27,9 @@ pub struct MailMatter {
 
 /// Nothing for an email that is not known any more.
 #[must_use]
-pub fn mail_matter(state: &dyn StateRead, id: u64) -> Option<MailMatter> {
+pub fn email_context(state: &dyn StateRead, id: u64) -> Option<EmailContext> {
     let mail = email::find(state, id).ok()?;
-    Some(MailMatter {
+    Some(EmailContext {
         name: sites::find(state, &mail.site_id)
             .map_or_else(|| tables::genesis(state).name, |site| site.name),
         club: club_records::find(state, &mail.site_id).unwrap_or_default(),

@@ -207,7 +207,9 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     }
     for id in doors_in_doubt(scope) {
         if let Ok(at) = doors::entrance(scope, &id) {
-            all_fobs(scope).iter().for_each(|id| update_entry(scope, &at, id));
+            all_fobs(scope)
+                .iter()
+                .for_each(|id| update_entry(scope, &at, id));
             sign(scope, at.door);
         }
     }

@@ -7,8 +7,8 @@ use dctrl_proto::v1::{Billing, DuesInvoice, DuesState, DuesStep, MailKind, Membe
 use super::keys;
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
-use crate::core::records::{RecordEvent, Source};
 use crate::core::keys::text;
+use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;

@@ -52,7 +52,7 @@ pub(crate) fn ids_of(state: &dyn StateRead, id: &str) -> Vec<String> {
 ///
 /// # Errors
 /// UNAUTH for strangers, DENIED for whoever is neither that member nor an officer.
-pub fn promise_lists(
+pub fn task_lists(
     state: &dyn StateRead,
     reader: &Reader,
     asked: &ListPromiseListsRequest,

@@ -55,8 +55,7 @@ pub(super) fn end(
         paid_sats,
         time_ms,
     });
-    task
-        .ended
+    task.ended
         .drain(..task.ended.len().saturating_sub(ENDED_MAX));
     task.set_state(state);
     let repeat = Repeat::parse(&task.says().repeat);

@@ -28,8 +28,7 @@ fn due(task: &Promise) -> Option<Day> {
 
 fn reminds_ms(zone: &Zone, task: &Promise) -> Option<u64> {
     let fields = task.says();
-    let due =
-        due(task).filter(|_| fields.remind_days > 0 && task.reminded_of != fields.due_on)?;
+    let due = due(task).filter(|_| fields.remind_days > 0 && task.reminded_of != fields.due_on)?;
     Some(zone.at_ms(due.plus(-i64::from(fields.remind_days)), REMINDING_HOUR))
 }
 

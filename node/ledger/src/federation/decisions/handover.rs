@@ -1,6 +1,6 @@
 //! The operators give a site to somebody, because it had no owner or its operator is gone.
 
-use dctrl_proto::site::is_office;
+use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{Machine, Refusal, Site, SiteOwner};
 
 use crate::StateRead;
@@ -58,7 +58,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
         .flat_map(|site| people::at(scope, &site.id))
         .collect();
     for mut row in rows {
-        if row.member_id != owner.operator_id && row.roles.iter().any(|role| is_office(role)) {
+        if row.member_id != owner.operator_id && row.roles.iter().any(|role| is_admin_role(role)) {
             row.roles = vec!["member".to_owned()];
             crate::hosting::addons::oust(scope, &row.site_id, &row.member_id);
             people::save(scope, row);

@@ -9,7 +9,7 @@ use crate::core::audit::Findings;
 use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::federation::decisions::{records, keys};
+use crate::federation::decisions::{keys, records};
 use crate::identity::members::limits;
 
 /// Decisions that one operator may have open: a liar's are bounded.

@@ -15,7 +15,7 @@ pub fn rules(state: &dyn StateRead) -> Genesis {
 
 /// Since which heights the present policy and rules for payouts hold, 0 for the genesis.
 #[must_use]
-pub fn rules_since(state: &dyn StateRead) -> (u64, u64) {
+pub fn policy_since(state: &dyn StateRead) -> (u64, u64) {
     let decided = decided::present(state);
     (decided.policy_since_height, decided.payouts_since_height)
 }

@@ -3,7 +3,7 @@
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{CallState, Partner, PartnerAnswer, PartnerCall, PartnerQuestion};
 
-use super::{change, records, guests, keys, messages, visits};
+use super::{change, guests, keys, messages, records, visits};
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::scope::Scope;

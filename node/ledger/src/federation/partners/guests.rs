@@ -4,12 +4,12 @@
 
 use dctrl_consensus::BlockHeader;
 use dctrl_proto::partner::guest_id;
-use dctrl_proto::site::is_office;
+use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{
     Guest, Invitation, Member, MemberStatus, Partner, PartnerCall, Projection, Refusal,
 };
 
-use super::{calls, change, records, keys, messages, money};
+use super::{calls, change, keys, messages, money, records};
 use crate::StateRead;
 use crate::core::caller::{Principal, drop_key};
 use crate::core::deadlines::Queue;
@@ -108,7 +108,8 @@ fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, reported: &Projection)
             &format!("{}/{}/{round:032}", reported.member_id, scope.height()),
         )
     };
-    let mut ids = std::iter::once(guest_id(&partner.id, &reported.member_id)).chain((0..8).map(salted));
+    let mut ids =
+        std::iter::once(guest_id(&partner.id, &reported.member_id)).chain((0..8).map(salted));
     let id = ids
         .find(|id| members::find(scope, id).is_none())
         .filter(|_| partner.guests_ever < GUESTS_MAX)?;
@@ -226,8 +227,8 @@ pub(super) fn seat(scope: &mut Scope<'_>, partner: &Partner, guest: &Guest) {
         &[]
     };
     for mut row in people::of(scope, &guest.member_id) {
-        if !open.contains(&row.site_id) && !row.roles.iter().all(|role| is_office(role)) {
-            row.roles.retain(|role| is_office(role));
+        if !open.contains(&row.site_id) && !row.roles.iter().all(|role| is_admin_role(role)) {
+            row.roles.retain(|role| is_admin_role(role));
             people::save(scope, row);
         }
     }

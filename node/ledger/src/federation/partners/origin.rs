@@ -65,7 +65,8 @@ fn said(
     chain.verify_newest(&certificate).map_err(forged)?;
     let holds = proof.present && proof.state_digest() == Some(certificate.header.state_digest.0);
     ensure(holds, || forged("it is not in its state"))?;
-    let dispatch: Dispatch = wire::decode("Dispatch", &proof.value, protocol_version).map_err(forged)?;
+    let dispatch: Dispatch =
+        wire::decode("Dispatch", &proof.value, protocol_version).map_err(forged)?;
     let is_ours = proof.key == dispatch_key(own)
         && dispatch.destination == own
         && consensus::cluster(&dispatch.origin) == chain.cluster();
@@ -98,7 +99,14 @@ pub(super) fn prove(
         .proof
         .as_ref()
         .ok_or_else(|| forged("there is no proof"));
-    let said = proof.and_then(|proof| said(&chain, &tables::meta(state).cluster, proof, protocol_version));
+    let said = proof.and_then(|proof| {
+        said(
+            &chain,
+            &tables::meta(state).cluster,
+            proof,
+            protocol_version,
+        )
+    });
     let news = said.and_then(|(dispatch, header)| {
         let reads = super::messages::waiting(&partner) < super::messages::UNREAD_FROM;
         let has_letter = reads

@@ -3,7 +3,7 @@
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{MemberStatus, Partner, PartnerVisit, Projection, Refusal};
 
-use super::{records, keys, messages, money};
+use super::{keys, messages, money, records};
 use crate::StateRead;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::Scope;

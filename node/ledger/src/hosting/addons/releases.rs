@@ -6,8 +6,8 @@ use dctrl_proto::v1::{Addon, Release, ReleaseState};
 use super::following;
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
-use crate::core::records::{RecordEvent, Source};
 use crate::core::keys::text;
+use crate::core::records::{RecordEvent, Source};
 use crate::core::scope::Scope;
 use crate::core::tables;
 

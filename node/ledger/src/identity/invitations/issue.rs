@@ -1,7 +1,7 @@
 //! When an invitation can be made, and as long as what it holds.
 
 use dctrl_proto::member_key::invitation_id;
-use dctrl_proto::site::{Permission, is_office};
+use dctrl_proto::site::{Permission, is_admin_role};
 use dctrl_proto::v1::{Invitation, IssuedInvitation, MemberStatus, Refusal};
 
 use crate::StateRead;
@@ -75,7 +75,7 @@ pub(crate) fn check_decided(view: &View<'_>, invitation: &Invitation) -> Result<
 
 /// What it takes at the invitation's site to make it.
 pub(super) fn permission(invitation: &Invitation) -> Permission {
-    match invitation.roles.iter().any(|role| is_office(role)) {
+    match invitation.roles.iter().any(|role| is_admin_role(role)) {
         true => Permission::People,
         false => Permission::Invite,
     }

@@ -7,7 +7,7 @@ use crate::core::audit::Findings;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::scope::Scope;
 use crate::core::{feature, tables};
-use crate::identity::members::{records, find, keys};
+use crate::identity::members::{find, keys, records};
 
 /// Most keys of one member.
 pub(crate) const KEYS_MAX: usize = 16;

@@ -5,7 +5,7 @@ use dctrl_proto::v1::Member;
 use crate::StateRead;
 use crate::core::audience::Reader;
 use crate::core::page::{Page, kept_by_id};
-use crate::identity::members::{records, keys};
+use crate::identity::members::{keys, records};
 use crate::identity::visibility;
 
 /// The members that `reader` may see, by id.

@@ -12,7 +12,7 @@ use crate::core::refuse::not_found;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::core::votes::Federation;
-use crate::identity::nodes::{records, keys};
+use crate::identity::nodes::{keys, records};
 
 /// Proposals that one node or operator may have open: a liar's are bounded.
 pub(crate) const PER_PROPOSER_MAX: usize = 4;

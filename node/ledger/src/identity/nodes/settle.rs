@@ -15,7 +15,7 @@ use crate::StateRead;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::identity::nodes::{records, keys};
+use crate::identity::nodes::{keys, records};
 
 /// The node in `seat` leaves at the end of this block.
 pub(crate) fn leave(scope: &mut Scope<'_>, seat: u32, leave: &NodeLeave) {

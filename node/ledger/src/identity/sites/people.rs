@@ -10,7 +10,7 @@ use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::members;
-use crate::identity::sites::{self, records, keys};
+use crate::identity::sites::{self, keys, records};
 
 /// By `SITE/ROLE`: those who have this role at this very site.
 pub(super) static BY_ROLE: Index = Index {

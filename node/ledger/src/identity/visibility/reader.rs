@@ -1,6 +1,6 @@
 //! Finds out who holds a key, and in which role they read.
 
-use dctrl_proto::site::{Permission, is_office};
+use dctrl_proto::site::{Permission, is_admin_role};
 use dctrl_proto::v1::{CallerReply, Member, MemberStatus, Refusal, SiteMember};
 
 use crate::StateRead;
@@ -32,7 +32,7 @@ pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
                 Reader::Anybody
             } else if !holds_office(&member, key) {
                 Reader::Member(id)
-            } else if member.roles.iter().any(|role| is_office(role)) {
+            } else if member.roles.iter().any(|role| is_admin_role(role)) {
                 Reader::Officer
             } else if rights::has_somewhere(state, &id, Permission::Read) {
                 Reader::Staff(id)
@@ -68,7 +68,7 @@ pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal>
         if roles != ["guest"] && !roles.iter().any(|role| role == "member") {
             roles.push("member".to_owned());
         }
-        roles.retain(|role| holds_office(&member, key) || !is_office(role));
+        roles.retain(|role| holds_office(&member, key) || !is_admin_role(role));
         roles
     };
     if member.status() == MemberStatus::Active {

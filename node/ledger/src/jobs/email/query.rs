@@ -13,7 +13,7 @@ const FAILED_MAX: usize = 100;
 
 /// The ids of the next emails that a node may take, lane by lane.
 #[must_use]
-pub fn mails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
+pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
     let all = persons::custodians::of_club(state, None);
     let lanes = [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane);
     let due = lanes.iter().flat_map(|lane| {
@@ -27,10 +27,10 @@ pub fn mails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
     own.map(|email| email.id).take(TAKEN_MAX).collect()
 }
 
-/// The earliest time at which [`mails_due`] can name an email without a new block, if it names none
+/// The earliest time at which [`emails_due`] can name an email without a new block, if it names none
 /// at `now_ms`.
 #[must_use]
-pub fn next_mail_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u64> {
+pub fn next_email_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u64> {
     let all = persons::custodians::of_club(state, None);
     let mut times_ms = Vec::new();
     for lane in [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane) {

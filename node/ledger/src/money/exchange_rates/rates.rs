@@ -7,7 +7,7 @@ use dctrl_proto::v1::{FiatPrice, PriceVotes, Rate};
 use crate::core::money::SATS_MAX;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::money::exchange_rates::{records, keys};
+use crate::money::exchange_rates::{keys, records};
 
 /// Satoshi in one bitcoin.
 const SATS_PER_BITCOIN: u128 = 100_000_000;

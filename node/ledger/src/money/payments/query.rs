@@ -7,7 +7,7 @@ use crate::core::audience::Reader;
 use crate::core::page::{Page, bad_cursor, between, filtered};
 use crate::core::tables;
 use crate::identity::visibility;
-use crate::money::payments::{records, keys};
+use crate::money::payments::{keys, records};
 use crate::money::vend_records;
 
 /// The agreed best block; height 0 without hash where there is none yet.

@@ -8,7 +8,7 @@ use super::recount;
 use crate::core::feature;
 use crate::core::scope::Scope;
 use crate::core::votes::Federation;
-use crate::money::payments::{self, records, keys};
+use crate::money::payments::{self, keys, records};
 
 /// Takes in a node's best block.
 pub(crate) fn observe_tip(scope: &mut Scope<'_>, vote: ChainVote) {

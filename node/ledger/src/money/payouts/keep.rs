@@ -12,7 +12,7 @@ use crate::core::refuse::not_found;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::jobs::email;
-use crate::money::payouts::{records, keys};
+use crate::money::payouts::{keys, records};
 
 /// The payout with this id.
 ///

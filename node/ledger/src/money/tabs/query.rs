@@ -7,7 +7,7 @@ use crate::core::audience::{self, Reader};
 use crate::core::page::{Page, kept_by_id};
 use crate::core::refuse::not_found;
 use crate::identity::{members, visibility};
-use crate::money::tabs::{self, records, keys};
+use crate::money::tabs::{self, keys, records};
 
 /// One member's tab.
 ///

@@ -6,7 +6,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::money::tabs::{records, keys};
+use crate::money::tabs::{keys, records};
 use crate::money::{books, payouts};
 
 /// Saves and emits a refund.

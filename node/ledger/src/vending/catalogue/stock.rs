@@ -11,7 +11,7 @@ use crate::core::audit::{Change, Findings, Sums};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::vend_records;
-use crate::vending::catalogue::{self, records, keys};
+use crate::vending::catalogue::{self, keys, records};
 use crate::vending::programs::promotion;
 
 /// Whether the slot's numbers add up.

@@ -3,7 +3,7 @@
 use dctrl_proto::v1::InvoiceState::{self, Claimed, Claiming, Closed, Open, Returned, Returning};
 use dctrl_proto::v1::{LightningInvoice, Refusal};
 
-use super::{deadline, records, keys, takers, top_up};
+use super::{deadline, keys, records, takers, top_up};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, exists, not_found, precond};

@@ -7,7 +7,7 @@ use dctrl_proto::v1::InvoiceState::{AwaitsMachine, Claiming, Held};
 use dctrl_proto::v1::VendState::{Authorised, Uncertain};
 use dctrl_proto::v1::{LightningInvoice, Vend};
 
-use super::{deadline, debt, records, invoices, keys, takers};
+use super::{deadline, debt, invoices, keys, records, takers};
 use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::core::spent::Cap;

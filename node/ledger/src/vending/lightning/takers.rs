@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::{LightningInvoice, LightningNode, LightningTerms, Refusal};
 
-use super::{debt, records, invoices, keys};
+use super::{debt, invoices, keys, records};
 use crate::StateRead;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, invalid, not_found, precond};

@@ -56,7 +56,8 @@ pub fn prices(
             }
         }
     }
-    let shows = |list: &PriceList| visibility::shows(state, reader, || prices::record(list.clone()));
+    let shows =
+        |list: &PriceList| visibility::shows(state, reader, || prices::record(list.clone()));
     Ok(Prices {
         height: tables::meta(state).height,
         lists: prices::of(state, site_id)

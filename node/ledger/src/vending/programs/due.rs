@@ -72,7 +72,8 @@ fn changed<M: Message + Default, T: PartialEq>(
     input_of: fn(M) -> T,
 ) -> Vec<String> {
     let differs = |key: &Vec<u8>| {
-        tables::read(scope, key).map(input_of) != tables::read(scope.overlay().base(), key).map(input_of)
+        tables::read(scope, key).map(input_of)
+            != tables::read(scope.overlay().base(), key).map(input_of)
     };
     let keys = scope.changed(table).into_iter().filter(differs);
     keys.map(|key| String::from_utf8_lossy(&key[table.len()..]).into_owned())

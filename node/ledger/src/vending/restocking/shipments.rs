@@ -6,9 +6,9 @@ use dctrl_proto::v1::bus_body::Event;
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Reader, Whose};
-use crate::core::records::{RecordEvent, Source};
 use crate::core::index::Index;
 use crate::core::keys::text;
+use crate::core::records::{RecordEvent, Source};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::visibility;

@@ -8,7 +8,7 @@ use dctrl_proto::v1::{Payment, Vend};
 use super::risk;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::money::payments::booking::{account, give, is_deep, moved, reference, current_account};
+use crate::money::payments::booking::{account, current_account, give, is_deep, moved, reference};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, payments, tabs, vend_records};
 use crate::vending::lightning;

@@ -13,7 +13,7 @@ use crate::core::tables;
 use crate::identity::{sites, visibility};
 use crate::money::vend_records;
 use crate::vending::vends::recent::RecentVends;
-use crate::vending::vends::{records, keys};
+use crate::vending::vends::{keys, records};
 
 /// One vend.
 ///

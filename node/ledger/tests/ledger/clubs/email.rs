@@ -12,7 +12,7 @@ use crate::common::{ALICE, Federation, Key, NODES, OPERATOR};
 use crate::sites::{BOB, reader_of};
 
 fn mail(club: &Federation, id: u64) -> MemberMail {
-    query::mail_matter(&club.state, id).unwrap().mail
+    query::email_context(&club.state, id).unwrap().mail
 }
 
 /// All nodes try; says who has the first email then.
@@ -49,9 +49,9 @@ fn one_data_custodian_has_a_mail_and_the_next_one_only_after_its_lease() {
 #[test]
 fn a_node_knows_when_it_has_to_check_the_outbox_again() {
     let mut club = club();
-    let next_ms = |club: &Federation, node| query::next_mail_ms(&club.state, node, club.now_ms);
+    let next_ms = |club: &Federation, node| query::next_email_ms(&club.state, node, club.now_ms);
     let turn_ms = next_ms(&club, "node-0").unwrap();
-    let due = |at_ms| query::mails_due(&club.state, "node-0", at_ms);
+    let due = |at_ms| query::emails_due(&club.state, "node-0", at_ms);
     assert_eq!((due(turn_ms - 1), due(turn_ms)), (vec![], vec![1]));
     assert_eq!(next_ms(&club, "node-3"), None, "it sends no mail");
     race(&mut club);
@@ -84,7 +84,7 @@ fn one_that_is_put_off_waits_ever_longer_is_given_up_and_forgotten() {
     };
     assert_eq!([OPERATOR, ALICE].map(failed), [1, 0]);
     club.wait(32 * 24 * HOUR);
-    assert!(query::mail_matter(&club.state, 1).is_none());
+    assert!(query::email_context(&club.state, 1).is_none());
 }
 
 #[test]

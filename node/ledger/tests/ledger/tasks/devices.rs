@@ -175,7 +175,8 @@ fn a_list_that_is_shared_no_more_leaks_nothing_not_even_its_past() {
             member_id: "alice".into(),
         };
         [
-            emitted.filter(|body| sees(state, reader, &body.topic, body.event.as_ref().unwrap()))
+            emitted
+                .filter(|body| sees(state, reader, &body.topic, body.event.as_ref().unwrap()))
                 .count(),
             facts::page(state, reader, &topics, &[], 0)
                 .unwrap()
@@ -183,10 +184,7 @@ fn a_list_that_is_shared_no_more_leaks_nothing_not_even_its_past() {
                 .len(),
             query::promises(state, reader, &Replica::default().question(&board.id))
                 .map_or(0, |it| it.promises.len()),
-            query::promise_lists(state, reader, &own)
-                .unwrap()
-                .lists
-                .len(),
+            query::task_lists(state, reader, &own).unwrap().lists.len(),
         ]
     };
     assert_eq!(shown(&board, &alice), [2, 2, 1, 1]);

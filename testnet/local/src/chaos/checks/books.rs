@@ -9,9 +9,9 @@ use dctrl_proto::v1::{Vend, VendState};
 use super::{Findings, settle};
 use crate::{
     chaos::{
+        final_answers::Sale,
         load::{Load, customer::has_ended},
         manifest::SLOT_COUNTED,
-        final_answers::Sale,
     },
     federation::{Federation, MACHINE},
 };

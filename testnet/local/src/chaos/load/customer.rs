@@ -10,8 +10,8 @@ use dctrl_proto::v1::{Refusal, Vend, VendQuote, VendState};
 use super::{AGAIN, Load};
 use crate::{
     chaos::{
-        manifest::SLOT_SOLD,
         final_answers::{Sale, Work},
+        manifest::SLOT_SOLD,
     },
     federation::MACHINE,
     random::Random,

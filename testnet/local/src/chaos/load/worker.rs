@@ -6,7 +6,7 @@ use dctrl_proto::v1::{Product, ProductSet, SlotRestock, product::Price};
 
 use super::Load;
 use crate::{
-    chaos::{manifest::SLOT_COUNTED, final_answers::Work},
+    chaos::{final_answers::Work, manifest::SLOT_COUNTED},
     federation::MACHINE,
     random::Random,
 };

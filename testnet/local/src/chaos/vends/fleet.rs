@@ -166,7 +166,10 @@ fn aborted(status: ExitStatus) -> bool {
 
 /// Asks all agents to stop.
 pub(super) async fn stop(mut stations: Vec<Station>, findings: &mut Findings) {
-    for process in stations.iter_mut().filter_map(|station| station.process.as_mut()) {
+    for process in stations
+        .iter_mut()
+        .filter_map(|station| station.process.as_mut())
+    {
         process.ask_to_stop();
     }
     for station in &mut stations {

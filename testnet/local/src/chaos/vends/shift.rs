@@ -15,11 +15,11 @@ use super::{
     tally::Tally,
 };
 use crate::chaos::{
+    final_answers::Work,
     load::{
         Load,
         customer::{self, has_ended},
     },
-    final_answers::Work,
 };
 
 /// How often the agent and its pin are looked at.

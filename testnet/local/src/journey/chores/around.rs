@@ -68,7 +68,11 @@ pub(super) async fn go(
 }
 
 /// A node refuses a URL without TLS before it connects.
-async fn webhook(federation: &Federation, admin_browser: &Phone<'_>, story: &mut Story) -> Result<()> {
+async fn webhook(
+    federation: &Federation,
+    admin_browser: &Phone<'_>,
+    story: &mut Story,
+) -> Result<()> {
     story.step("A webhook fails; the desk says why");
     run(
         federation,

@@ -97,15 +97,21 @@ pub(super) async fn admin(
     admin_browser.touch("#club-lab [href$='/alice']").await?;
     admin_browser.touch("#take-in").await?;
     admin_browser.read("#standing.pending_payment").await?;
-    admin_browser.touch("#invoices li:last-child summary").await?;
-    admin_browser.touch("#invoices li:last-child button").await?;
+    admin_browser
+        .touch("#invoices li:last-child summary")
+        .await?;
+    admin_browser
+        .touch("#invoices li:last-child button")
+        .await?;
     admin_browser.read("#standing.active").await?;
     for kind in ["income", "members", "aging"] {
         admin_browser
             .open(&format!("{home}desk/reports?kind={kind}"))
             .await?;
         admin_browser.read(".plot").await?;
-        admin_browser.check_page(&format!("dues-report-{kind}")).await?;
+        admin_browser
+            .check_page(&format!("dues-report-{kind}"))
+            .await?;
     }
     ensure!(
         testbed

@@ -78,9 +78,19 @@ impl Stage<'_> {
     }
 
     async fn card(&self, computer: &Computer, clock: &Clock) -> Result<()> {
-        let (host, record) = (computer.address.to_string(), format!("{}.bsms", computer.name));
+        let (host, record) = (
+            computer.address.to_string(),
+            format!("{}.bsms", computer.name),
+        );
         let url = format!("http://{COMMON}:{CHAIN_PORT}");
-        let mut line = vec!["federation", "card", "--name", computer.name, "--host", &host];
+        let mut line = vec![
+            "federation",
+            "card",
+            "--name",
+            computer.name,
+            "--host",
+            &host,
+        ];
         line.extend(["--network", "simulated", "--chain-url", &url]);
         if computer.dir.join("seed.json").exists() {
             line.extend(["--copayer", &record]);
@@ -95,7 +105,11 @@ impl Stage<'_> {
     fn swap(&self, ending: &str, from: &[Computer]) -> Result<()> {
         for computer in from {
             let name = format!("{}.{ending}", computer.name);
-            for other in self.computers.iter().filter(|other| other.name != computer.name) {
+            for other in self
+                .computers
+                .iter()
+                .filter(|other| other.name != computer.name)
+            {
                 fs::copy(computer.dir.join(&name), other.dir.join(&name))?;
             }
         }
@@ -125,7 +139,11 @@ impl Stage<'_> {
             let secrets = own.iter().flat_map(|(_, text)| secrets_in(text));
             for secret in secrets {
                 count += 1;
-                for other in self.computers.iter().filter(|other| other.name != computer.name) {
+                for other in self
+                    .computers
+                    .iter()
+                    .filter(|other| other.name != computer.name)
+                {
                     let found = files(&other.dir)?;
                     let leaked = found.iter().find(|(_, text)| text.contains(&secret));
                     let leaked = leaked.map(|(file, _)| file.display());

@@ -61,7 +61,10 @@ async fn details(plain: &Browser<'_>, mailbox: &mut Mailbox) -> Result<()> {
         .map(drop)
 }
 
-pub(super) async fn with_scripts(federation: &Federation, admin_browser: &Browser<'_>) -> Result<()> {
+pub(super) async fn with_scripts(
+    federation: &Federation,
+    admin_browser: &Browser<'_>,
+) -> Result<()> {
     let home = &federation.pages_url(0);
     federation.vault("seal", "").await?;
     let password = json!({"member_id": "bob", "password": PASSWORD});

@@ -98,7 +98,10 @@ mod tests {
         let sold = vend(VendState::Dispensed, InvoiceState::Claimed);
         let failed = vend(VendState::Credited, InvoiceState::Returned);
         for (has_can, has_paid) in [(true, true), (true, false), (false, true), (false, false)] {
-            assert_eq!(assess(&sold, has_can, has_paid).is_ok(), has_can && has_paid);
+            assert_eq!(
+                assess(&sold, has_can, has_paid).is_ok(),
+                has_can && has_paid
+            );
             assert_eq!(
                 assess(&failed, has_can, has_paid).is_ok(),
                 !has_can && !has_paid

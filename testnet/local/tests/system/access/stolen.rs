@@ -40,7 +40,11 @@ fn quote(machine: &str) -> serde_json::Value {
     json!({"machine_id": machine, "slot": "A1"})
 }
 
-async fn opens_its_own_machine_only(stage: &Stage, cast: &Cast, rpc_socket: &RpcSocket) -> Result<()> {
+async fn opens_its_own_machine_only(
+    stage: &Stage,
+    cast: &Cast,
+    rpc_socket: &RpcSocket,
+) -> Result<()> {
     for command in [
         "key new keys/m10.key",
         "machines set m10 --site alpha --public-key keys/m10.key",
@@ -67,7 +71,10 @@ async fn opens_its_own_machine_only(stage: &Stage, cast: &Cast, rpc_socket: &Rpc
         "invitation",
         "payout",
     ] {
-        ensure!(rpc_socket.ask(facts(topic))? == "DENIED topic.denied", "{topic}");
+        ensure!(
+            rpc_socket.ask(facts(topic))? == "DENIED topic.denied",
+            "{topic}"
+        );
     }
     Ok(())
 }

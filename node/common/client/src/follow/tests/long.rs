@@ -35,7 +35,7 @@ fn a_page_with_a_long_record_is_read() {
         event: Some(long()),
         ..BusBody::default()
     };
-    fake.state_facts(1, vec![record.clone()]);
+    fake.set_records(1, vec![record.clone()]);
     let secret = Identity::generate().unwrap().curve_secret();
     let rpc = RpcClient::connect(zmq::Context::new(), &fake.federation, &[0], secret);
     let page = rpc.facts(&GetFacts::default(), DEADLINE).unwrap();

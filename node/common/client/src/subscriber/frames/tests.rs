@@ -36,7 +36,7 @@ fn state(fake: &FakeFederation, height: u64, details: &[&str]) {
         event: Some(says(detail)),
         ..BusBody::default()
     };
-    fake.state_facts(height, details.iter().map(record).collect());
+    fake.set_records(height, details.iter().map(record).collect());
 }
 
 fn connect(fake: &FakeFederation) -> Common {

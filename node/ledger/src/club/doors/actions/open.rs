@@ -1,6 +1,6 @@
 //! `door.open`: a member's key in the place of a fob.
 
-use dctrl_proto::site::is_office;
+use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{DoorOpen, Passage, Refusal, Verdict};
 
 use crate::club::doors;
@@ -39,7 +39,7 @@ impl Action for DoorOpen {
             denied("door.by_phone", "This door opens for fobs only.")
         })?;
         let mut plain = rights::roles(view.state, own, &at.machine.site);
-        for role in plain.iter_mut().filter(|role| is_office(role)) {
+        for role in plain.iter_mut().filter(|role| is_admin_role(role)) {
             "member".clone_into(role);
         }
         ensure(caller.has_admin_key() || at.door.is_for(&plain), || {

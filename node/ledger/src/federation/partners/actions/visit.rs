@@ -103,7 +103,8 @@ impl Action for VisitEnd {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<PartnerVisit, Refusal> {
         let visit = visits::find(view.state, &self.partner_id, caller.member_id()?);
-        let goes_on = |one: &PartnerVisit| one.told.as_ref().is_some_and(|reported| !reported.ended);
+        let goes_on =
+            |one: &PartnerVisit| one.told.as_ref().is_some_and(|reported| !reported.ended);
         visit
             .filter(goes_on)
             .ok_or_else(|| not_found("visit", "You are no guest there."))

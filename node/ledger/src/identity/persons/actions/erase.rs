@@ -1,7 +1,7 @@
 //! `person.erase`: the data custodians destroy the keys to somebody's personal data. The books
 //! stay.
 
-use dctrl_proto::site::is_office;
+use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{Member, Person, PersonErase, Refusal};
 
 use crate::StateRead;
@@ -26,7 +26,8 @@ fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
         .flat_map(|row| row.roles)
         .chain(member.roles.clone());
     !member.keys.is_empty()
-        && (members::tab(state, &member.id).balance_sats > 0 || roles.any(|role| is_office(&role)))
+        && (members::tab(state, &member.id).balance_sats > 0
+            || roles.any(|role| is_admin_role(&role)))
 }
 
 impl Action for PersonErase {

@@ -9,7 +9,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{feature, ids};
-use crate::identity::sites::{self, records, keys, people, rights};
+use crate::identity::sites::{self, keys, people, records, rights};
 
 /// Records that a refusal names.
 const NAMED_MAX: usize = 10;

@@ -12,7 +12,7 @@ use crate::core::scope::{Scope, View};
 use crate::identity::machine_records;
 use crate::identity::sites::{self, rights};
 use crate::money::exchange_rates::costs;
-use crate::vending::catalogue::{self, records, keys, owner};
+use crate::vending::catalogue::{self, keys, owner, records};
 
 /// Checks a product's record in itself.
 pub(crate) fn check_product(at: &str, product: &Product) -> Result<(), Refusal> {
@@ -79,7 +79,9 @@ pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result
 
 /// Saves and emits a product.
 pub(crate) fn save_product(scope: &mut Scope<'_>, product: Product) {
-    if let Some(before) = catalogue::product(scope, &product.id).filter(|_| scope.protocol_version() > 0) {
+    if let Some(before) =
+        catalogue::product(scope, &product.id).filter(|_| scope.protocol_version() > 0)
+    {
         let earlier = EarlierProduct {
             product: Some(before),
             until_ms: scope.time_ms(),
