@@ -12,7 +12,7 @@ const CODE: u8 = 80;
 const EVA: u8 = 81;
 const EMIL: u8 = 82;
 
-fn to_the_hall() -> Invitation {
+pub(crate) fn to_the_hall() -> Invitation {
     Invitation {
         key: Key::new(CODE).public(),
         site_id: "hall".into(),
@@ -47,7 +47,7 @@ fn acceptance(federation: &Federation, id: &str, seed: u8) -> InvitationAccept {
     }
 }
 
-fn accept(federation: &mut Federation, id: &str, seed: u8) -> String {
+pub(crate) fn accept(federation: &mut Federation, id: &str, seed: u8) -> String {
     federation.says(
         CODE,
         "invitation.accept",

@@ -230,3 +230,13 @@ pub(crate) fn conflict(payout: &Payout, height: u32) -> PayoutObserve {
         ..mined_at(payout, &[0xcc; 32], height)
     }
 }
+
+impl Federation {
+    /// What `cover_liabilities` counts as owed to others, as its refusal of a large payout says.
+    pub(crate) fn owed_to_others(&mut self) -> u64 {
+        let refusal = self.propose_payout(CAROL, &[20_000]).unwrap_err();
+        assert_eq!(refusal.rule, "payout.liabilities");
+        let (_, owed) = refusal.message.split_once(", and ").unwrap();
+        owed.split_once(' ').unwrap().0.parse().unwrap()
+    }
+}

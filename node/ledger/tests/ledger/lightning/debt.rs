@@ -157,3 +157,22 @@ fn top_ups_are_their_members_own_business_and_are_counted() {
     ];
     assert_eq!(readers.map(sees), [20, 0, 0, 0]);
 }
+
+#[test]
+fn a_held_payment_needs_no_cover_in_the_wallet() {
+    let mut federation = Federation::with(|genesis| {
+        crate::common::payouts::with_payouts(genesis);
+        genesis.payouts.as_mut().unwrap().cover_liabilities = true;
+    });
+    federation.switch_on(10_000);
+    let overpaid = federation.quote();
+    federation.pay(&overpaid, 50, 60_000);
+    federation.finish(&overpaid, Outcome::Dispensed);
+    federation.tip(110);
+    let owed = federation.owed_to_others();
+
+    let vend = federation.invoiced();
+    assert_eq!(federation.holds(&vend.id, DEADLINE + 10), "");
+    assert_eq!(federation.taker().held_sats, PRICE);
+    assert_eq!(federation.owed_to_others(), owed);
+}

@@ -1,8 +1,10 @@
 //! What guests, members and the partner cannot get by the contract.
 
 use dctrl_ledger::{StateRead, circles};
+use dctrl_proto::v1::Invitation;
 
 use super::*;
+use crate::invitations::{accept, to_the_hall};
 
 fn settle(pair: &mut Pair) -> [(u64, u64); 2] {
     pair.south
@@ -173,4 +175,29 @@ fn a_visit_does_not_begin_with_a_bitcoin_wallets_key() {
     (visit.key, visit.signature) = (key, signed(1, &signing_bytes(&visit.body), 0));
     let refusal = north.block(&[visit]).remove(0).refusal;
     assert_eq!(refusal.unwrap().rule, "visit.key");
+}
+
+#[test]
+fn a_guest_gets_no_role_by_an_invitation() {
+    let mut pair = Pair::visiting();
+    let invitation = json!({"invitation": to_the_hall()});
+    pair.south.makes(OPERATOR, "invitation.make", invitation);
+    assert_eq!(
+        accept(&mut pair.south, "north-alice", GUEST),
+        "guest.foreign"
+    );
+
+    let mut pair = Pair::visiting();
+    let as_operator = Invitation {
+        site_id: String::new(),
+        roles: Vec::new(),
+        member_id: "north-alice".into(),
+        operator: true,
+        ..to_the_hall()
+    };
+    propose(&mut pair.south, OPERATOR, Kind::Invitation(as_operator)).unwrap();
+    assert_eq!(
+        accept(&mut pair.south, "north-alice", GUEST),
+        "guest.foreign"
+    );
 }
