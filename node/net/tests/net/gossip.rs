@@ -102,7 +102,7 @@ impl Drop for Node {
     }
 }
 
-fn open(config: GossipConfig) -> Result<Gossip, NetError> {
+pub(crate) fn open(config: GossipConfig) -> Result<Gossip, NetError> {
     let (waker, wake_end) = wake::pair().unwrap();
     Gossip::open(config, Arc::new(waker), wake_end)
 }

@@ -4,6 +4,7 @@
 mod bus;
 #[cfg(test)]
 mod gossip;
+mod listener;
 mod lost_peers;
 #[cfg(test)]
 mod peers;

@@ -9,7 +9,7 @@ use dctrl_net::limits::FRAME_BYTES_MAX;
 use dctrl_net::wake;
 use dctrl_net::zap::Domain;
 
-use crate::gossip::{A, B, Node, config, endpoints, peer, start, start_with};
+use crate::gossip::{A, B, Node, config, endpoints, open, peer, start, start_with};
 use crate::relay::Relay;
 use crate::support::{TIMEOUT, eventually, public, secret};
 
@@ -180,4 +180,36 @@ fn a_peer_whose_program_knows_no_tls_links_gets_everything_by_curve() {
         old.send_multipart([&came[0][..], b""], 0).unwrap();
     }
     assert!(!has_tls_link(&a));
+}
+
+#[test]
+fn an_answer_that_waited_while_the_node_was_busy_does_not_count_as_silence() {
+    let (endpoints, silence) = (endpoints(), Duration::from_millis(600));
+    let (mut dialling, mut listening) = (config(A, &endpoints), config(B, &endpoints));
+    (dialling.unanswered_max, listening.unanswered_max) = (silence, silence / 10);
+    let b = start_with(listening);
+    let mut a = open(dialling).unwrap();
+    let deliver = |a: &mut Gossip, message: &'static [u8]| {
+        a.send(To::All, &Bytes::from_static(message));
+        a.flush();
+        while b.inbox.recv_timeout(TIMEOUT).unwrap().1 != message {}
+    };
+    let stay_busy = |duration| {
+        let begun = Instant::now();
+        eventually("time passes", || begun.elapsed() > duration);
+    };
+    eventually("there is a TLS link", || {
+        a.send(To::All, &Bytes::from_static(b"hello"));
+        a.turn(Duration::ZERO, &mut |_, _| {}).unwrap();
+        a.stats().peers[0].tls_link
+    });
+    let lost = a.stats().peers[0].lost;
+
+    stay_busy(silence / 2);
+    deliver(&mut a, b"needs an answer");
+    deliver(&mut a, b"is read after that answer was sent");
+    stay_busy(silence);
+    a.turn(Duration::ZERO, &mut |_, _| {}).unwrap();
+    let peer = a.stats().peers[0];
+    assert_eq!((peer.tls_link, peer.lost), (true, lost));
 }
