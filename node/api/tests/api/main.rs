@@ -9,6 +9,7 @@ mod acknowledged;
 mod closed;
 mod inbox;
 mod rest;
+mod sockets;
 mod support;
 
 use std::time::Duration;
