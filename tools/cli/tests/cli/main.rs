@@ -5,9 +5,11 @@
     reason = "this is test code, outside a test module"
 )]
 
+mod audit;
 mod dag;
 mod decisions;
 mod export;
+mod inbox;
 mod nodes;
 mod payout;
 mod support;

@@ -6,6 +6,7 @@
     reason = "this is test code, outside a test module"
 )]
 
+pub(crate) mod history;
 mod service;
 
 use std::{
@@ -240,6 +241,10 @@ pub(crate) struct Script {
     pub(crate) books: Books,
     /// What made the inputs of each payout.
     pub(crate) inputs: Option<PayoutInputs>,
+    /// The whole inbox; without any item, the node is unavailable.
+    pub(crate) inbox: Vec<InboxItem>,
+    /// The node's blocks and state.
+    pub(crate) history: history::History,
     /// Every action that was handed in.
     pub(crate) submitted: Arc<Mutex<Vec<SignedAction>>>,
 }
@@ -257,6 +262,7 @@ pub(crate) fn serve(script: Script) -> SocketAddr {
         runtime.block_on(async {
             let listener = tokio::net::TcpListener::from_std(listener).unwrap();
             tonic::transport::Server::builder()
+                .add_service(history_server::HistoryServer::new(script.history.clone()))
                 .add_service(dctrl_server::DctrlServer::new(script))
                 .serve_with_incoming(TcpListenerStream::new(listener))
                 .await

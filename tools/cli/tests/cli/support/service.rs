@@ -2,15 +2,23 @@
 
 use super::*;
 
-type Answer<T> = Result<Response<T>, Status>;
+pub(super) type Answer<T> = Result<Response<T>, Status>;
+pub(super) type Items<T> = tokio_stream::Iter<std::vec::IntoIter<Result<T, Status>>>;
 
-fn unscripted<T>() -> Answer<T> {
+/// A stream that ends after these items.
+pub(super) fn stream<T>(items: Vec<T>) -> Response<Items<T>> {
+    Response::new(tokio_stream::iter(Vec::from_iter(
+        items.into_iter().map(Ok),
+    )))
+}
+
+pub(super) fn unscripted<T>() -> Answer<T> {
     Err(Status::unimplemented("not in the script"))
 }
 
 #[tonic::async_trait]
 impl dctrl_server::Dctrl for Script {
-    type InboxStream = ReceiverStream<Result<InboxItem, Status>>;
+    type InboxStream = Items<InboxItem>;
     type FollowStream = ReceiverStream<Result<BusFrame, Status>>;
 
     async fn submit(&self, request: Request<SubmitRequest>) -> Answer<SubmitReply> {
@@ -183,7 +191,10 @@ impl dctrl_server::Dctrl for Script {
         unscripted()
     }
     async fn inbox(&self, _: Request<InboxRequest>) -> Answer<Self::InboxStream> {
-        unscripted()
+        if self.inbox.is_empty() {
+            return Err(Status::unavailable("the node is away"));
+        }
+        Ok(stream(self.inbox.clone()))
     }
     async fn list_present(&self, _: Request<ListPresentRequest>) -> Answer<PresentList> {
         unscripted()
@@ -218,11 +229,8 @@ impl dctrl_server::Dctrl for Script {
     async fn get_block(&self, _: Request<GetBlockRequest>) -> Answer<BlockReply> {
         unscripted()
     }
-    async fn get_proof(
-        &self,
-        _: Request<dctrl_proto::v1::GetProofRequest>,
-    ) -> Answer<dctrl_proto::v1::RowProof> {
-        unscripted()
+    async fn get_proof(&self, request: Request<GetProofRequest>) -> Answer<RowProof> {
+        Ok(Response::new(self.history.prove(&request.into_inner().key)))
     }
     async fn get_facts(&self, _: Request<GetFacts>) -> Answer<FactsReply> {
         Ok(Response::new(FactsReply {
