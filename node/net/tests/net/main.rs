@@ -4,6 +4,7 @@
 mod bus;
 #[cfg(test)]
 mod gossip;
+#[cfg(test)]
 mod listener;
 mod lost_peers;
 #[cfg(test)]
