@@ -12,7 +12,7 @@ use dctrl_net::wake;
 
 use crate::gossip::{A, B, config, peer, start_with};
 use crate::relay::Relay;
-use crate::support::{TIMEOUT, eventually, free_endpoint};
+use crate::support::{eventually, free_endpoint};
 
 /// More messages than the sender's and the receiver's queues and all buffers of
 /// the kernel between them hold.
@@ -99,8 +99,12 @@ fn a_connection_that_swallows_everything_is_dialled_anew() {
     let mut dialling = quick(config(B, &endpoints));
     dialling.peers = vec![peer(A, &relay.endpoint)];
     let dialling = start_with(dialling);
-    dialling.send(b"before");
-    assert_eq!(listening.inbox.recv_timeout(TIMEOUT).unwrap().1, b"before");
+    // A TLS link that was still being opened would not be swallowed, and nothing would be lost.
+    eventually("there is a TLS link", || {
+        dialling.send(b"before");
+        let arrived = listening.inbox.recv_timeout(Duration::from_millis(50));
+        arrived.is_ok() && dialling.stats().peers[0].tls_link
+    });
     let (lost, connections) = (dialling.stats().peers[0].lost, relay.connections());
     relay.swallow();
     eventually("a message arrives by another connection", || {
@@ -108,7 +112,7 @@ fn a_connection_that_swallows_everything_is_dialled_anew() {
         listening
             .inbox
             .recv_timeout(Duration::from_millis(50))
-            .is_ok()
+            .is_ok_and(|message| message.1 == b"again")
     });
     assert!(relay.connections() > connections);
     assert!(dialling.stats().peers[0].lost > lost);
