@@ -119,7 +119,7 @@ async fn vend(federation: &Federation) -> Result<u64> {
     let before = federation.trace().pulses()?.len();
     federation
         .chain()?
-        .pay(&quote.address, quote.price_sats)
+        .pay(&quote.address, quote.price_sats.0)
         .await?;
     let paid_at_ms = now_ms();
     until(VEND_LIMIT, "the vend to be dispensed", async || {

@@ -15,8 +15,8 @@ use dctrl_proto::{
     genesis::cluster_id,
     rules::NEWEST,
     v1::{
-        DepthRule, Genesis, Machine, MachineHeartbeat, MachineReport, Member, MemberStatus, Node,
-        Policy, Product, SignedAction, Slot, VendQuote, product::Price,
+        DepthRule, Genesis, Machine, MachineHeartbeat, MachineReport, Member, MemberId,
+        MemberStatus, Node, Policy, Product, Sats, SignedAction, Slot, VendQuote, product::Price,
     },
 };
 use miniscript::{Descriptor, DescriptorPublicKey};
@@ -63,9 +63,9 @@ impl Workload {
     pub fn quotes_by(rules: u32, count: u16) -> Result<Self> {
         let buyer = |number| format!("buyer-{}", number % BUYERS);
         Self::of(rules, count, buyer, |_| VendQuote {
-            machine_id: MACHINE.to_owned(),
+            machine_id: MACHINE.into(),
             slot: SLOT.to_owned(),
-            member_id: String::new(),
+            member_id: MemberId::NONE,
             ..VendQuote::default()
         })
     }
@@ -78,7 +78,7 @@ impl Workload {
     pub fn reports(count: u16) -> Result<Self> {
         let machine = |_| "machine".to_owned();
         Self::of(NEWEST, count, machine, |number| MachineReport {
-            machine_id: MACHINE.to_owned(),
+            machine_id: MACHINE.into(),
             incarnation: 1,
             number: u64::from(number) + 1,
             sensor: "temperature".to_owned(),
@@ -108,7 +108,7 @@ impl Workload {
             &cluster,
             u16::MAX,
             &MachineHeartbeat {
-                machine_id: MACHINE.to_owned(),
+                machine_id: MACHINE.into(),
                 incarnation: 1,
                 nonce: vec![7; 16],
                 ready: true,
@@ -208,8 +208,8 @@ fn genesis() -> Result<Genesis> {
             .map(|number| member(&format!("buyer-{number}")))
             .collect(),
         machines: vec![Machine {
-            id: MACHINE.to_owned(),
-            site: "alpha".to_owned(),
+            id: MACHINE.into(),
+            site: "alpha".into(),
             key: public_key("machine"),
             curve_key: curve_key("machine"),
             enabled: true,
@@ -222,7 +222,7 @@ fn genesis() -> Result<Genesis> {
             version: 1,
         }],
         slots: vec![Slot {
-            machine_id: MACHINE.to_owned(),
+            machine_id: MACHINE.into(),
             slot: SLOT.to_owned(),
             product_id: "club-mate".to_owned(),
             capacity: STOCK,
@@ -241,7 +241,7 @@ fn genesis() -> Result<Genesis> {
 
 fn member(id: &str) -> Member {
     Member {
-        id: id.to_owned(),
+        id: id.into(),
         name: id.to_owned(),
         key: public_key(id),
         roles: vec!["member".to_owned()],
@@ -269,9 +269,9 @@ fn policy() -> Policy {
         heartbeat_ms_max: 120_000,
         price_age_ms_max: 300_000,
         price_spread_bps: 100,
-        zero_conf_sats_max: 0,
+        zero_conf_sats_max: Sats::ZERO,
         depths: vec![DepthRule {
-            sats_max: u64::MAX,
+            sats_max: Sats::MAX,
             confirmations: 1,
         }],
         final_depth: 6,

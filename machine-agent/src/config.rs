@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use dctrl_client::follow::{Federation, FederationError};
 use dctrl_host::settings::{Detours, GenesisError, SettingsError, read_genesis};
-use dctrl_proto::v1::Genesis;
+use dctrl_proto::v1::{Genesis, MachineId};
 use serde::Deserialize;
 
 use crate::actuator::{ActuatorError, Interface, LINES_MAX};
@@ -31,7 +31,7 @@ pub struct Config {
     /// Key file of the agent.
     pub key: PathBuf,
     /// The machine's id.
-    pub machine: String,
+    pub machine: MachineId,
     /// Folder of the journal.
     pub journal: PathBuf,
     /// Length at which a journal file is exchanged, bytes.
@@ -153,7 +153,7 @@ pub enum ConfigError {
     Node(String),
     /// The genesis does not name the machine, and no `[[slot]]` does either.
     #[error("the genesis has no slot of machine {0:?}; name them as [[slot]]")]
-    NoSlot(String),
+    NoSlot(MachineId),
     /// Two rows for one slot, or more than [`LINES_MAX`].
     #[error("[[slot]] {0:?} stands there twice, or there are more than {LINES_MAX}")]
     Slots(String),

@@ -32,7 +32,7 @@ use std::sync::Arc;
 use dctrl_auth::Identity;
 use dctrl_client::follow::{Position, Verified};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{self, Outcome, SignedAction};
+use dctrl_proto::v1::{self, MachineId, Outcome, SignedAction};
 
 use crate::clock::Now;
 
@@ -56,7 +56,7 @@ pub struct MachineSettings {
     /// Identity of the federation.
     pub cluster: [u8; 32],
     /// The machine's id.
-    pub machine_id: String,
+    pub machine_id: MachineId,
     /// The slots that may be pulsed: line and length.
     pub slots: BTreeMap<String, SlotLine>,
     /// Least pause between the ends of two pulses, milliseconds.

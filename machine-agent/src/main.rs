@@ -76,7 +76,7 @@ fn main() -> anyhow::Result<()> {
     stop_on_signal(Arc::clone(&stop), Arc::clone(&phase))?;
     let agent = Agent::start(&config, stop);
     let ended = agent.and_then(|agent| {
-        tracing::info!(machine = config.machine, "the agent runs");
+        tracing::info!(machine = config.machine.as_str(), "the agent runs");
         dctrl_host::process::ready();
         agent.with_phase(phase).run()
     });

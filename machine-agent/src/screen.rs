@@ -41,7 +41,7 @@ use dctrl_client::follow::{Federation, Rosters};
 use dctrl_client::subscriber::Common;
 use dctrl_client::worker::{Health, Running, StartError};
 use dctrl_proto::genesis::simulated_chain_genesis;
-use dctrl_proto::v1::Genesis;
+use dctrl_proto::v1::{Genesis, MachineId};
 use dctrl_ui::components::{
     accent::{Accent, NoColour},
     pictures::{PictureError, Pictures},
@@ -92,7 +92,7 @@ pub(crate) struct Screen {
 /// What determines the screen's appearance.
 pub(crate) struct Appearance {
     /// The machine's name.
-    pub(crate) machine: String,
+    pub(crate) machine: MachineId,
     /// The federation's.
     pub(crate) federation: String,
     /// The site's colour.

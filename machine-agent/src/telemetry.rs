@@ -15,7 +15,7 @@ use dctrl_auth::Identity;
 use dctrl_client::follow::RpcClient;
 use dctrl_proto::action::signing_bytes;
 use dctrl_proto::side::{self, READINGS, READINGS_MAX};
-use dctrl_proto::v1::{Readings, RecordReadings, SideReading, SignedAction};
+use dctrl_proto::v1::{MachineId, Readings, RecordReadings, SideReading, SignedAction};
 
 use crate::machine::{Report, as_id, shortened};
 use crate::{link, screen};
@@ -130,7 +130,7 @@ struct Recorder {
     identity: Arc<Identity>,
     chain: String,
     id: [u8; 32],
-    machine_id: String,
+    machine_id: MachineId,
     stop: Arc<AtomicBool>,
 }
 

@@ -3,7 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use dctrl_proto::v1::{
-    SimMineRequest, SimPayRequest, simulated_chain_client::SimulatedChainClient,
+    Sats, SimMineRequest, SimPayRequest, simulated_chain_client::SimulatedChainClient,
 };
 use dctrl_web::PlayMoney;
 
@@ -19,7 +19,7 @@ pub(crate) fn payer(url: String) -> PlayMoney {
             let mut chain = SimulatedChainClient::connect(url).await.map_err(silent)?;
             let payment = SimPayRequest {
                 address,
-                amount_sats,
+                amount_sats: Sats(amount_sats),
             };
             let paid = chain.pay(payment).await;
             paid.map_err(|status| status.message().to_owned())?;

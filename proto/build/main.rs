@@ -1,8 +1,9 @@
 //! Compiles the .proto files with protox, so that no protoc is needed, gives
-//! every message serde derives (bytes as lower-case hex, enums by name), and
-//! makes the table of actions from their option `(action)`.
+//! every message serde derives (bytes as lower-case hex, enums by name), gives ids
+//! and amounts their types, and makes the table of actions from their option `(action)`.
 
 mod actions;
+mod types;
 
 use std::{env, fs, path::PathBuf};
 
@@ -41,7 +42,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let table = actions::table(&compiler.descriptor_pool())?;
     fs::write(out.join("actions.rs"), table)?;
 
-    let descriptors = compiler.file_descriptor_set();
+    let mut descriptors = compiler.file_descriptor_set();
     let mut config = prost_build::Config::new();
     config
         .out_dir(&out)
@@ -55,6 +56,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
             field_attributes(&mut config, file.package(), message);
         }
     }
+    types::assign(&mut config, &mut descriptors);
 
     if env::var_os("CARGO_FEATURE_RPC").is_some() {
         tonic_prost_build::configure()

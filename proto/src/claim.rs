@@ -5,6 +5,7 @@
 //! it, so that neither a node that sees the proof nor a machine that drew the
 //! quote can turn it to another's use.
 
+use crate::v1::{MemberId, Sats};
 use ring::{
     digest::{SHA256, digest},
     signature::{Ed25519KeyPair, KeyPair},
@@ -41,7 +42,7 @@ impl ClaimKey {
 
 /// What the claim key signs to put the credit of `vend_id` onto a member's tab.
 #[must_use]
-pub fn redeem_bytes(cluster: &[u8], vend_id: &str, member_id: &str) -> Vec<u8> {
+pub fn redeem_bytes(cluster: &[u8], vend_id: &str, member_id: &MemberId) -> Vec<u8> {
     parts(
         b"dctrl/claim-redeem/1\0",
         &[cluster, vend_id.as_bytes(), member_id.as_bytes()],
@@ -50,8 +51,8 @@ pub fn redeem_bytes(cluster: &[u8], vend_id: &str, member_id: &str) -> Vec<u8> {
 
 /// What the claim key signs to have `sats` of `vend_id` paid to an address.
 #[must_use]
-pub fn refund_bytes(cluster: &[u8], vend_id: &str, sats: u64, address: &str) -> Vec<u8> {
-    let sats = sats.to_be_bytes();
+pub fn refund_bytes(cluster: &[u8], vend_id: &str, sats: Sats, address: &str) -> Vec<u8> {
+    let sats = sats.0.to_be_bytes();
     let fields = [cluster, vend_id.as_bytes(), &sats, address.as_bytes()];
     parts(b"dctrl/claim-refund/1\0", &fields)
 }
@@ -73,12 +74,12 @@ mod tests {
     #[test]
     fn no_two_claims_are_signed_by_the_same_bytes() {
         assert_ne!(
-            redeem_bytes(b"c", "v1", "2alice"),
-            redeem_bytes(b"c", "v12", "alice")
+            redeem_bytes(b"c", "v1", &"2alice".into()),
+            redeem_bytes(b"c", "v12", &"alice".into())
         );
         assert_ne!(
-            refund_bytes(b"c", "v1", 1, "a"),
-            refund_bytes(b"c", "v1", 2, "a")
+            refund_bytes(b"c", "v1", Sats(1), "a"),
+            refund_bytes(b"c", "v1", Sats(2), "a")
         );
     }
 

@@ -3,7 +3,7 @@
 use ring::digest::{SHA256, digest as sha256};
 
 use crate::site::{OPERATOR, Permission, permits};
-use crate::v1::{CallerReply, Contract, ContractKind, ContractTerms, ContractVersion};
+use crate::v1::{CallerReply, Contract, ContractKind, ContractTerms, ContractVersion, MemberId};
 
 /// In `awaits`: more than half of the operators.
 pub const FEDERATION: &str = "federation";
@@ -37,7 +37,7 @@ impl ContractKind {
 
 impl ContractTerms {
     /// The members whom they name.
-    pub fn member_ids(&self) -> impl Iterator<Item = &String> {
+    pub fn member_ids(&self) -> impl Iterator<Item = &MemberId> {
         let sharers = self.shares.iter().map(|share| &share.member_id);
         sharers.chain([&self.member_id]).filter(|id| !id.is_empty())
     }
@@ -60,7 +60,7 @@ impl ContractVersion {
 
     /// Whether this member has.
     #[must_use]
-    pub fn is_signed_by(&self, member_id: &str) -> bool {
+    pub fn is_signed_by(&self, member_id: &MemberId) -> bool {
         self.signatures.iter().any(|one| one.member_id == member_id)
     }
 }
@@ -108,6 +108,7 @@ impl CallerReply {
     #[must_use]
     pub fn is_awaited(&self, contract: &Contract) -> bool {
         let own = self.principal.strip_prefix("member/").unwrap_or_default();
+        let own = MemberId::from(own);
         let is_meant = |party: &String| match party.strip_prefix("site/") {
             Some(id) => self
                 .sites
@@ -121,6 +122,6 @@ impl CallerReply {
         contract
             .proposed
             .iter()
-            .any(|one| !one.is_signed_by(own) && one.awaits.iter().any(is_meant))
+            .any(|one| !one.is_signed_by(&own) && one.awaits.iter().any(is_meant))
     }
 }

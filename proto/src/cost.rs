@@ -1,6 +1,6 @@
 //! Prices that stand in front of a product's own.
 
-use crate::v1::{Cost, Product, Slot, product::Price};
+use crate::v1::{Cost, Product, Sats, Slot, product::Price};
 
 impl Cost {
     /// As a product has it.
@@ -8,16 +8,19 @@ impl Cost {
     pub fn price(&self) -> Price {
         self.fiat
             .clone()
-            .map_or(Price::PriceSats(self.sats), Price::PriceFiat)
+            .map_or(Price::PriceSats(self.sats.0), Price::PriceFiat)
     }
 }
 
 impl From<Price> for Cost {
     fn from(price: Price) -> Self {
         match price {
-            Price::PriceSats(sats) => Self { sats, fiat: None },
+            Price::PriceSats(sats) => Self {
+                sats: Sats(sats),
+                fiat: None,
+            },
             Price::PriceFiat(fiat) => Self {
-                sats: 0,
+                sats: Sats::ZERO,
                 fiat: Some(fiat),
             },
         }

@@ -1,7 +1,9 @@
 //! What follows from the records of clubs and invoices.
 
 use crate::calendar::{Day, Zone};
-use crate::v1::{Club, DuesInvoice, DuesPlan, DuesState, Membership, MembershipView, Standing};
+use crate::v1::{
+    Club, DuesInvoice, DuesPlan, DuesState, MemberId, Membership, MembershipView, Sats, Standing,
+};
 
 /// What is left of an IBAN or a creditor reference by the check of ISO 7064: 1 for a right one.
 pub(crate) fn remainder(text: &str) -> Option<u32> {
@@ -78,8 +80,10 @@ impl Membership {
 
     /// Empty for who pays themselves.
     #[must_use]
-    pub fn payer_id(&self) -> &str {
-        self.terms.as_ref().map_or("", |terms| &terms.payer_id)
+    pub fn payer_id(&self) -> &MemberId {
+        self.terms
+            .as_ref()
+            .map_or(const { &MemberId::NONE }, |terms| &terms.payer_id)
     }
 
     /// Their groups.
@@ -101,15 +105,15 @@ impl MembershipView {
 impl DuesInvoice {
     /// What is still to pay in bitcoin.
     #[must_use]
-    pub fn open_sats(&self) -> u64 {
+    pub fn open_sats(&self) -> Sats {
         let settled = [self.paid_sats, self.transferred_sats, self.waived_sats];
-        settled.into_iter().fold(self.sats, u64::saturating_sub)
+        settled.into_iter().fold(self.sats, Sats::saturating_sub)
     }
 
     /// The same in the club's currency. Parts that were paid at the bank add up to the cent.
     #[must_use]
     pub fn open_amount(&self) -> u64 {
-        if self.open_sats() == 0 {
+        if self.open_sats() == Sats::ZERO {
             return 0;
         }
         let otherwise = u128::from(self.paid_sats.saturating_add(self.waived_sats));

@@ -21,6 +21,7 @@ pub mod action;
 pub mod bearer;
 pub mod calendar;
 pub mod claim;
+mod codec;
 pub mod contract;
 mod cost;
 pub mod currency;
@@ -29,6 +30,7 @@ pub mod door;
 mod dues;
 pub mod fob;
 pub mod genesis;
+mod id;
 mod json;
 pub mod lightning;
 pub mod mail;
@@ -47,6 +49,7 @@ pub mod receipt;
 pub mod reference;
 mod restock;
 pub mod rules;
+mod sats;
 pub mod side;
 pub mod site;
 #[cfg(feature = "rpc")]
@@ -54,7 +57,7 @@ pub mod status;
 pub mod topic;
 pub mod webhook;
 
-/// Generated messages of package `dctrl.v1`.
+/// Generated messages of package `dctrl.v1`, and the types of their ids and amounts.
 #[allow(
     missing_docs,
     unreachable_pub,
@@ -65,6 +68,10 @@ pub mod webhook;
     reason = "generated from the .proto files, which carry the documentation"
 )]
 pub mod v1 {
+    use crate::codec::Field as _;
+    pub use crate::id::{MachineId, MemberId, SiteId};
+    pub use crate::sats::{Sats, SignedSats};
+
     include!(concat!(env!("OUT_DIR"), "/dctrl.v1.rs"));
 }
 

@@ -2,7 +2,7 @@
 
 use ring::{digest, hmac};
 
-use crate::v1::{InvoiceState, LightningInvoice, LightningNode, Vend};
+use crate::v1::{InvoiceState, LightningInvoice, LightningNode, Sats, Vend};
 
 /// The topic of the nodes that take payments.
 pub const NODES_TOPIC: &str = "lightning.node";
@@ -72,7 +72,7 @@ impl LightningInvoice {
 impl LightningNode {
     /// How much more its operator may come to owe.
     #[must_use]
-    pub fn room_sats(&self) -> u64 {
+    pub fn room_sats(&self) -> Sats {
         self.debt_sats_max
             .saturating_sub(self.debt_sats.saturating_add(self.held_sats))
     }
@@ -89,6 +89,6 @@ impl Vend {
     #[must_use]
     pub fn bolt11(&self) -> Option<&str> {
         let text = self.lightning.as_ref()?.bolt11.as_str();
-        (!text.is_empty() && self.received_sats == 0).then_some(text)
+        (!text.is_empty() && self.received_sats == Sats::ZERO).then_some(text)
     }
 }

@@ -2,17 +2,21 @@
 
 use ring::digest::{SHA256, digest};
 
-use crate::v1::KeyKind;
+use crate::v1::{KeyKind, MemberId};
 
 /// The bytes of `KeyAdd.proof`.
 #[must_use]
-pub fn key_proof_bytes(cluster: &[u8], member_id: &str) -> Vec<u8> {
+pub fn key_proof_bytes(cluster: &[u8], member_id: &MemberId) -> Vec<u8> {
     [b"dctrl/key/1\0", cluster, member_id.as_bytes()].concat()
 }
 
 /// The bytes of `InvitationAccept.proof`.
 #[must_use]
-pub fn invitation_proof_bytes(cluster: &[u8], invitation_key: &[u8], member_id: &str) -> Vec<u8> {
+pub fn invitation_proof_bytes(
+    cluster: &[u8],
+    invitation_key: &[u8],
+    member_id: &MemberId,
+) -> Vec<u8> {
     [
         b"dctrl/invitation/1\0",
         cluster,

@@ -3,7 +3,7 @@
 use prost::Message;
 
 use crate::proof::hash;
-use crate::v1::{Partner, PartnerCard, PartnerTerms};
+use crate::v1::{MemberId, Partner, PartnerCard, PartnerTerms};
 
 /// Longest id of a member.
 const ID_BYTES_MAX: usize = 32;
@@ -16,15 +16,15 @@ pub fn dispatch_key(destination: &[u8]) -> String {
 
 /// The id that a partner's member has as a guest, unless somebody has it already.
 #[must_use]
-pub fn guest_id(partner_id: &str, home_id: &str) -> String {
+pub fn guest_id(partner_id: &str, home_id: &str) -> MemberId {
     let plain = format!("{partner_id}-{home_id}");
     if plain.len() <= ID_BYTES_MAX {
-        plain
-    } else {
+        plain.into()
+} else {
         format!(
             "{partner_id}-{}",
             hex::encode(&hash(&[home_id.as_bytes()])[..7])
-        )
+).into()
     }
 }
 
@@ -61,6 +61,12 @@ impl PartnerTerms {
 }
 
 impl Partner {
+    /// A partner has a member record and a tab, under its own id.
+    #[must_use]
+    pub fn member_id(&self) -> MemberId {
+        self.id.as_str().into()
+    }
+
     /// Whether both sides want the contract, as far as this one knows.
     #[must_use]
     pub fn is_in_force(&self) -> bool {

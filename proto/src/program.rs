@@ -67,7 +67,8 @@ impl AddonName {
     /// Of a token that does this and nothing else at the node, whoever gets hold of it.
     #[must_use]
     pub fn audience(&self, node: &str, words: &[String]) -> String {
-        let all = [&self.site_id, &self.id].into_iter().chain(words);
+        let words = words.iter().map(String::as_str);
+        let all = [self.site_id.as_str(), &self.id].into_iter().chain(words);
         let bytes: Vec<u8> = all.flat_map(|word| word.bytes().chain([0])).collect();
         format!("{node}/{}", hex::encode(digest(&bytes)))
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::calendar::Day;
 use crate::v1::{
     GetPromisesRequest, Promise, PromiseChanges, PromiseConflict, PromiseEdit, PromiseFields,
-    PromiseKind, PromiseState,
+    PromiseKind, PromiseState, Sats,
 };
 
 /// In so long a reward grows by `month_sats`.
@@ -95,7 +95,7 @@ impl PromiseFields {
     /// Whether a chore with these can cost the budget something.
     #[must_use]
     pub fn pays(&self) -> bool {
-        self.sats > 0 || self.month_sats > 0
+        self.sats > Sats::ZERO || self.month_sats > Sats::ZERO
     }
 }
 
@@ -122,14 +122,14 @@ impl Promise {
 
     /// What it pays if it is kept at this time.
     #[must_use]
-    pub fn worth_sats(&self, time_ms: u64) -> u64 {
+    pub fn worth_sats(&self, time_ms: u64) -> Sats {
         let fields = self.says();
         match self.kind() {
             PromiseKind::Chore if self.by_id.is_empty() => {
                 let waited = u128::from(time_ms.saturating_sub(self.round_since_ms));
                 let grown = u64::try_from(u128::from(fields.month_sats) * waited / MONTH_MS);
-                let sats = fields.sats.saturating_add(grown.unwrap_or(u64::MAX));
-                if fields.cap_sats == 0 {
+                let sats = fields.sats.saturating_add(grown.map_or(Sats::MAX, Sats));
+                if fields.cap_sats == Sats::ZERO {
                     sats
                 } else {
                     sats.min(fields.cap_sats)

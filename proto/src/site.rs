@@ -2,7 +2,7 @@
 
 use crate::action::Description;
 pub use crate::v1::action_options::Permission;
-use crate::v1::{CallerReply, Site};
+use crate::v1::{CallerReply, Site, SiteId};
 use Permission::{Buy, Cash, Invite, Machines, Manage, People, Prices, Read, Resolve, Stock, Tab};
 
 /// The role that has all permissions.
@@ -48,7 +48,7 @@ impl CallerReply {
     /// Whether to offer them an action at a place, which may be none of the `sites`. The ledger
     /// decides.
     #[must_use]
-    pub fn may(&self, action: &Description, site_id: &str, sites: &[Site]) -> bool {
+    pub fn may(&self, action: &Description, site_id: &SiteId, sites: &[Site]) -> bool {
         if sites.iter().any(|site| site.id == site_id) {
             return self
                 .sites

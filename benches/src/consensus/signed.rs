@@ -68,7 +68,7 @@ impl Signed {
 
     fn action(&self, request_id: [u8; 16], expires_at_ms: u64) -> Vec<u8> {
         let heartbeat = MachineHeartbeat {
-            machine_id: MACHINE.to_owned(),
+            machine_id: MACHINE.into(),
             incarnation: INCARNATION,
             nonce: request_id.to_vec(),
             ready: true,

@@ -198,7 +198,7 @@ mod tests {
     fn no_gpio_line_is_pulsed_that_nobody_named() {
         let genesis = Genesis {
             slots: vec![dctrl_proto::v1::Slot {
-                machine_id: "m1".to_owned(),
+                machine_id: "m1".into(),
                 slot: "A1".to_owned(),
                 ..Default::default()
             }],

@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use dctrl_client::follow::{Rosters, Verified};
-use dctrl_proto::v1::DoorList;
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{DoorList, MachineId};
 
 use super::time::{Clocks, Mark};
 use crate::clock;
@@ -71,7 +71,7 @@ impl Memory {
     pub fn open(
         folder: &Path,
         battery: &Path,
-        machine_id: &str,
+        machine_id: &MachineId,
         rosters: Rosters,
     ) -> io::Result<(Self, Option<DoorList>)> {
         let read = |name| fs::read(folder.join(name)).unwrap_or_default();

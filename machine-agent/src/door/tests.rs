@@ -204,7 +204,8 @@ fn a_kept_list_counts_only_as_it_was_signed_for_this_door_and_no_older_one_repla
             .verify(frames[0].clone())
             .unwrap()
     });
-    let open = |id| Memory::open(folder.path(), folder.path(), id, rosters.clone()).unwrap();
+    let open =
+        |id: &str| Memory::open(folder.path(), folder.path(), &id.into(), rosters.clone()).unwrap();
     assert!(open("front").0.keep(&newer).unwrap());
     assert!(!open("front").0.keep(&older).unwrap());
     assert_eq!((open("front").1, open("back").1), (Some(list()), None));

@@ -52,7 +52,7 @@ impl Bench {
         };
         let facts = MachineSettings {
             cluster: CLUSTER,
-            machine_id: "m1".to_owned(),
+            machine_id: "m1".into(),
             slots: [("A1".to_owned(), slot)].into(),
             spacing_ms: 500,
             heartbeat_ms: 30_000,
@@ -169,7 +169,7 @@ impl Bench {
         self.event(
             "beacon",
             Event::Beacon(Beacon {
-                machine_id: "m1".to_owned(),
+                machine_id: "m1".into(),
                 incarnation: heartbeat.incarnation,
                 nonce: heartbeat.nonce,
                 time_ms,
@@ -179,7 +179,7 @@ impl Bench {
 
     fn status(&mut self, machine: v1::Machine) {
         let machine = Some(v1::Machine {
-            id: "m1".to_owned(),
+            id: "m1".into(),
             ..machine
         });
         self.event("status", Event::Machine(MachineChanged { machine }));
@@ -220,7 +220,7 @@ fn order(sequence: u64) -> Order {
     Order {
         domain: ORDER_DOMAIN.to_owned(),
         cluster: CLUSTER.to_vec(),
-        machine_id: "m1".to_owned(),
+        machine_id: "m1".into(),
         incarnation: 1,
         sequence,
         vend_id: format!("v{sequence}"),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Machine, Product, Rate, Slot, Vend};
+use dctrl_proto::v1::{Machine, MachineId, Product, Rate, Slot, Vend};
 use dctrl_ui::components::goods::Good;
 
 /// Goods of one machine.
@@ -17,7 +17,7 @@ pub(super) struct Catalogue {
 
 impl Catalogue {
     /// Takes in what concerns the goods; true where something may look otherwise now.
-    pub(super) fn hear(&mut self, machine_id: &str, event: Event) -> bool {
+    pub(super) fn hear(&mut self, machine_id: &MachineId, event: Event) -> bool {
         match event {
             Event::Machine(changed) => {
                 let Some(machine) = changed.machine.filter(|one| one.id == machine_id) else {
@@ -107,7 +107,7 @@ mod tests {
     fn catalogue(stock: u32) -> Catalogue {
         let mut catalogue = Catalogue::default();
         let slot = Slot {
-            machine_id: "m1".to_owned(),
+            machine_id: "m1".into(),
             slot: "A1".to_owned(),
             product_id: "mate".to_owned(),
             stock,
@@ -120,13 +120,16 @@ mod tests {
             ..Product::default()
         };
         let others = Slot {
-            machine_id: "m2".to_owned(),
+            machine_id: "m2".into(),
             ..slot.clone()
         };
-        assert!(catalogue.hear("m1", Event::Slot(SlotChanged { slot: Some(slot) })));
-        assert!(!catalogue.hear("m1", Event::Slot(SlotChanged { slot: Some(others) })));
+        assert!(catalogue.hear(&"m1".into(), Event::Slot(SlotChanged { slot: Some(slot) })));
+        assert!(!catalogue.hear(
+            &"m1".into(),
+            Event::Slot(SlotChanged { slot: Some(others) })
+        ));
         let product = Some(product);
-        assert!(catalogue.hear("m1", Event::Product(ProductChanged { product })));
+        assert!(catalogue.hear(&"m1".into(), Event::Product(ProductChanged { product })));
         catalogue
     }
 
@@ -142,14 +145,14 @@ mod tests {
         let mut catalogue = catalogue(1);
         assert_eq!(catalogue.trouble(), None);
         let machine = Machine {
-            id: "m1".to_owned(),
+            id: "m1".into(),
             enabled: true,
             heartbeat_at_ms: 1,
             detail: "the door is open".to_owned(),
             ..Machine::default()
         };
         let machine = Some(machine);
-        catalogue.hear("m1", Event::Machine(MachineChanged { machine }));
+        catalogue.hear(&"m1".into(), Event::Machine(MachineChanged { machine }));
         assert!(catalogue.trouble().unwrap().contains("the door is open"));
     }
 }

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use dctrl_client::follow::Position;
 use dctrl_host::files::Replacement;
 use dctrl_proto::claim::{CLAIM_SECRET_BYTES, ClaimKey};
-use dctrl_proto::v1::{Vend, VendState};
+use dctrl_proto::v1::{MachineId, Vend, VendState};
 use dctrl_ui::{components::stage::Step, features::vend};
 use dctrl_wallet::{Chain, Wallet};
 use serde::{Deserialize, Serialize};
@@ -106,7 +106,7 @@ impl Claim {
 
 /// The machine's checkout.
 pub(super) struct Checkout {
-    machine_id: String,
+    machine_id: MachineId,
     wallet: Wallet,
     kept: PathBuf,
     codes: Codes,
@@ -115,7 +115,7 @@ pub(super) struct Checkout {
 
 impl Checkout {
     /// A checkout that goes on with the purchase that was at hand, as `folder` has it.
-    pub(super) fn new(machine_id: &str, wallet: Wallet, folder: &Path, now: Moment) -> Self {
+    pub(super) fn new(machine_id: &MachineId, wallet: Wallet, folder: &Path, now: Moment) -> Self {
         let kept = folder.join(KEPT_FILE);
         let read = fs::read(&kept).ok();
         let purchase = read.and_then(|bytes| serde_json::from_slice(&bytes).ok());

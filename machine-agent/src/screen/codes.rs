@@ -53,6 +53,8 @@ impl Codes {
 
 #[cfg(test)]
 mod tests {
+    use dctrl_proto::v1::Sats;
+
     use super::*;
 
     #[test]
@@ -62,7 +64,7 @@ mod tests {
         let vend = Vend {
             id: "v1".to_owned(),
             slot: "A1".to_owned(),
-            price_sats: 5,
+            price_sats: Sats(5),
             ..Vend::default()
         };
         let file = folder.path().join(FILE);

@@ -7,6 +7,7 @@ use dctrl_client::follow::{Follower, Position};
 use dctrl_client::subscriber::Common;
 use dctrl_client::subscriber::frames::{Feed, Update};
 use dctrl_client::worker::{Health, IDLE_MAX, Running, StartError, Stop};
+use dctrl_proto::v1::MachineId;
 
 use super::screen_state::ScreenState;
 
@@ -19,7 +20,7 @@ const CATCH_UP_POLL: Duration = Duration::from_millis(200);
 pub(super) fn start(
     running: &mut Running,
     common: &Common,
-    machine_id: &str,
+    machine_id: &MachineId,
     screen_state: &Arc<ScreenState>,
     health: &Health,
 ) -> Result<(), StartError> {

@@ -1,6 +1,6 @@
 //! The screen as a page.
 
-use dctrl_proto::v1::{VendState, Verdict};
+use dctrl_proto::v1::{Sats, VendState, Verdict};
 use dctrl_ui::{
     components::{
         checkout::Checkout,
@@ -200,7 +200,7 @@ fn checkout(sale: &Sale, hint: &str, appearance: &Appearance) -> Markup {
         code,
         ..
     } = sale;
-    let is_begun = vend.received_sats > 0;
+    let is_begun = vend.received_sats > Sats::ZERO;
     let has_lightning = vend.bolt11().is_some() || vend.lightning.iter().any(|it| it.was_held());
     let play = appearance.pages.as_ref().filter(|_| appearance.plays);
     let acts = html! {
@@ -240,7 +240,7 @@ fn claim(sale: &Sale, appearance: &Appearance, worth: &str, acts: &Markup) -> Ma
         div class="till" {
             (qr::code(&taken, "The claim code as a QR code"))
             div {
-                @if sats > 0 { p class="sum" { (money::sats(sats)) } }
+                @if sats > Sats::ZERO { p class="sum" { (money::sats(sats)) } }
                 p { (worth) " Take a photo of it." }
                 (acts)
                 code class="code" id="claim" { (code) }

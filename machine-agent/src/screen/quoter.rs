@@ -11,7 +11,8 @@ use dctrl_client::worker::{Running, StartError, Stop};
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::fob::WRONG_PIN;
 use dctrl_proto::v1::{
-    GetActionRequest, Receipt, Refusal, RefusalCode, SignedAction, Stage, VendCancel, VendQuote,
+    GetActionRequest, MachineId, Receipt, Refusal, RefusalCode, SignedAction, Stage, VendCancel,
+    VendQuote,
 };
 
 use super::checkout::Claim;
@@ -35,7 +36,7 @@ struct Quoter {
     rpc: RpcClient,
     identity: Arc<Identity>,
     cluster: [u8; 32],
-    machine_id: String,
+    machine_id: MachineId,
     screen_state: Arc<ScreenState>,
     stop: Arc<Stop>,
 }
@@ -44,7 +45,7 @@ struct Quoter {
 pub(super) fn start(
     running: &mut Running,
     common: &Common,
-    machine_id: &str,
+    machine_id: &MachineId,
     screen_state: &Arc<ScreenState>,
     asks: Receiver<Ask>,
 ) -> Result<(), StartError> {

@@ -8,7 +8,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use dctrl_client::follow::Position;
 use dctrl_proto::claim::CLAIM_SECRET_BYTES;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, Genesis, VendState};
+use dctrl_proto::v1::{BusBody, Genesis, MachineId, Sats, VendState};
 use dctrl_ui::{
     components::{pictures::Pictures, stage::Step},
     features::vend,
@@ -42,7 +42,7 @@ pub(super) enum Ask {
 
 /// What all threads of the screen share.
 pub(crate) struct ScreenState {
-    machine_id: String,
+    machine_id: MachineId,
     inside: Mutex<Inside>,
     /// Counts the changes.
     changed: watch::Sender<u64>,
@@ -83,7 +83,7 @@ impl Inside {
 
 impl ScreenState {
     pub(super) fn new(
-        machine_id: &str,
+        machine_id: &MachineId,
         checkout: Checkout,
         genesis: &Genesis,
     ) -> (Self, Receiver<Ask>) {
@@ -244,7 +244,7 @@ impl ScreenState {
             Hand::Refused { .. } => inside.checkout.free(now),
             Hand::Buying(purchase) => match vend::stage(&purchase.vend).step {
                 // It stays until that is sure: who paid a moment ago must get the code.
-                Step::Pay if purchase.vend.received_sats == 0 => {
+                Step::Pay if purchase.vend.received_sats == Sats::ZERO => {
                     let vend_id = purchase.vend.id.clone();
                     let _ = self.asks.try_send(Ask::GiveUp { vend_id });
                 }

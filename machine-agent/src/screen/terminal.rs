@@ -9,6 +9,7 @@ use std::time::Duration;
 use crossterm::event::{self, Event, KeyCode, KeyEventKind, KeyModifiers};
 use crossterm::{cursor, execute, queue, style, terminal};
 use dctrl_client::worker::{Running, Stop};
+use dctrl_proto::v1::Sats;
 use dctrl_ui::{
     components::{checkout::Checkout, pictures::Pictures, qr, stage::Step},
     features::vend,
@@ -217,7 +218,7 @@ fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
         let drawn = qr::blocks(&money::scanned(&checkout.uri())).unwrap_or_default();
         let end = if vend.cash.iter().any(|cash| cash.kept > 0) {
             format!("{} Esc: cancel", stage.sentence)
-        } else if vend.received_sats == 0 {
+        } else if vend.received_sats == Sats::ZERO {
             "Esc: cancel".to_owned()
         } else {
             format!(
@@ -255,7 +256,7 @@ mod tests {
 
     fn appearance() -> Appearance {
         Appearance {
-            machine: "m1".to_owned(),
+            machine: "m1".into(),
             federation: "Hall".to_owned(),
             accent: None,
             pictures: Pictures::default(),
@@ -310,8 +311,8 @@ mod tests {
     fn to_pay(received_sats: u64) -> String {
         let vend = dctrl_proto::v1::Vend {
             address: format!("bcrt1q{}", "x".repeat(58)),
-            price_sats: 1_500,
-            received_sats,
+            price_sats: Sats(1_500),
+            received_sats: Sats(received_sats),
             ..dctrl_proto::v1::Vend::default()
         };
         let sale = Sale {

@@ -54,14 +54,14 @@ impl World {
     pub(crate) fn new() -> Self {
         let fake = Arc::new(FakeFederation::start(4, |genesis| {
             genesis.slots.push(Slot {
-                machine_id: "m1".to_owned(),
+                machine_id: "m1".into(),
                 slot: "A1".to_owned(),
                 ..Slot::default()
             });
         }));
         let ledger = Arc::new(Mutex::new(Ledger {
             machine: v1::Machine {
-                id: "m1".to_owned(),
+                id: "m1".into(),
                 incarnation: 1,
                 ..v1::Machine::default()
             },
@@ -130,7 +130,7 @@ impl World {
         Event::Order(Order {
             domain: ORDER_DOMAIN.to_owned(),
             cluster: self.fake.federation.cluster.to_vec(),
-            machine_id: "m1".to_owned(),
+            machine_id: "m1".into(),
             incarnation: 1,
             sequence,
             slot: "A1".to_owned(),

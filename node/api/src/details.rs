@@ -1,7 +1,7 @@
 //! Personal data in answers. It takes a key's token, also where everybody may read all else.
 
 use dctrl_ledger::{StateRead, query};
-use dctrl_proto::v1::{MembershipView, Refusal};
+use dctrl_proto::v1::{MemberId, MembershipView, Refusal};
 use tonic::metadata::MetadataMap;
 
 use crate::{Details, Gateway, asker::Asker};
@@ -43,8 +43,12 @@ impl Wish {
         let caller = self.asker.caller(state)?;
         let (mut wanted, mut persons) = (Vec::new(), Vec::new());
         for view in views {
-            let person =
-                query::person(state, view.person.as_ref().map_or("", |one| &one.member_id));
+            let person = query::person(
+                state,
+                view.person
+                    .as_ref()
+                    .map_or(&MemberId::NONE, |one| &one.member_id),
+            );
             query::require_details(state, &caller, &person.member_id)?;
             if let Some(details) = &person.details {
                 let nodes: Vec<&str> = details

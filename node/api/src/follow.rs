@@ -251,7 +251,7 @@ mod tests {
         let frame = |id: &str, member_id: &str| {
             let vend = Vend {
                 id: id.to_owned(),
-                member_id: member_id.to_owned(),
+                member_id: member_id.into(),
                 quoted_by: "machine/m1".to_owned(),
                 ..Vend::default()
             };
@@ -271,7 +271,7 @@ mod tests {
         let stranger = &Reader::Anybody;
         assert!(sees(stranger, "v1", &guests) && !sees(stranger, "", &guests));
         assert!(!sees(stranger, "v2", &guests) && !sees(stranger, "v2", &hers));
-        let alice = &Reader::Member("alice".to_owned());
+        let alice = &Reader::Member("alice".into());
         assert!(sees(alice, "", &hers) && sees(alice, "v2", &hers) && !sees(alice, "v1", &hers));
         assert!(!sees(&Reader::Officer, "v1", &hers));
     }

@@ -4,7 +4,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::v1::{
     Balances, MachineList, MemberList, NodeList, PaymentList, PayoutList, ProductList, RosterList,
-    VendList,
+    SignedSats, VendList,
 };
 use dctrl_store::Snapshot;
 
@@ -109,7 +109,7 @@ pub(crate) fn balances(snapshot: &Snapshot<'_>, prefix: &str) -> Result<Balances
         .iter()
         .map(|account| i128::from(account.balance_sats))
         .sum();
-    let sum_sats = i64::try_from(sum).map_err(|_| {
+    let sum_sats = i64::try_from(sum).map(SignedSats).map_err(|_| {
         refusal::out_of_range(
             "balances.sum",
             "The sum of these accounts has more than 64 bits.",

@@ -1,12 +1,14 @@
 //! Tabs, held credit, refunds and the journal.
 
 use dctrl_ledger::{audience::Reader, query};
-use dctrl_proto::v1::{JournalList, RefundList, Refusal, RefusalCode, TabList, TabReply, VendList};
+use dctrl_proto::v1::{
+    JournalList, MemberId, RefundList, Refusal, RefusalCode, TabList, TabReply, VendList,
+};
 use dctrl_store::Snapshot;
 
 use crate::{page::Page, read::ReadError};
 
-pub(crate) fn tab(snapshot: &Snapshot<'_>, member_id: &str) -> Result<TabReply, ReadError> {
+pub(crate) fn tab(snapshot: &Snapshot<'_>, member_id: &MemberId) -> Result<TabReply, ReadError> {
     Ok(TabReply {
         height: snapshot.height()?,
         tab: Some(query::tab(snapshot, member_id)?),

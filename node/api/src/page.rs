@@ -1,6 +1,6 @@
 //! Which page of a list is asked for.
 
-use dctrl_proto::v1::ListRequest;
+use dctrl_proto::v1::{ListRequest, MachineId};
 use tonic::Status;
 
 use crate::{limits, refusal};
@@ -16,7 +16,7 @@ pub(crate) struct Page {
     /// The cursor of the page before, or empty.
     pub(crate) after: String,
     /// Keep only rows of this machine; empty for all.
-    pub(crate) machine_id: String,
+    pub(crate) machine_id: MachineId,
 }
 
 impl Page {
@@ -30,7 +30,7 @@ impl Page {
             }
         };
         for (field, text) in [
-            ("after", &request.after),
+            ("after", request.after.as_str()),
             ("machine_id", &request.machine_id),
         ] {
             if text.len() > CURSOR_BYTES_MAX {
@@ -54,7 +54,7 @@ mod tests {
         Page::new(ListRequest {
             limit,
             after: after.to_owned(),
-            machine_id: String::new(),
+            machine_id: MachineId::NONE,
         })
     }
 

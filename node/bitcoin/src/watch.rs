@@ -342,7 +342,7 @@ impl Watch {
         };
         let known = self.payments.entry(key).or_insert(Known {
             address_index: payment.address_index,
-            amount_sats: payment.amount_sats,
+            amount_sats: payment.amount_sats.0,
             coinbase: payment.coinbase,
             is_final,
             ..Known::default()

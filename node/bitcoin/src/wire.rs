@@ -1,6 +1,6 @@
 //! The simulated chain's messages and the types of this crate.
 
-use dctrl_proto::v1::{self, sim_notice::Notice as Wire};
+use dctrl_proto::v1::{self, Sats, sim_notice::Notice as Wire};
 
 use super::{
     Block, ChainError, Hash, Output, Tip, Transaction,
@@ -27,7 +27,7 @@ pub(super) fn block(block: &Block) -> v1::SimBlock {
 pub(super) fn transaction(transaction: &Transaction) -> v1::SimTransaction {
     let outputs = transaction.outputs.iter().map(|output| v1::SimOutput {
         script_pubkey: output.script.clone(),
-        amount_sats: output.amount_sats,
+        amount_sats: Sats(output.amount_sats),
     });
     let inputs = transaction.inputs.iter().map(|(txid, vout)| v1::Outpoint {
         txid: txid.0.to_vec(),
@@ -76,7 +76,7 @@ pub(super) fn read_transaction(
             .map(|(vout, output)| Output {
                 vout,
                 script: output.script_pubkey,
-                amount_sats: output.amount_sats,
+                amount_sats: output.amount_sats.0,
             })
             .collect(),
     })

@@ -13,7 +13,7 @@ use dctrl_ledger::{
 use dctrl_proto::{
     site::Permission,
     status::to_status,
-    v1::{Addon, AddonName, ConsoleInput, Piece, Refusal, RefusalCode, ShownTo},
+    v1::{Addon, AddonName, ConsoleInput, Piece, Refusal, RefusalCode, ShownTo, SiteId},
 };
 use tokio::sync::mpsc;
 use tonic::{Status, Streaming, metadata::MetadataMap};
@@ -35,7 +35,7 @@ pub(crate) fn of_runtime(error: RuntimeError) -> Refusal {
     refused(code, "addon.runtime", error)
 }
 
-fn require_manager(who: &Who, site_id: &str) -> Result<(), Refusal> {
+fn require_manager(who: &Who, site_id: &SiteId) -> Result<(), Refusal> {
     audience::require_known(&who.reader)?;
     if who.has(Permission::Manage, site_id) {
         return Ok(());
@@ -47,7 +47,7 @@ fn require_manager(who: &Who, site_id: &str) -> Result<(), Refusal> {
     ))
 }
 
-fn folder(site_id: &str, id: &str) -> String {
+fn folder(site_id: &SiteId, id: &str) -> String {
     format!("/addons/{site_id}/{id}")
 }
 
@@ -136,7 +136,7 @@ impl Hosting {
                 "This is no link to an add-on.",
             ));
         };
-        let folder = folder(site_id, id);
+        let folder = folder(&site_id.into(), id);
         let key = self.tickets.owner_of(ticket, &folder, now_ms());
         if key.is_none() && ticket != PUBLIC {
             return Err(refused(
@@ -153,7 +153,7 @@ impl Hosting {
         self.addon(
             who.reader,
             AddonName {
-                site_id: site_id.to_owned(),
+                site_id: site_id.into(),
                 id: id.to_owned(),
             },
         )

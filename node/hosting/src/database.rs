@@ -88,7 +88,7 @@ fn event(body: BusBody) -> Option<Event> {
             (
                 it.machine_id,
                 "vend".to_owned(),
-                it.price_sats.try_into().ok(),
+                it.price_sats.0.try_into().ok(),
                 said,
             )
         }
@@ -117,7 +117,7 @@ fn event(body: BusBody) -> Option<Event> {
         sub_index: body.sub_index,
         time_ms: body.time_ms,
         topic: body.topic,
-        machine,
+        machine: machine.into(),
         kind,
         value,
         body: said.to_string(),

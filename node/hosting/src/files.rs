@@ -16,7 +16,7 @@ use dctrl_proto::{
     v1::{
         FileName, FilePiece, FilePut, Refusal,
         RefusalCode::{Denied, Exhausted, Invalid, Unavailable},
-        ShownTo, SiteFile,
+        ShownTo, SiteFile, SiteId,
     },
 };
 use tokio::time::timeout;
@@ -35,7 +35,7 @@ const PIECE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Where a node's pages have a file.
 #[must_use]
-pub fn file_path(site_id: &str, name: &str) -> String {
+pub fn file_path(site_id: &SiteId, name: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
     let name = name.bytes().map(|byte| {
         if plain(byte) {
@@ -84,7 +84,7 @@ impl Hosting {
                 .uploading
                 .lock()
                 .unwrap_or_else(PoisonError::into_inner)
-                .entry(site_id.clone())
+                .entry(site_id.to_string())
                 .or_default()
                 .clone();
             let place = (

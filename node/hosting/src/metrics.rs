@@ -5,6 +5,7 @@ use std::sync::Arc;
 use axum::{Router, routing::get};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{StateRead, audience::Reader, query};
+use dctrl_proto::v1::MachineId;
 use dctrl_telemetry::{Figures, Journal, METRICS_TYPE, Sink};
 
 use crate::{Hosting, runtimes::Health};
@@ -81,7 +82,7 @@ fn machines(state: &dyn StateRead) -> Figures {
             &Reader::Officer,
             query::PAGE_ROWS_MAX,
             &after,
-            "",
+            &MachineId::NONE,
             now_ms(),
         );
         for view in page.rows {
@@ -89,17 +90,19 @@ fn machines(state: &dyn StateRead) -> Figures {
             figures.stock.extend(
                 view.slots
                     .into_iter()
-                    .map(|one| (id.clone(), one.slot, one.stock.into())),
+                    .map(|one| (id.to_string(), one.slot, one.stock.into())),
             );
             figures.readings.extend(
                 view.condition
                     .unwrap_or_default()
                     .readings
                     .into_iter()
-                    .map(|one| (id.clone(), one.sensor, one.value)),
+                    .map(|one| (id.to_string(), one.sensor, one.value)),
             );
             if view.door.is_none() {
-                figures.machines.push((id, view.not_sellable.is_empty()));
+                figures
+                    .machines
+                    .push((id.into(), view.not_sellable.is_empty()));
             }
         }
         if page.next.is_empty() {

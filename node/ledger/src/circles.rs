@@ -3,6 +3,7 @@
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{MemberId, SiteId};
 
 use crate::StateRead;
 use crate::community::tasks;
@@ -14,15 +15,18 @@ const EVERYBODY: &str = "all";
 const OFFICERS: &str = "officers";
 
 /// The circles of some groups and members at a site.
-fn among(site_id: &str, groups: Vec<String>, member_ids: Vec<String>) -> Vec<String> {
+fn among(site_id: &SiteId, groups: Vec<String>, member_ids: Vec<MemberId>) -> Vec<String> {
     let all = named('g', groups).chain(named('n', member_ids));
     all.map(|circle| format!("{circle}_{site_id}")).collect()
 }
 
-fn named(kind: char, ids: impl IntoIterator<Item = String>) -> impl Iterator<Item = String> {
+fn named(kind: char, ids: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = String> {
     ids.into_iter()
-        .filter(|id| !id.is_empty())
-        .map(move |id| format!("{kind}-{id}"))
+        .filter(|id| !id.as_ref().is_empty())
+        .map(move |id| {
+            let id = id.as_ref();
+            format!("{kind}-{id}")
+        })
 }
 
 /// The circles of the events under a topic. Of what visitors see, only the officers' is known.
@@ -72,7 +76,7 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
         Reader::Officer => all.push(OFFICERS.to_owned()),
         Reader::Machine(id) => all.extend(named('v', [id.clone()])),
         Reader::Member(id) | Reader::Staff(id) => {
-            let with = |permission| -> Vec<String> {
+            let with = |permission| -> Vec<SiteId> {
                 let mut all = sites::query::permitting(state, id, permission);
                 all.retain(|site| rights::has_while_active(state, id, site, permission));
                 all

@@ -4,7 +4,7 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::topic::{check_patterns, meets};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{InboxRequest, Refusal};
+use dctrl_proto::v1::{InboxRequest, MachineId, MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Reader, audience_of, audiences, require_known};
@@ -16,11 +16,11 @@ use crate::identity::{machine_records, visibility};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Owner {
     /// What is theirs, and what is written to them; nothing that they see by an office.
-    Member(String),
+    Member(MemberId),
     /// What its staff sees, with the sites below it.
-    Site(String),
+    Site(SiteId),
     /// The events under its name.
-    Machine(String),
+    Machine(MachineId),
 }
 
 /// The inbox that is asked for. `principal` is the reader's, such as `member/alice`.
@@ -34,15 +34,15 @@ pub fn owner(
     asked: &InboxRequest,
 ) -> Result<Owner, Refusal> {
     require_known(reader)?;
-    let reads = |site_id: &str| match reader {
+    let reads = |site_id: &SiteId| match reader {
         Reader::Staff(id) => rights::has(state, id, site_id, Permission::Read),
         _ => *reader == Reader::Officer,
     };
     let refuse = |message: &'static str| move || denied("reader.role", message);
     match (&*asked.member_id, &*asked.site_id, &*asked.machine_id) {
         ("", "", "") => match principal.split_once('/') {
-            Some(("member", id)) => Ok(Owner::Member(id.to_owned())),
-            Some(("machine", id)) => Ok(Owner::Machine(id.to_owned())),
+            Some(("member", id)) => Ok(Owner::Member(id.into())),
+            Some(("machine", id)) => Ok(Owner::Machine(id.into())),
             _ => Err(refuse("A node has no inbox: name a site or a machine.")()),
         },
         (id, "", "") => {
@@ -50,20 +50,22 @@ pub fn owner(
                 principal.strip_prefix("member/") == Some(id),
                 refuse("A member's inbox is theirs alone."),
             )?;
-            Ok(Owner::Member(id.to_owned()))
+            Ok(Owner::Member(id.into()))
         }
-        ("", id, "") => {
+        ("", _, "") => {
+            let id = &asked.site_id;
             ensure(
                 reads(id),
                 refuse("A site's inbox takes the permission `read` there."),
             )?;
             sites::find(state, id).ok_or_else(|| not_found("site", "There is no such site."))?;
-            Ok(Owner::Site(id.to_owned()))
+            Ok(Owner::Site(id.clone()))
         }
-        ("", "", id) => {
+        ("", "", _) => {
+            let id = &asked.machine_id;
             let machine = machine_records::find(state, id);
             let may = matches!(reader, Reader::Machine(own) if own == id)
-                || reads(machine.as_ref().map_or("", |one| &one.site));
+                || reads(machine.as_ref().map_or(&SiteId::NONE, |one| &one.site));
             ensure(
                 may,
                 refuse("A machine's inbox takes the permission `read` at its site."),
@@ -144,7 +146,7 @@ impl Owner {
                 let places = match (event, audience, machine_id) {
                     (Event::Site(it), ..) => it.site.iter().map(|site| site.id.clone()).collect(),
                     (Event::Club(it), ..) => vec![it.site_id.clone()],
-                    (_, _, Some(id)) => machine_records::find(state, id)
+                    (_, _, Some(id)) => machine_records::find(state, &id.into())
                         .into_iter()
                         .map(|one| one.site)
                         .collect(),
@@ -163,7 +165,7 @@ impl Owner {
 }
 
 /// Nobody is notified of what they have said themselves.
-fn is_written_by(event: &Event, member_id: &str) -> bool {
+fn is_written_by(event: &Event, member_id: &MemberId) -> bool {
     match event {
         Event::Message(it) if it.removed_by.is_empty() => it.author_id == member_id,
         Event::Message(it) => it.removed_by == member_id,

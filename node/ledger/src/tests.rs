@@ -38,8 +38,8 @@ fn rows_sort_by_the_number_in_their_key() {
 
 #[test]
 fn one_machines_slots_are_not_anothers() {
-    let slots = catalogue::keys::slots_of("m1");
-    assert!(!catalogue::keys::slot("m10", "A1").starts_with(&slots));
+    let slots = catalogue::keys::slots_of(&"m1".into());
+    assert!(!catalogue::keys::slot(&"m10".into(), "A1").starts_with(&slots));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::{fmt::Display, time::Duration};
 
+use dctrl_proto::v1::Sats;
 use serde::{Deserialize, Serialize};
 
 /// A payment hash, or its preimage.
@@ -31,7 +32,7 @@ pub struct Wanted {
     /// Of a preimage that the Lightning node does not know.
     pub hash: Hash,
     /// The amount.
-    pub sats: u64,
+    pub sats: Sats,
     /// What the wallet shows.
     pub memo: String,
     /// For how long it can be paid.
@@ -76,17 +77,17 @@ pub struct Channel {
     /// Whether payments come through.
     pub state: ChannelState,
     /// What can still come in.
-    pub inbound_sats: u64,
+    pub inbound_sats: Sats,
     /// The most of that in one payment.
-    pub payment_sats_max: u64,
+    pub payment_sats_max: Sats,
     /// This node's part of it.
-    pub own_sats: u64,
+    pub own_sats: Sats,
     /// What can be paid through it.
-    pub outbound_sats: u64,
+    pub outbound_sats: Sats,
     /// What the peer takes of payers: millisatoshi and millionths.
     pub peer_fee: Option<(u32, u32)>,
     /// What miners would take of this node if it were closed now.
-    pub closing_fee_sats: u64,
+    pub closing_fee_sats: Sats,
 }
 
 /// What a Lightning node has, and can take.
@@ -99,11 +100,11 @@ pub struct Liquidity {
     /// Whether it follows the chain. Without that it knows no deadline.
     pub synced: bool,
     /// What its own wallet can spend.
-    pub chain_sats: u64,
+    pub chain_sats: Sats,
     /// What that keeps back to close channels with.
-    pub reserve_sats: u64,
+    pub reserve_sats: Sats,
     /// What is on its way back from closed channels.
-    pub closing_sats: u64,
+    pub closing_sats: Sats,
     /// Those that are not closed.
     pub channels: Vec<Channel>,
 }
@@ -117,13 +118,13 @@ impl Liquidity {
 
     /// What can come in now, in all.
     #[must_use]
-    pub fn inbound_sats(&self) -> u64 {
+    pub fn inbound_sats(&self) -> Sats {
         self.usable().map(|one| one.inbound_sats).sum()
     }
 
     /// The largest payment that comes in now, also from a wallet that cannot split it.
     #[must_use]
-    pub fn payment_sats_max(&self) -> u64 {
+    pub fn payment_sats_max(&self) -> Sats {
         self.usable()
             .map(|one| one.payment_sats_max)
             .max()

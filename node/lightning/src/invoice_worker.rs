@@ -22,7 +22,7 @@ use dctrl_proto::{
     lightning::{INVOICES_TOPIC, NODES_TOPIC},
     v1::{
         InvoiceState, LightningInvoice, LightningLiquidity, LightningNode, Refusal, RefusalCode,
-        bus_body::Event,
+        Sats, bus_body::Event,
     },
 };
 
@@ -50,7 +50,7 @@ pub struct Config {
     /// The federation's name, which wallets show.
     pub name: String,
     /// The operator is alerted when less can come in.
-    pub low_sats: u64,
+    pub low_sats: Sats,
 }
 
 /// Starts the worker, and the Lightning node where that is built in.
@@ -104,7 +104,7 @@ struct InvoiceWorker {
     rpc: RpcClient,
     issuer: Issuer,
     health: Health,
-    low_sats: u64,
+    low_sats: Sats,
     poll: Duration,
     terms: Option<LightningNode>,
     /// This node's that have not ended, by id.
@@ -222,14 +222,17 @@ impl InvoiceWorker {
                 answer.as_ref().err().map(ToString::to_string),
             );
             self.liquidity = answer.ok();
-            let takes = self.liquidity.iter().any(|it| it.inbound_sats() > 0);
+            let takes = self
+                .liquidity
+                .iter()
+                .any(|it| it.inbound_sats() > Sats::ZERO);
             self.measure_at = Instant::now() + if takes { LIQUIDITY_EVERY } else { AGAIN };
         }
         let (terms, liquidity) = (self.terms.as_ref(), self.liquidity.as_ref());
         for (cause, sentence) in alerts::of(terms, liquidity, self.low_sats) {
             alerts::set(&self.health, cause, sentence);
         }
-        let inbound_sats = rounded(liquidity.map_or(0, Liquidity::payment_sats_max));
+        let inbound_sats = rounded(liquidity.map_or(Sats::ZERO, Liquidity::payment_sats_max));
         let is_news = terms.is_some_and(|terms| terms.inbound_sats != inbound_sats);
         if is_news && !self.outbox.holds(&Subject::Liquidity) {
             self.outbox.put(
@@ -254,7 +257,7 @@ impl InvoiceWorker {
 }
 
 /// Down to two digits, so that not every can takes a report.
-fn rounded(sats: u64) -> u64 {
+fn rounded(Sats(sats): Sats) -> Sats {
     let step = 10_u64.pow(sats.checked_ilog10().unwrap_or_default().saturating_sub(1));
-    sats - sats % step
+    Sats(sats - sats % step)
 }

@@ -5,6 +5,7 @@ mod link;
 use std::path::PathBuf;
 
 use bitcoin::base64::prelude::{BASE64_STANDARD, Engine};
+use dctrl_proto::v1::Sats;
 use serde_json::{Value, json};
 
 use crate::{
@@ -57,6 +58,10 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
+fn amount(value: &Value) -> Sats {
+    Sats(number(value))
+}
+
 fn list(value: &Value) -> impl Iterator<Item = &Value> {
     value.as_array().into_iter().flatten()
 }
@@ -64,7 +69,7 @@ fn list(value: &Value) -> impl Iterator<Item = &Value> {
 fn channel(it: &Value) -> Channel {
     let (local, remote) = (&it["local_constraints"], &it["remote_constraints"]);
     let free = |balance, side: &Value| {
-        number(&it[balance]).saturating_sub(number(&side["chan_reserve_sat"]))
+        amount(&it[balance]).saturating_sub(amount(&side["chan_reserve_sat"]))
     };
     let inbound_sats = free("remote_balance", remote);
     Channel {
@@ -76,14 +81,14 @@ fn channel(it: &Value) -> Channel {
             ChannelState::Offline
         },
         inbound_sats,
-        payment_sats_max: inbound_sats.min(number(&remote["max_pending_amt_msat"]) / 1000),
-        own_sats: number(&it["local_balance"]),
+        payment_sats_max: inbound_sats.min(Sats(number(&remote["max_pending_amt_msat"]) / 1000)),
+        own_sats: amount(&it["local_balance"]),
         outbound_sats: free("local_balance", local),
         peer_fee: None,
         closing_fee_sats: if it["initiator"] == true {
-            number(&it["commit_fee"])
+            amount(&it["commit_fee"])
         } else {
-            0
+            Sats::ZERO
         },
     }
 }
@@ -150,15 +155,15 @@ impl Backend for Lnd {
             self.ask("/v1/getinfo", None)?,
             self.ask("/v1/balance/blockchain", None)?,
         );
-        let reserve_sats = number(&coins["reserved_balance_anchor_chan"]);
+        let reserve_sats = amount(&coins["reserved_balance_anchor_chan"]);
         Ok(Liquidity {
             node_id: text(&info["identity_pubkey"]),
             height: u32::try_from(number(&info["block_height"])).map_err(refused)?,
             synced: info["synced_to_chain"] == true,
-            chain_sats: number(&coins["confirmed_balance"]).saturating_sub(reserve_sats),
+            chain_sats: amount(&coins["confirmed_balance"]).saturating_sub(reserve_sats),
             reserve_sats,
             // Its closed channels are its operator's own business.
-            closing_sats: 0,
+            closing_sats: Sats::ZERO,
             channels: list(&self.ask("/v1/channels", None)?["channels"])
                 .map(channel)
                 .collect(),

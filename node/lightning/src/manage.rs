@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use dctrl_proto::v1::Sats;
 use dctrl_ui::format::{money::sats, number::grouped};
 use serde::{Deserialize, Serialize};
 
@@ -19,9 +20,9 @@ pub enum Command {
     Fund,
     Backup,
     Connect { peer: String },
-    Open { peer: String, sats: u64 },
+    Open { peer: String, sats: Sats },
     Close { channel: String, force: bool },
-    Withdraw { address: String, sats: Option<u64> },
+    Withdraw { address: String, sats: Option<Sats> },
     Pay { invoice: String, wait: bool },
     Payment { invoice: String },
 }
@@ -37,9 +38,9 @@ pub enum Payment {
     /// The payee has it.
     Paid {
         /// The amount.
-        sats: u64,
+        sats: Sats,
         /// What the nodes between have taken.
-        fee_sats: u64,
+        fee_sats: Sats,
         /// The proof, in hexadecimal.
         preimage: String,
     },
@@ -144,7 +145,7 @@ fn status(f: &mut fmt::Formatter<'_>, it: &Liquidity) -> fmt::Result {
     let behind = if it.synced { "" } else { ", behind the chain" };
     writeln!(f, "Node {}, at block {}{behind}", it.node_id, it.height)?;
     match it.inbound_sats() {
-        0 => writeln!(
+        Sats::ZERO => writeln!(
             f,
             "Buyers cannot pay now. That takes a channel with money on the peer's side."
         )?,
@@ -160,7 +161,7 @@ fn status(f: &mut fmt::Formatter<'_>, it: &Liquidity) -> fmt::Result {
         f,
         "On the chain you can spend {free}; {reserve} are kept to close channels."
     )?;
-    if it.closing_sats > 0 {
+    if it.closing_sats > Sats::ZERO {
         writeln!(
             f,
             "{} are on their way back from closed channels.",
@@ -189,12 +190,12 @@ fn channel(f: &mut fmt::Formatter<'_>, it: &Channel) -> fmt::Result {
         writeln!(
             f,
             "  Who pays {} through the peer gives it {} more.",
-            sats(10_000),
+            sats(Sats(10_000)),
             grouped(fee)
         )?;
     }
     match it.closing_fee_sats {
-        0 => writeln!(f, "  The peer pays the miners if you agree to close it."),
+        Sats::ZERO => writeln!(f, "  The peer pays the miners if you agree to close it."),
         fee => writeln!(f, "  To close it costs you about {} or more.", sats(fee)),
     }
 }

@@ -3,6 +3,7 @@
 use std::{net::SocketAddr, path::PathBuf};
 
 use dctrl_host::settings::{Key, Kind};
+use dctrl_proto::v1::SiteId;
 use serde::Deserialize;
 
 /// What this node runs for sites.
@@ -10,7 +11,7 @@ use serde::Deserialize;
 pub struct Addons {
     /// Whose add-ons.
     #[serde(default)]
-    pub sites: Vec<String>,
+    pub sites: Vec<SiteId>,
     /// With what, and within which bounds.
     #[serde(flatten)]
     pub runtimes: dctrl_hosting::runtimes::Settings,

@@ -3,6 +3,7 @@
 use std::{net::SocketAddr, path::PathBuf};
 
 use dctrl_host::settings::{Key, Kind};
+use dctrl_proto::v1::Sats;
 use serde::Deserialize;
 
 /// Which Lightning node this one has: with `folder` the built-in one, with `lnd` an LND.
@@ -19,7 +20,7 @@ pub struct Lightning {
     /// A macaroon of it.
     pub macaroon: Option<PathBuf>,
     /// The operator is notified when less can come in.
-    pub low_sats: u64,
+    pub low_sats: Sats,
 }
 
 /// The keys of `[lightning]`.

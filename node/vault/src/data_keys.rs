@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::{
-    DataKeeper, KeeperAnnounce, Person, PersonalDetails, Refusal, RefusalCode, SharedKey,
+    DataKeeper, KeeperAnnounce, MemberId, Person, PersonalDetails, Refusal, RefusalCode, SharedKey,
 };
 
 use crate::{Secret, Unsealed};
@@ -26,7 +26,7 @@ pub(crate) struct DataKeys {
     /// The announced key whose place the newest was made to take.
     replaces: Vec<u8>,
     /// By member: under which name the node was given it, and the key.
-    members: BTreeMap<String, (String, Secret)>,
+    members: BTreeMap<MemberId, (String, Secret)>,
 }
 
 /// What the ledger says, at one height.
@@ -159,7 +159,7 @@ impl Unsealed {
                 |contents| {
                     contents.data_keys = next;
                     for id in erased {
-                        contents.accounts.remove(id);
+                        contents.accounts.remove(id.as_str());
                     }
                 },
             )?;

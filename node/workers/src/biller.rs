@@ -7,7 +7,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use dctrl_http::outgoing;
-use dctrl_proto::v1::DuesInvoice;
+use dctrl_proto::v1::{DuesInvoice, SiteId};
 use serde::Deserialize;
 use serde_json::json;
 use thiserror::Error;
@@ -25,7 +25,7 @@ pub struct Biller {
     /// Empty where there is none.
     pub url: String,
     /// No other club can have its members charged there.
-    pub sites: Vec<String>,
+    pub sites: Vec<SiteId>,
 }
 
 /// What a biller says.

@@ -4,7 +4,7 @@
 use dctrl_api::node_client::{NodeClient, unavailable};
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query::{self, PersonsSeen};
-use dctrl_proto::v1::{DataKeeper, KeeperAnnounce, PersonShare, Refusal, RefusalCode};
+use dctrl_proto::v1::{DataKeeper, KeeperAnnounce, PersonShare, Refusal, RefusalCode, SiteId};
 use dctrl_vault::{Custody, VaultHandle};
 
 /// Keys that one action hands on.
@@ -15,7 +15,7 @@ pub struct CustodyWorker {
     client: NodeClient,
     vault: VaultHandle,
     sends_mail: bool,
-    mail_sites: Vec<String>,
+    mail_sites: Vec<SiteId>,
     /// The last state that was dealt with.
     done: Option<PersonsSeen>,
 }
@@ -45,7 +45,7 @@ impl CustodyWorker {
         client: NodeClient,
         vault: VaultHandle,
         sends_mail: bool,
-        mail_sites: Vec<String>,
+        mail_sites: Vec<SiteId>,
     ) -> Self {
         Self {
             client,

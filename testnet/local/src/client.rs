@@ -156,9 +156,9 @@ impl Client {
         let accounts = books
             .accounts
             .into_iter()
-            .map(|account| (account.name, account.balance_sats))
+            .map(|account| (account.name, account.balance_sats.0))
             .collect();
-        Ok((accounts, books.sum_sats))
+        Ok((accounts, books.sum_sats.0))
     }
 
     /// The generated client, for what the shorthands above do not cover.
@@ -172,6 +172,6 @@ fn rows(machine: &str) -> ListRequest {
     ListRequest {
         limit: ROWS,
         after: String::new(),
-        machine_id: machine.to_owned(),
+        machine_id: machine.into(),
     }
 }

@@ -100,24 +100,24 @@ impl World {
         let decision = json!({"decision": {"expires_at_ms": self.now_ms + 60_000, "kind": {"program": deploy}}});
         let deployed = self.block(Party::Operator, "decision.propose", &decision)?;
         self.now_ms += prng.below(7 * 86_400_000);
-        let incarnation = query::machine(&self.nodes[0], "m1")?.incarnation;
+        let incarnation = query::machine(&self.nodes[0], &"m1".into())?.incarnation;
         self.block(MACHINE, "machine.heartbeat", &json!({"machine_id": "m1", "incarnation": incarnation, "nonce": "07".repeat(16), "ready": true}))??;
         self.block(
             Party::Operator,
             "slot.restock",
             &json!({"machine_id": "m1", "slot": "A1", "added": 1 + prng.below(9)}),
         )??;
-        let posted = query::slots(&self.nodes[0], "m1")
+        let posted = query::slots(&self.nodes[0], &"m1".into())
             .remove(0)
             .price
-            .map_or(PRICE, |cost| cost.sats);
+            .map_or(PRICE, |cost| cost.sats.0);
         let mut quote = |by, member_id: &str| -> Result<u64> {
             let id = self.block(
                 by,
                 "vend.quote",
                 &json!({"machine_id": "m1", "slot": "A1", "member_id": member_id}),
             )??;
-            Ok(query::vend(&self.nodes[0], &id)?.price_sats)
+            Ok(query::vend(&self.nodes[0], &id)?.price_sats.0)
         };
         let (guests, own) = (quote(MACHINE, "")?, quote(Party::Operator, "ann")?);
         ensure!(

@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::{
     Club, ClubReply, GetCallerRequest, GetClubRequest, GetMembershipRequest,
-    ListMembershipsRequest, MembershipReply, MembershipView, RefusalCode,
+    ListMembershipsRequest, MemberId, MembershipReply, MembershipView, RefusalCode, SiteId,
 };
 use dctrl_ui::{parse, terminal::table::printable};
 use tonic::Response;
@@ -16,7 +16,7 @@ const CUSTODIANS_TIMEOUT: Duration = Duration::from_secs(5);
 
 pub(crate) async fn club(
     context: &Context,
-    site_id: &str,
+    site_id: &SiteId,
     transfers: &[String],
 ) -> Result<(Club, ClubReply), Failure> {
     let request = GetClubRequest {
@@ -35,7 +35,7 @@ pub(crate) async fn club(
 /// moment to publish their keys when a club is new or after an erasure.
 pub(crate) async fn with_custodians(
     context: &Context,
-    site_id: &str,
+    site_id: &SiteId,
 ) -> Result<(Club, ClubReply), Failure> {
     let until = Instant::now() + CUSTODIANS_TIMEOUT;
     loop {
@@ -64,7 +64,10 @@ fn opened<T>(
 }
 
 /// The given member id, or else that of the member who owns the key.
-pub(crate) async fn id_or_own(context: &Context, named: Option<String>) -> Result<String, Failure> {
+pub(crate) async fn id_or_own(
+    context: &Context,
+    named: Option<MemberId>,
+) -> Result<MemberId, Failure> {
     if let Some(id) = named {
         return Ok(id);
     }
@@ -72,12 +75,12 @@ pub(crate) async fn id_or_own(context: &Context, named: Option<String>) -> Resul
         .nodes
         .query(async |mut client| client.get_caller(GetCallerRequest::default()).await)
         .await?;
-    Ok(caller.reply.member.unwrap_or_default().id)
+    Ok(caller.reply.member.unwrap_or_default().id.into())
 }
 
 pub(crate) async fn membership(
     context: &Context,
-    member_id: &str,
+    member_id: &MemberId,
     details: bool,
 ) -> Result<MembershipReply, Failure> {
     let request = GetMembershipRequest {
@@ -95,7 +98,7 @@ pub(crate) async fn membership(
 /// All of a club, in the order in which they came.
 pub(crate) async fn everybody(
     context: &Context,
-    site_id: &str,
+    site_id: &SiteId,
     details: bool,
 ) -> Result<Vec<MembershipView>, Failure> {
     let mut request = ListMembershipsRequest {

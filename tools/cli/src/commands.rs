@@ -75,7 +75,7 @@ macro_rules! find_row {
             let request = dctrl_proto::v1::ListRequest {
                 limit: $crate::commands::SEARCH_PAGE_ROWS,
                 after: after.clone(),
-                machine_id: String::new(),
+                machine_id: dctrl_proto::v1::MachineId::NONE,
             };
             let page = $nodes
                 .query(async |mut client| client.$call(request.clone()).await)

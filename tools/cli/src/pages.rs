@@ -1,7 +1,7 @@
 //! Lists that come page by page.
 
 use clap::Args;
-use dctrl_proto::v1::ListRequest;
+use dctrl_proto::v1::{ListRequest, MachineId};
 
 /// Which page of a list to show.
 #[derive(Args, Clone, Debug)]
@@ -19,7 +19,7 @@ pub struct PageArgs {
     pub after: String,
     /// Only rows of this machine
     #[arg(long, value_name = "ID", default_value = "", hide_default_value = true)]
-    pub machine: String,
+    pub machine: MachineId,
 }
 
 impl PageArgs {

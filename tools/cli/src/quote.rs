@@ -4,7 +4,7 @@
 use std::{ops::ControlFlow, str::FromStr, time::Duration};
 
 use bitcoin::Network;
-use dctrl_proto::v1::{Genesis, Stage, Vend, VendState, bus_body::Event};
+use dctrl_proto::v1::{Genesis, MachineId, Stage, Vend, VendState, bus_body::Event};
 use dctrl_ui::format::money;
 use miniscript::{Descriptor, DescriptorPublicKey};
 use serde::Serialize;
@@ -55,7 +55,7 @@ pub(crate) fn vend_of(verified: &Verified) -> Option<&Vend> {
 /// If no node brings the frame, or the address is not the federation's.
 pub async fn certified(
     context: &mut Context,
-    machine: &str,
+    machine: &MachineId,
     outcome: &Answered<Outcome>,
 ) -> Result<Option<Answered<Quote>>, Failure> {
     let reply = &outcome.reply.reply;

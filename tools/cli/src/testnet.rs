@@ -18,6 +18,7 @@ use std::{
 use anyhow::Context as _;
 use clap::{Args, Subcommand, ValueEnum};
 use dctrl_host::clock::now_ms;
+use dctrl_proto::v1::Sats;
 use dctrl_ui::parse;
 use serde::Serialize;
 
@@ -48,7 +49,7 @@ pub struct InitArgs {
     pub base_port: u16,
     /// Largest unconfirmed payment that counts; 0 for none
     #[arg(long, value_name = "SATS", default_value = "0", value_parser = parse::sats)]
-    pub zero_conf_sats_max: u64,
+    pub zero_conf_sats_max: Sats,
     /// How long an unconfirmed payment must have been seen [default: 10000]
     #[arg(long, value_name = "MS")]
     pub zero_conf_wait_ms: Option<u32>,

@@ -54,7 +54,7 @@ pub async fn show(
         let Some(Event::TopUp(issued)) = &verified.body.event else {
             return Ok(ControlFlow::Continue(()));
         };
-        let own = |top_up: &&TopUp| top_up.member_id == receipt.subject && !top_up.for_dues;
+        let own = |top_up: &&TopUp| top_up.member_id == *receipt.subject && !top_up.for_dues;
         match issued.top_up.as_ref().filter(own) {
             Some(top_up) => {
                 found = Some((top_up.clone(), verified.signatures));

@@ -17,7 +17,7 @@ fn without_a_beacon_of_this_boot_nothing_fires() {
     );
     // A beacon for another nonce, machine or incarnation is none.
     let good = Beacon {
-        machine_id: "m1".to_owned(),
+        machine_id: "m1".into(),
         incarnation: 1,
         nonce: heartbeats[0].nonce.clone(),
         time_ms: 1,
@@ -28,7 +28,7 @@ fn without_a_beacon_of_this_boot_nothing_fires() {
             ..good.clone()
         },
         Beacon {
-            machine_id: "m2".to_owned(),
+            machine_id: "m2".into(),
             ..good.clone()
         },
         Beacon {

@@ -29,7 +29,7 @@ fn an_order_is_journalled_accepted_pulsed_once_and_receipted() {
 #[test]
 fn an_order_for_another_machine_cluster_domain_or_roster_is_refused() {
     for change in [
-        (|order| order.machine_id = "m2".to_owned()) as fn(&mut Order),
+        (|order| order.machine_id = "m2".into()) as fn(&mut Order),
         |order| order.cluster = vec![2; 32],
         |order| order.domain = "dctrl/vend/2".to_owned(),
         |order| order.roster_epoch = 1,

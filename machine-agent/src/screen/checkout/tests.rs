@@ -35,7 +35,7 @@ pub(in crate::screen) fn wallet(seed: u8) -> Wallet {
 }
 
 pub(in crate::screen) fn checkout(folder: &tempfile::TempDir) -> Checkout {
-    Checkout::new("m1", wallet(1), folder.path(), at(0))
+    Checkout::new(&"m1".into(), wallet(1), folder.path(), at(0))
 }
 
 /// What is shown has been there for a while.
@@ -48,7 +48,7 @@ pub(in crate::screen) fn settle(checkout: &mut Checkout) {
 pub(in crate::screen) fn vend(wallet: &Wallet, claim: &Claim, state: VendState) -> Vend {
     let mut vend = Vend {
         id: "v1".to_owned(),
-        machine_id: "m1".to_owned(),
+        machine_id: "m1".into(),
         address_index: 3,
         address: wallet.address(Chain::Payments, 3).to_string(),
         claim_key: claim.public(),

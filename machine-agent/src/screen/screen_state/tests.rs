@@ -24,10 +24,10 @@ fn screen_state(folder: &tempfile::TempDir) -> (ScreenState, Receiver<Ask>) {
         products: vec![product],
         ..Genesis::default()
     };
-    let (screen_state, asks) = ScreenState::new("m1", checkout(folder), &genesis);
+    let (screen_state, asks) = ScreenState::new(&"m1".into(), checkout(folder), &genesis);
     for (slot, stock) in [("A1", 2), ("A2", 0), ("A3", 1)] {
         let slot = Some(Slot {
-            machine_id: "m1".to_owned(),
+            machine_id: "m1".into(),
             slot: slot.to_owned(),
             product_id: "mate".to_owned(),
             stock,
@@ -115,7 +115,7 @@ fn a_machine_that_cannot_sell_says_so() {
     let folder = tempfile::tempdir().unwrap();
     let (screen_state, _asks) = screen_state(&folder);
     let machine = Some(Machine {
-        id: "m1".to_owned(),
+        id: "m1".into(),
         ..Machine::default()
     });
     screen_state.hear(body(Event::Machine(MachineChanged { machine })), false);

@@ -1,6 +1,6 @@
 //! What of a record is searched and shown. Sealed personal data is in none.
 
-use dctrl_proto::v1::{Contract, Promise, PromiseState, Vend, bus_body::Event};
+use dctrl_proto::v1::{Contract, MemberId, Promise, PromiseState, Vend, bus_body::Event};
 
 /// Of sales and payouts.
 pub(super) const EVENT: &str = "event";
@@ -35,10 +35,10 @@ pub(super) fn changes_audience(event: &Event) -> Option<String> {
     }
 }
 
-fn joined<'t>(parts: impl IntoIterator<Item = &'t String>) -> String {
+fn joined<'t>(parts: impl IntoIterator<Item = &'t str>) -> String {
     let parts: Vec<&str> = parts
         .into_iter()
-        .map(|part| part.trim())
+        .map(str::trim)
         .filter(|part| !part.is_empty())
         .collect();
     parts.join(" · ")
@@ -64,7 +64,11 @@ impl Document {
             Event::Contract(it) => Self::contract(it),
             Event::Member(it) => {
                 let it = it.member.as_ref()?;
-                let text = joined([&it.id].into_iter().chain(&it.roles));
+                let text = joined(
+                    [it.id.as_str()]
+                        .into_iter()
+                        .chain(it.roles.iter().map(String::as_str)),
+                );
                 Self {
                     rests_on: format!("member/{}", it.id),
                     ..Self::new("member", &it.id, &it.name, text, 0)
@@ -89,7 +93,7 @@ impl Document {
             }
             Event::Promise(it) => Self::promise(it),
             Event::Asset(it) => {
-                let text = joined([&it.id, &it.notes, &it.site_id, &it.holder_id]);
+                let text = joined([it.id.as_str(), &it.notes, &it.site_id, &it.holder_id]);
                 Self {
                     is_gone: it.retired,
                     ..Self::new("asset", &it.id, &it.name, text, 0)
@@ -104,9 +108,9 @@ impl Document {
                     .trim_start_matches("PAYOUT_STATE_")
                     .to_lowercase();
                 let text = joined(
-                    [&it.purpose, &state, &it.creator, &it.id]
+                    [it.purpose.as_str(), &state, &it.creator, &it.id]
                         .into_iter()
-                        .chain(it.recipients.iter().map(|one| &one.address)),
+                        .chain(it.recipients.iter().map(|one| one.address.as_str())),
                 );
                 Self::new(
                     EVENT,
@@ -124,13 +128,13 @@ impl Document {
         let (kind, said) = (
             it.kind().words(),
             it.live()
-                .flat_map(|one| [&one.says().text, &one.says().title]),
+                .flat_map(|one| [one.says().text.as_str(), &one.says().title]),
         );
-        let mut parts: Vec<&String> = Vec::new();
+        let mut parts: Vec<&str> = Vec::new();
         for part in said
             .filter(|part| **part != it.title)
-            .chain([&kind, &it.site_id, &it.id])
-            .chain(&it.member_ids)
+            .chain([kind.as_str(), &it.site_id, &it.id])
+            .chain(it.member_ids.iter().map(MemberId::as_str))
         {
             if !parts.contains(&part) {
                 parts.push(part);
@@ -148,9 +152,9 @@ impl Document {
     fn promise(it: &Promise) -> Self {
         let fields = it.says();
         let text = joined(
-            [&fields.notes, &it.by_id, &it.to_id]
+            [fields.notes.as_str(), &it.by_id, &it.to_id]
                 .into_iter()
-                .chain(&fields.tags),
+                .chain(fields.tags.iter().map(String::as_str)),
         );
         Self {
             is_gone: it.is_trashed() || it.state() == PromiseState::Gone,
@@ -160,7 +164,7 @@ impl Document {
 
     fn vend(it: &Vend) -> Self {
         let state = it.state().as_str_name().replace('_', " ").to_lowercase();
-        let text = joined([&state, &it.reason, &it.member_id, &it.id]);
+        let text = joined([state.as_str(), &it.reason, &it.member_id, &it.id]);
         let title = format!("Sale of {} at {}", it.product_id, it.machine_id);
         Self::new(
             EVENT,

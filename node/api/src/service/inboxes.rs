@@ -3,7 +3,7 @@
 use dctrl_ledger::query;
 use dctrl_proto::{
     position::Cursor,
-    v1::{InboxItem, InboxRequest, ListPresentRequest, PresentList},
+    v1::{InboxItem, InboxRequest, ListPresentRequest, MemberId, PresentList},
 };
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
@@ -78,7 +78,7 @@ impl Service {
                 reader,
                 &asker.principal(snapshot),
                 &request.get_ref().site_id,
-                connected,
+                connected.into_iter().map(MemberId::from).collect(),
             )?)
         })
         .await

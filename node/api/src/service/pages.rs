@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{facts, query};
-use dctrl_proto::v1::{Guest, MachineView, bus_body::Event};
+use dctrl_proto::v1::{Guest, MachineView, MemberId, SiteId, bus_body::Event};
 use tonic::Request;
 
 use super::{Answer, Service};
@@ -33,7 +33,7 @@ impl Service {
     /// A token that is invalid or lacks the scope.
     pub async fn machines_at(
         &self,
-        site_ids: Request<Vec<String>>,
+        site_ids: Request<Vec<SiteId>>,
         with_unowned: bool,
     ) -> Answer<Vec<MachineView>> {
         let asker = self.asker_for("machine.*.status", &site_ids)?;
@@ -54,7 +54,7 @@ impl Service {
     ///
     /// # Errors
     /// The caller is neither that member nor an officer, or the token lacks the scope.
-    pub async fn guest(&self, member_id: Request<String>) -> Answer<Option<Guest>> {
+    pub async fn guest(&self, member_id: Request<MemberId>) -> Answer<Option<Guest>> {
         let asker = self.asker_for("guest", &member_id)?;
         let member_id = member_id.into_inner();
         self.read_for(asker, move |snapshot, reader| {

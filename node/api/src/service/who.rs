@@ -7,7 +7,7 @@ use dctrl_ledger::{
 };
 use dctrl_proto::{
     site::{Permission, permits},
-    v1::{CallerReply, Refusal},
+    v1::{CallerReply, Refusal, SiteId},
 };
 use tonic::metadata::MetadataMap;
 
@@ -50,7 +50,7 @@ impl Who {
 
     /// Whether they can use a permission at a site.
     #[must_use]
-    pub fn has(&self, permission: Permission, site_id: &str) -> bool {
+    pub fn has(&self, permission: Permission, site_id: &SiteId) -> bool {
         self.caller
             .sites
             .iter()

@@ -20,7 +20,7 @@ use dctrl_proto::{
     v1::{
         BusBody, FollowRequest, GetActionRequest, GetBalancesRequest, GetBlockRequest,
         GetDagRequest, GetGenesisRequest, GetStatusRequest, GetTabRequest, GetVendRequest,
-        ListNodesRequest, ListRequest, RefusalCode, Stage, SubmitRequest,
+        ListNodesRequest, ListRequest, RefusalCode, Sats, SignedSats, Stage, SubmitRequest,
     },
 };
 use prost::Message;
@@ -116,15 +116,18 @@ async fn every_answer_about_state_names_its_height() {
         .await
         .unwrap()
         .into_inner();
-    assert_eq!((books.height, books.sum_sats), (1, 0));
+    assert_eq!((books.height, books.sum_sats), (1, SignedSats::ZERO));
     let tab = GetTabRequest {
-        member_id: "olga".to_owned(),
+        member_id: "olga".into(),
     };
     let tab = client.get_tab(tab).await.unwrap().into_inner();
     let view = tab.tab.unwrap_or_default();
-    assert_eq!((tab.height, view.balance_sats, view.debt_sats), (1, 0, 0));
+    assert_eq!(
+        (tab.height, view.balance_sats, view.debt_sats),
+        (1, SignedSats::ZERO, Sats::ZERO)
+    );
     let stranger = GetTabRequest {
-        member_id: "nobody".to_owned(),
+        member_id: "nobody".into(),
     };
     let refused = client.get_tab(stranger).await.unwrap_err();
     assert_eq!(refused.code(), tonic::Code::NotFound);

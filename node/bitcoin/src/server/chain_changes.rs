@@ -39,7 +39,7 @@ impl ChainChange for v1::SimPayRequest {
     const NAME: &str = "pay";
 
     fn perform(&self, chain: &mut SimChain) -> Result<Self::Done, Status> {
-        let paid = chain.pay(script(&self.address)?, self.amount_sats);
+        let paid = chain.pay(script(&self.address)?, self.amount_sats.0);
         paid.map(|paid| wire::transaction(&paid)).map_err(refuse)
     }
 }
@@ -50,7 +50,7 @@ impl ChainChange for v1::SimReplaceRequest {
 
     fn perform(&self, chain: &mut SimChain) -> Result<Self::Done, Status> {
         let txid = hash(&self.txid, "txid")?;
-        let paid = chain.replace(&txid, script(&self.address)?, self.amount_sats);
+        let paid = chain.replace(&txid, script(&self.address)?, self.amount_sats.0);
         paid.map(|paid| wire::transaction(&paid)).map_err(refuse)
     }
 }
@@ -183,6 +183,8 @@ fn refuse(error: SimError) -> Status {
 
 #[cfg(test)]
 mod tests {
+    use dctrl_proto::v1::Sats;
+
     use super::*;
 
     const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -194,7 +196,7 @@ mod tests {
         let (mut chain, mut chain_changes) = ChainChanges::open(&path).expect("new");
         let payment = v1::SimPayRequest {
             address: ADDRESS.to_owned(),
-            amount_sats: 1500,
+            amount_sats: Sats(1500),
         };
         chain_changes.perform(&mut chain, &payment).expect("paid");
         let mine = v1::SimMineRequest { blocks: 2 };

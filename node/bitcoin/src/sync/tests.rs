@@ -1,6 +1,6 @@
 //! Over a real socket: the simulated chain's server and its client.
 
-use dctrl_proto::v1::{self, simulated_chain_client::SimulatedChainClient};
+use dctrl_proto::v1::{self, Sats, simulated_chain_client::SimulatedChainClient};
 use tokio::{net::TcpListener, runtime::Runtime, sync::oneshot};
 use tonic::{Code, transport::Channel};
 
@@ -56,7 +56,7 @@ impl Scene {
     fn pay(&mut self, address: &str) -> Result<Vec<u8>, tonic::Status> {
         let request = v1::SimPayRequest {
             address: address.to_owned(),
-            amount_sats: 1_500,
+            amount_sats: Sats(1_500),
         };
         let paid = self.runtime.block_on(self.user.pay(request))?;
         Ok(paid.into_inner().txid)
@@ -138,7 +138,7 @@ fn a_replaced_payment_becomes_absent() {
     let request = v1::SimReplaceRequest {
         txid,
         address: OTHER.to_owned(),
-        amount_sats: 1_000,
+        amount_sats: Sats(1_000),
     };
     scene.runtime.block_on(scene.user.replace(request)).unwrap();
     assert_eq!(scene.say(), ["ABSENT@0"]);

@@ -1,6 +1,6 @@
 //! Where a payment is, in the words of the federation's messages.
 
-use dctrl_proto::v1::{Outpoint, PaymentDoubts, PaymentObserve, PaymentView};
+use dctrl_proto::v1::{Outpoint, PaymentDoubts, PaymentObserve, PaymentView, Sats};
 
 use super::{Hash, Key, Known, Location, Tip};
 
@@ -32,7 +32,7 @@ pub(super) fn observation(key: Key, known: &Known) -> PaymentObserve {
             vout: key.1,
         }),
         address_index: known.address_index,
-        amount_sats: known.amount_sats,
+        amount_sats: Sats(known.amount_sats),
         view: view.into(),
         block_height: block.map_or(0, |tip| tip.height),
         block_hash: block.map_or(Vec::new(), |tip| tip.hash.0.to_vec()),

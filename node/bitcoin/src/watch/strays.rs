@@ -91,7 +91,7 @@ impl Watch {
         let stray = Stray {
             block,
             address_index: payment.address_index,
-            amount_sats: payment.amount_sats,
+            amount_sats: payment.amount_sats.0,
             coinbase: payment.coinbase,
             is_final: payment.state() == PaymentState::Final,
         };

@@ -1,4 +1,4 @@
-use dctrl_proto::v1::{Outpoint, PaymentView, PaymentVote};
+use dctrl_proto::v1::{Outpoint, PaymentView, PaymentVote, Sats};
 
 use super::*;
 
@@ -50,7 +50,7 @@ fn say(watch: &mut Watch) -> Vec<String> {
             watch.said(key);
             assert_eq!(
                 (observation.address_index, observation.amount_sats),
-                (7, 1_500)
+                (7, Sats(1_500))
             );
             format!(
                 "{}@{}",
@@ -179,7 +179,7 @@ fn voted(view: PaymentView, height: u32, node: u32) -> Payment {
             vout: 0,
         }),
         address_index: 7,
-        amount_sats: 1_500,
+        amount_sats: Sats(1_500),
         votes: vec![PaymentVote {
             node,
             view: view.into(),

@@ -5,7 +5,7 @@ use std::{path::PathBuf, sync::Arc, time::Duration};
 use dctrl_api::NodeClient;
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query;
-use dctrl_proto::v1::{Addon, AddonHealth, AddonReport, Release, TimeTick, manifest};
+use dctrl_proto::v1::{Addon, AddonHealth, AddonReport, Release, SiteId, TimeTick, manifest};
 
 use crate::{
     Hosting,
@@ -25,7 +25,7 @@ type Word = (AddonHealth, String);
 pub struct AddonWorker {
     client: NodeClient,
     hosting: Arc<Hosting>,
-    sites: Vec<String>,
+    sites: Vec<SiteId>,
     is_caught_up: bool,
     /// What the runtimes were last asked to run.
     wanted: Option<Vec<Spec>>,
@@ -56,7 +56,7 @@ impl Worker for AddonWorker {
 impl AddonWorker {
     /// Only add-ons of these `sites` are run.
     #[must_use]
-    pub fn new(client: NodeClient, hosting: Arc<Hosting>, sites: Vec<String>) -> Self {
+    pub fn new(client: NodeClient, hosting: Arc<Hosting>, sites: Vec<SiteId>) -> Self {
         Self {
             client,
             hosting,
@@ -105,7 +105,7 @@ impl AddonWorker {
     }
 
     async fn submit(&self, report: AddonReport) {
-        tracing::info!(site = report.site_id, addon = report.id, health = ?report.health(), report.words, "an add-on fares otherwise");
+        tracing::info!(site = report.site_id.as_str(), addon = report.id, health = ?report.health(), report.words, "an add-on fares otherwise");
         if report.health() == AddonHealth::Failing {
             // Its own log is gone when it is rolled back.
             let name = format!("{}/{}", report.site_id, report.id);
@@ -158,7 +158,7 @@ fn assess(condition: &Condition, addon: &Addon, release: &Release) -> Option<Wor
 
 fn spec(
     hosting: &Hosting,
-    sites: &[String],
+    sites: &[SiteId],
     addon: &Addon,
     release: &Release,
 ) -> Result<Spec, Word> {

@@ -10,7 +10,7 @@ use dctrl_api::node_client::{NodeClient, outside};
 use dctrl_client::worker::{Context, Error, Jobs, Next, Worker};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
-use dctrl_proto::v1::{Memo, Program, ProgramReport};
+use dctrl_proto::v1::{Memo, Program, ProgramReport, SiteId};
 use dctrl_wasm::{ANSWER_BYTES_MAX, Module, World};
 use dctrl_workers::webhook::WebhookClient;
 use tokio::time::sleep;
@@ -22,7 +22,7 @@ const AT_ONCE_MAX: usize = 4;
 const AGAIN: Duration = Duration::from_secs(3);
 
 /// A program's site and id.
-type Key = (String, String);
+type Key = (SiteId, String);
 
 /// The worker that runs programs off-chain. New blocks wake it.
 pub struct ProgramWorker {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_proto::v1::{Membership, PersonalDetails};
+use dctrl_proto::v1::{MemberId, Membership, PersonalDetails, SiteId};
 
 use super::name_key;
 
@@ -19,9 +19,9 @@ pub(super) struct Entry {
 
 #[derive(Default)]
 pub(super) struct Directory {
-    by_id: BTreeMap<String, Entry>,
-    by_number: BTreeMap<String, String>,
-    by_name: BTreeMap<String, BTreeSet<String>>,
+    by_id: BTreeMap<MemberId, Entry>,
+    by_number: BTreeMap<String, MemberId>,
+    by_name: BTreeMap<String, BTreeSet<MemberId>>,
     /// The highest number at the end of a member id.
     last: u64,
     /// The joining dates of former members whose personal data was erased.
@@ -65,8 +65,8 @@ impl Directory {
     }
 
     /// Makes the next free id. It reveals nothing about the person, because ids are never erased.
-    pub(super) fn fresh_id(&self, site_id: &str) -> String {
-        format!("{site_id:.24}-{}", self.last + 1)
+    pub(super) fn fresh_id(&self, site_id: &SiteId) -> MemberId {
+        format!("{site_id:.24}-{}", self.last + 1).into()
     }
 
     fn with_name(&self, name: &str) -> impl Iterator<Item = &Entry> + use<'_> {

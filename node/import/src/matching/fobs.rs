@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, VecDeque};
 use dctrl_proto::{
     calendar::Day,
     fob::Tap,
-    v1::{Fob, FobAdd},
+    v1::{Fob, FobAdd, MemberId, SiteId},
 };
 use dctrl_ui::parse::{self, Digits};
 use thiserror::Error;
@@ -26,10 +26,10 @@ pub struct LooksHexadecimal {
 /// The fobs of a member list.
 #[derive(Debug, Default)]
 pub struct Fobs {
-    site_id: String,
+    site_id: SiteId,
     by_line: BTreeMap<usize, VecDeque<Vec<u8>>>,
     /// The owner of each fob that the site has handed out.
-    owners: BTreeMap<Vec<u8>, String>,
+    owners: BTreeMap<Vec<u8>, MemberId>,
 }
 
 impl Fobs {
@@ -40,7 +40,7 @@ impl Fobs {
     /// The numbers seem to be hexadecimal, but `digits` says that they are not.
     pub fn read(
         rows: &mut [Row],
-        site_id: &str,
+        site_id: &SiteId,
         key: &[u8; 32],
         digits: Digits,
         today: Day,

@@ -4,7 +4,8 @@
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Club, Membership, MembershipSet, MembershipTerms, MembershipView, PersonalDetails, Standing,
+    Club, MemberId, Membership, MembershipSet, MembershipTerms, MembershipView, PersonalDetails,
+    Standing,
 };
 use dctrl_ui::features::dues;
 
@@ -120,7 +121,7 @@ impl Importer<'_> {
         let mut rows: Vec<&Row> = rows.iter().collect();
         rows.sort_by_cached_key(|row| has_payer(row));
         let plan_row = |row: &Row| {
-            let mut member_id = String::new();
+            let mut member_id = MemberId::NONE;
             let (effect, description, action) =
                 match self.plan_row(row, &mut directory, &mut member_id) {
                     Ok((effect, description, action)) => (effect, description, Some(action)),
@@ -148,7 +149,7 @@ impl Importer<'_> {
         &self,
         row: &Row,
         directory: &mut Directory,
-        id: &mut String,
+        id: &mut MemberId,
     ) -> Result<(Effect, String, PlannedAction), Skipped> {
         let found = directory
             .find(
@@ -265,7 +266,7 @@ impl Importer<'_> {
             .as_ref()
             .and_then(|terms| self.club.plan(&terms.plan_id));
         let next = plan.map_or(self.today.first(1), |plan| plan.period(self.today).end);
-        let named = [was.member_id.clone(), row.id.to_lowercase()]
+        let named = [was.member_id.clone(), row.id.to_lowercase().into()]
             .into_iter()
             .find(|id| !id.is_empty());
         let joined_on = row.joined_on.map(|day| day.to_string()).unwrap_or_default();
@@ -342,7 +343,7 @@ impl Importer<'_> {
                     .find(|plan| [folded(&plan.id), folded(&plan.name)].contains(&folded(named)))
             });
             let plan = plan.ok_or_else(|| format!("The club has no plan called {named:?}."))?;
-            (terms.plan_id, terms.payer_id) = (plan.id.clone(), String::new());
+            (terms.plan_id, terms.payer_id) = (plan.id.clone(), MemberId::NONE);
         }
         Ok(terms)
     }

@@ -14,6 +14,7 @@ pub mod transfers;
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::v1::MemberId;
 use serde::Serialize;
 
 use crate::folded;
@@ -45,7 +46,7 @@ pub struct Outcome {
     #[serde(rename = "does")]
     pub effect: Effect,
     /// The member that the row belongs to. Empty if none was found.
-    pub member_id: String,
+    pub member_id: MemberId,
     /// The details or the reason, for people.
     #[serde(rename = "what")]
     pub description: String,

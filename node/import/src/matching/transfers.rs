@@ -7,7 +7,7 @@ use ring::digest::{SHA256, digest};
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Club, DuesTransfer, MembershipView};
+use dctrl_proto::v1::{Club, DuesTransfer, MemberId, MembershipView};
 use dctrl_ui::{features::dues, terminal::text::or_dash};
 
 use super::{Effect, Outcome, name_key};
@@ -20,9 +20,9 @@ const REFERENCE_LENGTH: usize = 12;
 #[derive(Debug)]
 pub struct Matcher<'c> {
     club: &'c Club,
-    by_key: BTreeMap<String, BTreeSet<String>>,
+    by_key: BTreeMap<String, BTreeSet<MemberId>>,
     /// The id, due date and open amount of each payable invoice, by member.
-    open: BTreeMap<String, Vec<(String, Day, u64)>>,
+    open: BTreeMap<MemberId, Vec<(String, Day, u64)>>,
 }
 
 /// A transfer, and the member that it probably belongs to.
@@ -101,11 +101,11 @@ impl<'c> Matcher<'c> {
         Self { club, by_key, open }
     }
 
-    fn payer(&self, transfer: &Transfer) -> (Option<&String>, MatchedBy) {
+    fn payer(&self, transfer: &Transfer) -> (Option<&MemberId>, MatchedBy) {
         let references = references(transfer)
             .into_iter()
             .filter_map(|one| self.by_key.get(&one));
-        let named: BTreeSet<&String> = references.flatten().collect();
+        let named: BTreeSet<&MemberId> = references.flatten().collect();
         if !named.is_empty() {
             return (
                 named.first().copied().filter(|_| named.len() == 1),
@@ -129,7 +129,7 @@ impl<'c> Matcher<'c> {
     pub fn find<'t>(
         &self,
         transfers: &'t [Transfer],
-        assigned: &[(String, String)],
+        assigned: &[(String, MemberId)],
     ) -> Result<Vec<Match<'t>>, String> {
         for (line, id) in assigned {
             if !transfers.iter().any(|one| one.line.to_string() == *line)
@@ -178,7 +178,7 @@ impl<'c> Matcher<'c> {
     /// Works out which invoices a transfer pays. They are then no longer open for later transfers.
     ///
     /// `recorded_for` is the member for whom an earlier import recorded this transfer, or empty.
-    pub fn apply(&mut self, matched: &Match<'_>, recorded_for: String) -> Outcome {
+    pub fn apply(&mut self, matched: &Match<'_>, recorded_for: MemberId) -> Outcome {
         let Match {
             transfer,
             action,

@@ -2,7 +2,7 @@
 
 use dctrl_proto::{
     calendar::Day,
-    v1::{DuesInvoice, MembershipView},
+    v1::{DuesInvoice, MembershipView, Sats},
 };
 use dctrl_ui::csv::{Cell, Dialect};
 
@@ -47,7 +47,7 @@ fn row(view: &MembershipView) -> Vec<Cell> {
         day(&one.last_on),
         Cell::text(one.standing().word()),
         Cell::text(one.reference()),
-        Cell::number(view.open.iter().map(DuesInvoice::open_sats).sum::<u64>()),
+        Cell::number(view.open.iter().map(DuesInvoice::open_sats).sum::<Sats>().0),
     ]);
     cells
 }

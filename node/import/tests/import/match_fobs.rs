@@ -18,7 +18,13 @@ fn read(cell: &str) -> Result<Fobs, LooksHexadecimal> {
         fob: cell.into(),
         ..Row::default()
     }];
-    Fobs::read(&mut rows, "lab", &KEY, Digits::Listed, Day::default())
+    Fobs::read(
+        &mut rows,
+        &"lab".into(),
+        &KEY,
+        Digits::Listed,
+        Day::default(),
+    )
 }
 
 #[test]

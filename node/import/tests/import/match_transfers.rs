@@ -11,7 +11,7 @@ use dctrl_import::{
 };
 use dctrl_proto::{
     calendar::Day,
-    v1::{Club, DuesInvoice, Membership, MembershipView, PersonalDetails},
+    v1::{Club, DuesInvoice, MemberId, Membership, MembershipView, PersonalDetails, Sats},
 };
 
 /// Day, cents, sender, text, and a part of the expected description.
@@ -53,7 +53,7 @@ fn a_reference_is_believed_and_a_name_only_with_the_amount() {
         open: vec![DuesInvoice {
             id: format!("{id}.0001"),
             amount: 2000,
-            sats: 9,
+            sats: Sats(9),
             due_on: "2027-03-01".into(),
             ..Default::default()
         }],
@@ -94,7 +94,7 @@ fn a_reference_is_believed_and_a_name_only_with_the_amount() {
             .all(|(one, other)| one.action.id == other.action.id)
     );
     for (matched, (.., expected)) in matches.iter().zip(CASES) {
-        let outcome = matcher.apply(matched, String::new());
+        let outcome = matcher.apply(matched, MemberId::NONE);
         assert!(outcome.description.contains(expected), "{outcome:?}");
     }
 }
@@ -110,7 +110,7 @@ fn dues_are_complete_until_yesterday_at_most_and_only_if_no_transfer_is_unclear(
         let outcome = Outcome {
             line: 1,
             effect,
-            member_id: String::new(),
+            member_id: MemberId::NONE,
             description: String::new(),
         };
         complete_until(&statement, &[outcome], day(today))

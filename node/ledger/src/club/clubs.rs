@@ -13,7 +13,8 @@ mod records;
 mod terms;
 
 use dctrl_proto::v1::{
-    Club, ClubSet, Membership, MembershipApply, MembershipEnd, MembershipSet, Refusal,
+    Club, ClubSet, MemberId, Membership, MembershipApply, MembershipEnd, MembershipSet, Refusal,
+    SiteId,
 };
 
 use crate::StateRead;
@@ -69,16 +70,20 @@ pub(crate) fn save(scope: &mut Scope<'_>, club: Club) {
     scope.emit_record(records::club(club));
 }
 
-fn former(site_id: &str, member_id: &str) -> Vec<u8> {
+fn former(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
     text(FORMER, &format!("{site_id}/{member_id}"))
 }
 
-fn count(state: &dyn StateRead, site_id: &str) -> u32 {
+fn count(state: &dyn StateRead, site_id: &SiteId) -> u32 {
     tables::read(state, &text(COUNTS, site_id)).unwrap_or_default()
 }
 
 /// A member's record as it is at this club, or as it would begin there.
-fn at(state: &dyn StateRead, member_id: &str, site_id: &str) -> Result<Membership, Refusal> {
+fn at(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> Result<Membership, Refusal> {
     let before = club_records::membership(state, member_id).ok();
     if let Some(before) = &before {
         if before.site_id == site_id {
@@ -139,7 +144,7 @@ pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
                 &(count(scope, &before.site_id) - 1),
             );
         }
-        scope.put(club_records::listed(&now.site_id, id), id);
+        scope.put(club_records::listed(&now.site_id, id), &id.to_string());
         scope.put(
             text(COUNTS, &now.site_id),
             &(count(scope, &now.site_id) + 1),

@@ -23,7 +23,7 @@ pub(crate) mod verify;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Contract, ContractDecline, ContractKind, ContractNotice, ContractPropose, ContractSign,
-    ContractState, ContractVersion, MailKind, Refusal,
+    ContractState, ContractVersion, MailKind, MemberId, Refusal, Sats, SiteId,
 };
 
 use crate::StateRead;
@@ -63,7 +63,7 @@ static LIVE: Index = Index {
     table: keys::CONTRACTS,
     groups: |key, value| {
         let row: Contract = tables::decode(key, value);
-        if !row.binds() && row.owed_sats == 0 {
+        if !row.binds() && row.owed_sats == Sats::ZERO {
             let is_offer = row.proposed.is_some() && row.kind() == ContractKind::Membership;
             let members = row.member_ids.iter().filter(|_| is_offer);
             return members
@@ -110,20 +110,20 @@ fn listed(state: &dyn StateRead, index: &[u8]) -> Vec<Contract> {
 }
 
 /// The memberships of a club that are proposed to a member, and do not bind yet.
-fn offers(state: &dyn StateRead, site_id: &str, member_id: &str) -> Vec<Contract> {
+fn offers(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> Vec<Contract> {
     if LIVE.is_complete(state) {
         return LIVE.rows(state, &format!("offer/{site_id}/{member_id}"));
     }
     let mut all = listed(state, &keys::of_member(member_id));
     all.retain(|one| {
-        let is_open = one.proposed.is_some() && !one.binds() && one.owed_sats == 0;
+        let is_open = one.proposed.is_some() && !one.binds() && one.owed_sats == Sats::ZERO;
         is_open && one.kind() == ContractKind::Membership && one.site_id == site_id
     });
     all
 }
 
 /// Those of a member that bind or are owed for. Without the index, all others too.
-fn of_member(state: &dyn StateRead, id: &str) -> Vec<Contract> {
+fn of_member(state: &dyn StateRead, id: &MemberId) -> Vec<Contract> {
     match LIVE.is_complete(state) {
         true => LIVE.rows(state, &format!("member/{id}")),
         false => listed(state, &keys::of_member(id)),
@@ -131,7 +131,7 @@ fn of_member(state: &dyn StateRead, id: &str) -> Vec<Contract> {
 }
 
 /// The same of a site.
-fn of_site(state: &dyn StateRead, id: &str) -> Vec<Contract> {
+fn of_site(state: &dyn StateRead, id: &SiteId) -> Vec<Contract> {
     match LIVE.is_complete(state) {
         true => LIVE.rows(state, &format!("site/{id}")),
         false => listed(state, &keys::of_site(id)),
@@ -139,15 +139,15 @@ fn of_site(state: &dyn StateRead, id: &str) -> Vec<Contract> {
 }
 
 /// Whether a site ever had one.
-pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
+pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !state.scan(&keys::of_site(site_id), None, 1).is_empty()
 }
 
 /// Refuses while a contract binds the member, or they owe for one.
-fn require_unbound(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+fn require_unbound(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Refusal> {
     let names = |one: &ContractVersion| one.says().member_ids().any(|id| id == member_id);
     let mut all = of_member(state, member_id).into_iter();
-    match all.find(|one| (one.binds() || one.owed_sats > 0) && one.agreed().any(names)) {
+    match all.find(|one| (one.binds() || one.owed_sats > Sats::ZERO) && one.agreed().any(names)) {
         Some(contract) => Err(precond(
             "member.contract",
             format!("Contract {} has to end first, with all paid.", contract.id),
@@ -200,12 +200,12 @@ fn save(scope: &mut Scope<'_>, mut contract: Contract) {
 }
 
 /// Emails everybody who answers for it, except whoever acted.
-fn write(scope: &mut Scope<'_>, contract: &Contract, but: &str, what: &str) {
+fn write(scope: &mut Scope<'_>, contract: &Contract, but: &MemberId, what: &str) {
     let words = format!("Contract {}: {what}", contract.id);
     for id in parties::people(&scope.view(), contract)
         .iter()
         .filter(|id| *id != but)
     {
-        email::enqueue(scope, id, "", MailKind::Contract, &words);
+        email::enqueue(scope, id, &SiteId::NONE, MailKind::Contract, &words);
     }
 }

@@ -12,7 +12,8 @@ mod reviews;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Door, DoorKnock, DoorOpen, DoorOrder, DoorSet, Machine, MemberStatus, Refusal, Verdict,
+    Door, DoorKnock, DoorOpen, DoorOrder, DoorSet, Machine, MachineId, MemberId, MemberStatus,
+    Refusal, Verdict,
 };
 
 use crate::StateRead;
@@ -56,7 +57,7 @@ pub(crate) struct Entrance {
     machine: Machine,
 }
 
-pub(crate) fn entrance(state: &dyn StateRead, machine_id: &str) -> Result<Entrance, Refusal> {
+pub(crate) fn entrance(state: &dyn StateRead, machine_id: &MachineId) -> Result<Entrance, Refusal> {
     let door = machine_records::door(state, machine_id)
         .ok_or_else(|| not_found("door", format!("{machine_id} is no door.")))?;
     Ok(Entrance {
@@ -71,7 +72,7 @@ pub(crate) fn all(state: &dyn StateRead) -> Vec<Entrance> {
         .collect()
 }
 
-fn order(scope: &mut Scope<'_>, machine_id: &str, nonce: u64, verdict: Verdict) {
+fn order(scope: &mut Scope<'_>, machine_id: &MachineId, nonce: u64, verdict: Verdict) {
     scope.emit(
         &format!("machine.{machine_id}.door"),
         Event::Door(DoorOrder {
@@ -83,7 +84,7 @@ fn order(scope: &mut Scope<'_>, machine_id: &str, nonce: u64, verdict: Verdict) 
 
 impl Entrance {
     /// Unpaid dues, which may be those of another club, keep nobody from an office at this site.
-    pub(crate) fn for_member(&self, state: &dyn StateRead, member_id: &str) -> Verdict {
+    pub(crate) fn for_member(&self, state: &dyn StateRead, member_id: &MemberId) -> Verdict {
         let roles = rights::roles(state, member_id, &self.machine.site);
         if !self.machine.enabled {
             Verdict::SwitchedOff

@@ -23,7 +23,7 @@ pub(crate) mod status;
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::{
     Club, DuesBilled, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesStatement, DuesTransfer,
-    Membership,
+    MemberId, Membership,
 };
 
 use crate::club::clubs;
@@ -64,7 +64,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static REVIEWS: Queue = Queue {
     table: keys::REVIEWS,
     times: Some(keys::REVIEW_TIMES),
-    fire: review,
+    fire: |scope, id| review(scope, &id.into()),
 };
 
 /// A day that the ledger has written.
@@ -99,7 +99,7 @@ impl File {
     }
 
     /// That of a member who has one.
-    fn of(scope: &Scope<'_>, member_id: &str) -> Self {
+    fn of(scope: &Scope<'_>, member_id: &MemberId) -> Self {
         Self::open(
             scope,
             tables::must(club_records::membership(scope, member_id)),
@@ -162,7 +162,7 @@ fn schedule(scope: &mut Scope<'_>, membership: &Membership, at_ms: Option<u64>) 
 }
 
 /// Draws all conclusions for a member, if they are in a club.
-pub(crate) fn review(scope: &mut Scope<'_>, member_id: &str) {
+pub(crate) fn review(scope: &mut Scope<'_>, member_id: &MemberId) {
     if let Ok(membership) = club_records::membership(scope, member_id) {
         File::open(scope, membership).close(scope);
     }

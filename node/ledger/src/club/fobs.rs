@@ -9,7 +9,7 @@ mod actions {
 pub(crate) mod keys;
 pub(crate) mod query;
 
-use dctrl_proto::v1::{Fob, FobAdd, FobPay, FobRevoke, FobSet, Refusal};
+use dctrl_proto::v1::{Fob, FobAdd, FobPay, FobRevoke, FobSet, MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
@@ -47,12 +47,12 @@ fn require_valid(fob: &Fob) -> Result<(), Refusal> {
 }
 
 /// Whether a site is the one that gave it out, or below that.
-pub(crate) fn is_at_home(state: &dyn StateRead, fob: &Fob, site_id: &str) -> bool {
+pub(crate) fn is_at_home(state: &dyn StateRead, fob: &Fob, site_id: &SiteId) -> bool {
     sites::lineage(state, site_id).any(|site| site.id == fob.site_id)
 }
 
 /// A member's, also those that are revoked.
-pub(crate) fn of(state: &dyn StateRead, member_id: &str) -> Vec<Fob> {
+pub(crate) fn of(state: &dyn StateRead, member_id: &MemberId) -> Vec<Fob> {
     tables::walk(state, &keys::of_member(member_id, &[]))
         .map(|(_, id)| tables::must(find(state, &id)))
         .collect()

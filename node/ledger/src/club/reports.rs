@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Club, GetReportRequest, MailKind, MemberStatus, Refusal, Report, ReportKind, ReportRow,
+    Club, GetReportRequest, MailKind, MemberStatus, Refusal, Report, ReportKind, ReportRow, SiteId,
 };
 
 use crate::StateRead;
@@ -44,7 +44,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static MONTH_ENDS: Queue = Queue {
     table: MONTHS,
     times: Some(MONTH_TIMES),
-    fire: email_monthly_reports,
+    fire: |scope, id| email_monthly_reports(scope, &id.into()),
 };
 
 pub(crate) fn club_changed(scope: &mut Scope<'_>, before: &Club, club: &Club) {
@@ -53,7 +53,7 @@ pub(crate) fn club_changed(scope: &mut Scope<'_>, before: &Club, club: &Club) {
 }
 
 /// Emails the reports of each month that has ended, once and in order.
-fn email_monthly_reports(scope: &mut Scope<'_>, site_id: &str) {
+fn email_monthly_reports(scope: &mut Scope<'_>, site_id: &SiteId) {
     let club = tables::must(club_records::require(scope, site_id));
     let (zone, key) = (club.clocks(), text(UNSENT, site_id));
     let present = zone.day(scope.time_ms()).first(0);

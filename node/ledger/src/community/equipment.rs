@@ -12,7 +12,8 @@ pub(crate) mod query;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Asset, AssetLend, AssetMove, AssetReserve, AssetSet, AssetStep, MailKind, Refusal, Reservation,
+    Asset, AssetLend, AssetMove, AssetReserve, AssetSet, AssetStep, MailKind, MemberId, Refusal,
+    Reservation, SiteId,
 };
 
 use crate::StateRead;
@@ -74,7 +75,7 @@ static BY_SITE: Index = Index {
     table: ASSETS,
     groups: |key, value| {
         let row: Asset = tables::decode(key, value);
-        vec![row.site_id, row.to_site_id]
+        vec![row.site_id.into(), row.to_site_id.into()]
     },
 };
 
@@ -87,7 +88,13 @@ static OVERDUE: Queue = Queue {
             "“{}” was lent to you until {}. Please bring it back.",
             asset.name, asset.until_on
         );
-        email::enqueue(scope, &asset.holder_id, "", MailKind::Loan, &words);
+        email::enqueue(
+            scope,
+            &asset.holder_id,
+            &SiteId::NONE,
+            MailKind::Loan,
+            &words,
+        );
     },
 };
 
@@ -108,13 +115,13 @@ fn find(state: &dyn StateRead, id: &str) -> Option<Asset> {
 }
 
 /// Those that are at a site, or on their way there.
-pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Asset> {
+pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Asset> {
     let all = BY_SITE.rows(state, site_id).into_iter();
     all.filter(|one: &Asset| !one.retired).collect()
 }
 
 /// Whether a site has any that is retired.
-pub(crate) fn retired_at(state: &dyn StateRead, site_id: &str) -> bool {
+pub(crate) fn retired_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     BY_SITE
         .rows(state, site_id)
         .into_iter()
@@ -139,7 +146,12 @@ fn known(view: &View<'_>, caller: &Caller, id: &str) -> Result<(Asset, Day), Ref
 }
 
 /// Refuses days that somebody else has reserved; an empty end is none.
-fn require_free(asset: &Asset, but: &str, from_on: &str, until_on: &str) -> Result<(), Refusal> {
+fn require_free(
+    asset: &Asset,
+    but: &MemberId,
+    from_on: &str,
+    until_on: &str,
+) -> Result<(), Refusal> {
     let collides = |one: &&Reservation| {
         one.member_id != but
             && *from_on <= *one.until_on

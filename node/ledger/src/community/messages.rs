@@ -11,7 +11,7 @@ pub(crate) mod query;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{MessageEdit, MessagePost, Refusal, SiteMessage};
+use dctrl_proto::v1::{MessageEdit, MessagePost, Refusal, Sats, SiteId, SiteMessage};
 
 use crate::StateRead;
 use crate::core::audience::{Among, Audience, Circle, Whose};
@@ -34,7 +34,7 @@ const TEXT_BYTES_MAX: usize = 4_000;
 const WRITTEN: Cap = Cap {
     period_ms: HOUR_MS,
     before: 0,
-    sats_max: 120,
+    sats_max: Sats(120),
 };
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -90,16 +90,16 @@ fn record(message: SiteMessage) -> RecordEvent {
     )
 }
 
-fn of(site_id: &str) -> Vec<u8> {
+fn of(site_id: &SiteId) -> Vec<u8> {
     text(MESSAGES, &format!("{site_id}/"))
 }
 
 /// The newest stands first.
-fn key(site_id: &str, time_ms: u64) -> Vec<u8> {
+fn key(site_id: &SiteId, time_ms: u64) -> Vec<u8> {
     [of(site_id), (!time_ms).to_be_bytes().to_vec()].concat()
 }
 
-pub(crate) fn newest(state: &dyn StateRead, site_id: &str) -> Option<SiteMessage> {
+pub(crate) fn newest(state: &dyn StateRead, site_id: &SiteId) -> Option<SiteMessage> {
     state
         .scan(&of(site_id), None, 1)
         .first()
@@ -114,7 +114,7 @@ fn check_text(typed: &str) -> Result<(), Refusal> {
 }
 
 /// Refuses who is no member of the site, or has written too much.
-fn require_writer(view: &View<'_>, caller: &Caller, site_id: &str) -> Result<(), Refusal> {
+fn require_writer(view: &View<'_>, caller: &Caller, site_id: &SiteId) -> Result<(), Refusal> {
     rights::known_site(view.state, caller, site_id)?;
     rights::require_permission(view.state, caller, site_id, Permission::Tab)?;
     ensure(
@@ -122,7 +122,7 @@ fn require_writer(view: &View<'_>, caller: &Caller, site_id: &str) -> Result<(),
             view.state,
             &text(WRITERS, caller.member_id()?),
             view.time_ms,
-            1,
+            Sats(1),
         ),
         || {
             exhausted(
@@ -140,7 +140,7 @@ fn require_writer(view: &View<'_>, caller: &Caller, site_id: &str) -> Result<(),
 fn save(scope: &mut Scope<'_>, caller: &Caller, message: SiteMessage) -> String {
     let time_ms = message.time_ms;
     if message.removed_by.is_empty() {
-        WRITTEN.add(scope, text(WRITERS, &caller.signing_member().id), 1);
+        WRITTEN.add(scope, text(WRITERS, &caller.signing_member().id), Sats(1));
     }
     scope.put(key(&message.site_id, time_ms), &message);
     scope.emit_record(record(message));

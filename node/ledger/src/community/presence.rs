@@ -1,6 +1,6 @@
 //! Who lets others see that they are connected. Who is connected never enters the ledger.
 
-use dctrl_proto::v1::{PresenceSet, PresentList, Refusal};
+use dctrl_proto::v1::{MemberId, PresenceSet, PresentList, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
@@ -22,23 +22,23 @@ pub(crate) static FEATURE: Feature = Feature {
 };
 
 impl Action for PresenceSet {
-    type Plan = String;
+    type Plan = MemberId;
 
     fn check(&self) -> Result<(), Refusal> {
         Ok(())
     }
 
-    fn guard(&self, _: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+    fn guard(&self, _: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
         Ok(caller.member_id()?.to_owned())
     }
 
-    fn execute(self, member_id: String, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, member_id: MemberId, scope: &mut Scope<'_>, _: &Caller) -> String {
         if self.hidden {
             scope.put(text(HIDDEN, &member_id), &true);
         } else {
             scope.delete(text(HIDDEN, &member_id));
         }
-        member_id
+        member_id.into()
     }
 }
 
@@ -51,15 +51,15 @@ pub fn present(
     state: &dyn StateRead,
     reader: &Reader,
     principal: &str,
-    site_id: &str,
-    mut connected: Vec<String>,
+    site_id: &SiteId,
+    mut connected: Vec<MemberId>,
 ) -> Result<PresentList, Refusal> {
     audience::require_known(reader)?;
-    let belongs = |id: &str| rights::belongs(state, id, site_id);
+    let belongs = |id: &MemberId| rights::belongs(state, id, site_id);
     let hides = |id: &str| state.get(&text(HIDDEN, id)).is_some();
     let own = principal.strip_prefix("member/");
     ensure(
-        *reader == Reader::Officer || own.is_some_and(belongs),
+        *reader == Reader::Officer || own.is_some_and(|id| belongs(&id.into())),
         || {
             denied(
                 "reader.role",

@@ -2,8 +2,8 @@
 //! queries, streams and the bus obey that.
 
 use dctrl_proto::topic::matches;
-use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{MachineId, MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::caller::Principal;
@@ -17,17 +17,17 @@ pub enum Reader {
     /// copayers, staff or auditors. They see everything.
     Officer,
     /// The agent of the machine with this id.
-    Machine(String),
+    Machine(MachineId),
     /// The member with this id, who may read the records of some sites, too.
-    Staff(String),
+    Staff(MemberId),
     /// The member with this id.
-    Member(String),
+    Member(MemberId),
     /// Somebody whom the federation does not know.
     Anybody,
 }
 
 impl Reader {
-    pub(crate) fn member_id(&self) -> Option<&str> {
+    pub(crate) fn member_id(&self) -> Option<&MemberId> {
         match self {
             Self::Staff(id) | Self::Member(id) => Some(id),
             _ => None,
@@ -42,7 +42,7 @@ pub(crate) enum Audience {
     Everybody,
     /// Whoever may know of its site, by their id if they are a member; and the machine that
     /// the topic names.
-    Visitors(fn(&dyn StateRead, Option<&str>, &Event) -> bool),
+    Visitors(fn(&dyn StateRead, Option<&MemberId>, &Event) -> bool),
     /// The machine that the topic names, and staff of its site.
     Machine,
     /// The members whose it is, and staff of their homes.
@@ -57,9 +57,12 @@ pub(crate) enum Audience {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Whose {
     /// The members' with these ids; with none the federation's.
-    Members(Vec<String>),
+    Members(Vec<MemberId>),
     /// One member's, at a site that need not be their home.
-    AtSite { member_id: String, site_id: String },
+    AtSite {
+        member_id: MemberId,
+        site_id: SiteId,
+    },
     /// Theirs alone: staff of their homes has no part in it.
     Circle(Circle),
     /// A guest's, who is known by nothing but the record's id.
@@ -68,7 +71,7 @@ pub(crate) enum Whose {
 
 impl Whose {
     /// Those that are named, and who signed, if a member did.
-    pub(crate) fn of<'a>(ids: impl IntoIterator<Item = &'a String>, signer: &str) -> Self {
+    pub(crate) fn of<'a>(ids: impl IntoIterator<Item = &'a MemberId>, signer: &str) -> Self {
         let signer = match Principal::decode(signer.as_bytes()) {
             Some(Principal::Member(id)) => Some(id),
             _ => None,
@@ -81,26 +84,26 @@ impl Whose {
 /// Some members, and some of those at some sites.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Circle {
-    pub(crate) members: Vec<String>,
+    pub(crate) members: Vec<MemberId>,
     /// Who may read there.
-    pub(crate) staff_of: Vec<String>,
+    pub(crate) staff_of: Vec<SiteId>,
     /// Who is an active member there.
-    pub(crate) people_of: Vec<String>,
+    pub(crate) people_of: Vec<SiteId>,
     pub(crate) among: Option<Among>,
 }
 
 /// Some of a site's members, for as long as they are that.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Among {
-    pub(crate) site_id: String,
+    pub(crate) site_id: SiteId,
     /// May be empty.
     pub(crate) group: String,
-    pub(crate) member_ids: Vec<String>,
+    pub(crate) member_ids: Vec<MemberId>,
 }
 
 impl Circle {
     /// The members of one site.
-    pub(crate) fn people(site_id: &str) -> Self {
+    pub(crate) fn people(site_id: &SiteId) -> Self {
         Self {
             people_of: vec![site_id.to_owned()],
             ..Self::default()
@@ -108,7 +111,7 @@ impl Circle {
     }
 
     /// Those who may read at one site.
-    pub(crate) fn staff(site_id: &str) -> Self {
+    pub(crate) fn staff(site_id: &SiteId) -> Self {
         Self {
             staff_of: vec![site_id.to_owned()],
             ..Self::default()
@@ -212,7 +215,7 @@ pub fn require_officer(reader: &Reader) -> Result<(), Refusal> {
 }
 
 /// Refuses whoever is neither this member nor an officer.
-pub(crate) fn require_self(reader: &Reader, member_id: &str) -> Result<(), Refusal> {
+pub(crate) fn require_self(reader: &Reader, member_id: &MemberId) -> Result<(), Refusal> {
     if reader.member_id() == Some(member_id) {
         return Ok(());
     }
@@ -239,7 +242,7 @@ mod tests {
 
     #[test]
     fn a_machine_sees_itself_and_what_is_everybodys() {
-        let granted = topics(&Reader::Machine("m1".to_owned()));
+        let granted = topics(&Reader::Machine("m1".into()));
         for topic in [
             "machine.m1.order",
             "vend.m1",
@@ -267,7 +270,7 @@ mod tests {
     fn who_can_see_nothing_of_what_is_asked_for_is_told() {
         let topics =
             |all: &[&str]| -> Vec<String> { all.iter().map(|one| (*one).into()).collect() };
-        let alice = Reader::Member("alice".to_owned());
+        let alice = Reader::Member("alice".into());
         let rule = |reader, asked| require_some(reader, &topics(asked)).unwrap_err().rule;
         assert_eq!(rule(&Reader::Anybody, &["tab"]), "reader.unknown");
         assert_eq!(rule(&alice, &["payout", "machine.m1.order"]), "reader.role");

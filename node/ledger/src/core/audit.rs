@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use dctrl_proto::v1::SignedSats;
 use prost::Message;
 
 use crate::StateRead;
@@ -15,15 +16,15 @@ use crate::core::{digest, feature, index, tables, tree};
 /// Sums to which several features contribute and that must come out as 0, such as
 /// money on the chain less what the books have of it.
 #[derive(Default)]
-pub(crate) struct Sums(BTreeMap<&'static str, i64>);
+pub(crate) struct Sums(BTreeMap<&'static str, SignedSats>);
 
 impl Sums {
-    pub(crate) fn add(&mut self, what: &'static str, amount: i64) {
+    pub(crate) fn add(&mut self, what: &'static str, amount: SignedSats) {
         *self.0.entry(what).or_default() += amount;
     }
 
     fn problems(&self) -> impl Iterator<Item = String> + '_ {
-        let wrong = self.0.iter().filter(|(_, sum)| **sum != 0);
+        let wrong = self.0.iter().filter(|(_, sum)| **sum != SignedSats::ZERO);
         wrong.map(|(what, sum)| format!("The sum of {what} is {sum}, not 0."))
     }
 }

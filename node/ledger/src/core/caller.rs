@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use dctrl_proto::action::{Description, Role};
-use dctrl_proto::v1::{KeyLimits, Member, MemberStatus, Refusal, SignedAction};
+use dctrl_proto::v1::{
+    KeyLimits, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
+};
 
 use crate::StateRead;
 use crate::core::envelope::Envelope;
@@ -31,8 +33,8 @@ pub(crate) fn has_role(member: &Member, role: Role) -> bool {
 pub(crate) enum Principal {
     /// By its seat.
     Node(u32),
-    Machine(String),
-    Member(String),
+    Machine(MachineId),
+    Member(MemberId),
     Invitation(String),
 }
 
@@ -50,8 +52,8 @@ impl Principal {
         let (kind, id) = std::str::from_utf8(value).ok()?.split_once('/')?;
         match kind {
             "node" => id.parse().ok().map(Self::Node),
-            "machine" => Some(Self::Machine(id.to_owned())),
-            "member" => Some(Self::Member(id.to_owned())),
+            "machine" => Some(Self::Machine(id.into())),
+            "member" => Some(Self::Member(id.into())),
             "invitation" => Some(Self::Invitation(id.to_owned())),
             _ => None,
         }
@@ -235,7 +237,7 @@ impl Caller {
     }
 
     /// Refuses a machine that speaks for another one.
-    pub(crate) fn require_own(&self, machine_id: &str) -> Result<(), Refusal> {
+    pub(crate) fn require_own(&self, machine_id: &MachineId) -> Result<(), Refusal> {
         let foreign = matches!(&self.principal, Principal::Machine(own) if own != machine_id);
         ensure(!foreign, || {
             denied("machine.own", "A machine speaks for itself only.")
@@ -243,10 +245,10 @@ impl Caller {
     }
 
     /// The signer's id as a member.
-    pub(crate) fn member_id(&self) -> Result<&str, Refusal> {
+    pub(crate) fn member_id(&self) -> Result<&MemberId, Refusal> {
         let member = self.member.as_ref();
         member
-            .map(|member| member.id.as_str())
+            .map(|member| &member.id)
             .ok_or_else(|| denied("action.role", "This is for members."))
     }
 

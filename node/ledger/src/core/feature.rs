@@ -5,7 +5,10 @@
 //! point at which a hook is called, are part of the protocol.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Condition, Genesis, Passage, Payment, Refusal, TabView};
+use dctrl_proto::v1::{
+    Condition, Genesis, MachineId, MemberId, Passage, Payment, Refusal, Sats, SignedSats, SiteId,
+    TabView,
+};
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
@@ -55,21 +58,21 @@ pub(crate) struct Feature {
 
     // Hooks that answer a question for a guard. They change nothing.
     /// Refuses an action, by name, to a member. Asked before anything else about the signer.
-    pub(crate) blocks_action: fn(&dyn StateRead, &str, &str) -> Result<(), Refusal>,
+    pub(crate) blocks_action: fn(&dyn StateRead, &MemberId, &str) -> Result<(), Refusal>,
     /// Whether a member has a permission at any site. Asked if they lack the action's role.
-    pub(crate) grants_permission: fn(&dyn StateRead, &str, Permission) -> bool,
+    pub(crate) grants_permission: fn(&dyn StateRead, &MemberId, Permission) -> bool,
     /// Refuses `member.leave`. Asked after the club membership, and before the tab.
-    pub(crate) blocks_member_leaving: fn(&dyn StateRead, &str) -> Result<(), Refusal>,
+    pub(crate) blocks_member_leaving: fn(&dyn StateRead, &MemberId) -> Result<(), Refusal>,
     /// Its kinds of record that make `site.remove` fail.
     pub(crate) blocks_site_removal: &'static [SiteBlocker],
     /// Reads a member's tab, before they leave or are erased. Exactly one feature has this.
-    pub(crate) member_tab: Option<fn(&dyn StateRead, &str) -> TabView>,
+    pub(crate) member_tab: Option<fn(&dyn StateRead, &MemberId) -> TabView>,
     /// What the federation owes its partners. Asked when a payout must leave all debts covered.
-    pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> i64,
+    pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> SignedSats,
 
     // Hooks that react to a change, within the action or deadline that made it.
     /// A member, by id, was saved with another status. The id is empty for a new member.
-    pub(crate) member_status_changed: fn(&mut Scope<'_>, &str),
+    pub(crate) member_status_changed: fn(&mut Scope<'_>, &MemberId),
     /// The nodes agree on another bitcoin block. Called after the recount of payments has started.
     pub(crate) tip_moved: fn(&mut Scope<'_>),
     /// The votes on a payment to a vend were counted. Takes the payment before and after. Exactly
@@ -79,14 +82,14 @@ pub(crate) struct Feature {
     pub(crate) dues_payment_changed: fn(&mut Scope<'_>, &Payment, &Payment),
     /// Dues were paid by Lightning. Takes the journal reference, the account that holds the money,
     /// the member's id and the sats.
-    pub(crate) dues_received: fn(&mut Scope<'_>, &str, &str, &str, u64),
+    pub(crate) dues_received: fn(&mut Scope<'_>, &str, &str, &MemberId, Sats),
     /// A share of earnings was booked. Takes the journal reference, the member's id and the sats.
-    pub(crate) share_accrued: fn(&mut Scope<'_>, &str, &str, u64),
+    pub(crate) share_accrued: fn(&mut Scope<'_>, &str, &MemberId, Sats),
     /// A machine's readings or cash are about to be saved. Takes the condition before and after.
     pub(crate) condition_changed: fn(&mut Scope<'_>, &Condition, &Condition),
     /// A machine, by id, reports that somebody asked for access at a time. Called after the report's
     /// reading is saved, and before its cash.
-    pub(crate) access_reported: fn(&mut Scope<'_>, &str, &Passage, u64),
+    pub(crate) access_reported: fn(&mut Scope<'_>, &MachineId, &Passage, u64),
 }
 
 /// A kind of record that keeps a site from being removed.
@@ -97,8 +100,8 @@ pub(crate) struct SiteBlocker {
 }
 
 enum Records {
-    Any(&'static str, fn(&dyn StateRead, &str) -> bool),
-    Each(fn(&dyn StateRead, &str) -> Vec<String>),
+    Any(&'static str, fn(&dyn StateRead, &SiteId) -> bool),
+    Each(fn(&dyn StateRead, &SiteId) -> Vec<String>),
 }
 
 impl SiteBlocker {
@@ -106,20 +109,23 @@ impl SiteBlocker {
     pub(crate) const fn any(
         position: u8,
         name: &'static str,
-        exist_at: fn(&dyn StateRead, &str) -> bool,
+        exist_at: fn(&dyn StateRead, &SiteId) -> bool,
     ) -> Self {
         let records = Records::Any(name, exist_at);
         Self { position, records }
     }
 
     /// Records that the refusal names one by one.
-    pub(crate) const fn each(position: u8, names: fn(&dyn StateRead, &str) -> Vec<String>) -> Self {
+    pub(crate) const fn each(
+        position: u8,
+        names: fn(&dyn StateRead, &SiteId) -> Vec<String>,
+    ) -> Self {
         let records = Records::Each(names);
         Self { position, records }
     }
 
     /// What the refusal says of a site's records; nothing if it has none.
-    pub(crate) fn names(&self, state: &dyn StateRead, site_id: &str) -> Vec<String> {
+    pub(crate) fn names(&self, state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
         match self.records {
             Records::Any(name, exist_at) => {
                 Vec::from_iter(exist_at(state, site_id).then(|| name.to_owned()))
@@ -152,7 +158,7 @@ impl Feature {
         blocks_member_leaving: |_, _| Ok(()),
         blocks_site_removal: &[],
         member_tab: None,
-        owed_to_partners_sats: |_| 0,
+        owed_to_partners_sats: |_| SignedSats::ZERO,
         member_status_changed: |_, _| {},
         tip_moved: |_| {},
         vend_payment_changed: |_, _, _| {},

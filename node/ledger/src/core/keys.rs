@@ -5,7 +5,7 @@
 //! big-endian, so that they sort by value. Each feature has a file like this
 //! one, and no other spells a key.
 
-use dctrl_proto::v1::Outpoint;
+use dctrl_proto::v1::{MemberId, Outpoint};
 
 /// The accumulator of the state digest: the one key that it does not cover.
 pub(crate) const DIGEST: &[u8] = b"#digest";
@@ -116,6 +116,6 @@ pub(crate) fn cursor(topic: &str) -> Vec<u8> {
     text(CURSORS, topic)
 }
 
-pub(crate) fn member(id: &str) -> Vec<u8> {
+pub(crate) fn member(id: &MemberId) -> Vec<u8> {
     text(MEMBERS, id)
 }

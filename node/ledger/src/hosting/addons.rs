@@ -15,8 +15,8 @@ mod rollout;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::manifest::Cage;
 use dctrl_proto::v1::{
-    Addon, AddonHealth, AddonRemove, AddonReport, AddonSet, Refusal, ReleasePublish, ReleaseUndo,
-    ShownTo,
+    Addon, AddonHealth, AddonRemove, AddonReport, AddonSet, MemberId, Refusal, ReleasePublish,
+    ReleaseUndo, ShownTo, SiteId,
 };
 
 use crate::StateRead;
@@ -80,32 +80,32 @@ fn record(addon: Addon) -> RecordEvent {
     RecordEvent::new("addon", Event::Addon(addon))
 }
 
-fn key(site_id: &str, id: &str) -> Vec<u8> {
+fn key(site_id: &SiteId, id: &str) -> Vec<u8> {
     text(ADDONS, &format!("{site_id}/{id}"))
 }
 
-fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
+fn check_ids(site_id: &SiteId, id: &str) -> Result<(), Refusal> {
     ids::id("site_id", site_id)?;
     ids::id("id", id)
 }
 
-fn unknown(site_id: &str, id: &str) -> Refusal {
+fn unknown(site_id: &SiteId, id: &str) -> Refusal {
     not_found(
         "addon",
         format!("Site {site_id} has no add-on {id} for you."),
     )
 }
 
-fn find(state: &dyn StateRead, site_id: &str, id: &str) -> Result<Addon, Refusal> {
+fn find(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Result<Addon, Refusal> {
     tables::read(state, &key(site_id, id)).ok_or_else(|| unknown(site_id, id))
 }
 
-pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Addon> {
+pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Addon> {
     tables::rows(state, &key(site_id, "")).collect()
 }
 
 /// Those that take a publisher's releases under this name.
-fn following(state: &dyn StateRead, publisher_id: &str, id: &str) -> Vec<Addon> {
+fn following(state: &dyn StateRead, publisher_id: &MemberId, id: &str) -> Vec<Addon> {
     tables::rows(state, ADDONS)
         .filter(|one: &Addon| one.publisher_id == publisher_id && one.id == id)
         .collect()
@@ -135,7 +135,7 @@ fn cage(state: &dyn StateRead, addon: &Addon) -> Option<Cage> {
 }
 
 /// Whether a micro-VM of the site needs these bytes.
-pub(crate) fn boots_from(state: &dyn StateRead, site_id: &str, digest: &[u8]) -> bool {
+pub(crate) fn boots_from(state: &dyn StateRead, site_id: &SiteId, digest: &[u8]) -> bool {
     at(state, site_id).iter().any(|one| matches!(cage(state, one), Some(Cage::MicroVm(it)) if it.kernel == digest || it.initrd == digest))
 }
 
@@ -150,7 +150,7 @@ fn remove(scope: &mut Scope<'_>, addon: &Addon) {
 }
 
 /// A member has lost an office at a site by a decision, and runs nothing there any more.
-pub(crate) fn oust(scope: &mut Scope<'_>, site_id: &str, member_id: &str) {
+pub(crate) fn oust(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
     let is_theirs = |one: &Addon| {
         one.publisher_id == member_id
             && crate::identity::sites::lineage(scope, &one.site_id).any(|site| site.id == site_id)

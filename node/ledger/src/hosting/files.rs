@@ -7,7 +7,7 @@ mod actions {
 pub(crate) mod query;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{FilePut, FileRemove, Refusal, ShownTo, SiteFile};
+use dctrl_proto::v1::{FilePut, FileRemove, Refusal, ShownTo, SiteFile, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
@@ -55,7 +55,7 @@ pub(crate) static BY_DIGEST: Index = Index {
 };
 
 /// Who gets the events about a file. What everybody may open is found by its link.
-pub(crate) fn circle(site_id: &str, shown_to: ShownTo) -> Circle {
+pub(crate) fn circle(site_id: &SiteId, shown_to: ShownTo) -> Circle {
     match shown_to {
         ShownTo::Staff => Circle::staff(site_id),
         ShownTo::Members | ShownTo::Everybody => Circle::people(site_id),
@@ -76,11 +76,11 @@ fn record(file: SiteFile) -> RecordEvent {
     RecordEvent::new("file", Event::File(file))
 }
 
-fn key(site_id: &str, name: &str) -> Vec<u8> {
+fn key(site_id: &SiteId, name: &str) -> Vec<u8> {
     text(FILES, &format!("{site_id}/{name}"))
 }
 
-fn check_name(site_id: &str, name: &str) -> Result<(), Refusal> {
+fn check_name(site_id: &SiteId, name: &str) -> Result<(), Refusal> {
     ids::id("site_id", site_id)?;
     let is_plain = !name.starts_with('.') && name.trim() == name && !name.contains(['/', '\\']);
     ensure(
@@ -98,25 +98,25 @@ fn check_name(site_id: &str, name: &str) -> Result<(), Refusal> {
     ids::text("name", name)
 }
 
-fn unknown(site_id: &str, name: &str) -> Refusal {
+fn unknown(site_id: &SiteId, name: &str) -> Refusal {
     not_found(
         "file",
         format!("Site {site_id} has no file {name} for you."),
     )
 }
 
-fn find(state: &dyn StateRead, site_id: &str, name: &str) -> Result<SiteFile, Refusal> {
+fn find(state: &dyn StateRead, site_id: &SiteId, name: &str) -> Result<SiteFile, Refusal> {
     tables::read(state, &key(site_id, name)).ok_or_else(|| unknown(site_id, name))
 }
 
-pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
+pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !state.scan(&key(site_id, ""), None, 1).is_empty()
 }
 
 /// Refuses so many bytes under a name, where they do not fit.
 fn require_room(
     state: &dyn StateRead,
-    site_id: &str,
+    site_id: &SiteId,
     name: &str,
     bytes: u64,
 ) -> Result<(), Refusal> {

@@ -11,7 +11,9 @@ mod actions {
 }
 pub(crate) mod query;
 
-use dctrl_proto::v1::{Refusal, Webhook, WebhookReport, WebhookSet, WebhookSwitch, WebhookTake};
+use dctrl_proto::v1::{
+    Refusal, SiteId, Webhook, WebhookReport, WebhookSet, WebhookSwitch, WebhookTake,
+};
 
 use crate::StateRead;
 use crate::core::feature::{Feature, SiteBlocker};
@@ -39,21 +41,21 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-fn key(site_id: &str, id: &str) -> Vec<u8> {
+fn key(site_id: &SiteId, id: &str) -> Vec<u8> {
     text(WEBHOOKS, &format!("{site_id}/{id}"))
 }
 
-fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
+fn check_ids(site_id: &SiteId, id: &str) -> Result<(), Refusal> {
     ids::id("site_id", site_id)?;
     ids::id("id", id)
 }
 
-fn find(state: &dyn StateRead, site_id: &str, id: &str) -> Result<Webhook, Refusal> {
+fn find(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Result<Webhook, Refusal> {
     tables::read(state, &key(site_id, id))
         .ok_or_else(|| not_found("webhook", format!("Site {site_id} has no webhook {id}.")))
 }
 
-pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Webhook> {
+pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Webhook> {
     tables::rows(state, &key(site_id, "")).collect()
 }
 

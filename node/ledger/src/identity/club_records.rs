@@ -5,7 +5,7 @@
 
 use dctrl_proto::calendar::Zone;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Club, Membership, Refusal, Standing};
+use dctrl_proto::v1::{Club, MemberId, Membership, Refusal, SiteId, Standing};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -22,38 +22,41 @@ pub(crate) const MEMBERSHIPS: &[u8] = b"membership/";
 pub(crate) const LISTS: &[u8] = b"club-member/";
 
 /// The club at a site.
-pub(crate) fn find(state: &dyn StateRead, site_id: &str) -> Option<Club> {
+pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId) -> Option<Club> {
     tables::read(state, &text(CLUBS, site_id))
 }
 
-pub(crate) fn unknown(site_id: &str) -> Refusal {
+pub(crate) fn unknown(site_id: &SiteId) -> Refusal {
     not_found("club", format!("There is no club at {site_id}."))
 }
 
 /// The same, or NOTFOUND.
-pub(crate) fn require(state: &dyn StateRead, site_id: &str) -> Result<Club, Refusal> {
+pub(crate) fn require(state: &dyn StateRead, site_id: &SiteId) -> Result<Club, Refusal> {
     find(state, site_id).ok_or_else(|| unknown(site_id))
 }
 
 /// A member's, present or past.
-pub(crate) fn membership(state: &dyn StateRead, member_id: &str) -> Result<Membership, Refusal> {
+pub(crate) fn membership(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+) -> Result<Membership, Refusal> {
     tables::read(state, &text(MEMBERSHIPS, member_id))
         .ok_or_else(|| not_found("membership", format!("{member_id} is in no club.")))
 }
 
-pub(crate) fn listed(site_id: &str, member_id: &str) -> Vec<u8> {
+pub(crate) fn listed(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
     text(LISTS, &format!("{site_id}/{member_id}"))
 }
 
 /// All of a club, by member.
-pub(crate) fn memberships(state: &dyn StateRead, site_id: &str) -> Vec<Membership> {
-    tables::rows(state, &listed(site_id, ""))
-        .map(|id: String| tables::must(membership(state, &id)))
+pub(crate) fn memberships(state: &dyn StateRead, site_id: &SiteId) -> Vec<Membership> {
+    tables::rows(state, &listed(site_id, &MemberId::NONE))
+        .map(|id: String| tables::must(membership(state, &id.into())))
         .collect()
 }
 
 /// The site that looks after a member's personal data: their club, or else their home.
-pub(crate) fn site_of(state: &dyn StateRead, member_id: &str) -> String {
+pub(crate) fn site_of(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
     membership(state, member_id).map_or_else(|_| people::home(state, member_id), |one| one.site_id)
 }
 
@@ -61,7 +64,7 @@ pub(crate) fn site_of(state: &dyn StateRead, member_id: &str) -> String {
 pub(crate) fn require_staff(
     state: &dyn StateRead,
     caller: &Caller,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Result<(), Refusal> {
     rights::require_admin_key(
         state,
@@ -72,13 +75,13 @@ pub(crate) fn require_staff(
 }
 
 /// The clocks of the nearest club at or above a site, or UTC.
-pub(crate) fn zone(state: &dyn StateRead, site_id: &str) -> Zone {
+pub(crate) fn zone(state: &dyn StateRead, site_id: &SiteId) -> Zone {
     let club = sites::lineage(state, site_id).find_map(|site| find(state, &site.id));
     club.map(|club| club.clocks()).unwrap_or_default()
 }
 
 /// Refuses who is locked for their dues.
-pub(crate) fn require_unlocked(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+pub(crate) fn require_unlocked(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Refusal> {
     let is_locked =
         membership(state, member_id).is_ok_and(|one| one.standing() == Standing::Locked);
     ensure(!is_locked, || {
@@ -90,7 +93,7 @@ pub(crate) fn require_unlocked(state: &dyn StateRead, member_id: &str) -> Result
 }
 
 /// Refuses money for who is not billed themselves: it would not reach their family's invoice.
-pub(crate) fn require_billed(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+pub(crate) fn require_billed(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Refusal> {
     let one = membership(state, member_id)?;
     ensure(one.payer_id().is_empty() || !one.open.is_empty(), || {
         precond(

@@ -3,7 +3,7 @@
 //! `federation::partners` writes these records and lists the table.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Guest, Member, Refusal};
+use dctrl_proto::v1::{Guest, Member, MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::keys::text;
@@ -15,12 +15,12 @@ use crate::identity::sites::rights;
 pub(crate) const FOREIGN: &[u8] = b"partner-member/";
 
 /// Of a member who is none of ours: the key of the guest, or nothing for a partner itself.
-pub(crate) fn key(member_id: &str) -> Vec<u8> {
+pub(crate) fn key(member_id: &MemberId) -> Vec<u8> {
     text(FOREIGN, member_id)
 }
 
 /// The guest record of a member, if they are a guest.
-pub(crate) fn guest(state: &dyn StateRead, member_id: &str) -> Option<Guest> {
+pub(crate) fn guest(state: &dyn StateRead, member_id: &MemberId) -> Option<Guest> {
     tables::read(
         state,
         &state.get(&key(member_id)).filter(|key| !key.is_empty())?,
@@ -28,12 +28,12 @@ pub(crate) fn guest(state: &dyn StateRead, member_id: &str) -> Option<Guest> {
 }
 
 /// Whether a member is a guest, or stands for a partner.
-pub(crate) fn is_foreign(state: &dyn StateRead, member_id: &str) -> bool {
+pub(crate) fn is_foreign(state: &dyn StateRead, member_id: &MemberId) -> bool {
     state.get(&key(member_id)).is_some()
 }
 
 /// Refuses to give such a one what only our members have.
-pub(crate) fn require_ours(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+pub(crate) fn require_ours(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Refusal> {
     ensure(!is_foreign(state, member_id), || {
         denied(
             "guest.foreign",
@@ -47,8 +47,8 @@ pub(crate) fn require_ours(state: &dyn StateRead, member_id: &str) -> Result<(),
 /// Refuses a guest's prepaid balance where they are not welcome.
 pub(crate) fn require_welcome(
     state: &dyn StateRead,
-    member_id: &str,
-    site_id: &str,
+    member_id: &MemberId,
+    site_id: &SiteId,
 ) -> Result<(), Refusal> {
     let may =
         !is_foreign(state, member_id) || rights::has(state, member_id, site_id, Permission::Tab);

@@ -3,7 +3,7 @@
 //! Sites, nodes and access checks read these records. The actions that write them are in
 //! `vending::machines` and `club::doors`, which also list the tables.
 
-use dctrl_proto::v1::{Door, Machine, Refusal};
+use dctrl_proto::v1::{Door, Machine, MachineId, Refusal};
 
 use crate::StateRead;
 use crate::core::index::Index;
@@ -13,7 +13,7 @@ use crate::core::tables;
 
 pub(crate) const MACHINES: &[u8] = b"machine/";
 
-pub(crate) fn key(id: &str) -> Vec<u8> {
+pub(crate) fn key(id: &MachineId) -> Vec<u8> {
     text(MACHINES, id)
 }
 
@@ -25,7 +25,7 @@ pub(crate) static BY_SITE: Index = Index {
     table: MACHINES,
     groups: |key, value| {
         let row: Machine = tables::decode(key, value);
-        vec![row.site]
+        vec![row.site.into()]
     },
 };
 
@@ -40,17 +40,17 @@ pub(crate) static BY_CURVE_KEY: Index = Index {
 };
 
 /// The machine with this id.
-pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Machine, Refusal> {
+pub(crate) fn find(state: &dyn StateRead, id: &MachineId) -> Result<Machine, Refusal> {
     tables::read(state, &key(id)).ok_or_else(|| unknown(id))
 }
 
 /// What is said of a machine that is not there, or hidden.
-pub(crate) fn unknown(id: &str) -> Refusal {
+pub(crate) fn unknown(id: &MachineId) -> Refusal {
     not_found("machine", format!("There is no machine {id}."))
 }
 
 /// The settings of a machine that is a door.
-pub(crate) fn door(state: &dyn StateRead, machine_id: &str) -> Option<Door> {
+pub(crate) fn door(state: &dyn StateRead, machine_id: &MachineId) -> Option<Door> {
     tables::read(state, &text(DOORS, machine_id))
 }
 

@@ -17,8 +17,8 @@ pub(crate) use holding::{KEYS_MAX, all_keys, save};
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
-    Genesis, KeyAdd, KeyRevoke, Member, MemberLeave, MemberSet, MemberStatus, MemberSuspend,
-    Refusal, TabView,
+    Genesis, KeyAdd, KeyRevoke, Member, MemberId, MemberLeave, MemberSet, MemberStatus,
+    MemberSuspend, Refusal, TabView,
 };
 
 use crate::StateRead;
@@ -50,7 +50,7 @@ pub(crate) static FEATURE: Feature = Feature {
     audit: holding::audit,
     provable: &[Provable {
         table: keys::MEMBERS,
-        shown: |_, reader, id| crate::core::audience::require_self(reader, id),
+        shown: |_, reader, id| crate::core::audience::require_self(reader, &id.into()),
     }],
     derived: &[Derived::Index(&OPERATORS)],
     ..Feature::NONE
@@ -67,12 +67,12 @@ static OPERATORS: Index = Index {
 };
 
 /// The member with this id.
-pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Member> {
+pub(crate) fn find(state: &dyn StateRead, id: &MemberId) -> Option<Member> {
     tables::read(state, &keys::member(id))
 }
 
 /// The same, or NOTFOUND.
-pub(crate) fn require(state: &dyn StateRead, id: &str) -> Result<Member, Refusal> {
+pub(crate) fn require(state: &dyn StateRead, id: &MemberId) -> Result<Member, Refusal> {
     find(state, id).ok_or_else(|| not_found("member", format!("There is no member {id}.")))
 }
 
@@ -109,7 +109,7 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
 }
 
 /// A member's balance and debt.
-pub(crate) fn tab(state: &dyn StateRead, member_id: &str) -> TabView {
+pub(crate) fn tab(state: &dyn StateRead, member_id: &MemberId) -> TabView {
     let read = feature::all().find_map(|feature| feature.member_tab);
     read.expect("one feature keeps the tabs")(state, member_id)
 }

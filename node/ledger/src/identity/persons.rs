@@ -10,7 +10,9 @@ pub(crate) mod custodians;
 pub(crate) mod query;
 
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::{KeeperAnnounce, Person, PersonErase, PersonSet, PersonShare, Refusal};
+use dctrl_proto::v1::{
+    KeeperAnnounce, MemberId, Person, PersonErase, PersonSet, PersonShare, Refusal,
+};
 
 use crate::StateRead;
 use crate::core::caller::{Caller, has_role};
@@ -44,7 +46,7 @@ pub(crate) static FEATURE: Feature = Feature {
 
 /// What the ledger has of a member's personal data; that may be nothing.
 #[must_use]
-pub fn person(state: &dyn StateRead, member_id: &str) -> Person {
+pub fn person(state: &dyn StateRead, member_id: &MemberId) -> Person {
     tables::read(state, &text(PERSONS, member_id)).unwrap_or_else(|| Person {
         member_id: member_id.to_owned(),
         ..Person::default()
@@ -65,7 +67,7 @@ fn wake_custodians(scope: &mut Scope<'_>) {
 pub(crate) fn require_care(
     state: &dyn StateRead,
     caller: &Caller,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Result<(), Refusal> {
     if caller.member_id()? == member_id {
         return Ok(());
@@ -78,7 +80,7 @@ pub(crate) fn require_care(
 pub(crate) fn require_no_peer(
     state: &dyn StateRead,
     caller: &Caller,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Result<(), Refusal> {
     let is_peer = members::find(state, member_id)
         .is_some_and(|it| has_role(&it, Role::Operator) || has_role(&it, Role::Copayer));

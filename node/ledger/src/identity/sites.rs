@@ -18,7 +18,8 @@ mod records;
 pub(crate) mod rights;
 
 use dctrl_proto::v1::{
-    Genesis, Machine, Refusal, Site, SiteGrant, SiteLeave, SiteOwner, SiteRemove, SiteSet,
+    Genesis, Machine, MachineId, Refusal, Site, SiteGrant, SiteId, SiteLeave, SiteOwner,
+    SiteRemove, SiteSet,
 };
 
 use crate::StateRead;
@@ -56,17 +57,17 @@ static BY_PARENT: Index = Index {
     table: keys::SITES,
     groups: |key, value| {
         let row: Site = tables::decode(key, value);
-        Vec::from_iter(Some(row.parent).filter(|id| !id.is_empty()))
+        Vec::from_iter(Some(String::from(row.parent)).filter(|id| !id.is_empty()))
     },
 };
 
 /// The site with this id.
-pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Site> {
+pub(crate) fn find(state: &dyn StateRead, id: &SiteId) -> Option<Site> {
     tables::read(state, &keys::site(id))
 }
 
 /// The refusal for a site that does not exist or is hidden.
-pub(crate) fn unknown(id: &str) -> Refusal {
+pub(crate) fn unknown(id: &SiteId) -> Refusal {
     not_found("site", format!("There is no site {id}."))
 }
 
@@ -83,13 +84,13 @@ pub(crate) fn exist(state: &dyn StateRead) -> bool {
 /// A site and those above it, the nearest first.
 pub(crate) fn lineage<'s>(
     state: &'s dyn StateRead,
-    id: &str,
+    id: &SiteId,
 ) -> impl Iterator<Item = Site> + use<'s> {
     std::iter::successors(find(state, id), |site| find(state, &site.parent))
 }
 
 /// The ids of the machines that stand at a site.
-pub(crate) fn machines_at(state: &dyn StateRead, id: &str) -> Vec<String> {
+pub(crate) fn machines_at(state: &dyn StateRead, id: &SiteId) -> Vec<MachineId> {
     let all = machine_records::BY_SITE.rows(state, id).into_iter();
     all.map(|one: Machine| one.id).collect()
 }
@@ -141,7 +142,7 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
 }
 
 /// A site and all sites below it, by id.
-pub(crate) fn subtree(state: &dyn StateRead, id: &str) -> Vec<Site> {
+pub(crate) fn subtree(state: &dyn StateRead, id: &SiteId) -> Vec<Site> {
     if !BY_PARENT.is_complete(state) {
         let is_below = |site: &Site| lineage(state, &site.id).any(|one| one.id == id);
         return all(state).filter(is_below).collect();
@@ -156,7 +157,7 @@ pub(crate) fn subtree(state: &dyn StateRead, id: &str) -> Vec<Site> {
 }
 
 /// The machines at a site and below it, by id.
-pub(crate) fn machines_below(state: &dyn StateRead, id: &str) -> Vec<Machine> {
+pub(crate) fn machines_below(state: &dyn StateRead, id: &SiteId) -> Vec<Machine> {
     if !machine_records::BY_SITE.is_complete(state) {
         let is_there = |one: &Machine| lineage(state, &one.site).any(|site| site.id == id);
         let all = tables::rows(state, machine_records::MACHINES);
@@ -172,7 +173,7 @@ pub(crate) fn machines_below(state: &dyn StateRead, id: &str) -> Vec<Machine> {
 pub(crate) fn fresh(owner: &SiteOwner) -> Site {
     Site {
         id: owner.site_id.clone(),
-        name: owner.site_id.clone(),
+        name: owner.site_id.to_string(),
         ..Site::default()
     }
 }

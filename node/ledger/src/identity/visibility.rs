@@ -4,6 +4,7 @@ pub(crate) mod reader;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{MemberId, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Among, Audience, Circle, Reader, Whose, audience_of};
@@ -15,9 +16,11 @@ use crate::identity::sites::{groups, people, rights};
 #[must_use]
 pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
     let machine_id = topic.split('.').nth(1).unwrap_or_default();
-    let reads = |id: &str, site: &str| rights::has(state, id, site, Permission::Read);
-    let tends =
-        |id| machine_records::find(state, machine_id).is_ok_and(|machine| reads(id, &machine.site));
+    let reads = |id: &MemberId, site: &SiteId| rights::has(state, id, site, Permission::Read);
+    let tends = |id| {
+        machine_records::find(state, &machine_id.into())
+            .is_ok_and(|machine| reads(id, &machine.site))
+    };
     match (reader, audience_of(topic)) {
         (Reader::Officer, _) | (_, Audience::Everybody) => true,
         (Reader::Machine(id), Audience::Machine | Audience::Sale(_) | Audience::Visitors(_))
@@ -69,7 +72,7 @@ pub(crate) fn shows(
 }
 
 /// Whether a record is this member's own.
-pub(crate) fn includes(state: &dyn StateRead, whose: &Whose, id: &String) -> bool {
+pub(crate) fn includes(state: &dyn StateRead, whose: &Whose, id: &MemberId) -> bool {
     match whose {
         Whose::Members(ids) => ids.contains(id),
         Whose::AtSite { member_id, .. } => member_id == id,
@@ -79,7 +82,7 @@ pub(crate) fn includes(state: &dyn StateRead, whose: &Whose, id: &String) -> boo
 }
 
 /// Whether a member belongs to a circle without holding any office.
-pub(crate) fn is_in(state: &dyn StateRead, circle: &Circle, id: &str) -> bool {
+pub(crate) fn is_in(state: &dyn StateRead, circle: &Circle, id: &MemberId) -> bool {
     let is_among = |among: &Among| {
         let is_named = among.member_ids.iter().any(|one| one == id);
         (is_named && rights::belongs(state, id, &among.site_id))
@@ -121,10 +124,10 @@ mod tests {
 
     #[test]
     fn a_tab_is_shown_to_its_member_and_a_sale_to_buyer_and_machine() {
-        let member = |id: &str| Reader::Member(id.to_owned());
-        let machine = |id: &str| Reader::Machine(id.to_owned());
+        let member = |id: &str| Reader::Member(id.into());
+        let machine = |id: &str| Reader::Machine(id.into());
         let tab = Tab {
-            member_id: "alice".to_owned(),
+            member_id: "alice".into(),
             ..Tab::default()
         };
         let tab = Some(TabView {
@@ -140,7 +143,7 @@ mod tests {
         }
         let sale = |member: &str, quoted_by: &str| {
             let vend = Some(Vend {
-                member_id: member.to_owned(),
+                member_id: member.into(),
                 quoted_by: quoted_by.to_owned(),
                 ..Vend::default()
             });

@@ -15,7 +15,7 @@ mod turn;
 
 use dctrl_proto::v1::{
     MailBounce, MailChoose, MailKind, MailNews, MailReport, MailState, MailTake, MailTemplateSet,
-    MemberMail, Person, Refusal,
+    MemberId, MemberMail, Person, Refusal, SiteId,
 };
 
 use crate::StateRead;
@@ -66,8 +66,8 @@ pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal
 /// Owes a member an email, and says its id: 0 where they cannot get it, or do not want it.
 pub(crate) fn enqueue(
     scope: &mut Scope<'_>,
-    member_id: &str,
-    site_id: &str,
+    member_id: &MemberId,
+    site_id: &SiteId,
     kind: MailKind,
     about: &str,
 ) -> u64 {

@@ -8,7 +8,7 @@ mod audit;
 pub(crate) mod keys;
 pub(crate) mod query;
 
-use dctrl_proto::v1::{Account, JournalEntry, Posting, Vend};
+use dctrl_proto::v1::{Account, JournalEntry, MemberId, Posting, Sats, SignedSats, SiteId, Vend};
 
 use crate::StateRead;
 use crate::core::feature::{Feature, SiteBlocker};
@@ -26,7 +26,7 @@ pub(crate) static FEATURE: Feature = Feature {
         shown: query::require_account,
     }],
     blocks_site_removal: &[SiteBlocker::any(2, "a budget", |state, id| {
-        budget_sats(state, id) > 0
+        budget_sats(state, id) > Sats::ZERO
     })],
     ..Feature::NONE
 };
@@ -105,16 +105,16 @@ pub(crate) fn refund(id: &str) -> String {
 }
 
 /// A member's share of the sales, which no payout has paid yet.
-pub(crate) fn share(member_id: &str) -> String {
+pub(crate) fn share(member_id: &MemberId) -> String {
     format!("{SHARES}{member_id}")
 }
 
 /// What a site has for rewards.
-pub(crate) fn budget(site_id: &str) -> String {
+pub(crate) fn budget(site_id: &SiteId) -> String {
     format!("{BUDGETS}{site_id}")
 }
 
-pub(crate) fn budget_sats(state: &dyn StateRead, site_id: &str) -> u64 {
+pub(crate) fn budget_sats(state: &dyn StateRead, site_id: &SiteId) -> Sats {
     balance_sats(state, &budget(site_id)).unsigned_abs()
 }
 
@@ -122,18 +122,13 @@ pub(crate) fn budget_sats(state: &dyn StateRead, site_id: &str) -> u64 {
 pub(crate) fn account(state: &dyn StateRead, name: &str) -> Account {
     tables::read(state, &keys::account(name)).unwrap_or_else(|| Account {
         name: name.to_owned(),
-        balance_sats: 0,
+        balance_sats: SignedSats::ZERO,
     })
 }
 
 /// The balance of an account.
-pub(crate) fn balance_sats(state: &dyn StateRead, name: &str) -> i64 {
+pub(crate) fn balance_sats(state: &dyn StateRead, name: &str) -> SignedSats {
     account(state, name).balance_sats
-}
-
-/// Satoshi as a signed amount.
-pub(crate) fn signed(sats: u64) -> i64 {
-    i64::try_from(sats).expect("there are fewer than 2^51 satoshi")
 }
 
 /// Debits one account and credits another. Nothing is booked for 0.
@@ -143,9 +138,9 @@ pub(crate) fn transfer(
     text: &str,
     debit: &str,
     credit: &str,
-    sats: u64,
+    sats: Sats,
 ) {
-    let postings = [(debit, signed(sats)), (credit, -signed(sats))];
+    let postings = [(debit, sats.signed()), (credit, -sats.signed())];
     post(scope, reference, text, &postings);
 }
 
@@ -153,12 +148,21 @@ pub(crate) fn transfer(
 ///
 /// # Panics
 /// When the postings do not sum to 0.
-pub(crate) fn post(scope: &mut Scope<'_>, reference: &str, text: &str, postings: &[(&str, i64)]) {
-    let sum: i64 = postings.iter().map(|(_, amount)| amount).sum();
-    assert_eq!(sum, 0, "entry {text:?} for {reference} does not balance");
+pub(crate) fn post(
+    scope: &mut Scope<'_>,
+    reference: &str,
+    text: &str,
+    postings: &[(&str, SignedSats)],
+) {
+    let sum: SignedSats = postings.iter().map(|(_, amount)| amount).sum();
+    assert_eq!(
+        sum,
+        SignedSats::ZERO,
+        "entry {text:?} for {reference} does not balance"
+    );
     let postings: Vec<Posting> = postings
         .iter()
-        .filter(|(_, amount)| *amount != 0)
+        .filter(|(_, amount)| *amount != SignedSats::ZERO)
         .map(|(account, amount)| Posting {
             account: (*account).to_owned(),
             amount_sats: *amount,
@@ -171,7 +175,7 @@ pub(crate) fn post(scope: &mut Scope<'_>, reference: &str, text: &str, postings:
         let mut account = account(scope, &posting.account);
         account.balance_sats += posting.amount_sats;
         let key = keys::account(&posting.account);
-        if account.balance_sats == 0 {
+        if account.balance_sats == SignedSats::ZERO {
             scope.delete(key);
         } else {
             scope.put(key, &account);

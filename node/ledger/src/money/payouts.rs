@@ -77,6 +77,7 @@ use dctrl_proto::action::ACTION_BYTES_MAX;
 use dctrl_proto::v1::{
     FeeObserve, Payout, PayoutAllow, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift,
     PayoutObserve, PayoutPropose, PayoutReject, PayoutSign, PayoutState, PayoutVersion, Refusal,
+    Sats,
 };
 use dctrl_wallet::SIGNED_BYTES_MAX;
 
@@ -195,7 +196,7 @@ pub(crate) fn is_over(payout: &Payout) -> bool {
 }
 
 /// What payouts that are not settled have taken from an account.
-pub(crate) fn reserved_of(state: &dyn crate::StateRead, account: &str) -> u64 {
+pub(crate) fn reserved_of(state: &dyn crate::StateRead, account: &str) -> Sats {
     let open =
         crate::money::books::query::balances(state, crate::money::books::RESERVED).into_iter();
     open.filter_map(|one| {

@@ -18,8 +18,8 @@ pub(crate) mod records;
 pub(crate) mod refunds;
 
 use dctrl_proto::v1::{
-    RefundRequest, RefundWithdraw, Refusal, Tab, TabCash, TabLimit, TabRequestCash, TabTopUp,
-    TabTransfer, TabView, TopUp,
+    MemberId, RefundRequest, RefundWithdraw, Refusal, Sats, Tab, TabCash, TabLimit, TabRequestCash,
+    TabTopUp, TabTransfer, TabView, TopUp,
 };
 use dctrl_wallet::Chain;
 
@@ -49,14 +49,14 @@ pub(crate) static FEATURE: Feature = Feature {
     audit: refunds::audit,
     provable: &[Provable {
         table: keys::TABS,
-        shown: query::require_tab,
+        shown: |state, reader, id| query::require_tab(state, reader, &id.into()),
     }],
     member_tab: Some(view),
     ..Feature::NONE
 };
 
 /// A member's tab; one that nobody has touched yet is empty.
-pub(crate) fn tab(state: &dyn StateRead, member_id: &str) -> Tab {
+pub(crate) fn tab(state: &dyn StateRead, member_id: &MemberId) -> Tab {
     tables::read(state, &keys::tab(member_id)).unwrap_or_else(|| Tab {
         member_id: member_id.to_owned(),
         ..Tab::default()
@@ -64,20 +64,20 @@ pub(crate) fn tab(state: &dyn StateRead, member_id: &str) -> Tab {
 }
 
 /// A tab as people see it.
-pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> TabView {
+pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> TabView {
     let tab = tab(state, member_id);
     let prepaid_balance = PrepaidBalance::tab(member_id);
     let balance_sats = prepaid_balance::balance_sats(state, &prepaid_balance);
     let debt_sats = prepaid_balance::debt_sats(state, &prepaid_balance);
-    let limit = i64::try_from(tab.credit_limit_sats).unwrap_or(i64::MAX);
+    let limit = tab.credit_limit_sats.saturating_signed();
     let available = balance_sats.saturating_add(limit);
     TabView {
         balance_sats,
         debt_sats,
-        available_sats: if debt_sats > 0 {
-            0
+        available_sats: if debt_sats > Sats::ZERO {
+            Sats::ZERO
         } else {
-            u64::try_from(available).unwrap_or_default()
+            available.positive_part()
         },
         tab: Some(tab),
     }
@@ -98,8 +98,8 @@ pub(crate) fn save(scope: &mut Scope<'_>, tab: &Tab) {
 }
 
 /// Refuses an amount that is none.
-pub(crate) fn amount(sats: u64) -> Result<(), Refusal> {
-    ensure((1..=SATS_MAX).contains(&sats), || {
+pub(crate) fn amount(sats: Sats) -> Result<(), Refusal> {
+    ensure((Sats(1)..=SATS_MAX).contains(&sats), || {
         let message = "An amount is 1 to 21 million bitcoin in satoshi.";
         invalid("tab.amount", "sats", message)
     })
@@ -111,7 +111,7 @@ pub(crate) fn not_frozen(
     prepaid_balance: &PrepaidBalance,
 ) -> Result<(), Refusal> {
     let debt = prepaid_balance::debt_sats(state, prepaid_balance);
-    ensure(debt == 0, || {
+    ensure(debt == Sats::ZERO, || {
         let message = format!("{debt} sats of payments that vanished are owed first.");
         denied("tab.frozen", message)
     })
@@ -121,7 +121,7 @@ pub(crate) fn not_frozen(
 pub(crate) fn owns(
     state: &dyn StateRead,
     prepaid_balance: &PrepaidBalance,
-    sats: u64,
+    sats: Sats,
 ) -> Result<(), Refusal> {
     not_frozen(state, prepaid_balance)?;
     let own = prepaid_balance::own_sats(state, prepaid_balance);
@@ -131,7 +131,11 @@ pub(crate) fn owns(
 }
 
 /// Refuses to buy for more than balance and credit limit give.
-pub(crate) fn can_spend(state: &dyn StateRead, member_id: &str, sats: u64) -> Result<(), Refusal> {
+pub(crate) fn can_spend(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    sats: Sats,
+) -> Result<(), Refusal> {
     not_frozen(state, &PrepaidBalance::tab(member_id))?;
     let available = view(state, member_id).available_sats;
     ensure(sats <= available, || {
@@ -141,10 +145,14 @@ pub(crate) fn can_spend(state: &dyn StateRead, member_id: &str, sats: u64) -> Re
 }
 
 /// Refuses more on one tab than there will ever be.
-pub(crate) fn has_room(state: &dyn StateRead, member_id: &str, sats: u64) -> Result<(), Refusal> {
+pub(crate) fn has_room(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    sats: Sats,
+) -> Result<(), Refusal> {
     let balance = prepaid_balance::balance_sats(state, &PrepaidBalance::tab(member_id));
-    let after = balance.saturating_add(i64::try_from(sats).unwrap_or(i64::MAX));
-    ensure(u64::try_from(after).unwrap_or_default() <= SATS_MAX, || {
+    let after = balance.saturating_add(sats.saturating_signed());
+    ensure(after.positive_part() <= SATS_MAX, || {
         precond("tab.overflow", "That is more than there will ever be.")
     })
 }
@@ -155,7 +163,7 @@ pub(crate) fn top_up(state: &dyn StateRead, address_index: u32) -> Option<TopUp>
 }
 
 /// A fresh address, whose payments go to a member's tab or dues. The caller has to emit it.
-pub(crate) fn address(scope: &mut Scope<'_>, member_id: &str, for_dues: bool) -> TopUp {
+pub(crate) fn address(scope: &mut Scope<'_>, member_id: &MemberId, for_dues: bool) -> TopUp {
     let address_index = scope.take_address_index();
     let address = scope
         .wallet()
@@ -174,7 +182,7 @@ pub(crate) fn address(scope: &mut Scope<'_>, member_id: &str, for_dues: bool) ->
 }
 
 /// Gives a member's tab a fresh address.
-pub(crate) fn issue(scope: &mut Scope<'_>, member_id: &str) {
+pub(crate) fn issue(scope: &mut Scope<'_>, member_id: &MemberId) {
     let top_up = address(scope, member_id, false);
     let tab = Tab {
         address: top_up.address.clone(),
@@ -187,7 +195,7 @@ pub(crate) fn issue(scope: &mut Scope<'_>, member_id: &str) {
 }
 
 /// Emits the newest address once more.
-pub(crate) fn issued(scope: &mut Scope<'_>, member_id: &str) {
+pub(crate) fn issued(scope: &mut Scope<'_>, member_id: &MemberId) {
     let newest = tab(scope, member_id).address_index;
     if let Some(top_up) = top_up(scope, newest) {
         scope.emit_record(records::top_up(top_up));
@@ -195,7 +203,7 @@ pub(crate) fn issued(scope: &mut Scope<'_>, member_id: &str) {
 }
 
 /// A payment to a member's address is believed: the next top-up takes a new one.
-pub(crate) fn used(scope: &mut Scope<'_>, member_id: &str, address_index: u32) {
+pub(crate) fn used(scope: &mut Scope<'_>, member_id: &MemberId, address_index: u32) {
     let mut tab = tab(scope, member_id);
     if tab.address_index == address_index && !tab.address.is_empty() && !tab.address_used {
         tab.address_used = true;

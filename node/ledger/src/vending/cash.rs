@@ -6,7 +6,9 @@ mod count;
 use dctrl_proto::currency::cash_price;
 use dctrl_proto::v1::VendState::{self, Credited, Dispensed, Failed, Reserved, Uncertain};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{CashBox, CashCount, CashMoved, ChangeOrder, Condition, Vend, VendCash};
+use dctrl_proto::v1::{
+    CashBox, CashCount, CashMoved, ChangeOrder, Condition, MachineId, Vend, VendCash,
+};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
@@ -39,7 +41,7 @@ fn box_of<'c>(condition: &'c mut Condition, currency: &str) -> Option<&'c mut Ca
 
 fn change_box(
     scope: &mut Scope<'_>,
-    machine_id: &str,
+    machine_id: &MachineId,
     currency: &str,
     change: impl FnOnce(&mut CashBox),
 ) {
@@ -50,7 +52,13 @@ fn change_box(
     conditions::save(scope, condition);
 }
 
-fn owe(scope: &mut Scope<'_>, machine_id: &str, currency: &str, amount: u64, is_present: bool) {
+fn owe(
+    scope: &mut Scope<'_>,
+    machine_id: &MachineId,
+    currency: &str,
+    amount: u64,
+    is_present: bool,
+) {
     change_box(scope, machine_id, currency, |it| {
         it.owed = it.owed.saturating_add(amount)
     });
@@ -67,7 +75,11 @@ fn owe(scope: &mut Scope<'_>, machine_id: &str, currency: &str, amount: u64, is_
 }
 
 /// The vend that this cash counts for, with what it has got so far.
-fn taker(state: &dyn StateRead, machine_id: &str, moved: &CashMoved) -> Option<(Vend, VendCash)> {
+fn taker(
+    state: &dyn StateRead,
+    machine_id: &MachineId,
+    moved: &CashMoved,
+) -> Option<(Vend, VendCash)> {
     let vend = vend_records::find(state, &moved.vend_id).ok()?;
     let cash = vend.cash.clone().or_else(|| {
         let price = cash_price(&catalogue::offered(state, &vend)?, &moved.currency)?;
@@ -84,7 +96,7 @@ fn taker(state: &dyn StateRead, machine_id: &str, moved: &CashMoved) -> Option<(
 }
 
 /// Takes in a machine's report. What no vend takes goes back.
-pub(crate) fn moved(scope: &mut Scope<'_>, machine_id: &str, moved: &CashMoved, at_ms: u64) {
+pub(crate) fn moved(scope: &mut Scope<'_>, machine_id: &MachineId, moved: &CashMoved, at_ms: u64) {
     change_box(scope, machine_id, &moved.currency, |it| {
         it.inside = it
             .inside

@@ -13,7 +13,9 @@ pub(crate) mod stock;
 
 pub(crate) use actions::set_slot::{CAPACITY_MAX, SLOTS_PER_MACHINE_MAX};
 
-use dctrl_proto::v1::{Genesis, Product, ProductSet, Refusal, Slot, SlotRestock, SlotSet, Vend};
+use dctrl_proto::v1::{
+    Genesis, MachineId, Product, ProductSet, Refusal, Slot, SlotRestock, SlotSet, Vend,
+};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
@@ -72,7 +74,11 @@ pub(crate) fn offered(state: &dyn StateRead, vend: &Vend) -> Option<Product> {
 }
 
 /// The slot of a machine.
-pub(crate) fn slot(state: &dyn StateRead, machine_id: &str, slot: &str) -> Result<Slot, Refusal> {
+pub(crate) fn slot(
+    state: &dyn StateRead,
+    machine_id: &MachineId,
+    slot: &str,
+) -> Result<Slot, Refusal> {
     tables::read(state, &keys::slot(machine_id, slot)).ok_or_else(|| {
         let message = format!("Machine {machine_id} has no slot {slot}.");
         not_found("slot", message)

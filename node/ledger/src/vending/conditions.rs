@@ -1,7 +1,7 @@
 //! What the sensors, readers and drivers of each machine said last.
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Condition, Machine, MachineReport, Reading};
+use dctrl_proto::v1::{Condition, Machine, MachineId, MachineReport, Reading};
 
 use crate::StateRead;
 use crate::core::audience::Audience;
@@ -36,7 +36,7 @@ fn record(condition: Condition) -> RecordEvent {
     )
 }
 
-pub(crate) fn of(state: &dyn StateRead, machine_id: &str) -> Condition {
+pub(crate) fn of(state: &dyn StateRead, machine_id: &MachineId) -> Condition {
     let kept = tables::read(state, &text(CONDITIONS, machine_id));
     Condition {
         machine_id: machine_id.to_owned(),
@@ -57,7 +57,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, condition: Condition) {
 }
 
 /// Another agent may have other sensors.
-pub(crate) fn forget_readings(scope: &mut Scope<'_>, machine_id: &str) {
+pub(crate) fn forget_readings(scope: &mut Scope<'_>, machine_id: &MachineId) {
     save(
         scope,
         Condition {

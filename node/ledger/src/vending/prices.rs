@@ -10,7 +10,7 @@ mod set;
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Cost, Machine, PriceList, PriceListSet};
+use dctrl_proto::v1::{Cost, Machine, PriceList, PriceListSet, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
@@ -56,7 +56,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static DAYS: Queue = Queue {
     table: TURNS,
     times: Some(TURN_TIMES),
-    fire: post,
+    fire: |scope, id| post(scope, &id.into()),
 };
 
 fn record(list: PriceList) -> RecordEvent {
@@ -64,12 +64,12 @@ fn record(list: PriceList) -> RecordEvent {
 }
 
 /// Without an id, what those of a site begin with.
-fn key(site_id: &str, id: &str) -> Vec<u8> {
+fn key(site_id: &SiteId, id: &str) -> Vec<u8> {
     text(LISTS, &format!("{site_id}/{id}"))
 }
 
 /// A site's own.
-pub(crate) fn of(state: &dyn StateRead, site_id: &str) -> Vec<PriceList> {
+pub(crate) fn of(state: &dyn StateRead, site_id: &SiteId) -> Vec<PriceList> {
     tables::rows(state, &key(site_id, "")).collect()
 }
 
@@ -78,7 +78,7 @@ fn exist(state: &dyn StateRead) -> bool {
 }
 
 /// For each class the list that counts at a site now.
-fn holding(state: &dyn StateRead, site_id: &str, time_ms: u64) -> Vec<PriceList> {
+fn holding(state: &dyn StateRead, site_id: &SiteId, time_ms: u64) -> Vec<PriceList> {
     let mut found: Vec<PriceList> = Vec::new();
     for site in sites::lineage(state, site_id) {
         let mut own = of(state, &site.id);
@@ -114,7 +114,7 @@ fn for_everybody(lists: &[PriceList], product_id: &str) -> Option<Cost> {
 /// What everybody pays for a product at a site now, if a list says it.
 pub(crate) fn posted(
     state: &dyn StateRead,
-    site_id: &str,
+    site_id: &SiteId,
     product_id: &str,
     time_ms: u64,
 ) -> Option<Cost> {
@@ -152,7 +152,7 @@ pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Ru
 }
 
 /// Posts today's prices at a site and below it, and does so again when they turn.
-pub(crate) fn post(scope: &mut Scope<'_>, site_id: &str) {
+pub(crate) fn post(scope: &mut Scope<'_>, site_id: &SiteId) {
     for machine in sites::machines_below(scope, site_id) {
         post_at(scope, &machine);
     }
@@ -172,7 +172,7 @@ pub(crate) fn post(scope: &mut Scope<'_>, site_id: &str) {
 }
 
 /// The days of a club's site, and of those below, begin at other times now.
-pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &str) {
+pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &SiteId) {
     for site in sites::subtree(scope, site_id) {
         if !of(scope, &site.id).is_empty() {
             post(scope, &site.id);

@@ -16,7 +16,7 @@ pub(crate) mod rule;
 use std::collections::BTreeSet;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Program, ProgramReport, ProgramSwitch, Refusal};
+use dctrl_proto::v1::{Program, ProgramReport, ProgramSwitch, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
@@ -66,14 +66,14 @@ pub(crate) static FEATURE: Feature = Feature {
 static HOURS: Queue = Queue {
     table: TURNS,
     times: Some(TURN_TIMES),
-    fire: run_site,
+    fire: |scope, id| run_site(scope, &id.into()),
 };
 
 fn record(program: Program) -> RecordEvent {
     RecordEvent::new("program", Event::Program(program))
 }
 
-fn key(site_id: &str, id: &str) -> Vec<u8> {
+fn key(site_id: &SiteId, id: &str) -> Vec<u8> {
     text(PROGRAMS, &format!("{site_id}/{id}"))
 }
 
@@ -89,17 +89,17 @@ fn errand(program: &Program) -> String {
     format!("program {}/{}", program.site_id, program.id)
 }
 
-fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
+fn check_ids(site_id: &SiteId, id: &str) -> Result<(), Refusal> {
     ids::id("site_id", site_id)?;
     ids::id("id", id)
 }
 
-fn find(state: &dyn StateRead, site_id: &str, id: &str) -> Result<Program, Refusal> {
+fn find(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Result<Program, Refusal> {
     tables::read(state, &key(site_id, id))
         .ok_or_else(|| not_found("program", format!("Site {site_id} has no program {id}.")))
 }
 
-pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<Program> {
+pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Program> {
     tables::rows(state, &key(site_id, "")).collect()
 }
 
@@ -138,13 +138,13 @@ fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
 }
 
 /// All rules are to run for the machines at a site and below it.
-fn run_site(scope: &mut Scope<'_>, site_id: &str) {
+fn run_site(scope: &mut Scope<'_>, site_id: &SiteId) {
     due::mark_below(scope, site_id);
     plan(scope, site_id);
 }
 
 /// The next full hour, or the end of memos before it.
-fn plan(scope: &mut Scope<'_>, site_id: &str) {
+fn plan(scope: &mut Scope<'_>, site_id: &SiteId) {
     let now_ms = scope.time_ms();
     let zone = club_records::zone(scope, site_id);
     // Some zones are a half or a quarter of an hour off.
@@ -160,7 +160,7 @@ fn plan(scope: &mut Scope<'_>, site_id: &str) {
 }
 
 /// The hours of a club's site, and of those below, are others now.
-pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &str) {
+pub(crate) fn zone_changed(scope: &mut Scope<'_>, site_id: &SiteId) {
     let all = tables::rows(scope, PROGRAMS).map(|one: Program| one.site_id);
     let below = all.filter(|id| sites::lineage(scope, id).any(|site| site.id == site_id));
     for id in below.collect::<BTreeSet<_>>() {

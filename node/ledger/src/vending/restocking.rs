@@ -10,7 +10,7 @@ pub(crate) mod query;
 pub(crate) mod shipments;
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{RouteSet, SlotVisit, StockReceive, StockSend};
+use dctrl_proto::v1::{RouteSet, SiteId, SlotVisit, StockReceive, StockSend};
 
 use crate::StateRead;
 use crate::core::feature::{Feature, SiteBlocker};
@@ -44,6 +44,6 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-fn today(state: &dyn StateRead, site_id: &str, time_ms: u64) -> Day {
+fn today(state: &dyn StateRead, site_id: &SiteId, time_ms: u64) -> Day {
     club_records::zone(state, site_id).day(time_ms)
 }

@@ -43,7 +43,8 @@ use dctrl_proto::v1::VendState::{
     PaymentSeen, Quoted, Reserved, Uncertain, Underpaid,
 };
 use dctrl_proto::v1::{
-    ClaimRedeem, HeldReason, Machine, Refusal, Vend, VendCancel, VendQuote, VendResolve, VendStep,
+    ClaimRedeem, HeldReason, Machine, MachineId, Refusal, Sats, Vend, VendCancel, VendQuote,
+    VendResolve, VendStep,
 };
 
 use crate::StateRead;
@@ -110,11 +111,11 @@ pub(crate) fn is_open(state: VendState) -> bool {
 }
 
 /// Whether this machine has asked for the price, for a guest of whom no bitcoin counts yet.
-pub(crate) fn is_on_screen(vend: &Vend, machine_id: &str) -> bool {
+pub(crate) fn is_on_screen(vend: &Vend, machine_id: &MachineId) -> bool {
     vend.quoted_by.strip_prefix("machine/") == Some(machine_id)
         && vend.member_id.is_empty()
         && vend.redeemed_by.is_empty()
-        && vend.received_sats == 0
+        && vend.received_sats == Sats::ZERO
 }
 
 /// Whether an order is out.

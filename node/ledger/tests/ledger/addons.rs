@@ -39,7 +39,7 @@ fn publish(all: &mut Federation, by: u8, more: Value) -> String {
 /// The release that each site is to run.
 fn running(all: &Federation) -> [u64; 2] {
     SITES.map(|site| {
-        query::addon(&all.state, &Reader::Officer, site, "camera")
+        query::addon(&all.state, &Reader::Officer, &site.into(), "camera")
             .unwrap()
             .release
     })
@@ -185,7 +185,8 @@ fn put(all: &mut Federation, by: u8, name: &str, more: Value) -> String {
 #[test]
 fn no_file_fits_at_a_site_that_does_not_exist() {
     let all = with_cameras();
-    let fits = |site_id| query::file_fits(&all.state, site_id, "a", 1).map_err(|it| it.rule);
+    let fits =
+        |site_id: &str| query::file_fits(&all.state, &site_id.into(), "a", 1).map_err(|it| it.rule);
     assert_eq!(fits("hall"), Ok(()));
     assert_eq!(fits("nowhere"), Err("site".to_owned()));
 }
@@ -222,7 +223,7 @@ fn a_file_is_for_whom_it_is_shown_to() {
             [BOB, ALICE, 99].map(|by| query::file(
                 &all.state,
                 &reader_of(&all, by),
-                "hall",
+                &"hall".into(),
                 "Grüße 1.txt"
             )
             .is_ok()),

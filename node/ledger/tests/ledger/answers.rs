@@ -75,7 +75,7 @@ struct World {
 }
 
 fn received(state: &MemoryState) -> u64 {
-    let slots = query::slots(state, "m1");
+    let slots = query::slots(state, &"m1".into());
     let slot = slots.iter().find(|slot| slot.slot == "A1").unwrap();
     slot.received
 }

@@ -14,7 +14,10 @@ use crate::fobs::{give, id, tap};
 use crate::sites::{BOB, grant, two_sites};
 
 fn report(all: &mut Federation, more: Value) {
-    let number = query::machine(&all.state, "m1").unwrap().last_report_number + 1;
+    let number = query::machine(&all.state, &"m1".into())
+        .unwrap()
+        .last_report_number
+        + 1;
     all.does(MACHINE, "machine.report", merged(json!({"machine_id": "m1", "incarnation": 1, "number": number, "sensor": "x", "observed_at_ms": all.now_ms}), more));
 }
 
@@ -42,7 +45,7 @@ fn price(all: &mut Federation) -> Vend {
 }
 
 fn condition(all: &Federation, reader: &Reader) -> Option<Condition> {
-    query::machines(&all.state, reader, 1, "", "m1", 0)
+    query::machines(&all.state, reader, 1, "", &"m1".into(), 0)
         .rows
         .remove(0)
         .condition
@@ -159,7 +162,7 @@ fn coins_a_fob_and_bitcoin_in_any_order_lose_no_cent() {
         for step in &order {
             match (step, &paid) {
                 (0, _) => coin(&mut all, &vend, 200),
-                (1, None) => paid = Some(all.pay(&vend, 1, vend.price_sats >> (round % 2))),
+                (1, None) => paid = Some(all.pay(&vend, 1, vend.price_sats.0 >> (round % 2))),
                 (1, Some(paid)) => all.see(&NODES, &crate::common::absent(paid)),
                 (2, _) => drop(all.submit(MACHINE, &tap(1).pay(&all.cluster, &vend.id, None))),
                 _ => all.heartbeat(false),

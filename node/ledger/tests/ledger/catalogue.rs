@@ -6,9 +6,9 @@ use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
-    FiatPrice, Machine, MachineSet, Member, MemberChange, MemberSet, MemberStatus, Outcome,
-    PriceObserve, Product, ProductSet, Refusal, SlotRestock, SlotSet, Vend, VendCancel, VendQuote,
-    VendState,
+    FiatPrice, Machine, MachineId, MachineSet, Member, MemberChange, MemberId, MemberSet,
+    MemberStatus, Outcome, PriceObserve, Product, ProductSet, Refusal, Sats, SlotRestock, SlotSet,
+    Vend, VendCancel, VendQuote, VendState,
 };
 
 fn product(sats: u64, expected_version: u64) -> ProductSet {
@@ -49,8 +49,8 @@ fn of_two_editors_of_a_product_the_second_is_told_the_version() {
     let refusal = federation.submit(STAFF, &product(3000, 1)).unwrap_err();
     assert_eq!(refusal.code().as_str_name(), "ABORTED");
     assert!(refusal.message.contains("version 2"), "{refusal}");
-    assert_eq!(federation.vend(&open.id).price_sats, 1500);
-    assert_eq!(federation.quote().price_sats, 2000);
+    assert_eq!(federation.vend(&open.id).price_sats, Sats(1500));
+    assert_eq!(federation.quote().price_sats, Sats(2000));
     let free = federation.submit(STAFF, &product(0, 2)).unwrap_err();
     assert_eq!(free.field, "product.price_sats");
 }
@@ -61,7 +61,7 @@ fn the_stock_counts_what_is_added_and_what_is_missing() {
     federation
         .submit(STAFF, &restock(5, 2, "two dented"))
         .unwrap();
-    let slots = query::slots(&federation.state, "m1");
+    let slots = query::slots(&federation.state, &"m1".into());
     let slot = &slots[0];
     assert_eq!((slot.stock, slot.received, slot.shrinkage), (13, 15, 2));
     for (bad, rule) in [
@@ -103,7 +103,7 @@ fn nothing_is_quoted_that_could_not_be_dispensed() {
     let at = |machine_id: &str| VendQuote {
         machine_id: machine_id.into(),
         slot: "A1".into(),
-        member_id: String::new(),
+        member_id: MemberId::NONE,
         ..VendQuote::default()
     };
     let unknown = federation.submit(ALICE, &at("m9")).unwrap_err();
@@ -128,7 +128,15 @@ fn nothing_is_quoted_that_could_not_be_dispensed() {
         federation.try_quote("A1").unwrap_err().rule,
         "machine.heartbeat"
     );
-    let views = query::machines(&federation.state, &Reader::Officer, 0, "", "", 0).rows;
+    let views = query::machines(
+        &federation.state,
+        &Reader::Officer,
+        0,
+        "",
+        &MachineId::NONE,
+        0,
+    )
+    .rows;
     assert!(views[0].not_sellable.contains("silent"));
     assert_eq!(views[1].not_sellable, "Machine m2 is switched off.");
 }
@@ -188,7 +196,7 @@ fn a_price_that_is_given_up_leaves_its_unit_to_others_and_a_late_payer_the_credi
     let late = federation.vend(&given_up.id);
     assert_eq!(
         (late.state(), late.credited_sats),
-        (VendState::PaidLate, PRICE)
+        (VendState::PaidLate, Sats(PRICE))
     );
 }
 
@@ -203,7 +211,7 @@ fn a_price_in_euros_needs_a_quorum_of_fresh_observations() {
     federation.submit(NODES[2], &euro(6_100_000)).unwrap();
     let vend = federation.try_quote("A2").unwrap();
     // 2.50 EUR at the median of 60 000 EUR, and one per cent.
-    assert_eq!(vend.price_sats, 4209);
+    assert_eq!(vend.price_sats, Sats(4209));
     let rate = vend.rate.unwrap();
     assert_eq!(rate.minor_per_bitcoin, 6_000_000);
     assert_eq!(query::rates(&federation.state), [rate]);
@@ -239,7 +247,7 @@ fn a_price_in_yen_is_worth_what_it_says_and_what_was_stored_keeps_its_worth() {
     for (version, (minor_units, decimals)) in [(1, (600, Some(0))), (2, (60_000, None))] {
         let set = yen(minor_units, decimals, version);
         federation.submit(STAFF, &set).unwrap();
-        assert_eq!(federation.quote().price_sats, 5_050);
+        assert_eq!(federation.quote().price_sats, Sats(5_050));
     }
     let absurd = federation.submit(STAFF, &yen(600, Some(9), 3)).unwrap_err();
     assert_eq!(absurd.field, "product.price_fiat.decimals");
@@ -304,7 +312,7 @@ fn a_key_belongs_to_one_principal_and_the_last_operator_stays() {
 fn a_machine_in_use_keeps_what_the_ledger_knows_of_it() {
     let mut federation = Federation::new();
     let vend = federation.dispatched();
-    let mut machine = query::machine(&federation.state, "m1").unwrap();
+    let mut machine = query::machine(&federation.state, &"m1".into()).unwrap();
     machine.outstanding_vend.clear();
     machine.last_sequence = 99;
     machine.site = "the cellar".into();
@@ -312,7 +320,7 @@ fn a_machine_in_use_keeps_what_the_ledger_knows_of_it() {
     federation
         .submit(OPERATOR, &MachineSet { machine })
         .unwrap();
-    let machine = query::machine(&federation.state, "m1").unwrap();
+    let machine = query::machine(&federation.state, &"m1".into()).unwrap();
     assert_eq!(machine.site, "the cellar");
     assert_eq!(
         (machine.outstanding_vend, machine.last_sequence),

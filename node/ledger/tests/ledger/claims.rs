@@ -5,7 +5,7 @@ use crate::common::{ALICE, Federation, MACHINE, NODES, OPERATOR, PRICE, absent};
 use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::claim::{ClaimKey, redeem_bytes, refund_bytes};
 use dctrl_proto::v1::{
-    ClaimRedeem, Outcome, RefundRequest, RefundWithdraw, Refusal, Vend, VendQuote,
+    ClaimRedeem, Outcome, RefundRequest, RefundWithdraw, Refusal, Sats, Vend, VendQuote,
 };
 
 const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
@@ -41,7 +41,7 @@ fn redeem(
     secret: u8,
     member: &str,
 ) -> Result<String, Refusal> {
-    let bytes = redeem_bytes(&federation.cluster, &vend.id, member);
+    let bytes = redeem_bytes(&federation.cluster, &vend.id, &member.into());
     let redeem = ClaimRedeem {
         vend_id: vend.id.clone(),
         signature: key(secret).sign(&bytes),
@@ -76,7 +76,7 @@ fn a_proof_is_for_one_member_one_vend_and_one_federation() {
         "a wrong code"
     );
     assert_eq!(refused(bad, OPERATOR, 1, "alice"), "claim.proof", "stolen");
-    let other = redeem_bytes(&[0; 32], &vend.id, "alice");
+    let other = redeem_bytes(&[0; 32], &vend.id, &"alice".into());
     let replayed = ClaimRedeem {
         vend_id: vend.id.clone(),
         signature: key(1).sign(&other),
@@ -151,10 +151,10 @@ fn what_comes_later_and_what_vanishes_follows_the_redeemer() {
 fn a_claim_can_be_refunded_to_the_address_that_its_code_signed() {
     let mut federation = Federation::new();
     let vend = overpaid(&mut federation, MACHINE);
-    let bytes = refund_bytes(&federation.cluster, &vend.id, 1500, ADDRESS);
+    let bytes = refund_bytes(&federation.cluster, &vend.id, Sats(1500), ADDRESS);
     let mut request = RefundRequest {
         vend_id: vend.id.clone(),
-        sats: 1500,
+        sats: Sats(1500),
         address: ADDRESS.into(),
         signature: key(2).sign(&bytes),
     };

@@ -125,7 +125,7 @@ impl Federation {
     }
 
     pub(crate) fn file(&self, id: &str) -> MembershipReply {
-        query::membership(&self.state, &Reader::Officer, id).unwrap()
+        query::membership(&self.state, &Reader::Officer, &id.into()).unwrap()
     }
 
     fn record(&self, id: &str) -> Membership {

@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use crate::common::{ALICE, Federation, MACHINE, NODES, OPERATOR, STAFF};
 use dctrl_ledger::{BlockInput, MemoryState, StateRead, apply};
-use dctrl_proto::v1::{VendQuote, VendState};
+use dctrl_proto::v1::{MemberId, VendQuote, VendState};
 
 /// A state that counts the rows that scans read.
 struct Counted<'s> {
@@ -33,7 +33,7 @@ fn many_deadlines_of_one_block_all_fire_and_cost_a_row_each() {
     let quote = VendQuote {
         machine_id: "m1".into(),
         slot: "A1".into(),
-        member_id: String::new(),
+        member_id: MemberId::NONE,
         ..VendQuote::default()
     };
     let mut vends = Vec::new();

@@ -6,7 +6,7 @@ use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
     Decision, DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPart, FederationPause,
     FederationResume, KeyRecovery, Member, MemberChange, MemberSet, MemberStatus, Policy,
-    ProposalState, Refusal, Share, SiteShares, TabTransfer, TimeTick,
+    ProposalState, Refusal, Sats, Share, SiteId, SiteShares, TabTransfer, TimeTick,
 };
 
 use crate::common::payouts::{COPAYERS, LARGE, stranger, with_payouts};
@@ -81,7 +81,7 @@ fn ends(federation: &Federation) -> Vec<ProposalState> {
 }
 
 fn member(federation: &Federation, id: &str) -> Member {
-    query::member(&federation.state, id).unwrap()
+    query::member(&federation.state, &id.into()).unwrap()
 }
 
 fn anew(id: &str, seed: u8) -> MemberChange {
@@ -234,10 +234,10 @@ fn rules_for_payouts_change_with_the_people_and_shares_in_them() {
     let with = |federation: &Federation, shares| {
         let mut rules = query::rules(&federation.state).payouts.unwrap();
         rules.shares = vec![SiteShares {
-            site: String::new(),
+            site: SiteId::NONE,
             shares,
         }];
-        rules.tiers.last_mut().unwrap().sats_max = 2 * LARGE;
+        rules.tiers.last_mut().unwrap().sats_max = Sats(2 * LARGE);
         Kind::Payouts(rules)
     };
     let rules = with(&federation, vec![share("alice", 500)]);
@@ -266,7 +266,7 @@ fn a_lost_key_is_recovered_a_day_later_and_nothing_leaves_the_tab_meanwhile() {
     cash(&mut federation, "alice", 5000).unwrap();
     let transfer = TabTransfer {
         to_member_id: "stefan".into(),
-        sats: 100,
+        sats: Sats(100),
         text: String::new(),
     };
     let new = |id: &str, seed| {

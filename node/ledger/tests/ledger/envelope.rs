@@ -4,7 +4,9 @@ use crate::common::{ALICE, Federation, MACHINE, NODES, OPERATOR, PRICE, payment}
 use dctrl_ledger::{admit, audience::Reader, query};
 use dctrl_proto::action::body;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Member, MemberSet, MemberStatus, SignedAction, TimeTick, VendQuote};
+use dctrl_proto::v1::{
+    MachineId, Member, MemberSet, MemberStatus, SignedAction, TimeTick, VendQuote,
+};
 use prost::Message;
 
 fn quote() -> VendQuote {
@@ -26,10 +28,19 @@ fn refused(federation: &Federation, action: &SignedAction) -> String {
 /// the count of refusals shows it.
 fn leaves_no_trace(federation: &mut Federation, bytes: &[u8]) {
     let digest_of_rest = |federation: &Federation| {
-        let vends = query::vends(&federation.state, &Reader::Officer, 0, "", "").unwrap();
+        let vends =
+            query::vends(&federation.state, &Reader::Officer, 0, "", &MachineId::NONE).unwrap();
         (
             vends,
-            query::machines(&federation.state, &Reader::Officer, 0, "", "", 0).rows,
+            query::machines(
+                &federation.state,
+                &Reader::Officer,
+                0,
+                "",
+                &MachineId::NONE,
+                0,
+            )
+            .rows,
         )
     };
     let before = digest_of_rest(federation);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::common::{ALICE, Federation, NODES, PRICE, payment};
 use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Outcome, VendQuote};
+use dctrl_proto::v1::{MachineId, MemberId, Outcome, VendQuote};
 
 fn busy_federation() -> Federation {
     let mut federation = Federation::new();
@@ -51,7 +51,7 @@ fn frames_are_numbered_and_the_last_of_every_block_counts_its_actions() {
     let quote = VendQuote {
         machine_id: "m1".into(),
         slot: "A3".into(),
-        member_id: String::new(),
+        member_id: MemberId::NONE,
         ..VendQuote::default()
     };
     let refused = federation.action(ALICE, &quote);
@@ -107,7 +107,8 @@ fn lists_come_in_pages_without_gaps_or_doubles() {
     let mut seen = Vec::new();
     let mut after = String::new();
     loop {
-        let page = query::vends(&federation.state, &Reader::Officer, 3, &after, "m1").unwrap();
+        let page =
+            query::vends(&federation.state, &Reader::Officer, 3, &after, &"m1".into()).unwrap();
         seen.extend(page.rows.into_iter().map(|vend| vend.id));
         after = page.next;
         if after.is_empty() {
@@ -117,12 +118,19 @@ fn lists_come_in_pages_without_gaps_or_doubles() {
     seen.reverse();
     assert_eq!(seen, made);
     assert!(
-        query::vends(&federation.state, &Reader::Officer, 0, "", "m2")
+        query::vends(&federation.state, &Reader::Officer, 0, "", &"m2".into())
             .unwrap()
             .rows
             .is_empty()
     );
-    let bad = query::vends(&federation.state, &Reader::Officer, 0, "nonsense", "").unwrap_err();
+    let bad = query::vends(
+        &federation.state,
+        &Reader::Officer,
+        0,
+        "nonsense",
+        &MachineId::NONE,
+    )
+    .unwrap_err();
     assert_eq!(bad.rule, "list.cursor");
     let page = query::members(&federation.state, &Reader::Officer, 2, "");
     assert_eq!((page.rows.len(), page.next.as_str()), (2, "olga"));
@@ -139,11 +147,27 @@ fn payments_are_listed_by_outpoint_and_by_machine() {
     for number in 1..4 {
         federation.see(&NODES[..2], &payment(&vend, number, 10));
     }
-    let page = query::payments(&federation.state, &Reader::Officer, 2, "", "m1").unwrap();
+    let page = query::payments(&federation.state, &Reader::Officer, 2, "", &"m1".into()).unwrap();
     assert_eq!(page.rows.len(), 2);
-    let rest = query::payments(&federation.state, &Reader::Officer, 2, &page.next, "m1").unwrap();
+    let rest = query::payments(
+        &federation.state,
+        &Reader::Officer,
+        2,
+        &page.next,
+        &"m1".into(),
+    )
+    .unwrap();
     assert_eq!((rest.rows.len(), rest.next.as_str()), (1, ""));
-    assert!(query::payments(&federation.state, &Reader::Officer, 0, "xyz", "").is_err());
+    assert!(
+        query::payments(
+            &federation.state,
+            &Reader::Officer,
+            0,
+            "xyz",
+            &MachineId::NONE
+        )
+        .is_err()
+    );
 }
 
 #[test]
@@ -151,7 +175,10 @@ fn all_balances_together_are_zero() {
     let federation = busy_federation();
     let balances = query::balances(&federation.state, "");
     assert!(balances.len() >= 3);
-    assert_eq!(balances.iter().map(|one| one.balance_sats).sum::<i64>(), 0);
+    assert_eq!(
+        balances.iter().map(|one| one.balance_sats.0).sum::<i64>(),
+        0
+    );
     let journal = query::journal(&federation.state, 0, 0);
     assert_eq!(journal[0].text, "received");
 }

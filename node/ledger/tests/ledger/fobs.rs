@@ -3,7 +3,7 @@
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;
 use dctrl_proto::fob::{Tap, WRONG_PIN};
-use dctrl_proto::v1::{FobAdd, FobPay, KeyLimits, ListFobsRequest, Outcome, RefusalCode};
+use dctrl_proto::v1::{FobAdd, FobPay, KeyLimits, ListFobsRequest, Outcome, RefusalCode, Sats};
 use serde_json::{Value, json};
 
 use crate::clubs::{HOUR, club, merged};
@@ -63,7 +63,7 @@ fn a_fob_spends_what_its_member_allows_and_nobody_else_can() {
     assert_eq!(buy(&mut all, None), "fob.tab");
     assert_eq!(all.says(OPERATOR, "fob.set", &sums(9, 0)), "fob");
     let limits = KeyLimits {
-        day_sats_max: 2 * PRICE,
+        day_sats_max: Sats(2 * PRICE),
         ..KeyLimits::default()
     };
     crate::member_keys::add(&mut all, BOB, "bob", 77, Some(limits)).unwrap();

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::common::genesis::genesis;
-use dctrl_proto::v1::{Consensus, DepthRule, Genesis, Policy, Slot};
+use dctrl_proto::v1::{Consensus, DepthRule, Genesis, Policy, Sats, Slot};
 
 /// The fields at fault.
 fn faults(change: impl FnOnce(&mut Genesis)) -> BTreeSet<String> {
@@ -96,7 +96,8 @@ fn a_policy_of_zeros_is_refused() {
             sats_max,
             confirmations,
         };
-        genesis.policy.as_mut().unwrap().depths = vec![rule(5, 1), rule(5, 0), rule(9, 7)];
+        genesis.policy.as_mut().unwrap().depths =
+            vec![rule(Sats(5), 1), rule(Sats(5), 0), rule(Sats(9), 7)];
     });
     let expected = set([
         "policy.depths[1].sats_max",

@@ -8,7 +8,7 @@ use dctrl_proto::v1::VendState::{
     Underpaid,
 };
 use dctrl_proto::v1::{
-    MoneyPolicy, Outcome, PaymentObserve, PaymentState, Vend, VendQuote, VendState,
+    MoneyPolicy, Outcome, PaymentObserve, PaymentState, Sats, Vend, VendQuote, VendState,
 };
 
 pub(crate) const TAB: &str = "liability:tab:alice";
@@ -18,7 +18,7 @@ pub(crate) const SECOND: u64 = 1000;
 pub(crate) fn with_money(zero_conf_sats_max: u64, money: MoneyPolicy) -> Federation {
     Federation::with(|genesis| {
         let policy = genesis.policy.as_mut().unwrap();
-        policy.zero_conf_sats_max = zero_conf_sats_max;
+        policy.zero_conf_sats_max = Sats(zero_conf_sats_max);
         policy.money = Some(money);
     })
 }
@@ -62,7 +62,7 @@ fn in_every_order(
         let vend = federation.quote();
         let views = views(&vend);
         let mut lie = views[0].clone();
-        lie.amount_sats = PRICE * 1000;
+        lie.amount_sats = Sats(PRICE * 1000);
         federation.see(&NODES[3..], &lie);
         let mut emitted = [0; 3];
         for node in order {
@@ -107,7 +107,7 @@ fn what_is_missing_within_the_tolerance_is_forgiven() {
     let vend = federation.quote();
     federation.pay(&vend, 1, PRICE - 15);
     assert_eq!(federation.state_of(&vend), Dispatched);
-    assert_eq!(federation.vend(&vend.id).forgiven_sats, 15);
+    assert_eq!(federation.vend(&vend.id).forgiven_sats, Sats(15));
     federation.finish(&vend, Outcome::Dispensed);
     assert_eq!(federation.balance("income:sales"), -1485);
     federation.pay(&vend, 2, 15);

@@ -4,7 +4,7 @@ use crate::common::{Federation, OPERATOR, PRICE};
 use crate::tabs::{DAY_MS, TAB, buy, cash};
 use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::v1::VendState::{Credited, Dispensed, Uncertain};
-use dctrl_proto::v1::{HeldReason, MoneyPolicy, Outcome, Vend, VendResolve, VendState};
+use dctrl_proto::v1::{HeldReason, MoneyPolicy, Outcome, Sats, Vend, VendResolve, VendState};
 
 /// A vend on the tab whose end nobody knows.
 fn uncertain(federation: &mut Federation) -> Vend {
@@ -17,7 +17,7 @@ fn uncertain(federation: &mut Federation) -> Vend {
 fn with_held(sats: u64) -> Federation {
     let mut federation = Federation::with(|genesis| {
         genesis.policy.as_mut().unwrap().money = Some(MoneyPolicy {
-            held_day_sats_max: Some(sats),
+            held_day_sats_max: Some(Sats(sats)),
             ..MoneyPolicy::default()
         });
     });
@@ -36,7 +36,7 @@ fn held_credit_is_released_after_a_day_below_the_caps_and_listed_above_them() {
     let first = uncertain(&mut federation);
     let second = uncertain(&mut federation);
     let listed = |federation: &Federation| {
-        query::uncertain(&federation.state, &Reader::Officer, 10, "", "m1").rows
+        query::uncertain(&federation.state, &Reader::Officer, 10, "", &"m1".into()).rows
     };
     assert_eq!(listed(&federation).len(), 2);
     federation.wait(DAY_MS - 60_000);

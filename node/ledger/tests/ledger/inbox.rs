@@ -143,12 +143,12 @@ fn an_inbox_is_opened_by_its_owner_and_a_sites_by_who_reads_there() {
 fn who_hides_is_answered_like_who_is_away() {
     let mut all = two_sites();
     let seen = |all: &Federation, connected: &[&str]| {
-        let connected = connected.iter().map(ToString::to_string).collect();
+        let connected = connected.iter().map(|id| (*id).into()).collect();
         query::present(
             &all.state,
             &reader_of(all, OPERATOR),
             "member/olga",
-            "hall",
+            &"hall".into(),
             connected,
         )
         .unwrap()

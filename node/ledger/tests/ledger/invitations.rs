@@ -2,7 +2,7 @@
 
 use dctrl_ledger::query;
 use dctrl_proto::member_key::{invitation_id, invitation_proof_bytes};
-use dctrl_proto::v1::{Invitation, InvitationAccept, MemberChange, decision::Kind};
+use dctrl_proto::v1::{Invitation, InvitationAccept, MemberChange, Sats, SiteId, decision::Kind};
 use serde_json::json;
 
 use crate::common::{ALICE, Federation, Key, OPERATOR, START_MS};
@@ -37,7 +37,7 @@ fn invited(invitation: &Invitation) -> Federation {
 }
 
 fn acceptance(federation: &Federation, id: &str, seed: u8) -> InvitationAccept {
-    let bytes = invitation_proof_bytes(&federation.cluster, &Key::new(CODE).public(), id);
+    let bytes = invitation_proof_bytes(&federation.cluster, &Key::new(CODE).public(), &id.into());
     let key = Key::new(seed);
     InvitationAccept {
         member_id: id.into(),
@@ -73,8 +73,10 @@ fn it_lets_in_as_many_as_it_says_each_once_and_without_money() {
     };
     assert_eq!([EVA, ALICE].map(at_home), [true, true]);
     assert_eq!(
-        query::tab(&federation.state, "eva").unwrap().available_sats,
-        0
+        query::tab(&federation.state, &"eva".into())
+            .unwrap()
+            .available_sats,
+        Sats::ZERO
     );
 }
 
@@ -140,7 +142,7 @@ fn nobody_becomes_somebody_else_by_it() {
 fn an_operator_is_invited_by_more_than_half() {
     let mut federation = two_sites();
     let invitation = Invitation {
-        site_id: String::new(),
+        site_id: SiteId::NONE,
         roles: Vec::new(),
         member_id: "eva".into(),
         operator: true,
@@ -168,7 +170,9 @@ fn an_operator_is_invited_by_more_than_half() {
     crate::decisions::propose(&mut federation, OTTO, olga("operator")).unwrap();
     assert_eq!(accept(&mut federation, "eva", EVA), "");
     assert_eq!(
-        query::member(&federation.state, "eva").unwrap().roles,
+        query::member(&federation.state, &"eva".into())
+            .unwrap()
+            .roles,
         ["member", "operator"]
     );
 }

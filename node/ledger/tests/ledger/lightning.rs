@@ -14,7 +14,7 @@ use dctrl_proto::v1::InvoiceState::{Claimed, Claiming, Closed, Held, Open, Retur
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    LightningInvoice, LightningNode, LightningTerms, MachineReceipt, Outcome, Vend, VendState,
+    LightningInvoice, LightningNode, LightningTerms, MachineReceipt, Outcome, Sats, Vend, VendState,
 };
 use prost::Message;
 use serde_json::json;
@@ -54,7 +54,7 @@ fn terms(debt_sats_max: u64) -> LightningTerms {
         node: "node-0".into(),
         operator_id: "olga".into(),
         sites: vec!["the hall".into()],
-        debt_sats_max,
+        debt_sats_max: Sats(debt_sats_max),
     }
 }
 

@@ -226,7 +226,7 @@ fn a_reset_makes_the_order_that_was_out_uncertain_and_starts_anew() {
     federation.submit(OPERATOR, &reset()).unwrap();
     assert_eq!(federation.state_of(&vend), Uncertain);
     assert_eq!(federation.state_of(&waiting), Authorised);
-    let machine = query::machine(&federation.state, "m1").unwrap();
+    let machine = query::machine(&federation.state, &"m1".into()).unwrap();
     assert_eq!((machine.incarnation, machine.last_sequence), (2, 0));
     federation.receipt_hash = [0; 32];
     federation.heartbeat(true);

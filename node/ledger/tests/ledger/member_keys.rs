@@ -5,7 +5,7 @@ use dctrl_ledger::query;
 use dctrl_proto::member_key::key_proof_bytes;
 use dctrl_proto::v1::{
     DecisionWithdraw, FederationPart, FederationPause, KeyAdd, KeyLimits, KeyRecovery, KeyRevoke,
-    MemberKey, Refusal, TabTransfer, TimeTick, TokenRevoke, decision::Kind,
+    MemberKey, Refusal, Sats, TabTransfer, TimeTick, TokenRevoke, decision::Kind,
 };
 
 use crate::common::payouts::{CAROL, with_payouts};
@@ -30,7 +30,7 @@ pub(crate) fn add(
             limits,
             ..MemberKey::default()
         }),
-        proof: Key::new(new).sign(&key_proof_bytes(&federation.cluster, member)),
+        proof: Key::new(new).sign(&key_proof_bytes(&federation.cluster, &member.into())),
     };
     federation.submit(signer, &add)
 }
@@ -43,7 +43,7 @@ fn revoke(federation: &mut Federation, signer: u8, key: u8) -> Result<String, Re
 fn give(federation: &mut Federation, signer: u8, sats: u64) -> Result<String, Refusal> {
     let transfer = TabTransfer {
         to_member_id: "stefan".into(),
-        sats,
+        sats: Sats(sats),
         text: String::new(),
     };
     federation.submit(signer, &transfer)
@@ -65,7 +65,7 @@ fn a_member_signs_with_each_key_until_it_is_revoked() {
     );
     // The first key can go as well; the other one takes its place.
     revoke(&mut federation, PHONE, ALICE).unwrap();
-    let alice = query::member(&federation.state, "alice").unwrap();
+    let alice = query::member(&federation.state, &"alice".into()).unwrap();
     assert_eq!((alice.key, alice.keys.len()), (Key::new(PHONE).public(), 0));
     assert_eq!(rule(revoke(&mut federation, PHONE, PHONE)), "key.last");
     let old = federation.action(ALICE, &TimeTick {});
@@ -80,7 +80,7 @@ fn nobody_registers_a_key_that_has_not_agreed() {
             key: Key::new(PHONE).public(),
             ..MemberKey::default()
         }),
-        proof: Key::new(PHONE).sign(&key_proof_bytes(&federation.cluster, "olga")),
+        proof: Key::new(PHONE).sign(&key_proof_bytes(&federation.cluster, &"olga".into())),
     };
     assert_eq!(rule(federation.submit(ALICE, &stolen)), "key.proof");
 }
@@ -91,7 +91,7 @@ fn a_key_with_limits_does_no_more_than_they_say() {
     cash(&mut federation, "alice", 5000).unwrap();
     let limits = KeyLimits {
         expires_at_ms: START_MS + 30 * HOUR_MS,
-        day_sats_max: 1000,
+        day_sats_max: Sats(1000),
         ..KeyLimits::default()
     };
     add(&mut federation, ALICE, "alice", PHONE, Some(limits)).unwrap();
@@ -128,7 +128,7 @@ fn an_operators_key_with_limits_neither_decides_nor_sees_everything() {
     assert_eq!(rule(federation.submit(PHONE, &pause)), "key.action");
     let phone = Key::new(PHONE).public();
     let sees = reader(&federation.state, &phone);
-    assert_eq!(sees, Reader::Member("olga".to_owned()));
+    assert_eq!(sees, Reader::Member("olga".into()));
     assert_eq!(
         rule(add(
             &mut federation,
@@ -202,7 +202,9 @@ fn a_key_with_limits_objects_to_a_recovery() {
         .unwrap();
     federation.wait(25 * HOUR_MS);
     assert_eq!(
-        query::member(&federation.state, "alice").unwrap().key,
+        query::member(&federation.state, &"alice".into())
+            .unwrap()
+            .key,
         Key::new(ALICE).public()
     );
 }

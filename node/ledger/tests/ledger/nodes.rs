@@ -367,7 +367,7 @@ fn a_key_that_is_taken_while_the_proposal_waits_makes_it_void() {
     let mut federation = Federation::new();
     let digest = federation.decide(add(ECHO), &[ALPHA, BRAVO, DELTA]);
     assert_eq!(federation.next_roster(), None);
-    let mut bob = query::member(&federation.state, "alice").unwrap();
+    let mut bob = query::member(&federation.state, &"alice".into()).unwrap();
     bob.id = "bob".into();
     bob.key = Key::new(ECHO).public();
     let member = Some(bob);

@@ -7,7 +7,8 @@ use std::fmt::Debug;
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{Cache, MemoryState, StateRead, circles, facts, query};
 use dctrl_proto::v1::{
-    GetPickListRequest, GetPricesRequest, ListFobsRequest, ListPromiseListsRequest,
+    GetPickListRequest, GetPricesRequest, ListFobsRequest, ListPromiseListsRequest, MachineId,
+    SiteId,
 };
 use serde_json::{Value, json};
 
@@ -65,7 +66,7 @@ impl Node {
         );
         node.site(OPERATOR, "shop", "hall");
         node.door(OPERATOR, "front", 90, "shop");
-        let prices = json!([{"product_id": query::slots(&node.all.state, "m1")[0].product_id, "price": {"sats": 900}}]);
+        let prices = json!([{"product_id": query::slots(&node.all.state, &"m1".into())[0].product_id, "price": {"sats": 900}}]);
         node.does(
             OPERATOR,
             "prices.set",
@@ -174,29 +175,40 @@ fn ask(state: &dyn StateRead, question: &str) -> String {
         let (reader, site_id, member_id) = (&reader, "hall".to_owned(), member_id.to_owned());
         match question {
             "caller" => Box::new(query::caller(state, &Key::new(seed).public()).unwrap()),
-            "vends" => Box::new(query::vends(state, reader, 6, "", "").unwrap()),
+            "vends" => Box::new(query::vends(state, reader, 6, "", &MachineId::NONE).unwrap()),
             "doors" => {
                 let asked = ListFobsRequest {
-                    member_id,
+                    member_id: member_id.into(),
                     ..Default::default()
                 };
                 Box::new(query::fobs(state, reader, &asked).unwrap())
             }
             "prices" => {
-                let asked = GetPricesRequest { site_id, member_id };
+                let asked = GetPricesRequest {
+                    site_id: site_id.into(),
+                    member_id: member_id.into(),
+                };
                 Box::new(query::prices(state, reader, &asked, 0).unwrap())
             }
             "lists" => {
-                let asked = ListPromiseListsRequest { member_id };
+                let asked = ListPromiseListsRequest {
+                    member_id: member_id.into(),
+                };
                 Box::new(query::task_lists(state, reader, &asked).unwrap())
             }
             "search" => Box::new(circles::of_reader(state, reader)),
             "pick list" => Box::new(
                 query::pick_list(state, reader, &GetPickListRequest::default(), 0).unwrap(),
             ),
-            "machines" => Box::new(query::machines_at(state, reader, vec![site_id], true, 0)),
+            "machines" => Box::new(query::machines_at(
+                state,
+                reader,
+                vec![site_id.into()],
+                true,
+                0,
+            )),
             "sites" => Box::new(facts::with_ids(state, reader, "site", &[site_id].into())),
-            "guest" => Box::new(query::guest(state, reader, &member_id).unwrap()),
+            "guest" => Box::new(query::guest(state, reader, &member_id.into()).unwrap()),
             other => panic!("there is no question {other}"),
         }
     };
@@ -263,7 +275,7 @@ fn an_older_state_is_read_correctly_after_a_newer_one_has_moved_the_indexes() {
         }
     }
     let (_, caller) = node.reads(|state| query::caller(state, &Key::new(BOB).public()));
-    let sites: Vec<String> = caller
+    let sites: Vec<SiteId> = caller
         .unwrap()
         .sites
         .into_iter()

@@ -10,7 +10,7 @@ use dctrl_proto::partner::dispatch_key;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    CallState, Outcome, Partner, PartnerAgree, PartnerCard, PartnerDeliver, PartnerTerms,
+    CallState, Outcome, Partner, PartnerAgree, PartnerCard, PartnerDeliver, PartnerTerms, Sats,
 };
 use serde_json::{Value, json};
 
@@ -49,7 +49,7 @@ fn agreement(id: &str, other: &Federation, credit_sats_max: u64) -> Kind {
         pages_url: String::new(),
     };
     let terms = Some(PartnerTerms {
-        credit_sats_max,
+        credit_sats_max: Sats(credit_sats_max),
         ..PartnerTerms::default()
     });
     Kind::Partner(PartnerAgree {
@@ -248,7 +248,9 @@ fn who_is_suspended_at_home_is_no_guest_meanwhile_and_a_lost_key_ends_the_visit(
     );
     assert_eq!(pair.tabs(), (18_500, 0));
     assert_eq!(
-        query::member(&pair.south.state, "north-alice").unwrap().key,
+        query::member(&pair.south.state, &"north-alice".into())
+            .unwrap()
+            .key,
         b""
     );
 }
@@ -377,10 +379,13 @@ fn a_month_ends_with_one_statement_and_what_is_paid_makes_room_again() {
             south.due_from_them_sats,
             north.statement
         ),
-        (4_000, 4_000, south.statement)
+        (Sats(4_000), Sats(4_000), south.statement)
     );
     let address = north.theirs.unwrap().address;
-    let tab = query::tab(&pair.south.state, "north").unwrap().tab.unwrap();
+    let tab = query::tab(&pair.south.state, &"north".into())
+        .unwrap()
+        .tab
+        .unwrap();
     assert_eq!(tab.address, address);
     let paid = dctrl_proto::v1::Vend {
         address_index: tab.address_index,
@@ -388,7 +393,7 @@ fn a_month_ends_with_one_statement_and_what_is_paid_makes_room_again() {
     };
     pair.south.pay(&paid, 9, 4_000);
     pair.talk();
-    assert_eq!(partner(&pair.south).due_from_them_sats, 0);
+    assert_eq!(partner(&pair.south).due_from_them_sats, Sats::ZERO);
     assert_ne!(partner(&pair.north).theirs.unwrap().address, address);
 }
 

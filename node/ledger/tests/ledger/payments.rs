@@ -6,7 +6,7 @@ use dctrl_proto::v1::VendState::{
     Accepted, Authorised, Credited, Dispatched, Dispensed, Expired, PaidLate, PaymentSeen, Quoted,
     Reserved, Underpaid,
 };
-use dctrl_proto::v1::{MoneyPolicy, Outcome, Payment, PaymentObserve, PaymentState};
+use dctrl_proto::v1::{MoneyPolicy, Outcome, Payment, PaymentObserve, PaymentState, Sats};
 
 const TAB: &str = "liability:tab:alice";
 const DEBT: &str = "asset:debt:tab:alice";
@@ -19,7 +19,7 @@ fn stored(federation: &Federation, payment: &PaymentObserve) -> Payment {
 fn with_zero_conf(sats_max: u64) -> Federation {
     Federation::with(|genesis| {
         let policy = genesis.policy.as_mut().unwrap();
-        policy.zero_conf_sats_max = sats_max;
+        policy.zero_conf_sats_max = Sats(sats_max);
         policy.money = Some(MoneyPolicy {
             zero_conf_wait_ms: Some(0),
             ..MoneyPolicy::default()
@@ -122,7 +122,7 @@ fn a_surplus_is_credited_to_the_payer() {
     federation.pay(&vend, 1, PRICE + 77);
     assert_eq!(federation.state_of(&vend), Dispatched);
     assert_eq!(federation.balance(TAB), -77);
-    assert_eq!(federation.vend(&vend.id).credited_sats, 77);
+    assert_eq!(federation.vend(&vend.id).credited_sats, Sats(77));
 }
 
 #[test]
@@ -273,7 +273,7 @@ fn a_payment_beyond_the_price_that_vanishes_takes_its_credit_along() {
     federation.see(&NODES, &more);
     assert_eq!(federation.state_of(&second), Authorised);
     assert_eq!(federation.balance(TAB), 0);
-    assert_eq!(federation.vend(&second.id).received_sats, PRICE);
+    assert_eq!(federation.vend(&second.id).received_sats, Sats(PRICE));
 }
 
 #[test]
@@ -312,7 +312,7 @@ fn an_amount_that_one_node_invents_is_not_counted() {
     let vend = federation.quote();
     let mut lie = payment(&vend, 1, PRICE * 100);
     federation.see(&NODES[..1], &lie);
-    lie.amount_sats = PRICE;
+    lie.amount_sats = Sats(PRICE);
     federation.see(&NODES[1..], &lie);
     federation.confirm(&lie, 100);
     assert_eq!(federation.balance("asset:bitcoin"), 1500);

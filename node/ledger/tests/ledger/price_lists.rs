@@ -1,7 +1,7 @@
 //! The hall's own prices, where a Mate costs 1,500 sats by the catalogue.
 
 use dctrl_ledger::query;
-use dctrl_proto::v1::{GetPricesRequest, Outcome, RefusalCode, Vend};
+use dctrl_proto::v1::{GetPricesRequest, Outcome, RefusalCode, Sats, Vend};
 use serde_json::{Value, json};
 
 use crate::clubs::{club, merged};
@@ -29,13 +29,13 @@ pub(crate) fn asked(all: &mut Federation, seed: u8, member_id: &str, slot: &str)
 pub(crate) fn guests(all: &mut Federation) -> u64 {
     let sats = asked(all, MACHINE, "", "A1").price_sats;
     assert_eq!(
-        query::slots(&all.state, "m1")[0]
+        query::slots(&all.state, &"m1".into())[0]
             .price
             .as_ref()
-            .map_or(PRICE, |cost| cost.sats),
-        sats
+            .map_or(PRICE, |cost| cost.sats.0),
+        sats.0
     );
-    sats
+    sats.0
 }
 
 #[test]
@@ -90,13 +90,13 @@ fn a_price_holds_from_its_day_and_an_open_quote_keeps_its_own() {
     assert_eq!(
         (
             guests(&mut all),
-            query::slots(&all.state, "m1")[3]
+            query::slots(&all.state, &"m1".into())[3]
                 .price
                 .clone()
                 .unwrap()
                 .sats
         ),
-        (1_800, 1_800)
+        (1_800, Sats(1_800))
     );
     all.does(OPERATOR, "machine.set", machine("m1", MACHINE, "shed"));
     assert_eq!(guests(&mut all), PRICE);
@@ -121,10 +121,10 @@ fn a_member_pays_the_least_with_their_own_key_or_fob_and_nobody_else_does() {
     );
     let prices = [(BOB, "bob"), (ALICE, "alice"), (MACHINE, "bob"), (BOB, "")]
         .map(|(by, whose)| asked(&mut all, by, whose, "A1").price_sats);
-    assert_eq!(prices, [1_200, PRICE, PRICE, PRICE]);
+    assert_eq!(prices, [1_200, PRICE, PRICE, PRICE].map(Sats));
     assert_eq!(
         [(BOB, "bob"), (ALICE, "alice")]
-            .map(|(by, whose)| asked(&mut all, by, whose, "A2").price_sats),
+            .map(|(by, whose)| asked(&mut all, by, whose, "A2").price_sats.0),
         [372, 414],
         "2.25 and 2.50 EUR"
     );
@@ -262,5 +262,5 @@ fn the_second_of_two_editors_is_told_the_present_version_and_earlier_ones_are_ke
             json!({"expected_version": 1}),
         ),
     );
-    assert_eq!(asked(&mut all, MACHINE, "", "A1").price_sats, 1);
+    assert_eq!(asked(&mut all, MACHINE, "", "A1").price_sats, Sats(1));
 }

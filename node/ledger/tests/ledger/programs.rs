@@ -4,7 +4,7 @@ use dctrl_ledger::query;
 use dctrl_proto::program::TURN_MS;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    GetPricesRequest, MailKind, Outcome, Program, ProgramDeploy, ProgramTerms, Reading,
+    GetPricesRequest, MailKind, Outcome, Program, ProgramDeploy, ProgramTerms, Reading, Sats,
 };
 use serde_json::json;
 
@@ -69,7 +69,7 @@ fn switch(all: &mut Federation, by: u8, version: u32) -> String {
 fn sell(all: &mut Federation, number: u8) {
     all.heartbeat(true);
     let vend = all.guest_quote();
-    all.pay(&vend, number, vend.price_sats);
+    all.pay(&vend, number, vend.price_sats.0);
     all.finish(&vend, Outcome::Dispensed);
 }
 
@@ -94,7 +94,7 @@ fn a_rule_takes_a_quorum_and_the_site_and_follows_stock_product_and_machine() {
         (-1_490, PRICE - 9)
     );
     assert_eq!(
-        query::slots(&all.state, "m1")[1]
+        query::slots(&all.state, &"m1".into())[1]
             .price
             .clone()
             .unwrap()
@@ -203,7 +203,7 @@ fn each_second_purchase_is_cheaper_once_and_as_the_page_has_said() {
     };
     assert_eq!(
         asked(&mut all, BOB, "bob", "A1").price_sats,
-        PRICE,
+        Sats(PRICE),
         "and that is no purchase"
     );
     let first = buy(&mut all);
@@ -223,11 +223,14 @@ fn each_second_purchase_is_cheaper_once_and_as_the_page_has_said() {
             .clone()
             .unwrap()
             .sats,
-        750
+        Sats(750)
     );
     assert_eq!(
-        [(BOB, "bob"), (MACHINE, "bob"), (BOB, "")]
-            .map(|(by, whose)| asked(&mut all, by, whose, "A1").price_sats),
+        [(BOB, "bob"), (MACHINE, "bob"), (BOB, "")].map(|(by, whose)| asked(
+            &mut all, by, whose, "A1"
+        )
+        .price_sats
+        .0),
         [750, PRICE, PRICE]
     );
     let second = buy(&mut all);
@@ -237,7 +240,7 @@ fn each_second_purchase_is_cheaper_once_and_as_the_page_has_said() {
             second.price_sats,
             asked(&mut all, BOB, "bob", "A1").price_sats
         ],
-        [PRICE, 750, PRICE]
+        [PRICE, 750, PRICE].map(Sats)
     );
     decide(&mut all, deploy("rule", &[("promotion", "unreachable")]));
     all.finish(&second, Outcome::Dispensed);
@@ -246,7 +249,7 @@ fn each_second_purchase_is_cheaper_once_and_as_the_page_has_said() {
             asked(&mut all, BOB, "bob", "A1").price_sats,
             emitted(&all).fault.as_str()
         ),
-        (PRICE, "`promotion` failed: it trapped.")
+        (Sats(PRICE), "`promotion` failed: it trapped.")
     );
 }
 
@@ -266,7 +269,7 @@ fn an_alert_is_raised_once_and_ends_with_its_reason() {
             &reader_of(all, OPERATOR),
             1,
             "",
-            "m1",
+            &"m1".into(),
             all.now_ms,
         )
         .rows
@@ -362,7 +365,7 @@ fn a_block_runs_only_so_many_rules_and_the_next_ones_do_the_rest() {
     let posted = |all: &Federation| {
         (0..20)
             .filter(|number| {
-                query::slots(&all.state, &format!("n{number}"))[0]
+                query::slots(&all.state, &format!("n{number}").into())[0]
                     .price
                     .is_some()
             })
@@ -401,7 +404,7 @@ fn a_member_is_shown_the_price_of_each_slot_and_a_quote_keeps_what_was_posted() 
                 shown[at].price.clone().unwrap().sats,
                 asked(&mut all, BOB, "bob", slot).price_sats
             ],
-            [sats; 2]
+            [Sats(sats); 2]
         );
     }
     assert_eq!(

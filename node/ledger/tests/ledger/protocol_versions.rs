@@ -137,7 +137,7 @@ fn by_the_first_rules_fields_that_came_later_are_passed_over() {
         ..MachineHeartbeat::default()
     };
     federation.submit(MACHINE, &heartbeat).unwrap();
-    let machine = query::machine(&federation.state, "m1").unwrap();
+    let machine = query::machine(&federation.state, &"m1".into()).unwrap();
     assert_eq!(machine.served, None);
     federation.quote();
     let price = |decimals| {

@@ -6,7 +6,8 @@ use dctrl_ledger::{MemoryState, audience::Reader, facts, query};
 use dctrl_proto::v1::VendState::Uncertain;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Member, MemberSet, MemberStatus, Outcome, Payment, RefundRequest, TabView, Vend,
+    MachineId, Member, MemberSet, MemberStatus, Outcome, Payment, RefundRequest, Sats, TabView,
+    Vend,
 };
 
 use crate::common::{ALICE, Federation, Key, OPERATOR, PRICE};
@@ -61,14 +62,14 @@ fn listed(state: &MemoryState, reader: &Reader) -> Names {
     names.extend(members.iter().map(|one| format!("member {}", one.id)));
     names.extend(query::tabs(state, reader, 0, "").rows.iter().map(tab));
     names.extend(
-        query::vends(state, reader, 0, "", "")
+        query::vends(state, reader, 0, "", &MachineId::NONE)
             .unwrap()
             .rows
             .iter()
             .map(vend),
     );
     names.extend(
-        query::payments(state, reader, 0, "", "")
+        query::payments(state, reader, 0, "", &MachineId::NONE)
             .unwrap()
             .rows
             .iter()
@@ -99,7 +100,7 @@ fn busy() -> (Federation, Vend, Vend) {
     federation.submit(OPERATOR, &member).unwrap();
     cash(&mut federation, "alice", 2000).unwrap();
     let refund = RefundRequest {
-        sats: 600,
+        sats: Sats(600),
         address: ADDRESS.into(),
         ..RefundRequest::default()
     };
@@ -126,8 +127,8 @@ fn each_reader_finds_what_concerns_them_in_lists_and_facts_alike() {
     let mut alices = names(&["member alice", "tab alice", "payment alice", "refund alice"]);
     alices.extend([vend(&hers), payment(&hers)]);
     let sold = Names::from([vend(&hers), vend(&guests)]);
-    let member = |id: &str| Reader::Member(id.to_owned());
-    let machine = |id: &str| Reader::Machine(id.to_owned());
+    let member = |id: &str| Reader::Member(id.into());
+    let machine = |id: &str| Reader::Machine(id.into());
     for (reader, expected) in [
         (member("alice"), alices.clone()),
         (member("bob"), names(&["member bob", "tab bob"])),
@@ -153,14 +154,18 @@ fn each_reader_finds_what_concerns_them_in_lists_and_facts_alike() {
 fn an_uncertain_vend_and_what_a_machine_is_busy_with_are_hidden_from_others() {
     let (federation, hers, guests) = busy();
     let state = &federation.state;
-    let alice = Reader::Member("alice".to_owned());
-    let machine = Reader::Machine("m1".to_owned());
-    let uncertain = |reader| query::uncertain(state, reader, 0, "", "").rows.len();
+    let alice = Reader::Member("alice".into());
+    let machine = Reader::Machine("m1".into());
+    let uncertain = |reader| {
+        query::uncertain(state, reader, 0, "", &MachineId::NONE)
+            .rows
+            .len()
+    };
     assert_eq!([&alice, &machine, &Reader::Officer].map(uncertain), [1; 3]);
     assert_eq!(uncertain(&Reader::Anybody), 0);
 
     let busy_with = |reader| {
-        let view = query::machines(state, reader, 0, "", "m1", 0)
+        let view = query::machines(state, reader, 0, "", &"m1".into(), 0)
             .rows
             .remove(0);
         let machine = view.machine.unwrap();

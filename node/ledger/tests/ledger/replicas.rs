@@ -3,9 +3,9 @@
 
 use dctrl_ledger::{BlockInput, MemoryState, apply, audience::Reader, audit, query};
 use dctrl_proto::v1::{
-    ClaimRedeem, Genesis, MachineReset, Outcome, PaymentObserve, RefundRequest, RefundWithdraw,
-    SlotRestock, TabCash, TabLimit, TabTopUp, TabTransfer, TimeTick, Vend, VendQuote, VendResolve,
-    VendState,
+    ClaimRedeem, Genesis, MachineId, MachineReset, Outcome, PaymentObserve, RefundRequest,
+    RefundWithdraw, Sats, SlotRestock, TabCash, TabLimit, TabTopUp, TabTransfer, TimeTick, Vend,
+    VendQuote, VendResolve, VendState,
 };
 use proptest::prelude::*;
 
@@ -140,7 +140,7 @@ fn step() -> impl Strategy<Value = Step> {
 /// Trusting and generous, so that much can go wrong.
 fn trusting(genesis: &mut Genesis) {
     let policy = genesis.policy.as_mut().unwrap();
-    policy.zero_conf_sats_max = PRICE;
+    policy.zero_conf_sats_max = Sats(PRICE);
     policy.money = Some(dctrl_proto::v1::MoneyPolicy {
         zero_conf_wait_ms: Some(500),
         underpaid_bps_max: 100,
@@ -175,14 +175,28 @@ impl History {
     }
 
     fn recent(&self, position: usize) -> Option<Vend> {
-        let page = query::vends(&self.federation.state, &Reader::Officer, 3, "", "").unwrap();
+        let page = query::vends(
+            &self.federation.state,
+            &Reader::Officer,
+            3,
+            "",
+            &MachineId::NONE,
+        )
+        .unwrap();
         page.rows.get(position).cloned()
     }
 
     /// The vend whose order was issued last, under the present incarnation.
     fn ordered(&self) -> Option<Vend> {
-        let machine = query::machine(&self.federation.state, "m1").unwrap();
-        let page = query::vends(&self.federation.state, &Reader::Officer, 0, "", "").unwrap();
+        let machine = query::machine(&self.federation.state, &"m1".into()).unwrap();
+        let page = query::vends(
+            &self.federation.state,
+            &Reader::Officer,
+            0,
+            "",
+            &MachineId::NONE,
+        )
+        .unwrap();
         page.rows.into_iter().find(|vend| {
             vend.incarnation == machine.incarnation && vend.sequence == machine.last_sequence
         })
@@ -192,7 +206,7 @@ impl History {
         let Some(vend) = self.ordered() else {
             return;
         };
-        let machine = query::machine(&self.federation.state, "m1").unwrap();
+        let machine = query::machine(&self.federation.state, &"m1".into()).unwrap();
         let mut receipt = self.federation.receipt(&vend, Outcome::Failed);
         receipt.outcome = outcome.into();
         if !contradict {
@@ -210,7 +224,7 @@ impl History {
                 let quote = VendQuote {
                     machine_id,
                     slot,
-                    member_id,
+                    member_id: member_id.into(),
                     ..VendQuote::default()
                 };
                 self.say(ALICE, &quote);
@@ -282,7 +296,7 @@ impl History {
             Money::Transfer { sats } => {
                 let transfer = TabTransfer {
                     to_member_id: "olga".into(),
-                    sats,
+                    sats: Sats(sats),
                     ..TabTransfer::default()
                 };
                 self.say(ALICE, &transfer);
@@ -290,7 +304,7 @@ impl History {
             Money::Cash { sats, paid_out } => {
                 let cash = TabCash {
                     member_id: "alice".into(),
-                    sats,
+                    sats: Sats(sats),
                     paid_out,
                     reason: "jar".into(),
                 };
@@ -299,7 +313,7 @@ impl History {
             Money::Limit { sats } => {
                 let limit = TabLimit {
                     member_id: "alice".into(),
-                    credit_limit_sats: sats,
+                    credit_limit_sats: Sats(sats),
                     ..TabLimit::default()
                 };
                 self.say(OPERATOR, &limit);
@@ -319,7 +333,7 @@ impl History {
             }
             Money::Refund { sats } => {
                 let refund = RefundRequest {
-                    sats,
+                    sats: Sats(sats),
                     address: "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080".into(),
                     ..RefundRequest::default()
                 };
@@ -336,7 +350,7 @@ impl History {
     }
 
     fn see_top_up(&mut self, number: u8, sats: u64, view: u8, nodes: u8) {
-        let tab = query::tab(&self.federation.state, "alice").unwrap();
+        let tab = query::tab(&self.federation.state, &"alice".into()).unwrap();
         let index = tab.tab.unwrap().address_index;
         if let Some(top_up) = query::top_up(&self.federation.state, index) {
             let mut seen = crate::tabs::paying(&top_up, number, sats);

@@ -2,7 +2,7 @@
 
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;
-use dctrl_proto::v1::{GetPickListRequest, Outcome, PickList, PickSlot, Refusal};
+use dctrl_proto::v1::{GetPickListRequest, MachineId, Outcome, PickList, PickSlot, Refusal};
 use serde_json::{Value, json};
 
 use crate::clubs::{HOUR, merged};
@@ -139,7 +139,7 @@ fn a_route_shows_each_restocker_their_own_stops_in_its_order() {
         &Reader::Officer,
         &GetPickListRequest {
             route_id: "monday".into(),
-            machine_id: String::new(),
+            machine_id: MachineId::NONE,
         },
         0,
     )

@@ -6,8 +6,8 @@ use crate::grid::{DEBT, SECOND, TAB, expect, state_of, with_money};
 use dctrl_ledger::query;
 use dctrl_proto::v1::VendState::{Dispatched, Dispensed, PaymentSeen};
 use dctrl_proto::v1::{
-    MoneyPolicy, Outcome, PaymentDoubts, PaymentObserve, PaymentState, SiteRisk, TabLimit, Vend,
-    VendQuote,
+    MoneyPolicy, Outcome, PaymentDoubts, PaymentObserve, PaymentState, Sats, SiteRisk, TabLimit,
+    Vend, VendQuote,
 };
 
 fn trusting() -> Federation {
@@ -96,7 +96,7 @@ fn what_goes_beyond_the_limit_is_not_at_risk_because_the_price_is_within() {
     assert_eq!(federation.balance(TAB), -1);
     // And a machine's cap for an hour counts the whole payment.
     let money = MoneyPolicy {
-        zero_conf_hour_sats_max: Some(2 * PRICE + 1),
+        zero_conf_hour_sats_max: Some(Sats(2 * PRICE + 1)),
         ..MoneyPolicy::default()
     };
     let mut federation = with_money(2 * PRICE, money);
@@ -138,7 +138,7 @@ fn dust_is_never_trusted_unconfirmed_and_counts_when_it_is_deep() {
 fn a_site_and_a_member_may_risk_less() {
     let yard = SiteRisk {
         site: "the hall".into(),
-        zero_conf_sats_max: 100,
+        zero_conf_sats_max: Sats(100),
     };
     let careful = MoneyPolicy {
         sites: vec![yard],
@@ -147,7 +147,7 @@ fn a_site_and_a_member_may_risk_less() {
     let mut limited = trusting();
     let limit = TabLimit {
         member_id: "alice".into(),
-        zero_conf_sats_max: Some(PRICE - 1),
+        zero_conf_sats_max: Some(Sats(PRICE - 1)),
         ..TabLimit::default()
     };
     limited.submit(OPERATOR, &limit).unwrap();
@@ -164,7 +164,7 @@ fn one_machine_sells_only_so_much_at_risk_within_an_hour() {
     let mut federation = with_money(
         PRICE,
         MoneyPolicy {
-            zero_conf_hour_sats_max: Some(2 * PRICE),
+            zero_conf_hour_sats_max: Some(Sats(2 * PRICE)),
             ..MoneyPolicy::default()
         },
     );
@@ -202,9 +202,12 @@ fn a_payment_replaced_after_the_vend_is_owed_and_the_trust_is_withdrawn() {
     assert_eq!(state_of(&federation, &paid), PaymentState::Replaced);
     let balances = [("asset:unconfirmed", 0), (TAB, 0), (DEBT, 1500)];
     expect(&federation, &vend, Dispensed, balances);
-    let tab = query::tab(&federation.state, "alice").unwrap();
+    let tab = query::tab(&federation.state, &"alice".into()).unwrap();
     assert!(tab.tab.unwrap().zero_conf_withdrawn);
-    assert_eq!((tab.debt_sats, tab.available_sats), (1500, 0));
+    assert_eq!(
+        (tab.debt_sats, tab.available_sats),
+        (Sats(1500), Sats::ZERO)
+    );
 
     let on_tab = VendQuote {
         machine_id: "m1".into(),

@@ -26,7 +26,7 @@ fn says(federation: &mut Federation, served: Option<ServedSlots>) -> Result<Stri
 }
 
 fn machine(federation: &Federation) -> Machine {
-    query::machine(&federation.state, "m1").unwrap()
+    query::machine(&federation.state, &"m1".into()).unwrap()
 }
 
 /// Whether the latest block emitted the machine's state.

@@ -135,7 +135,7 @@ fn readings_count_once_and_only_from_the_key_that_two_nodes_name() {
             },
         );
         state.apply(&applied.changes);
-        let values: Vec<i64> = side::readings(&state, "m1", 0, 9)
+        let values: Vec<i64> = side::readings(&state, &"m1".into(), 0, 9)
             .iter()
             .map(|one| one.reading.as_ref().unwrap().value)
             .collect();

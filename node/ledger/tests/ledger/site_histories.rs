@@ -67,7 +67,9 @@ fn random_histories_keep_sites_whole_and_apart() {
                 "seed {seed}, step {step}"
             );
             assert_eq!(
-                query::machine(&federation.state, "m1").unwrap().site,
+                query::machine(&federation.state, &"m1".into())
+                    .unwrap()
+                    .site,
                 "hall"
             );
         }

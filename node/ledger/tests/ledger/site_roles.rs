@@ -1,7 +1,7 @@
 //! What the roles of a site reach, and what they do not.
 
 use dctrl_ledger::query;
-use dctrl_proto::v1::{Outcome, SiteOwner, decision::Kind};
+use dctrl_proto::v1::{MachineId, Outcome, SiteOwner, decision::Kind};
 use serde_json::json;
 
 use crate::common::{ALICE, Federation, Key, MACHINE, OPERATOR, STAFF};
@@ -169,9 +169,12 @@ fn staff_reads_the_vends_and_members_of_its_own_site_only() {
     federation.guest_quote();
     let sees = |federation: &Federation| {
         let (state, alice) = (&federation.state, reader_of(federation, ALICE));
-        let tabs = ["bob", "olga"].map(|id| query::require_tab(state, &alice, id).is_ok());
+        let tabs = ["bob", "olga"].map(|id| query::require_tab(state, &alice, &id.into()).is_ok());
         (
-            query::vends(state, &alice, 0, "", "").unwrap().rows.len(),
+            query::vends(state, &alice, 0, "", &MachineId::NONE)
+                .unwrap()
+                .rows
+                .len(),
             tabs,
         )
     };

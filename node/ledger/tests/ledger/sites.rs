@@ -3,7 +3,7 @@
 use dctrl_ledger::audience::{Reader, reader};
 use dctrl_ledger::{facts, query};
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{Member, SiteOwner};
+use dctrl_proto::v1::{MachineId, Member, Sats, SiteOwner};
 use serde_json::{Value, json};
 
 use crate::common::{ALICE, Federation, Key, MACHINE, NODES, OPERATOR, OTHER_MACHINE};
@@ -179,7 +179,7 @@ fn what_is_everybodys_becomes_somebodys_by_a_decision_only() {
         &mut federation,
         Kind::Product(serde_json::from_value(price()).unwrap()),
     );
-    assert_eq!(federation.quote().price_sats, 1);
+    assert_eq!(federation.quote().price_sats, Sats(1));
 }
 
 #[test]
@@ -217,7 +217,7 @@ fn a_private_site_is_like_none_for_who_has_no_role_there() {
         let all = format!(
             "{:?} {:?}",
             facts::page(state, &reader, &[], &[], 0),
-            query::machines(state, &reader, 0, "", "", 0)
+            query::machines(state, &reader, 0, "", &MachineId::NONE, 0)
         );
         assert_eq!(
             [all.contains("hall"), all.contains("m1")],

@@ -8,8 +8,8 @@ use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::v1::VendState::{Authorised, Credited, Dispatched, Dispensed, Failed, Uncertain};
 use dctrl_proto::v1::{
     Member, MemberSet, MemberStatus, MoneyPolicy, Outcome, PaymentObserve, RefundRequest,
-    RefundWithdraw, Refusal, RefusalCode, TabCash, TabLimit, TabTopUp, TabTransfer, TopUp, Vend,
-    VendQuote, VendResolve,
+    RefundWithdraw, Refusal, RefusalCode, Sats, TabCash, TabLimit, TabTopUp, TabTransfer, TopUp,
+    Vend, VendQuote, VendResolve,
 };
 
 pub(crate) const TAB: &str = "liability:tab:alice";
@@ -24,7 +24,7 @@ pub(crate) fn cash(
 ) -> Result<String, Refusal> {
     let entry = TabCash {
         member_id: member.into(),
-        sats,
+        sats: Sats(sats),
         paid_out: false,
         reason: "coins in the jar".into(),
     };
@@ -46,7 +46,7 @@ pub(crate) fn buy(federation: &mut Federation) -> Result<Vend, Refusal> {
 fn transfer(federation: &mut Federation, to: &str, sats: u64) -> Result<String, Refusal> {
     let transfer = TabTransfer {
         to_member_id: to.into(),
-        sats,
+        sats: Sats(sats),
         text: "thanks".into(),
     };
     federation.submit(ALICE, &transfer)
@@ -55,7 +55,7 @@ fn transfer(federation: &mut Federation, to: &str, sats: u64) -> Result<String, 
 fn limit(federation: &mut Federation, sats: u64) -> Result<String, Refusal> {
     let limit = TabLimit {
         member_id: "alice".into(),
-        credit_limit_sats: sats,
+        credit_limit_sats: Sats(sats),
         ..TabLimit::default()
     };
     federation.submit(OPERATOR, &limit)
@@ -63,7 +63,10 @@ fn limit(federation: &mut Federation, sats: u64) -> Result<String, Refusal> {
 
 pub(crate) fn top_up(federation: &mut Federation) -> TopUp {
     federation.submit(ALICE, &TabTopUp {}).unwrap();
-    let tab = query::tab(&federation.state, "alice").unwrap().tab.unwrap();
+    let tab = query::tab(&federation.state, &"alice".into())
+        .unwrap()
+        .tab
+        .unwrap();
     query::top_up(&federation.state, tab.address_index).unwrap()
 }
 
@@ -88,7 +91,7 @@ fn refused(code: RefusalCode, rule: &str) -> (RefusalCode, String) {
 #[test]
 fn a_top_up_is_credited_when_it_is_deep_and_never_before() {
     let mut federation = Federation::with(|genesis| {
-        genesis.policy.as_mut().unwrap().zero_conf_sats_max = 1_000_000;
+        genesis.policy.as_mut().unwrap().zero_conf_sats_max = Sats(1_000_000);
     });
     let address = top_up(&mut federation);
     let paid = paying(&address, 1, 5000);
@@ -307,8 +310,8 @@ fn a_transfer_moves_what_is_there_and_nothing_else() {
 fn cash_is_recorded_for_others_only_with_a_reason_and_within_limits() {
     let mut federation = Federation::with(|genesis| {
         genesis.policy.as_mut().unwrap().money = Some(MoneyPolicy {
-            cash_sats_max: Some(1000),
-            cash_day_sats_max: Some(2500),
+            cash_sats_max: Some(Sats(1000)),
+            cash_day_sats_max: Some(Sats(2500)),
             ..MoneyPolicy::default()
         });
     });
@@ -319,13 +322,21 @@ fn cash_is_recorded_for_others_only_with_a_reason_and_within_limits() {
         paid_out,
     };
     let cases = [
-        (STAFF, entry("alice", 1, "", false), "tab.reason"),
-        (STAFF, entry("alice", 0, "jar", false), "tab.amount"),
-        (STAFF, entry("alice", 1001, "jar", false), "tab.cash_max"),
-        (STAFF, entry("stefan", 1, "jar", false), "tab.own"),
-        (STAFF, entry("nobody", 1, "jar", false), "member"),
-        (STAFF, entry("alice", 1, "jar", true), "tab.balance"),
-        (ALICE, entry("olga", 1, "jar", false), "action.role"),
+        (STAFF, entry("alice", Sats(1), "", false), "tab.reason"),
+        (
+            STAFF,
+            entry("alice", Sats::ZERO, "jar", false),
+            "tab.amount",
+        ),
+        (
+            STAFF,
+            entry("alice", Sats(1001), "jar", false),
+            "tab.cash_max",
+        ),
+        (STAFF, entry("stefan", Sats(1), "jar", false), "tab.own"),
+        (STAFF, entry("nobody", Sats(1), "jar", false), "member"),
+        (STAFF, entry("alice", Sats(1), "jar", true), "tab.balance"),
+        (ALICE, entry("olga", Sats(1), "jar", false), "action.role"),
     ];
     for (seed, entry, name) in cases {
         assert_eq!(federation.submit(seed, &entry).unwrap_err().rule, name);
@@ -338,7 +349,7 @@ fn cash_is_recorded_for_others_only_with_a_reason_and_within_limits() {
         refused(RefusalCode::Exhausted, "tab.cash_day")
     );
     federation.wait(DAY_MS);
-    let out = entry("alice", 600, "gave it back", true);
+    let out = entry("alice", Sats(600), "gave it back", true);
     federation.submit(STAFF, &out).unwrap();
     assert_eq!(federation.balance(TAB), -1400);
     assert_eq!(federation.balance("asset:cash:stefan"), 1400);
@@ -351,8 +362,8 @@ fn more_than_there_will_ever_be_never_comes_onto_a_tab() {
     let all = 21_000_000 * 100_000_000;
     let mut federation = Federation::with(|genesis| {
         genesis.policy.as_mut().unwrap().money = Some(MoneyPolicy {
-            cash_sats_max: Some(all),
-            cash_day_sats_max: Some(all),
+            cash_sats_max: Some(Sats(all)),
+            cash_day_sats_max: Some(Sats(all)),
             ..MoneyPolicy::default()
         });
     });
@@ -375,21 +386,21 @@ fn a_refund_is_set_aside_for_a_signed_address_and_can_be_taken_back() {
     };
     let mainnet = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
     for (request, name) in [
-        (ask(545, ADDRESS), "refund.dust"),
-        (ask(2001, ADDRESS), "tab.balance"),
-        (ask(1000, mainnet), "refund.address"),
-        (ask(1000, "nowhere"), "refund.address"),
+        (ask(Sats(545), ADDRESS), "refund.dust"),
+        (ask(Sats(2001), ADDRESS), "tab.balance"),
+        (ask(Sats(1000), mainnet), "refund.address"),
+        (ask(Sats(1000), "nowhere"), "refund.address"),
     ] {
         let refusal = federation.submit(ALICE, &request).unwrap_err();
         assert_eq!(refusal.rule, name);
     }
-    let id = federation.submit(ALICE, &ask(1200, ADDRESS)).unwrap();
+    let id = federation.submit(ALICE, &ask(Sats(1200), ADDRESS)).unwrap();
     assert_eq!(federation.balance(TAB), -800);
     assert_eq!(federation.balance(&format!("liability:refund:{id}")), -1200);
     let refund = query::refunds(&federation.state, &Reader::Officer, 10, "")
         .rows
         .remove(0);
-    assert_eq!((refund.sats, &*refund.address), (1200, ADDRESS));
+    assert_eq!((refund.sats, &*refund.address), (Sats(1200), ADDRESS));
     assert_eq!(refund.asked_by, "member/alice");
     let withdraw = RefundWithdraw { refund_id: id };
     let other = federation.submit(OPERATOR, &withdraw);
@@ -404,7 +415,7 @@ fn a_refund_is_set_aside_for_a_signed_address_and_can_be_taken_back() {
 fn a_suspended_member_spends_nothing() {
     let mut federation = Federation::new();
     cash(&mut federation, "alice", 5000).unwrap();
-    let mut alice = query::member(&federation.state, "alice").unwrap();
+    let mut alice = query::member(&federation.state, &"alice".into()).unwrap();
     alice.set_status(MemberStatus::Suspended);
     let set = MemberSet {
         member: Some(alice),

@@ -7,7 +7,7 @@ use dctrl_ledger::query;
 use dctrl_proto::promise::Replica;
 use dctrl_proto::v1::{
     GetReportRequest, KeyLimits, MailKind, Promise, PromiseMove, PromiseState, PromiseStep,
-    RefusalCode, ReportKind, bus_body::Event,
+    RefusalCode, ReportKind, Sats, bus_body::Event,
 };
 use serde_json::{Value, json};
 
@@ -123,7 +123,7 @@ fn of_two_who_claim_at_once_one_is_paid_once_and_only_when_the_site_confirms() {
         promise_id: "bins".into(),
         round: 1,
         step: PromiseMove::Claim.into(),
-        sats: 0,
+        sats: Sats::ZERO,
     };
     let both = [ALICE, BOB].map(|seed| board.all.action(seed, &claim));
     let rules: Vec<String> = board
@@ -167,7 +167,7 @@ fn of_two_who_claim_at_once_one_is_paid_once_and_only_when_the_site_confirms() {
             board.tab("bob"),
             board.replica().last.budget_sats
         ),
-        (700, 0, 4_300)
+        (700, 0, Sats(4_300))
     );
     let again = board.get("bins");
     assert_eq!(
@@ -222,7 +222,7 @@ fn a_reward_grows_to_its_cap_is_fixed_by_the_claim_and_needs_a_budget() {
     board.step(BOB, "roof", "Done");
     assert_eq!(
         ["floor", "roof"].map(|id| board.get(id).reward_sats),
-        [1_100, 4_500]
+        [1_100, 4_500].map(Sats)
     );
     let blind = board.about("floor", json!({"round": 1, "step": "Confirm", "sats": 100}));
     assert_eq!(
@@ -409,14 +409,14 @@ fn a_release_ends_the_round_and_the_time_of_the_claim_adds_nothing() {
         board.all.says(OPERATOR, "promise.step", &late),
         "promise.round"
     );
-    assert_eq!(board.get("bins").reward_sats, 500);
+    assert_eq!(board.get("bins").reward_sats, Sats(500));
 }
 
 #[test]
 fn a_key_with_limits_pays_no_more_rewards_than_they_say() {
     let mut board = Board::of_hall();
     let limits = KeyLimits {
-        day_sats_max: 1_000,
+        day_sats_max: Sats(1_000),
         desk: true,
         ..KeyLimits::default()
     };

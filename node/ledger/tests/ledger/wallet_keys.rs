@@ -45,7 +45,7 @@ fn the_key_of_an_address_signs_until_it_is_revoked() {
             public,
             ..MemberKey::default()
         };
-        let bytes = key_proof_bytes(&federation.cluster, "alice");
+        let bytes = key_proof_bytes(&federation.cluster, &"alice".into());
         let add = |seed| KeyAdd {
             key: Some(new.clone()),
             proof: signed(seed, &bytes, kind),

@@ -30,7 +30,7 @@ fn with_a_hook() -> Federation {
 }
 
 fn hook(all: &Federation) -> Webhook {
-    query::webhook(&all.state, "hall", "books").unwrap()
+    query::webhook(&all.state, &"hall".into(), "books").unwrap()
 }
 
 fn says(all: &mut Federation, by: u8, step: &str, mut body: Value) -> String {

@@ -1,7 +1,7 @@
 //! Alerts that warn the operator before buyers notice.
 
 use dctrl_client::worker::Health;
-use dctrl_proto::v1::LightningNode;
+use dctrl_proto::v1::{LightningNode, Sats};
 use dctrl_ui::format::money::sats;
 
 use crate::{ChannelState, Liquidity};
@@ -18,10 +18,12 @@ pub(super) fn set(health: &Health, cause: &str, sentence: Option<String>) {
 pub(super) fn of(
     terms: Option<&LightningNode>,
     liquidity: Option<&Liquidity>,
-    low_sats: u64,
+    low_sats: Sats,
 ) -> [(&'static str, Option<String>); 4] {
     let declined = terms.map(|it| &it.declined).filter(|why| !why.is_empty());
-    let closing = liquidity.map(|it| it.closing_sats).filter(|sats| *sats > 0);
+    let closing = liquidity
+        .map(|it| it.closing_sats)
+        .filter(|sats| *sats > Sats::ZERO);
     [
         ("terms", debt(terms)),
         ("channels", liquidity.and_then(|it| channels(it, low_sats))),
@@ -37,7 +39,7 @@ pub(super) fn of(
 }
 
 fn debt(terms: Option<&LightningNode>) -> Option<String> {
-    let Some(terms) = terms.filter(|it| it.debt_sats_max > 0) else {
+    let Some(terms) = terms.filter(|it| it.debt_sats_max > Sats::ZERO) else {
         return Some("this node takes nothing until the operators decide so: `dctrl decisions propose-lightning`.".to_owned());
     };
     let (owed, most) = (terms.debt_sats, terms.debt_sats_max);
@@ -47,12 +49,12 @@ fn debt(terms: Option<&LightningNode>) -> Option<String> {
     })
 }
 
-fn channels(liquidity: &Liquidity, low_sats: u64) -> Option<String> {
+fn channels(liquidity: &Liquidity, low_sats: Sats) -> Option<String> {
     let has = |state| liquidity.channels.iter().any(|one| one.state == state);
     let inbound = liquidity.inbound_sats();
     let cause = if !liquidity.synced {
         "the node is behind the chain, and makes no invoices".to_owned()
-    } else if inbound >= low_sats.max(1) {
+    } else if inbound >= low_sats.max(Sats(1)) {
         return None;
     } else if has(ChannelState::Usable) {
         format!(
@@ -74,27 +76,27 @@ mod tests {
 
     fn alert_text(debt_sats: u64, inbound_sats: u64, state: ChannelState) -> String {
         let terms = LightningNode {
-            debt_sats,
-            debt_sats_max: 1000,
+            debt_sats: Sats(debt_sats),
+            debt_sats_max: Sats(1000),
             ..LightningNode::default()
         };
         let channel = Channel {
             id: String::new(),
             peer: String::new(),
             state,
-            inbound_sats,
-            payment_sats_max: inbound_sats,
-            own_sats: 0,
-            outbound_sats: 0,
+            inbound_sats: Sats(inbound_sats),
+            payment_sats_max: Sats(inbound_sats),
+            own_sats: Sats::ZERO,
+            outbound_sats: Sats::ZERO,
             peer_fee: None,
-            closing_fee_sats: 0,
+            closing_fee_sats: Sats::ZERO,
         };
         let liquidity = Liquidity {
             synced: true,
             channels: vec![channel],
             ..Liquidity::default()
         };
-        let all = of(Some(&terms), Some(&liquidity), 500).into_iter();
+        let all = of(Some(&terms), Some(&liquidity), Sats(500)).into_iter();
         all.filter_map(|(_, sentence)| sentence).collect()
     }
 

@@ -155,7 +155,7 @@ impl Holds {
         let memo = Bolt11InvoiceDescription::Direct(
             Description::new(wanted.memo.clone()).map_err(refused)?,
         );
-        let (msat, hash) = (wanted.sats.saturating_mul(1000), PaymentHash(wanted.hash));
+        let (msat, hash) = (wanted.sats.0.saturating_mul(1000), PaymentHash(wanted.hash));
         let made = self
             .node
             .bolt11_payment()

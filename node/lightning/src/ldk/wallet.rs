@@ -9,6 +9,7 @@ use std::{
 
 use bitcoin::{Address, address::NetworkUnchecked, hashes::Hash as _};
 use dctrl_host::clock::now_s;
+use dctrl_proto::v1::Sats;
 use dctrl_ui::format::money::sats;
 use ldk_node::{
     ChannelDetails, Event, LightningBalance, Node, NodeError, PendingSweepBalance,
@@ -103,9 +104,9 @@ impl Wallet {
             synced: status
                 .latest_lightning_wallet_sync_timestamp
                 .is_some_and(|at_s| now_s() < at_s + SYNCED_S),
-            chain_sats: balances.spendable_onchain_balance_sats,
-            reserve_sats: balances.total_anchor_channels_reserve_sats,
-            closing_sats: closed.chain(swept).sum(),
+            chain_sats: Sats(balances.spendable_onchain_balance_sats),
+            reserve_sats: Sats(balances.total_anchor_channels_reserve_sats),
+            closing_sats: Sats(closed.chain(swept).sum()),
             channels: open.iter().map(|one| channel(one, claims)).collect(),
         }
     }
@@ -147,7 +148,9 @@ impl Wallet {
             }
             other => return refused(other),
         }
-        let has = sats(self.node.list_balances().spendable_onchain_balance_sats);
+        let has = sats(Sats(
+            self.node.list_balances().spendable_onchain_balance_sats,
+        ));
         refused(format!(
             "the node can spend {has} on the chain. That has to cover the miners' fee, too, and \
              for a new channel a reserve of 25,000 sats: `dctrl lightning fund`"
@@ -155,11 +158,11 @@ impl Wallet {
     }
 
     /// Waits until the peer has agreed.
-    fn open(&self, peer: &str, sats: u64) -> Result<String, LightningError> {
+    fn open(&self, peer: &str, sats: Sats) -> Result<String, LightningError> {
         let (key, endpoint) = peer_of(peer)?;
         let id = self
             .node
-            .open_channel(key, endpoint, sats, None, None)
+            .open_channel(key, endpoint, sats.0, None, None)
             .map_err(|error| self.unable(error))?;
         let ended = wait_for(|| {
             let (closed, why) = self
@@ -204,14 +207,14 @@ impl Wallet {
         Ok(one.channel_id.to_string())
     }
 
-    fn withdraw(&self, address: &str, sats: Option<u64>) -> Result<String, LightningError> {
+    fn withdraw(&self, address: &str, sats: Option<Sats>) -> Result<String, LightningError> {
         let network = self.node.config().network;
         let checked = address
             .parse::<Address<NetworkUnchecked>>()
             .and_then(|it| it.require_network(network));
         let address =
             checked.map_err(|_| refused(format!("{address:?} is no address of {network}")))?;
-        let least = address.script_pubkey().minimal_non_dust().to_sat();
+        let least = Sats(address.script_pubkey().minimal_non_dust().to_sat());
         if sats.is_some_and(|sats| sats < least) {
             return Err(refused(format!(
                 "the chain carries no less than {least} sats to this address"
@@ -219,7 +222,7 @@ impl Wallet {
         }
         let coins = self.node.onchain_payment();
         let sent = match sats {
-            Some(sats) => coins.send_to_address(&address, sats, None),
+            Some(sats) => coins.send_to_address(&address, sats.0, None),
             None => coins.send_all_to_address(&address, true, None),
         };
         Ok(sent.map_err(|error| self.unable(error))?.to_string())
@@ -277,8 +280,8 @@ impl Wallet {
                     ..
                 },
             ) => Payment::Paid {
-                sats: payment.amount_msat.unwrap_or_default() / 1000,
-                fee_sats: payment.fee_paid_msat.unwrap_or_default().div_ceil(1000),
+                sats: Sats(payment.amount_msat.unwrap_or_default() / 1000),
+                fee_sats: Sats(payment.fee_paid_msat.unwrap_or_default().div_ceil(1000)),
                 preimage: hex::encode(preimage.0),
             },
             (PaymentStatus::Failed, _) => Payment::Unpaid,
@@ -304,7 +307,9 @@ fn channel(one: &ChannelDetails, claims: &[LightningBalance]) -> Channel {
             amount_satoshis,
             transaction_fee_satoshis,
             ..
-        } if *channel_id == one.channel_id => Some((*amount_satoshis, *transaction_fee_satoshis)),
+        } if *channel_id == one.channel_id => {
+            Some((Sats(*amount_satoshis), Sats(*transaction_fee_satoshis)))
+        }
         _ => None,
     });
     let (own_sats, closing_fee_sats) = at_close.unwrap_or_default();
@@ -319,9 +324,9 @@ fn channel(one: &ChannelDetails, claims: &[LightningBalance]) -> Channel {
             (true, true) => ChannelState::Usable,
             (true, false) => ChannelState::Offline,
         },
-        inbound_sats: one.inbound_capacity_msat / 1000,
-        payment_sats_max: one.inbound_capacity_msat.min(most_msat) / 1000,
-        outbound_sats: one.outbound_capacity_msat / 1000,
+        inbound_sats: Sats(one.inbound_capacity_msat / 1000),
+        payment_sats_max: Sats(one.inbound_capacity_msat.min(most_msat) / 1000),
+        outbound_sats: Sats(one.outbound_capacity_msat / 1000),
         peer_fee: base.zip(one.counterparty_forwarding_info_fee_proportional_millionths),
         own_sats,
         closing_fee_sats,

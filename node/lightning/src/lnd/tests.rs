@@ -92,7 +92,7 @@ fn an_invoice_is_made_settled_and_cancelled_by_its_hash() {
     let (lnd, asked, _folder) = lnd(vec![channels(), made, done.clone(), done]);
     let wanted = Wanted {
         hash: HASH,
-        sats: 1500,
+        sats: Sats(1500),
         memo: "Hall".into(),
         expiry_s: 600,
     };
@@ -170,7 +170,7 @@ fn liquidity_is_that_of_active_channels_less_their_reserves() {
     let liquidity = lnd.liquidity().unwrap();
     assert_eq!(
         (liquidity.inbound_sats(), liquidity.payment_sats_max()),
-        (51_000, 30_000)
+        (Sats(51_000), Sats(30_000))
     );
 }
 

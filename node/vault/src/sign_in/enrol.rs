@@ -138,7 +138,10 @@ impl SignIn<'_> {
         ) {
             (None, _) => {
                 let proof = identity
-                    .sign(&key_proof_bytes(&self.outside.cluster(), &member_id))
+                    .sign(&key_proof_bytes(
+                        &self.outside.cluster(),
+                        &member_id.as_str().into(),
+                    ))
                     .to_vec();
                 Ok(Step::Admit {
                     member_id,

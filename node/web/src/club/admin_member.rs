@@ -3,7 +3,9 @@
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     action::Payload,
-    v1::{Club, DuesDecide, DuesInvoice, DuesTransfer, Membership, MembershipSet, Standing},
+    v1::{
+        Club, DuesDecide, DuesInvoice, DuesTransfer, MemberId, Membership, MembershipSet, Standing,
+    },
 };
 use dctrl_ui::{components::form, features::dues};
 use maud::{Markup, html};
@@ -17,7 +19,10 @@ use crate::{
 };
 
 /// `GET /desk/members/{member}`
-pub(crate) async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+pub(crate) async fn page(
+    user: CurrentUser,
+    Path(id): Path<MemberId>,
+) -> Result<Response, ErrorPage> {
     require_admin(&user)?;
     let reply = user.membership(&id, true).await?;
     let (view, club) = (
@@ -25,7 +30,7 @@ pub(crate) async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Re
         reply.club.clone().unwrap_or_default(),
     );
     let records = user
-        .records_by_id("site", [club.site_id.clone()].into())
+        .records_by_id("site", [club.site_id.to_string()].into())
         .await?;
     let may = |action| user.may(action, &club.site_id, &records);
     let number = view.membership.as_ref().map_or(0, |one| one.number);

@@ -5,7 +5,7 @@ use dctrl_proto::{
     site::{Permission, permits},
     v1::{
         Club, DuesInvoice, GetClubRequest, ListMembershipsRequest, MembershipList, MembershipView,
-        Refusal, dctrl_server::Dctrl,
+        Refusal, SiteId, dctrl_server::Dctrl,
     },
 };
 use dctrl_ui::{components::form, features::dues};
@@ -23,7 +23,7 @@ const ALERTS_MAX: usize = 10;
 const LISTED_MIN: usize = 50;
 
 /// Whether the user has a role at the site that allows reading.
-pub(crate) fn may_read(user: &CurrentUser, site_id: &str) -> bool {
+pub(crate) fn may_read(user: &CurrentUser, site_id: &SiteId) -> bool {
     user.caller
         .sites
         .iter()
@@ -129,7 +129,7 @@ pub(crate) async fn page(
         .iter()
         .filter(|club| may_read(&user, &club.site_id))
         .collect();
-    own.sort_by_key(|club| club.site_id != site);
+    own.sort_by_key(|club| club.site_id != *site);
     let head = html! { h1 { "Members" } (navigation(&user, PATH)) };
     let Some(club) = own.first() else {
         let main = html! { (head) p { "No site of yours takes dues. " code { "dctrl club set" } " makes one a club." } };

@@ -8,7 +8,7 @@ use dctrl_proto::{
     fob::short,
     site::Permission,
     v1::{
-        Fob, FobAdd, ListFobsRequest, ListPassagesRequest, Passage, Refusal, Verdict,
+        Fob, FobAdd, ListFobsRequest, ListPassagesRequest, Passage, Refusal, SiteId, Verdict,
         dctrl_server::Dctrl,
     },
 };
@@ -99,7 +99,7 @@ pub(crate) async fn page(
 }
 
 /// The fobs that a site has issued and that are not blocked.
-async fn issued_at(user: &CurrentUser, site_id: &str) -> Result<Vec<Fob>, Refusal> {
+async fn issued_at(user: &CurrentUser, site_id: &SiteId) -> Result<Vec<Fob>, Refusal> {
     let mut request = ListFobsRequest {
         site_id: site_id.to_owned(),
         ..ListFobsRequest::default()

@@ -4,7 +4,7 @@ use axum::response::Response;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     fob::short,
-    v1::{Fob, FobList, ListFobsRequest, Refusal, dctrl_server::Dctrl},
+    v1::{Fob, FobList, ListFobsRequest, Refusal, Sats, dctrl_server::Dctrl},
 };
 use dctrl_ui::{components::form, features::door};
 use maud::{Markup, html};
@@ -82,8 +82,8 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
                     summary { "What it may spend" }
                     (form::signed_then("fob.set", &body, DONE_PATH, &html! {
                         p class="quiet" { "Whoever finds or copies the fob can spend the first sum. Go on only if you have it in your hand." }
-                        (form::count("Sats a day", "day_sats", fob.day_sats))
-                        (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats))
+                        (form::count("Sats a day", "day_sats", fob.day_sats.0))
+                        (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats.0))
                         label class="tick" {
                             input type="checkbox" name="everywhere" checked[fob.everywhere];
                             "Not only at " (fob.site_id) ": I trust all operators with these sums"
@@ -91,7 +91,7 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
                         div class="acts" { button class="act second confirm" { @if fob.confirmed { "Change" } @else { "It is mine" } } }
                     }))
                 }
-                @if fob.pin_day_sats > 0 && !chooses {
+                @if fob.pin_day_sats > Sats::ZERO && !chooses {
                     @let anew = json!({"fob_id": id, "day_sats": fob.day_sats, "pin_day_sats": fob.pin_day_sats, "everywhere": fob.everywhere, "new_pin": true});
                     (confirm::button_with_warning("Choose a new PIN", "You do that at a machine, with a purchase within the hour.", "fob.set", &anew))
                 }

@@ -1,8 +1,8 @@
 //! The views of a membership that the member and the staff both see.
 
 use dctrl_proto::v1::{
-    Club, DuesInvoice, GetMembershipRequest, Membership, MembershipReply, Refusal, Standing,
-    dctrl_server::Dctrl,
+    Club, DuesInvoice, GetMembershipRequest, MemberId, Membership, MembershipReply, Refusal, Sats,
+    Standing, dctrl_server::Dctrl,
 };
 use dctrl_ui::{
     features::dues,
@@ -18,7 +18,7 @@ const SHOWN_MAX: usize = 6;
 impl CurrentUser {
     pub(crate) async fn membership(
         &self,
-        member_id: &str,
+        member_id: &MemberId,
         details: bool,
     ) -> Result<MembershipReply, Refusal> {
         let request = GetMembershipRequest {
@@ -44,7 +44,10 @@ pub(crate) fn status(membership: &Membership) -> Markup {
 }
 
 pub(crate) fn terms(club: &Club, membership: &Membership, reply: &MembershipReply) -> Markup {
-    let sats = reply.view.as_ref().map_or(0, |view| view.credit_sats);
+    let sats = reply
+        .view
+        .as_ref()
+        .map_or(Sats::ZERO, |view| view.credit_sats);
     html! {
         dl {
             dt { "Terms" } dd { (dues::terms(club, membership)) }
@@ -52,7 +55,7 @@ pub(crate) fn terms(club: &Club, membership: &Membership, reply: &MembershipRepl
             @if !membership.last_on.is_empty() { dt { "Last day" } dd { (date::day(&membership.last_on)) } }
             @if !membership.groups().is_empty() { dt { "Groups" } dd { (membership.groups().join(", ")) } }
             @if !club.bank_account.is_empty() { dt { "Reference" } dd { (membership.reference()) } }
-            @if sats > 0 { dt { "In advance" } dd { (money::sats(sats)) } }
+            @if sats > Sats::ZERO { dt { "In advance" } dd { (money::sats(sats)) } }
             @if membership.credit_amount > 0 { dt { "In advance" } dd { (dues::amount(club, membership.credit_amount)) } }
             @if let Some(next) = &reply.upcoming {
                 dt { "Next" } dd { (dues::billed(next)) " for " (dues::period(next)) ". " (membership.paused) }
@@ -72,20 +75,20 @@ pub(crate) fn invoices(
             li {
                 span class="what" {
                     (dues::period(one)) ": " (dues::billed(one))
-                    small { (one.id) @if one.open_sats() > 0 { ", due on " (date::day(&one.pay_by)) } }
+                    small { (one.id) @if one.open_sats() > Sats::ZERO { ", due on " (date::day(&one.pay_by)) } }
                     @if let Some(last) = one.history.last() {
                         small { (date::day(&zone.day(last.time_ms).to_string())) ": " (last.cause) }
                     }
                 }
                 (dues::state(one).mark())
-                @if one.open_sats() > 0 { div class="below" { (actions(one)) } }
+                @if one.open_sats() > Sats::ZERO { div class="below" { (actions(one)) } }
             }
         }
     };
     let open = reply
         .invoices
         .iter()
-        .rposition(|one| one.open_sats() > 0)
+        .rposition(|one| one.open_sats() > Sats::ZERO)
         .map_or(0, |at| at + 1);
     let (recent, earlier) = reply
         .invoices

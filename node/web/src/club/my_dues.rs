@@ -1,7 +1,7 @@
 //! The page on which a member sees and pays their dues, or applies to a club.
 
 use axum::response::Response;
-use dctrl_proto::v1::{Club, DuesInvoice, DuesState, MembershipView, Refusal, TabReply};
+use dctrl_proto::v1::{Club, DuesInvoice, DuesState, MembershipView, Refusal, Sats, TabReply};
 use dctrl_ui::{
     components::{form, qr},
     features::dues,
@@ -61,7 +61,7 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
             (membership::status(membership))
             (bill(&user, &its, &view, &tab))
             (membership::terms(&its, membership, &reply))
-            @if view.credit_sats > 0 {
+            @if view.credit_sats > Sats::ZERO {
                 (form::button("dues.pay", &json!({"sats": view.credit_sats, "back": true}), "Put the advance onto my tab"))
             }
             (membership::invoices(&reply, object))
@@ -89,13 +89,13 @@ fn bill(user: &CurrentUser, club: &Club, view: &MembershipView, tab: &TabReply) 
     let sats = view
         .payable()
         .map(DuesInvoice::open_sats)
-        .sum::<u64>()
+        .sum::<Sats>()
         .saturating_sub(membership.coming_sats);
     let has = tab
         .tab
         .as_ref()
-        .filter(|it| it.debt_sats == 0)
-        .map_or(0, |it| it.balance_sats.max(0).unsigned_abs());
+        .filter(|it| it.debt_sats == Sats::ZERO)
+        .map_or(Sats::ZERO, |it| it.balance_sats.positive_part());
     let offered = tab
         .invoice
         .as_ref()
@@ -105,16 +105,16 @@ fn bill(user: &CurrentUser, club: &Club, view: &MembershipView, tab: &TabReply) 
         section id="bill" {
             h2 { "To pay" }
             p class="sum" { (dues::amount(club, view.payable().map(DuesInvoice::open_amount).sum())) }
-            @if membership.coming_sats > 0 { p id="coming" { (money::sats(membership.coming_sats)) " are on their way." } }
+            @if membership.coming_sats > Sats::ZERO { p id="coming" { (money::sats(membership.coming_sats)) " are on their way." } }
             @if let Some(invoice) = offered {
                 (top_up::bill(invoice, &newest.address))
                 @if user.session.is_some() { a class="act third" href="/me/dues" { "Look again" } }
-            } @else if sats > 0 {
-                @if !club.currency.is_empty() || membership.coming_sats > 0 { p { "In bitcoin, " (money::sats(sats)) " are open." } }
+            } @else if sats > Sats::ZERO {
+                @if !club.currency.is_empty() || membership.coming_sats > Sats::ZERO { p { "In bitcoin, " (money::sats(sats)) " are open." } }
                 div class="acts" {
                     @if has >= sats {
                         (form::signed("dues.pay", &json!({"sats": sats}), &html! { button class="act" id="from-tab" { "Pay from my tab" } }))
-                    } @else if has > 0 {
+                    } @else if has > Sats::ZERO {
                         (form::button("dues.pay", &json!({"sats": has}), &format!("Pay {} from my tab", money::sats(has))))
                     }
                     @if tab.lightning_sats_max >= sats {
@@ -130,7 +130,7 @@ fn bill(user: &CurrentUser, club: &Club, view: &MembershipView, tab: &TabReply) 
                     code class="code" id="address" { (newest.address) }
                 }
             }
-            @if sats > 0 && !club.bank_account.is_empty() {
+            @if sats > Sats::ZERO && !club.bank_account.is_empty() {
                 details {
                     summary { "Pay at the bank" }
                     dl { dt { "To" } dd { (club.bank_account) } dt { "Reference" } dd { (membership.reference()) } }

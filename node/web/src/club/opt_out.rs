@@ -8,7 +8,7 @@ use axum::{
     response::Response,
 };
 use dctrl_auth::{Identity, invitation};
-use dctrl_proto::v1::{MailChoose, Refusal, RefusalCode};
+use dctrl_proto::v1::{MailChoose, MemberId, Refusal, RefusalCode};
 use dctrl_vault::Secret;
 use maud::html;
 
@@ -16,17 +16,17 @@ use crate::{AppState, common::error::ErrorPage};
 
 pub(crate) const ROUTE: &str = "/mail/off/{member}/{code}";
 
-fn code(node: &Identity, member_id: &str) -> String {
+fn code(node: &Identity, member_id: &MemberId) -> String {
     invitation::code(node, format!("/mail/off/{member_id}").as_bytes())
 }
 
 /// The path at which a member can unsubscribe from optional email.
 #[must_use]
-pub fn opt_out_path(node: &Identity, member_id: &str) -> String {
+pub fn opt_out_path(node: &Identity, member_id: &MemberId) -> String {
     format!("/mail/off/{member_id}/{}", code(node, member_id))
 }
 
-fn member(app: &AppState, (id, presented): (String, String)) -> Result<String, Refusal> {
+fn member(app: &AppState, (id, presented): (MemberId, String)) -> Result<MemberId, Refusal> {
     let fits = Secret::from(presented) == code(&app.site.identity, &id).into();
     fits.then_some(id).ok_or_else(|| {
         Refusal::rule(
@@ -40,7 +40,7 @@ fn member(app: &AppState, (id, presented): (String, String)) -> Result<String, R
 /// Only asks for confirmation, because email scanners follow links.
 pub(crate) async fn page(
     State(app): State<Arc<AppState>>,
-    Path(path): Path<(String, String)>,
+    Path(path): Path<(MemberId, String)>,
 ) -> Result<Response, ErrorPage> {
     member(&app, path)?;
     let main = html! {
@@ -54,7 +54,7 @@ pub(crate) async fn page(
 /// Unsubscribes the member. An email program may post here directly.
 pub(crate) async fn submit(
     State(app): State<Arc<AppState>>,
-    Path(path): Path<(String, String)>,
+    Path(path): Path<(MemberId, String)>,
 ) -> Result<Response, ErrorPage> {
     app.site
         .submit_as_node(&MailChoose {

@@ -38,7 +38,7 @@ pub(crate) async fn page(
     };
     sites.sort_by_key(|(id, _)| site.as_deref() != Some(id));
     let [from, to, group] = ["from", "to", "group"].map(|name| named(name).unwrap_or_default());
-    let site_id = sites.first().map_or("", |(id, _)| id).to_owned();
+    let site_id = sites.first().map_or("", |(id, _)| id).into();
     let request = GetReportRequest {
         kind: kind.into(),
         site_id,

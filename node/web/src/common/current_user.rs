@@ -14,7 +14,7 @@ use dctrl_proto::{
     action::Description,
     site::{Permission, is_admin_role, permits},
     v1::{
-        CallerReply, GetCallerRequest, GetFacts, MachineView, Member, Refusal, RefusalCode,
+        CallerReply, GetCallerRequest, GetFacts, MachineView, Member, Refusal, RefusalCode, SiteId,
         dctrl_server::Dctrl,
     },
 };
@@ -152,22 +152,22 @@ impl CurrentUser {
 
     /// Whether to offer the user an action at a site. `records` must include the site, if it
     /// exists.
-    pub(crate) fn may(&self, action: &Description, site_id: &str, records: &Records) -> bool {
+    pub(crate) fn may(&self, action: &Description, site_id: &SiteId, records: &Records) -> bool {
         self.caller.may(action, site_id, &records.sites)
     }
 
     /// The sites at which the user has a permission.
-    pub(crate) fn sites(&self, permission: Permission) -> impl Iterator<Item = &str> {
+    pub(crate) fn sites(&self, permission: Permission) -> impl Iterator<Item = &SiteId> {
         let rows = self
             .caller
             .sites
             .iter()
             .filter(move |row| permits(&row.roles, permission));
-        rows.map(|row| row.site_id.as_str())
+        rows.map(|row| &row.site_id)
     }
 
     /// Whether the user has a permission at a site.
-    pub(crate) fn has(&self, permission: Permission, site_id: &str) -> bool {
+    pub(crate) fn has(&self, permission: Permission, site_id: &SiteId) -> bool {
         self.sites(permission).any(|id| id == site_id)
     }
 
@@ -219,8 +219,8 @@ impl CurrentUser {
         permissions: &[Permission],
         with_unowned: bool,
     ) -> Result<Vec<MachineView>, Refusal> {
-        let ids: Vec<String> = (permissions.iter().flat_map(|one| self.sites(*one)))
-            .map(str::to_owned)
+        let ids: Vec<SiteId> = (permissions.iter().flat_map(|one| self.sites(*one)))
+            .cloned()
             .collect();
         self.call(ids, |api, it| api.machines_at(it, with_unowned))
             .await
@@ -240,9 +240,10 @@ impl CurrentUser {
     }
 
     /// Loads the sites at which the user has a role, and those whose ids are in `more`.
-    pub(crate) async fn own_sites(&self, mut more: BTreeSet<String>) -> Result<Records, Refusal> {
+    pub(crate) async fn own_sites(&self, mut more: BTreeSet<SiteId>) -> Result<Records, Refusal> {
         more.extend(self.caller.sites.iter().map(|row| row.site_id.clone()));
-        self.records_by_id("site", more).await
+        self.records_by_id("site", more.into_iter().map(String::from).collect())
+            .await
     }
 
     /// Like [`Self::records`], but adds the user's own sites and the sites of the records.
@@ -252,7 +253,7 @@ impl CurrentUser {
             Err(refusal) if refusal.rule == "reader.role" => Records::default(),
             records => records?,
         };
-        let named: BTreeSet<String> = (records.clubs.iter().map(|one| &one.site_id))
+        let named: BTreeSet<SiteId> = (records.clubs.iter().map(|one| &one.site_id))
             .chain(records.programs.iter().map(|one| &one.site_id))
             .chain(records.addons.iter().map(|one| &one.site_id))
             .chain(records.files.iter().map(|one| &one.site_id))

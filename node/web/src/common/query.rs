@@ -6,7 +6,7 @@ use axum::{extract::FromRequestParts, http::request::Parts};
 use dctrl_proto::{
     currency::{DECIMALS, decimals},
     decimal::minor_units,
-    v1::{Cost, FiatPrice, Refusal, RefusalCode},
+    v1::{Cost, FiatPrice, Refusal, RefusalCode, Sats},
 };
 use dctrl_ui::format::number::decimal;
 
@@ -35,8 +35,8 @@ impl QueryParams {
     }
 
     /// Reads a field as an id. It is lower-cased, because phones capitalise the first letter.
-    pub(crate) fn id(&self, name: &str) -> String {
-        self.text(name).to_lowercase()
+    pub(crate) fn id<Id: From<String>>(&self, name: &str) -> Id {
+        self.text(name).to_lowercase().into()
     }
 
     /// Reads a number as minor units with the given decimals. An empty field is 0.
@@ -77,12 +77,12 @@ impl QueryParams {
         };
         let cost = if currency.is_empty() {
             Cost {
-                sats: units,
+                sats: Sats(units),
                 fiat: None,
             }
         } else {
             Cost {
-                sats: 0,
+                sats: Sats::ZERO,
                 fiat: Some(fiat),
             }
         };

@@ -2,7 +2,8 @@
 
 use dctrl_proto::v1::{
     Addon, Club, FederationRules, IssuedInvitation, LightningInvoice, LightningNode, OpenDecision,
-    Partner, PartnerVisit, Program, Reciprocal, Release, SiteFile, SiteMember, bus_body::Event,
+    Partner, PartnerVisit, Program, Reciprocal, Release, SiteFile, SiteId, SiteMember,
+    bus_body::Event,
 };
 
 /// The records of some topics.
@@ -47,7 +48,7 @@ impl Records {
         }
     }
 
-    pub(crate) fn name_of<'f>(&'f self, site_id: &'f str) -> &'f str {
+    pub(crate) fn name_of<'f>(&'f self, site_id: &'f SiteId) -> &'f str {
         self.sites
             .iter()
             .find(|site| site.id == site_id)

@@ -85,7 +85,7 @@ impl Site {
         loop {
             let request = ListRequest {
                 limit: PAGE_ROWS,
-                machine_id: id.to_owned(),
+                machine_id: id.into(),
                 after,
             };
             let page = reply_or_refusal(

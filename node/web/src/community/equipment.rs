@@ -3,7 +3,7 @@
 use axum::response::Response;
 use dctrl_proto::{
     site::Permission,
-    v1::{Asset, GetInventoryRequest, MachineView, Shipment, dctrl_server::Dctrl},
+    v1::{Asset, GetInventoryRequest, MachineView, Shipment, SiteId, dctrl_server::Dctrl},
 };
 use dctrl_ui::{components::form, features::inventory};
 use maud::{Markup, html};
@@ -45,7 +45,7 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
     let managed_sites: Vec<(&str, &str)> = sites
         .iter()
         .copied()
-        .filter(|(id, _)| user.has(Permission::Stock, id))
+        .filter(|(id, _)| user.has(Permission::Stock, &(*id).into()))
         .collect();
     let machines = user.own_machines(&[Permission::Stock], false).await?;
     let main = html! {
@@ -85,7 +85,7 @@ fn action_form(title: &str, action: &str, body: &Value, fields: &Markup) -> Mark
 }
 
 fn asset(user: &CurrentUser, sites: &Sites<'_>, it: &Asset) -> Markup {
-    let (body, manages) = (json!({"asset_id": it.id}), |site_id: &str| {
+    let (body, manages) = (json!({"asset_id": it.id}), |site_id: &SiteId| {
         user.has(Permission::Stock, site_id)
     });
     html! {
@@ -122,7 +122,7 @@ fn staff_actions(sites: &Sites<'_>, it: &Asset) -> Markup {
     let others: Vec<(&str, &str)> = sites
         .iter()
         .copied()
-        .filter(|(id, _)| *id != it.site_id)
+        .filter(|(id, _)| it.site_id != *id)
         .collect();
     let set = |retired: bool| json!({"asset_id": it.id, "site_id": it.site_id, "expected_version": it.version, "name": it.name, "retired": retired});
     html! {

@@ -4,7 +4,7 @@ use axum::response::Response;
 use dctrl_proto::{
     site::Permission,
     v1::{
-        ListMessagesRequest, ListPresentRequest, MessageList, PresentList, SiteMessage,
+        ListMessagesRequest, ListPresentRequest, MessageList, PresentList, SiteId, SiteMessage,
         dctrl_server::Dctrl,
     },
 };
@@ -21,16 +21,16 @@ const PAGE_SIZE: u32 = 30;
 /// `GET /me/messages`. The query can name a `site`, and a time `before` which to list.
 pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let (records, sites) = (
-        user.own_sites([params.text("site").to_owned()].into())
-            .await?,
+        user.own_sites([params.text("site").into()].into()).await?,
         user.sites(Permission::Tab).collect::<Vec<_>>(),
     );
-    let site_id = Some(params.text("site"))
+    let asked = SiteId::from(params.text("site"));
+    let site_id = Some(&asked)
         .filter(|id| !id.is_empty())
         .or(sites.first().copied())
         .unwrap_or_default();
     let request = ListMessagesRequest {
-        site_id: site_id.to_owned(),
+        site_id: site_id.clone(),
         before_ms: params.number("before", 0)?,
         limit: PAGE_SIZE,
     };
@@ -43,7 +43,7 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
     let mut present = None;
     if writes {
         let request = ListPresentRequest {
-            site_id: site_id.to_owned(),
+            site_id: site_id.clone(),
         };
         present = Some(user.call(request, |api, it| api.list_present(it)).await?);
     }

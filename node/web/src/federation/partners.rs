@@ -2,7 +2,10 @@
 
 use axum::response::Response;
 use dctrl_host::clock::now_ms;
-use dctrl_proto::{site::Permission, v1::Partner};
+use dctrl_proto::{
+    site::Permission,
+    v1::{Partner, Sats},
+};
 use dctrl_ui::{components::form, features::partner};
 use maud::{Markup, html};
 use serde_json::json;
@@ -51,7 +54,7 @@ fn section(user: &CurrentUser, it: &Partner, records: &Records) -> Markup {
                 }
             } }
             div class="acts" {
-                @if it.due_to_them_sats > 0 && (user.is("operator") || user.is("copayer")) { (form::button("partner.pay", &body, "Propose the payout")) }
+                @if it.due_to_them_sats > Sats::ZERO && (user.is("operator") || user.is("copayer")) { (form::button("partner.pay", &body, "Propose the payout")) }
                 @if user.is("operator") { (form::button("partner.settle", &body, "Make a statement now")) }
             }
             @if user.is("operator") && it.ended_by.is_empty() {

@@ -2,7 +2,7 @@
 
 use axum::{extract::RawQuery, response::Response};
 use dctrl_auth::{fresh_request_id, invitation};
-use dctrl_proto::v1::{PartnerVisit, Reciprocal, Refusal};
+use dctrl_proto::v1::{PartnerVisit, Reciprocal, Refusal, Sats};
 use dctrl_ui::{components::form, format::money};
 use maud::{Markup, html};
 use serde_json::json;
@@ -13,8 +13,8 @@ use crate::common::{
 
 pub(crate) const PATH: &str = "/me/visits";
 /// The amounts that the form suggests.
-const BALANCE_SATS: u64 = 5_000;
-const DAY_SATS: u64 = 15_000;
+const BALANCE_SATS: Sats = Sats(5_000);
+const DAY_SATS: Sats = Sats(15_000);
 
 /// The notice on a guest's own page. `None` for a member of this federation.
 pub(crate) async fn of_guest(user: &CurrentUser) -> Result<Option<Markup>, Refusal> {
@@ -118,8 +118,8 @@ fn sums(visit: Option<&PartnerVisit>) -> Markup {
         .map_or(BALANCE_SATS, |sent_terms| sent_terms.purse_sats);
     html! {
         p class="quiet" { "You take some of your tab along, and it is filled up after each purchase. Their operators learn your id and name, and could take the sum for a day." }
-        (form::count("Sats to take along, or 0 for doors alone", "purse_sats", balance))
-        (form::count("Sats a day at most", "day_sats", visit.map_or(DAY_SATS, |it| it.day_sats)))
+        (form::count("Sats to take along, or 0 for doors alone", "purse_sats", balance.0))
+        (form::count("Sats a day at most", "day_sats", visit.map_or(DAY_SATS, |it| it.day_sats).0))
         div class="acts" { button class="act begin" { @if visit.is_some() { "Change, or let a device in" } @else { "Be a guest" } } }
     }
 }

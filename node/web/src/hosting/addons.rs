@@ -3,7 +3,9 @@
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     site::Permission,
-    v1::{Addon, AddonName, Release, ReleaseName, ReleaseState, local_server::Local},
+    v1::{
+        Addon, AddonName, MemberId, Release, ReleaseName, ReleaseState, SiteId, local_server::Local,
+    },
 };
 use dctrl_ui::{components::form, features::program};
 use maud::{Markup, html};
@@ -92,7 +94,7 @@ fn release(it: &Release, user: &CurrentUser) -> Markup {
 /// `GET /desk/addons/SITE/ID`
 pub(crate) async fn log(
     user: CurrentUser,
-    Path((site_id, id)): Path<(String, String)>,
+    Path((site_id, id)): Path<(SiteId, String)>,
 ) -> Result<Response, ErrorPage> {
     let title = format!("Log of {id}");
     let log = user
@@ -104,7 +106,7 @@ pub(crate) async fn log(
 /// `GET /desk/releases/PUBLISHER/ADDON/NUMBER`
 pub(crate) async fn build_log(
     user: CurrentUser,
-    Path((publisher_id, addon_id, number)): Path<(String, String, u64)>,
+    Path((publisher_id, addon_id, number)): Path<(MemberId, String, u64)>,
 ) -> Result<Response, ErrorPage> {
     let title = format!("Build log of release {number} of {addon_id}");
     let log = user

@@ -7,7 +7,7 @@ use axum::{
     http::{HeaderMap, Method, StatusCode, Uri},
     response::{IntoResponse, Response},
 };
-use dctrl_proto::v1::{FileName, Refusal, RefusalCode};
+use dctrl_proto::v1::{FileName, Refusal, RefusalCode, SiteId};
 use tonic::metadata::MetadataMap;
 
 use crate::{
@@ -18,7 +18,7 @@ use crate::{
 /// `GET /files/SITE/NAME`, with a ticket or a token, and `?side=` for a thumbnail.
 pub(crate) async fn file(
     State(app): State<Arc<AppState>>,
-    Path((site_id, name)): Path<(String, String)>,
+    Path((site_id, name)): Path<(SiteId, String)>,
     method: Method,
     uri: Uri,
     headers: HeaderMap,

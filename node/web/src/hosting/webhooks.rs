@@ -20,9 +20,7 @@ pub(crate) const PATH: &str = "/desk/webhooks";
 async fn own(user: &CurrentUser) -> Result<Vec<Webhook>, Refusal> {
     let (mut all, sites) = (
         Vec::new(),
-        user.sites(Permission::Manage)
-            .map(str::to_owned)
-            .collect::<Vec<_>>(),
+        user.sites(Permission::Manage).cloned().collect::<Vec<_>>(),
     );
     for site_id in sites {
         all.extend(

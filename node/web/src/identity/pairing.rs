@@ -12,6 +12,7 @@ use std::{
 
 use axum::{Json, extract::State, http::StatusCode, response::Response};
 use dctrl_auth::key_code;
+use dctrl_proto::v1::MemberId;
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde::Deserialize;
@@ -29,7 +30,7 @@ const ID_BYTES_MAX: usize = 32;
 #[derive(Clone, Debug)]
 pub(crate) struct PairingRequest {
     /// Empty for somebody who is not a member yet.
-    pub(crate) member_id: String,
+    pub(crate) member_id: MemberId,
     pub(crate) key: [u8; 32],
     /// The key's signature, which says that it is meant for this member.
     pub(crate) proof: Vec<u8>,
@@ -66,7 +67,7 @@ impl PairingRequests {
 
     /// Adds a request for the key behind a new password. If too many are waiting, the member can
     /// still add the key on the command line.
-    pub(crate) fn add_password(&self, member_id: String, key: [u8; 32], proof: Vec<u8>) {
+    pub(crate) fn add_password(&self, member_id: MemberId, key: [u8; 32], proof: Vec<u8>) {
         self.add(PairingRequest {
             member_id,
             key,
@@ -92,7 +93,7 @@ impl PairingRequests {
 #[derive(Debug, Deserialize)]
 pub(crate) struct RequestBody {
     #[serde(default)]
-    member_id: String,
+    member_id: MemberId,
     key: String,
     proof: String,
 }
@@ -208,7 +209,7 @@ mod tests {
     fn a_browser_is_found_by_the_code_that_it_shows_however_that_is_typed() {
         let pairings = PairingRequests::default();
         let pairing = |key| PairingRequest {
-            member_id: "alice".to_owned(),
+            member_id: "alice".into(),
             key: [key; 32],
             proof: Vec::new(),
             is_password: false,

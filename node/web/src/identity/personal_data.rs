@@ -93,7 +93,7 @@ pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
 pub(crate) async fn seal(user: &CurrentUser, body: &Value) -> Result<Value, Refusal> {
     let member_id = body["member_id"].as_str().unwrap_or_default();
     let details = json::read(body[PLAIN].to_string().as_bytes())?;
-    let custodians = user.membership(member_id, false).await?.keepers;
+    let custodians = user.membership(&member_id.into(), false).await?.keepers;
     Ok(json!({"member_id": member_id, "details": sealed::seal(member_id, details, &custodians)?}))
 }
 

@@ -1,6 +1,6 @@
 //! Warns a member that operators want to replace their keys, and lets them object.
 
-use dctrl_proto::v1::{OpenDecision, decision::Kind};
+use dctrl_proto::v1::{MemberId, OpenDecision, decision::Kind};
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::json;
@@ -10,7 +10,7 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage};
 /// Loads the open decisions that would replace the member's keys.
 pub(crate) async fn recoveries(
     user: &CurrentUser,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Result<Vec<OpenDecision>, ErrorPage> {
     let open = user.records(&["decision"]).await?.open;
     let of = |one: &OpenDecision| match one.decision.as_ref().and_then(|it| it.kind.as_ref()) {

@@ -10,7 +10,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
     site::{Permission, ROLES, is_admin_role, permits},
-    v1::{Invitation, InvitationMake, IssuedInvitation, Site, SiteGrant},
+    v1::{Invitation, InvitationMake, IssuedInvitation, Site, SiteGrant, SiteId},
 };
 use dctrl_ui::components::{form, qr};
 use maud::{Markup, html};
@@ -39,7 +39,7 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
         .map(|id| format!("{id}/"))
         .collect();
     records.roles = user.records_by_id("role", listed).await?.roles;
-    let may_invite = |site_id: &str| user.may(InvitationMake::ACTION, site_id, &records);
+    let may_invite = |site_id: &SiteId| user.may(InvitationMake::ACTION, site_id, &records);
     let own: Vec<&Site> = records
         .sites
         .iter()
@@ -60,8 +60,8 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
         @for site in own { (of_site(&user, site, &records)) }
         @if has(Permission::Cash) || user.is("staff") { (cash()) }
         @if has(Permission::People) { (suspensions()) }
-        @if may_invite("") {
-            section { h2 { "At no site" } (invitations("", &[], &records)) }
+        @if may_invite(&SiteId::NONE) {
+            section { h2 { "At no site" } (invitations(&SiteId::NONE, &[], &records)) }
             details {
                 summary id="new-site" { "A new site" }
                 (form::signed("site.set", &json!({}), &html! {
@@ -148,7 +148,7 @@ fn of_site(user: &CurrentUser, site: &Site, records: &Records) -> Markup {
 }
 
 /// Lists the open invitations, with a form for a new one.
-fn invitations(site_id: &str, roles: &[(&str, &str)], records: &Records) -> Markup {
+fn invitations(site_id: &SiteId, roles: &[(&str, &str)], records: &Records) -> Markup {
     let open = |issued: &IssuedInvitation| {
         let is_open = |it: &Invitation| {
             !issued.cancelled && issued.used < it.uses && now_ms() < it.expires_at_ms
@@ -227,9 +227,9 @@ pub(crate) async fn invite(
         Err(refusal) if refusal.rule == "invitation" => {
             let wanted = Invitation {
                 key: key.to_vec(),
-                site_id: named("site").unwrap_or_default(),
+                site_id: named("site").unwrap_or_default().into(),
                 roles: named("role").into_iter().collect(),
-                member_id: named("member").unwrap_or_default(),
+                member_id: named("member").unwrap_or_default().into(),
                 uses: number("uses"),
                 expires_at_ms: time::in_days(number("days").into()),
                 ..Invitation::default()

@@ -1,5 +1,6 @@
 //! The admin sections about Lightning: unpaid vends and operators' debts.
 
+use dctrl_proto::v1::Sats;
 use dctrl_ui::{components::form, features::lightning};
 use maud::{Markup, html};
 use serde_json::json;
@@ -28,7 +29,7 @@ pub(crate) fn debts(user: &CurrentUser, records: &Records) -> Markup {
     let owes = records
         .lightning
         .iter()
-        .any(|node| node.operator_id == user.member.id && node.debt_sats > 0);
+        .any(|node| node.operator_id == user.member.id && node.debt_sats > Sats::ZERO);
     html! {
         @if !records.lightning.is_empty() {
             section id="lightning" {

@@ -1,7 +1,8 @@
 //! The part of a member's page that shows their balance, with top-ups and transfers.
 
 use dctrl_proto::v1::{
-    GetTabRequest, LightningInvoice, Refusal, TabReply, TabView, dctrl_server::Dctrl,
+    GetTabRequest, LightningInvoice, Refusal, Sats, SignedSats, TabReply, TabView,
+    dctrl_server::Dctrl,
 };
 use dctrl_ui::{
     components::{form, qr},
@@ -30,7 +31,7 @@ pub(crate) async fn section(user: &CurrentUser, is_guest: bool) -> Result<Markup
         section {
             h2 { "My tab" }
             p class="sum" id="balance" { (balance(&view)) }
-            @if view.debt_sats > 0 {
+            @if view.debt_sats > Sats::ZERO {
                 p class="fault" {
                     "You owe " (money::sats(view.debt_sats)) " for a payment that vanished. Until "
                     "it is paid, you cannot buy on the tab."
@@ -77,7 +78,7 @@ fn to_somebody(title: &str, action: &str, field: &str, word: &str) -> Markup {
 fn balance(view: &TabView) -> String {
     let sats = money::sats(view.balance_sats.unsigned_abs());
     match view.balance_sats {
-        ..0 => format!("−{sats}"),
+        SignedSats(..0) => format!("−{sats}"),
         _ => sats,
     }
 }

@@ -1,7 +1,7 @@
 //! The part of a member's page for topping up by Lightning.
 
 use dctrl_host::clock::now_ms;
-use dctrl_proto::v1::{InvoiceState, LightningInvoice, TabReply};
+use dctrl_proto::v1::{InvoiceState, LightningInvoice, Sats, TabReply};
 use dctrl_ui::{
     components::{
         checkout, form, qr,
@@ -26,11 +26,11 @@ pub(crate) fn section(reply: &TabReply, is_static: bool) -> Markup {
                 @if is_static && !stage.step.is_end() { a class="act third" href="/me" { "Look again" } }
             }
         }
-        @if reply.lightning_sats_max > 0 {
+        @if reply.lightning_sats_max > Sats::ZERO {
             details {
                 summary id="by-lightning" { "Top up at once, by Lightning" }
                 (form::signed("lightning.top_up", &json!({}), &html! {
-                    (form::number(&format!("How many sats, up to {}", number::grouped(reply.lightning_sats_max)), "sats"))
+                    (form::number(&format!("How many sats, up to {}", number::grouped(reply.lightning_sats_max.0)), "sats"))
                     div class="acts" { button class="act second" id="ask-invoice" { "Show the invoice" } }
                 }))
             }

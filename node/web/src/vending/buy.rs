@@ -11,7 +11,7 @@ use axum::{
 use dctrl_http::is_from_here;
 use dctrl_proto::{
     claim::{CLAIM_SECRET_BYTES, ClaimKey},
-    v1::{Refusal, RefusalCode, VendCancel, VendQuote},
+    v1::{MachineId, Refusal, RefusalCode, Sats, VendCancel, VendQuote},
 };
 use dctrl_ui::{components::stage::Step, features::vend};
 
@@ -37,7 +37,7 @@ fn require_same_origin(headers: &HeaderMap) -> Result<(), Refusal> {
 /// Requests a quote for the chosen slot, with a new claim code, and redirects to the checkout.
 pub(crate) async fn choose(
     State(app): State<Arc<AppState>>,
-    Path(machine_id): Path<String>,
+    Path(machine_id): Path<MachineId>,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, ErrorPage> {
@@ -127,8 +127,8 @@ pub(crate) async fn play(
     };
     let vend = app.site.vend(&id).await.map_err(error)?;
     let left = vend.price_sats.saturating_sub(vend.received_sats);
-    if vend::stage(&vend).step == Step::Pay && left > 0 {
-        pay(vend.address, left).await.map_err(|why| {
+    if vend::stage(&vend).step == Step::Pay && left > Sats::ZERO {
+        pay(vend.address, left.0).await.map_err(|why| {
             let code = RefusalCode::Unavailable;
             error(Refusal::rule(code, "chain.simulated", why))
         })?;

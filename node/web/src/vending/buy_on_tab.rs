@@ -3,7 +3,7 @@
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     site::Permission,
-    v1::{GetPricesRequest, MachineView, Refusal, Slot, dctrl_server::Dctrl},
+    v1::{GetPricesRequest, MachineView, MemberId, Refusal, Slot, dctrl_server::Dctrl},
 };
 use dctrl_ui::components::{
     form,
@@ -23,7 +23,7 @@ async fn own_prices(user: &CurrentUser, machines: &mut [MachineView]) -> Result<
             continue;
         }
         let request = GetPricesRequest {
-            site_id: site_id.to_owned(),
+            site_id: site_id.clone(),
             member_id: user.member.id.clone(),
         };
         let own = user
@@ -70,7 +70,7 @@ pub(crate) async fn page(
 }
 
 /// A product that a member buys with one tap.
-pub(crate) fn on_tab(slot: &Slot, good: &Good, member_id: &str) -> Markup {
+pub(crate) fn on_tab(slot: &Slot, good: &Good, member_id: &MemberId) -> Markup {
     if !good.missing.is_empty() {
         return html! { div class="good none" { (goods::inside(good)) } };
     }

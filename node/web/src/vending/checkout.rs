@@ -9,7 +9,7 @@ use axum::{
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     claim::{CLAIM_SECRET_BYTES, ClaimKey},
-    v1::Vend,
+    v1::{Sats, Vend},
 };
 use dctrl_ui::{
     components::{
@@ -119,7 +119,7 @@ fn actions(checkout: &Checkout, vend: &Vend, plays: bool, query: &str) -> Markup
             } @else {
                 a class="act" id="wallet" href=(checkout.uri()) { "Open wallet" }
             }
-            @if vend.received_sats == 0 {
+            @if vend.received_sats == Sats::ZERO {
                 form method="post" action={(at) "/cancel" (query)} {
                     button class="act third" id="cancel" { "Cancel" }
                 }
@@ -144,13 +144,13 @@ fn details(vend: &Vend) -> Markup {
         dl {
             dt { "Machine" } dd { (vend.machine_id) ", slot " (vend.slot) }
             dt { "Purchase" } dd { code { (vend.id) } }
-            @if vend.received_sats > 0 {
+            @if vend.received_sats > Sats::ZERO {
                 dt { "Received" } dd { (money::sats(vend.received_sats)) }
             }
-            @if vend.returned_sats > 0 {
+            @if vend.returned_sats > Sats::ZERO {
                 dt { "Returned" } dd { (money::sats(vend.returned_sats)) }
             }
-            @if vend.credited_sats > 0 {
+            @if vend.credited_sats > Sats::ZERO {
                 dt { "Kept for you" } dd { (money::sats(vend.credited_sats)) }
             }
         }

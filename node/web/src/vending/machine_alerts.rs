@@ -2,7 +2,7 @@
 
 use dctrl_proto::{
     action::Payload,
-    v1::{Refusal, Slot, SlotRestock, Vend, VendResolve, dctrl_server::Dctrl},
+    v1::{Refusal, Sats, Slot, SlotRestock, Vend, VendResolve, dctrl_server::Dctrl},
 };
 use dctrl_ui::{components::form, features::cash};
 use maud::{Markup, html};
@@ -61,7 +61,7 @@ fn uncertain_vend(vend: &Vend) -> Markup {
                 "Machine " (vend.machine_id) ", slot " (vend.slot) ", "
                 (cash::price(vend)) ". " (vend.reason) " Look into the machine."
                 @if vend.is_paid_in_cash() { " If it did not, the cash is handed back by you." }
-                @if vend.returned_sats > 0 { " The buyer has the money back: this is for the stock." }
+                @if vend.returned_sats > Sats::ZERO { " The buyer has the money back: this is for the stock." }
             }
             div class="acts" {
                 (resolve("Dispensed", "seen at the machine", "It came out"))

@@ -4,7 +4,8 @@ use axum::{extract::RawQuery, response::Response};
 use dctrl_proto::{
     action::Payload,
     v1::{
-        GetPickListRequest, PickList, PickSlot, PickStop, Refusal, SlotVisit, dctrl_server::Dctrl,
+        GetPickListRequest, MachineId, PickList, PickSlot, PickStop, Refusal, SlotVisit,
+        dctrl_server::Dctrl,
     },
 };
 use dctrl_ui::components::form;
@@ -24,7 +25,11 @@ pub(crate) async fn own(
     request: GetPickListRequest,
 ) -> Result<(PickList, Records), Refusal> {
     let mut list = user.call(request, |api, it| api.get_pick_list(it)).await?;
-    let named = list.stops.iter().map(|stop| stop.site.clone()).collect();
+    let named = list
+        .stops
+        .iter()
+        .map(|stop| stop.site.to_string())
+        .collect();
     let records = user.records_by_id("site", named).await?;
     list.stops
         .retain(|stop| user.may(SlotVisit::ACTION, &stop.site, &records));
@@ -59,7 +64,7 @@ pub(crate) async fn page(
         &user,
         GetPickListRequest {
             route_id: route.clone(),
-            machine_id: String::new(),
+            machine_id: MachineId::NONE,
         },
     )
     .await?;

@@ -5,7 +5,10 @@ use std::collections::BTreeMap;
 use axum::response::Response;
 use dctrl_proto::{
     site::Permission,
-    v1::{Cost, GetPricesRequest, ListedPrice, PriceList, Product, Refusal, dctrl_server::Dctrl},
+    v1::{
+        Cost, GetPricesRequest, ListedPrice, MemberId, PriceList, Product, Refusal,
+        dctrl_server::Dctrl,
+    },
 };
 use dctrl_ui::{components::form, features::inventory, format::money};
 use maud::{Markup, html};
@@ -41,8 +44,8 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         .copied()
         .unwrap_or_default();
     let request = GetPricesRequest {
-        site_id: site_id.to_owned(),
-        member_id: String::new(),
+        site_id: site_id.clone(),
+        member_id: MemberId::NONE,
     };
     let prices = user.call(request, |api, it| api.get_prices(it)).await?;
     let products = offered(&user, &prices.lists).await?;
@@ -51,7 +54,7 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         .iter()
         .find(|list| list.id == params.text("edit"));
     let mut list = edited.cloned().unwrap_or_else(|| PriceList {
-        site_id: site_id.to_owned(),
+        site_id: site_id.clone(),
         ..PriceList::default()
     });
     let is_typed = !params.text("id").is_empty();

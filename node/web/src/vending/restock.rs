@@ -4,7 +4,7 @@ use axum::{
     extract::{Path, RawQuery},
     response::Response,
 };
-use dctrl_proto::v1::{GetPickListRequest, PickSlot, Refusal, RefusalCode, Visit};
+use dctrl_proto::v1::{GetPickListRequest, MachineId, PickSlot, Refusal, RefusalCode, Visit};
 use dctrl_ui::{
     components::form,
     features::{cash, stock},
@@ -27,7 +27,7 @@ fn name(one: &PickSlot) -> &str {
 /// `GET /desk/stock/{machine}`. An empty `slot` means that all slots are done.
 pub(crate) async fn page(
     user: CurrentUser,
-    Path(id): Path<String>,
+    Path(id): Path<MachineId>,
     RawQuery(query): RawQuery,
 ) -> Result<Response, ErrorPage> {
     require_admin(&user)?;

@@ -7,8 +7,8 @@ use dctrl_ledger::StateRead;
 use dctrl_ledger::query;
 use dctrl_proto::mail::message_id;
 use dctrl_proto::v1::{
-    GetReportRequest, MailKind, MailTemplate, MemberMail, Payout, Person, PersonalDetails,
-    ReportKind, Vend,
+    GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, Payout, Person,
+    PersonalDetails, ReportKind, Vend,
 };
 use dctrl_ui::{features::report, format::money};
 
@@ -19,7 +19,7 @@ pub struct Links {
     /// The address of the pages, without a slash at the end.
     pub url: String,
     /// The path at which a member, by id, turns off emails that are not essential.
-    pub opt_out_path: fn(&Identity, &str) -> String,
+    pub opt_out_path: fn(&Identity, &MemberId) -> String,
 }
 
 /// All of an email that is not personal.
@@ -153,12 +153,12 @@ impl Draft {
         let opt_out = (!self.mail.kind().is_essential())
             .then(|| link(&(links.opt_out_path)(&client.identity, id)));
         let name = if details.name.is_empty() {
-            id
+            id.as_str()
         } else {
             &details.name
         };
         self.values.extend([
-            ("name", name.clone()),
+            ("name", name.to_owned()),
             ("link", self.path.map(link).unwrap_or_default()),
         ]);
         let Rendered {
@@ -181,15 +181,17 @@ impl Draft {
 
 #[cfg(test)]
 mod tests {
+    use dctrl_proto::v1::Sats;
+
     use super::*;
 
     #[test]
     fn a_payout_and_an_uncertain_vend_are_described_in_exactly_these_words() {
         let proposed = Payout {
             id: "p1".to_owned(),
-            creator: "olga".to_owned(),
+            creator: "olga".into(),
             purpose: "Rent".to_owned(),
-            amount_sats: 500,
+            amount_sats: Sats(500),
             ..Payout::default()
         };
         assert_eq!(
@@ -199,10 +201,10 @@ mod tests {
         );
         let vend = Vend {
             id: "v1".to_owned(),
-            machine_id: "mate".to_owned(),
+            machine_id: "mate".into(),
             slot: "2".to_owned(),
             reason: "The power failed.".to_owned(),
-            price_sats: 500,
+            price_sats: Sats(500),
             ..Vend::default()
         };
         assert_eq!(

@@ -5,6 +5,7 @@ use std::net::IpAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use dctrl_proto::v1::SiteId;
 use lettre::message::{Mailbox, header::ContentType};
 use lettre::transport::smtp::authentication::Credentials;
 use lettre::transport::smtp::client::{Certificate, Tls, TlsParameters};
@@ -46,7 +47,7 @@ pub struct MailConfig {
     /// The sender.
     pub from: String,
     /// The only clubs whose email is sent; none for all.
-    pub sites: Vec<String>,
+    pub sites: Vec<SiteId>,
 }
 
 /// Why no email can be sent with these settings.

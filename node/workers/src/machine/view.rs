@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_proto::v1::{BusBody, Machine, MachineReport, Vend, VendState, bus_body::Event};
+use dctrl_proto::v1::{
+    BusBody, Machine, MachineId, MachineReport, Vend, VendState, bus_body::Event,
+};
 
 use super::alerts::{Alert, AlertKind};
 
@@ -25,9 +27,9 @@ struct Known {
 /// The machines as the bus shows them.
 #[derive(Debug, Default)]
 pub(super) struct View {
-    machines: BTreeMap<String, Known>,
+    machines: BTreeMap<MachineId, Known>,
     /// Vends that are uncertain: machine and reason.
-    uncertain: BTreeMap<String, (String, String)>,
+    uncertain: BTreeMap<String, (MachineId, String)>,
 }
 
 impl View {
@@ -85,7 +87,7 @@ impl View {
             }
             let mut raise = |kind: AlertKind| {
                 alerts.insert(Alert {
-                    machine: id.clone(),
+                    machine: id.to_string(),
                     kind,
                 });
             };
@@ -107,7 +109,7 @@ impl View {
         }
         for (vend, (machine, reason)) in &self.uncertain {
             alerts.insert(Alert {
-                machine: machine.clone(),
+                machine: machine.to_string(),
                 kind: AlertKind::UncertainVend {
                     vend: vend.clone(),
                     reason: reason.clone(),
@@ -167,7 +169,7 @@ impl View {
         if self.machines.len() >= ENTRIES_MAX && !self.machines.contains_key(id) {
             return None;
         }
-        Some(self.machines.entry(id.to_owned()).or_default())
+        Some(self.machines.entry(id.into()).or_default())
     }
 }
 
@@ -187,7 +189,7 @@ mod tests {
 
     fn machine(change: impl FnOnce(&mut Machine)) -> Event {
         let mut machine = Machine {
-            id: "m1".to_owned(),
+            id: "m1".into(),
             enabled: true,
             ready: true,
             heartbeat_at_ms: 1_000,
@@ -202,7 +204,7 @@ mod tests {
     fn report(sensor: &str, value: i64) -> Event {
         Event::Report(MachineReported {
             report: Some(MachineReport {
-                machine_id: "m1".to_owned(),
+                machine_id: "m1".into(),
                 sensor: sensor.to_owned(),
                 value,
                 ..MachineReport::default()
@@ -213,7 +215,7 @@ mod tests {
     fn vend(state: VendState) -> Event {
         let vend = Vend {
             id: "v1".to_owned(),
-            machine_id: "m1".to_owned(),
+            machine_id: "m1".into(),
             state: state.into(),
             reason: "power lost".to_owned(),
             ..Vend::default()
@@ -241,7 +243,7 @@ mod tests {
         let silent = ["m1 is silent"];
         assert_eq!(alerts(vec![(1_000, machine(|_| {}))], 31_001), silent);
         let beacon = Event::Beacon(Beacon {
-            machine_id: "m1".to_owned(),
+            machine_id: "m1".into(),
             time_ms: 5_000,
             ..Beacon::default()
         });

@@ -8,6 +8,7 @@ use dctrl_client::worker::{Context, Error, Jobs, Next, Worker};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
 use dctrl_proto::position::Cursor;
+use dctrl_proto::v1::SiteId;
 
 use super::{WebhookClient, delivery::Delivery};
 use crate::STOP_GRACE;
@@ -16,7 +17,7 @@ use crate::STOP_GRACE;
 const GAP_MS: u64 = 100;
 
 /// A webhook's site, id and topics.
-type Key = (String, String, Vec<String>);
+type Key = (SiteId, String, Vec<String>);
 
 /// What the last delivery of a webhook found.
 #[derive(Clone, Copy)]

@@ -4,7 +4,7 @@ use std::{path::Path, process::Command, time::Duration};
 
 use anyhow::Result;
 use dctrl_proto::v1::{
-    GetTipRequest, SimMineRequest, SimPayRequest, SimReplaceRequest,
+    GetTipRequest, Sats, SimMineRequest, SimPayRequest, SimReplaceRequest,
     simulated_chain_client::SimulatedChainClient,
 };
 use tonic::transport::{Channel, Endpoint};
@@ -91,7 +91,7 @@ impl Payer {
     pub async fn pay(&self, address: &str, sats: u64) -> Result<Txid> {
         let request = SimPayRequest {
             address: address.to_owned(),
-            amount_sats: sats,
+            amount_sats: Sats(sats),
         };
         let paid = self.grpc.clone().pay(request).await?.into_inner();
         Txid::try_from(paid.txid.as_slice())
@@ -101,7 +101,7 @@ impl Payer {
         let request = SimReplaceRequest {
             txid: txid.0.to_vec(),
             address: address.to_owned(),
-            amount_sats: sats,
+            amount_sats: Sats(sats),
         };
         let paid = self.grpc.clone().replace(request).await?.into_inner();
         Txid::try_from(paid.txid.as_slice())

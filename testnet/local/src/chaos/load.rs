@@ -106,7 +106,7 @@ impl Running {
             operator: Identity::load(&federation.dir().join("keys/operator.key"))?,
             cluster: cluster_id(genesis),
             prepaid_balance,
-            machines: machines.map(|machine| machine.id.clone()).collect(),
+            machines: machines.map(|machine| machine.id.to_string()).collect(),
             final_answers: Mutex::new(FinalAnswers::new(nodes)),
             latencies_ms: Mutex::default(),
             seed,

@@ -149,7 +149,7 @@ pub(super) fn stock(genesis: &mut Genesis) {
         }
     }
     genesis.slots.push(Slot {
-        machine_id: MACHINE.to_owned(),
+        machine_id: MACHINE.into(),
         slot: SLOT_COUNTED.to_owned(),
         product_id: "cookies".to_owned(),
         capacity: CAPACITY,

@@ -199,7 +199,7 @@ impl Campaign {
     /// Asks for a vend and pays it, deep enough.
     async fn pay(&mut self) -> Result<String> {
         let vend = self.federation.quote(SLOT_SATS).await?;
-        self.chain()?.pay(&vend.address, vend.price_sats).await?;
+        self.chain()?.pay(&vend.address, vend.price_sats.0).await?;
         self.paid.push(vend.id.clone());
         let client = self.federation.client()?;
         until(STEP_LIMIT, "the payment to be seen", async || {

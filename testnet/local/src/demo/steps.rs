@@ -112,7 +112,7 @@ async fn pay(
     } else {
         let txid = federation
             .chain()?
-            .pay(&vend.address, vend.price_sats)
+            .pay(&vend.address, vend.price_sats.0)
             .await?;
         story.tell(format!("transaction {txid} is in the mempool"));
         now_ms()

@@ -14,8 +14,8 @@ use dctrl_client::follow::testing::FakeFederation;
 use dctrl_proto::{
     action::Payload,
     v1::{
-        ActionBody, BusBody, Genesis, Slot, SlotChanged, Vend, VendChanged, VendQuote, VendState,
-        bus_body::Event,
+        ActionBody, BusBody, Genesis, Sats, Slot, SlotChanged, Vend, VendChanged, VendQuote,
+        VendState, bus_body::Event,
     },
 };
 use prost::Message;
@@ -141,8 +141,8 @@ impl<'a> Nodes<'a> {
             claim_key: quote.claim_key.clone(),
             state: VendState::Reserved.into(),
             expires_at_ms: now_ms() + 600_000,
-            received_sats: 0,
-            credited_sats: 0,
+            received_sats: Sats::ZERO,
+            credited_sats: Sats::ZERO,
             ..self.honest.clone()
         });
         (format!("vend.{MACHINE}"), Event::Vend(VendChanged { vend }))

@@ -96,7 +96,7 @@ async fn lose_the_node(
     let vends = federation.client()?.vends(MACHINE).await?;
     let vend = vends.into_iter().find(|vend| vend.address == address);
     let vend = vend.context("the vend is in nobody's ledger")?;
-    federation.chain()?.pay(&address, vend.price_sats).await?;
+    federation.chain()?.pay(&address, vend.price_sats.0).await?;
     federation.kill_node(0);
     federation.chain()?.mine(1).await?;
     let after = until(MOVE_LIMIT, "another node's page", async || {

@@ -141,7 +141,7 @@ async fn posted(federation: &Federation) -> Result<u64> {
         .slot(MACHINE, "A1")
         .await?
         .price
-        .map_or(LIST_PRICE, |cost| cost.sats))
+        .map_or(LIST_PRICE, |cost| cost.sats.0))
 }
 
 /// On the tab; what was charged, which the page has shown.
@@ -170,7 +170,7 @@ async fn buy(federation: &Federation, phone: &Browser<'_>, picture: &str) -> Res
         shown.contains(&format!("{sats}sats")),
         "{sats} were charged, and the page said {shown}"
     );
-    Ok(sats)
+    Ok(sats.0)
 }
 
 /// With two operators, and a server that says how hot it is.

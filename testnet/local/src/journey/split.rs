@@ -156,7 +156,7 @@ async fn pay(
     let paid = payout
         .recipients
         .iter()
-        .map(|one| (one.address.as_str(), one.amount_sats));
+        .map(|one| (one.address.as_str(), one.amount_sats.0));
     ensure!(
         paid.eq(RECIPIENTS.into_iter().zip(SHARES_SATS)),
         "it pays {:?}",

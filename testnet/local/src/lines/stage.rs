@@ -178,7 +178,7 @@ impl Stage {
     pub(super) async fn pay(&mut self, vend: &Vend) -> Result<()> {
         self.nothing_moved()?;
         let chain = self.federation.chain()?;
-        chain.pay(&vend.address, vend.price_sats).await?;
+        chain.pay(&vend.address, vend.price_sats.0).await?;
         chain.mine(1).await.map(drop)
     }
 

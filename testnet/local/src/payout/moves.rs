@@ -331,8 +331,8 @@ impl Federation {
             all.find(|(account, _)| account == name)
                 .map_or(0, |(_, sats)| *sats)
         };
-        let paid = i64::try_from(payout.amount_sats)?;
-        let fee = i64::try_from(payout.reserved_fee_sats)?;
+        let paid = payout.amount_sats.signed().0;
+        let fee = payout.reserved_fee_sats.signed().0;
         ensure!(
             balance("expense:payouts") == paid,
             "the books have not paid {paid} sats: {accounts:?}"

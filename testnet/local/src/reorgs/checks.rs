@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, fs, time::Duration};
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::v1::{PaymentState, VendState};
+use dctrl_proto::v1::{PaymentState, Sats, VendState};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -64,7 +64,7 @@ async fn vends(campaign: &Campaign<'_>, checked: &mut Checked) -> Result<i64> {
         match vend.state() {
             VendState::Dispensed => {
                 checked.dispensed += 1;
-                sold_sats += i64::try_from(vend.price_sats)?;
+                sold_sats += vend.price_sats.signed().0;
             }
             VendState::Credited => checked.credited += 1,
             _ => anyhow::bail!("vend {id} has not ended: {vend:?}"),
@@ -102,7 +102,7 @@ async fn payments(campaign: &Campaign<'_>) -> Result<()> {
         let outpoint = payment.outpoint.as_ref().context("no outpoint")?;
         let found = expected.get(outpoint.txid.as_slice());
         let (state, sats) = found.with_context(|| format!("who paid {payment:?}?"))?;
-        let as_paid = sats.is_none_or(|sats| payment.amount_sats == sats && payment.booked);
+        let as_paid = sats.is_none_or(|sats| payment.amount_sats == Sats(sats) && payment.booked);
         ensure!(payment.state() == *state && as_paid, "{payment:?}");
     }
     Ok(())
@@ -122,7 +122,7 @@ async fn payouts(campaign: &Campaign<'_>) -> Result<i64> {
         );
         let payout = campaign.federation.payout(&paying.id).await?;
         ensure!(payout.settled && !payout.frozen, "{payout:?}");
-        fees_sats += i64::try_from(payout.reserved_fee_sats)?;
+        fees_sats += payout.reserved_fee_sats.signed().0;
     }
     Ok(fees_sats)
 }

@@ -16,7 +16,7 @@
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::v1::{PaymentState, PayoutState, Vend, VendState};
+use dctrl_proto::v1::{PaymentState, PayoutState, Sats, Vend, VendState};
 
 use super::{
     checks::{self, Checked},
@@ -171,7 +171,10 @@ impl<'f> Campaign<'f> {
         }
         for one in &customers.counting {
             let vend = self.federation.client()?.vend(&one.vend.id).await?;
-            ensure!(vend.received_sats == 0, "counted too early: {vend:?}");
+            ensure!(
+                vend.received_sats == Sats::ZERO,
+                "counted too early: {vend:?}"
+            );
         }
         Ok(())
     }
@@ -189,7 +192,7 @@ impl<'f> Campaign<'f> {
         for [kept, replaced] in customers.all() {
             let paid = kept.paid.as_ref().context("nothing was paid")?;
             let sats = kept.vend.received_sats;
-            self.kept.push((paid.txid, sats));
+            self.kept.push((paid.txid, sats.0));
             let paid = replaced.paid.as_ref().context("nothing was paid")?;
             self.pool.take_back(self.chain, paid).await?;
             self.replaced.push(paid.txid);
@@ -216,7 +219,10 @@ impl<'f> Campaign<'f> {
             (one_price(&customers.seen[1]), &mut customers.seen[1]),
         ] {
             let vend = self.federation.client()?.vend(&one.vend.id).await?;
-            ensure!(vend.received_sats == 0 && vend.sequence == 0, "{vend:?}");
+            ensure!(
+                vend.received_sats == Sats::ZERO && vend.sequence == 0,
+                "{vend:?}"
+            );
             let paid = self.pool.pay(self.chain, &vend.address, sats).await?;
             self.kept.push((paid.txid, sats));
         }
@@ -258,11 +264,11 @@ impl<'f> Campaign<'f> {
     /// Both pay so much, or the price.
     async fn pay(&mut self, two: &mut [Customer; 2], sats: u64) -> Result<()> {
         for one in two {
-            let sats = sats.max(one.vend.price_sats);
+            let sats = sats.max(one.vend.price_sats.0);
             let address = &one.vend.address;
             one.paid = Some(self.pool.pay(self.chain, address, sats).await?);
             // Remembered until the payment is known to stay.
-            one.vend.received_sats = sats;
+            one.vend.received_sats = Sats(sats);
         }
         Ok(())
     }
@@ -326,7 +332,7 @@ impl<'f> Campaign<'f> {
 }
 
 fn one_price(customer: &Customer) -> u64 {
-    customer.vend.price_sats
+    customer.vend.price_sats.0
 }
 
 impl Customers {

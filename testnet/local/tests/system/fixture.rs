@@ -40,7 +40,7 @@ async fn make_the_folder() -> Result<()> {
     for _ in 0..2 {
         let vend = federation.quote(SLOT_SATS).await?;
         let chain = federation.chain()?;
-        chain.pay(&vend.address, vend.price_sats).await?;
+        chain.pay(&vend.address, vend.price_sats.0).await?;
         chain.mine(1).await?;
     }
     let client = federation.client()?;

@@ -58,7 +58,7 @@ async fn is_replaced_unsold(stage: &Stage) -> Result<()> {
     let txid = stage.pay(&vend).await?;
     stage.reaches(&vend.id, &[VendState::PaymentSeen]).await?;
     let chain = stage.chain()?;
-    chain.replace(txid, STRANGER, vend.price_sats).await?;
+    chain.replace(txid, STRANGER, vend.price_sats.0).await?;
     stage.payment(txid, PaymentState::Replaced).await?;
     let vend = stage.client()?.vend(&vend.id).await?;
     ensure!(vend.sequence == 0, "an order was given: {vend:?}");
@@ -106,7 +106,7 @@ async fn payments_whose_hints_were_lost_doubled_or_reordered_are_each_credited_o
         let two = quotes(&stage, 2).await?;
         for vend in &two {
             stage.pay(vend).await?;
-            stage.chain()?.pay(STRANGER, vend.price_sats).await?;
+            stage.chain()?.pay(STRANGER, vend.price_sats.0).await?;
         }
         stage.chain()?.mine(1).await?;
         all_are_vended(&stage, &two).await?;

@@ -11,7 +11,10 @@ use anyhow::{Context, Result, ensure};
 use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_proto::{
     status::from_status,
-    v1::{Genesis, RefusalCode, SignedAction, Stage as Wait, SubmitRequest, TimeTick, VendQuote},
+    v1::{
+        Genesis, MemberId, RefusalCode, SignedAction, Stage as Wait, SubmitRequest, TimeTick,
+        VendQuote,
+    },
 };
 use dctrl_testnet::{Federation, MACHINE, Options, SLOT_SATS, now_ms};
 use prost::Message;
@@ -140,9 +143,9 @@ fn frames(
 async fn actions(federation: &Federation, cluster: &[u8; 32]) -> Result<()> {
     let operator = Identity::load(&federation.dir().join("keys/operator.key"))?;
     let quote = VendQuote {
-        machine_id: MACHINE.to_owned(),
+        machine_id: MACHINE.into(),
         slot: SLOT_SATS.to_owned(),
-        member_id: String::new(),
+        member_id: MemberId::NONE,
         ..VendQuote::default()
     };
     let expires_at_ms = now_ms() + LIFETIME_MS;

@@ -2,7 +2,7 @@
 //! money disappears.
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::v1::{PaymentState, VendState};
+use dctrl_proto::v1::{PaymentState, Sats, VendState};
 use dctrl_testnet::{Options, SLOT_SATS};
 
 use crate::stage::Stage;
@@ -19,7 +19,7 @@ async fn a_payment_that_is_replaced_before_it_counts_vends_nothing() -> Result<(
     // The payer sends the same coins to another quote's address instead.
     let other = stage
         .chain()?
-        .replace(txid, &elsewhere.address, elsewhere.price_sats)
+        .replace(txid, &elsewhere.address, elsewhere.price_sats.0)
         .await?;
     stage.payment(txid, PaymentState::Replaced).await?;
     stage.chain()?.mine(1).await?;
@@ -68,11 +68,11 @@ async fn a_payment_below_the_price_vends_nothing_and_the_rest_completes_it() -> 
     let vend = stage.quote(SLOT_SATS).await?;
     let part = stage
         .chain()?
-        .pay(&vend.address, vend.price_sats - 1_000)
+        .pay(&vend.address, vend.price_sats.0 - 1_000)
         .await?;
     stage.chain()?.mine(1).await?;
     let payment = stage.payment(part, PaymentState::Confirmed).await?;
-    ensure!(payment.amount_sats == vend.price_sats - 1_000);
+    ensure!(payment.amount_sats == vend.price_sats - Sats(1_000));
     let waiting = stage.client()?.vend(&vend.id).await?;
     ensure!(waiting.sequence == 0, "an order was given: {waiting:?}");
     ensure!(stage.trace().pulses()?.is_empty());

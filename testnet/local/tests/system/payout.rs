@@ -111,7 +111,7 @@ async fn lifted() -> Result<Stage> {
         let payout = stage.payout_settles(&payout.id).await?;
         ensure!(payout.state() == PayoutState::Confirmed);
         ensure!(stage.broadcasts(&payout)? == 1, "broadcast more than once");
-        paid += payout.reserved_fee_sats;
+        paid += payout.reserved_fee_sats.0;
     }
     ensure!(
         paid == fees.round() as u64,

@@ -52,7 +52,7 @@ impl Stage {
 
     /// Pays a quote in full; the payment waits in the mempool.
     pub(crate) async fn pay(&self, vend: &Vend) -> Result<Txid> {
-        self.chain()?.pay(&vend.address, vend.price_sats).await
+        self.chain()?.pay(&vend.address, vend.price_sats.0).await
     }
 
     /// Waits until the vend is in one of `states`.

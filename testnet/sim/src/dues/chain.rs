@@ -1,7 +1,7 @@
 //! A chain with one block an hour, and what the nodes have reported of it.
 
 use dctrl_proto::v1::PaymentView::{Absent, InBlock, InMempool};
-use dctrl_proto::v1::{ChainObserve, Outpoint, PaymentObserve};
+use dctrl_proto::v1::{ChainObserve, Outpoint, PaymentObserve, Sats};
 
 use super::ledger::Ledger;
 use crate::prng::Prng;
@@ -36,7 +36,7 @@ impl Chain {
         let now = PaymentObserve {
             outpoint,
             address_index,
-            amount_sats,
+            amount_sats: Sats(amount_sats),
             view: InMempool.into(),
             ..Default::default()
         };

@@ -8,7 +8,7 @@ use super::{Counts, GRACE_DAYS, LOCK_DAYS, NOTICE_DAYS};
 use anyhow::{Result, ensure};
 use dctrl_ledger::query;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DuesInvoice, DuesState, Standing};
+use dctrl_proto::v1::{DuesInvoice, DuesState, MemberId, Sats, Standing};
 
 /// One who pays, always in the same way: amounts are cents at the bank, and else satoshi.
 #[derive(Default)]
@@ -18,7 +18,7 @@ pub(super) struct Payer {
     pub(super) plan: usize,
     pub(super) reduction: u32,
     /// Who has joined with them.
-    pub(super) partner: Option<String>,
+    pub(super) partner: Option<MemberId>,
     /// The first day that no invoice is for.
     pub(super) next: Day,
     pub(super) joined: Day,
@@ -38,7 +38,7 @@ struct Bill {
 
 #[derive(Default)]
 pub(super) struct Truth {
-    pub(super) payers: BTreeMap<String, Payer>,
+    pub(super) payers: BTreeMap<MemberId, Payer>,
     bills: BTreeMap<String, Bill>,
     counts: Counts,
 }
@@ -89,7 +89,7 @@ impl Payer {
         self.billed += if self.at_bank {
             invoice.amount
         } else {
-            invoice.sats
+            invoice.sats.0
         };
         Ok(self.billed)
     }
@@ -100,7 +100,7 @@ impl Truth {
         *self.counts.entry(what).or_default() += 1;
     }
 
-    pub(super) fn payer(&mut self, id: &str) -> &mut Payer {
+    pub(super) fn payer(&mut self, id: &MemberId) -> &mut Payer {
         self.payers.get_mut(id).expect("only payers are billed")
     }
 
@@ -191,8 +191,8 @@ impl Truth {
             } else {
                 (coins, used) = (coins + paid, used + paid.min(payer.billed));
                 (
-                    its.open.iter().map(DuesInvoice::open_sats).sum(),
-                    its.credit_sats,
+                    its.open.iter().map(DuesInvoice::open_sats).sum::<Sats>().0,
+                    its.credit_sats.0,
                 )
             };
             ensure!(
@@ -228,7 +228,7 @@ impl Truth {
         }
         let booked: i64 = query::balances(&ledger.state, "asset:bitcoin")
             .iter()
-            .map(|one| one.balance_sats)
+            .map(|one| one.balance_sats.0)
             .sum();
         let reported = ledger.reports(0)?[0].totals[1];
         ensure!(

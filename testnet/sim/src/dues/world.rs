@@ -7,7 +7,8 @@ use anyhow::Result;
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    ClubSet, DuesStatement, DuesTransfer, MembershipSet, MembershipTerms, PriceObserve, TopUpIssued,
+    ClubSet, DuesStatement, DuesTransfer, MemberId, MembershipSet, MembershipTerms, PriceObserve,
+    TopUpIssued,
 };
 
 use super::chain::Chain;
@@ -28,9 +29,9 @@ pub(super) struct World {
     hour: u64,
     to_join: usize,
     /// By hour: who pays how many percent of what they owe then.
-    plans: BTreeMap<u64, Vec<(String, u64)>>,
+    plans: BTreeMap<u64, Vec<(MemberId, u64)>>,
     /// Whose each payment is.
-    payments: Vec<String>,
+    payments: Vec<MemberId>,
     /// At the bank, and in no statement so far.
     transfers: Vec<DuesTransfer>,
     /// Until which hour each of [`OUTAGES`] lasts.
@@ -135,7 +136,7 @@ impl World {
     }
 
     /// Somebody learns that they owe. Many wait until about the day of the lock.
-    fn intend(&mut self, id: &str) {
+    fn intend(&mut self, id: &MemberId) {
         let operations: &[(u64, u64, u64)] = match self.prng.below(20) {
             0 => &[(0, 14, 200)],
             1 | 2 => &[(0, 20, 50), (20, 50, 100)],
@@ -152,7 +153,7 @@ impl World {
         }
     }
 
-    fn pay(&mut self, id: &str, percent: u64) {
+    fn pay(&mut self, id: &MemberId, percent: u64) {
         let (today, number) = (self.today(), self.payments.len());
         let payer = self.truth.payer(id);
         let amount = payer
@@ -166,7 +167,7 @@ impl World {
         payer.paid.insert(number, (today, amount));
         if payer.at_bank {
             self.transfers.push(DuesTransfer {
-                member_id: id.to_owned(),
+                member_id: id.clone(),
                 amount,
                 id: number.to_string(),
                 returned: false,
@@ -174,13 +175,13 @@ impl World {
         } else {
             self.chain.send(number, payer.address_index, amount);
         }
-        self.payments.push(id.to_owned());
+        self.payments.push(id.clone());
         self.truth.count("payments");
     }
 
-    fn enrol(&mut self, terms: MembershipTerms) -> String {
+    fn enrol(&mut self, terms: MembershipTerms) -> MemberId {
         self.to_join -= 1;
-        let id = format!("m{}", self.to_join);
+        let id = MemberId::from(format!("m{}", self.to_join));
         self.ledger.operator(&MembershipSet {
             member_id: id.clone(),
             site_id: SITE.into(),

@@ -75,7 +75,7 @@ impl Agent {
         let drift = chance.between(0, 2 * DRIFT_PPM).cast_signed() - DRIFT_PPM.cast_signed();
         let nodes = founding.nodes.len();
         Self {
-            id: machine_id(number),
+            id: machine_id(number).into(),
             facts: MachineSettings {
                 cluster: founding.cluster,
                 machine_id: machine_id(number),

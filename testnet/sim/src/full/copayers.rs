@@ -13,7 +13,7 @@ use bitcoin::{Address, Network, Psbt, ScriptBuf, WPubkeyHash};
 use dctrl_ledger::query;
 use dctrl_proto::v1::{
     Payout, PayoutApprove, PayoutBump, PayoutCancel, PayoutKind, PayoutPropose, PayoutRecipient,
-    PayoutReject, PayoutSign, PayoutState, SignedAction, TabTopUp,
+    PayoutReject, PayoutSign, PayoutState, Sats, SignedAction, TabTopUp,
 };
 
 use super::founding::{COPAYERS, PATRON, THRESHOLD, copayer_id};
@@ -84,7 +84,7 @@ impl Copayers {
         };
         PayoutRecipient {
             address: address.to_string(),
-            amount_sats: chance.between(SHARE_SATS.0, SHARE_SATS.1),
+            amount_sats: Sats(chance.between(SHARE_SATS.0, SHARE_SATS.1)),
         }
     }
 
@@ -144,7 +144,7 @@ impl World {
         let Some(seat) = self.answering_node() else {
             return;
         };
-        let tab = query::tab(&self.nodes[seat].store().state, PATRON);
+        let tab = query::tab(&self.nodes[seat].store().state, &PATRON.into());
         let tab = tab.ok().and_then(|view| view.tab).unwrap_or_default();
         if tab.address.is_empty() || tab.address_used || tab.address == self.copayers.paid {
             self.hand_in(&patron, &TabTopUp {});

@@ -8,8 +8,8 @@ use dctrl_proto::genesis::{cluster_id, simulated_chain_genesis};
 use dctrl_proto::rules::NEWEST;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
-    Copayer, DepthRule, FiatPrice, Genesis, Machine, Member, MemberStatus, MoneyPolicy, Node,
-    PayoutRules, PayoutTier, Policy, Product, Slot,
+    Copayer, DepthRule, FiatPrice, Genesis, Machine, MachineId, Member, MemberId, MemberStatus,
+    MoneyPolicy, Node, PayoutRules, PayoutTier, Policy, Product, Sats, Slot,
 };
 
 use super::parties::Party;
@@ -64,16 +64,16 @@ pub(super) fn machine_seed(machine: usize) -> [u8; 32] {
     seed(0x4d, machine)
 }
 
-pub(super) fn machine_id(machine: usize) -> String {
-    format!("m{machine}")
+pub(super) fn machine_id(machine: usize) -> MachineId {
+    format!("m{machine}").into()
 }
 
-pub(super) fn buyer_id(buyer: usize) -> String {
-    format!("buyer{buyer}")
+pub(super) fn buyer_id(buyer: usize) -> MemberId {
+    format!("buyer{buyer}").into()
 }
 
-pub(super) fn copayer_id(copayer: usize) -> String {
-    format!("copayer{copayer}")
+pub(super) fn copayer_id(copayer: usize) -> MemberId {
+    format!("copayer{copayer}").into()
 }
 
 fn seed(kind: u8, number: usize) -> [u8; 32] {
@@ -168,7 +168,7 @@ fn node((seat, party): (usize, &Party)) -> Node {
 
 fn member(id: &str, party: &Party, role: &str) -> Member {
     Member {
-        id: id.to_owned(),
+        id: id.into(),
         name: id.to_owned(),
         key: party.key.to_vec(),
         roles: vec![role.to_owned()],
@@ -180,7 +180,7 @@ fn member(id: &str, party: &Party, role: &str) -> Member {
 fn machine(number: usize) -> Machine {
     Machine {
         id: machine_id(number),
-        site: "the hall".to_owned(),
+        site: "the hall".into(),
         key: Party::new(machine_seed(number), false).key.to_vec(),
         curve_key: seed(0x6d, number).to_vec(),
         enabled: true,
@@ -229,8 +229,11 @@ fn policy(plan: &Plan) -> Policy {
         heartbeat_ms_max: 120_000,
         price_age_ms_max: 300_000,
         price_spread_bps: 100,
-        zero_conf_sats_max: CHEAP_SATS,
-        depths: vec![depth(100_000, plan.confirmations), depth(1_000_000, 3)],
+        zero_conf_sats_max: Sats(CHEAP_SATS),
+        depths: vec![
+            depth(Sats(100_000), plan.confirmations),
+            depth(Sats(1_000_000), 3),
+        ],
         final_depth: 6,
         money: Some(MoneyPolicy {
             zero_conf_wait_ms: Some(ZERO_CONF_WAIT_MS),
@@ -257,11 +260,14 @@ fn payout_rules() -> PayoutRules {
             .enumerate()
             .map(copayer)
             .collect(),
-        tiers: vec![tier(SMALL_SATS, 1, 0), tier(LARGE_SATS, 2, LARGE_DELAY_MS)],
-        day_sats_max: 100 * LARGE_SATS,
+        tiers: vec![
+            tier(Sats(SMALL_SATS), 1, 0),
+            tier(Sats(LARGE_SATS), 2, LARGE_DELAY_MS),
+        ],
+        day_sats_max: Sats(100 * LARGE_SATS),
         fee_rate_min: 1_000,
         fee_rate_max: 50_000,
-        fee_sats_max: 200_000,
+        fee_sats_max: Sats(200_000),
         fee_bps_max: 9_000,
         proposal_ms: PROPOSAL_MS,
         ..PayoutRules::default()

@@ -50,7 +50,7 @@ impl World {
             }
             Saying::Payment(mut view) => {
                 match self.chance.below(3) {
-                    0 => view.amount_sats *= 1_000,
+                    0 => view.amount_sats.0 *= 1_000,
                     1 => {
                         view.set_view(PaymentView::InBlock);
                         view.block_height = 7;

@@ -4,7 +4,7 @@ use dctrl_bitcoin::Hash;
 use dctrl_ledger::query;
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::v1::{
-    MachineReset, Member, MemberSet, MemberStatus, SignedAction, SlotRestock, VendQuote,
+    MachineReset, Member, MemberId, MemberSet, MemberStatus, SignedAction, SlotRestock, VendQuote,
     VendResolve, VendState,
 };
 
@@ -69,10 +69,10 @@ impl World {
         let number = self.next_request();
         let one = &self.market.purchases[purchase];
         let quote = VendQuote {
-            machine_id: format!("m{}", one.machine),
+            machine_id: format!("m{}", one.machine).into(),
             slot: one.slot.to_owned(),
             member_id: if one.guest {
-                String::new()
+                MemberId::NONE
             } else {
                 buyer_id(one.buyer)
             },
@@ -142,7 +142,7 @@ impl World {
         };
         let one = &mut self.market.purchases[purchase];
         one.script = script_of(&vend.address);
-        one.price_sats = vend.price_sats;
+        one.price_sats = vend.price_sats.0;
         one.expires_at_ms = vend.expires_at_ms;
         one.vend = vend.id;
         one.step = Step::Quoted;
@@ -316,7 +316,7 @@ impl World {
         };
         let member = Member {
             id: buyer_id(buyer),
-            name: buyer_id(buyer),
+            name: buyer_id(buyer).into(),
             key: self.founding.buyers[buyer].key.to_vec(),
             roles: vec!["member".to_owned()],
             status: status.into(),

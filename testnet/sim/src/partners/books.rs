@@ -2,8 +2,8 @@
 
 use anyhow::{Result, ensure};
 use dctrl_ledger::{StateRead, audit, query};
-use dctrl_proto::v1::PartnerLetter;
 use dctrl_proto::v1::partner_letter::Kind;
+use dctrl_proto::v1::{MachineId, PartnerLetter};
 use prost::Message;
 
 use super::side::{CASH_SATS, MEMBERS, Side};
@@ -11,7 +11,7 @@ use super::side::{CASH_SATS, MEMBERS, Side};
 fn sum(side: &Side, prefix: &str) -> i64 {
     query::balances(&side.state, prefix)
         .iter()
-        .map(|one| one.balance_sats)
+        .map(|one| one.balance_sats.0)
         .sum()
 }
 
@@ -32,7 +32,7 @@ fn on_its_way(from: &Side, to: &Side) -> Result<i64> {
     for (_, row) in from.state.scan(b"partner-letter/", None, usize::MAX) {
         let letter = PartnerLetter::decode(row.as_slice())?;
         if let Some(Kind::Transfer(it)) = letter.kind.filter(|_| letter.number > read) {
-            sats += i64::try_from(it.sats)?;
+            sats += i64::try_from(it.sats.0)?;
         }
     }
     Ok(sats)
@@ -104,8 +104,8 @@ pub(super) fn in_the_end(sides: &[Side; 2], is_rogue: bool) -> Result<()> {
             let bought: u64 = host
                 .sold
                 .values()
-                .filter(|it| it.member_id == guest)
-                .map(|it| it.price_sats)
+                .filter(|it| it.member_id == *guest)
+                .map(|it| it.price_sats.0)
                 .sum();
             let here = sum(home, &format!("liability:tab:m{member}"))
                 + sum(home, &format!("liability:partner-held:other:m{member}"));
@@ -119,12 +119,12 @@ pub(super) fn in_the_end(sides: &[Side; 2], is_rogue: bool) -> Result<()> {
                 &dctrl_ledger::audience::Reader::Officer,
                 1_000,
                 "",
-                "",
+                &MachineId::NONE,
             )?
             .rows;
             let held: i64 = open
                 .iter()
-                .filter(|it| it.member_id == guest)
+                .filter(|it| it.member_id == *guest)
                 .map(|it| sum(host, &format!("liability:held:{}", it.id)))
                 .sum();
             ensure!(

@@ -6,7 +6,7 @@ use dctrl_proto::proof::{BRANCH, LEAF, SALT_BYTES, commitment, hash, step};
 use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{
     Dispatch, Partner, PartnerAnswer, PartnerDeliver, PartnerLetter, PartnerOffer, PartnerQuestion,
-    PartnerStatement, PartnerTransfer, Projection, RowProof,
+    PartnerStatement, PartnerTransfer, Projection, RowProof, Sats,
 };
 use prost::Message;
 
@@ -50,7 +50,7 @@ pub(super) fn of_a_node(side: &Side, prng: &mut Prng) -> Result<(Option<PartnerD
     let mut dispatch = Dispatch::decode(proof.value.as_slice())?;
     let gift = PartnerTransfer {
         member_id: "m0".into(),
-        sats: 1_000,
+        sats: Sats(1_000),
         homeward: prng.chance(500),
     };
     dispatch.letters.push(PartnerLetter {
@@ -88,12 +88,12 @@ fn partner_message(side: &Side, seen: &Partner, prng: &mut Prng) -> Option<Kind>
     };
     let (sats, other, last) = (
         number(9_000),
-        number(seen.sent_sats),
+        number(seen.sent_sats.0),
         seen.statement.unwrap_or_default(),
     );
     let (question, first_sats, deadline_ms) = (
         number(seen.written),
-        number(seen.received_sats),
+        number(seen.received_sats.0),
         number(u64::MAX),
     );
     let member = prng.below(MEMBERS as u64 + 1) as usize;
@@ -105,7 +105,7 @@ fn partner_message(side: &Side, seen: &Partner, prng: &mut Prng) -> Option<Kind>
     Some(match prng.below(10) {
         0 => Kind::Offer(PartnerOffer {
             ended: prng.chance(100),
-            credit_sats_max: sats,
+            credit_sats_max: Sats(sats),
             ..PartnerOffer::default()
         }),
         1 | 2 => {
@@ -117,35 +117,35 @@ fn partner_message(side: &Side, seen: &Partner, prng: &mut Prng) -> Option<Kind>
             };
             Kind::Member(Projection {
                 name: "Somebody".into(),
-                member_id,
+                member_id: member_id.into(),
                 key,
                 invitation_key,
-                purse_sats: sats,
+                purse_sats: Sats(sats),
                 in_good_standing: prng.chance(900),
                 ended: prng.chance(200),
             })
         }
         3 | 4 => Kind::Transfer(PartnerTransfer {
-            member_id,
-            sats,
+            member_id: member_id.into(),
+            sats: Sats(sats),
             homeward: prng.chance(300),
         }),
         5 => Kind::Question(PartnerQuestion {
             deadline_ms,
-            member_id,
-            sats,
+            member_id: member_id.into(),
+            sats: Sats(sats),
         }),
         6 | 7 => Kind::Answer(PartnerAnswer {
             question,
             in_force: true,
-            granted_sats: sats,
+            granted_sats: Sats(sats),
             ..PartnerAnswer::default()
         }),
         8 => Kind::Statement(PartnerStatement {
             number: last.number + 1,
             time_ms: sats,
-            first_sats,
-            second_sats: other,
+            first_sats: Sats(first_sats),
+            second_sats: Sats(other),
         }),
         _ if prng.chance(500) => Kind::Settle(true),
         _ => return None,

@@ -55,7 +55,7 @@ impl Side {
     pub(super) fn new(number: usize, run: u64) -> Result<Self> {
         let members = (0..MEMBERS).map(|one| {
             member(
-                format!("m{one}"),
+                format!("m{one}").into(),
                 Party::Member(10 * number + one),
                 "member",
             )
@@ -246,7 +246,7 @@ impl Side {
 
     /// The machine answers its order: mostly with a can.
     fn dispense(&mut self, prng: &mut Prng) -> Result<()> {
-        let machine = query::machine(&self.state, "m1")?;
+        let machine = query::machine(&self.state, &"m1".into())?;
         let Ok(vend) = query::vend(&self.state, &machine.outstanding_vend) else {
             return Ok(());
         };

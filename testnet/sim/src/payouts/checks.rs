@@ -2,7 +2,9 @@
 
 use dctrl_bitcoin::{Hash, Transaction};
 use dctrl_ledger::{audit, query};
-use dctrl_proto::v1::{Payout, PayoutKind, PayoutRecipient, PayoutState, PayoutVersion};
+use dctrl_proto::v1::{
+    MemberId, Payout, PayoutKind, PayoutRecipient, PayoutState, PayoutVersion, Sats,
+};
 
 use super::copayers::{Intent, script};
 use super::founding::{SMALL_SATS, copayer_id};
@@ -76,13 +78,14 @@ impl World {
     /// Enough copayers approve, one of whom did not propose.
     fn check_approval(&mut self, payout: &Payout) {
         let id = &payout.id;
-        let needed = if payout.amount_sats <= SMALL_SATS {
+        let needed = if payout.amount_sats <= Sats(SMALL_SATS) {
             1
         } else {
             usize::try_from(self.plan.approvals).unwrap_or(usize::MAX)
         };
-        let known = |member: &String| (0..self.plan.copayers).any(|one| copayer_id(one) == *member);
-        let mut by: Vec<&String> = payout.approvals.iter().map(|one| &one.member_id).collect();
+        let known =
+            |member: &MemberId| (0..self.plan.copayers).any(|one| copayer_id(one) == *member);
+        let mut by: Vec<&MemberId> = payout.approvals.iter().map(|one| &one.member_id).collect();
         by.sort();
         by.dedup();
         let another = by.iter().any(|member| **member != payout.creator);
@@ -147,7 +150,7 @@ impl World {
         let Some(intent) = intent else {
             return self.violation(format!("nobody wanted {id}"));
         };
-        if intent.sats != payout.amount_sats {
+        if intent.sats != payout.amount_sats.0 {
             self.violation(format!("{id} pays another amount than was wanted"));
         }
         if self.plan.allow_list && !intent.refunds {
@@ -167,7 +170,8 @@ impl World {
         for output in &spend.outputs {
             let is = |one: &PayoutRecipient| {
                 let to = script(&one.address).map(bitcoin::ScriptBuf::into_bytes);
-                one.amount_sats == output.amount_sats && to.as_deref() == Some(&output.script[..])
+                one.amount_sats == Sats(output.amount_sats)
+                    && to.as_deref() == Some(&output.script[..])
             };
             if let Some(at) = wanted.iter().position(is) {
                 wanted.swap_remove(at);
@@ -194,7 +198,7 @@ impl World {
         let balance = |name: &str| {
             let accounts = query::balances(state, name);
             let one = accounts.iter().find(|one| one.name == name);
-            one.map_or(0, |one| one.balance_sats)
+            one.map_or(0, |one| one.balance_sats.0)
         };
         let has: u64 = self
             .net

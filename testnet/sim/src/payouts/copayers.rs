@@ -10,7 +10,8 @@ use bitcoin::{Address, Network, Psbt, ScriptBuf, WPubkeyHash};
 use dctrl_bitcoin::Hash;
 use dctrl_proto::v1::{
     Payout, PayoutAllow, PayoutApprove, PayoutBump, PayoutCancel, PayoutKind, PayoutLift,
-    PayoutPropose, PayoutRecipient, PayoutReject, PayoutSign, PayoutState, PayoutVersion, TabTopUp,
+    PayoutPropose, PayoutRecipient, PayoutReject, PayoutSign, PayoutState, PayoutVersion, Sats,
+    TabTopUp,
 };
 
 use super::checks::is_over;
@@ -192,7 +193,7 @@ impl World {
                 let whom = u8::try_from(self.chance.below(u64::from(STRANGERS)));
                 PayoutRecipient {
                     address: stranger(whom.unwrap_or(0)),
-                    amount_sats: sats(&mut self.chance),
+                    amount_sats: Sats(sats(&mut self.chance)),
                 }
             })
             .collect();
@@ -215,7 +216,7 @@ impl World {
 
     fn propose_this(&mut self, creator: Party, recipients: Vec<PayoutRecipient>, wanted: bool) {
         let intent = Intent {
-            sats: recipients.iter().map(|one| one.amount_sats).sum(),
+            sats: recipients.iter().map(|one| one.amount_sats.0).sum(),
             recipients: recipients.clone(),
             wanted,
             refunds: false,

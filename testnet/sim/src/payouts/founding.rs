@@ -9,8 +9,8 @@ use dctrl_proto::action::{Payload, body};
 use dctrl_proto::genesis::{cluster_id, simulated_chain_genesis};
 use dctrl_proto::rules::NEWEST;
 use dctrl_proto::v1::{
-    Copayer, DepthRule, Genesis, Member, MemberStatus, Node, PayoutRules, PayoutTier, Policy,
-    SignedAction,
+    Copayer, DepthRule, Genesis, Member, MemberId, MemberStatus, Node, PayoutRules, PayoutTier,
+    Policy, Sats, SignedAction,
 };
 use prost::Message;
 
@@ -65,12 +65,12 @@ impl Signatures for Trusted {
     }
 }
 
-pub(super) fn copayer_id(copayer: usize) -> String {
-    format!("copayer{copayer}")
+pub(super) fn copayer_id(copayer: usize) -> MemberId {
+    format!("copayer{copayer}").into()
 }
 
-fn member_id(member: usize) -> String {
-    format!("member{member}")
+fn member_id(member: usize) -> MemberId {
+    format!("member{member}").into()
 }
 
 pub(crate) fn key(party: Party) -> Vec<u8> {
@@ -95,7 +95,7 @@ pub(crate) fn seed(party: Party) -> [u8; 32] {
 
 impl Founding {
     pub(super) fn of(plan: &Plan, keys: &Keys) -> Self {
-        let mut members = vec![member("operator".to_owned(), Party::Operator, "operator")];
+        let mut members = vec![member("operator".into(), Party::Operator, "operator")];
         let copayers = 0..plan.copayers;
         let copayer = |number| member(copayer_id(number), Party::Copayer(number), "copayer");
         members.extend(copayers.clone().map(copayer));
@@ -155,9 +155,9 @@ pub(crate) fn bare(members: Vec<Member>) -> Genesis {
     }
 }
 
-pub(crate) fn member(id: String, party: Party, role: &str) -> Member {
+pub(crate) fn member(id: MemberId, party: Party, role: &str) -> Member {
     Member {
-        name: id.clone(),
+        name: id.to_string(),
         id,
         key: key(party),
         roles: vec![role.to_owned()],
@@ -187,9 +187,9 @@ pub(crate) fn policy() -> Policy {
         heartbeat_ms_max: 120_000,
         price_age_ms_max: 60_000,
         price_spread_bps: 100,
-        zero_conf_sats_max: 0,
+        zero_conf_sats_max: Sats::ZERO,
         depths: vec![DepthRule {
-            sats_max: 100_000_000,
+            sats_max: Sats(100_000_000),
             confirmations: 3,
         }],
         final_depth: 6,
@@ -210,15 +210,15 @@ fn rules(plan: &Plan, keys: &Keys) -> PayoutRules {
     PayoutRules {
         copayers: keys.fingerprints.iter().enumerate().map(copayer).collect(),
         tiers: vec![
-            tier(SMALL_SATS, 1, 0),
-            tier(LARGE_SATS, plan.approvals, DELAY_MS),
+            tier(Sats(SMALL_SATS), 1, 0),
+            tier(Sats(LARGE_SATS), plan.approvals, DELAY_MS),
         ],
-        day_sats_max: DAY_SATS,
+        day_sats_max: Sats(DAY_SATS),
         allow_list: plan.allow_list,
         allow_delay_ms: ALLOW_DELAY_MS,
         fee_rate_min: FEE_RATE_MIN,
         fee_rate_max: FEE_RATE_MAX,
-        fee_sats_max: FEE_SATS_MAX,
+        fee_sats_max: Sats(FEE_SATS_MAX),
         fee_bps_max: FEE_BPS_MAX,
         proposal_ms: PROPOSAL_MS,
         ..PayoutRules::default()

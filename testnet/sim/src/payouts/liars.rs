@@ -1,6 +1,6 @@
 //! Nodes that say what is not so, up to as many as the federation bears.
 
-use dctrl_proto::v1::{ChainObserve, Outpoint, PaymentObserve, PaymentView, PayoutObserve};
+use dctrl_proto::v1::{ChainObserve, Outpoint, PaymentObserve, PaymentView, PayoutObserve, Sats};
 
 use super::founding::Party;
 use super::world::World;
@@ -40,7 +40,7 @@ impl World {
         };
         match self.chance.below(3) {
             0 => {
-                lie.amount_sats += 1_000_000;
+                lie.amount_sats += Sats(1_000_000);
             }
             1 => {
                 lie.set_view(PaymentView::InBlock);

@@ -1,7 +1,7 @@
 //! Errors that are planted, so that each check is seen to find one.
 
 use dctrl_ledger::{Applied, ChangeSet};
-use dctrl_proto::v1::{Account, PaymentView, Payout, PayoutVote};
+use dctrl_proto::v1::{Account, PaymentView, Payout, PayoutVote, Sats, SignedSats};
 use prost::Message;
 
 /// An error.
@@ -66,7 +66,7 @@ pub(super) fn spoil_one(planted: Planted, applied: &mut Applied) {
 pub(super) fn spoil_all(planted: Planted, applied: &mut Applied) {
     if planted == Planted::Misbook {
         change::<Account>(&mut applied.changes, b"account/asset:bitcoin", |account| {
-            account.balance_sats += 1;
+            account.balance_sats += SignedSats(1);
         });
     }
 }
@@ -86,7 +86,7 @@ pub(super) fn spoil_emitted(planted: Planted, payout: &mut Payout) {
         }
         Planted::RefundToAnother if !payout.accounts.is_empty() => {
             payout.recipients.reverse();
-            payout.recipients[0].amount_sats += 1;
+            payout.recipients[0].amount_sats += Sats(1);
         }
         _ => {}
     }

@@ -2,7 +2,7 @@
 //! out, and what must hold of both.
 
 use dctrl_ledger::{audience::Reader, query};
-use dctrl_proto::v1::{Payout, PayoutPropose, RefundRequest, RefundState};
+use dctrl_proto::v1::{Payout, PayoutPropose, RefundRequest, RefundState, Sats};
 
 use super::copayers::{Intent, STRANGERS, stranger};
 use super::founding::Party;
@@ -33,7 +33,7 @@ impl World {
             sats: self.chance.between(2_000, 40_000),
         };
         let request = RefundRequest {
-            sats: asked.sats,
+            sats: Sats(asked.sats),
             address: asked.address.clone(),
             ..RefundRequest::default()
         };
@@ -67,7 +67,7 @@ impl World {
         let asked = pairs.all(|(account, one)| {
             let id = account.strip_prefix(ACCOUNT).unwrap_or_default();
             let asked = self.people.refunds.get(id);
-            asked.is_some_and(|it| it.address == one.address && it.sats == one.amount_sats)
+            asked.is_some_and(|it| it.address == one.address && it.sats == one.amount_sats.0)
         });
         if !alike || !asked {
             let id = &payout.id;
@@ -75,7 +75,7 @@ impl World {
         }
         if is_new && let Some(intent) = self.intents.get_mut(&payout.id) {
             intent.recipients.clone_from(&payout.recipients);
-            intent.sats = payout.amount_sats;
+            intent.sats = payout.amount_sats.0;
         }
     }
 

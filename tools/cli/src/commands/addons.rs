@@ -4,7 +4,8 @@ use std::io::{Read, Write};
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
-    Addon, AddonName, AddonRemove, AddonSet, ConsoleInput, ExecRequest, bus_body::Event,
+    Addon, AddonName, AddonRemove, AddonSet, ConsoleInput, ExecRequest, MemberId, SiteId,
+    bus_body::Event,
 };
 use dctrl_ui::{features::program::health, terminal::table::printable};
 use serde_json::json;
@@ -34,7 +35,7 @@ pub enum AddonsCommand {
         at: Option<String>,
         /// The member who publishes its releases
         #[arg(long, value_name = "MEMBER")]
-        publisher: Option<String>,
+        publisher: Option<MemberId>,
         /// Who may open its pages; staff at first
         #[arg(long = "for", value_enum, ignore_case = true)]
         shown_to: Option<For>,
@@ -72,7 +73,7 @@ pub enum AddonsCommand {
 #[derive(Args, Debug)]
 pub struct Which {
     /// The site
-    site: String,
+    site: SiteId,
     /// Its name there, such as camera
     id: String,
 }

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use dctrl_ledger::{MemoryState, audit, query};
-use dctrl_proto::v1::{Account, JournalEntry, TabView};
+use dctrl_proto::v1::{Account, JournalEntry, MemberId, Sats, SignedSats, TabView};
 use dctrl_ui::terminal::{
     table::printable,
     text::{sats, signed_sats, time},
@@ -50,21 +50,21 @@ struct Report {
 
 #[derive(Serialize)]
 struct Tab {
-    member_id: String,
-    balance_sats: i64,
-    debt_sats: u64,
+    member_id: MemberId,
+    balance_sats: SignedSats,
+    debt_sats: Sats,
     entries: Vec<Entry>,
 }
 
 #[derive(Serialize)]
 struct Entry {
     time_ms: u64,
-    sats: i64,
+    sats: SignedSats,
     text: String,
 }
 
 fn tab(state: &MemoryState, member_id: &str) -> Result<Tab, Failure> {
-    let member_id = member_id.trim().to_lowercase();
+    let member_id = MemberId::from(member_id.trim().to_lowercase());
     let view: TabView = query::tab(state, &member_id).map_err(Failure::Refused)?;
     let account = format!("liability:tab:{member_id}");
     let entry = |it: JournalEntry| {
@@ -129,7 +129,7 @@ fn human(it: &Report) -> String {
     } else {
         "signed, and so is the state behind them. Older ones are not kept, so nothing was carried out again"
     };
-    let owed: i64 = it
+    let owed: SignedSats = it
         .accounts
         .iter()
         .filter(|one| one.name.starts_with("liability:"))

@@ -32,16 +32,16 @@ pub async fn run(context: &mut Context, args: BalanceArgs) -> Result<(), Failure
 fn human(balances: &Balances) -> String {
     let mut table = Table::new(&["ACCOUNT", ">SATS"]);
     for account in &balances.accounts {
-        table.row([account.name.clone(), grouped(account.balance_sats)]);
+        table.row([account.name.clone(), grouped(account.balance_sats.0)]);
     }
-    table.row(["sum of these".to_owned(), grouped(balances.sum_sats)]);
+    table.row(["sum of these".to_owned(), grouped(balances.sum_sats.0)]);
     format!("{table}at height {}\n", balances.height)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use dctrl_proto::v1::Account;
+    use dctrl_proto::v1::{Account, SignedSats};
 
     #[test]
     fn the_books_end_with_their_sum() {
@@ -52,10 +52,10 @@ mod tests {
         let balances = Balances {
             height: 5,
             accounts: vec![
-                account("assets:bitcoin", 1500),
-                account("income:vends", -1500),
+                account("assets:bitcoin", SignedSats(1500)),
+                account("income:vends", SignedSats(-1500)),
             ],
-            sum_sats: 0,
+            sum_sats: SignedSats::ZERO,
         };
         let expected = "\
 ACCOUNT           SATS

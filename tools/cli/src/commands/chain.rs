@@ -2,8 +2,8 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
-    GetTipRequest, SimMineRequest, SimPayRequest, SimReorganiseRequest, SimReplaceRequest, SimTip,
-    SimTransaction, simulated_chain_client::SimulatedChainClient,
+    GetTipRequest, Sats, SimMineRequest, SimPayRequest, SimReorganiseRequest, SimReplaceRequest,
+    SimTip, SimTransaction, simulated_chain_client::SimulatedChainClient,
 };
 use dctrl_ui::{
     parse::{self, Payee},
@@ -31,7 +31,7 @@ enum Operation {
         address: Payee,
         /// Satoshi; not needed with a URI that asks for an amount
         #[arg(value_parser = parse::sats)]
-        amount: Option<u64>,
+        amount: Option<Sats>,
     },
     /// Mine blocks with all of the mempool in the first
     Mine {
@@ -48,7 +48,7 @@ enum Operation {
         address: Payee,
         /// Satoshi; not needed with a URI that asks for an amount
         #[arg(value_parser = parse::sats)]
-        amount: Option<u64>,
+        amount: Option<Sats>,
     },
     /// Undo the newest blocks
     Reorg {

@@ -6,8 +6,8 @@ use dctrl_proto::{
     genesis::cluster_id,
     side::{self, anchor_key},
     v1::{
-        Anchor, ChainsClose, ChainsCreate, GetReadingsRequest, ReadingProof, Readings, SideChain,
-        bus_body::Event,
+        Anchor, ChainsClose, ChainsCreate, GetReadingsRequest, MachineId, ReadingProof, Readings,
+        SideChain, SiteId, bus_body::Event,
     },
 };
 use dctrl_ui::terminal::{
@@ -51,7 +51,7 @@ pub struct CreateArgs {
     name: String,
     /// For the machines at this site and below it
     #[arg(long)]
-    site: String,
+    site: SiteId,
     /// Only these nodes
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     nodes: Vec<String>,
@@ -71,7 +71,7 @@ pub struct ReadingsArgs {
     /// The chain
     name: String,
     /// The machine
-    machine: String,
+    machine: MachineId,
     /// Only those before this time, such as 2027-01-31T18:00:00Z
     #[arg(long, value_name = "TIME")]
     before: Option<humantime::Timestamp>,
@@ -111,7 +111,7 @@ pub async fn run(context: &mut Context, command: ChainsCommand) -> Result<(), Fa
         ChainsCommand::Create(args) => {
             let create = ChainsCreate {
                 name: folded(&args.name),
-                site_id: folded(&args.site),
+                site_id: folded(&args.site).into(),
                 nodes: args
                     .nodes
                     .iter()
@@ -154,7 +154,7 @@ fn list(all: &[SideChain]) -> String {
         };
         table.row([
             it.name.clone(),
-            it.site_id.clone(),
+            it.site_id.to_string(),
             it.names().join(","),
             port,
             anchored,
@@ -229,7 +229,7 @@ async fn readings(context: &mut Context, args: ReadingsArgs) -> Result<(), Failu
         .and_then(|it| it.duration_since(std::time::UNIX_EPOCH).ok());
     let asked = GetReadingsRequest {
         chain: folded(&args.name),
-        machine_id: folded(&args.machine),
+        machine_id: folded(&args.machine).into(),
         before_ms: since_1970.map_or(0, |it| it.as_millis().try_into().unwrap_or(u64::MAX)),
         limit: args.limit,
         prove: args.prove,

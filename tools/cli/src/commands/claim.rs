@@ -4,7 +4,7 @@ use clap::{Args, Subcommand};
 use dctrl_proto::{
     claim::{redeem_bytes, refund_bytes},
     genesis::cluster_id,
-    v1::{ClaimRedeem, RefundRequest},
+    v1::{ClaimRedeem, MemberId, RefundRequest, Sats},
 };
 use dctrl_ui::parse::{self, Payee};
 
@@ -26,7 +26,7 @@ pub enum ClaimCommand {
         claim: ClaimArgs,
         /// The member who signs, whose tab it goes to
         #[arg(long, value_name = "ID")]
-        member: String,
+        member: MemberId,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -38,7 +38,7 @@ pub enum ClaimCommand {
         claim: ClaimArgs,
         /// How much
         #[arg(long, value_parser = parse::sats)]
-        sats: u64,
+        sats: Sats,
         /// Where to
         #[arg(long, value_parser = parse::payee)]
         address: Payee,
@@ -68,7 +68,7 @@ impl ClaimArgs {
 }
 
 /// Refuses another one's tab: the federation could only say that the code is wrong.
-async fn require_own(context: &Context, member: &str) -> Result<(), Failure> {
+async fn require_own(context: &Context, member: &MemberId) -> Result<(), Failure> {
     let own = own_id(context).await?;
     if own == member {
         return Ok(());

@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
-use dctrl_proto::v1::{Club, ClubReply, ClubSet, DuesPlan};
+use dctrl_proto::v1::{Club, ClubReply, ClubSet, DuesPlan, MemberId, SiteId};
 use dctrl_ui::{
     features::dues,
     terminal::{
@@ -22,7 +22,7 @@ pub enum ClubCommand {
     /// Its plans and rules, and what needs somebody
     Show {
         /// The club's site
-        site_id: String,
+        site_id: SiteId,
     },
     /// Make a site a club, or change what is named here and keep the rest
     Set(Box<SetArgs>),
@@ -34,7 +34,7 @@ pub enum ClubCommand {
 #[derive(Args, Debug)]
 pub struct SetArgs {
     /// The club's site
-    site_id: String,
+    site_id: SiteId,
     /// Its time zone, such as Europe/Berlin [default: UTC]
     #[arg(long, value_parser = zone)]
     zone: Option<(String, String)>,
@@ -82,7 +82,7 @@ pub struct SetArgs {
 #[derive(Args, Debug)]
 pub struct PlanArgs {
     /// The club's site
-    site_id: String,
+    site_id: SiteId,
     /// The plan's id, such as full
     id: String,
     /// For one period, in the club's currency
@@ -167,10 +167,9 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         },
     };
     let names = |all: Vec<String>| {
-        all.iter()
+        all.into_iter()
             .map(|one| one.trim().to_lowercase())
             .filter(|one| !one.is_empty())
-            .collect()
     };
     let (zone, zone_rule) = args.zone.unwrap_or((before.zone, before.zone_rule));
     let (quiet_from, quiet_until) = args
@@ -198,14 +197,18 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         quiet_until,
         currency,
         decimals,
-        keepers: args.keepers.map_or(before.keepers, names),
+        keepers: args
+            .keepers
+            .map_or(before.keepers, |all| names(all).collect()),
         notice_days: args.notice_days.unwrap_or(before.notice_days),
         grace_days: args.grace_days.unwrap_or(before.grace_days),
         lock_days: args.lock_days.unwrap_or(before.lock_days),
         reminder_days: args.remind.unwrap_or(before.reminder_days),
         bank_account: args.bank_account.unwrap_or(before.bank_account),
         biller: args.biller.unwrap_or(before.biller),
-        report_to: args.report_to.map_or(before.report_to, names),
+        report_to: args.report_to.map_or(before.report_to, |all| {
+            names(all).map(MemberId::from).collect()
+        }),
         ..before
     };
     submit_and_show(context, &args.submit, &ClubSet { club: Some(club) }).await

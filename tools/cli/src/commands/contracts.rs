@@ -10,6 +10,7 @@ use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{
     ContractDecline, ContractKind, ContractList, ContractNotice, ContractPropose, ContractReply,
     ContractSign, ContractTerms, ContractVersion, GetContractRequest, ListContractsRequest,
+    MachineId, MemberId, SiteId,
 };
 use dctrl_ui::{
     features::contract as words,
@@ -34,10 +35,10 @@ pub enum ContractsCommand {
     List {
         /// Only this member's
         #[arg(long)]
-        member: Option<String>,
+        member: Option<MemberId>,
         /// Only this site's
         #[arg(long)]
-        site: Option<String>,
+        site: Option<SiteId>,
         /// Only those that wait for a signature
         #[arg(long)]
         proposed: bool,
@@ -116,13 +117,13 @@ pub struct ProposeArgs {
     #[arg(value_enum, ignore_case = true)]
     kind: Kind,
     /// The site
-    site: String,
+    site: SiteId,
     /// The member who pays for membership or hosting
     #[arg(long)]
-    member: Option<String>,
+    member: Option<MemberId>,
     /// The machine that is hosted
     #[arg(long)]
-    machine: Option<String>,
+    machine: Option<MachineId>,
     /// What it says.
     #[command(flatten)]
     terms: TermsArgs,
@@ -144,7 +145,8 @@ pub async fn run(global: &Global, command: ContractsCommand) -> Result<(), Failu
             proposed,
             after,
         } => {
-            let [member_id, site_id, after] = [member, site, after].map(Option::unwrap_or_default);
+            let (member_id, site_id) = (member.unwrap_or_default(), site.unwrap_or_default());
+            let after = after.unwrap_or_default();
             let request = ListContractsRequest {
                 member_id,
                 site_id,
@@ -205,10 +207,8 @@ async fn propose(context: &mut Context, args: ProposeArgs) -> Result<(), Failure
         terms,
     } = args;
     let kind = ContractKind::from(kind);
-    let (title, [member_id, machine_id]) = (
-        format!("{} at {site}", kind.words()),
-        [member, machine].map(Option::unwrap_or_default),
-    );
+    let title = format!("{} at {site}", kind.words());
+    let (member_id, machine_id) = (member.unwrap_or_default(), machine.unwrap_or_default());
     let base = ContractTerms {
         kind: kind.into(),
         site_id: site,

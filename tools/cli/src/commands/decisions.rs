@@ -13,8 +13,9 @@ use dctrl_proto::{
     proposal::decision_id,
     v1::{
         Decision, DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPart,
-        FederationPause, FederationResume, FederationRules, KeyRecovery, LightningTerms,
-        MemberChange, OpenDecision, SiteOwner, bus_body::Event, decision::Kind,
+        FederationPause, FederationResume, FederationRules, KeyRecovery, LightningTerms, MachineId,
+        MemberChange, MemberId, OpenDecision, Sats, SiteId, SiteOwner, bus_body::Event,
+        decision::Kind,
     },
 };
 use dctrl_ui::features::decisions::present;
@@ -54,7 +55,7 @@ pub enum DecisionsCommand {
     /// Propose who somebody is: an operator or copayer, or whoever signs with another key
     ProposeMember {
         /// The member's id
-        id: String,
+        id: MemberId,
         /// Name for people
         #[arg(long)]
         name: Option<String>,
@@ -75,7 +76,7 @@ pub enum DecisionsCommand {
     /// member can object for a day
     ProposeRecovery {
         /// The member's id
-        id: String,
+        id: MemberId,
         /// The new key
         #[arg(long, value_name = "HEX|KEYFILE")]
         public_key: KeyArg,
@@ -86,13 +87,13 @@ pub enum DecisionsCommand {
     /// Propose whose a site is: one that is everybody's so far, or whose operator is gone
     ProposeSite {
         /// The site's id
-        site: String,
+        site: SiteId,
         /// The member who is its only operator from then on
         #[arg(long, value_name = "ID")]
-        operator: String,
+        operator: MemberId,
         /// A further machine that stands there from then on; may be repeated
         #[arg(long, value_name = "ID")]
-        machine: Vec<String>,
+        machine: Vec<MachineId>,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,
@@ -113,13 +114,13 @@ pub enum DecisionsCommand {
         name: String,
         /// Who owes what it takes
         #[arg(long, value_name = "ID")]
-        operator: String,
+        operator: MemberId,
         /// A site whose machines it takes payments for; may be repeated
         #[arg(long, value_name = "ID")]
-        site: Vec<String>,
+        site: Vec<SiteId>,
         /// The most that the operator may owe; 0 switches it off
         #[arg(long, value_name = "SATS", value_parser = dctrl_ui::parse::sats)]
-        limit: u64,
+        limit: Sats,
         /// How to propose.
         #[command(flatten)]
         propose: ProposeArgs,

@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::fob::short;
-use dctrl_proto::v1::{Door, DoorOpen, DoorSet, ListPassagesRequest, PassageList};
+use dctrl_proto::v1::{Door, DoorOpen, DoorSet, ListPassagesRequest, MachineId, PassageList};
 use dctrl_ui::{
     features::door,
     terminal::{
@@ -28,7 +28,7 @@ pub enum DoorsCommand {
     /// Open one without a fob
     Open {
         /// The door
-        machine_id: String,
+        machine_id: MachineId,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -36,7 +36,7 @@ pub enum DoorsCommand {
     /// Who came, and whether it opened; of a vending machine the unknown fobs
     Log {
         /// The door or machine
-        machine_id: String,
+        machine_id: MachineId,
         /// How many, the newest first; 0 for all that are kept
         #[arg(long, default_value = "50")]
         limit: u32,
@@ -47,7 +47,7 @@ pub enum DoorsCommand {
 #[derive(Args, Debug)]
 pub struct SetArgs {
     /// The machine
-    machine_id: String,
+    machine_id: MachineId,
     /// For people [at first: its id]
     #[arg(long)]
     name: Option<String>,
@@ -96,7 +96,7 @@ pub async fn run(context: &mut Context, command: DoorsCommand) -> Result<(), Fai
 
 pub(super) async fn passages(
     context: &Context,
-    machine_id: String,
+    machine_id: MachineId,
     limit: u32,
 ) -> Result<Answered<PassageList>, Failure> {
     let request = ListPassagesRequest { machine_id, limit };
@@ -122,7 +122,7 @@ async fn list(context: &mut Context) -> Result<(), Failure> {
         } else {
             "-".to_owned()
         };
-        table.row([one.machine_id, one.name, state.to_owned(), rules]);
+        table.row([one.machine_id.into(), one.name, state.to_owned(), rules]);
     }
     context
         .out
@@ -135,7 +135,7 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         .pop()
         .and_then(|view| view.door);
     let before = before.unwrap_or_else(|| Door {
-        name: args.machine_id.clone(),
+        name: args.machine_id.to_string(),
         roles: vec!["member".to_owned()],
         offline_hours: 72,
         ..Door::default()

@@ -5,8 +5,8 @@ mod statement;
 use clap::Subcommand;
 use dctrl_email_templates as templates;
 use dctrl_proto::v1::{
-    Club, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesTransfer, MembershipReply,
-    MembershipView,
+    Club, DuesDecide, DuesDispute, DuesInvoice, DuesPay, DuesTransfer, MemberId, MembershipReply,
+    MembershipView, Sats, SiteId,
 };
 use dctrl_ui::{
     features::dues,
@@ -30,18 +30,18 @@ pub enum DuesCommand {
     /// Show a member's status and invoices, and how to pay, as one node has them
     Show {
         /// The member's id [default: your own]
-        member_id: Option<String>,
+        member_id: Option<MemberId>,
     },
     /// All members of a club, with what is open
     List {
         /// The club's site
-        site_id: String,
+        site_id: SiteId,
     },
     /// Pay your own from your tab. By Lightning: `dctrl lightning top-up --for-dues`
     Pay {
         /// How much; more than is open pays in advance [default: all that is open]
         #[arg(long, value_parser = parse::sats)]
-        sats: Option<u64>,
+        sats: Option<Sats>,
         /// Put what was paid in advance onto the tab
         #[arg(long)]
         back: bool,
@@ -54,7 +54,7 @@ pub enum DuesCommand {
     /// Record what the club has received in cash
     Record {
         /// The member's id
-        member_id: String,
+        member_id: MemberId,
         /// In the club's currency
         amount: String,
         /// It has gone back, or was recorded by mistake
@@ -161,7 +161,7 @@ pub(crate) async fn run(context: &mut Context, command: DuesCommand) -> Result<(
 
 async fn pay(
     context: &mut Context,
-    sats: Option<u64>,
+    sats: Option<Sats>,
     back: bool,
     submit: &SubmitArgs,
 ) -> Result<(), Failure> {
@@ -175,7 +175,7 @@ async fn pay(
         view.payable().map(DuesInvoice::open_sats).sum()
     };
     match sats.unwrap_or(all) {
-        0 => Err(Failure::not_found(
+        Sats::ZERO => Err(Failure::not_found(
             "dues.settled",
             if back {
                 "Nothing is paid in advance."
@@ -200,7 +200,7 @@ fn one(reply: &MembershipReply) -> String {
         &printable(&format!("{} at {}", it.member_id, it.site_id)),
     ]);
     let advance = [
-        (view.credit_sats, money::sats(view.credit_sats)),
+        (view.credit_sats.0, money::sats(view.credit_sats)),
         (it.credit_amount, dues::amount(&club, it.credit_amount)),
     ];
     let rows = [
@@ -253,7 +253,7 @@ fn list(club: &Club, all: &[MembershipView]) -> String {
     for view in all {
         let one = view.membership.clone().unwrap_or_default();
         table.row([
-            one.member_id.clone(),
+            one.member_id.to_string(),
             dues::status(&one).word.to_owned(),
             dues::amount(club, view.open.iter().map(DuesInvoice::open_amount).sum()),
             view.open

@@ -2,7 +2,8 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
-    Asset, AssetLend, AssetMove, AssetReserve, AssetSet, GetInventoryRequest, Inventory,
+    Asset, AssetLend, AssetMove, AssetReserve, AssetSet, GetInventoryRequest, Inventory, MemberId,
+    SiteId,
 };
 use dctrl_ui::{
     features::inventory,
@@ -24,10 +25,10 @@ pub enum EquipmentCommand {
     List {
         /// Only this site's
         #[arg(long)]
-        site: Option<String>,
+        site: Option<SiteId>,
         /// Only what this member has or has reserved
         #[arg(long)]
-        member: Option<String>,
+        member: Option<MemberId>,
     },
     /// What has happened to one
     Show {
@@ -42,7 +43,7 @@ pub enum EquipmentCommand {
         #[command(flatten)]
         which: Which,
         /// Who gets it
-        member: String,
+        member: MemberId,
         /// The last day [default: none]
         #[arg(long, value_name = "DAY", value_parser = sheets::day)]
         until: Option<String>,
@@ -70,7 +71,7 @@ pub enum EquipmentCommand {
         #[command(flatten)]
         which: Which,
         /// The site
-        site: String,
+        site: SiteId,
         /// It has come there
         #[arg(long)]
         arrived: bool,
@@ -94,7 +95,7 @@ pub struct SetArgs {
     which: Which,
     /// Whose a new one is
     #[arg(long)]
-    site: Option<String>,
+    site: Option<SiteId>,
     /// For people
     #[arg(long)]
     name: Option<String>,
@@ -113,7 +114,7 @@ pub struct SetArgs {
 pub async fn run(context: &mut Context, command: EquipmentCommand) -> Result<(), Failure> {
     match command {
         EquipmentCommand::List { site, member } => {
-            let [site_id, member_id] = [site, member].map(Option::unwrap_or_default);
+            let (site_id, member_id) = (site.unwrap_or_default(), member.unwrap_or_default());
             let all = all(context, site_id, member_id).await?;
             context.out.show(&all, table)
         }
@@ -193,7 +194,11 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
 }
 
 /// All pages as one.
-async fn all(context: &Context, site_id: String, member_id: String) -> Result<Inventory, Failure> {
+async fn all(
+    context: &Context,
+    site_id: SiteId,
+    member_id: MemberId,
+) -> Result<Inventory, Failure> {
     let (mut request, mut all) = (
         GetInventoryRequest {
             site_id,
@@ -219,7 +224,7 @@ async fn all(context: &Context, site_id: String, member_id: String) -> Result<In
 }
 
 async fn find(context: &Context, id: &str) -> Result<Option<Asset>, Failure> {
-    Ok(all(context, String::new(), String::new())
+    Ok(all(context, SiteId::NONE, MemberId::NONE)
         .await?
         .assets
         .into_iter()
@@ -250,9 +255,13 @@ fn table(all: &Inventory) -> String {
 
 fn history(it: &Asset) -> String {
     let mut table = Table::new(&["TIME", "WHO", "WHAT"]);
-    it.history
-        .iter()
-        .for_each(|one| table.row([time(one.time_ms), one.member_id.clone(), one.what.clone()]));
+    it.history.iter().for_each(|one| {
+        table.row([
+            time(one.time_ms),
+            one.member_id.to_string(),
+            one.what.clone(),
+        ])
+    });
     let lines = [
         it.name.clone(),
         it.notes.clone(),

@@ -170,7 +170,7 @@ fn payment(payment: &Payment) -> String {
     let state = payment_state(payment.state(), payment.confirmations);
     let amount = sats(payment.amount_sats);
     // It pays a vend, or tops up a member's tab.
-    let whom = [&payment.vend_id, &payment.member_id].map(String::as_str);
+    let whom = [payment.vend_id.as_str(), &payment.member_id];
     format!("{state} {amount} for {}", whom.concat())
 }
 
@@ -189,13 +189,13 @@ fn refund(refund: &Refund) -> String {
 mod tests {
     use super::*;
     use crate::verify::Signatures;
-    use dctrl_proto::v1::{BusFrame, Vend, VendChanged, VendState};
+    use dctrl_proto::v1::{BusFrame, Sats, Vend, VendChanged, VendState};
 
     #[test]
     fn an_event_is_one_line_that_says_who_signed() {
         let vend = Vend {
             id: "v1".into(),
-            price_sats: 1500,
+            price_sats: Sats(1500),
             state: VendState::PaymentSeen.into(),
             ..Vend::default()
         };

@@ -13,8 +13,8 @@ use clap::{Args, Subcommand, ValueEnum};
 use dctrl_proto::{
     status::to_status,
     v1::{
-        Account, GetBalancesRequest, JournalEntry, ListRequest, Payment, Payout, Refusal,
-        RefusalCode,
+        Account, GetBalancesRequest, JournalEntry, ListRequest, MachineId, Payment, Payout,
+        Refusal, RefusalCode,
     },
 };
 use dctrl_ui::csv::Dialect;
@@ -214,7 +214,7 @@ async fn all<T>(
         let request = ListRequest {
             limit,
             after,
-            machine_id: String::new(),
+            machine_id: MachineId::NONE,
         };
         let (rows, next) = in_time(list, page(request)).await?;
         all.extend(rows);

@@ -5,7 +5,7 @@ use std::{fs::File, io::Write, path::PathBuf};
 use clap::Subcommand;
 use dctrl_proto::{
     program::digest,
-    v1::{FileName, FilePiece, FileRemove, SiteFile, bus_body::Event},
+    v1::{FileName, FilePiece, FileRemove, SiteFile, SiteId, bus_body::Event},
 };
 use dctrl_ui::{
     features::program::shown_to,
@@ -33,12 +33,12 @@ pub enum FilesCommand {
     /// Those that you may open
     List {
         /// Only those of this site
-        site: Option<String>,
+        site: Option<SiteId>,
     },
     /// Bring one, or replace it; a picture loses its location
     Put {
         /// The site
-        site: String,
+        site: SiteId,
         /// The file, of up to 64 MiB
         file: PathBuf,
         /// Its name there, if not its own
@@ -54,7 +54,7 @@ pub enum FilesCommand {
     /// Fetch one, and check it against its digest
     Get {
         /// The site
-        site: String,
+        site: SiteId,
         /// Its name there
         name: String,
         /// Where it is written; nothing is overwritten
@@ -64,7 +64,7 @@ pub enum FilesCommand {
     /// Remove one
     Remove {
         /// The site
-        site: String,
+        site: SiteId,
         /// Its name there
         name: String,
         /// How to submit.
@@ -164,7 +164,11 @@ async fn all(context: &Context) -> Result<Vec<SiteFile>, Failure> {
         .collect())
 }
 
-pub(super) async fn find(context: &Context, site: &str, name: &str) -> Result<SiteFile, Failure> {
+pub(super) async fn find(
+    context: &Context,
+    site: &SiteId,
+    name: &str,
+) -> Result<SiteFile, Failure> {
     let found = all(context)
         .await?
         .into_iter()
@@ -176,7 +180,7 @@ pub(super) async fn find(context: &Context, site: &str, name: &str) -> Result<Si
 
 async fn get(
     context: &mut Context,
-    site: &str,
+    site: &SiteId,
     name: &str,
     to: Option<PathBuf>,
 ) -> Result<(), Failure> {
@@ -212,12 +216,12 @@ fn human(all: &[SiteFile]) -> String {
     let mut table = Table::new(&["site", "name", "size", "type", "for", "by", "time"]);
     for it in all {
         table.row([
-            it.site_id.clone(),
+            it.site_id.to_string(),
             it.name.clone(),
             size(it.bytes),
             it.media_type.clone(),
             shown_to(it.shown_to()).to_owned(),
-            it.put_by.clone(),
+            it.put_by.to_string(),
             text::time(it.time_ms),
         ]);
     }

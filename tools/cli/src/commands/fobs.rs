@@ -5,7 +5,9 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 use dctrl_proto::fob::{Tap, short};
-use dctrl_proto::v1::{Fob, FobAdd, FobRevoke, FobSet, ListFobsRequest};
+use dctrl_proto::v1::{
+    Fob, FobAdd, FobRevoke, FobSet, ListFobsRequest, MachineId, MemberId, Sats, SiteId,
+};
 use dctrl_ui::{
     features::door,
     parse::{self, Digits},
@@ -27,20 +29,20 @@ pub enum FobsCommand {
     /// Yours, a member's, or those that a site gave out
     List {
         /// [default: you]
-        member: Option<String>,
+        member: Option<MemberId>,
         /// In the place of a member
         #[arg(long, value_name = "ID", conflicts_with = "member")]
-        site: Option<String>,
+        site: Option<SiteId>,
     },
     /// Give one to a member
     Add {
         /// Whose it becomes
-        member: String,
+        member: MemberId,
         /// With --fob-key its number: 0012345678, 188,24910 or 00:BC:61:4E. With --seen-at its id in `dctrl doors log`
         fob: String,
         /// Which gives it out
         #[arg(long, value_name = "ID")]
-        site: String,
+        site: SiteId,
         /// The federation's fob key
         #[arg(long, value_name = "FILE", required_unless_present = "seen_at")]
         fob_key: Option<PathBuf>,
@@ -49,7 +51,7 @@ pub enum FobsCommand {
         hex: bool,
         /// To whose reader it was held
         #[arg(long, value_name = "MACHINE", conflicts_with = "fob_key")]
-        seen_at: Option<String>,
+        seen_at: Option<MachineId>,
         /// How it looks, such as blue
         #[arg(long)]
         label: Option<String>,
@@ -63,10 +65,10 @@ pub enum FobsCommand {
         fob: String,
         /// Within 24 hours [default: as before]
         #[arg(long, value_name = "SATS", value_parser = parse::sats)]
-        day: Option<u64>,
+        day: Option<Sats>,
         /// The same with its PIN; 0 for no PIN [default: as before]
         #[arg(long, value_name = "SATS", value_parser = parse::sats)]
-        with_pin: Option<u64>,
+        with_pin: Option<Sats>,
         /// Choose another PIN at a machine, with a purchase within the hour
         #[arg(long)]
         new_pin: bool,
@@ -84,10 +86,10 @@ pub enum FobsCommand {
         fob: String,
         /// Whose it is [default: yours]
         #[arg(long, value_name = "ID")]
-        member: Option<String>,
+        member: Option<MemberId>,
         /// Or the site that gave it out
         #[arg(long, value_name = "ID", conflicts_with = "member")]
-        site: Option<String>,
+        site: Option<SiteId>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -162,7 +164,7 @@ fn by_number(fob_key: &std::path::Path, text: &str, is_hex: bool) -> Result<Vec<
     Ok(Tap::new(&load_identity(fob_key)?.seed(), number).id())
 }
 
-async fn seen(context: &Context, machine_id: String, name: &str) -> Result<Vec<u8>, Failure> {
+async fn seen(context: &Context, machine_id: MachineId, name: &str) -> Result<Vec<u8>, Failure> {
     let passages = super::doors::passages(context, machine_id, 0)
         .await?
         .reply
@@ -199,8 +201,8 @@ fn only(mut fobs: Vec<Fob>, name: &str) -> Result<Fob, Failure> {
 
 pub(super) async fn all(
     context: &Context,
-    member: Option<String>,
-    site: Option<String>,
+    member: Option<MemberId>,
+    site: Option<SiteId>,
 ) -> Result<Vec<Fob>, Failure> {
     let (mut request, mut all) = (ListFobsRequest::default(), Vec::new());
     match site {
@@ -232,7 +234,7 @@ fn table(fobs: &[Fob]) -> String {
             .unwrap_or_default();
         table.row([
             short(&fob.id),
-            fob.member_id.clone(),
+            fob.member_id.to_string(),
             or_dash(&fob.label).to_owned(),
             or_dash(&last).to_owned(),
             door::fob(fob),

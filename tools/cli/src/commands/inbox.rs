@@ -11,7 +11,7 @@ use anyhow::Context as _;
 use clap::Args;
 use dctrl_proto::{
     position::Cursor,
-    v1::{InboxItem, InboxRequest},
+    v1::{InboxItem, InboxRequest, MachineId, SiteId},
 };
 
 use crate::{
@@ -29,10 +29,10 @@ const RETRY_PAUSE: Duration = Duration::from_secs(1);
 pub struct InboxArgs {
     /// That of a site, and not your own
     #[arg(long, conflicts_with = "machine")]
-    site: Option<String>,
+    site: Option<SiteId>,
     /// That of a machine
     #[arg(long)]
-    machine: Option<String>,
+    machine: Option<MachineId>,
     /// Only this topic, such as tab, vend. or machine.*.status; may be repeated
     #[arg(long, value_name = "TOPIC")]
     topic: Vec<String>,

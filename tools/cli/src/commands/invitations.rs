@@ -9,7 +9,7 @@ use dctrl_proto::{
     member_key::{invitation_id, invitation_proof_bytes},
     v1::{
         Decision, DecisionPropose, Invitation, InvitationAccept, InvitationCancel, InvitationMake,
-        IssuedInvitation, bus_body::Event, decision::Kind,
+        IssuedInvitation, MemberId, SiteId, bus_body::Event, decision::Kind,
     },
 };
 use dctrl_ui::{
@@ -53,7 +53,7 @@ pub enum InvitationsCommand {
         link: String,
         /// The id that you choose, or have
         #[arg(long, value_name = "ID")]
-        member: String,
+        member: MemberId,
         /// Name for people [default: the id]
         #[arg(long)]
         name: Option<String>,
@@ -68,7 +68,7 @@ pub enum InvitationsCommand {
 pub struct MakeArgs {
     /// The site at which they join
     #[arg(long)]
-    site: Option<String>,
+    site: Option<SiteId>,
     /// Their roles there [default: member]
     #[arg(long, requires = "site", value_parser = sites::role(), ignore_case = true)]
     role: Vec<String>,
@@ -80,7 +80,7 @@ pub struct MakeArgs {
     valid: u64,
     /// The only id under which it can be accepted
     #[arg(long = "for", value_name = "ID")]
-    member: Option<String>,
+    member: Option<MemberId>,
     /// It makes an operator of the federation, once more than half of the operators approve
     #[arg(long, requires = "member", conflicts_with = "site")]
     operator: bool,
@@ -132,7 +132,7 @@ pub async fn run(context: &mut Context, command: InvitationsCommand) -> Result<(
                 &member,
             );
             let accept = InvitationAccept {
-                name: name.unwrap_or_else(|| member.clone()),
+                name: name.unwrap_or_else(|| member.to_string()),
                 member_id: member,
                 key: own.public_key().to_vec(),
                 proof: own.sign(&bytes).to_vec(),

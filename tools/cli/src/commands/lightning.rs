@@ -5,7 +5,7 @@ mod top_up;
 
 use clap::Subcommand;
 use dctrl_proto::v1::{
-    LightningDismiss, LightningInvoice, LightningNode, LightningProve, LightningSettle,
+    LightningDismiss, LightningInvoice, LightningNode, LightningProve, LightningSettle, Sats,
     bus_body::Event,
 };
 use dctrl_ui::{features::lightning as words, parse, terminal::table::printable};
@@ -30,7 +30,7 @@ pub enum LightningCommand {
     Settle {
         /// How much
         #[arg(long, value_parser = parse::sats)]
-        sats: u64,
+        sats: Sats,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,

@@ -4,7 +4,8 @@ use clap::Subcommand;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::promise::Replica;
 use dctrl_proto::v1::{
-    BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, Promise, PromiseChanges, PromiseLists,
+    BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, MemberId, Promise, PromiseChanges,
+    PromiseLists, Sats, SiteId,
 };
 use dctrl_ui::{
     features::task as words,
@@ -43,10 +44,10 @@ pub enum ListsCommand {
         name: String,
         /// It is this site's, and all its members have it
         #[arg(long)]
-        site: Option<String>,
+        site: Option<SiteId>,
         /// Members who have it, too
         #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
-        share: Vec<String>,
+        share: Vec<MemberId>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -67,10 +68,10 @@ pub enum ListsCommand {
     /// Put sats from your tab into a site's budget for rewards
     Budget {
         /// The site
-        site: String,
+        site: SiteId,
         /// How many
         #[arg(value_parser = parse::sats)]
-        sats: u64,
+        sats: Sats,
         /// Take them out, as the site's operator
         #[arg(long)]
         out: bool,
@@ -90,10 +91,10 @@ pub struct SetArgs {
     name: Option<String>,
     /// Members who get it
     #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
-    share: Vec<String>,
+    share: Vec<MemberId>,
     /// Members who have it no more
     #[arg(long, value_delimiter = ',', value_name = "MEMBERS")]
-    unshare: Vec<String>,
+    unshare: Vec<MemberId>,
     /// How to submit.
     #[command(flatten)]
     submit: SubmitArgs,
@@ -192,7 +193,7 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         expected_version: before.version,
         name: name.unwrap_or(before.name),
         member_ids,
-        site_id: String::new(),
+        site_id: SiteId::NONE,
     };
     submit_and_show(context, &submit, &list).await
 }

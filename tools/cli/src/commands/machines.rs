@@ -4,7 +4,9 @@ mod sticker;
 
 use clap::Subcommand;
 use dctrl_auth::Identity;
-use dctrl_proto::v1::{ListRequest, Machine, MachineList, MachineReset, MachineSet, MachineView};
+use dctrl_proto::v1::{
+    ListRequest, Machine, MachineId, MachineList, MachineReset, MachineSet, MachineView, SiteId,
+};
 use dctrl_ui::{
     features::cash,
     terminal::{
@@ -32,10 +34,10 @@ pub enum MachinesCommand {
     /// Register a machine, or change what is named here and keep the rest
     Set {
         /// The machine's id
-        id: String,
+        id: MachineId,
         /// Where it stands
         #[arg(long)]
-        site: Option<String>,
+        site: Option<SiteId>,
         /// The agent's public key; a key file brings its curve key too
         #[arg(long, value_name = "HEX|KEYFILE")]
         public_key: Option<KeyArg>,
@@ -52,7 +54,7 @@ pub enum MachinesCommand {
     /// A machine's disk is lost or was copied: its keys are good for nothing from now on
     Revoke {
         /// The machine's id
-        id: String,
+        id: MachineId,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -60,7 +62,7 @@ pub enum MachinesCommand {
     /// Start a new incarnation of a machine that lost its journal
     Reset {
         /// The machine's id
-        id: String,
+        id: MachineId,
         /// The agent's new public key, where it lost that too
         #[arg(long, value_name = "HEX|KEYFILE")]
         public_key: Option<KeyArg>,
@@ -166,10 +168,10 @@ pub(super) fn serves(machine: &Machine, slot: &str) -> Option<bool> {
 }
 
 /// One machine, or all.
-pub(super) async fn views(context: &Context, id: &str) -> Result<Vec<MachineView>, Failure> {
+pub(super) async fn views(context: &Context, id: &MachineId) -> Result<Vec<MachineView>, Failure> {
     let mut request = ListRequest {
         limit: super::SEARCH_PAGE_ROWS,
-        machine_id: id.to_owned(),
+        machine_id: id.clone(),
         after: String::new(),
     };
     let mut all = Vec::new();
@@ -244,7 +246,7 @@ fn human(list: &MachineList) -> String {
             why => format!("no: {why}"),
         };
         machines.row([
-            machine.id.clone(),
+            machine.id.to_string(),
             or_dash(&machine.site).to_owned(),
             sells,
             time(machine.heartbeat_at_ms),
@@ -254,7 +256,7 @@ fn human(list: &MachineList) -> String {
         ]);
         for slot in &view.slots {
             slots.row([
-                slot.machine_id.clone(),
+                slot.machine_id.to_string(),
                 slot.slot.clone(),
                 or_dash(&slot.product_id).to_owned(),
                 slot.stock.to_string(),

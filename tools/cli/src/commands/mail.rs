@@ -10,7 +10,7 @@ use clap::{Args, Subcommand};
 use dctrl_email_templates as templates;
 use dctrl_proto::v1::{
     ClubReply, DuesInvoice, MailChoose, MailKind, MailNews, MailTemplate, MailTemplateSet,
-    MembershipView,
+    MemberId, MembershipView, Sats, SiteId,
 };
 
 use crate::context::Context;
@@ -24,7 +24,7 @@ pub enum MailCommand {
     /// Show the words of a kind of mail, or give it the club's own
     Template {
         /// The club's site
-        site_id: String,
+        site_id: SiteId,
         /// Which mail
         #[arg(value_parser = kind(), ignore_case = true)]
         kind: MailKind,
@@ -40,7 +40,7 @@ pub enum MailCommand {
     /// Write to a club's members; {name}, {club} and {link} are filled in
     News {
         /// The club's site
-        site_id: String,
+        site_id: SiteId,
         /// Its first line is the subject, and the rest the text
         file: PathBuf,
         /// Only to this group
@@ -61,7 +61,7 @@ pub enum MailCommand {
     /// Get only essential mail
     OptOut {
         /// The member's id [default: your own]
-        member_id: Option<String>,
+        member_id: Option<MemberId>,
         /// Get all mail again
         #[arg(long)]
         undo: bool,
@@ -180,7 +180,7 @@ pub(crate) async fn run(context: &mut Context, command: MailCommand) -> Result<(
 
 async fn news(
     context: &mut Context,
-    site_id: String,
+    site_id: SiteId,
     file: &Path,
     group: String,
     how: How,
@@ -239,9 +239,9 @@ fn preview(
         lock_on: from.plus(22).to_string(),
         amount,
         sats: if club.currency.is_empty() {
-            amount
+            Sats(amount)
         } else {
-            21_000
+            Sats(21_000)
         },
         currency: club.currency.clone(),
         decimals: club.decimals,

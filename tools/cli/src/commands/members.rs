@@ -5,7 +5,7 @@ mod import;
 mod records;
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_proto::v1::{Member, MemberList, MemberSet, MemberStatus, MemberSuspend};
+use dctrl_proto::v1::{Member, MemberId, MemberList, MemberSet, MemberStatus, MemberSuspend};
 use dctrl_ui::terminal::{
     table::Table,
     text::{or_dash, short, words},
@@ -28,7 +28,7 @@ pub enum MembersCommand {
     /// Suspend a member of your site
     Suspend {
         /// The member's id
-        member_id: String,
+        member_id: MemberId,
         /// End the suspension
         #[arg(long)]
         lift: bool,
@@ -39,7 +39,7 @@ pub enum MembersCommand {
     /// Register a member, or change what is named here and keep the rest
     Set {
         /// The member's id
-        id: String,
+        id: MemberId,
         /// Name for people
         #[arg(long)]
         name: Option<String>,
@@ -133,7 +133,7 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
             }
             let mut member = known.unwrap_or_else(|| Member {
                 id: id.clone(),
-                name: id.clone(),
+                name: id.to_string(),
                 roles: vec!["member".to_owned()],
                 status: MemberStatus::Active.into(),
                 ..Member::default()
@@ -162,7 +162,7 @@ fn human(list: &MemberList) -> String {
     let mut table = Table::new(&["ID", "NAME", "ROLES", "STATUS", "KEY"]);
     for member in &list.members {
         table.row([
-            member.id.clone(),
+            member.id.to_string(),
             or_dash(&member.name).to_owned(),
             or_dash(&member.roles.join(",")).to_owned(),
             words(member.status().as_str_name()),

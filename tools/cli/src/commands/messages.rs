@@ -1,7 +1,9 @@
 //! `dctrl messages`
 
 use clap::{Args, Subcommand};
-use dctrl_proto::v1::{ListMessagesRequest, MessageEdit, MessageList, MessagePost};
+use dctrl_proto::v1::{
+    ListMessagesRequest, MemberId, MessageEdit, MessageList, MessagePost, SiteId,
+};
 use dctrl_ui::terminal::{
     table::{printable, prose},
     text::time,
@@ -18,7 +20,7 @@ pub enum MessagesCommand {
     /// The newest first
     List {
         /// The site
-        site: String,
+        site: SiteId,
         /// Only those before this one, or before this time in milliseconds since 1970
         #[arg(long, value_name = "MESSAGE")]
         before: Option<u64>,
@@ -29,7 +31,7 @@ pub enum MessagesCommand {
     /// Write to all members of a site, or to some
     Post {
         /// The site
-        site: String,
+        site: SiteId,
         /// Up to 4000 bytes
         text: String,
         /// Only to who has this role, such as staff, or is in this group of the club
@@ -37,7 +39,7 @@ pub enum MessagesCommand {
         group: Option<String>,
         /// Only to these members
         #[arg(long, value_name = "MEMBER", value_delimiter = ',')]
-        to: Vec<String>,
+        to: Vec<MemberId>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -58,7 +60,7 @@ pub enum MessagesCommand {
 #[derive(Args, Debug)]
 pub struct Which {
     /// The site
-    site: String,
+    site: SiteId,
     /// As `list` prints it
     message: u64,
     #[command(flatten)]
@@ -119,7 +121,7 @@ pub async fn run(context: &mut Context, command: MessagesCommand) -> Result<(), 
 
 async fn ask(
     context: &Context,
-    site_id: &str,
+    site_id: &SiteId,
     before_ms: u64,
     limit: u32,
 ) -> Result<Answered<MessageList>, Failure> {

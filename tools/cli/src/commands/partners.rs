@@ -9,7 +9,7 @@ use dctrl_proto::{
     genesis::cluster_id,
     v1::{
         ListNodesRequest, Partner, PartnerAgree, PartnerAsk, PartnerCard, PartnerEnd, PartnerOpen,
-        PartnerPay, PartnerSettle, PartnerTerms, bus_body::Event, decision::Kind,
+        PartnerPay, PartnerSettle, PartnerTerms, Sats, SiteId, bus_body::Event, decision::Kind,
     },
 };
 use dctrl_ui::{
@@ -76,8 +76,8 @@ pub struct AtSite {
     #[command(flatten)]
     which: Which,
     /// The site; it counts for those below it, too
-    #[arg(value_parser = id)]
-    site: String,
+    #[arg(value_parser = |text: &str| id(text).map(SiteId::from))]
+site: SiteId,
 }
 
 /// The own card.
@@ -103,7 +103,7 @@ pub struct AgreeArgs {
     card: PathBuf,
     /// What it may owe, in satoshi
     #[arg(long, value_name = "SATS", value_parser = parse::sats)]
-    credit: u64,
+    credit: Sats,
     /// How long its answers are waited for
     #[arg(long, value_name = "TIME", default_value = "120s")]
     deadline: humantime::Duration,

@@ -38,7 +38,7 @@ fn human(list: &PaymentList) -> String {
     for payment in &list.payments {
         table.row([
             outpoint(payment),
-            grouped(i64::try_from(payment.amount_sats).unwrap_or(i64::MAX)),
+            grouped(payment.amount_sats.saturating_signed().0),
             payment_state(payment.state(), payment.confirmations),
             match payment.block_height {
                 0 => "-".to_owned(),

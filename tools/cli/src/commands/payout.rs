@@ -21,7 +21,7 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
     GetPayoutRequest, Payout, PayoutAllow, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift,
-    PayoutPropose, PayoutRecipient, PayoutReject,
+    PayoutPropose, PayoutRecipient, PayoutReject, Sats,
 };
 use dctrl_ui::parse;
 
@@ -62,7 +62,7 @@ pub enum PayoutCommand {
             conflicts_with = "recipients",
             value_parser = parse::sats
         )]
-        most: u64,
+        most: Sats,
         /// What for, for people
         #[arg(long, default_value = "", hide_default_value = true)]
         purpose: String,

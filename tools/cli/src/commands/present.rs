@@ -1,7 +1,7 @@
 //! `dctrl present`
 
 use clap::Subcommand;
-use dctrl_proto::v1::{ListPresentRequest, PresenceSet, PresentList};
+use dctrl_proto::v1::{ListPresentRequest, PresenceSet, PresentList, SiteId};
 use dctrl_ui::terminal::table::printable;
 
 use crate::{
@@ -17,7 +17,7 @@ pub enum PresentCommand {
     /// The members of a site who follow their inbox at one of your nodes
     List {
         /// The site
-        site: String,
+        site: SiteId,
     },
     /// Let nobody see that you are connected
     Hide(SubmitArgs),

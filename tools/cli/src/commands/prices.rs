@@ -1,7 +1,9 @@
 //! `dctrl prices`
 
 use clap::{Args, Subcommand};
-use dctrl_proto::v1::{Cost, GetPricesRequest, ListedPrice, PriceListSet, Prices};
+use dctrl_proto::v1::{
+    Cost, GetPricesRequest, ListedPrice, MemberId, PriceListSet, Prices, SiteId,
+};
 use dctrl_ui::{
     features::inventory,
     parse,
@@ -23,10 +25,10 @@ pub enum PricesCommand {
     /// All that a site has
     List {
         /// The site
-        site: String,
+        site: SiteId,
         /// With what this member pays less than everybody
         #[arg(long)]
-        member: Option<String>,
+        member: Option<MemberId>,
     },
     /// Make one, or change what is named here and keep the rest
     Set(Box<SetArgs>),
@@ -36,7 +38,7 @@ pub enum PricesCommand {
 #[derive(Args, Debug)]
 pub struct SetArgs {
     /// The site
-    site: String,
+    site: SiteId,
     /// Such as summer
     id: String,
     /// Such as club-mate=1200 or kit=EUR:2.20; `none` takes a product off the list
@@ -87,7 +89,7 @@ pub async fn run(context: &mut Context, command: PricesCommand) -> Result<(), Fa
         }
         PricesCommand::Set(args) => *args,
     };
-    let all = ask(context, &args.site, String::new()).await?.reply.lists;
+    let all = ask(context, &args.site, MemberId::NONE).await?.reply.lists;
     let mut list = all
         .into_iter()
         .find(|one| one.id == args.id)
@@ -116,8 +118,8 @@ pub async fn run(context: &mut Context, command: PricesCommand) -> Result<(), Fa
 
 async fn ask(
     context: &Context,
-    site_id: &str,
-    member_id: String,
+    site_id: &SiteId,
+    member_id: MemberId,
 ) -> Result<Answered<Prices>, Failure> {
     let request = GetPricesRequest {
         site_id: site_id.to_owned(),

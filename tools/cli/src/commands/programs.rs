@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
-    Program, ProgramDeploy, ProgramSwitch, ProgramTerms, bus_body::Event, decision::Kind,
+    Program, ProgramDeploy, ProgramSwitch, ProgramTerms, SiteId, bus_body::Event, decision::Kind,
 };
 use dctrl_ui::{
     features::program,
@@ -41,7 +41,7 @@ pub enum ProgramsCommand {
     /// Run another version that was decided on, or none
     Switch {
         /// The site
-        site: String,
+        site: SiteId,
         /// The program
         id: String,
         /// A version's number, off, or remove
@@ -56,7 +56,7 @@ pub enum ProgramsCommand {
 #[derive(Args, Debug)]
 pub struct DeployArgs {
     /// The site; it counts for those below it, too
-    site: String,
+    site: SiteId,
     /// Its name there, such as happy-hour
     id: String,
     /// The .wasm file

@@ -2,7 +2,9 @@
 
 use clap::{Args, ValueEnum};
 use dctrl_consensus::BlockHeader;
-use dctrl_proto::v1::{Account, GetProofRequest, Member, Payout, Product, RowProof, Vend};
+use dctrl_proto::v1::{
+    Account, GetProofRequest, Member, Payout, Product, RowProof, SignedSats, Vend,
+};
 use dctrl_ui::terminal::{
     table::printable,
     text::{signed_sats, time},
@@ -141,7 +143,9 @@ fn human(kind: Kind, it: &Proven) -> String {
     let what = match kind {
         Kind::Tab => format!(
             "the tab has {}",
-            signed_sats(it.record["balance_sats"].as_i64().unwrap_or_default())
+            signed_sats(SignedSats(
+                it.record["balance_sats"].as_i64().unwrap_or_default()
+            ))
         ),
         _ if it.present => format!("{:#}", it.record)
             .lines()

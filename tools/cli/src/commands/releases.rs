@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use clap::{Args, Subcommand};
 use dctrl_host::settings::spelling;
 use dctrl_proto::v1::{
-    Container, Manifest, MicroVm, Release, ReleaseName, ReleasePublish, ReleaseStage, ReleaseUndo,
-    bus_body::Event, manifest::Cage,
+    Container, Manifest, MemberId, MicroVm, Release, ReleaseName, ReleasePublish, ReleaseStage,
+    ReleaseUndo, SiteId, bus_body::Event, manifest::Cage,
 };
 use dctrl_ui::{
     features::program::progress,
@@ -45,7 +45,7 @@ pub enum ReleasesCommand {
     /// The build log of one
     Log {
         /// Its publisher
-        publisher: String,
+        publisher: MemberId,
         /// The add-on
         addon: String,
         /// The release's number
@@ -169,7 +169,7 @@ async fn publish(context: &mut Context, args: PublishArgs) -> Result<(), Failure
         site_ids: sites
             .split([',', ';', ' '])
             .filter(|id| !id.is_empty())
-            .map(str::to_owned)
+            .map(SiteId::from)
             .collect(),
     };
     let publish = ReleasePublish {
@@ -208,7 +208,7 @@ async fn manifest(context: &Context, path: &Path) -> Result<Manifest, Failure> {
         let (site, name) = file.split_once('/').ok_or_else(|| {
             wrong("kernel and initrd are files of a site, as SITE/NAME".to_owned())
         })?;
-        Ok::<_, Failure>(files::find(context, site, name).await?.digest)
+        Ok::<_, Failure>(files::find(context, &site.into(), name).await?.digest)
     };
     let cage = match (container, micro_vm) {
         (
@@ -265,7 +265,7 @@ fn human(all: &[Release]) -> String {
     let mut table = Table::new(&["publisher", "add-on", "number", "version", "time", "state"]);
     for it in all {
         table.row([
-            it.publisher_id.clone(),
+            it.publisher_id.to_string(),
             it.addon_id.clone(),
             it.number.to_string(),
             it.version.clone(),

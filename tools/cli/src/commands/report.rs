@@ -9,7 +9,7 @@ use dctrl_ui::{
 use std::time::Duration;
 
 use clap::Args;
-use dctrl_proto::v1::{GetReportRequest, Report, ReportRow};
+use dctrl_proto::v1::{GetReportRequest, Report, ReportRow, SiteId};
 use serde_json::json;
 
 use super::export::{Format, Separator};
@@ -27,7 +27,7 @@ pub struct ReportArgs {
     kind: String,
     /// Of one site, in its time zone [default: the federation, in UTC]
     #[arg(long)]
-    site: Option<String>,
+    site: Option<SiteId>,
     /// Only the members of this group
     #[arg(long)]
     group: Option<String>,
@@ -62,8 +62,9 @@ pub(crate) async fn run(context: &mut Context, args: ReportArgs) -> Result<(), F
     let kind = report::KINDS
         .into_iter()
         .find(|(_, name, _)| name.eq_ignore_ascii_case(&args.kind));
-    let [site_id, group, from, to] =
-        [args.site, args.group, args.from, args.to].map(|it| it.unwrap_or_default().to_lowercase());
+    let site_id = args.site.unwrap_or_default().to_lowercase().into();
+    let [group, from, to] =
+        [args.group, args.from, args.to].map(|it| it.unwrap_or_default().to_lowercase());
     let request = GetReportRequest {
         kind: kind.unwrap_or_default().0.into(),
         site_id,

@@ -3,7 +3,10 @@
 use clap::{Subcommand, builder::PossibleValuesParser, builder::TypedValueParser};
 use dctrl_proto::{
     site::ROLES,
-    v1::{Site, SiteGrant, SiteLeave, SiteMember, SiteRemove, SiteSet, bus_body::Event},
+    v1::{
+        MemberId, Site, SiteGrant, SiteId, SiteLeave, SiteMember, SiteRemove, SiteSet,
+        bus_body::Event,
+    },
 };
 use dctrl_ui::terminal::{table::Table, text::or_dash};
 use serde::Serialize;
@@ -23,13 +26,13 @@ pub enum SitesCommand {
     /// Make a site, or change what is named here and keep the rest
     Set {
         /// The site's id
-        id: String,
+        id: SiteId,
         /// Name for people
         #[arg(long)]
         name: Option<String>,
         /// The site that it is a part of, whose roles hold here, too
         #[arg(long, value_name = "SITE")]
-        parent: Option<String>,
+        parent: Option<SiteId>,
         /// Whether it and its machines are hidden from who has no role there
         #[arg(long, value_name = "true|false")]
         private: Option<bool>,
@@ -40,9 +43,9 @@ pub enum SitesCommand {
     /// Say which roles a member has at a site
     Grant {
         /// The site's id
-        site: String,
+        site: SiteId,
         /// The member's id
-        member: String,
+        member: MemberId,
         /// All their roles there, each once
         #[arg(long, value_parser = role(), ignore_case = true, required_unless_present = "none")]
         role: Vec<String>,
@@ -63,7 +66,7 @@ pub enum SitesCommand {
 #[derive(Debug, clap::Args)]
 pub struct SiteArgs {
     /// The site's id
-    site_id: String,
+    site_id: SiteId,
     #[command(flatten)]
     submit: SubmitArgs,
 }
@@ -114,7 +117,7 @@ pub async fn run(context: &mut Context, command: SitesCommand) -> Result<(), Fai
                 .into_iter()
                 .find(|site| site.id == id);
             let before = before.unwrap_or_else(|| Site {
-                name: id.clone(),
+                name: id.to_string(),
                 ..Site::default()
             });
             let site = Some(Site {
@@ -152,7 +155,7 @@ fn human(known: &Known) -> String {
     let mut sites = Table::new(&["SITE", "NAME", "PART OF", "PRIVATE"]);
     for site in &known.sites {
         sites.row([
-            site.id.clone(),
+            site.id.to_string(),
             site.name.clone(),
             or_dash(&site.parent).to_owned(),
             yes(site.private),
@@ -161,8 +164,8 @@ fn human(known: &Known) -> String {
     let mut roles = Table::new(&["SITE", "MEMBER", "ROLES", "HOME"]);
     for row in &known.roles {
         roles.row([
-            row.site_id.clone(),
-            row.member_id.clone(),
+            row.site_id.to_string(),
+            row.member_id.to_string(),
             row.roles.join(","),
             yes(row.home),
         ]);

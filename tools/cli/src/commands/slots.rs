@@ -1,7 +1,7 @@
 //! `dctrl slots`
 
 use clap::Subcommand;
-use dctrl_proto::v1::{Machine, SlotRestock, SlotSet};
+use dctrl_proto::v1::{Machine, MachineId, SlotRestock, SlotSet};
 use dctrl_ui::terminal::table::printable;
 
 use super::machines::{serves, views};
@@ -18,7 +18,7 @@ pub enum SlotsCommand {
     Restock {
         /// The machine
         #[arg(long, value_name = "ID")]
-        machine: String,
+        machine: MachineId,
         /// The slot
         #[arg(long)]
         slot: String,
@@ -39,7 +39,7 @@ pub enum SlotsCommand {
     Set {
         /// The machine
         #[arg(long, value_name = "ID")]
-        machine: String,
+        machine: MachineId,
         /// The slot
         #[arg(long)]
         slot: String,

@@ -3,7 +3,8 @@
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{
-    CashCount, GetPickListRequest, PickList, RouteSet, SlotVisit, StockReceive, StockSend,
+    CashCount, GetPickListRequest, MachineId, PickList, RouteSet, SiteId, SlotVisit, StockReceive,
+    StockSend,
 };
 use dctrl_ui::{
     features::stock,
@@ -30,7 +31,7 @@ pub enum StockCommand {
     /// A machine's lots, and its last counts
     Show {
         /// The machine
-        machine_id: String,
+        machine_id: MachineId,
     },
     /// Say which machines are filled on one round
     Route {
@@ -38,7 +39,7 @@ pub enum StockCommand {
         id: String,
         /// In the order of the round
         #[arg(value_delimiter = ',', required_unless_present = "remove")]
-        machine_ids: Vec<String>,
+        machine_ids: Vec<MachineId>,
         /// Remove the route
         #[arg(long, conflicts_with = "machine_ids")]
         remove: bool,
@@ -58,7 +59,7 @@ pub enum StockCommand {
         /// How many
         units: u32,
         /// The site that they go to
-        site: String,
+        site: SiteId,
     },
     /// Put goods that were sent into a slot
     Receive {
@@ -76,7 +77,7 @@ pub enum StockCommand {
 #[derive(Args, Debug)]
 pub struct SlotArgs {
     /// The machine
-    machine_id: String,
+    machine_id: MachineId,
     /// The slot
     slot: String,
     #[command(flatten)]
@@ -87,7 +88,7 @@ pub struct SlotArgs {
 #[derive(Args, Debug)]
 pub struct VisitArgs {
     /// The machine
-    machine_id: String,
+    machine_id: MachineId,
     /// The slot
     slot: String,
     /// All that was in it before
@@ -116,7 +117,7 @@ pub struct VisitArgs {
 #[derive(Args, Debug)]
 pub struct CashArgs {
     /// The machine
-    machine_id: String,
+    machine_id: MachineId,
     /// Such as EUR
     currency: String,
     /// All that was in it, such as 42.50
@@ -139,7 +140,13 @@ pub struct CashArgs {
 pub async fn run(context: &mut Context, command: StockCommand) -> Result<(), Failure> {
     match command {
         StockCommand::Pick { route } => {
-            show(context, route.unwrap_or_default(), String::new(), to_bring).await
+            show(
+                context,
+                route.unwrap_or_default(),
+                MachineId::NONE,
+                to_bring,
+            )
+            .await
         }
         StockCommand::Show { machine_id } => show(context, String::new(), machine_id, inside).await,
         StockCommand::Route {
@@ -209,7 +216,7 @@ async fn count_cash(context: &mut Context, args: CashArgs) -> Result<(), Failure
 async fn show(
     context: &mut Context,
     route_id: String,
-    machine_id: String,
+    machine_id: MachineId,
     human: fn(&PickList) -> String,
 ) -> Result<(), Failure> {
     let request = GetPickListRequest {
@@ -237,7 +244,7 @@ fn to_bring(list: &PickList) -> String {
     {
         let slot = one.slot.clone().unwrap_or_default();
         slots.row([
-            slot.machine_id,
+            slot.machine_id.into(),
             slot.slot,
             one.product_name.clone(),
             one.expired.to_string(),
@@ -274,7 +281,7 @@ fn inside(list: &PickList) -> String {
             let said = one.said.clone().unwrap_or_default();
             visits.row([
                 time(one.time_ms),
-                one.member_id.clone(),
+                one.member_id.to_string(),
                 said.slot.clone(),
                 stock::visit(&said),
             ]);

@@ -2,8 +2,8 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{
-    GetTabRequest, RefundRequest, RefundWithdraw, TabCash, TabLimit, TabList, TabReply, TabTopUp,
-    TabTransfer, TabView,
+    GetTabRequest, MemberId, RefundRequest, RefundWithdraw, Sats, TabCash, TabLimit, TabList,
+    TabReply, TabTopUp, TabTransfer, TabView,
 };
 use dctrl_ui::{
     parse::{self, Payee},
@@ -27,7 +27,7 @@ pub enum TabCommand {
     /// One member's tab
     Show {
         /// The member's id
-        member: String,
+        member: MemberId,
     },
     /// All tabs, by member
     List(PageArgs),
@@ -44,10 +44,10 @@ pub enum TabCommand {
     Transfer {
         /// The other member
         #[arg(long, value_name = "ID")]
-        to: String,
+        to: MemberId,
         /// How much
         #[arg(long, value_parser = parse::sats)]
-        sats: u64,
+        sats: Sats,
         /// What for, in the journal
         #[arg(long, default_value = "", hide_default_value = true)]
         text: String,
@@ -58,10 +58,10 @@ pub enum TabCommand {
     /// Record that a member has paid you in cash, or that you have paid them
     Cash {
         /// The member
-        member: String,
+        member: MemberId,
         /// How much
         #[arg(long, value_parser = parse::sats)]
-        sats: u64,
+        sats: Sats,
         /// You gave the cash
         #[arg(long)]
         paid_out: bool,
@@ -75,13 +75,13 @@ pub enum TabCommand {
     /// Set what a member may owe, and risk with unconfirmed payments
     Limit {
         /// The member
-        member: String,
+        member: MemberId,
         /// How far the balance may be below 0
         #[arg(long, value_name = "SATS", value_parser = parse::sats)]
-        credit: u64,
+        credit: Sats,
         /// Largest price that is sold on an unconfirmed payment; the site's without
         #[arg(long, value_name = "SATS", value_parser = parse::sats)]
-        zero_conf: Option<u64>,
+        zero_conf: Option<Sats>,
         /// Why
         #[arg(long, default_value = "", hide_default_value = true)]
         reason: String,
@@ -93,7 +93,7 @@ pub enum TabCommand {
     Refund {
         /// How much
         #[arg(long, value_parser = parse::sats)]
-        sats: u64,
+        sats: Sats,
         /// Where to
         #[arg(long, value_parser = parse::payee)]
         address: Payee,
@@ -193,7 +193,7 @@ async fn list(context: &mut Context, page: &PageArgs) -> Result<(), Failure> {
     context.out.answer(&answer, human)
 }
 
-async fn show(context: &mut Context, member: String) -> Result<(), Failure> {
+async fn show(context: &mut Context, member: MemberId) -> Result<(), Failure> {
     let request = GetTabRequest { member_id: member };
     let answer = context
         .nodes
@@ -225,7 +225,7 @@ fn describe(reply: &TabReply) -> String {
 
 fn human(list: &TabList) -> String {
     let mut table = Table::new(&["MEMBER", ">BALANCE", ">OWED", ">LIMIT", ">CAN SPEND"]);
-    let number = |sats: u64| grouped(i64::try_from(sats).unwrap_or(i64::MAX));
+    let number = |sats: Sats| grouped(sats.saturating_signed().0);
     for view in &list.tabs {
         let TabView {
             tab,
@@ -235,8 +235,8 @@ fn human(list: &TabList) -> String {
         } = view;
         let tab = tab.clone().unwrap_or_default();
         table.row([
-            tab.member_id,
-            grouped(*balance_sats),
+            tab.member_id.into(),
+            grouped(balance_sats.0),
             number(*debt_sats),
             number(tab.credit_limit_sats),
             number(*available_sats),
@@ -248,23 +248,23 @@ fn human(list: &TabList) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use dctrl_proto::v1::Tab;
+    use dctrl_proto::v1::{SignedSats, Tab};
 
     #[test]
     fn a_tab_says_what_is_there_and_what_can_be_spent() {
         let reply = TabReply {
             height: 7,
-            lightning_sats_max: 0,
+            lightning_sats_max: Sats::ZERO,
             invoice: None,
             tab: Some(TabView {
                 tab: Some(Tab {
                     member_id: "alice".into(),
-                    credit_limit_sats: 1000,
+                    credit_limit_sats: Sats(1000),
                     ..Tab::default()
                 }),
-                balance_sats: -400,
-                debt_sats: 0,
-                available_sats: 600,
+                balance_sats: SignedSats(-400),
+                debt_sats: Sats::ZERO,
+                available_sats: Sats(600),
             }),
         };
         let expected = "\

@@ -3,7 +3,8 @@
 use clap::{Args, Subcommand, ValueEnum};
 use dctrl_proto::promise::Repeat;
 use dctrl_proto::v1::{
-    Promise, PromiseEdit, PromiseFields, PromiseKind, PromiseMake, PromiseMove, PromiseStep,
+    MemberId, Promise, PromiseEdit, PromiseFields, PromiseKind, PromiseMake, PromiseMove,
+    PromiseStep, Sats,
 };
 use dctrl_ui::parse;
 
@@ -27,7 +28,7 @@ pub enum TasksCommand {
         kind: Kind,
         /// To whom you pledge or pay
         #[arg(long, value_name = "MEMBER")]
-        to: Option<String>,
+        to: Option<MemberId>,
         /// What it says.
         #[command(flatten)]
         fields: FieldArgs,
@@ -129,19 +130,19 @@ pub struct FieldArgs {
     tag: Vec<String>,
     /// What a settlement pays, or where a chore's reward begins
     #[arg(long, value_parser = sats)]
-    sats: Option<u64>,
+    sats: Option<Sats>,
     /// By how much the reward grows in a month in which nobody claims it
     #[arg(long, value_name = "SATS", value_parser = sats)]
-    monthly: Option<u64>,
+    monthly: Option<Sats>,
     /// The highest reward; 0 for no limit
     #[arg(long, value_name = "SATS", value_parser = sats)]
-    cap: Option<u64>,
+    cap: Option<Sats>,
     #[command(flatten)]
     submit: SubmitArgs,
 }
 
-fn sats(text: &str) -> Result<u64, String> {
-    parse::amount("", 0, text)
+fn sats(text: &str) -> Result<Sats, String> {
+    parse::amount("", 0, text).map(Sats)
 }
 
 fn every(text: &str) -> Result<String, &'static str> {

@@ -3,7 +3,9 @@
 use std::ops::ControlFlow;
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_proto::v1::{GetVendRequest, Vend, VendQuote, VendReply, VendResolve, VendState};
+use dctrl_proto::v1::{
+    GetVendRequest, MachineId, MemberId, Sats, Vend, VendQuote, VendReply, VendResolve, VendState,
+};
 use dctrl_ui::{
     components::qr,
     features::lightning,
@@ -33,13 +35,13 @@ pub enum VendCommand {
     Quote {
         /// The machine
         #[arg(long, value_name = "ID")]
-        machine: String,
+        machine: MachineId,
         /// The slot
         #[arg(long)]
         slot: String,
         /// The member who buys; a guest without
         #[arg(long, value_name = "ID", default_value = "", hide_default_value = true)]
-        member: String,
+        member: MemberId,
         /// Make a claim code, with which a guest's credit can be redeemed
         #[arg(long, conflicts_with = "member")]
         claim: bool,
@@ -57,13 +59,13 @@ pub enum VendCommand {
     Buy {
         /// The machine
         #[arg(long, value_name = "ID")]
-        machine: String,
+        machine: MachineId,
         /// The slot
         #[arg(long)]
         slot: String,
         /// The member who signs, whose tab pays
         #[arg(long, value_name = "ID")]
-        tab: String,
+        tab: MemberId,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -293,7 +295,7 @@ fn describe(reply: &VendReply) -> String {
         sats(vend.received_sats),
         vend_state(vend.state()),
     );
-    if vend.credited_sats > 0 {
+    if vend.credited_sats > Sats::ZERO {
         text += &format!("credited {}\n", sats(vend.credited_sats));
     }
     if let Some(invoice) = &vend.lightning {
@@ -340,8 +342,8 @@ mod tests {
                 machine_id: "m1".into(),
                 slot: "A1".into(),
                 product_id: "club-mate".into(),
-                price_sats: 1500,
-                received_sats: 1500,
+                price_sats: Sats(1500),
+                received_sats: Sats(1500),
                 state: VendState::Dispatched.into(),
                 history: vec![step(VendState::Quoted, 4), step(VendState::Dispatched, 8)],
                 ..Vend::default()

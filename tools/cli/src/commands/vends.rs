@@ -52,9 +52,9 @@ fn uncertain(list: &VendList) -> String {
     for vend in &list.vends {
         table.row([
             vend.id.clone(),
-            vend.machine_id.clone(),
+            vend.machine_id.to_string(),
             or_dash(&vend.member_id).to_owned(),
-            grouped(i64::try_from(vend.price_sats).unwrap_or(i64::MAX)),
+            grouped(vend.price_sats.saturating_signed().0),
             time(vend.history.last().map_or(0, |step| step.time_ms)),
             held(vend.held_reason()).to_owned(),
             or_dash(&vend.reason).to_owned(),
@@ -78,11 +78,11 @@ fn human(list: &VendList) -> String {
         "ID", "MACHINE", "SLOT", "PRODUCT", "MEMBER", ">SATS", "STATE", "SINCE",
     ]);
     for vend in &list.vends {
-        let amount = i64::try_from(vend.price_sats).unwrap_or(i64::MAX);
+        let amount = vend.price_sats.saturating_signed().0;
         table.row([
             // Whole, because other commands take it.
             vend.id.clone(),
-            vend.machine_id.clone(),
+            vend.machine_id.to_string(),
             vend.slot.clone(),
             vend.product_id.clone(),
             or_dash(&vend.member_id).to_owned(),

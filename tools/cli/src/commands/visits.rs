@@ -1,7 +1,7 @@
 //! `dctrl visits`
 
 use clap::Subcommand;
-use dctrl_proto::v1::{VisitBegin, VisitEnd, bus_body::Event};
+use dctrl_proto::v1::{Sats, VisitBegin, VisitEnd, bus_body::Event};
 use dctrl_ui::{
     parse,
     terminal::{
@@ -30,10 +30,10 @@ pub enum VisitsCommand {
         partner: String,
         /// What you take along; it is filled up from your tab after each purchase
         #[arg(long = "purse", value_name = "SATS", value_parser = parse::sats)]
-        prepaid: Option<u64>,
+        prepaid: Option<Sats>,
         /// The most that may leave your tab for it in a day; by default three times `--purse`
         #[arg(long, value_name = "SATS", value_parser = parse::sats, requires = "prepaid")]
-        day: Option<u64>,
+        day: Option<Sats>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,

@@ -4,7 +4,7 @@ use clap::{Args, Subcommand};
 use dctrl_auth::webhook::Secret;
 use dctrl_ledger::inbox::Owner;
 use dctrl_proto::v1::{
-    ListNodesRequest, ListWebhooksRequest, Node, WebhookList, WebhookSet, WebhookStep,
+    ListNodesRequest, ListWebhooksRequest, Node, SiteId, WebhookList, WebhookSet, WebhookStep,
     WebhookSwitch,
 };
 use dctrl_ui::{
@@ -26,7 +26,7 @@ pub enum WebhooksCommand {
     /// Those of a site, and how they fare
     List {
         /// The site
-        site: String,
+        site: SiteId,
     },
     /// Make one and print its secret, or change one
     Set(SetArgs),
@@ -44,7 +44,7 @@ pub enum WebhooksCommand {
 #[derive(Args, Debug)]
 pub struct Which {
     /// The site
-    site: String,
+    site: SiteId,
     /// Its name there, such as books
     id: String,
     #[command(flatten)]
@@ -55,7 +55,7 @@ pub struct Which {
 #[derive(Args, Debug)]
 pub struct SetArgs {
     /// The site
-    site: String,
+    site: SiteId,
     /// Its name there, such as books
     id: String,
     /// Where events are posted
@@ -103,7 +103,7 @@ pub async fn run(context: &mut Context, command: WebhooksCommand) -> Result<(), 
     .await
 }
 
-async fn ask(context: &Context, site_id: &str) -> Result<Answered<WebhookList>, Failure> {
+async fn ask(context: &Context, site_id: &SiteId) -> Result<Answered<WebhookList>, Failure> {
     let request = ListWebhooksRequest {
         site_id: site_id.to_owned(),
     };

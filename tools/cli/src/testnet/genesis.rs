@@ -6,8 +6,8 @@ use dctrl_proto::{
     genesis::simulated_chain_genesis,
     rules::NEWEST,
     v1::{
-        Copayer, FiatPrice, Genesis, Machine, Member, MemberStatus, MoneyPolicy, Node, PayoutRules,
-        Policy, Product, Slot, product::Price,
+        Copayer, FiatPrice, Genesis, Machine, Member, MemberId, MemberStatus, MoneyPolicy, Node,
+        PayoutRules, Policy, Product, Sats, Slot, product::Price,
     },
 };
 
@@ -40,11 +40,11 @@ pub fn genesis(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
             .collect(),
         members: members(keys),
         machines: vec![Machine {
-            id: MACHINE.to_owned(),
+            id: MACHINE.into(),
             site: plan
                 .nodes
                 .first()
-                .map(|node| node.name.to_owned())
+                .map(|node| node.name.into())
                 .unwrap_or_default(),
             key: keys.machine.public_key().to_vec(),
             curve_key: keys.machine.curve_public().to_vec(),
@@ -71,8 +71,8 @@ pub fn genesis(plan: &Plan, keys: &Keys, created_at_ms: u64) -> Genesis {
 
 /// Of the copayer with this number, from 1.
 #[must_use]
-pub fn copayer_id(number: usize) -> String {
-    format!("copayer-{number}")
+pub fn copayer_id(number: usize) -> MemberId {
+    format!("copayer-{number}").into()
 }
 
 fn members(keys: &Keys) -> Vec<Member> {
@@ -111,7 +111,7 @@ fn chain_genesis_hash(chain: ChainKind) -> [u8; 32] {
 
 fn member(id: &str, name: &str, role: &str, key: &Identity) -> Member {
     Member {
-        id: id.to_owned(),
+        id: id.into(),
         name: name.to_owned(),
         key: key.public_key().to_vec(),
         roles: vec![role.to_owned()],
@@ -141,7 +141,7 @@ fn products() -> Vec<Product> {
 
 fn slot(slot: &str, product: &str, capacity: u32, stock: u32) -> Slot {
     Slot {
-        machine_id: MACHINE.to_owned(),
+        machine_id: MACHINE.into(),
         slot: slot.to_owned(),
         product_id: product.to_owned(),
         capacity,
@@ -151,7 +151,7 @@ fn slot(slot: &str, product: &str, capacity: u32, stock: u32) -> Slot {
     }
 }
 
-fn policy(zero_conf_sats_max: u64, zero_conf_wait_ms: Option<u32>) -> Policy {
+fn policy(zero_conf_sats_max: Sats, zero_conf_wait_ms: Option<u32>) -> Policy {
     Policy {
         zero_conf_sats_max,
         money: Some(MoneyPolicy {

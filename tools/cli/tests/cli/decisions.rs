@@ -18,7 +18,7 @@ use crate::{
 
 fn promotion(member: &str) -> Decision {
     let change = MemberChange {
-        member_id: member.to_owned(),
+        member_id: member.into(),
         roles: vec!["operator".to_owned()],
         ..MemberChange::default()
     };
@@ -35,7 +35,7 @@ fn open(id: &str, decision: Decision) -> Script {
     let open = OpenDecision {
         id: id.to_owned(),
         decision: Some(decision),
-        proposed_by: "olga".to_owned(),
+        proposed_by: "olga".into(),
         ..OpenDecision::default()
     };
     let event = Event::Decision(DecisionChanged {

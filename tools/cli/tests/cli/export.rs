@@ -3,7 +3,7 @@
 use dctrl_cli::testnet::wallet::Wallet;
 use dctrl_proto::v1::{
     Account, JournalEntry, Outpoint, Payment, PaymentState, Payout, PayoutRecipient, PayoutState,
-    Posting,
+    Posting, Sats, SignedSats,
 };
 use serde_json::Value;
 
@@ -12,7 +12,7 @@ use crate::support::{Books, Federation, HEIGHT, Script, dctrl, folder, serve};
 fn entry(number: u64, reference: &str, postings: &[(&str, i64)]) -> JournalEntry {
     let posting = |&(account, amount_sats): &(&str, i64)| Posting {
         account: account.to_owned(),
-        amount_sats,
+        amount_sats: SignedSats(amount_sats),
     };
     JournalEntry {
         number,
@@ -28,7 +28,7 @@ fn payment(vout: u32, amount_sats: u64) -> Payment {
             txid: vec![0xab; 32],
             vout,
         }),
-        amount_sats,
+        amount_sats: Sats(amount_sats),
         booked: true,
         state: PaymentState::Final.into(),
         ..Payment::default()
@@ -41,10 +41,10 @@ fn payout(id: &str, state: PayoutState) -> Payout {
         state: state.into(),
         proposed_at_ms: 951_782_400_123,
         recipients: vec![PayoutRecipient {
-            amount_sats: 1_000,
+            amount_sats: Sats(1_000),
             ..PayoutRecipient::default()
         }],
-        amount_sats: 1_000,
+        amount_sats: Sats(1_000),
         ..Payout::default()
     }
 }
@@ -60,7 +60,7 @@ fn books() -> Books {
     ];
     let account = |(name, balance_sats): (&str, i64)| Account {
         name: name.to_owned(),
-        balance_sats,
+        balance_sats: SignedSats(balance_sats),
     };
     let sale = |sats: i64| [("asset:bitcoin", sats), ("income:sales", -sats)];
     let reserved = [
@@ -83,8 +83,8 @@ fn books() -> Books {
             Payout {
                 settled: true,
                 settled_txid: vec![0xcd; 32],
-                reserved_sats: 1_000,
-                reserved_fee_sats: 20,
+                reserved_sats: Sats(1_000),
+                reserved_fee_sats: Sats(20),
                 ..payout("p1", PayoutState::Confirmed)
             },
         ],

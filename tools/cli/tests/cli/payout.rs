@@ -9,7 +9,7 @@ use bitcoin::{
 };
 use dctrl_proto::v1::{
     ActionBody, Outpoint, Payout, PayoutChanged, PayoutInput, PayoutInputs, PayoutKind,
-    PayoutRecipient, PayoutSign, PayoutVersion, bus_body::Event,
+    PayoutRecipient, PayoutSign, PayoutVersion, Sats, bus_body::Event,
 };
 use dctrl_wallet::{Chain, Coin, Recipient, Terms, Wallet, check_returned, plan};
 use prost::Message;
@@ -72,11 +72,11 @@ fn payout(wallet: &Wallet, made: &Transaction) -> Payout {
     };
     Payout {
         id: "p1".to_owned(),
-        amount_sats: 20_000,
+        amount_sats: Sats(20_000),
         sign_from_ms: 1,
         recipients: vec![PayoutRecipient {
             address: PAYEE.to_owned(),
-            amount_sats: 20_000,
+            amount_sats: Sats(20_000),
         }],
         versions: vec![PayoutVersion {
             number: 1,
@@ -88,13 +88,13 @@ fn payout(wallet: &Wallet, made: &Transaction) -> Payout {
                     txid: shown(made.compute_txid().to_byte_array()),
                     vout: 0,
                 }),
-                amount_sats: PAID_SATS,
+                amount_sats: Sats(PAID_SATS),
                 change: false,
                 address_index: 4,
             }],
-            fee_sats: plan.fee_sats,
+            fee_sats: Sats(plan.fee_sats),
             fee_rate: 1_000,
-            change_sats,
+            change_sats: Sats(change_sats),
             change_index: 3,
             change_vout,
             ..PayoutVersion::default()

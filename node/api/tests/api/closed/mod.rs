@@ -34,7 +34,7 @@ async fn with_members() -> (TestNode, Identity, Identity) {
     let member = |id: &str| {
         let identity = Identity::generate().unwrap();
         let member = Member {
-            id: id.to_owned(),
+            id: id.into(),
             name: id.to_owned(),
             key: identity.public_key().to_vec(),
             roles: vec!["member".to_owned()],
@@ -61,7 +61,7 @@ async fn shown(node: &TestNode, identity: &Identity) -> Shown {
 fn about(frame: &BusFrame) -> String {
     let body = BusBody::decode(frame.body.as_slice()).unwrap();
     match body.event.unwrap() {
-        Event::Member(changed) => changed.member.unwrap().id,
+        Event::Member(changed) => changed.member.unwrap().id.into(),
         _ => body.topic,
     }
 }
@@ -149,9 +149,9 @@ async fn the_callers_sites_follow_each_block_through_the_stores_cache() {
     let mut expected = Vec::new();
     for (id, parent) in [("hall", ""), ("shop", "hall"), ("tent", "shop")] {
         let site = Site {
-            id: id.to_owned(),
+            id: id.into(),
             name: id.to_owned(),
-            parent: parent.to_owned(),
+            parent: parent.into(),
             ..Site::default()
         };
         node.take(&SiteSet { site: Some(site) });

@@ -28,7 +28,7 @@ use dctrl_proto::{
     genesis::cluster_id,
     v1::{
         ActionBody, BlockPayload, DepthRule, Genesis, Member, MemberStatus, Node, Policy, Product,
-        ProductSet, SignedAction, Submitted, dctrl_client::DctrlClient, product::Price,
+        ProductSet, Sats, SignedAction, Submitted, dctrl_client::DctrlClient, product::Price,
     },
 };
 use dctrl_store::{Options, Store};
@@ -81,7 +81,7 @@ fn genesis(operator: &Identity, signers: &[Ed25519Signer]) -> Genesis {
         descriptor: include_str!("descriptor.txt").trim().to_owned(),
         nodes: signers.iter().zip(1..).map(node).collect(),
         members: vec![Member {
-            id: "olga".to_owned(),
+            id: "olga".into(),
             name: "Olga".to_owned(),
             key: operator.public_key().to_vec(),
             roles: vec!["operator".to_owned()],
@@ -94,7 +94,7 @@ fn genesis(operator: &Identity, signers: &[Ed25519Signer]) -> Genesis {
             heartbeat_ms_max: 120_000,
             price_age_ms_max: 60_000,
             depths: vec![DepthRule {
-                sats_max: 1_000_000,
+                sats_max: Sats(1_000_000),
                 confirmations: 1,
             }],
             final_depth: 6,

@@ -4,7 +4,7 @@ use std::sync::Mutex;
 
 use bitcoin::hashes::Hash as _;
 use dctrl_bitcoin::{Hash, server};
-use dctrl_proto::v1::{self, simulated_chain_client::SimulatedChainClient};
+use dctrl_proto::v1::{self, Sats, simulated_chain_client::SimulatedChainClient};
 use tokio::{net::TcpListener, runtime::Runtime};
 use tonic::transport::Channel;
 
@@ -53,7 +53,7 @@ impl World for Served {
     fn pay(&self, address: &str, amount_sats: u64) {
         let request = v1::SimPayRequest {
             address: address.to_owned(),
-            amount_sats,
+            amount_sats: Sats(amount_sats),
         };
         let mut user = self.user.clone();
         self.runtime.block_on(user.pay(request)).unwrap();
@@ -77,7 +77,7 @@ impl World for Served {
     fn coin(&self) -> (Hash, u32) {
         let request = v1::SimPayRequest {
             address: self.address(),
-            amount_sats: 100_000,
+            amount_sats: Sats(100_000),
         };
         let mut user = self.user.clone();
         let paid = self.runtime.block_on(user.pay(request)).unwrap();

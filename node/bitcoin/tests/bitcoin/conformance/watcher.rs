@@ -60,7 +60,7 @@ impl Watcher {
         let top_up = TopUp {
             address: address.to_owned(),
             address_index: self.addresses,
-            member_id: "m".to_owned(),
+            member_id: "m".into(),
             ..TopUp::default()
         };
         let body = BusBody {

@@ -1,6 +1,6 @@
 //! The payment request for a vend: QR code, amount, address and time left.
 
-use dctrl_proto::v1::{Product, Vend};
+use dctrl_proto::v1::{Product, Sats, Vend};
 use maud::{Markup, html};
 
 use crate::{components::qr, format::money};
@@ -11,7 +11,7 @@ pub struct Checkout {
     /// Of the federation's wallet, for this vend alone.
     pub address: String,
     /// What is still missing.
-    pub sats: u64,
+    pub sats: Sats,
     /// The price in a currency, where it is one.
     pub price: Option<String>,
     /// Until nobody should pay any more.
@@ -86,8 +86,8 @@ mod tests {
     fn what_came_is_not_asked_for_again() {
         let vend = Vend {
             address: "bcrt1qx".to_owned(),
-            price_sats: 1_500,
-            received_sats: 400,
+            price_sats: Sats(1_500),
+            received_sats: Sats(400),
             expires_at_ms: 100_000,
             ..Vend::default()
         };

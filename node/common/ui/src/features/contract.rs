@@ -1,7 +1,9 @@
 //! Describes a contract's terms, signatures and state.
 
 use dctrl_proto::contract::FEDERATION;
-use dctrl_proto::v1::{Contract, ContractKind, ContractState, ContractTerms, ContractVersion};
+use dctrl_proto::v1::{
+    Contract, ContractKind, ContractState, ContractTerms, ContractVersion, Sats,
+};
 
 use crate::{
     components::stage::{Stage, Step},
@@ -34,11 +36,11 @@ pub fn terms(terms: &ContractTerms) -> Vec<(String, String)> {
             ContractKind::Membership => format!("as dues by the plan {}", terms.plan_id),
             _ => "in advance, from the tab into the site's budget".to_owned(),
         };
-        say("Pays", terms.member_id.clone());
+        say("Pays", terms.member_id.to_string());
         say("Price", format!("{} a month, {how}", money::cost(price)));
     }
     if !terms.machine_id.is_empty() {
-        say("Machine", terms.machine_id.clone());
+        say("Machine", terms.machine_id.to_string());
     }
     for share in &terms.shares {
         say(
@@ -159,13 +161,13 @@ pub fn state(contract: &Contract) -> Stage {
     if !contract.last_on.is_empty() {
         sentence += &format!(" Last day: {}.", day(&contract.last_on));
     }
-    if contract.owed_sats > 0 {
+    if contract.owed_sats > Sats::ZERO {
         sentence += &format!(
             " {} are owed; they are taken from the tab when they are there.",
             money::sats(contract.owed_sats)
         );
     }
-    let is_troubled = contract.owed_sats > 0 || !contract.trouble.is_empty();
+    let is_troubled = contract.owed_sats > Sats::ZERO || !contract.trouble.is_empty();
     let sentence = format!("{sentence} {}", contract.trouble).trim().to_owned();
     Stage {
         step: if is_troubled { Step::Held } else { step },

@@ -120,23 +120,23 @@ fn differences(at: &str, old: &Value, new: &Value, lines: &mut Vec<String>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use dctrl_proto::v1::PayoutTier;
+    use dctrl_proto::v1::{PayoutTier, Sats};
 
     #[test]
     fn a_decision_names_what_it_changes_and_nothing_else() {
         let tier = |approvals| PayoutTier {
-            sats_max: 100,
+            sats_max: Sats(100),
             approvals,
             delay_ms: 0,
         };
         let old = PayoutRules {
             tiers: vec![tier(1)],
-            day_sats_max: 7,
+            day_sats_max: Sats(7),
             ..PayoutRules::default()
         };
         let new = PayoutRules {
             tiers: vec![tier(2)],
-            day_sats_max: 5,
+            day_sats_max: Sats(5),
             ..PayoutRules::default()
         };
         let genesis = Genesis {

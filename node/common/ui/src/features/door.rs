@@ -1,7 +1,7 @@
 //! Describes doors, key fobs, and why a door opened or stayed shut.
 
 use crate::format::money::sats;
-use dctrl_proto::v1::{Door, Fob, Passage, Verdict};
+use dctrl_proto::v1::{Door, Fob, Passage, Sats, Verdict};
 
 fn why(verdict: Verdict) -> &'static str {
     match verdict {
@@ -82,8 +82,8 @@ pub fn fob(fob: &Fob) -> String {
             "Not confirmed: it opens doors at {} only, and pays nothing.",
             fob.site_id
         ),
-        (0, 0) => "It opens doors, and pays nothing.".to_owned(),
-        (_, 0) => format!("It pays {day} a day {scope}."),
+        (Sats::ZERO, Sats::ZERO) => "It opens doors, and pays nothing.".to_owned(),
+        (_, Sats::ZERO) => format!("It pays {day} a day {scope}."),
         _ if fob.is_pin_blocked() => format!("It pays {day} a day {scope}. Its PIN is blocked."),
         _ if !fob.has_pin => {
             format!("It pays {day} a day {scope}, and {with_pin} once it has a PIN.")

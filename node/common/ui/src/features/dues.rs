@@ -2,7 +2,8 @@
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Club, ClubReply, DuesInvoice, DuesPlan, DuesState, FiatPrice, MemberMail, Membership, Standing,
+    Club, ClubReply, DuesInvoice, DuesPlan, DuesState, FiatPrice, MemberMail, Membership, Sats,
+    Standing,
 };
 
 use crate::{
@@ -18,7 +19,7 @@ pub fn amount(club: &Club, units: u64) -> String {
 
 fn in_currency(currency: &str, decimals: u32, units: u64) -> String {
     match currency {
-        "" => money::sats(units),
+        "" => money::sats(Sats(units)),
         _ => money::fiat(&FiatPrice {
             currency: currency.to_owned(),
             minor_units: units,

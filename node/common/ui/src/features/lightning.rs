@@ -1,10 +1,12 @@
 //! Describes Lightning nodes and invoices for operators.
 
-use dctrl_proto::v1::{InvoiceState, LightningInvoice, LightningNode, LightningTerms};
+use dctrl_proto::v1::{
+    InvoiceState, LightningInvoice, LightningNode, LightningTerms, Sats, SiteId,
+};
 
 use crate::format::money::sats;
 
-fn purposes(sites: &[String]) -> String {
+fn purposes(sites: &[SiteId]) -> String {
     match sites {
         [] => "top-ups only".to_owned(),
         sites => format!("top-ups and the machines at {}", sites.join(", ")),
@@ -16,7 +18,7 @@ fn purposes(sites: &[String]) -> String {
 pub fn terms(it: &LightningTerms) -> String {
     let (node, operator, purposes) = (&it.node, &it.operator_id, purposes(&it.sites));
     match it.debt_sats_max {
-        0 => format!("node {node} takes no Lightning any more"),
+        Sats::ZERO => format!("node {node} takes no Lightning any more"),
         most => format!(
             "node {node} takes Lightning for {purposes}; {operator} may owe {} for it",
             sats(most)
@@ -28,7 +30,7 @@ pub fn terms(it: &LightningTerms) -> String {
 #[must_use]
 pub fn node(it: &LightningNode) -> String {
     let takes = match it.inbound_sats.min(it.room_sats()) {
-        0 => "nothing now".to_owned(),
+        Sats::ZERO => "nothing now".to_owned(),
         most => format!("payments up to {}", sats(most)),
     };
     let (owed, most) = (sats(it.debt_sats), sats(it.debt_sats_max));

@@ -8,7 +8,7 @@ pub fn readers(message: &SiteMessage) -> String {
     let group = (!message.group.is_empty()).then(|| format!("the group {}", message.group));
     let all: Vec<String> = group
         .into_iter()
-        .chain(message.member_ids.clone())
+        .chain(message.member_ids.iter().map(ToString::to_string))
         .collect();
     if all.is_empty() {
         String::new()

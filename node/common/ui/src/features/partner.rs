@@ -1,6 +1,8 @@
 //! Describes partner federations, and jobs that a node got wrong.
 
-use dctrl_proto::v1::{ExecutorFault, ExecutorFaultKind, Partner, PartnerAgree, PartnerTerms};
+use dctrl_proto::v1::{
+    ExecutorFault, ExecutorFaultKind, Partner, PartnerAgree, PartnerTerms, Sats,
+};
 
 use crate::format::money::sats;
 
@@ -107,11 +109,11 @@ pub fn needs(it: &Partner, now_ms: u64) -> Vec<String> {
     );
     let all = [
         (
-            it.due_to_them_sats > 0,
+            it.due_to_them_sats > Sats::ZERO,
             format!("{} are due to them", sats(it.due_to_them_sats)),
         ),
         (
-            it.held_sats > 0,
+            it.held_sats > Sats::ZERO,
             format!(
                 "{} are held: they are beyond its credit",
                 sats(it.held_sats)

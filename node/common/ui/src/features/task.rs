@@ -2,7 +2,7 @@
 
 use dctrl_proto::promise::Repeat;
 use dctrl_proto::v1::{
-    Promise, PromiseConflict, PromiseFields, PromiseKind, PromiseScore, PromiseState,
+    Promise, PromiseConflict, PromiseFields, PromiseKind, PromiseScore, PromiseState, Sats,
 };
 
 use crate::{
@@ -42,16 +42,17 @@ pub fn state(task: &Promise, today: &str, time_ms: u64) -> Stage {
     };
     let (sats, grows) = (
         task.worth_sats(time_ms),
-        fields.month_sats > 0 && task.by_id.is_empty(),
+        fields.month_sats > Sats::ZERO && task.by_id.is_empty(),
     );
-    let grows = grows && (fields.cap_sats == 0 || sats < fields.cap_sats);
+    let grows = grows && (fields.cap_sats == Sats::ZERO || sats < fields.cap_sats);
     let parts = [
         (!task.by_id.is_empty()).then(|| match (task.to_id.as_str(), task.kind()) {
             ("", PromiseKind::Settlement) => format!("{} settles the tab", task.by_id),
-            ("", _) => task.by_id.clone(),
+            ("", _) => task.by_id.to_string(),
             (to, _) => format!("{} to {to}", task.by_id),
         }),
-        (sats > 0 || grows).then(|| money::sats(sats) + if grows { ", growing" } else { "" }),
+        (sats > Sats::ZERO || grows)
+            .then(|| money::sats(sats) + if grows { ", growing" } else { "" }),
         (!fields.due_on.is_empty()).then(|| format!("due {}", day(&fields.due_on))),
         (!fields.repeat.is_empty()).then(|| repeat(&fields.repeat)),
     ];
@@ -113,7 +114,7 @@ pub fn score(score: &PromiseScore) -> String {
         u64::from(score.fulfilled),
         u64::from(score.fulfilled) + u64::from(score.failed),
     );
-    let earned = if score.earned_sats > 0 {
+    let earned = if score.earned_sats > Sats::ZERO {
         format!(", earned {}", money::sats(score.earned_sats))
     } else {
         String::new()

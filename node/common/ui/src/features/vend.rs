@@ -1,6 +1,6 @@
 //! Explains the state of a vend to the person who pays for it.
 
-use dctrl_proto::v1::{Vend, VendState};
+use dctrl_proto::v1::{Sats, Vend, VendState};
 
 use crate::{
     components::stage::{Stage, Step},
@@ -30,7 +30,7 @@ fn by_lightning(vend: &Vend) -> Option<Stage> {
         "Your {} were never taken, and go back to your wallet.",
         sats(invoice.sats)
     );
-    let is_paid = vend.lightning_sats + vend.returned_sats > 0;
+    let is_paid = vend.lightning_sats + vend.returned_sats > Sats::ZERO;
     let (step, word, sentence) = match vend.state() {
         Reserved if vend.bolt11().is_some() => (
             Step::Pay,
@@ -53,7 +53,7 @@ fn by_lightning(vend: &Vend) -> Option<Stage> {
             "Did it come out?",
             format!("The machine cannot say. {back}"),
         ),
-        Dispensed if vend.returned_sats > 0 => (Step::Take, "Take it", back),
+        Dispensed if vend.returned_sats > Sats::ZERO => (Step::Take, "Take it", back),
         _ => return None,
     };
     Some(Stage {
@@ -119,7 +119,7 @@ fn by_state(vend: &Vend) -> Stage {
              not spent."
                 .to_owned(),
         ),
-        VendState::Credited if missing > 0 => {
+        VendState::Credited if missing > Sats::ZERO => {
             let sentence = format!("The rest did not come in time. {}", credit(vend));
             stage(Step::Held, "Paid too little", sentence)
         }
@@ -150,8 +150,8 @@ pub fn claim_code_note(vend: &Vend) -> Option<&'static str> {
         .history
         .iter()
         .any(|step| step.state() == VendState::PaymentSeen);
-    if vend.lightning_sats + vend.returned_sats > 0 || vend.is_paid_in_cash() {
-        return (is_seen || vend.credited_sats > 0)
+    if vend.lightning_sats + vend.returned_sats > Sats::ZERO || vend.is_paid_in_cash() {
+        return (is_seen || vend.credited_sats > Sats::ZERO)
             .then_some("This code is worth what you have paid on the chain as well.");
     }
     match stage(vend).step {
@@ -163,7 +163,7 @@ pub fn claim_code_note(vend: &Vend) -> Option<&'static str> {
             "Lightning goes back by itself. If you have paid on the chain, this code is worth your money.",
         ),
         Step::Over => Some("If you have paid all the same, this code is worth your money."),
-        Step::Take if vend.credited_sats > 0 => {
+        Step::Take if vend.credited_sats > Sats::ZERO => {
             Some("You have paid more than the price: this code is worth the rest.")
         }
         Step::Take => None,
@@ -176,8 +176,8 @@ mod tests {
 
     fn with(state: VendState, edit: impl Fn(&mut Vend)) -> Stage {
         let mut vend = Vend {
-            price_sats: 1_000,
-            received_sats: 400,
+            price_sats: Sats(1_000),
+            received_sats: Sats(400),
             ..Vend::default()
         };
         vend.set_state(state);
@@ -209,9 +209,14 @@ mod tests {
             vend.set_state(state);
             claim_code_note(&vend).is_some()
         };
-        assert!(vend(VendState::Expired, 0, b"k") && vend(VendState::Credited, 5, b"k"));
-        assert!(vend(VendState::Dispensed, 5, b"k") && !vend(VendState::Dispensed, 0, b"k"));
-        assert!(!vend(VendState::Credited, 5, b""), "there is no code");
+        assert!(
+            vend(VendState::Expired, Sats::ZERO, b"k") && vend(VendState::Credited, Sats(5), b"k")
+        );
+        assert!(
+            vend(VendState::Dispensed, Sats(5), b"k")
+                && !vend(VendState::Dispensed, Sats::ZERO, b"k")
+        );
+        assert!(!vend(VendState::Credited, Sats(5), b""), "there is no code");
     }
 
     #[test]
@@ -236,14 +241,14 @@ mod tests {
             let mut vend = Vend {
                 state: state.into(),
                 claim_key: vec![1],
-                returned_sats: 5,
+                returned_sats: Sats(5),
                 lightning: Some(Default::default()),
                 ..Vend::default()
             };
             assert!(
                 stage(&vend).sentence.contains("your wallet") && claim_code_note(&vend).is_none()
             );
-            vend.credited_sats = 5;
+            vend.credited_sats = Sats(5);
             assert!(
                 claim_code_note(&vend).is_some(),
                 "it was paid on the chain as well"

@@ -2,7 +2,7 @@
 
 use dctrl_proto::{
     currency::{DECIMALS_MAX, decimals_of},
-    v1::{Cost, FiatPrice, Product, Rate, product::Price},
+    v1::{Cost, FiatPrice, Product, Rate, Sats, product::Price},
 };
 
 use super::number::{grouped, split};
@@ -16,8 +16,8 @@ const RATE_DECIMALS: u32 = 2;
 
 /// `12 345 sats`, with spaces that do not break.
 #[must_use]
-pub fn sats(amount: u64) -> String {
-    format!("{}\u{a0}sats", grouped(amount))
+pub fn sats(amount: Sats) -> String {
+    format!("{}\u{a0}sats", grouped(amount.0))
 }
 
 /// The sign of smallest units, the whole ones, and the rest with its point.
@@ -59,7 +59,7 @@ pub fn cost(cost: &Cost) -> String {
 #[must_use]
 pub fn price(product: &Product) -> String {
     match &product.price {
-        Some(Price::PriceSats(amount)) => sats(*amount),
+        Some(Price::PriceSats(amount)) => sats(Sats(*amount)),
         Some(Price::PriceFiat(price)) => fiat(price),
         None => "no price".to_owned(),
     }
@@ -73,7 +73,7 @@ pub fn is_fiat(product: &Product) -> bool {
 
 /// About what a price in a currency is in satoshi now; none without a rate.
 #[must_use]
-pub fn about(product: &Product, rates: &[Rate]) -> Option<u64> {
+pub fn about(product: &Product, rates: &[Rate]) -> Option<Sats> {
     let Some(Price::PriceFiat(price)) = &product.price else {
         return None;
     };
@@ -81,12 +81,12 @@ pub fn about(product: &Product, rates: &[Rate]) -> Option<u64> {
     let scale = 10_u128.checked_pow(decimals_of(price))?;
     let cost = u128::from(price.minor_units) * 10_u128.pow(RATE_DECIMALS) * SATS_PER_BITCOIN;
     let per_bitcoin = u128::from(rate.minor_per_bitcoin).checked_mul(scale)?;
-    (per_bitcoin > 0).then(|| u64::try_from(cost.div_ceil(per_bitcoin)).ok())?
+    (per_bitcoin > 0).then(|| u64::try_from(cost.div_ceil(per_bitcoin)).ok().map(Sats))?
 }
 
 /// The BIP-21 URI that asks for `amount` satoshi to `address`.
 #[must_use]
-pub fn uri(address: &str, amount: u64) -> String {
+pub fn uri(address: &str, amount: Sats) -> String {
     let amount = u128::from(amount);
     let (whole, part) = (amount / SATS_PER_BITCOIN, amount % SATS_PER_BITCOIN);
     format!("bitcoin:{address}?amount={whole}.{part:08}")
@@ -94,7 +94,7 @@ pub fn uri(address: &str, amount: u64) -> String {
 
 /// The same with a Lightning invoice, where there is one. A wallet takes the way that it knows.
 #[must_use]
-pub fn unified(address: &str, amount: u64, invoice: Option<&str>) -> String {
+pub fn unified(address: &str, amount: Sats, invoice: Option<&str>) -> String {
     let invoice = invoice.map(|text| format!("{LIGHTNING}{text}"));
     uri(address, amount) + &invoice.unwrap_or_default()
 }
@@ -154,20 +154,26 @@ mod tests {
             ..Rate::default()
         };
         let rates = [rate("EUR", 6_000_000), rate("JPY", 1_000_000_000)];
-        assert_eq!(about(&priced("EUR", 150, None), &rates), Some(2_500));
-        assert_eq!(about(&priced("JPY", 500, Some(0)), &rates), Some(5_000));
+        assert_eq!(about(&priced("EUR", 150, None), &rates), Some(Sats(2_500)));
+        assert_eq!(
+            about(&priced("JPY", 500, Some(0)), &rates),
+            Some(Sats(5_000))
+        );
         assert_eq!(about(&priced("CHF", 500, None), &rates), None);
     }
 
     #[test]
     fn the_amount_of_a_wallet_link_is_in_bitcoin_with_eight_digits() {
-        assert_eq!(uri("bcrt1qx", 1500), "bitcoin:bcrt1qx?amount=0.00001500");
         assert_eq!(
-            uri("bcrt1qx", 150_000_000),
+            uri("bcrt1qx", Sats(1500)),
+            "bitcoin:bcrt1qx?amount=0.00001500"
+        );
+        assert_eq!(
+            uri("bcrt1qx", Sats(150_000_000)),
             "bitcoin:bcrt1qx?amount=1.50000000"
         );
         assert_eq!(
-            scanned(&uri("bcrt1qx", 1500)),
+            scanned(&uri("bcrt1qx", Sats(1500))),
             "BITCOIN:BCRT1QX?amount=0.00001500"
         );
         assert_eq!(scanned("bitcoin:1BoAt?amount=1"), "bitcoin:1BoAt?amount=1");
@@ -175,7 +181,7 @@ mod tests {
 
     #[test]
     fn one_code_has_address_and_invoice_in_upper_case_and_the_keys_in_lower() {
-        let link = unified("bc1qx", 1_500, Some("lnbc15u1x"));
+        let link = unified("bc1qx", Sats(1_500), Some("lnbc15u1x"));
         assert_eq!(link, "bitcoin:bc1qx?amount=0.00001500&lightning=lnbc15u1x");
         assert_eq!(
             scanned(&link),

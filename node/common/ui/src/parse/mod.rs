@@ -16,6 +16,7 @@ pub use payee::{AmountError, Payee, address, payee, recipient};
 pub use price::price;
 
 use bitcoin::{Amount, Denomination};
+use dctrl_proto::v1::Sats;
 use number::{Number, Unclear};
 
 /// Decimals that an amount may have where its unit is larger than a satoshi.
@@ -25,7 +26,7 @@ const BITCOIN_DECIMALS: usize = 8;
 ///
 /// # Errors
 /// What is wrong with it, and how to write it.
-pub fn sats(text: &str) -> Result<u64, String> {
+pub fn sats(text: &str) -> Result<Sats, String> {
     let text = visible(text);
     let (number, unit) = unit_of(&text);
     let wrong = || format!("`{text}` is no amount: write `1500` for satoshi, or `0.000015 BTC`");
@@ -52,7 +53,7 @@ pub fn sats(text: &str) -> Result<u64, String> {
     })?;
     let amount = Amount::from_str_in(&read.to_string(), unit);
     amount
-        .map(Amount::to_sat)
+        .map(|amount| Sats(amount.to_sat()))
         .map_err(|error| format!("`{text}`: {error}"))
 }
 
@@ -120,12 +121,12 @@ mod tests {
             "BTC 0.0025",
             "\u{200e}250000\u{200b}",
         ] {
-            assert_eq!(sats(text), Ok(250_000), "{text}");
+            assert_eq!(sats(text), Ok(Sats(250_000)), "{text}");
         }
-        assert_eq!(sats("0"), Ok(0));
-        assert_eq!(sats("1.250.000"), Ok(1_250_000));
-        assert_eq!(sats("1,234.5 BTC"), Ok(123_450_000_000));
-        assert_eq!(sats(&u64::MAX.to_string()), Ok(u64::MAX));
+        assert_eq!(sats("0"), Ok(Sats::ZERO));
+        assert_eq!(sats("1.250.000"), Ok(Sats(1_250_000)));
+        assert_eq!(sats("1,234.5 BTC"), Ok(Sats(123_450_000_000)));
+        assert_eq!(sats(&u64::MAX.to_string()), Ok(Sats::MAX));
     }
 
     #[test]
@@ -133,9 +134,9 @@ mod tests {
         const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
         let amounts = (0..16).map(|digits| 10_u64.pow(digits) + u64::from(digits));
         for amount in amounts {
-            assert_eq!(sats(&text::sats(amount)), Ok(amount));
-            let uri = money::uri(ADDRESS, amount);
-            assert_eq!(recipient(&uri), Ok((ADDRESS.to_owned(), amount)));
+            assert_eq!(sats(&text::sats(Sats(amount))), Ok(Sats(amount)));
+            let uri = money::uri(ADDRESS, Sats(amount));
+            assert_eq!(recipient(&uri), Ok((ADDRESS.to_owned(), Sats(amount))));
             for currency in ["EUR", "JPY", "KWD", "CLF"] {
                 let fiat = Price::PriceFiat(FiatPrice {
                     currency: currency.to_owned(),

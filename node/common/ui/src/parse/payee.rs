@@ -1,6 +1,7 @@
 //! Parses the recipient of a payment: a bitcoin address, or a BIP-21 URI with an amount.
 
 use bitcoin::{Address, Amount, Denomination, address::NetworkUnchecked};
+use dctrl_proto::v1::Sats;
 use thiserror::Error;
 
 use super::{sats, visible};
@@ -17,7 +18,7 @@ pub struct Payee {
     /// The address, as it is written in the state: bech32 in small letters.
     pub address: String,
     /// What a URI asks for.
-    pub sats: Option<u64>,
+    pub sats: Option<Sats>,
 }
 
 /// Why the amount to pay is not clear.
@@ -30,9 +31,9 @@ pub enum AmountError {
     #[error("the URI asks for {}, and you pay {}", text::sats(*asked), text::sats(*given))]
     Differs {
         /// The amount in the URI, in satoshi.
-        asked: u64,
+        asked: Sats,
         /// The amount that the person gave, in satoshi.
-        given: u64,
+        given: Sats,
     },
 }
 
@@ -41,7 +42,7 @@ impl Payee {
     ///
     /// # Errors
     /// The URI asks for another amount.
-    pub fn paid(self, sats: u64) -> Result<String, AmountError> {
+    pub fn paid(self, sats: Sats) -> Result<String, AmountError> {
         match self.sats.filter(|asked| *asked != sats) {
             None => Ok(self.address),
             Some(asked) => Err(AmountError::Differs { asked, given: sats }),
@@ -52,7 +53,7 @@ impl Payee {
     ///
     /// # Errors
     /// There is no amount, or the URI asks for another one.
-    pub fn payment(self, sats: Option<u64>) -> Result<(String, u64), AmountError> {
+    pub fn payment(self, sats: Option<Sats>) -> Result<(String, Sats), AmountError> {
         let sats = sats.or(self.sats).ok_or(AmountError::Missing)?;
         Ok((self.paid(sats)?, sats))
     }
@@ -95,7 +96,7 @@ pub fn address(text: &str) -> Result<String, String> {
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn recipient(text: &str) -> Result<(String, u64), String> {
+pub fn recipient(text: &str) -> Result<(String, Sats), String> {
     let (payee, typed) = match text.find(['=', '?']) {
         Some(at) if text[at..].starts_with('=') => {
             (payee(&text[..at])?, Some(sats(&text[at + 1..])?))
@@ -126,7 +127,7 @@ fn canonical(address: &str) -> Result<String, String> {
 }
 
 /// What the parameters of a URI ask for.
-fn asked(query: &str) -> Result<Option<u64>, String> {
+fn asked(query: &str) -> Result<Option<Sats>, String> {
     let mut sats = None;
     for parameter in query.split('&').filter(|parameter| !parameter.is_empty()) {
         let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
@@ -145,7 +146,7 @@ fn asked(query: &str) -> Result<Option<u64>, String> {
             ));
         }
     }
-    Ok(sats)
+    Ok(sats.map(Sats))
 }
 
 #[cfg(test)]
@@ -171,10 +172,13 @@ mod tests {
             format!("BITCOIN:{capitals}?AMOUNT=0.0003"),
             "bc1q w508 d6qe jxtd g4y5 r3za rvar y0c5 xw7k v8f3 t4=30000".to_owned(),
         ] {
-            let expected = Ok((ADDRESS.to_owned(), 30_000));
+            let expected = Ok((ADDRESS.to_owned(), Sats(30_000)));
             assert_eq!(recipient(&text), expected, "{text}");
         }
-        assert_eq!(recipient(&format!("{OLD}=5")), Ok((OLD.to_owned(), 5)));
+        assert_eq!(
+            recipient(&format!("{OLD}=5")),
+            Ok((OLD.to_owned(), Sats(5)))
+        );
     }
 
     #[test]
@@ -204,10 +208,10 @@ mod tests {
     #[test]
     fn an_amount_given_with_a_uri_must_match_it() {
         let payee = || payee(&format!("bitcoin:{ADDRESS}?amount=0.0003")).unwrap();
-        let paid = (ADDRESS.to_owned(), 30_000);
+        let paid = (ADDRESS.to_owned(), Sats(30_000));
         assert_eq!(payee().payment(None).unwrap(), paid);
-        assert_eq!(payee().payment(Some(30_000)).unwrap(), paid);
-        let refusal = payee().payment(Some(5)).unwrap_err().to_string();
+        assert_eq!(payee().payment(Some(Sats(30_000))).unwrap(), paid);
+        let refusal = payee().payment(Some(Sats(5))).unwrap_err().to_string();
         assert!(refusal.contains("asks for 30,000 sats"), "{refusal}");
     }
 }

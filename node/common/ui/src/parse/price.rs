@@ -18,7 +18,7 @@ pub fn price(text: &str) -> Result<Price, String> {
     let shown = visible(text);
     let (number, unit) = unit_of(&shown);
     if unit.is_empty() || bitcoin_unit(unit).is_some() {
-        return sats(text).map(Price::PriceSats);
+        return sats(text).map(|sats| Price::PriceSats(sats.0));
     }
     if unit.len() != 3 || !unit.bytes().all(|byte| byte.is_ascii_uppercase()) {
         return Err(format!(

@@ -2,7 +2,7 @@
 
 use dctrl_proto::{
     currency::{DECIMALS, DECIMALS_MAX, decimals, decimals_of},
-    v1::{FiatPrice, PaymentState, Rate, VendState, product},
+    v1::{FiatPrice, PaymentState, Rate, Sats, SignedSats, VendState, product},
 };
 
 use crate::format::{date, number};
@@ -19,17 +19,14 @@ pub fn grouped(number: i64) -> String {
 
 /// An amount in satoshi: `1,500 sats`.
 #[must_use]
-pub fn sats(amount: u64) -> String {
-    format!(
-        "{} sats",
-        grouped(i64::try_from(amount).unwrap_or(i64::MAX))
-    )
+pub fn sats(amount: Sats) -> String {
+    format!("{} sats", grouped(amount.saturating_signed().0))
 }
 
 /// A balance in satoshi: `-400 sats`.
 #[must_use]
-pub fn signed_sats(amount: i64) -> String {
-    format!("{} sats", grouped(amount))
+pub fn signed_sats(amount: SignedSats) -> String {
+    format!("{} sats", grouped(amount.0))
 }
 
 /// The start of an id or hash in hexadecimal; `-` for an empty one.
@@ -99,7 +96,7 @@ pub fn payment_state(state: PaymentState, confirmations: u32) -> String {
 pub fn price(price: Option<&product::Price>) -> String {
     match price {
         None => "-".to_owned(),
-        Some(product::Price::PriceSats(amount)) => sats(*amount),
+        Some(product::Price::PriceSats(amount)) => sats(Sats(*amount)),
         Some(product::Price::PriceFiat(fiat)) => fiat_price(fiat),
     }
 }

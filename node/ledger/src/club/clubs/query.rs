@@ -3,8 +3,8 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     CallerReply, ClubNeed, ClubReply, DuesInvoice, DuesState, GetClubRequest,
-    ListMembershipsRequest, MembershipList, MembershipReply, MembershipSet, MembershipView,
-    Refusal, SealedDetails, SiteMember, Standing,
+    ListMembershipsRequest, MemberId, MembershipList, MembershipReply, MembershipSet,
+    MembershipView, Refusal, Sats, SealedDetails, SiteId, SiteMember, Standing,
 };
 
 use super::records;
@@ -30,7 +30,7 @@ const INVOICES_MAX: usize = 120;
 pub fn require_site_reader(
     state: &dyn StateRead,
     reader: &Reader,
-    site_id: &str,
+    site_id: &SiteId,
 ) -> Result<(), Refusal> {
     match reader {
         Reader::Staff(id) if rights::has(state, id, site_id, Permission::Read) => Ok(()),
@@ -45,7 +45,7 @@ pub fn require_site_reader(
 pub fn require_details(
     state: &dyn StateRead,
     caller: &CallerReply,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Result<(), Refusal> {
     let site_id = club_records::site_of(state, member_id);
     let reads = |row: &SiteMember| {
@@ -101,7 +101,7 @@ pub fn club(
     Ok(reply)
 }
 
-fn needs(state: &dyn StateRead, site_id: &str) -> Vec<ClubNeed> {
+fn needs(state: &dyn StateRead, site_id: &SiteId) -> Vec<ClubNeed> {
     let mut all = Vec::new();
     for one in club_records::memberships(state, site_id) {
         let id = &one.member_id;
@@ -128,7 +128,7 @@ fn needs(state: &dyn StateRead, site_id: &str) -> Vec<ClubNeed> {
         for invoice in dues::invoices::open(state, &one) {
             match (invoice.state(), invoice.history.last()) {
                 (DuesState::Disputed, _) => add(1, format!("Invoice {} is disputed.", invoice.id)),
-                (DuesState::Paused, Some(last)) if one.coming_sats == 0 => add(
+                (DuesState::Paused, Some(last)) if one.coming_sats == Sats::ZERO => add(
                     2,
                     format!("Invoice {} is paused. {}", invoice.id, last.cause),
                 ),
@@ -146,7 +146,7 @@ fn needs(state: &dyn StateRead, site_id: &str) -> Vec<ClubNeed> {
         .collect()
 }
 
-pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> MembershipView {
+pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipView {
     let membership = club_records::membership(state, member_id).ok();
     let open = membership
         .iter()
@@ -178,7 +178,7 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &str) -> MembershipView {
 pub fn membership(
     state: &dyn StateRead,
     reader: &Reader,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Result<MembershipReply, Refusal> {
     let site_id = club_records::site_of(state, member_id);
     if reader.member_id() != Some(member_id) {
@@ -218,13 +218,17 @@ pub fn memberships(
     require_site_reader(state, reader, &request.site_id)?;
     club_records::require(state, &request.site_id)?;
     let (list, limit) = (
-        club_records::listed(&request.site_id, ""),
+        club_records::listed(&request.site_id, &MemberId::NONE),
         request.limit.min(PAGE_MAX) as usize,
     );
     let page = page::by_id(state, &list, limit, &request.after, String::clone);
     Ok(MembershipList {
         height: tables::meta(state).height,
-        views: page.rows.iter().map(|id| view(state, id)).collect(),
+        views: page
+            .rows
+            .into_iter()
+            .map(|id| view(state, &id.into()))
+            .collect(),
         next: page.next,
     })
 }

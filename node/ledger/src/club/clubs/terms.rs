@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{Club, Membership, MembershipTerms, Refusal};
+use dctrl_proto::v1::{Club, MemberId, Membership, MembershipTerms, Refusal};
 
 use crate::StateRead;
 use crate::club::clubs;
@@ -95,7 +95,7 @@ pub(super) fn follow_family(scope: &mut Scope<'_>, before: &Membership, now: &Me
         if one.standing().runs() {
             one.payer_id()
         } else {
-            ""
+            const { &MemberId::NONE }
         }
     });
     if left == joined {

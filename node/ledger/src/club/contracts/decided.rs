@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use dctrl_proto::contract::{WHOLE, digest};
 use dctrl_proto::v1::{
     Contract, ContractKind, ContractState, ContractTerms, ContractVersion, PayoutRules, Refusal,
-    Share, SiteShares,
+    Share, SiteId, SiteShares,
 };
 use prost::Message;
 
@@ -34,7 +34,7 @@ pub(super) fn adopt(scope: &mut Scope<'_>) {
 
 /// The sites whose shares differ from those that were taken last, with their new ones: first
 /// those that have some, so that who only moves to another site keeps what has accrued.
-fn changes(state: &dyn StateRead, rows: &[SiteShares]) -> Vec<(String, Option<Vec<Share>>)> {
+fn changes(state: &dyn StateRead, rows: &[SiteShares]) -> Vec<(SiteId, Option<Vec<Share>>)> {
     let before = tables::read::<PayoutRules>(state, splits::DECIDED)
         .unwrap_or_default()
         .shares;
@@ -120,7 +120,7 @@ fn take(scope: &mut Scope<'_>, rows: &[SiteShares]) {
     }
 }
 
-fn fresh(scope: &Scope<'_>, site_id: String, today: &str) -> Contract {
+fn fresh(scope: &Scope<'_>, site_id: SiteId, today: &str) -> Contract {
     let id = |number: u32| {
         format!(
             "c{}",

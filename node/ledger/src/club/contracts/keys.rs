@@ -1,6 +1,6 @@
 //! Keys of contracts, and of the indexes that lead to them.
 
-use dctrl_proto::v1::{Contract, ContractKind, ContractTerms};
+use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, MemberId, SiteId};
 
 use crate::core::keys::text;
 use crate::money::payouts::splits;
@@ -37,11 +37,11 @@ fn index(kind: &str, of: &str) -> Vec<u8> {
     text(INDEXES, &format!("{kind}/{}/", hex::encode(of)))
 }
 
-pub(super) fn of_member(id: &str) -> Vec<u8> {
+pub(super) fn of_member(id: &MemberId) -> Vec<u8> {
     index("member", id)
 }
 
-pub(super) fn of_site(id: &str) -> Vec<u8> {
+pub(super) fn of_site(id: &SiteId) -> Vec<u8> {
     index("site", id)
 }
 
@@ -50,12 +50,12 @@ pub(super) fn proposed() -> Vec<u8> {
 }
 
 /// Those that bind a member to a club.
-pub(super) fn joining(member_id: &str) -> Vec<u8> {
+pub(super) fn joining(member_id: &MemberId) -> Vec<u8> {
     index("joining", member_id)
 }
 
 /// Those that bind a site's earnings.
-pub(super) fn sharing(site_id: &str) -> Vec<u8> {
+pub(super) fn sharing(site_id: &SiteId) -> Vec<u8> {
     index("sharing", site_id)
 }
 

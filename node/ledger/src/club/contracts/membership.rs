@@ -4,8 +4,8 @@
 use dctrl_proto::calendar::Day;
 use dctrl_proto::currency::decimals_of;
 use dctrl_proto::v1::{
-    Club, Contract, ContractKind, ContractState, ContractTerms, ContractVersion, Cost, Membership,
-    Refusal,
+    Club, Contract, ContractKind, ContractState, ContractTerms, ContractVersion, Cost, MemberId,
+    Membership, Refusal, Sats, SiteId,
 };
 
 use crate::StateRead;
@@ -21,7 +21,7 @@ use crate::money::exchange_rates::costs;
 /// In the smallest unit of the club's currency, if it is a whole number of those.
 fn amount(club: &Club, price: &Cost) -> Option<u64> {
     let Some(fiat) = &price.fiat else {
-        return club.currency.is_empty().then_some(price.sats);
+        return club.currency.is_empty().then_some(price.sats.0);
     };
     let (scaled, unit) = (
         u128::from(fiat.minor_units) * 10_u128.pow(club.decimals),
@@ -80,7 +80,7 @@ pub(super) fn paid_until(state: &dyn StateRead, terms: &ContractTerms) -> Option
     let is_meant = terms.kind() == ContractKind::Membership && membership.standing().runs();
     invoices::newest(state, &membership)
         .take_while(|one| is_meant && one.site_id == terms.site_id)
-        .find(|one| one.paid_sats + one.transferred_amount > 0)
+        .find(|one| one.paid_sats > Sats::ZERO || one.transferred_amount > 0)
         .and_then(|one| Day::parse(&one.to_on))
 }
 
@@ -104,7 +104,11 @@ pub(super) fn hold(scope: &mut Scope<'_>, contract: &mut Contract) {
     }
 }
 
-fn at(state: &dyn StateRead, member_id: &str, site_id: &str) -> impl Iterator<Item = Contract> {
+fn at(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> impl Iterator<Item = Contract> {
     contracts::listed(state, &keys::joining(member_id))
         .into_iter()
         .filter(move |one| one.site_id == site_id)
@@ -114,7 +118,7 @@ fn at(state: &dyn StateRead, member_id: &str, site_id: &str) -> impl Iterator<It
 pub(crate) fn month_amount(
     state: &dyn StateRead,
     club: &Club,
-    member_id: &str,
+    member_id: &MemberId,
     day: &str,
 ) -> Option<u64> {
     at(state, member_id, &club.site_id)
@@ -124,8 +128,8 @@ pub(crate) fn month_amount(
 /// Refuses to end a membership past its contract.
 pub(crate) fn require_none(
     state: &dyn StateRead,
-    member_id: &str,
-    site_id: &str,
+    member_id: &MemberId,
+    site_id: &SiteId,
 ) -> Result<(), Refusal> {
     match at(state, member_id, site_id).find(|one| one.state() == ContractState::Active) {
         Some(one) => Err(precond(
@@ -182,7 +186,7 @@ pub(crate) fn require_club(
 }
 
 /// A ban ends the member's contracts with the club at once, and what the club has offered.
-pub(crate) fn ban(scope: &mut Scope<'_>, member_id: &str, site_id: &str, today: Day) {
+pub(crate) fn ban(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId, today: Day) {
     let why = "The club has ended the membership.";
     let mut all = contracts::of_member(scope, member_id);
     if contracts::LIVE.is_complete(scope) {

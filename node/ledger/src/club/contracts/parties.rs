@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use dctrl_proto::action::Role;
 use dctrl_proto::contract::FEDERATION;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Contract, ContractKind, ContractVersion, Refusal};
+use dctrl_proto::v1::{Contract, ContractKind, ContractVersion, MemberId, Refusal};
 
 use crate::StateRead;
 use crate::club::contracts;
@@ -19,7 +19,7 @@ use crate::core::votes::majority;
 use crate::identity::members;
 use crate::identity::sites::{self, rights};
 
-fn manages(state: &dyn StateRead, member_id: &str, contract: &Contract) -> bool {
+fn manages(state: &dyn StateRead, member_id: &MemberId, contract: &Contract) -> bool {
     rights::has(state, member_id, &contract.site_id, Permission::Manage)
 }
 
@@ -115,7 +115,7 @@ pub(super) fn awaited(
 }
 
 /// All who answer for it.
-pub(super) fn people(view: &View<'_>, contract: &Contract) -> BTreeSet<String> {
+pub(super) fn people(view: &View<'_>, contract: &Contract) -> BTreeSet<MemberId> {
     let mut all = rights::holders(view, &contract.site_id, Permission::Manage);
     all.extend(
         contract

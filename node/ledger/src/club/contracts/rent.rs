@@ -2,7 +2,7 @@
 //! budget. What the tab does not have is owed, and taken as soon as a day finds it there.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Contract, MailKind};
+use dctrl_proto::v1::{Contract, MailKind, Sats, SiteId};
 
 use crate::club::dues;
 use crate::core::scope::Scope;
@@ -26,7 +26,7 @@ pub(super) fn settle(scope: &mut Scope<'_>, contract: &mut Contract, today: Day)
     let has_charged = contract.owed_sats > before;
     let tab = PrepaidBalance::tab(&payer);
     let sats = prepaid_balance::own_sats(scope, &tab).min(contract.owed_sats);
-    if sats > 0 && members::limits::require_undisputed(&scope.view(), &payer).is_ok() {
+    if sats > Sats::ZERO && members::limits::require_undisputed(&scope.view(), &payer).is_ok() {
         prepaid_balance::spend(
             scope,
             &contract.id,
@@ -38,12 +38,12 @@ pub(super) fn settle(scope: &mut Scope<'_>, contract: &mut Contract, today: Day)
         contract.owed_sats -= sats;
         contract.paid_sats += sats;
     }
-    if has_charged && contract.owed_sats > 0 {
+    if has_charged && contract.owed_sats > Sats::ZERO {
         let words = format!(
             "Contract {}: {} sats for hosting are open. Top up your tab.",
             contract.id, contract.owed_sats
         );
-        email::enqueue(scope, &payer, "", MailKind::Contract, &words);
+        email::enqueue(scope, &payer, &SiteId::NONE, MailKind::Contract, &words);
     }
 }
 
@@ -69,7 +69,7 @@ fn charge(scope: &Scope<'_>, contract: &mut Contract, today: Day) -> bool {
         [from.until(behind), from.first(0).until(from.first(1))].map(i64::unsigned_abs);
     contract.owed_sats = contract
         .owed_sats
-        .saturating_add((sats * days + month / 2) / month);
+        .saturating_add((sats * days + Sats(month / 2)) / month);
     contract.next_on = behind.to_string();
     true
 }

@@ -1,7 +1,7 @@
 //! What time and signatures have made of a contract.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Contract, ContractKind, ContractState};
+use dctrl_proto::v1::{Contract, ContractKind, ContractState, Sats};
 
 use crate::club::contracts::{self, keys, membership, rent, splits};
 use crate::club::dues;
@@ -51,7 +51,7 @@ pub(super) fn review(scope: &mut Scope<'_>, mut contract: Contract) {
             .as_ref()
             .map(|one| one.proposed_at_ms + OPEN_MS),
         (!contract.trouble.is_empty()).then(|| (now_ms + 1).next_multiple_of(HOUR_MS)),
-        (contract.owed_sats > 0).then(|| zone.at_ms(today.plus(1), 0)),
+        (contract.owed_sats > Sats::ZERO).then(|| zone.at_ms(today.plus(1), 0)),
     ];
     if contract.binds() {
         times.extend([

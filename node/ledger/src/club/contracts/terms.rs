@@ -2,7 +2,7 @@
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::contract::WHOLE;
-use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, MemberStatus, Refusal};
+use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, MemberId, MemberStatus, Refusal};
 use dctrl_wallet::parse_address;
 
 use crate::club::contracts::{self, keys, membership};
@@ -127,9 +127,10 @@ pub(super) fn require(
     from: Day,
 ) -> Result<(), Refusal> {
     let state = view.state;
-    let is_member =
-        |id: &str| members::find(state, id).is_some_and(|one| one.status() != MemberStatus::Left);
-    let party = |id: &str, field: String| {
+    let is_member = |id: &MemberId| {
+        members::find(state, id).is_some_and(|one| one.status() != MemberStatus::Left)
+    };
+    let party = |id: &MemberId, field: String| {
         ensure(is_member(id), || {
             invalid("contract.party", field, format!("There is no member {id}."))
         })

@@ -1,6 +1,8 @@
 //! Who came to a door, and whether it opened.
 
-use dctrl_proto::v1::{Fob, ListPassagesRequest, Passage, PassageList, Refusal, Verdict};
+use dctrl_proto::v1::{
+    Fob, ListPassagesRequest, MachineId, MemberId, Passage, PassageList, Refusal, SiteId, Verdict,
+};
 
 use crate::StateRead;
 use crate::club::{clubs, doors, fobs};
@@ -22,12 +24,12 @@ pub(super) fn note(scope: &mut Scope<'_>, passage: &mut Passage) {
 }
 
 /// Takes in a machine's report. Of one that is no door only fobs are noted that can be given out.
-pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &str, said: &Passage, at_ms: u64) {
+pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Passage, at_ms: u64) {
     let fob = fobs::find(scope, &said.fob_id).ok();
     let mut passage = Passage {
         machine_id: machine_id.to_owned(),
         time_ms: at_ms.min(scope.time_ms()),
-        member_id: String::new(),
+        member_id: MemberId::NONE,
         ..said.clone()
     };
     let Ok(at) = doors::entrance(scope, machine_id) else {
@@ -71,7 +73,11 @@ pub fn passages(
     request: &ListPassagesRequest,
 ) -> Result<PassageList, Refusal> {
     let machine = machine_records::find(state, &request.machine_id);
-    clubs::query::require_site_reader(state, reader, machine.as_ref().map_or("", |one| &one.site))?;
+    clubs::query::require_site_reader(
+        state,
+        reader,
+        machine.as_ref().map_or(&SiteId::NONE, |one| &one.site),
+    )?;
     let count = if request.limit == 0 {
         usize::MAX
     } else {

@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use dctrl_proto::door::LISTED_BYTES;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Door, DoorList, Fob, Machine, Member, Membership, Site, SiteMember, Standing, Verdict,
+    Door, DoorList, Fob, Machine, MachineId, Member, MemberId, Membership, Site, SiteId,
+    SiteMember, Standing, Verdict,
 };
 use prost::Message;
 
@@ -36,7 +37,7 @@ const RENEWALS: u64 = 24;
 pub(super) static QUEUE: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
-    fire: |scope, id| sign(scope, tables::must(doors::entrance(scope, id)).door),
+    fire: |scope, id| sign(scope, tables::must(doors::entrance(scope, &id.into())).door),
 };
 
 pub(super) fn pass(door: &Door, fob_id: &[u8]) -> Vec<u8> {
@@ -119,7 +120,7 @@ fn changed<M: Message + Default, T: PartialEq>(
 }
 
 /// The members who may open other doors than before.
-pub(super) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
+pub(super) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId> {
     let mut whose = BTreeSet::new();
     whose.extend(
         changed(scope, members::keys::MEMBERS, Member::status)
@@ -149,9 +150,9 @@ pub(super) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
 }
 
 /// The machines whose lists are made anew, if they are doors.
-pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
+pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
     let place = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
-    let mut ids: BTreeSet<String> = changed(scope, machine_records::MACHINES, place)
+    let mut ids: BTreeSet<MachineId> = changed(scope, machine_records::MACHINES, place)
         .into_iter()
         .map(|one| one.id)
         .collect();
@@ -163,7 +164,7 @@ pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<String> {
             .map(|door| door.machine_id),
     );
     let moved = changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone());
-    let moved: BTreeSet<String> = moved.into_iter().map(|site| site.id).collect();
+    let moved: BTreeSet<SiteId> = moved.into_iter().map(|site| site.id).collect();
     if !moved.is_empty() {
         let is_below = |at: &Entrance| {
             sites::lineage(scope, &at.machine.site).any(|site| moved.contains(&site.id))

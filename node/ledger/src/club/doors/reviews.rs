@@ -4,7 +4,7 @@
 //! a large change spills over into the next blocks. A door that is online asks the ledger about each
 //! fob, so a backlog delays nothing but the list that it uses without a network.
 
-use dctrl_proto::v1::SiteMember;
+use dctrl_proto::v1::{MachineId, MemberId, SiteMember};
 
 use super::lists::{self, update_entry};
 use crate::StateRead;
@@ -24,11 +24,15 @@ const fn queue(
 }
 
 /// By member: their fobs are in doubt.
-pub(super) static MEMBERS: Queue = queue(TABLES[0], TABLES[1], review_member);
+pub(super) static MEMBERS: Queue = queue(TABLES[0], TABLES[1], |scope, id| {
+    review_member(scope, &id.into())
+});
 /// By fob, in hexadecimal: it may open other doors than before.
 pub(super) static FOBS: Queue = queue(TABLES[2], TABLES[3], review_fob);
 /// By door: its whole list is in doubt.
-pub(super) static DOORS: Queue = queue(TABLES[4], TABLES[5], review_door);
+pub(super) static DOORS: Queue = queue(TABLES[4], TABLES[5], |scope, id| {
+    review_door(scope, &id.into())
+});
 
 pub(super) const TABLES: &[&[u8]] = &[
     b"door-review-member/",
@@ -69,7 +73,7 @@ pub(super) fn are_done(state: &dyn StateRead) -> bool {
         .all(|queue| queue.is_empty(state))
 }
 
-fn review_member(scope: &mut Scope<'_>, member_id: &str) {
+fn review_member(scope: &mut Scope<'_>, member_id: &MemberId) {
     for fob in fobs::of(scope, member_id) {
         FOBS.enqueue(scope, &hex::encode(fob.id));
     }
@@ -83,13 +87,13 @@ fn review_fob(scope: &mut Scope<'_>, id: &str) {
 }
 
 /// Judges the fobs that are on the list, and those of everybody with a role at the door's site.
-fn review_door(scope: &mut Scope<'_>, machine_id: &str) {
+fn review_door(scope: &mut Scope<'_>, machine_id: &MachineId) {
     let Ok(at) = doors::entrance(scope, machine_id) else {
         return sweep::rewind(scope, &DOORS, machine_id);
     };
     let passes = lists::pass(&at.door, &[]);
     let roles = sites::lineage(scope, &at.machine.site);
-    let roles = roles.map(|site| sites::keys::roles(&site.id, ""));
+    let roles = roles.map(|site| sites::keys::roles(&site.id, &MemberId::NONE));
     let prefixes = roles.chain([passes.clone()]).collect();
     let visit = |scope: &mut Scope<'_>, key: &[u8], value: &[u8]| {
         if let Some(fob_id) = key.strip_prefix(passes.as_slice()) {

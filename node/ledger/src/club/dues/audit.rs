@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{DuesState, Membership};
+use dctrl_proto::v1::{DuesState, Membership, Sats};
 
 use super::{invoices, money};
 use crate::StateRead;
@@ -13,7 +13,7 @@ use crate::money::books;
 
 pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
     for membership in tables::rows::<Membership>(state, club_records::MEMBERSHIPS) {
-        let (id, mut open, mut owed) = (&membership.member_id, BTreeSet::new(), 0);
+        let (id, mut open, mut owed) = (&membership.member_id, BTreeSet::new(), Sats::ZERO);
         for one in invoices::newest(state, &membership) {
             let is_over = matches!(one.state(), DuesState::Paid | DuesState::Waived);
             let settled = one.paid_sats + one.transferred_sats + one.waived_sats;
@@ -21,18 +21,17 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
                 settled <= one.sats && is_over == (settled == one.sats),
                 || format!("Invoice {} does not add up.", one.id),
             );
-            found.sums.add(
-                books::DUES,
-                books::signed(one.sats) - books::signed(one.waived_sats),
-            );
             found
                 .sums
-                .add(books::DUES_KEPT, -books::signed(one.transferred_sats));
+                .add(books::DUES, one.sats.signed() - one.waived_sats.signed());
+            found
+                .sums
+                .add(books::DUES_KEPT, -one.transferred_sats.signed());
             owed += one.open_sats();
             open.extend((!is_over).then_some(one.id));
         }
         let holds = open == membership.open.iter().cloned().collect()
-            && books::signed(owed) == books::balance_sats(state, &money::owed(id));
+            && owed.signed() == books::balance_sats(state, &money::owed(id));
         found.expect(holds, || {
             format!("What {id} owes does not follow from their invoices.")
         });

@@ -1,6 +1,6 @@
 //! Payments to invoices' addresses, and whether the federation would know of one.
 
-use dctrl_proto::v1::Payment;
+use dctrl_proto::v1::{Payment, Sats};
 
 use super::money::{self, Way};
 use super::{File, HOUR_MS, keys};
@@ -40,11 +40,11 @@ pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment)
     let [from, to] =
         [before, payment].map(|one| payments::account(one.state()).filter(|_| one.booked));
     let key = outpoint(keys::COMING, payments::outpoint_of(payment));
-    let came: u64 = tables::read(scope, &key).unwrap_or_default();
+    let came = Sats(tables::read(scope, &key).unwrap_or_default());
     let comes = if !payment.booked && payments::account(payment.state()).is_some() {
         sats
     } else {
-        0
+        Sats::ZERO
     };
     if (from, came) == (to, comes) {
         return;
@@ -52,8 +52,8 @@ pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment)
     let mut file = File::of(scope, id);
     file.membership.coming_sats = file.membership.coming_sats - came + comes;
     match comes {
-        0 => scope.delete(key),
-        _ => scope.put(key, &comes),
+        Sats::ZERO => scope.delete(key),
+        _ => scope.put(key, &comes.0),
     }
     match (from, to) {
         (None, Some(to)) => {
@@ -64,7 +64,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment)
         }
         (Some(from), None) => {
             let missing = sats.saturating_sub(money::credit_sats(scope, id));
-            money::reopen(scope, &mut file, Way::Bitcoin, missing);
+            money::reopen(scope, &mut file, Way::Bitcoin, missing.0);
             let (found, words) = (
                 sats.min(money::credit_sats(scope, id)),
                 "gone from the chain",

@@ -2,7 +2,9 @@
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Billing, DuesInvoice, DuesState, DuesStep, MailKind, Membership, Refusal};
+use dctrl_proto::v1::{
+    Billing, DuesInvoice, DuesState, DuesStep, MailKind, MemberId, Membership, Refusal, Sats,
+};
 
 use super::keys;
 use crate::StateRead;
@@ -35,13 +37,13 @@ pub(crate) fn record(invoice: DuesInvoice) -> RecordEvent {
     RecordEvent::new("dues", Event::Dues(invoice))
 }
 
-pub(super) fn id(member_id: &str, count: u32) -> String {
+pub(super) fn id(member_id: &MemberId, count: u32) -> String {
     format!("{member_id}.{count:04}")
 }
 
 /// Whose an invoice with this id would be.
-pub(super) fn member_in(id: &str) -> &str {
-    id.split('.').next().unwrap_or_default()
+pub(super) fn member_in(id: &str) -> MemberId {
+    id.split('.').next().unwrap_or_default().into()
 }
 
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
@@ -51,7 +53,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refus
 
 pub(super) fn require_open(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
     let invoice = find(state, id)?;
-    ensure(invoice.open_sats() > 0, || {
+    ensure(invoice.open_sats() > Sats::ZERO, || {
         precond("dues.settled", "Nothing of this invoice is open.")
     })?;
     Ok(invoice)
@@ -99,7 +101,7 @@ pub(super) fn save(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
     }
     let asked = text(keys::ASKED, &invoice.id);
     if invoice.billing() == Billing::Asked
-        && invoice.open_sats() > 0
+        && invoice.open_sats() > Sats::ZERO
         && invoice.state() != DuesState::Disputed
     {
         scope.put(asked, &invoice.id);

@@ -1,7 +1,9 @@
 //! What the next period costs, and its invoice.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Club, DuesInvoice, DuesState, FiatPrice, MailKind, Membership, Standing};
+use dctrl_proto::v1::{
+    Club, DuesInvoice, DuesState, FiatPrice, MailKind, Membership, Sats, Standing,
+};
 
 use super::{File, day, invoices, money};
 use crate::StateRead;
@@ -13,7 +15,7 @@ use crate::money::exchange_rates::rates;
 use crate::money::{books, tabs};
 
 /// Of one invoice: a bitcoin. So no club can make the books overflow.
-const SATS_MAX: u64 = 100_000_000;
+const SATS_MAX: Sats = Sats(100_000_000);
 /// With so many open invoices a membership rests: the periods of that time are not billed.
 const OPEN_MAX: usize = 16;
 
@@ -90,7 +92,7 @@ pub(super) fn rate(view: &View<'_>, currency: &str) -> Result<Option<u64>, Strin
         .transpose()
 }
 
-fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<u64, String> {
+fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<Sats, String> {
     address::require_unused(view).map_err(|refusal| refusal.message)?;
     let price = FiatPrice {
         currency: invoice.currency.clone(),
@@ -99,7 +101,7 @@ fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<u64, String> {
     };
     let sats = match rate(view, &invoice.currency)? {
         Some(rate) => rates::in_sats(&price, rate, view.policy().price_spread_bps),
-        None => Some(invoice.amount),
+        None => Some(Sats(invoice.amount)),
     };
     sats.filter(|sats| *sats <= SATS_MAX)
         .ok_or_else(|| "An invoice is for one bitcoin at most.".to_owned())

@@ -4,7 +4,7 @@
 //! only what a member has given for dues.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DuesInvoice, DuesState, MailKind, Membership};
+use dctrl_proto::v1::{DuesInvoice, DuesState, MailKind, MemberId, Membership, Sats};
 
 use super::{File, invoices};
 use crate::StateRead;
@@ -28,29 +28,31 @@ pub(super) enum Way {
 }
 
 impl Way {
+    /// In sats for bitcoin, and in the smallest unit of the club's currency for transfers.
     pub(super) fn paid(self, invoice: &DuesInvoice) -> u64 {
         match self {
-            Self::Bitcoin => invoice.paid_sats,
+            Self::Bitcoin => invoice.paid_sats.0,
             Self::Bank => invoice.transferred_amount,
         }
     }
 }
 
-pub(super) fn owed(member_id: &str) -> String {
+pub(super) fn owed(member_id: &MemberId) -> String {
     format!("{}{member_id}", books::DUES_OWED)
 }
 
-pub(super) fn credit(member_id: &str) -> String {
+pub(super) fn credit(member_id: &MemberId) -> String {
     format!("{}{member_id}", books::DUES_CREDIT)
 }
 
-pub(crate) fn credit_sats(state: &dyn StateRead, member_id: &str) -> u64 {
+pub(crate) fn credit_sats(state: &dyn StateRead, member_id: &MemberId) -> Sats {
     books::balance_sats(state, &credit(member_id)).unsigned_abs()
 }
 
 /// `part` of `whole`, in `sats`.
-fn share(sats: u64, part: u64, whole: u64) -> u64 {
+fn share(sats: Sats, part: u64, whole: u64) -> Sats {
     u64::try_from(u128::from(sats) * u128::from(part) / u128::from(whole))
+        .map(Sats)
         .expect("a part is no more than the whole")
 }
 
@@ -59,16 +61,16 @@ pub(crate) fn receive(
     scope: &mut Scope<'_>,
     reference: &str,
     from: &str,
-    member_id: &str,
-    sats: u64,
+    member_id: &MemberId,
+    sats: Sats,
 ) {
     books::transfer(scope, reference, "for dues", from, &credit(member_id), sats);
     dues::review(scope, member_id);
 }
 
 /// What was paid in advance is the member's to spend again.
-pub(super) fn onto_tab(scope: &mut Scope<'_>, member_id: &str, sats: u64) {
-    if sats > 0 {
+pub(super) fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId, sats: Sats) {
+    if sats > Sats::ZERO {
         prepaid_balance::give(
             scope,
             member_id,
@@ -90,7 +92,7 @@ pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
         file.membership.credit_amount =
             transfer(scope, invoice, file.membership.credit_amount, file.today);
         let sats = credit_sats(scope, &invoice.member_id).min(invoice.open_sats());
-        if sats > 0 {
+        if sats > Sats::ZERO {
             let (id, member_id) = (&invoice.id, &invoice.member_id);
             books::transfer(
                 scope,
@@ -113,10 +115,14 @@ pub(super) fn collect(scope: &mut Scope<'_>, file: &mut File) {
         }
     }
     // The first one counts, and none that a notice has waived behind it.
-    if file.open.first().is_some_and(|one| one.open_sats() == 0) {
+    if file
+        .open
+        .first()
+        .is_some_and(|one| one.open_sats() == Sats::ZERO)
+    {
         file.membership.is_new = false;
     }
-    file.open.retain(|one| one.open_sats() > 0);
+    file.open.retain(|one| one.open_sats() > Sats::ZERO);
 }
 
 /// Pays with what the club has received, and says what is left of that.
@@ -146,7 +152,7 @@ pub(super) fn transfer(
 
 fn paid(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str, today: Day) {
     let state = match invoice.state() {
-        _ if invoice.open_sats() == 0 => {
+        _ if invoice.open_sats() == Sats::ZERO => {
             invoices::write(scope, invoice, MailKind::Receipt, today);
             DuesState::Paid
         }
@@ -184,17 +190,20 @@ pub(super) fn recent(state: &dyn StateRead, membership: &Membership) -> Vec<Dues
 /// new one. Satoshi go back to the member's credit.
 pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wanted: u64) {
     for mut invoice in recent(scope, &file.membership) {
-        let (taken, was_settled) = (wanted.min(way.paid(&invoice)), invoice.open_sats() == 0);
+        let (taken, was_settled) = (
+            wanted.min(way.paid(&invoice)),
+            invoice.open_sats() == Sats::ZERO,
+        );
         if taken == 0 {
             continue;
         }
         wanted -= taken;
         let (to, sats, cause) = match way {
             Way::Bitcoin => {
-                invoice.paid_sats -= taken;
+                invoice.paid_sats -= Sats(taken);
                 (
                     credit(&invoice.member_id),
-                    taken,
+                    Sats(taken),
                     "A payment is gone from the chain.",
                 )
             }
@@ -217,7 +226,7 @@ pub(super) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wante
             &to,
             sats,
         );
-        if was_settled && sats > 0 {
+        if was_settled && sats > Sats::ZERO {
             invoices::write(scope, &mut invoice, MailKind::Reopened, file.today);
             invoices::give_time(
                 scope,

@@ -1,5 +1,7 @@
 //! Keys of fobs.
 
+use dctrl_proto::v1::{MemberId, SiteId};
+
 pub(crate) const FOBS: &[u8] = b"fob/";
 const OF_MEMBERS: &[u8] = b"fob-member/";
 const OF_SITES: &[u8] = b"fob-site/";
@@ -15,12 +17,12 @@ pub(super) fn fob(id: &[u8]) -> Vec<u8> {
 }
 
 /// The fob's id.
-pub(super) fn of_member(member_id: &str, id: &[u8]) -> Vec<u8> {
+pub(super) fn of_member(member_id: &MemberId, id: &[u8]) -> Vec<u8> {
     [OF_MEMBERS, member_id.as_bytes(), b"/", id].concat()
 }
 
 /// The fob's id.
-pub(super) fn of_site(site_id: &str, id: &[u8]) -> Vec<u8> {
+pub(super) fn of_site(site_id: &SiteId, id: &[u8]) -> Vec<u8> {
     [OF_SITES, site_id.as_bytes(), b"/", id].concat()
 }
 

@@ -1,6 +1,8 @@
 //! Reads of fobs.
 
-use dctrl_proto::v1::{Door, FobList, ListFobsRequest, Refusal, Verdict};
+use dctrl_proto::v1::{
+    Door, FobList, ListFobsRequest, MachineId, MemberId, Refusal, SiteId, Verdict,
+};
 
 use crate::StateRead;
 use crate::club::clubs::query::require_site_reader;
@@ -34,7 +36,7 @@ pub fn fobs(
         invalid("fob.whose", "member_id", "Name either a member or a site.")
     })?;
     let is_own = reader.member_id() == Some(member_id);
-    let shows = |machine_id: &str| {
+    let shows = |machine_id: &MachineId| {
         is_own
             || machine_records::find(state, machine_id)
                 .is_ok_and(|one| require_site_reader(state, reader, &one.site).is_ok())
@@ -87,8 +89,8 @@ pub fn fobs(
 }
 
 /// The doors at the sites where a member has a role: no other door opens for them.
-fn doors_near(state: &dyn StateRead, member_id: &str) -> Vec<Entrance> {
-    let site_ids: Vec<String> = sites::query::roles_by_site(state, member_id)
+fn doors_near(state: &dyn StateRead, member_id: &MemberId) -> Vec<Entrance> {
+    let site_ids: Vec<SiteId> = sites::query::roles_by_site(state, member_id)
         .into_keys()
         .collect();
     let (ids, all) = (

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{GetReportRequest, JournalEntry, Membership, Posting, Report};
+use dctrl_proto::v1::{
+    GetReportRequest, JournalEntry, MemberId, Membership, Posting, Report, SignedSats,
+};
 
 use super::{Past, Table};
 use crate::club::dues;
@@ -16,7 +18,7 @@ fn debit(entry: &JournalEntry, accounts: &str) -> i64 {
         .postings
         .iter()
         .filter(|one| one.account.starts_with(accounts))
-        .map(|one| one.amount_sats)
+        .map(|one| one.amount_sats.0)
         .sum()
 }
 
@@ -118,8 +120,8 @@ pub(super) fn accounts(past: &Past<'_>) -> Report {
         {
             let kind: Vec<&str> = account.split(':').take(2).collect();
             let row = table.row(&[&kind.join(":")]);
-            row[usize::from(past.span_ms.contains(&entry.time_ms))] += amount_sats;
-            row[2] += amount_sats;
+            row[usize::from(past.span_ms.contains(&entry.time_ms))] += amount_sats.0;
+            row[2] += amount_sats.0;
         }
     }
     let note = "In sats: what the federation has is positive, what it owes or has earned negative.";
@@ -129,7 +131,7 @@ pub(super) fn accounts(past: &Past<'_>) -> Report {
 }
 
 pub(super) fn balances(past: &Past<'_>) -> Report {
-    let (mut table, debts) = (Table::new(), PrepaidBalance::tab("").debt());
+    let (mut table, debts) = (Table::new(), PrepaidBalance::tab(&MemberId::NONE).debt());
     let columns = [
         (books::TABS, 0, -1),
         (&debts, 0, -1),
@@ -145,7 +147,7 @@ pub(super) fn balances(past: &Past<'_>) -> Report {
                 .filter(|one| column > 0 || one.standing().runs())
             {
                 table.row(&[&one.member_id, &one.standing().word()])[column] +=
-                    sign * posting.amount_sats;
+                    sign * posting.amount_sats.0;
             }
         }
     }
@@ -240,7 +242,7 @@ pub(super) fn settlement(past: &Past<'_>) -> Report {
             i64::from(past.span_ms.contains(&entry.time_ms) && debit(&entry, books::SHARED) != 0);
         for Posting {
             account,
-            amount_sats: sats,
+            amount_sats: SignedSats(sats),
         } in entry.postings
         {
             for (accounts, more) in [
@@ -283,9 +285,9 @@ pub(super) fn chores(past: &Past<'_>) -> Report {
         {
             if let Some(site) = account
                 .strip_prefix(books::BUDGETS)
-                .filter(|site| site_id.is_empty() || site == site_id)
+                .filter(|site| site_id.is_empty() || site_id == *site)
             {
-                add(table.row(&[site, &entry.reference]), [*amount_sats, 1]);
+                add(table.row(&[site, &entry.reference]), [amount_sats.0, 1]);
             }
         }
     }

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    BusBody, Club, GetReportRequest, JournalEntry, MachineChanged, Membership, Refusal,
+    BusBody, Club, GetReportRequest, JournalEntry, MachineChanged, MachineId, MemberId, Membership,
+    Refusal, SiteId,
 };
 
 use super::log;
@@ -33,9 +34,9 @@ pub(super) struct Past<'s> {
     /// The last day of which anything is known, within that.
     pub(super) last: Day,
     /// As they were at its end.
-    pub(super) memberships: BTreeMap<String, Membership>,
+    pub(super) memberships: BTreeMap<MemberId, Membership>,
     /// By machine: from which height on it stood at which site.
-    places: BTreeMap<String, Vec<(u64, String)>>,
+    places: BTreeMap<MachineId, Vec<(u64, SiteId)>>,
 }
 
 fn month(field: &str, typed: &str, otherwise: Day) -> Result<Day, Refusal> {
@@ -153,7 +154,7 @@ impl<'s> Past<'s> {
     }
 
     /// Whether a machine stood at the site then. Before the log, it stood where that first saw it.
-    pub(super) fn has_machine(&self, id: &str, height: u64) -> bool {
+    pub(super) fn has_machine(&self, id: &MachineId, height: u64) -> bool {
         let places = self.places.get(id).map_or(&[][..], Vec::as_slice);
         let place = places
             .iter()

@@ -1,7 +1,7 @@
 //! Which values the fields of a task can have.
 
 use dctrl_proto::promise::Repeat;
-use dctrl_proto::v1::{PromiseFields, PromiseKind, PromiseList, Refusal};
+use dctrl_proto::v1::{MemberId, PromiseFields, PromiseKind, PromiseList, Refusal, Sats};
 
 use crate::community::tasks::lists;
 use crate::core::ids;
@@ -13,7 +13,7 @@ const NOTES_BYTES_MAX: usize = 2_000;
 pub(super) const TAGS_MAX: usize = 20;
 const TAG_BYTES_MAX: usize = 40;
 /// Of each amount: a bitcoin.
-const SATS_MAX: u64 = 100_000_000;
+const SATS_MAX: Sats = Sats(100_000_000);
 /// For how long a device may have kept what was typed.
 const WRITTEN_MS_MAX: u64 = 30 * DAY_MS;
 
@@ -83,20 +83,20 @@ pub(super) fn check_amounts(
     at: &str,
     fields: &PromiseFields,
     kind: PromiseKind,
-    to_id: &str,
+    to_id: &MemberId,
 ) -> Result<(), Refusal> {
     if kind == PromiseKind::Chore {
         return Ok(());
     }
     rule(
-        fields.month_sats == 0 && fields.cap_sats == 0,
+        fields.month_sats == Sats::ZERO && fields.cap_sats == Sats::ZERO,
         at,
         "month_sats",
         "Only the reward of a chore grows.",
     )?;
     let pays = kind == PromiseKind::Settlement && !to_id.is_empty();
     rule(
-        pays == (fields.sats > 0),
+        pays == (fields.sats > Sats::ZERO),
         at,
         "sats",
         "A settlement with somebody has an amount; a pledge has none.",

@@ -1,6 +1,6 @@
 //! Keys of lists and tasks.
 
-use dctrl_proto::v1::{Promise, PromiseList};
+use dctrl_proto::v1::{MemberId, Promise, PromiseList, SiteId};
 
 use crate::core::keys::text;
 
@@ -26,15 +26,15 @@ pub(super) fn clock(list_id: &str) -> Vec<u8> {
     text(CLOCKS, list_id)
 }
 
-pub(super) fn owned(member_id: &str) -> Vec<u8> {
+pub(super) fn owned(member_id: &MemberId) -> Vec<u8> {
     text(INDEXES, &format!("owner/{member_id}/"))
 }
 
-pub(super) fn shared(member_id: &str) -> Vec<u8> {
+pub(super) fn shared(member_id: &MemberId) -> Vec<u8> {
     text(INDEXES, &format!("member/{member_id}/"))
 }
 
-pub(super) fn of_site(site_id: &str) -> Vec<u8> {
+pub(super) fn of_site(site_id: &SiteId) -> Vec<u8> {
     text(INDEXES, &format!("site/{site_id}/"))
 }
 
@@ -58,7 +58,7 @@ pub(super) fn indexes(list: &PromiseList) -> Vec<Vec<u8>> {
 }
 
 /// Without a member, what those of a list begin with.
-pub(super) fn score(list_id: &str, member_id: &str) -> Vec<u8> {
+pub(super) fn score(list_id: &str, member_id: &MemberId) -> Vec<u8> {
     text(SCORES, &format!("{list_id}/{member_id}"))
 }
 

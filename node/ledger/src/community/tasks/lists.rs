@@ -3,7 +3,7 @@
 use dctrl_proto::calendar::Zone;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{PromiseList, Refusal};
+use dctrl_proto::v1::{MemberId, PromiseList, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::community::tasks::keys;
@@ -36,7 +36,7 @@ pub(super) fn find(state: &dyn StateRead, id: &str) -> Option<PromiseList> {
 }
 
 /// Whether a site has any.
-pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
+pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !state.scan(&keys::of_site(site_id), None, 1).is_empty()
 }
 
@@ -58,7 +58,7 @@ pub(super) fn whose(state: &dyn StateRead, id: &str) -> Whose {
     Whose::Circle(find(state, id).as_ref().map(circle).unwrap_or_default())
 }
 
-pub(super) fn has(state: &dyn StateRead, list: &PromiseList, member_id: &str) -> bool {
+pub(super) fn has(state: &dyn StateRead, list: &PromiseList, member_id: &MemberId) -> bool {
     visibility::is_in(state, &circle(list), member_id)
 }
 
@@ -129,7 +129,7 @@ pub(super) fn require_treasurer(
 pub(super) fn zone(state: &dyn StateRead, list: &PromiseList) -> Zone {
     match list.site_id.as_str() {
         "" => club_records::zone(state, &club_records::site_of(state, &list.owner_id)),
-        site_id => club_records::zone(state, site_id),
+        _ => club_records::zone(state, &list.site_id),
     }
 }
 

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Budget, GetPromisesRequest, ListPromiseListsRequest, Promise, PromiseChanges, PromiseLists,
-    PromiseState, Refusal,
+    Budget, GetPromisesRequest, ListPromiseListsRequest, MemberId, Promise, PromiseChanges,
+    PromiseLists, PromiseState, Refusal, SiteId,
 };
 
 use crate::StateRead;
@@ -22,14 +22,14 @@ const LISTS_MAX: usize = 500;
 const CHANGES_MAX: u32 = 500;
 const SCORES_MAX: usize = 1_000;
 
-fn sites_of(state: &dyn StateRead, id: &str) -> Vec<String> {
+fn sites_of(state: &dyn StateRead, id: &MemberId) -> Vec<SiteId> {
     let mut all = sites::query::permitting(state, id, Permission::Tab);
     all.retain(|site_id| rights::belongs(state, id, site_id));
     all
 }
 
 /// Those of a member's lists.
-pub(crate) fn ids_of(state: &dyn StateRead, id: &str) -> Vec<String> {
+pub(crate) fn ids_of(state: &dyn StateRead, id: &MemberId) -> Vec<String> {
     let of_sites = sites_of(state, id)
         .into_iter()
         .map(|site_id| keys::of_site(&site_id));
@@ -63,7 +63,7 @@ pub fn task_lists(
     let all = ids_of(state, id)
         .into_iter()
         .filter_map(|id| lists::find(state, &id));
-    let budget = |site_id: &String| Budget {
+    let budget = |site_id: &SiteId| Budget {
         site_id: site_id.clone(),
         sats: books::budget_sats(state, site_id),
     };
@@ -140,7 +140,7 @@ pub fn promises(
         more: !next.is_empty(),
         anew,
         promises: rows,
-        scores: tables::rows(state, &keys::score(&list.id, ""))
+        scores: tables::rows(state, &keys::score(&list.id, &MemberId::NONE))
             .take(SCORES_MAX)
             .collect(),
         budget_sats: books::budget_sats(state, &list.site_id),

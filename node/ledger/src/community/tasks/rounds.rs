@@ -3,7 +3,7 @@
 use dctrl_proto::calendar::Day;
 use dctrl_proto::promise::Repeat;
 use dctrl_proto::v1::{
-    Promise, PromiseKind, PromiseList, PromiseRound, PromiseScore, PromiseState,
+    MemberId, Promise, PromiseKind, PromiseList, PromiseRound, PromiseScore, PromiseState, Sats,
 };
 
 use crate::community::tasks::{keys, lists};
@@ -19,7 +19,7 @@ pub(super) fn again(task: &mut Promise, time_ms: u64) {
     task.set_state(PromiseState::Pending);
     if task.kind() == PromiseKind::Chore {
         task.by_id.clear();
-        task.reward_sats = 0;
+        task.reward_sats = Sats::ZERO;
         task.round_since_ms += time_ms.saturating_sub(task.claimed_at_ms);
     }
 }
@@ -30,8 +30,8 @@ pub(super) fn end(
     list: &PromiseList,
     task: &mut Promise,
     state: PromiseState,
-    confirmed_by: &str,
-    paid_sats: u64,
+    confirmed_by: &MemberId,
+    paid_sats: Sats,
 ) {
     let (by_id, time_ms) = (task.by_id.clone(), scope.time_ms());
     let (is_chore, is_kept) = (
@@ -43,9 +43,10 @@ pub(super) fn end(
     score.member_id.clone_from(&by_id);
     score.fulfilled = score.fulfilled.saturating_add(is_kept.into());
     score.failed = score.failed.saturating_add((!is_kept).into());
-    score.earned_sats = score
-        .earned_sats
-        .saturating_add(if is_chore { paid_sats } else { 0 });
+    score.earned_sats =
+        score
+            .earned_sats
+            .saturating_add(if is_chore { paid_sats } else { Sats::ZERO });
     scope.put(key, &score);
 
     task.ended.push(PromiseRound {

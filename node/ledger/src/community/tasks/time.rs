@@ -1,7 +1,9 @@
 //! What time does to a task: it reminds, lets fail, and empties the trash.
 
 use dctrl_proto::calendar::{Day, Zone};
-use dctrl_proto::v1::{MailKind, Promise, PromiseKind, PromiseList, PromiseState};
+use dctrl_proto::v1::{
+    MailKind, MemberId, Promise, PromiseKind, PromiseList, PromiseState, Sats, SiteId,
+};
 
 use crate::community::tasks::{self, keys, lists, rounds};
 use crate::core::deadlines::Queue;
@@ -81,7 +83,14 @@ fn fire(scope: &mut Scope<'_>, name: &str) {
     } else if task.is_trashed() {
         task = gone(&task, now_ms);
     } else if has_come(fails_ms(&zone, &task)) {
-        rounds::end(scope, &list, &mut task, PromiseState::Failed, "", 0);
+        rounds::end(
+            scope,
+            &list,
+            &mut task,
+            PromiseState::Failed,
+            &MemberId::NONE,
+            Sats::ZERO,
+        );
     } else if has_come(reminds_ms(&zone, &task)) {
         task.reminded_of = task.says().due_on.clone();
         let to = if task.by_id.is_empty() {
@@ -96,7 +105,7 @@ fn fire(scope: &mut Scope<'_>, name: &str) {
                 list.name,
                 task.reminded_of
             );
-            email::enqueue(scope, to, "", MailKind::Promise, &words);
+            email::enqueue(scope, to, &SiteId::NONE, MailKind::Promise, &words);
         }
     }
     tasks::save(scope, &list, task);

@@ -3,7 +3,7 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    Decision, FederationRules, Genesis, KeyRecovery, Member, MemberChange, MemberStatus,
+    Decision, FederationRules, Genesis, KeyRecovery, Member, MemberChange, MemberId, MemberStatus,
     PayoutRules, Refusal,
 };
 
@@ -66,7 +66,7 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
 pub(super) fn require_proposer(
     state: &dyn StateRead,
     decision: &Decision,
-    proposed_by: &str,
+    proposed_by: &MemberId,
 ) -> Result<(), Refusal> {
     let Some(Kind::Program(deploy)) = &decision.kind else {
         return Ok(());
@@ -83,7 +83,7 @@ pub(super) fn require_proposer(
 }
 
 /// Carries out what [`check`] let pass on this very state.
-pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by: &str) {
+pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by: &MemberId) {
     let since_height = scope.height() + 1;
     match &decision.kind {
         Some(Kind::Policy(policy)) => {
@@ -177,7 +177,11 @@ fn with_payouts(view: &View<'_>, rules: &PayoutRules) -> FederationRules {
 }
 
 /// The record by which the rules for payouts know somebody.
-fn known<'a>(genesis: &'a Genesis, decided: &'a FederationRules, id: &str) -> Option<&'a Member> {
+fn known<'a>(
+    genesis: &'a Genesis,
+    decided: &'a FederationRules,
+    id: &MemberId,
+) -> Option<&'a Member> {
     let mut all = decided.people.iter().chain(&genesis.members);
     all.find(|one| one.id == id)
 }
@@ -188,7 +192,7 @@ fn changed(state: &dyn StateRead, change: &MemberChange) -> Result<Member, Refus
     let before = members::find(state, &change.member_id);
     let mut member = before.clone().unwrap_or_else(|| Member {
         id: change.member_id.clone(),
-        name: change.member_id.clone(),
+        name: change.member_id.to_string(),
         roles: vec!["member".to_owned()],
         status: MemberStatus::Active.into(),
         ..Member::default()

@@ -1,7 +1,7 @@
 //! The operators give a site to somebody, because it had no owner or its operator is gone.
 
 use dctrl_proto::site::is_admin_role;
-use dctrl_proto::v1::{Machine, Refusal, Site, SiteOwner};
+use dctrl_proto::v1::{Machine, Refusal, Site, SiteId, SiteOwner};
 
 use crate::StateRead;
 use crate::core::refuse::{ensure, invalid};
@@ -48,7 +48,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
     sites::save(
         scope,
         Site {
-            parent: String::new(),
+            parent: SiteId::NONE,
             private,
             ..site
         },

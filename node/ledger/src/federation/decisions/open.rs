@@ -2,7 +2,7 @@
 
 use dctrl_proto::proposal::decision_id;
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{Decision, DecisionApproval, OpenDecision, ProposalState, Refusal};
+use dctrl_proto::v1::{Decision, DecisionApproval, MemberId, OpenDecision, ProposalState, Refusal};
 
 use crate::StateRead;
 use crate::core::audit::Findings;
@@ -57,7 +57,7 @@ pub(super) fn of(open: &OpenDecision) -> &Decision {
 }
 
 /// The member whose key it would replace, where they may object.
-pub(super) fn recovers(open: &OpenDecision) -> Option<&str> {
+pub(super) fn recovers(open: &OpenDecision) -> Option<&MemberId> {
     match &of(open).kind {
         Some(Kind::Recovery(it)) => Some(&it.member_id),
         _ => None,
@@ -86,7 +86,7 @@ pub(super) fn save(scope: &mut Scope<'_>, open: OpenDecision, detail: &str) {
 }
 
 /// An operator approves.
-pub(super) fn approve(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: &str) {
+pub(super) fn approve(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: &MemberId) {
     open.approvals.push(DecisionApproval {
         member_id: member_id.to_owned(),
         height: scope.height(),

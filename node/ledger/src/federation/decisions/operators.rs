@@ -1,7 +1,7 @@
 //! Who decides, and how many it takes.
 
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{Decision, OpenDecision};
+use dctrl_proto::v1::{Decision, MemberId, OpenDecision};
 
 use crate::StateRead;
 use crate::core::votes;
@@ -12,7 +12,7 @@ const FOR_RECOVERY: usize = 2;
 
 /// The operators who may act, as they are now.
 #[derive(Clone, PartialEq, Eq)]
-pub(super) struct Operators(Vec<String>);
+pub(super) struct Operators(Vec<MemberId>);
 
 impl Operators {
     pub(super) fn of(state: &dyn StateRead) -> Self {

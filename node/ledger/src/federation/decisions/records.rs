@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{DecisionChanged, OpenDecision, ProposalState};
+use dctrl_proto::v1::{DecisionChanged, MemberId, OpenDecision, ProposalState};
 
 use crate::core::audience::{Audience, Whose};
 use crate::core::records::{RecordEvent, Source};
@@ -27,7 +27,7 @@ pub(super) const DECISIONS: Source = Source {
 };
 
 /// The member whom a decision concerns.
-fn whom(decision: Option<&OpenDecision>) -> Option<&String> {
+fn whom(decision: Option<&OpenDecision>) -> Option<&MemberId> {
     match decision?.decision.as_ref()?.kind.as_ref()? {
         Kind::Member(it) => Some(&it.member_id),
         Kind::Recovery(it) => Some(&it.member_id),

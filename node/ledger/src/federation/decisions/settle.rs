@@ -1,7 +1,7 @@
 //! The end of a block: what has enough approvals is carried out, and what ran out of time is
 //! closed.
 
-use dctrl_proto::v1::{OpenDecision, ProposalState};
+use dctrl_proto::v1::{MemberId, OpenDecision, ProposalState};
 
 use super::open::{self, of, recovers};
 use super::operators::Operators;
@@ -58,7 +58,7 @@ fn review(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) 
         if !is_approved {
             return;
         }
-        if let Some(member_id) = recovers(&open).map(str::to_owned) {
+        if let Some(member_id) = recovers(&open).cloned() {
             return wait_for_objections(scope, open, &member_id);
         }
     } else if !is_approved {
@@ -78,7 +78,7 @@ fn review(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) 
 }
 
 /// The member has a day to object.
-fn wait_for_objections(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: &str) {
+fn wait_for_objections(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: &MemberId) {
     let same = |other: &OpenDecision| other.id != open.id && recovers(other) == Some(member_id);
     for other in open::all(scope).into_iter().filter(same) {
         let detail = "Another key was approved.";

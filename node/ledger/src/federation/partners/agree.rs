@@ -1,7 +1,9 @@
 //! The decision on this side's half of a contract.
 
 use dctrl_consensus::Roster;
-use dctrl_proto::v1::{Member, MemberStatus, Partner, PartnerAgree, PartnerCard, Refusal};
+use dctrl_proto::v1::{
+    Member, MemberId, MemberStatus, Partner, PartnerAgree, PartnerCard, Refusal,
+};
 
 use super::{all, find, money, save};
 use crate::core::money::SATS_MAX;
@@ -116,9 +118,10 @@ pub(crate) fn check(view: &View<'_>, agree: &PartnerAgree) -> Result<(), Refusal
     if find(view.state, &agree.id).is_ok() {
         return Ok(());
     }
-    ensure(members::find(view.state, &agree.id).is_none(), || {
-        exists("member.id", "A member has this id: choose another one.")
-    })?;
+    ensure(
+        members::find(view.state, &agree.id.as_str().into()).is_none(),
+        || exists("member.id", "A member has this id: choose another one."),
+    )?;
     ensure(known.len() < PARTNERS_MAX, || {
         exhausted(
             "partner.count",
@@ -140,9 +143,10 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, agree: &PartnerAgree) {
         Some(known) if known.roster == card.roster => {}
         Some(_) => partner.roster_after = 0,
         None => {
-            scope.put_bytes(foreign_members::key(&agree.id), &[]);
+            let id = MemberId::from(agree.id.as_str());
+            scope.put_bytes(foreign_members::key(&id), &[]);
             let member = Member {
-                id: agree.id.clone(),
+                id,
                 name: card.name.clone(),
                 roles: vec!["member".to_owned()],
                 status: MemberStatus::Active.into(),
@@ -152,7 +156,7 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, agree: &PartnerAgree) {
         }
     }
     (partner.card, partner.terms) = (Some(card), agree.terms);
-    (partner.ended_by, partner.reason) = (String::new(), String::new());
+    (partner.ended_by, partner.reason) = (MemberId::NONE, String::new());
     money::plan_month(scope, &partner);
     save(scope, &partner);
 }

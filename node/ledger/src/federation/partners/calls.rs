@@ -1,7 +1,9 @@
 //! Questions to a partner. Each ends once: by its answer, or at its deadline.
 
 use dctrl_proto::v1::partner_letter::Kind;
-use dctrl_proto::v1::{CallState, Partner, PartnerAnswer, PartnerCall, PartnerQuestion};
+use dctrl_proto::v1::{
+    CallState, MemberId, Partner, PartnerAnswer, PartnerCall, PartnerQuestion, Sats,
+};
 
 use super::{change, guests, keys, messages, records, visits};
 use crate::core::deadlines::Queue;
@@ -23,7 +25,12 @@ pub(super) static DEADLINES: Queue = Queue {
 };
 
 /// For money for a guest's prepaid balance; without one, for the books. Returns the call's number.
-pub(super) fn ask(scope: &mut Scope<'_>, partner: &mut Partner, home_id: &str, sats: u64) -> u64 {
+pub(super) fn ask(
+    scope: &mut Scope<'_>,
+    partner: &mut Partner,
+    home_id: &MemberId,
+    sats: Sats,
+) -> u64 {
     let deadline_ms = scope.time_ms() + partner.terms().deadline_ms();
     let question = PartnerQuestion {
         deadline_ms,
@@ -56,7 +63,7 @@ pub(super) fn answer(
     let granted_sats = if in_time {
         visits::grant(scope, partner, &question.member_id, question.sats)
     } else {
-        0
+        Sats::ZERO
     };
     let answer = PartnerAnswer {
         question: number,

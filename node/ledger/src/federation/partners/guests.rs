@@ -6,7 +6,8 @@ use dctrl_consensus::BlockHeader;
 use dctrl_proto::partner::guest_id;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{
-    Guest, Invitation, Member, MemberStatus, Partner, PartnerCall, Projection, Refusal,
+    Guest, Invitation, Member, MemberId, MemberStatus, Partner, PartnerCall, Projection, Refusal,
+    Sats,
 };
 
 use super::{calls, change, keys, messages, money, records};
@@ -45,25 +46,25 @@ pub(super) static RESTS: Queue = Queue {
     table: keys::RESTS,
     times: Some(keys::REST_TIMES),
     fire: |scope, member_id| {
-        let guest = foreign_members::guest(scope, member_id).expect("a guest stays");
+        let guest = foreign_members::guest(scope, &member_id.into()).expect("a guest stays");
         change(scope, &guest.partner_id.clone(), |scope, partner| {
             review(scope, partner, guest)
         });
     },
 };
 
-pub(super) fn find(state: &dyn StateRead, partner_id: &str, home_id: &str) -> Option<Guest> {
+pub(super) fn find(state: &dyn StateRead, partner_id: &str, home_id: &MemberId) -> Option<Guest> {
     tables::read(state, &keys::guest(partner_id, home_id))
 }
 
 pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<Guest> {
-    tables::rows(state, &keys::guest(partner_id, "")).collect()
+    tables::rows(state, &keys::guest(partner_id, &MemberId::NONE)).collect()
 }
 
 /// Refuses what a guest does not sign, and all to the member that stands for a partner.
 pub(crate) fn require_allowed(
     state: &dyn StateRead,
-    member_id: &str,
+    member_id: &MemberId,
     action: &str,
 ) -> Result<(), Refusal> {
     let may = state
@@ -108,8 +109,9 @@ fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, reported: &Projection)
             &format!("{}/{}/{round:032}", reported.member_id, scope.height()),
         )
     };
-    let mut ids =
-        std::iter::once(guest_id(&partner.id, &reported.member_id)).chain((0..8).map(salted));
+    let mut ids = std::iter::once(guest_id(&partner.id, &reported.member_id))
+        .chain((0..8).map(salted))
+        ;
     let id = ids
         .find(|id| members::find(scope, id).is_none())
         .filter(|_| partner.guests_ever < GUESTS_MAX)?;
@@ -255,11 +257,11 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
     if reported.ended {
         money::send_back(scope, partner, &guest.member_id, &reported.member_id);
     }
-    if reported.ended && own > 0 {
+    if reported.ended && own > Sats::ZERO {
         money::send(scope, partner, &guest.member_id, &reported.member_id, own);
     } else if !reported.ended
         && reported.in_good_standing
-        && lacks > 0
+        && lacks > Sats::ZERO
         && guest.call == 0
         && guest.rest_until_ms <= now_ms
     {

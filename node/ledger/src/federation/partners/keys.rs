@@ -1,5 +1,7 @@
 //! Keys of partners.
 
+use dctrl_proto::v1::MemberId;
+
 use crate::core::keys::text;
 use crate::identity::foreign_members;
 
@@ -55,15 +57,15 @@ pub(super) fn call_id(partner_id: &str, number: u64) -> String {
     format!("{partner_id}/{number}")
 }
 
-pub(super) fn visit(partner_id: &str, member_id: &str) -> Vec<u8> {
+pub(super) fn visit(partner_id: &str, member_id: &MemberId) -> Vec<u8> {
     text(VISITS, &format!("{partner_id}/{member_id}"))
 }
 
 /// By their id at home.
-pub(super) fn guest(partner_id: &str, home_id: &str) -> Vec<u8> {
+pub(super) fn guest(partner_id: &str, home_id: &MemberId) -> Vec<u8> {
     text(GUESTS, &format!("{partner_id}/{home_id}"))
 }
 
-pub(super) fn spent(partner_id: &str, member_id: &str) -> Vec<u8> {
+pub(super) fn spent(partner_id: &str, member_id: &MemberId) -> Vec<u8> {
     text(SPENT, &format!("{partner_id}/{member_id}"))
 }

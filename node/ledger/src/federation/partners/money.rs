@@ -6,7 +6,7 @@
 
 use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::partner_letter::Kind;
-use dctrl_proto::v1::{Partner, PartnerStatement, PartnerTransfer};
+use dctrl_proto::v1::{MemberId, Partner, PartnerStatement, PartnerTransfer, Sats, SignedSats};
 
 use super::{all, change, guests, keys, messages, visits};
 use crate::StateRead;
@@ -16,7 +16,7 @@ use crate::core::money::SATS_MAX;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::foreign_members;
-use crate::money::books::{self, balance_sats, signed};
+use crate::money::books::{self, balance_sats};
 use crate::money::payouts;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
@@ -44,24 +44,24 @@ fn account(kind: &str, partner: &Partner) -> String {
     format!("{kind}{}", partner.id)
 }
 
-fn held(partner: &Partner, member_id: &str) -> String {
+fn held(partner: &Partner, member_id: &MemberId) -> String {
     format!("{HELD}{}:{member_id}", partner.id)
 }
 
-pub(super) fn held_sats(state: &dyn StateRead, partner: &Partner, member_id: &str) -> u64 {
+pub(super) fn held_sats(state: &dyn StateRead, partner: &Partner, member_id: &MemberId) -> Sats {
     balance_sats(state, &held(partner, member_id)).unsigned_abs()
 }
 
 /// The account that a payout pays off, and what is in it.
-pub(super) fn due_to(state: &dyn StateRead, partner: &Partner) -> (String, u64) {
+pub(super) fn due_to(state: &dyn StateRead, partner: &Partner) -> (String, Sats) {
     let name = account(DUE_TO, partner);
     let sats = balance_sats(state, &name).unsigned_abs();
     (name, sats)
 }
 
 /// What the partner owes, less what it is owed.
-fn net_sats(state: &dyn StateRead, partner: &Partner) -> i64 {
-    let tab = PrepaidBalance::tab(&partner.id);
+fn net_sats(state: &dyn StateRead, partner: &Partner) -> SignedSats {
+    let tab = PrepaidBalance::tab(&partner.member_id());
     let own = [SENT, RECEIVED, DUE_TO, DUE_FROM].map(|kind| account(kind, partner));
     own.into_iter()
         .chain([tab.credit(), tab.debt()])
@@ -71,18 +71,22 @@ fn net_sats(state: &dyn StateRead, partner: &Partner) -> i64 {
 
 /// What is owed to partners, in the place of the accounts that begin with [`books::PARTNER_LIABILITIES`]: these are
 /// not set off, and a partner can fill some of them by its word alone.
-pub(crate) fn owed_sats(state: &dyn StateRead) -> i64 {
-    let owed = |partner: Partner| (signed(partner.held_sats) - net_sats(state, &partner)).max(0);
+pub(crate) fn owed_sats(state: &dyn StateRead) -> SignedSats {
+    let owed = |partner: Partner| {
+        (partner.held_sats.signed() - net_sats(state, &partner)).max(SignedSats::ZERO)
+    };
     all(state).into_iter().map(owed).sum()
 }
 
 /// How much more the partner lets us owe.
-pub(super) fn credit_left(state: &dyn StateRead, partner: &Partner) -> u64 {
-    let credit = partner.theirs.as_ref().map_or(0, |it| it.credit_sats_max);
+pub(super) fn credit_left(state: &dyn StateRead, partner: &Partner) -> Sats {
+    let credit = partner
+        .theirs
+        .as_ref()
+        .map_or(Sats::ZERO, |it| it.credit_sats_max);
     // A payout has paid nothing before it is in the chain.
     let unpaid = payouts::reserved_of(state, &account(DUE_TO, partner));
-    let left = u64::try_from(signed(credit) + net_sats(state, partner) - signed(unpaid))
-        .unwrap_or_default();
+    let left = (credit.signed() + net_sats(state, partner) - unpaid.signed()).positive_part();
     left.min(SATS_MAX.saturating_sub(partner.sent_sats))
 }
 
@@ -90,9 +94,9 @@ pub(super) fn credit_left(state: &dyn StateRead, partner: &Partner) -> u64 {
 pub(super) fn send(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
-    member_id: &str,
-    home_id: &str,
-    sats: u64,
+    member_id: &MemberId,
+    home_id: &MemberId,
+    sats: Sats,
 ) {
     let homeward = foreign_members::guest(scope, member_id).is_some();
     let text = format!(
@@ -119,11 +123,11 @@ pub(super) fn send(
 pub(super) fn send_back(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
-    member_id: &str,
-    home_id: &str,
+    member_id: &MemberId,
+    home_id: &MemberId,
 ) {
     let sats = held_sats(scope, partner, member_id);
-    if sats > 0 {
+    if sats > Sats::ZERO {
         let (from, to) = (held(partner, member_id), account(SENT, partner));
         books::transfer(
             scope,
@@ -141,8 +145,8 @@ pub(super) fn send_back(
 fn emit_record(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
-    home_id: &str,
-    sats: u64,
+    home_id: &MemberId,
+    sats: Sats,
     homeward: bool,
 ) {
     partner.sent_sats += sats;
@@ -197,10 +201,10 @@ pub(super) fn receive(
 
 /// Puts what is held on the tabs, as far as the partner's credit goes.
 fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
-    let prefix = held(partner, "");
-    let mut room = signed(partner.terms().credit_sats_max) - net_sats(scope, partner)
-        + signed(partner.held_sats);
-    if partner.held_sats == 0 || room <= 0 {
+    let prefix = held(partner, &MemberId::NONE);
+    let mut room = partner.terms().credit_sats_max.signed() - net_sats(scope, partner)
+        + partner.held_sats.signed();
+    if partner.held_sats == Sats::ZERO || room <= SignedSats::ZERO {
         return;
     }
     for account in books::query::balances(scope, &prefix) {
@@ -208,16 +212,16 @@ fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
             &account.name[prefix.len()..],
             room.min(-account.balance_sats).unsigned_abs(),
         );
-        if sats > 0 {
+        if sats > Sats::ZERO {
             prepaid_balance::give(
                 scope,
                 member_id,
                 &format!("from {}", partner.id),
                 &account.name,
-                &PrepaidBalance::tab(member_id),
+                &PrepaidBalance::tab(&member_id.into()),
                 sats,
             );
-            room -= signed(sats);
+            room -= sats.signed();
             partner.held_sats -= sats;
         }
     }
@@ -227,17 +231,17 @@ fn release(scope: &mut Scope<'_>, partner: &mut Partner) {
 /// Else it could be paid for what it has sent and taken back, and never pay itself.
 pub(super) fn square(scope: &mut Scope<'_>, partner: &mut Partner) {
     let (tab, to, from) = (
-        PrepaidBalance::tab(&partner.id),
+        PrepaidBalance::tab(&partner.member_id()),
         account(DUE_TO, partner),
         account(DUE_FROM, partner),
     );
     let paid = prepaid_balance::own_sats(scope, &tab);
-    if paid > 0 {
+    if paid > Sats::ZERO {
         prepaid_balance::spend(scope, &partner.id, "paid for statements", &tab, &to, paid);
     }
     let [to_sats, from_sats] = [&to, &from].map(|name| balance_sats(scope, name).unsigned_abs());
     let both = to_sats.min(from_sats);
-    if both > 0 {
+    if both > Sats::ZERO {
         books::transfer(scope, &partner.id, "set off", &to, &from, both);
     }
     release(scope, partner);
@@ -295,8 +299,15 @@ pub(super) fn stated(
 }
 
 /// What this side has sent by a statement, and what it has received.
-fn sums(state: &dyn StateRead, partner: &Partner, statement: PartnerStatement) -> (i64, i64) {
-    let (first, second) = (signed(statement.first_sats), signed(statement.second_sats));
+fn sums(
+    state: &dyn StateRead,
+    partner: &Partner,
+    statement: PartnerStatement,
+) -> (SignedSats, SignedSats) {
+    let (first, second) = (
+        statement.first_sats.signed(),
+        statement.second_sats.signed(),
+    );
     if is_first(state, partner) {
         (first, second)
     } else {
@@ -330,15 +341,15 @@ fn book(scope: &mut Scope<'_>, partner: &mut Partner, statement: PartnerStatemen
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     for partner in all(state) {
         let stated = sums(state, &partner, partner.statement.unwrap_or_default());
-        let held: i64 = books::query::balances(state, &held(&partner, ""))
+        let held: SignedSats = books::query::balances(state, &held(&partner, &MemberId::NONE))
             .iter()
             .map(|one| one.balance_sats)
             .sum();
         let holds = balance_sats(state, &account(SENT, &partner))
-            == stated.0 - signed(partner.sent_sats)
+            == stated.0 - partner.sent_sats.signed()
             && balance_sats(state, &account(RECEIVED, &partner))
-                == signed(partner.received_sats) - stated.1
-            && held == -signed(partner.held_sats);
+                == partner.received_sats.signed() - stated.1
+            && held == -partner.held_sats.signed();
         found.expect(holds, || {
             format!(
                 "The books do not have what was sent to {} and by it.",

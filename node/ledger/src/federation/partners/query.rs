@@ -1,7 +1,7 @@
 //! What nodes need to carry partner messages.
 
 use dctrl_consensus::{Roster, RosterChain};
-use dctrl_proto::v1::{Guest, Partner, Refusal};
+use dctrl_proto::v1::{Guest, MemberId, Partner, Refusal};
 
 use super::{all, messages, origin};
 use crate::StateRead;
@@ -49,7 +49,7 @@ pub fn origin(
 pub fn guest(
     state: &dyn StateRead,
     reader: &Reader,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Result<Option<Guest>, Refusal> {
     audience::require_self(reader, member_id)?;
     Ok(foreign_members::guest(state, member_id))

@@ -1,7 +1,7 @@
 //! Our members at a partner: what we report about them, and what leaves their tabs for it.
 
 use dctrl_proto::v1::partner_letter::Kind;
-use dctrl_proto::v1::{MemberStatus, Partner, PartnerVisit, Projection, Refusal};
+use dctrl_proto::v1::{MemberId, MemberStatus, Partner, PartnerVisit, Projection, Refusal, Sats};
 
 use super::{keys, messages, money, records};
 use crate::StateRead;
@@ -15,13 +15,13 @@ use crate::money::tabs;
 pub(super) fn find(
     state: &dyn StateRead,
     partner_id: &str,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Option<PartnerVisit> {
     tables::read(state, &keys::visit(partner_id, member_id))
 }
 
 pub(super) fn all(state: &dyn StateRead, partner_id: &str) -> Vec<PartnerVisit> {
-    tables::rows(state, &keys::visit(partner_id, "")).collect()
+    tables::rows(state, &keys::visit(partner_id, &MemberId::NONE)).collect()
 }
 
 pub(super) fn save(scope: &mut Scope<'_>, visit: PartnerVisit) {
@@ -29,7 +29,7 @@ pub(super) fn save(scope: &mut Scope<'_>, visit: PartnerVisit) {
     scope.emit_record(records::visit(visit));
 }
 
-pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &str) -> bool {
+pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &MemberId) -> bool {
     members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
         && club_records::require_unlocked(state, member_id).is_ok()
 }
@@ -63,7 +63,7 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, visit: Partne
         ended: !has_key || !partner.is_in_force() || member.status() == MemberStatus::Left,
         ..before.clone()
     };
-    if now != before || (visit.short && tabs::view(scope, &member.id).available_sats > 0) {
+    if now != before || (visit.short && tabs::view(scope, &member.id).available_sats > Sats::ZERO) {
         project(scope, partner, visit, now);
     }
 }
@@ -73,11 +73,11 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, visit: Partne
 pub(super) fn grant(
     scope: &mut Scope<'_>,
     partner: &mut Partner,
-    member_id: &str,
-    asked: u64,
-) -> u64 {
+    member_id: &MemberId,
+    asked: Sats,
+) -> Sats {
     let Some(mut visit) = find(scope, &partner.id, member_id) else {
-        return 0;
+        return Sats::ZERO;
     };
     let reported = visit.told.clone().unwrap_or_default();
     // What this block has changed about the member is sent only at its end.
@@ -86,7 +86,7 @@ pub(super) fn grant(
         && is_in_good_standing(scope, member_id)
         && limits::require_undisputed(&scope.view(), member_id).is_ok();
     if !may {
-        return 0;
+        return Sats::ZERO;
     }
     let (cap, spent) = (
         limits::cap(visit.day_sats),
@@ -98,7 +98,7 @@ pub(super) fn grant(
         .min(money::credit_left(scope, partner));
     let sats = wanted.min(tabs::view(scope, member_id).available_sats);
     visit.short = sats < wanted;
-    if sats > 0 {
+    if sats > Sats::ZERO {
         cap.add(scope, spent, sats);
         money::send(scope, partner, member_id, member_id, sats);
         visit.taken_sats += sats;
@@ -109,7 +109,7 @@ pub(super) fn grant(
 
 /// Refuses while a prepaid balance of the member is abroad, which could not come back to who has
 /// left.
-pub(crate) fn require_home(state: &dyn StateRead, member_id: &str) -> Result<(), Refusal> {
+pub(crate) fn require_home(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Refusal> {
     super::all(state).iter().try_for_each(|partner| {
         let reported = find(state, &partner.id, member_id).and_then(|visit| visit.told);
         ensure(reported.is_none_or(|reported| reported.ended), || {

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::v1::partner_letter::Kind;
-use dctrl_proto::v1::{Partner, PartnerOffer};
+use dctrl_proto::v1::{MemberId, Partner, PartnerOffer, Sats};
 
 use super::{all, calls, guests, keys, messages, money, save, visits};
 use crate::core::deadlines::Queue;
@@ -24,7 +24,7 @@ pub(super) static CHECKS: Queue = Queue {
 };
 
 /// The members of whom the block has changed the record, the membership or the tab.
-fn touched(scope: &Scope<'_>) -> BTreeSet<String> {
+fn touched(scope: &Scope<'_>) -> BTreeSet<MemberId> {
     let balances = books::keys::account(books::TABS);
     let tables = [
         members::keys::MEMBERS,
@@ -34,8 +34,12 @@ fn touched(scope: &Scope<'_>) -> BTreeSet<String> {
     ];
     let ids = |table: &[u8]| {
         let keys = scope.changed(table).into_iter();
-        keys.map(|key| String::from_utf8_lossy(&key[table.len()..]).into_owned())
-            .collect::<Vec<_>>()
+        keys.map(|key| {
+            String::from_utf8_lossy(&key[table.len()..])
+                .into_owned()
+                .into()
+        })
+        .collect::<Vec<_>>()
     };
     tables.into_iter().flat_map(ids).collect()
 }
@@ -82,14 +86,14 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
 
 /// Says this side's half anew where it has changed. An address is paid to once.
 fn offer(scope: &mut Scope<'_>, partner: &mut Partner) {
-    let tab = tabs::tab(scope, &partner.id);
+    let tab = tabs::tab(scope, &partner.member_id());
     if tab.address.is_empty() || tab.address_used {
-        tabs::issue(scope, &partner.id);
+        tabs::issue(scope, &partner.member_id());
     }
     let offer = PartnerOffer {
         ended: !partner.ended_by.is_empty(),
         credit_sats_max: partner.terms().credit_sats_max,
-        address: tabs::tab(scope, &partner.id).address,
+        address: tabs::tab(scope, &partner.member_id()).address,
         roster_number: scope.roster_number(),
     };
     if partner.ours.as_ref() != Some(&offer) {
@@ -105,7 +109,10 @@ fn probe(scope: &mut Scope<'_>, partner: &mut Partner) {
     let pause_ms = partner.terms().silence_ms() / PROBES;
     if has_guests && partner.probe <= partner.acknowledged && partner.probed_ms + pause_ms <= now_ms
     {
-        (partner.probe, partner.probed_ms) = (calls::ask(scope, partner, "", 0), now_ms);
+        (partner.probe, partner.probed_ms) = (
+            calls::ask(scope, partner, &MemberId::NONE, Sats::ZERO),
+            now_ms,
+        );
     }
     partner.welcomes = has_guests && now_ms < partner.vouched_until_ms;
     let times = [partner.probed_ms + pause_ms, partner.vouched_until_ms].into_iter();

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::side::anchor_key;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Anchor, Refusal, SideChain};
+use dctrl_proto::v1::{Anchor, MachineId, MemberId, Refusal, SideChain, SiteId};
 
 use super::{ANCHORS, find, unknown};
 use crate::StateRead;
@@ -25,7 +25,7 @@ pub struct ChainDuty {
     /// The side chain.
     pub chain: SideChain,
     /// The keys of the machines whose readings count, by their ids.
-    pub machines: BTreeMap<String, Vec<u8>>,
+    pub machines: BTreeMap<MachineId, Vec<u8>>,
     /// From when on it anchors new blocks.
     pub anchor_ms: u64,
     /// How long it leaves a block to the others, also where that time has passed.
@@ -73,11 +73,11 @@ pub fn require_readings(
     state: &dyn StateRead,
     reader: &Reader,
     name: &str,
-    machine_id: &str,
+    machine_id: &MachineId,
 ) -> Result<(), Refusal> {
     audience::require_known(reader)?;
     let chain = find(state, name)?;
-    let reads = |id: &str, site: &str| rights::has(state, id, site, Permission::Read);
+    let reads = |id: &MemberId, site: &SiteId| rights::has(state, id, site, Permission::Read);
     let may = match reader {
         Reader::Officer => true,
         Reader::Machine(id) => id == machine_id,

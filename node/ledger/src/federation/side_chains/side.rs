@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 use dctrl_proto::action::signing_bytes;
 use dctrl_proto::side::{LIFE_MS, MACHINE, READINGS, READINGS_MAX};
 use dctrl_proto::v1::{
-    ActionBody, KeptReading, Readings, Refusal, SideChain, SideMachine, SideReading, SignedAction,
+    ActionBody, KeptReading, MachineId, Readings, Refusal, SideChain, SideMachine, SideReading,
+    SignedAction,
 };
 use prost::Message;
 
@@ -40,16 +41,16 @@ enum Said {
     Readings(Readings),
 }
 
-fn votes_of(machine_id: &str) -> Vec<u8> {
+fn votes_of(machine_id: &MachineId) -> Vec<u8> {
     text(VOTES, &format!("{machine_id}/"))
 }
 
-fn rows_of(machine_id: &str) -> Vec<u8> {
+fn rows_of(machine_id: &MachineId) -> Vec<u8> {
     text(ROWS, &format!("{machine_id}/"))
 }
 
 /// The newest stands first.
-fn row(machine_id: &str, time_ms: u64, sensor: &str) -> Vec<u8> {
+fn row(machine_id: &MachineId, time_ms: u64, sensor: &str) -> Vec<u8> {
     [
         &rows_of(machine_id),
         &(!time_ms).to_be_bytes()[..],
@@ -147,7 +148,12 @@ pub fn has(
         .all(|one| !is_news(state, &said.machine_id, one, now_ms)))
 }
 
-fn is_news(state: &dyn StateRead, machine_id: &str, reading: &SideReading, time_ms: u64) -> bool {
+fn is_news(
+    state: &dyn StateRead,
+    machine_id: &MachineId,
+    reading: &SideReading,
+    time_ms: u64,
+) -> bool {
     reading.time_ms + KEPT_MS > time_ms
         && state
             .get(&row(machine_id, reading.time_ms, &reading.sensor))
@@ -217,23 +223,23 @@ fn keep(
 pub fn unsaid(
     state: &dyn StateRead,
     node_key: &[u8],
-    machines: &BTreeMap<String, Vec<u8>>,
+    machines: &BTreeMap<MachineId, Vec<u8>>,
 ) -> Vec<SideMachine> {
     let own = tables::walk(state, VOTES).filter_map(|(at, value)| {
         let id = at[VOTES.len()..]
             .strip_suffix(node_key)?
             .strip_suffix(b"/")?;
         Some((
-            String::from_utf8_lossy(id).into_owned(),
+            MachineId::from(String::from_utf8_lossy(id).into_owned()),
             tables::decode::<Vote>(&at, &value).key,
         ))
     });
-    let said: BTreeMap<String, Vec<u8>> = own.filter(|(_, key)| !key.is_empty()).collect();
+    let said: BTreeMap<MachineId, Vec<u8>> = own.filter(|(_, key)| !key.is_empty()).collect();
     let gone = said.keys().filter(|id| !machines.contains_key(*id));
     let news = machines
         .keys()
         .filter(|id| said.get(*id) != machines.get(*id));
-    let vote = |id: &String| SideMachine {
+    let vote = |id: &MachineId| SideMachine {
         machine_id: id.clone(),
         key: machines.get(id).cloned().unwrap_or_default(),
     };
@@ -244,7 +250,7 @@ pub fn unsaid(
 #[must_use]
 pub fn readings(
     state: &dyn StateRead,
-    machine_id: &str,
+    machine_id: &MachineId,
     before_ms: u64,
     limit: usize,
 ) -> Vec<KeptReading> {

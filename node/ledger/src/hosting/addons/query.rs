@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::v1::manifest::Cage;
-use dctrl_proto::v1::{Addon, Refusal, Release, ReleaseName};
+use dctrl_proto::v1::{Addon, Refusal, Release, ReleaseName, SiteId};
 
 use super::{ADDONS, check_ids, find, releases, unknown};
 use crate::StateRead;
@@ -28,7 +28,7 @@ pub fn addons_of(state: &dyn StateRead, node: &str) -> Vec<(Addon, Release)> {
 pub fn addon(
     state: &dyn StateRead,
     reader: &Reader,
-    site_id: &str,
+    site_id: &SiteId,
     id: &str,
 ) -> Result<Addon, Refusal> {
     check_ids(site_id, id)?;

@@ -1,7 +1,7 @@
 //! The history of an add-on's releases.
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Addon, Release, ReleaseState};
+use dctrl_proto::v1::{Addon, MemberId, Release, ReleaseState, SiteId};
 
 use super::following;
 use crate::StateRead;
@@ -37,7 +37,7 @@ fn circle(release: &Release) -> Circle {
 }
 
 /// Those that it is for.
-pub(super) fn sites(release: &Release) -> impl Iterator<Item = &String> {
+pub(super) fn sites(release: &Release) -> impl Iterator<Item = &SiteId> {
     release.stages.iter().flat_map(|stage| &stage.site_ids)
 }
 
@@ -45,7 +45,7 @@ pub(super) fn record(release: Release) -> RecordEvent {
     RecordEvent::new("release", Event::Release(release))
 }
 
-fn key(table: &[u8], publisher_id: &str, addon_id: &str, number: u64) -> Vec<u8> {
+fn key(table: &[u8], publisher_id: &MemberId, addon_id: &str, number: u64) -> Vec<u8> {
     text(table, &format!("{publisher_id}/{addon_id}/{number:020}"))
 }
 
@@ -60,7 +60,7 @@ fn own_key(table: &[u8], release: &Release) -> Vec<u8> {
 
 pub(super) fn find(
     state: &dyn StateRead,
-    publisher_id: &str,
+    publisher_id: &MemberId,
     addon_id: &str,
     number: u64,
 ) -> Option<Release> {
@@ -73,7 +73,7 @@ pub(super) fn of(state: &dyn StateRead, addon: &Addon) -> Option<Release> {
 }
 
 /// Oldest first.
-pub(super) fn all(state: &dyn StateRead, publisher_id: &str, addon_id: &str) -> Vec<Release> {
+pub(super) fn all(state: &dyn StateRead, publisher_id: &MemberId, addon_id: &str) -> Vec<Release> {
     tables::rows(
         state,
         &text(RELEASES, &format!("{publisher_id}/{addon_id}/")),
@@ -109,7 +109,7 @@ pub(super) fn log(state: &dyn StateRead, release: &Release) -> String {
 }
 
 /// Forgets old ones that nobody runs or would go back to; all, where no site takes them any more.
-pub(super) fn prune(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str) {
+pub(super) fn prune(scope: &mut Scope<'_>, publisher_id: &MemberId, addon_id: &str) {
     let addons = following(scope, publisher_id, addon_id);
     let kept = if addons.is_empty() { 0 } else { KEPT };
     for release in all(scope, publisher_id, addon_id)

@@ -1,6 +1,6 @@
 //! A release goes from stage to stage, or back.
 
-use dctrl_proto::v1::{Addon, AddonHealth, Release, ReleaseState};
+use dctrl_proto::v1::{Addon, AddonHealth, MemberId, Release, ReleaseState};
 
 use super::{assign, following, releases};
 use crate::StateRead;
@@ -25,7 +25,7 @@ fn name(release: &Release) -> String {
 
 pub(super) fn rolling(
     state: &dyn StateRead,
-    publisher_id: &str,
+    publisher_id: &MemberId,
     addon_id: &str,
 ) -> Option<Release> {
     releases::all(state, publisher_id, addon_id)
@@ -45,7 +45,7 @@ fn is_well(addon: &Addon) -> bool {
 }
 
 /// Takes the steps that the add-ons' health allows or calls for.
-pub(super) fn advance(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str) {
+pub(super) fn advance(scope: &mut Scope<'_>, publisher_id: &MemberId, addon_id: &str) {
     while let Some(mut release) = rolling(scope, publisher_id, addon_id) {
         let reached = reached(scope, &release);
         if let Some(bad) = reached
@@ -81,7 +81,7 @@ pub(super) fn advance(scope: &mut Scope<'_>, publisher_id: &str, addon_id: &str)
 
 fn give_up(scope: &mut Scope<'_>, name: &str) {
     let (publisher_id, addon_id) = name.split_once('/').expect("it was set so");
-    if let Some(release) = rolling(scope, publisher_id, addon_id) {
+    if let Some(release) = rolling(scope, &publisher_id.into(), addon_id) {
         let late = reached(scope, &release)
             .into_iter()
             .find(|one| !is_well(one))

@@ -1,7 +1,7 @@
 //! Who may open and bring files, and which the nodes have to keep.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Refusal, ShownTo, SiteFile};
+use dctrl_proto::v1::{Refusal, ShownTo, SiteFile, SiteId};
 
 use super::{FILES, check_name, find, require_room, unknown};
 use crate::StateRead;
@@ -13,7 +13,7 @@ use crate::identity::sites::rights;
 pub(crate) fn opens(
     state: &dyn StateRead,
     reader: &Reader,
-    site_id: &str,
+    site_id: &SiteId,
     shown_to: ShownTo,
 ) -> bool {
     match (reader, shown_to) {
@@ -31,7 +31,7 @@ pub(crate) fn opens(
 pub fn file(
     state: &dyn StateRead,
     reader: &Reader,
-    site_id: &str,
+    site_id: &SiteId,
     name: &str,
 ) -> Result<SiteFile, Refusal> {
     check_name(site_id, name)?;
@@ -52,7 +52,7 @@ pub fn files(state: &dyn StateRead) -> impl Iterator<Item = SiteFile> {
 /// If the name is invalid, the site does not exist, or the quota is exceeded.
 pub fn file_fits(
     state: &dyn StateRead,
-    site_id: &str,
+    site_id: &SiteId,
     name: &str,
     bytes: u64,
 ) -> Result<(), Refusal> {

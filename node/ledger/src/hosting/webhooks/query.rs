@@ -1,7 +1,7 @@
 //! Reads of webhooks, for their sites and for the nodes that send.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{ListWebhooksRequest, Refusal, Webhook, WebhookList};
+use dctrl_proto::v1::{ListWebhooksRequest, Refusal, SiteId, Webhook, WebhookList};
 use dctrl_proto::webhook::TURN_MS;
 
 use super::{WEBHOOKS, ring};
@@ -63,6 +63,6 @@ pub fn webhooks_of(state: &dyn StateRead, node: &str) -> Vec<(Webhook, u64)> {
 
 /// One, as it is.
 #[must_use]
-pub fn webhook(state: &dyn StateRead, site_id: &str, id: &str) -> Option<Webhook> {
+pub fn webhook(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Option<Webhook> {
     super::find(state, site_id, id).ok()
 }

@@ -2,7 +2,7 @@
 
 use dctrl_proto::member_key::invitation_id;
 use dctrl_proto::site::{Permission, is_admin_role};
-use dctrl_proto::v1::{Invitation, IssuedInvitation, MemberStatus, Refusal};
+use dctrl_proto::v1::{Invitation, IssuedInvitation, MemberId, MemberStatus, Refusal};
 
 use crate::StateRead;
 use crate::core::caller::{Principal, hold_key};
@@ -82,12 +82,20 @@ pub(super) fn permission(invitation: &Invitation) -> Permission {
 }
 
 /// Whether it is the one by which a partner's member lets a device in here.
-pub(super) fn is_of_guest(state: &dyn StateRead, made_by: &str, invitation: &Invitation) -> bool {
+pub(super) fn is_of_guest(
+    state: &dyn StateRead,
+    made_by: &MemberId,
+    invitation: &Invitation,
+) -> bool {
     invitation.member_id == made_by && foreign_members::guest(state, made_by).is_some()
 }
 
 /// Makes it, and says its id.
-pub(crate) fn carry_out(scope: &mut Scope<'_>, invitation: Invitation, made_by: &str) -> String {
+pub(crate) fn carry_out(
+    scope: &mut Scope<'_>,
+    invitation: Invitation,
+    made_by: &MemberId,
+) -> String {
     let id = invitation_id(&invitation.key);
     hold_key(
         scope,
@@ -131,9 +139,9 @@ pub fn open_invitation(
     let stands =
         members::find(state, &issued.made_by).is_some_and(|by| match invitation.site_id.as_str() {
             "" => members::is_operator(&by) || is_of_guest(state, &issued.made_by, &invitation),
-            site => {
+            _ => {
                 by.status() == MemberStatus::Active
-                    && rights::has(state, &by.id, site, permission(&invitation))
+                    && rights::has(state, &by.id, &invitation.site_id, permission(&invitation))
             }
         });
     ensure(stands, || {

@@ -1,5 +1,7 @@
 //! Keys of members.
 
+use dctrl_proto::v1::MemberId;
+
 use crate::core::keys::text;
 pub(crate) use crate::core::keys::{MEMBERS, member};
 
@@ -15,6 +17,6 @@ pub(crate) fn spent(key: &[u8]) -> Vec<u8> {
 }
 
 /// There is one while another key is about to take the place of the member's.
-pub(crate) fn recovering(member_id: &str) -> Vec<u8> {
+pub(crate) fn recovering(member_id: &MemberId) -> Vec<u8> {
     text(RECOVERING, member_id)
 }

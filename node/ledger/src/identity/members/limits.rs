@@ -1,7 +1,7 @@
 //! What a signer may take from the own tab: with a key that has limits so much a day, and
 //! nothing while somebody is about to get the tab by another key.
 
-use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::{MemberId, Refusal, Sats};
 
 use crate::core::caller::Caller;
 use crate::core::money::HOUR_MS;
@@ -11,7 +11,7 @@ use crate::core::spent::Cap;
 use crate::identity::members::keys;
 
 /// Within 24 hours.
-pub(crate) fn cap(sats_max: u64) -> Cap {
+pub(crate) fn cap(sats_max: Sats) -> Cap {
     Cap {
         period_ms: HOUR_MS,
         before: 23,
@@ -20,7 +20,7 @@ pub(crate) fn cap(sats_max: u64) -> Cap {
 }
 
 /// Refuses while somebody is about to get the tab by another key.
-pub(crate) fn require_undisputed(view: &View<'_>, member: &str) -> Result<(), Refusal> {
+pub(crate) fn require_undisputed(view: &View<'_>, member: &MemberId) -> Result<(), Refusal> {
     let recovering = view.state.get(&keys::recovering(member)).is_some();
     ensure(!recovering, || {
         let message = "Your key is about to be replaced, so nothing leaves your tab. \
@@ -30,7 +30,7 @@ pub(crate) fn require_undisputed(view: &View<'_>, member: &str) -> Result<(), Re
 }
 
 /// Refuses what the signer may not take from the own tab.
-pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: u64) -> Result<(), Refusal> {
+pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: Sats) -> Result<(), Refusal> {
     require_undisputed(view, caller.member_id()?)?;
     let Some(limits) = &caller.limits else {
         return Ok(());
@@ -44,14 +44,14 @@ pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: u64) -> Result<(),
 }
 
 /// Counts what the signer has taken.
-pub(crate) fn count(scope: &mut Scope<'_>, caller: &Caller, sats: u64) {
+pub(crate) fn count(scope: &mut Scope<'_>, caller: &Caller, sats: Sats) {
     if let Some(limits) = &caller.limits {
         cap(limits.day_sats_max).add(scope, keys::spent(&caller.key), sats);
     }
 }
 
 /// Whether somebody is about to get the member's place by another key.
-pub(crate) fn recover(scope: &mut Scope<'_>, member_id: &str, recovering: bool) {
+pub(crate) fn recover(scope: &mut Scope<'_>, member_id: &MemberId, recovering: bool) {
     let key = keys::recovering(member_id);
     if recovering {
         scope.put_bytes(key, &[]);

@@ -1,6 +1,6 @@
 //! Reads of members.
 
-use dctrl_proto::v1::Member;
+use dctrl_proto::v1::{Member, MemberId};
 
 use crate::StateRead;
 use crate::core::audience::Reader;
@@ -12,12 +12,12 @@ use crate::identity::visibility;
 #[must_use]
 pub fn members(state: &dyn StateRead, reader: &Reader, limit: usize, after: &str) -> Page<Member> {
     let shown = |row: &Member| visibility::shows(state, reader, || records::member(row.clone()));
-    let id = |row: &Member| row.id.clone();
+    let id = |row: &Member| row.id.to_string();
     kept_by_id(state, keys::MEMBERS, limit, after, shown, id)
 }
 
 /// One member.
 #[must_use]
-pub fn member(state: &dyn StateRead, id: &str) -> Option<Member> {
+pub fn member(state: &dyn StateRead, id: &MemberId) -> Option<Member> {
     super::find(state, id)
 }

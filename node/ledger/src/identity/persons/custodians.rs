@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{Club, DataKeeper, Person, WrappedKey};
+use dctrl_proto::v1::{Club, DataKeeper, MemberId, Person, SiteId, WrappedKey};
 
 use super::{CUSTODIANS, wake_custodians};
 use crate::StateRead;
@@ -37,7 +37,7 @@ pub(crate) fn of_club(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKee
 }
 
 /// Those for which a member's data is sealed.
-pub(crate) fn of_member(state: &dyn StateRead, member_id: &str) -> Vec<DataKeeper> {
+pub(crate) fn of_member(state: &dyn StateRead, member_id: &MemberId) -> Vec<DataKeeper> {
     of_club(
         state,
         club_records::find(state, &club_records::site_of(state, member_id)).as_ref(),
@@ -125,12 +125,12 @@ pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, named: &[Data
 }
 
 /// A club has named others.
-pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &str) {
+pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &SiteId) {
     let at_home = people::at(scope, site_id)
         .into_iter()
         .map(|row| row.member_id);
     let listed = club_records::memberships(scope, site_id).into_iter();
-    let mut ids: BTreeSet<String> = listed.map(|one| one.member_id).chain(at_home).collect();
+    let mut ids: BTreeSet<MemberId> = listed.map(|one| one.member_id).chain(at_home).collect();
     ids.retain(|id| club_records::site_of(scope, id) == site_id);
     for id in ids {
         let person = persons::person(scope, &id);

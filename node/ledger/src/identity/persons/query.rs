@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_proto::v1::{DataKeeper, Person};
+use dctrl_proto::v1::{DataKeeper, MemberId, Person};
 
 use super::{CHANGED, PERSONS, custodians};
 use crate::StateRead;
@@ -76,13 +76,13 @@ pub fn person_changes(state: &dyn StateRead, before: Option<PersonsSeen>) -> Per
 
 /// The members whose personal data, club or home may have changed since a height. A club that
 /// names other custodians writes its members' rows anew, so that is covered too.
-fn changed_members(state: &dyn StateRead, since: u64) -> Option<BTreeSet<String>> {
+fn changed_members(state: &dyn StateRead, since: u64) -> Option<BTreeSet<MemberId>> {
     let (cache, height) = state.cache()?;
     let mut ids = BTreeSet::new();
     for table in [PERSONS, club_records::MEMBERSHIPS, sites::keys::MEMBERSHIPS] {
         for key in cache.changed(table, since, height)? {
             let id = key[table.len()..].split(|byte| *byte == b'/').next()?;
-            ids.insert(String::from_utf8_lossy(id).into_owned());
+            ids.insert(String::from_utf8_lossy(id).into_owned().into());
         }
     }
     Some(ids)

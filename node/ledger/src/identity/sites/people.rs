@@ -1,7 +1,7 @@
 //! Who has which roles at which site.
 
 use dctrl_proto::site::{OPERATOR, ROLES};
-use dctrl_proto::v1::{Refusal, SiteMember};
+use dctrl_proto::v1::{MemberId, Refusal, SiteId, SiteMember};
 
 use crate::StateRead;
 use crate::core::audit::Findings;
@@ -48,7 +48,7 @@ pub(crate) fn check_roles(field: &str, roles: &[String]) -> Result<(), Refusal> 
 }
 
 /// What a member is at this very site; without roles where they are nothing.
-pub(super) fn find(state: &dyn StateRead, site_id: &str, member_id: &str) -> SiteMember {
+pub(super) fn find(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> SiteMember {
     tables::read(state, &keys::roles(site_id, member_id)).unwrap_or_else(|| SiteMember {
         site_id: site_id.to_owned(),
         member_id: member_id.to_owned(),
@@ -59,8 +59,8 @@ pub(super) fn find(state: &dyn StateRead, site_id: &str, member_id: &str) -> Sit
 /// The same with some more roles.
 pub(crate) fn with(
     state: &dyn StateRead,
-    site_id: &str,
-    member_id: &str,
+    site_id: &SiteId,
+    member_id: &MemberId,
     more: &[String],
 ) -> SiteMember {
     let mut row = find(state, site_id, member_id);
@@ -70,14 +70,14 @@ pub(crate) fn with(
 }
 
 /// Everybody with a role at this very site.
-pub(crate) fn at(state: &dyn StateRead, site_id: &str) -> Vec<SiteMember> {
-    tables::rows(state, &keys::roles(site_id, "")).collect()
+pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<SiteMember> {
+    tables::rows(state, &keys::roles(site_id, &MemberId::NONE)).collect()
 }
 
 /// The first `count` of those who have a role at this very site.
 pub(super) fn in_role(
     state: &dyn StateRead,
-    site_id: &str,
+    site_id: &SiteId,
     role: &str,
     count: usize,
 ) -> Vec<SiteMember> {
@@ -90,18 +90,18 @@ pub(super) fn in_role(
 }
 
 /// All sites at which a member was given a role.
-pub(crate) fn of(state: &dyn StateRead, member_id: &str) -> Vec<SiteMember> {
-    tables::rows(state, &keys::membership(member_id, "")).collect()
+pub(crate) fn of(state: &dyn StateRead, member_id: &MemberId) -> Vec<SiteMember> {
+    tables::rows(state, &keys::membership(member_id, &SiteId::NONE)).collect()
 }
 
 /// The site that looks after a member; empty where the whole federation does.
-pub(crate) fn home(state: &dyn StateRead, member_id: &str) -> String {
+pub(crate) fn home(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
     let home = of(state, member_id).into_iter().find(|row| row.home);
     home.map(|row| row.site_id).unwrap_or_default()
 }
 
 /// Whom an operator has registered is at home at that operator's first site, if there is one.
-pub(crate) fn welcome(scope: &mut Scope<'_>, operator_id: &str, member_id: &str) {
+pub(crate) fn welcome(scope: &mut Scope<'_>, operator_id: &MemberId, member_id: &MemberId) {
     if let Some(own) = of(scope, operator_id).into_iter().find(is_operator) {
         let row = with(scope, &own.site_id, member_id, &["member".to_owned()]);
         save(scope, SiteMember { home: true, ..row });
@@ -109,7 +109,7 @@ pub(crate) fn welcome(scope: &mut Scope<'_>, operator_id: &str, member_id: &str)
 }
 
 /// Who was a member at a site is a guest there, and still at home.
-pub(crate) fn make_guest(scope: &mut Scope<'_>, site_id: &str, member_id: &str) {
+pub(crate) fn make_guest(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
     let mut row = with(scope, site_id, member_id, &["guest".to_owned()]);
     if let Some(at) = row.roles.iter().position(|role| role == "member") {
         row.roles.remove(at);
@@ -176,7 +176,7 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
     for site in sites::all(state) {
         let is_run = match site.parent.as_str() {
             "" => at(state, &site.id).iter().any(is_operator),
-            parent => sites::find(state, parent).is_some(),
+            _ => sites::find(state, &site.parent).is_some(),
         };
         found.expect(is_run, || format!("Nobody runs site {}.", site.id));
     }

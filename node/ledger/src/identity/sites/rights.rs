@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::action::{Description, Role};
 use dctrl_proto::site::{Permission, ROLES, permits};
-use dctrl_proto::v1::{Machine, MemberStatus, Refusal, Site};
+use dctrl_proto::v1::{Machine, MachineId, MemberId, MemberStatus, Refusal, Site, SiteId};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -17,7 +17,7 @@ use crate::identity::{foreign_members, machine_records, members};
 const NOTIFIED_MAX: usize = 100;
 
 /// A member's roles at a site, with those from above.
-pub(crate) fn roles(state: &dyn StateRead, member_id: &str, site_id: &str) -> Vec<String> {
+pub(crate) fn roles(state: &dyn StateRead, member_id: &MemberId, site_id: &SiteId) -> Vec<String> {
     let own = |site: Site| people::find(state, &site.id, member_id).roles;
     let all: BTreeSet<String> = lineage(state, site_id).flat_map(own).collect();
     all.into_iter().collect()
@@ -26,8 +26,8 @@ pub(crate) fn roles(state: &dyn StateRead, member_id: &str, site_id: &str) -> Ve
 /// Whether a member has a permission at a site.
 pub(crate) fn has(
     state: &dyn StateRead,
-    member_id: &str,
-    site_id: &str,
+    member_id: &MemberId,
+    site_id: &SiteId,
     permission: Permission,
 ) -> bool {
     permits(&roles(state, member_id, site_id), permission)
@@ -36,8 +36,8 @@ pub(crate) fn has(
 /// The same of a member who is neither suspended nor gone.
 pub(crate) fn has_while_active(
     state: &dyn StateRead,
-    member_id: &str,
-    site_id: &str,
+    member_id: &MemberId,
+    site_id: &SiteId,
     permission: Permission,
 ) -> bool {
     has(state, member_id, site_id, permission)
@@ -45,13 +45,17 @@ pub(crate) fn has_while_active(
 }
 
 /// Whether somebody is shown what is for a site's members. A partner's guest only buys and enters.
-pub(crate) fn belongs(state: &dyn StateRead, member_id: &str, site_id: &str) -> bool {
+pub(crate) fn belongs(state: &dyn StateRead, member_id: &MemberId, site_id: &SiteId) -> bool {
     has_while_active(state, member_id, site_id, Permission::Tab)
         && !foreign_members::is_foreign(state, member_id)
 }
 
 /// The members who are notified of what takes a permission at a site.
-pub(crate) fn holders(view: &View<'_>, site_id: &str, permission: Permission) -> BTreeSet<String> {
+pub(crate) fn holders(
+    view: &View<'_>,
+    site_id: &SiteId,
+    permission: Permission,
+) -> BTreeSet<MemberId> {
     let count = if view.is_bounded() {
         NOTIFIED_MAX
     } else {
@@ -70,7 +74,7 @@ pub(crate) fn holders(view: &View<'_>, site_id: &str, permission: Permission) ->
 /// Whether a member has a permission at any site.
 pub(crate) fn has_somewhere(
     state: &dyn StateRead,
-    member_id: &str,
+    member_id: &MemberId,
     permission: Permission,
 ) -> bool {
     people::of(state, member_id)
@@ -81,9 +85,9 @@ pub(crate) fn has_somewhere(
 /// The sites without a parent at or below which a member has a permission.
 pub(crate) fn tops(
     state: &dyn StateRead,
-    member_id: &str,
+    member_id: &MemberId,
     permission: Permission,
-) -> BTreeSet<String> {
+) -> BTreeSet<SiteId> {
     let rows = people::of(state, member_id)
         .into_iter()
         .filter(|row| permits(&row.roles, permission));
@@ -92,17 +96,21 @@ pub(crate) fn tops(
 }
 
 /// Whether it, or a site above it, is private.
-pub(crate) fn is_private(state: &dyn StateRead, site_id: &str) -> bool {
+pub(crate) fn is_private(state: &dyn StateRead, site_id: &SiteId) -> bool {
     lineage(state, site_id).any(|site| site.private)
 }
 
 /// Whether a member, or a stranger, may know of a site.
-pub(crate) fn is_shown(state: &dyn StateRead, member_id: Option<&str>, site_id: &str) -> bool {
+pub(crate) fn is_shown(
+    state: &dyn StateRead,
+    member_id: Option<&MemberId>,
+    site_id: &SiteId,
+) -> bool {
     !is_private(state, site_id) || member_id.is_some_and(|id| !roles(state, id, site_id).is_empty())
 }
 
 /// Operators have all of the state on their disks. A node signs for strangers.
-fn knows(state: &dyn StateRead, caller: &Caller, site_id: &str) -> bool {
+fn knows(state: &dyn StateRead, caller: &Caller, site_id: &SiteId) -> bool {
     caller.has(Role::Operator)
         || caller.has(Role::Machine)
         || is_shown(state, caller.member_id().ok(), site_id)
@@ -112,7 +120,7 @@ fn knows(state: &dyn StateRead, caller: &Caller, site_id: &str) -> bool {
 pub(crate) fn require_permission(
     state: &dyn StateRead,
     caller: &Caller,
-    site_id: &str,
+    site_id: &SiteId,
     permission: Permission,
 ) -> Result<(), Refusal> {
     ensure(has(state, caller.member_id()?, site_id, permission), || {
@@ -127,7 +135,7 @@ pub(crate) fn require(
     state: &dyn StateRead,
     caller: &Caller,
     action: &Description,
-    site_id: &str,
+    site_id: &SiteId,
 ) -> Result<(), Refusal> {
     require_for(state, caller, action, site_id, action.permission)
 }
@@ -137,7 +145,7 @@ fn require_for(
     state: &dyn StateRead,
     caller: &Caller,
     action: &Description,
-    site_id: &str,
+    site_id: &SiteId,
     permission: Permission,
 ) -> Result<(), Refusal> {
     if sites::find(state, site_id).is_none() && caller.require(action.signers).is_ok() {
@@ -152,7 +160,7 @@ pub(crate) fn site(
     state: &dyn StateRead,
     caller: &Caller,
     action: &Description,
-    id: &str,
+    id: &SiteId,
 ) -> Result<Site, Refusal> {
     let site = known_site(state, caller, id)?;
     require_permission(state, caller, id, action.permission)?;
@@ -163,7 +171,7 @@ pub(crate) fn site(
 pub(crate) fn known_site(
     state: &dyn StateRead,
     caller: &Caller,
-    id: &str,
+    id: &SiteId,
 ) -> Result<Site, Refusal> {
     let site = sites::find(state, id).filter(|_| knows(state, caller, id));
     site.ok_or_else(|| sites::unknown(id))
@@ -174,7 +182,7 @@ pub(crate) fn known_site(
 pub(crate) fn require_admin_key(
     state: &dyn StateRead,
     caller: &Caller,
-    site_id: &str,
+    site_id: &SiteId,
     permission: Permission,
 ) -> Result<(), Refusal> {
     require_permission(state, caller, site_id, permission)?;
@@ -190,7 +198,7 @@ pub(crate) fn require_admin_key(
 pub(crate) fn known_machine(
     state: &dyn StateRead,
     caller: &Caller,
-    id: &str,
+    id: &MachineId,
 ) -> Result<Machine, Refusal> {
     let machine = machine_records::find(state, id)?;
     ensure(knows(state, caller, &machine.site), || {
@@ -204,7 +212,7 @@ pub(crate) fn machine(
     state: &dyn StateRead,
     caller: &Caller,
     action: &Description,
-    id: &str,
+    id: &MachineId,
 ) -> Result<Machine, Refusal> {
     let machine = known_machine(state, caller, id)?;
     require(state, caller, action, &machine.site)?;
@@ -217,7 +225,7 @@ pub(crate) fn require_at_home(
     state: &dyn StateRead,
     caller: &Caller,
     action: &Description,
-    member_id: &str,
+    member_id: &MemberId,
 ) -> Result<(), Refusal> {
     require_for(
         state,

@@ -1,7 +1,7 @@
 //! Finds out who holds a key, and in which role they read.
 
 use dctrl_proto::site::{Permission, is_admin_role};
-use dctrl_proto::v1::{CallerReply, Member, MemberStatus, Refusal, SiteMember};
+use dctrl_proto::v1::{CallerReply, Member, MemberStatus, Refusal, SiteId, SiteMember};
 
 use crate::StateRead;
 use crate::core::audience::{Reader, require_known};
@@ -75,7 +75,7 @@ pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal>
         caller.roles = usable(member.roles.clone());
         let home = sites::people::home(state, &id);
         let rows = sites::query::roles_by_site(state, &id).into_iter();
-        let row = |(site_id, roles): (String, Vec<String>)| SiteMember {
+        let row = |(site_id, roles): (SiteId, Vec<String>)| SiteMember {
             roles: usable(roles),
             home: site_id == home,
             site_id,

@@ -1,7 +1,7 @@
 //! Keys of email.
 
 use dctrl_proto::mail::Lane;
-use dctrl_proto::v1::{MailState, MemberMail};
+use dctrl_proto::v1::{MailState, MemberMail, SiteId};
 
 use crate::core::keys::text;
 
@@ -33,11 +33,11 @@ pub(super) fn lane(lane: Lane) -> Vec<u8> {
     [LANES, &[lane as u8]].concat()
 }
 
-pub(super) fn waiting(site_id: &str) -> Vec<u8> {
+pub(super) fn waiting(site_id: &SiteId) -> Vec<u8> {
     text(WAITING, &format!("{site_id}/"))
 }
 
-pub(super) fn failed(site_id: &str) -> Vec<u8> {
+pub(super) fn failed(site_id: &SiteId) -> Vec<u8> {
     text(FAILED, &format!("{site_id}/"))
 }
 
@@ -60,6 +60,6 @@ pub(super) fn indexes(email: &MemberMail) -> Vec<Vec<u8>> {
 }
 
 /// Without a kind, what those of a club begin with.
-pub(super) fn template(site_id: &str, kind: &str) -> Vec<u8> {
+pub(super) fn template(site_id: &SiteId, kind: &str) -> Vec<u8> {
     text(TEMPLATES, &format!("{site_id}/{kind}"))
 }

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Addon, Machine, MailKind, Payout, PayoutState, Release, Vend, Webhook};
+use dctrl_proto::v1::{
+    Addon, Machine, MailKind, MemberId, Payout, PayoutState, Release, SiteId, Vend, Webhook,
+};
 
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -23,7 +25,13 @@ pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, pay
         .filter(|who| !knows(who))
         .filter_map(|who| who.strip_prefix("member/"))
     {
-        email::enqueue(scope, id, "", MailKind::Payout, &payout.id);
+        email::enqueue(
+            scope,
+            &id.into(),
+            &SiteId::NONE,
+            MailKind::Payout,
+            &payout.id,
+        );
     }
 }
 
@@ -31,7 +39,7 @@ pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, pay
 pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
     let site_id = tables::must(machine_records::find(scope, &vend.machine_id)).site;
     for id in in_charge(scope, &site_id, Permission::Resolve) {
-        email::enqueue(scope, &id, "", MailKind::Uncertain, &vend.id);
+        email::enqueue(scope, &id, &SiteId::NONE, MailKind::Uncertain, &vend.id);
     }
 }
 
@@ -41,7 +49,7 @@ pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, words: &str) {
         email::enqueue(
             scope,
             &id,
-            "",
+            &SiteId::NONE,
             MailKind::Alarm,
             &format!("{}: {words}", machine.id),
         );
@@ -55,7 +63,7 @@ pub(crate) fn webhook_paused(scope: &mut Scope<'_>, hook: &Webhook) {
         hook.id, hook.site_id, hook.trouble
     );
     for id in in_charge(scope, &hook.site_id, Permission::Manage) {
-        email::enqueue(scope, &id, "", MailKind::Webhook, &words);
+        email::enqueue(scope, &id, &SiteId::NONE, MailKind::Webhook, &words);
     }
 }
 
@@ -66,7 +74,7 @@ pub(crate) fn addon_unwell(scope: &mut Scope<'_>, addon: &Addon) {
         addon.id, addon.site_id, addon.words
     );
     for id in in_charge(scope, &addon.site_id, Permission::Manage) {
-        email::enqueue(scope, &id, "", MailKind::Addon, &words);
+        email::enqueue(scope, &id, &SiteId::NONE, MailKind::Addon, &words);
     }
 }
 
@@ -83,11 +91,11 @@ pub(crate) fn rolled_back(scope: &mut Scope<'_>, release: &Release, reached: &[A
         .chain([release.publisher_id.clone()])
         .collect::<BTreeSet<_>>()
     {
-        email::enqueue(scope, &id, "", MailKind::Addon, &words);
+        email::enqueue(scope, &id, &SiteId::NONE, MailKind::Addon, &words);
     }
 }
 
-fn in_charge(scope: &Scope<'_>, site_id: &str, permission: Permission) -> BTreeSet<String> {
+fn in_charge(scope: &Scope<'_>, site_id: &SiteId, permission: Permission) -> BTreeSet<MemberId> {
     match sites::find(scope, site_id) {
         Some(_) => rights::holders(&scope.view(), site_id, permission),
         None => members::operators(scope)

@@ -1,7 +1,7 @@
 //! What a sender asks, and what a club sees of its email.
 
 use dctrl_proto::mail::{Lane, TAKEN_MAX};
-use dctrl_proto::v1::{ClubReply, MailKind, MailTemplate, MemberMail};
+use dctrl_proto::v1::{ClubReply, MailKind, MailTemplate, MemberMail, SiteId};
 
 use super::{find, keys, turn};
 use crate::StateRead;
@@ -46,7 +46,7 @@ pub fn next_email_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u
     times_ms.into_iter().min()
 }
 
-pub(crate) fn fill_in(state: &dyn StateRead, site_id: &str, reply: &mut ClubReply) {
+pub(crate) fn fill_in(state: &dyn StateRead, site_id: &SiteId, reply: &mut ClubReply) {
     reply.templates = tables::rows(state, &keys::template(site_id, "")).collect();
     reply.mails_waiting = tables::walk(state, &keys::waiting(site_id))
         .map(|_| 1)

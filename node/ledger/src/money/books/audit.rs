@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{Account, JournalEntry};
+use dctrl_proto::v1::{Account, JournalEntry, SignedSats};
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
@@ -16,7 +16,8 @@ use crate::money::tabs;
 /// When an account is where it cannot be.
 pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
     if change.is_of(keys::ACCOUNTS) {
-        let balance = |account: Option<Account>| account.map_or(0, |one| one.balance_sats);
+        let balance =
+            |account: Option<Account>| account.map_or(SignedSats::ZERO, |one| one.balance_sats);
         let (now, name) = (balance(change.now()), keys::parse_account(change.key));
         let moved = now - balance(change.before());
         sums.add("all balances", moved);
@@ -33,7 +34,7 @@ pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
 
 /// What the books have on the chain is what payments have brought, less what payouts
 /// have taken: those features add theirs to the same sums.
-fn on_the_chain(name: &str, sats: i64, sums: &mut Sums) {
+fn on_the_chain(name: &str, sats: SignedSats, sums: &mut Sums) {
     for account in [books::BITCOIN, books::UNCONFIRMED] {
         if account == name {
             sums.add(account, -sats);
@@ -41,20 +42,20 @@ fn on_the_chain(name: &str, sats: i64, sums: &mut Sums) {
     }
 }
 
-fn entry_sum(entry: &JournalEntry) -> i64 {
+fn entry_sum(entry: &JournalEntry) -> SignedSats {
     let amounts = entry.postings.iter().map(|posting| posting.amount_sats);
     amounts.sum()
 }
 
 /// What is wrong with an account's balance, if anything.
-fn problem(state: &dyn StateRead, name: &str, balance_sats: i64) -> Option<String> {
+fn problem(state: &dyn StateRead, name: &str, balance_sats: SignedSats) -> Option<String> {
     let holds = if let Some(member_id) = name.strip_prefix(books::TABS) {
-        let limit = tabs::tab(state, member_id).credit_limit_sats;
-        balance_sats <= books::signed(limit)
+        let limit = tabs::tab(state, &member_id.into()).credit_limit_sats;
+        balance_sats <= limit.signed()
     } else if name.starts_with("liability:") || name.starts_with("income:") {
-        balance_sats <= 0
+        balance_sats <= SignedSats::ZERO
     } else {
-        balance_sats >= 0 || !name.starts_with("asset:")
+        balance_sats >= SignedSats::ZERO || !name.starts_with("asset:")
     };
     (!holds).then(|| format!("Account {name} cannot be at {balance_sats} sats."))
 }
@@ -72,28 +73,29 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
 fn accounts_follow_from_the_journal(
     state: &dyn StateRead,
     found: &mut Findings,
-) -> BTreeMap<String, i64> {
-    let mut balances = BTreeMap::<String, i64>::new();
+) -> BTreeMap<String, SignedSats> {
+    let mut balances = BTreeMap::<String, SignedSats>::new();
     for (number, entry) in (1..).zip(tables::rows::<JournalEntry>(state, keys::JOURNAL)) {
         found.expect(entry.number == number, || {
             format!("Entry {number} is missing.")
         });
-        found.expect(entry_sum(&entry) == 0, || {
+        found.expect(entry_sum(&entry) == SignedSats::ZERO, || {
             format!("Entry {number} does not balance.")
         });
         for posting in entry.postings {
             *balances.entry(posting.account).or_default() += posting.amount_sats;
         }
     }
-    balances.retain(|_, balance| *balance != 0);
-    let kept: BTreeMap<String, i64> = tables::rows::<Account>(state, keys::ACCOUNTS)
+    balances.retain(|_, balance| *balance != SignedSats::ZERO);
+    let kept: BTreeMap<String, SignedSats> = tables::rows::<Account>(state, keys::ACCOUNTS)
         .map(|account| (account.name, account.balance_sats))
         .collect();
     found.expect(kept == balances, || {
         format!("The accounts {kept:?} do not follow from the journal {balances:?}.")
     });
-    found.expect(balances.values().sum::<i64>() == 0, || {
-        "The trial balance is not 0.".to_owned()
-    });
+    found.expect(
+        balances.values().sum::<SignedSats>() == SignedSats::ZERO,
+        || "The trial balance is not 0.".to_owned(),
+    );
     balances
 }

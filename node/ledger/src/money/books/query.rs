@@ -35,7 +35,7 @@ pub(super) fn require_account(
         .strip_prefix(super::DEBTS)
         .and_then(|rest| rest.strip_prefix("tab:"));
     match name.strip_prefix(super::TABS).or(debtor) {
-        Some(member_id) => crate::money::tabs::query::require_tab(state, reader, member_id),
+        Some(member_id) => crate::money::tabs::query::require_tab(state, reader, &member_id.into()),
         None => audience::require_officer(reader),
     }
 }

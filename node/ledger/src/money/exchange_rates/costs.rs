@@ -2,7 +2,7 @@
 
 use dctrl_proto::currency::{DECIMALS_MAX, decimals_of};
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{Cost, Refusal};
+use dctrl_proto::v1::{Cost, Refusal, Sats};
 
 use crate::StateRead;
 use crate::core::ids;
@@ -16,7 +16,7 @@ pub(crate) const MONTH_MAX: u64 = 10_000_000_000;
 
 /// Refuses what is no price.
 pub(crate) fn check<'c>(at: &str, cost: Option<&'c Cost>) -> Result<&'c Cost, Refusal> {
-    let cost = cost.filter(|cost| cost.sats == 0 || cost.fiat.is_none());
+    let cost = cost.filter(|cost| cost.sats == Sats::ZERO || cost.fiat.is_none());
     let cost =
         cost.ok_or_else(|| invalid("product.price", at, "A price is in sats or in a currency."))?;
     check_price(&format!("{at}."), "", Some(&cost.price()))?;
@@ -27,7 +27,7 @@ pub(crate) fn check<'c>(at: &str, cost: Option<&'c Cost>) -> Result<&'c Cost, Re
 pub(crate) fn units(cost: &Cost) -> u64 {
     cost.fiat
         .as_ref()
-        .map_or(cost.sats, |fiat| fiat.minor_units)
+        .map_or(cost.sats.0, |fiat| fiat.minor_units)
 }
 
 /// Refuses a currency of which no node reports a rate: nothing could be sold for it.
@@ -45,9 +45,9 @@ pub(crate) fn require_known(state: &dyn StateRead, at: &str, cost: &Cost) -> Res
 }
 
 /// What it is now.
-pub(crate) fn in_sats(view: &View<'_>, price: &Price) -> Result<u64, Refusal> {
+pub(crate) fn in_sats(view: &View<'_>, price: &Price) -> Result<Sats, Refusal> {
     let fiat = match price {
-        Price::PriceSats(sats) => return Ok(*sats),
+        Price::PriceSats(sats) => return Ok(Sats(*sats)),
         Price::PriceFiat(fiat) => fiat,
     };
     let currency = &fiat.currency;
@@ -69,7 +69,7 @@ pub(crate) fn check_price(at: &str, form: &str, price: Option<&Price>) -> Result
     };
     match price {
         Some(Price::PriceSats(sats)) => {
-            positive(&format!("{form}sats"), (1..=SATS_MAX).contains(sats))
+            positive(&format!("{form}sats"), (1..=SATS_MAX.0).contains(sats))
         }
         Some(Price::PriceFiat(fiat)) => {
             ids::currency(&format!("{at}{form}fiat.currency"), &fiat.currency)?;

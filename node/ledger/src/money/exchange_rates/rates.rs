@@ -2,7 +2,7 @@
 //! a currency is in satoshi.
 
 use dctrl_proto::currency::{DECIMALS, decimals_of};
-use dctrl_proto::v1::{FiatPrice, PriceVotes, Rate};
+use dctrl_proto::v1::{FiatPrice, PriceVotes, Rate, Sats};
 
 use crate::core::money::SATS_MAX;
 use crate::core::scope::{Scope, View};
@@ -77,7 +77,7 @@ pub(crate) fn in_sats(
     price: &FiatPrice,
     minor_per_bitcoin: u64,
     spread_basis_points: u32,
-) -> Option<u64> {
+) -> Option<Sats> {
     // The price and the rate as multiples of the same small part of the unit.
     let cost = u128::from(price.minor_units) * 10_u128.pow(DECIMALS);
     let scale = 10_u128.checked_pow(decimals_of(price))?;
@@ -87,6 +87,7 @@ pub(crate) fn in_sats(
     let with_spread = sats.checked_mul(factor)?.div_ceil(BASIS_POINTS);
     u64::try_from(with_spread)
         .ok()
+        .map(Sats)
         .filter(|sats| *sats <= SATS_MAX)
 }
 
@@ -107,12 +108,12 @@ mod tests {
     #[test]
     fn a_price_in_a_currency_is_rounded_up_to_whole_satoshi() {
         let price = |minor_units| price("EUR", minor_units, None);
-        assert_eq!(in_sats(&price(250), 6_000_000, 0), Some(4167));
-        assert_eq!(in_sats(&price(300), 6_000_000, 0), Some(5000));
-        assert_eq!(in_sats(&price(300), 6_000_000, 100), Some(5050));
-        assert_eq!(in_sats(&price(250), 6_000_000, 1), Some(4168));
+        assert_eq!(in_sats(&price(250), 6_000_000, 0), Some(Sats(4167)));
+        assert_eq!(in_sats(&price(300), 6_000_000, 0), Some(Sats(5000)));
+        assert_eq!(in_sats(&price(300), 6_000_000, 100), Some(Sats(5050)));
+        assert_eq!(in_sats(&price(250), 6_000_000, 1), Some(Sats(4168)));
         assert_eq!(in_sats(&price(u64::MAX), 1, u32::MAX), None);
-        assert_eq!(in_sats(&price(1), u64::MAX, 0), Some(1));
+        assert_eq!(in_sats(&price(1), u64::MAX, 0), Some(Sats(1)));
     }
 
     #[test]
@@ -122,12 +123,18 @@ mod tests {
         for decimals in 0..=DECIMALS_MAX {
             let stored = 700 * 10_u64.pow(decimals);
             let now = price("JPY", stored, Some(decimals));
-            assert_eq!(in_sats(&now, yen, 0), Some(5_000), "{decimals}");
+            assert_eq!(in_sats(&now, yen, 0), Some(Sats(5_000)), "{decimals}");
         }
-        assert_eq!(in_sats(&price("JPY", 70_000, None), yen, 0), Some(5_000));
+        assert_eq!(
+            in_sats(&price("JPY", 70_000, None), yen, 0),
+            Some(Sats(5_000))
+        );
         let exact = price("KWD", 1_500, Some(3));
-        assert_eq!(in_sats(&exact, dinars, 0), Some(7_500));
-        assert_eq!(in_sats(&price("KWD", 150, None), dinars, 0), Some(7_500));
+        assert_eq!(in_sats(&exact, dinars, 0), Some(Sats(7_500)));
+        assert_eq!(
+            in_sats(&price("KWD", 150, None), dinars, 0),
+            Some(Sats(7_500))
+        );
     }
 
     #[test]
@@ -137,6 +144,6 @@ mod tests {
             assert_eq!(in_sats(&most, 1, u32::MAX), None, "{decimals:?}");
         }
         let least = price("EUR", 1, Some(DECIMALS_MAX));
-        assert_eq!(in_sats(&least, u64::MAX, 0), Some(1));
+        assert_eq!(in_sats(&least, u64::MAX, 0), Some(Sats(1)));
     }
 }

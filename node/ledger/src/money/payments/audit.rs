@@ -10,7 +10,6 @@ use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
 use crate::core::tables;
 use crate::identity::nodes;
-use crate::money::books;
 use crate::money::payments::keys;
 
 /// Checks a payment that a block has changed.
@@ -43,6 +42,6 @@ fn count(payment: &Payment, sign: i64, sums: &mut Sums) {
     if payment.booked
         && let Some(account) = account(payment.state())
     {
-        sums.add(account, sign * books::signed(payment.amount_sats));
+        sums.add(account, payment.amount_sats.signed() * sign);
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::PaymentState::{Confirmed, Final, Reorged, Replaced, Reported, Seen};
-use dctrl_proto::v1::{Payment, PaymentDoubts, PaymentView, PaymentVote};
+use dctrl_proto::v1::{Payment, PaymentDoubts, PaymentView, PaymentVote, Sats};
 
 use crate::core::money::COINBASE_DEPTH;
 use crate::core::votes::Federation;
@@ -120,8 +120,8 @@ fn count(payment: &Payment, holds: impl Fn(&PaymentVote) -> bool) -> usize {
 }
 
 /// The address and amount that enough nodes see, and whether it is a reward.
-fn agreed_output(votes: &[PaymentVote], enough: usize) -> Option<(u32, u64, bool)> {
-    let mut outputs: BTreeMap<(u32, u64, bool), usize> = BTreeMap::new();
+fn agreed_output(votes: &[PaymentVote], enough: usize) -> Option<(u32, Sats, bool)> {
+    let mut outputs: BTreeMap<(u32, Sats, bool), usize> = BTreeMap::new();
     for vote in votes.iter().filter(|vote| !is_absent(vote)) {
         *outputs
             .entry((vote.address_index, vote.amount_sats, vote.coinbase))
@@ -167,7 +167,7 @@ mod tests {
         let vote = |(node, mark): (usize, char)| {
             let mut vote = PaymentVote {
                 node: u32::try_from(node).unwrap(),
-                amount_sats: 500,
+                amount_sats: Sats(500),
                 ..PaymentVote::default()
             };
             match mark {
@@ -176,7 +176,7 @@ mod tests {
                 'a' => vote.set_view(PaymentView::Absent),
                 '!' => {
                     vote.set_view(PaymentView::InMempool);
-                    vote.amount_sats = 5_000_000;
+                    vote.amount_sats = Sats(5_000_000);
                 }
                 height => {
                     vote.set_view(PaymentView::InBlock);
@@ -205,7 +205,7 @@ mod tests {
         assert_eq!(after(&["5---"]).state(), Reported);
         assert_eq!(after(&["m!--"]).state(), Reported);
         assert_eq!(after(&["m-m-"]).state(), Seen);
-        assert_eq!(after(&["!m-m"]).amount_sats, 500);
+        assert_eq!(after(&["!m-m"]).amount_sats, Sats(500));
     }
 
     #[test]

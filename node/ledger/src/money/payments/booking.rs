@@ -6,7 +6,7 @@
 //! while it is in neither.
 
 use dctrl_proto::v1::PaymentState::{self, Confirmed, Final, Reorged, Seen};
-use dctrl_proto::v1::{Payment, Policy};
+use dctrl_proto::v1::{Payment, Policy, Sats};
 
 use crate::core::feature;
 use crate::core::money::COINBASE_DEPTH;
@@ -110,7 +110,7 @@ pub(crate) fn is_deep(policy: &Policy, payment: &Payment) -> bool {
 }
 
 /// Confirmations that an amount needs.
-fn depth(policy: &Policy, sats: u64) -> u32 {
+fn depth(policy: &Policy, sats: Sats) -> u32 {
     let rule = policy.depths.iter().find(|rule| sats <= rule.sats_max);
     rule.or(policy.depths.last())
         .map_or(policy.final_depth, |rule| rule.confirmations)

@@ -1,6 +1,6 @@
 //! Keys of payments and of bitcoin's tip.
 
-use dctrl_proto::v1::Outpoint;
+use dctrl_proto::v1::{MachineId, Outpoint};
 
 use crate::core::keys::{outpoint, seat_in, text};
 
@@ -62,6 +62,6 @@ pub(crate) fn seen(of: &Outpoint) -> Vec<u8> {
 }
 
 /// Sold by a machine on unconfirmed payments lately.
-pub(crate) fn at_risk(machine_id: &str) -> Vec<u8> {
+pub(crate) fn at_risk(machine_id: &MachineId) -> Vec<u8> {
     text(AT_RISK, machine_id)
 }

@@ -1,6 +1,6 @@
 //! Reads of payments and of bitcoin's tip.
 
-use dctrl_proto::v1::{ChainTip, Outpoint, Payment, Refusal, Vend};
+use dctrl_proto::v1::{ChainTip, MachineId, Outpoint, Payment, Refusal, Vend};
 
 use crate::StateRead;
 use crate::core::audience::Reader;
@@ -32,7 +32,7 @@ pub fn payments(
     reader: &Reader,
     limit: usize,
     after: &str,
-    machine_id: &str,
+    machine_id: &MachineId,
 ) -> Result<Page<Payment>, Refusal> {
     let after = match (after, between(keys::PAYMENTS, after)) {
         ("", _) => None,

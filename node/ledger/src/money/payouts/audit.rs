@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_proto::v1::{Payout, PayoutRecipient, PayoutState};
+use dctrl_proto::v1::{Payout, PayoutRecipient, PayoutState, Sats, SignedSats};
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
@@ -15,26 +15,28 @@ pub(super) fn check_invariants(change: &Change<'_>, sums: &mut Sums) {
     if change.is_of(keys::PAYOUTS)
         && let Some(now) = change.now()
     {
-        let before = change.before().map_or(0, |before| spent_by(&before));
+        let before = change
+            .before()
+            .map_or(SignedSats::ZERO, |before| spent_by(&before));
         sums.add(books::BITCOIN, before - spent_by(&now));
     }
 }
 
 /// Satoshi that one payout has taken from the wallet.
-fn spent_by(payout: &Payout) -> i64 {
+fn spent_by(payout: &Payout) -> SignedSats {
     let paid = if payout.settled {
         payout.reserved_sats + payout.reserved_fee_sats
     } else {
-        0
+        Sats::ZERO
     };
-    books::signed(paid + payout.lost_sats)
+    (paid + payout.lost_sats).signed()
 }
 
 /// Whether a payout has nothing reserved for its recipients: it is being
 /// cancelled, and what it was to pay off is owed as before.
 pub(crate) fn reserves_nothing(state: &dyn StateRead, id: &str) -> bool {
     let payout: Option<Payout> = tables::read(state, &keys::payout(id));
-    payout.is_some_and(|payout| payout.reserved_sats == 0)
+    payout.is_some_and(|payout| payout.reserved_sats == Sats::ZERO)
 }
 
 /// Reservations are owed while a payout is open; each coin has one holder, and
@@ -45,8 +47,12 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
         let id = &payout.id;
         let owed = -books::balance_sats(state, &books::payout(id));
         found.sums.add(books::BITCOIN, -spent_by(&payout));
-        let reserved = books::signed(payout.reserved_sats + payout.reserved_fee_sats);
-        let expected = if payout.settled { 0 } else { reserved };
+        let reserved = (payout.reserved_sats + payout.reserved_fee_sats).signed();
+        let expected = if payout.settled {
+            SignedSats::ZERO
+        } else {
+            reserved
+        };
         found.expect(owed == expected, || {
             format!("The books owe {owed} sats to payout {id}, not {expected}.")
         });
@@ -94,7 +100,8 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
 /// Whoever counts as paid was paid by a settled payout that is in the chain.
 fn check_paid(state: &dyn StateRead, found: &mut Findings) {
     let payouts = tables::rows::<Payout>(state, keys::PAYOUTS);
-    let counts = |payout: &Payout| payout.settled && !payout.frozen && payout.reserved_sats > 0;
+    let counts =
+        |payout: &Payout| payout.settled && !payout.frozen && payout.reserved_sats > Sats::ZERO;
     let expected: BTreeSet<Vec<u8>> = payouts
         .filter(counts)
         .flat_map(|payout| {

@@ -64,7 +64,7 @@ fn copayers(rules: &PayoutRules, has_done: impl Fn(&str) -> bool) -> Vec<String>
 pub(crate) fn approvals_missing(payout: &Payout) -> usize {
     let needed = usize::try_from(payout.approvals_needed).unwrap_or(usize::MAX);
     let missing = needed.saturating_sub(payout.approvals.len());
-    let another = |member: &str| member != payout.creator;
+    let another = |member: &str| payout.creator != member;
     if payout.approvals.iter().any(|one| another(&one.member_id)) {
         missing
     } else {

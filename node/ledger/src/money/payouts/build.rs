@@ -1,6 +1,8 @@
 //! The transactions of a payout: pure functions of the state.
 
-use dctrl_proto::v1::{Payout, PayoutKind, PayoutRecipient, PayoutRules, PayoutVersion, Refusal};
+use dctrl_proto::v1::{
+    Payout, PayoutKind, PayoutRecipient, PayoutRules, PayoutVersion, Refusal, Sats,
+};
 use dctrl_wallet::{Coin, Plan, PlanError, Recipient, Terms, fee_sats, plan_over};
 use prost::Message;
 
@@ -55,7 +57,7 @@ fn first_terms(view: &View<'_>, draw: [u8; 2]) -> (Terms, String) {
         recipients: Vec::new(),
         fee_rate,
         fee_sats_min: 0,
-        fee_sats_max: rules.fee_sats_max,
+        fee_sats_max: rules.fee_sats_max.0,
         fee_bps_max: rules.fee_bps_max,
         change_index: meta.next_change_index,
         lock_time: lock_time(payments::tip(view.state).height, draw),
@@ -105,19 +107,19 @@ fn next(
         recipients,
         fee_rate,
         fee_sats_min: 0,
-        fee_sats_max: rules.fee_sats_max,
+        fee_sats_max: rules.fee_sats_max.0,
         fee_bps_max: rules.fee_bps_max,
         change_index: before.change_index,
         lock_time: payments::tip(view.state).height,
     };
     let mut size = u64::from(before.virtual_size) + GROWTH_BYTES;
     let mut version = loop {
-        terms.fee_sats_min = outbids + fee_sats(size, INCREMENT_RATE);
+        terms.fee_sats_min = outbids.0 + fee_sats(size, INCREMENT_RATE);
         if cancels {
             // Whatever a version before was made to pay, it can be taken back, if
             // not always as fast.
-            terms.fee_sats_max = rules.fee_sats_max.max(terms.fee_sats_min);
-            terms.fee_rate = fee_rate.min(rate_within(terms.fee_sats_max, size));
+            terms.fee_sats_max = rules.fee_sats_max.0.max(terms.fee_sats_min);
+            terms.fee_rate = fee_rate.min(rate_within(Sats(terms.fee_sats_max), size));
         }
         let version = match (&payout.parent, &must[..]) {
             (Some(parent), [change]) => child::make(view, parent, *change, &terms)?,
@@ -142,8 +144,8 @@ fn next(
 }
 
 /// The highest rate at which so many virtual bytes cost no more than this.
-fn rate_within(fee_sats: u64, size: u64) -> u64 {
-    fee_sats.saturating_mul(1000) / size
+fn rate_within(fee_sats: Sats, size: u64) -> u64 {
+    fee_sats.0.saturating_mul(1000) / size
 }
 
 /// Refuses more transactions than a payout may have, or more bytes of them. The
@@ -229,10 +231,10 @@ pub(super) fn version(plan: &Plan, terms: &Terms) -> PayoutVersion {
         txid: coins::display(&plan.txid),
         psbt: plan.psbt.serialize(),
         inputs: plan.inputs.iter().map(coins::input).collect(),
-        fee_sats: plan.fee_sats,
+        fee_sats: Sats(plan.fee_sats),
         fee_rate: terms.fee_rate,
         virtual_size: u32::try_from(plan.virtual_size).expect("a transaction has few inputs"),
-        change_sats,
+        change_sats: Sats(change_sats),
         change_index: terms.change_index,
         change_vout,
         ..PayoutVersion::default()
@@ -247,7 +249,7 @@ fn outputs(view: &View<'_>, recipients: &[PayoutRecipient]) -> Result<Vec<Recipi
             let script = address::script(&one.address, network, "payout.address", "recipients")?;
             Ok(Recipient {
                 script,
-                sats: one.amount_sats,
+                sats: one.amount_sats.0,
             })
         })
         .collect()

@@ -11,7 +11,7 @@
 
 use dctrl_proto::v1::{
     PaymentView, Payout, PayoutInput, PayoutKind, PayoutOrigin, PayoutParent, PayoutVersion,
-    Refusal,
+    Refusal, Sats,
 };
 use dctrl_wallet::{Coin, Parent, Terms};
 
@@ -44,7 +44,7 @@ pub(crate) fn liftable(
         let message = "None of its transactions waits in the mempools.";
         return Err(precond("payout.state", message));
     };
-    ensure(version.change_sats > 0, || {
+    ensure(version.change_sats > Sats::ZERO, || {
         let message = "It has no change that a child could spend: raise its own fee.";
         precond("payout.change", message)
     })?;
@@ -83,7 +83,7 @@ pub(crate) fn child(
     wanted: u64,
 ) -> Result<PayoutVersion, Refusal> {
     let rules = rules(view.genesis);
-    let pays = parent.fee_sats.saturating_mul(1000) / u64::from(parent.virtual_size.max(1));
+    let pays = parent.fee_sats.0.saturating_mul(1000) / u64::from(parent.virtual_size.max(1));
     let quarter_more = pays.saturating_add(pays.div_ceil(4));
     let (agreed, agreed_note) = fees::rate(view);
     let (fee_rate, note) = match wanted {
@@ -101,7 +101,7 @@ pub(crate) fn child(
         recipients: Vec::new(),
         fee_rate,
         fee_sats_min: 0,
-        fee_sats_max: rules.fee_sats_max,
+        fee_sats_max: rules.fee_sats_max.0,
         fee_bps_max: rules.fee_bps_max,
         change_index: meta.next_change_index,
         lock_time: payments::tip(view.state).height,
@@ -123,7 +123,7 @@ pub(super) fn make(
     let wallet = address::wallet(view.genesis);
     let parent = Parent {
         change,
-        fee_sats: parent.fee_sats,
+        fee_sats: parent.fee_sats.0,
         virtual_size: u64::from(parent.virtual_size),
     };
     let plan = dctrl_wallet::child(&wallet, &parent, terms).map_err(|error| refused(&error))?;
@@ -153,7 +153,7 @@ pub(crate) fn order_child(
     };
     super::rules::take_change_index(scope);
     coins::lock(scope, &mut payout, &version);
-    money::reserve(scope, &mut payout, 0, version.fee_sats, &detail);
+    money::reserve(scope, &mut payout, Sats::ZERO, version.fee_sats, &detail);
     payout.versions.push(version);
     scope.put_bytes(keys::payout_newest(time_ms, &id), id.as_bytes());
     keep::save(scope, payout, &detail);
@@ -175,7 +175,7 @@ fn origins(lifted: &Payout, parent: &PayoutParent) -> Vec<PayoutOrigin> {
 
 /// What a replacement of any version must outbid: its fee, and that of a child
 /// that goes with it.
-pub(super) fn fee_to_outbid(state: &dyn StateRead, payout: &Payout) -> u64 {
+pub(super) fn fee_to_outbid(state: &dyn StateRead, payout: &Payout) -> Sats {
     let open = state.scan(keys::PAYOUTS_OPEN, None, OPEN_MAX);
     let children: Vec<Payout> = open
         .iter()
@@ -191,7 +191,12 @@ pub(super) fn fee_to_outbid(state: &dyn StateRead, payout: &Payout) -> u64 {
             parent.is_some_and(|parent| parent.txid == version.txid)
         };
         let fees = children.iter().filter(of);
-        version.fee_sats + fees.map(|child| current(child).fee_sats).sum::<u64>()
+        version.fee_sats + fees.map(|child| current(child).fee_sats).sum::<Sats>()
     };
-    payout.versions.iter().map(with_child).max().unwrap_or(0)
+    payout
+        .versions
+        .iter()
+        .map(with_child)
+        .max()
+        .unwrap_or(Sats::ZERO)
 }

@@ -7,7 +7,7 @@ use bitcoin::hashes::Hash;
 use bitcoin::{OutPoint, Txid};
 use dctrl_proto::v1::{
     ChangeCoin, Outpoint, Payment, PaymentState, Payout, PayoutInput, PayoutOrigin, PayoutSpend,
-    PayoutVersion,
+    PayoutVersion, Sats,
 };
 use dctrl_wallet::{Chain, Coin};
 
@@ -125,7 +125,7 @@ pub(super) fn coin(input: &PayoutInput) -> Coin {
     txid.reverse();
     Coin {
         outpoint: OutPoint::new(Txid::from_byte_array(txid), outpoint.vout),
-        sats: input.amount_sats,
+        sats: input.amount_sats.0,
         chain: if input.change {
             Chain::Change
         } else {
@@ -142,7 +142,7 @@ pub(super) fn input(coin: &Coin) -> PayoutInput {
             txid: display(&coin.outpoint.txid),
             vout: coin.outpoint.vout,
         }),
-        amount_sats: coin.sats,
+        amount_sats: Sats(coin.sats),
         change: coin.chain == Chain::Change,
         address_index: coin.index,
     }
@@ -260,7 +260,7 @@ mod tests {
         };
         let coin = ChangeCoin {
             outpoint: Some(outpoint.clone()),
-            amount_sats,
+            amount_sats: Sats(amount_sats),
             block_hash: vec![1; 32],
             ..ChangeCoin::default()
         };

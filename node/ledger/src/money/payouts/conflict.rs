@@ -6,7 +6,7 @@
 //! the rest of its coins come free. Where only later versions took that input
 //! up they are dropped, and the one before them is to be made again.
 
-use dctrl_proto::v1::{Outpoint, Payout, PayoutInput, PayoutKind, PayoutSpend, PayoutState};
+use dctrl_proto::v1::{Outpoint, Payout, PayoutInput, PayoutKind, PayoutSpend, PayoutState, Sats};
 
 use super::{coins, current, keep, money};
 use crate::core::scope::Scope;
@@ -34,8 +34,8 @@ fn is_taken(seen: &PayoutSpend, input: &PayoutInput) -> bool {
 /// The coins that were taken are no coins any more; what of them the books
 /// still count is lost. Returns the text to report.
 fn take(scope: &mut Scope<'_>, payout: &mut Payout, seen: &PayoutSpend) -> String {
-    let mut lost = 0;
-    let mut gone = 0;
+    let mut lost = Sats::ZERO;
+    let mut gone = Sats::ZERO;
     for input in coins::inputs(payout).values() {
         let outpoint = coins::outpoint_of(input);
         if seen.spends.contains(outpoint) {
@@ -51,7 +51,7 @@ fn take(scope: &mut Scope<'_>, payout: &mut Payout, seen: &PayoutSpend) -> Strin
     money::lose(scope, payout, lost);
     payout.lost_sats += lost;
     let txid = hex::encode(&seen.txid);
-    if gone == 0 {
+    if gone == Sats::ZERO {
         format!("{txid} has spent {lost} sats of its inputs.")
     } else {
         format!("{txid} stands where {gone} sats of its inputs were made.")
@@ -60,7 +60,7 @@ fn take(scope: &mut Scope<'_>, payout: &mut Payout, seen: &PayoutSpend) -> Strin
 
 /// None of its transactions can be mined any more.
 fn end(scope: &mut Scope<'_>, mut payout: Payout, seen: &PayoutSpend, detail: &str) {
-    money::reserve(scope, &mut payout, 0, 0, "invalidated");
+    money::reserve(scope, &mut payout, Sats::ZERO, Sats::ZERO, "invalidated");
     coins::unlock(scope, &payout);
     payout.settled_txid.clone_from(&seen.txid);
     payout.settled = true;
@@ -76,7 +76,7 @@ fn drop_versions(scope: &mut Scope<'_>, mut payout: Payout, first: usize, detail
     let version = current(&payout).clone();
     coins::lock(scope, &mut payout, &version);
     let paid = match version.kind() {
-        PayoutKind::Cancel => 0,
+        PayoutKind::Cancel => Sats::ZERO,
         _ => payout.amount_sats,
     };
     money::reserve(scope, &mut payout, paid, version.fee_sats, detail);

@@ -8,7 +8,7 @@
 //!
 //! Fees that are raised later are not considered: `fee_sats_max` bounds them.
 
-use dctrl_proto::v1::{Account, Refusal};
+use dctrl_proto::v1::{Account, Refusal, Sats, SignedSats};
 
 use super::rules::rules;
 use super::source::Source;
@@ -29,30 +29,30 @@ pub(super) static OWED: Total = Total {
             && !name.starts_with(books::RESERVED)
             && !name.starts_with(books::PARTNER_LIABILITIES);
         if counts {
-            credit(&tables::decode(key, value))
+            credit(&tables::decode(key, value)).0
         } else {
             0
         }
     },
 };
 
-fn credit(account: &Account) -> i64 {
-    (-account.balance_sats).max(0)
+fn credit(account: &Account) -> SignedSats {
+    (-account.balance_sats).max(SignedSats::ZERO)
 }
 
 /// Credits in all liability accounts: owed to people, and reserved for payouts.
-fn owed(state: &dyn StateRead) -> (i64, i64) {
+fn owed(state: &dyn StateRead) -> (SignedSats, SignedSats) {
     let reserved = books::query::balances(state, books::RESERVED);
-    let to_partners: i64 = feature::all()
+    let to_partners: SignedSats = feature::all()
         .map(|it| (it.owed_to_partners_sats)(state))
         .sum();
     let mut sums = (
-        to_partners + OWED.sum(state),
+        to_partners + SignedSats(OWED.sum(state)),
         reserved.iter().map(credit).sum(),
     );
     // What Lightning only holds is still its payers' own.
     let held = books::query::balances(state, books::LIGHTNING_HELD);
-    sums.0 -= held.iter().map(|one| one.balance_sats).sum::<i64>();
+    sums.0 -= held.iter().map(|one| one.balance_sats).sum::<SignedSats>();
     sums
 }
 
@@ -60,17 +60,17 @@ fn owed(state: &dyn StateRead) -> (i64, i64) {
 pub(crate) fn require_cover(
     view: &View<'_>,
     source: &Source,
-    fee_sats: u64,
+    fee_sats: Sats,
 ) -> Result<(), Refusal> {
     if !rules(view.genesis).cover_liabilities {
         return Ok(());
     }
     let (owed, reserved) = owed(view.state);
-    let pays: u64 = source.recipients.iter().map(|one| one.amount_sats).sum();
-    let settles = if source.is_typed() { 0 } else { pays };
+    let pays: Sats = source.recipients.iter().map(|one| one.amount_sats).sum();
+    let settles = if source.is_typed() { Sats::ZERO } else { pays };
     let has = books::account(view.state, books::BITCOIN).balance_sats;
-    let left = has - reserved - books::signed(pays) - books::signed(fee_sats);
-    let needed = owed - books::signed(settles);
+    let left = has - reserved - pays.signed() - fee_sats.signed();
+    let needed = owed - settles.signed();
     ensure(left >= needed, || {
         let message = format!("It would leave {left} sats, and {needed} are owed to others.");
         precond("payout.liabilities", message)

@@ -30,5 +30,5 @@ pub(crate) fn cannot_be_approved(rules: &PayoutRules, payout: &Payout) -> bool {
         ids.filter(|id| !rejects(id))
     };
     let needed = usize::try_from(payout.approvals_needed).unwrap_or(usize::MAX);
-    left().count() < needed || left().all(|id| id == payout.creator)
+    left().count() < needed || left().all(|id| payout.creator == id)
 }

@@ -1,7 +1,7 @@
 //! Finds, saves and emits payouts, and derives a payout's state from its other fields.
 
 use dctrl_proto::v1::{
-    PaymentView, Payout, PayoutKind, PayoutState, PayoutStep, PayoutVersion, Refusal,
+    PaymentView, Payout, PayoutKind, PayoutState, PayoutStep, PayoutVersion, Refusal, Sats,
 };
 
 use super::{
@@ -96,7 +96,7 @@ fn derived(payout: &Payout) -> PayoutState {
 /// Ends a payout that nobody can have signed: its coins come free.
 pub(crate) fn close(scope: &mut Scope<'_>, mut payout: Payout, state: PayoutState, detail: &str) {
     coins::unlock(scope, &payout);
-    money::reserve(scope, &mut payout, 0, 0, detail);
+    money::reserve(scope, &mut payout, Sats::ZERO, Sats::ZERO, detail);
     rules::give_back_day(scope, &payout);
     payout.set_state(state);
     save(scope, payout, detail);
@@ -110,7 +110,7 @@ pub(crate) fn new_version(
     detail: &str,
 ) {
     let paid = match version.kind() {
-        PayoutKind::Cancel => 0,
+        PayoutKind::Cancel => Sats::ZERO,
         _ => payout.amount_sats,
     };
     coins::lock(scope, &mut payout, &version);

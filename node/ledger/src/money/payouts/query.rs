@@ -1,6 +1,6 @@
 //! Payouts, and the addresses that may be paid.
 
-use dctrl_proto::v1::{AllowedAddress, ChangeCoin, Outpoint, Payout, Refusal};
+use dctrl_proto::v1::{AllowedAddress, ChangeCoin, Outpoint, Payout, Refusal, Sats};
 use dctrl_wallet::Chain;
 use prost::Message;
 
@@ -68,8 +68,59 @@ pub fn allowed(state: &dyn StateRead) -> Vec<AllowedAddress> {
     tables::rows(state, keys::PAYOUT_ALLOWED).collect()
 }
 
+/// An output that the books count as the wallet's.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WalletCoin {
+    /// Where it is.
+    pub outpoint: Outpoint,
+    /// What it holds.
+    pub sats: Sats,
+    /// Its script, derived from the genesis.
+    pub script: Vec<u8>,
+    /// The payout with all its signatures that spends it, if there is one.
+    pub leaves_by: Option<String>,
+}
+
+/// All of them.
+#[must_use]
+pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
+    let wallet = address::wallet(&tables::genesis(state));
+    let paid = tables::rows(state, keys::COINS)
+        .filter_map(|outpoint: Outpoint| payments::find(state, &outpoint));
+    let paid = paid.map(|it| {
+        (
+            it.outpoint,
+            it.amount_sats,
+            Chain::Payments,
+            it.address_index,
+        )
+    });
+    let change = tables::rows(state, keys::CHANGE_COINS)
+        .map(|it: ChangeCoin| (it.outpoint, it.amount_sats, Chain::Change, it.address_index));
+    let coin = |(outpoint, sats, chain, index): (Option<Outpoint>, _, _, _)| {
+        let outpoint = outpoint.expect("a coin has its outpoint");
+        let holder = state
+            .get(&keys::coin_locked(&outpoint))
+            .and_then(|id| payouts::find(state, &String::from_utf8_lossy(&id)).ok());
+        let is_signed = |payout: &Payout| {
+            payout
+                .versions
+                .iter()
+                .any(|version| !version.transaction.is_empty())
+        };
+        WalletCoin {
+            leaves_by: holder.filter(is_signed).map(|payout| payout.id),
+            script: wallet.script(chain, index).into_bytes(),
+            outpoint,
+            sats,
+        }
+    };
+    paid.chain(change).map(coin).collect()
+}
+
 #[cfg(test)]
 mod tests {
+
     use super::*;
     use crate::{ChangeSet, MemoryState};
 
@@ -117,54 +168,4 @@ mod tests {
         assert_eq!(pages(&state(2, 4 << 20), 0), [1, 1]);
         assert_eq!(pages(&state(0, 0), 0), [0]);
     }
-}
-
-/// An output that the books count as the wallet's.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WalletCoin {
-    /// Where it is.
-    pub outpoint: Outpoint,
-    /// What it holds.
-    pub sats: u64,
-    /// Its script, derived from the genesis.
-    pub script: Vec<u8>,
-    /// The payout with all its signatures that spends it, if there is one.
-    pub leaves_by: Option<String>,
-}
-
-/// All of them.
-#[must_use]
-pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
-    let wallet = address::wallet(&tables::genesis(state));
-    let paid = tables::rows(state, keys::COINS)
-        .filter_map(|outpoint: Outpoint| payments::find(state, &outpoint));
-    let paid = paid.map(|it| {
-        (
-            it.outpoint,
-            it.amount_sats,
-            Chain::Payments,
-            it.address_index,
-        )
-    });
-    let change = tables::rows(state, keys::CHANGE_COINS)
-        .map(|it: ChangeCoin| (it.outpoint, it.amount_sats, Chain::Change, it.address_index));
-    let coin = |(outpoint, sats, chain, index): (Option<Outpoint>, _, _, _)| {
-        let outpoint = outpoint.expect("a coin has its outpoint");
-        let holder = state
-            .get(&keys::coin_locked(&outpoint))
-            .and_then(|id| payouts::find(state, &String::from_utf8_lossy(&id)).ok());
-        let is_signed = |payout: &Payout| {
-            payout
-                .versions
-                .iter()
-                .any(|version| !version.transaction.is_empty())
-        };
-        WalletCoin {
-            leaves_by: holder.filter(is_signed).map(|payout| payout.id),
-            script: wallet.script(chain, index).into_bytes(),
-            outpoint,
-            sats,
-        }
-    };
-    paid.chain(change).map(coin).collect()
 }

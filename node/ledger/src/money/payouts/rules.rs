@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
     AllowedAddress, Genesis, MemberStatus, Payout, PayoutMeta, PayoutRecipient, PayoutRules,
-    PayoutSpent, PayoutState, PayoutTier, Refusal,
+    PayoutSpent, PayoutState, PayoutTier, Refusal, Sats,
 };
 use dctrl_wallet::Wallet;
 
@@ -193,7 +193,7 @@ pub(crate) fn require_proposal(
             format!("{sats} sats are more than {most} at once."),
         )
     })?;
-    let today: u64 = day(view).iter().map(|one| one.sats).sum();
+    let today: Sats = day(view).iter().map(|one| one.sats).sum();
     ensure(today.saturating_add(sats) <= rules.day_sats_max, || {
         let most = rules.day_sats_max;
         let message = format!("{today} of {most} sats were proposed within 24 hours.");
@@ -208,12 +208,12 @@ fn no_rules() -> Refusal {
 }
 
 /// What recipients get together.
-fn amount(recipients: &[PayoutRecipient]) -> Result<u64, Refusal> {
+fn amount(recipients: &[PayoutRecipient]) -> Result<Sats, Refusal> {
     let amounts = recipients.iter().map(|one| one.amount_sats);
     amounts
         .clone()
-        .try_fold(0u64, u64::checked_add)
-        .filter(|sats| *sats <= SATS_MAX && amounts.min().unwrap_or(0) > 0)
+        .try_fold(Sats::ZERO, Sats::checked_add)
+        .filter(|sats| *sats <= SATS_MAX && amounts.min().unwrap_or(Sats::ZERO) > Sats::ZERO)
         .ok_or_else(|| {
             let message = "Amounts are 1 to 21 million bitcoin in satoshi, together.";
             invalid("payout.amount", "recipients", message)
@@ -265,15 +265,15 @@ pub(crate) fn require_room(view: &View<'_>, caller: &Caller) -> Result<(), Refus
 }
 
 /// What may still be proposed now, in one payout.
-pub(crate) fn left(view: &View<'_>) -> u64 {
+pub(crate) fn left(view: &View<'_>) -> Sats {
     let rules = rules(view.genesis);
-    let today: u64 = day(view).iter().map(|one| one.sats).sum();
+    let today: Sats = day(view).iter().map(|one| one.sats).sum();
     rules.day_sats_max.saturating_sub(today).min(most(&rules))
 }
 
 /// The largest payout that the tiers allow.
-pub(crate) fn most(rules: &PayoutRules) -> u64 {
-    rules.tiers.last().map_or(0, |tier| tier.sats_max)
+pub(crate) fn most(rules: &PayoutRules) -> Sats {
+    rules.tiers.last().map_or(Sats::ZERO, |tier| tier.sats_max)
 }
 
 /// Refuses whoever has neither proposed a payout nor is an operator: another
@@ -308,7 +308,7 @@ pub(crate) fn take_day(scope: &mut Scope<'_>, payout: &Payout) {
     let mut meta = counters(scope);
     meta.day = day(&scope.view());
     // What pays nobody must not push out what counts.
-    if payout.amount_sats > 0 {
+    if payout.amount_sats > Sats::ZERO {
         meta.day.push(PayoutSpent {
             payout_id: payout.id.clone(),
             at_ms: payout.proposed_at_ms,

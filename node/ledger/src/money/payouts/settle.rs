@@ -1,7 +1,7 @@
 //! The end of a payout: six blocks deep, and what contradicts that later.
 
 use dctrl_proto::v1::{
-    ChangeCoin, PaymentView, Payout, PayoutKind, PayoutSpend, PayoutState, PayoutVersion,
+    ChangeCoin, PaymentView, Payout, PayoutKind, PayoutSpend, PayoutState, PayoutVersion, Sats,
 };
 
 use super::{DEPTH, belief, coins, conflict, is_over, keep, money, standing, version_of};
@@ -47,7 +47,11 @@ fn settle_version(
     seen: &PayoutSpend,
 ) {
     let cancelled = version.kind() == PayoutKind::Cancel;
-    let paid = if cancelled { 0 } else { payout.amount_sats };
+    let paid = if cancelled {
+        Sats::ZERO
+    } else {
+        payout.amount_sats
+    };
     money::reserve(scope, &mut payout, paid, version.fee_sats, "settled");
     money::pay(scope, &payout);
     coins::unlock(scope, &payout);
@@ -55,7 +59,7 @@ fn settle_version(
     let outpoint = coins::change(version);
     // A child may have been settled before.
     let spent = scope.get(&keys::coin_spent(&outpoint)).is_some();
-    if version.change_sats > 0 && !spent {
+    if version.change_sats > Sats::ZERO && !spent {
         let coin = ChangeCoin {
             outpoint: Some(outpoint.clone()),
             amount_sats: version.change_sats,

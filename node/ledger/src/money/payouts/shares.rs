@@ -13,7 +13,10 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{ContractSplit, Genesis, Payout, Refusal, Share, SiteShares, Vend};
+use dctrl_proto::v1::{
+    ContractSplit, Genesis, MemberId, Payout, Refusal, Sats, Share, SignedSats, SiteId, SiteShares,
+    Vend,
+};
 use dctrl_wallet::parse_address;
 
 use super::splits;
@@ -45,7 +48,7 @@ fn founded<'v>(view: &View<'v>) -> &'v [SiteShares] {
 }
 
 /// How what a site sells is shared.
-fn of_site(view: &View<'_>, site: &str) -> ContractSplit {
+fn of_site(view: &View<'_>, site: &SiteId) -> ContractSplit {
     splits::of(view.state, site).unwrap_or_else(|| {
         let rows = founded(view);
         let own = rows.iter().find(|row| row.site == site);
@@ -58,7 +61,7 @@ fn of_site(view: &View<'_>, site: &str) -> ContractSplit {
 }
 
 /// The address of each member who has a share.
-fn sharers(view: &View<'_>) -> BTreeMap<String, String> {
+fn sharers(view: &View<'_>) -> BTreeMap<MemberId, String> {
     let founded = founded(view).iter().flat_map(|row| row.shares.clone());
     founded
         .chain(splits::shares(view.state))
@@ -67,8 +70,8 @@ fn sharers(view: &View<'_>) -> BTreeMap<String, String> {
 }
 
 /// Who gets how much of `sats`, in the order of the list.
-fn cut(shares: &[Share], sats: u64) -> Vec<u64> {
-    let exact = |share: &Share| sats * u64::from(share.per_mille);
+fn cut(shares: &[Share], sats: Sats) -> Vec<Sats> {
+    let exact = |share: &Share| sats.0 * u64::from(share.per_mille);
     let shared: u64 = shares.iter().map(exact).sum::<u64>() / WHOLE;
     let mut parts: Vec<u64> = shares.iter().map(|share| exact(share) / WHOLE).collect();
     let left = shared - parts.iter().sum::<u64>();
@@ -77,23 +80,29 @@ fn cut(shares: &[Share], sats: u64) -> Vec<u64> {
     for at in by_fraction.into_iter().zip(0..left).map(|(at, _)| at) {
         parts[at] += 1;
     }
-    parts
+    parts.into_iter().map(Sats).collect()
 }
 
 /// A sale is shared.
-pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: u64) {
-    let site = machine_records::find(scope, &vend.machine_id).map_or(String::new(), |one| one.site);
+pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: Sats) {
+    let site = machine_records::find(scope, &vend.machine_id).map_or(SiteId::NONE, |one| one.site);
     accrue_at(scope, &site, &vend.id, "shares of a sale", sats);
 }
 
 /// What a site has earned is shared.
-pub(crate) fn accrue_at(scope: &mut Scope<'_>, site: &str, reference: &str, text: &str, sats: u64) {
+pub(crate) fn accrue_at(
+    scope: &mut Scope<'_>,
+    site: &SiteId,
+    reference: &str,
+    text: &str,
+    sats: Sats,
+) {
     let ContractSplit {
         mut shares,
         budget_per_mille,
         ..
     } = of_site(&scope.view(), site);
-    let members: Vec<String> = shares.iter().map(|share| share.member_id.clone()).collect();
+    let members: Vec<MemberId> = shares.iter().map(|share| share.member_id.clone()).collect();
     shares.push(Share {
         per_mille: budget_per_mille,
         ..Share::default()
@@ -104,12 +113,12 @@ pub(crate) fn accrue_at(scope: &mut Scope<'_>, site: &str, reference: &str, text
         .map(|id| books::share(id))
         .chain([books::budget(site)])
         .collect();
-    let mut postings = vec![(books::SHARED, books::signed(parts.iter().sum()))];
+    let mut postings = vec![(books::SHARED, parts.iter().sum::<Sats>().signed())];
     postings.extend(
         accounts
             .iter()
             .zip(&parts)
-            .map(|(account, sats)| (account.as_str(), -books::signed(*sats))),
+            .map(|(account, sats)| (account.as_str(), -sats.signed())),
     );
     books::post(scope, reference, text, &postings);
     for (member_id, sats) in members.iter().zip(parts) {
@@ -121,10 +130,10 @@ pub(crate) fn accrue_at(scope: &mut Scope<'_>, site: &str, reference: &str, text
 
 /// What is owed to each member who has a share: the account, the address, and
 /// the satoshi, by member.
-pub(crate) fn accrued(view: &View<'_>) -> Vec<(String, String, u64)> {
-    let owed = |(member, address): (String, String)| {
+pub(crate) fn accrued(view: &View<'_>) -> Vec<(String, String, Sats)> {
+    let owed = |(member, address): (MemberId, String)| {
         let account = books::share(&member);
-        let sats = u64::try_from(-books::balance_sats(view.state, &account)).unwrap_or_default();
+        let sats = (-books::balance_sats(view.state, &account)).positive_part();
         (account, address, sats)
     };
     sharers(view).into_iter().map(owed).collect()
@@ -132,7 +141,7 @@ pub(crate) fn accrued(view: &View<'_>) -> Vec<(String, String, u64)> {
 
 /// What has accrued to those of these members who have no share any more goes onto their tab,
 /// where no later payout of shares would find it.
-pub(crate) fn release(scope: &mut Scope<'_>, member_ids: impl Iterator<Item = String>) {
+pub(crate) fn release(scope: &mut Scope<'_>, member_ids: impl Iterator<Item = MemberId>) {
     let staying = sharers(&scope.view());
     for member_id in member_ids.filter(|id| !staying.contains_key(id)) {
         onto_tab(scope, &member_id);
@@ -146,18 +155,18 @@ pub(super) fn square(scope: &mut Scope<'_>, payout: &Payout) {
         .accounts
         .iter()
         .filter_map(|account| account.strip_prefix(books::SHARES));
-    release(scope, members.map(str::to_owned));
+    release(scope, members.map(MemberId::from));
 }
 
 /// Moves all that a member is owed as shares, or has had too much of them.
-fn onto_tab(scope: &mut Scope<'_>, member_id: &str) {
+fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId) {
     let (account, tab) = (books::share(member_id), PrepaidBalance::tab(member_id));
     let text = "shares of who has none any more";
     let balance = books::account(scope, &account).balance_sats;
     let sats = balance.unsigned_abs();
     match balance {
-        0 => {}
-        ..0 => prepaid_balance::give(scope, member_id, text, &account, &tab, sats),
+        SignedSats::ZERO => {}
+        SignedSats(..0) => prepaid_balance::give(scope, member_id, text, &account, &tab, sats),
         _ => prepaid_balance::take_back(scope, member_id, text, &account, &tab, sats),
     }
 }
@@ -226,13 +235,19 @@ mod tests {
 
     #[test]
     fn parts_add_up_to_the_shared_part_and_the_largest_fractions_are_rounded_up() {
-        assert_eq!(cut(&shares(&[333, 333, 334]), 100), [33, 33, 34]);
-        assert_eq!(cut(&shares(&[500, 500]), 3), [2, 1]);
-        assert_eq!(cut(&shares(&[100, 250, 50]), 1_501), [150, 375, 75]);
-        assert_eq!(cut(&shares(&[]), 5), Vec::<u64>::new());
+        assert_eq!(
+            cut(&shares(&[333, 333, 334]), Sats(100)),
+            [33, 33, 34].map(Sats)
+        );
+        assert_eq!(cut(&shares(&[500, 500]), Sats(3)), [2, 1].map(Sats));
+        assert_eq!(
+            cut(&shares(&[100, 250, 50]), Sats(1_501)),
+            [150, 375, 75].map(Sats)
+        );
+        assert_eq!(cut(&shares(&[]), Sats(5)), []);
         for sats in 0..2_000 {
             let shares = shares(&[17, 333, 250, 1]);
-            let sum: u64 = cut(&shares, sats).iter().sum();
+            let Sats(sum) = cut(&shares, Sats(sats)).iter().sum();
             assert_eq!(sum, sats * 601 / WHOLE);
         }
     }

@@ -5,7 +5,7 @@
 //! of the operators, so that neither needs to be on the allow-list.
 
 use dctrl_proto::v1::{
-    Payout, PayoutPropose, PayoutRecipient, PayoutState, Refund, RefundState, Refusal,
+    Payout, PayoutPropose, PayoutRecipient, PayoutState, Refund, RefundState, Refusal, Sats,
 };
 
 use super::{RECIPIENTS_MAX, fees, rules, version_of};
@@ -17,7 +17,7 @@ use crate::money::payouts::shares;
 use crate::money::tabs::{self, refunds};
 
 /// Less is dust for some kind of address, satoshi.
-const SHARE_SATS_MIN: u64 = 546;
+const SHARE_SATS_MIN: Sats = Sats(546);
 
 /// Open refunds that a payout considers, those that have waited longest.
 const REFUNDS_SCANNED_MAX: usize = 20_000;
@@ -51,7 +51,7 @@ pub(crate) fn of(view: &View<'_>, propose: &PayoutPropose) -> Result<Source, Ref
         invalid("payout.source", "recipients", message)
     })?;
     let owed = propose.refunds || propose.split;
-    ensure(owed || propose.sats_max == 0, || {
+    ensure(owed || propose.sats_max == Sats::ZERO, || {
         let message = "Only of what is owed a part may be paid.";
         invalid("payout.source", "sats_max", message)
     })?;
@@ -86,20 +86,20 @@ pub(crate) fn of(view: &View<'_>, propose: &PayoutPropose) -> Result<Source, Ref
 }
 
 /// What is owed: the account, the address, and the satoshi.
-type Owed = (String, String, u64);
+type Owed = (String, String, Sats);
 
 /// What a payout of what is owed may pay together.
-fn most(view: &View<'_>, propose: &PayoutPropose) -> u64 {
+fn most(view: &View<'_>, propose: &PayoutPropose) -> Sats {
     let allowed = rules::left(view);
     match propose.sats_max {
-        0 => allowed,
+        Sats::ZERO => allowed,
         wanted => wanted.min(allowed),
     }
 }
 
 /// The refunds that fit, those that have waited longest first. One that is too
 /// large, or not worth its fee at the present rate, keeps no other one back.
-fn due_refunds(view: &View<'_>, most: u64) -> Vec<Owed> {
+fn due_refunds(view: &View<'_>, most: Sats) -> Vec<Owed> {
     let bps = u128::from(rules::rules(view.genesis).fee_bps_max);
     let fee = u128::from(fees::rate(view).0) * RECIPIENT_VSIZE / 1_000;
     let mut left = most;
@@ -118,13 +118,15 @@ fn due_refunds(view: &View<'_>, most: u64) -> Vec<Owed> {
 }
 
 /// The shares, or the same part of each where all are too much.
-fn due_shares(view: &View<'_>, most: u64) -> Vec<Owed> {
+fn due_shares(view: &View<'_>, most: Sats) -> Vec<Owed> {
     let mut due = shares::accrued(view);
     let all: u128 = due.iter().map(|(_, _, sats)| u128::from(*sats)).sum();
     if all > u128::from(most) {
         for (_, _, sats) in &mut due {
             let part = u128::from(*sats) * u128::from(most) / all;
-            *sats = u64::try_from(part).expect("a part is at most the whole");
+            *sats = u64::try_from(part)
+                .map(Sats)
+                .expect("a part is at most the whole");
         }
     }
     due.retain(|(_, _, sats)| *sats >= SHARE_SATS_MIN);

@@ -2,7 +2,7 @@
 //!
 //! `club::contracts` writes these records and lists the tables.
 
-use dctrl_proto::v1::{ContractSplit, Share};
+use dctrl_proto::v1::{ContractSplit, Share, SiteId};
 
 use crate::StateRead;
 use crate::core::keys::text;
@@ -13,13 +13,13 @@ pub(crate) const SPLITS: &[u8] = b"contract-split/";
 /// `PayoutRules` with the shares that contracts were made of last.
 pub(crate) const DECIDED: &[u8] = b"contract-decided";
 
-pub(crate) fn key(site_id: &str) -> Vec<u8> {
+pub(crate) fn key(site_id: &SiteId) -> Vec<u8> {
     text(SPLITS, site_id)
 }
 
 /// A site's own, or else that of all sites.
-pub(crate) fn of(state: &dyn StateRead, site_id: &str) -> Option<ContractSplit> {
-    tables::read(state, &key(site_id)).or_else(|| tables::read(state, &key("")))
+pub(crate) fn of(state: &dyn StateRead, site_id: &SiteId) -> Option<ContractSplit> {
+    tables::read(state, &key(site_id)).or_else(|| tables::read(state, &key(&SiteId::NONE)))
 }
 
 /// All shares, those that began last at the end.

@@ -1,5 +1,7 @@
 //! Keys of tabs, top-ups and refunds.
 
+use dctrl_proto::v1::MemberId;
+
 use crate::core::keys::text;
 
 pub(crate) const TABS: &[u8] = b"tab/";
@@ -15,7 +17,7 @@ const PAYABLE: &[u8] = b"cash-payable/";
 pub(crate) const TABLES: &[&[u8]] = &[TABS, TOP_UPS, REFUNDS, REFUNDS_OPEN, CASH_DAYS, PAYABLE];
 
 /// A member's tab.
-pub(crate) fn tab(member_id: &str) -> Vec<u8> {
+pub(crate) fn tab(member_id: &MemberId) -> Vec<u8> {
     text(TABS, member_id)
 }
 
@@ -33,11 +35,11 @@ pub(crate) fn refund(id: &str) -> Vec<u8> {
 }
 
 /// Cash that a member or a site recorded lately.
-pub(crate) fn cash_day(member_id: &str) -> Vec<u8> {
-    text(CASH_DAYS, member_id)
+pub(crate) fn cash_day(who: &str) -> Vec<u8> {
+    text(CASH_DAYS, who)
 }
 
 /// What somebody may pay out of a member's tab.
-pub(crate) fn payable(member_id: &str, by: &str) -> Vec<u8> {
+pub(crate) fn payable(member_id: &MemberId, by: &MemberId) -> Vec<u8> {
     text(PAYABLE, &format!("{member_id}/{by}"))
 }

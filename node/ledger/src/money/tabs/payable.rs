@@ -3,7 +3,7 @@
 //!
 //! It counts once the federation has sites. Until then whoever records cash is believed.
 
-use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::{MemberId, Refusal, Sats};
 use prost::Message;
 
 use crate::core::money::DAY_MS;
@@ -21,7 +21,7 @@ struct Payable {
     until_ms: u64,
 }
 
-fn present(view: &View<'_>, member_id: &str, by: &str) -> Payable {
+fn present(view: &View<'_>, member_id: &MemberId, by: &MemberId) -> Payable {
     let row = tables::read::<Payable>(view.state, &keys::payable(member_id, by));
     let none = Payable {
         sats: 0,
@@ -34,12 +34,12 @@ fn present(view: &View<'_>, member_id: &str, by: &str) -> Payable {
 /// Refuses more than `by` may pay out of a member's tab.
 pub(super) fn require(
     view: &View<'_>,
-    member_id: &str,
-    by: &str,
-    sats: u64,
+    member_id: &MemberId,
+    by: &MemberId,
+    sats: Sats,
 ) -> Result<(), Refusal> {
     ensure(
-        !sites::exist(view.state) || sats <= present(view, member_id, by).sats,
+        !sites::exist(view.state) || sats.0 <= present(view, member_id, by).sats,
         || {
             let message =
                 format!("{member_id} has to ask you for this cash first, with tab.request_cash.");
@@ -49,19 +49,31 @@ pub(super) fn require(
 }
 
 /// The member asks for so much, in the place of what was payable.
-pub(super) fn request(scope: &mut Scope<'_>, member_id: &str, by: &str, sats: u64) {
+pub(super) fn request(scope: &mut Scope<'_>, member_id: &MemberId, by: &MemberId, sats: Sats) {
     let until_ms = scope.time_ms() + DAY_MS;
-    scope.put(keys::payable(member_id, by), &Payable { sats, until_ms });
+    scope.put(
+        keys::payable(member_id, by),
+        &Payable {
+            sats: sats.0,
+            until_ms,
+        },
+    );
 }
 
 /// Counts an entry. It does not make the day longer.
-pub(super) fn count(scope: &mut Scope<'_>, member_id: &str, by: &str, sats: u64, paid_out: bool) {
+pub(super) fn count(
+    scope: &mut Scope<'_>,
+    member_id: &MemberId,
+    by: &MemberId,
+    sats: Sats,
+    paid_out: bool,
+) {
     if sites::exist(scope) {
         let mut row = present(&scope.view(), member_id, by);
         row.sats = if paid_out {
-            row.sats - sats
+            row.sats - sats.0
         } else {
-            row.sats.saturating_add(sats)
+            row.sats.saturating_add(sats.0)
         };
         scope.put(keys::payable(member_id, by), &row);
     }

@@ -4,7 +4,7 @@
 //! vanished payment leaves behind is taken from the prepaid balance first and owed for
 //! the rest; whatever comes in pays off what is owed before it is a credit.
 
-use dctrl_proto::v1::Vend;
+use dctrl_proto::v1::{MemberId, Sats, SignedSats, Vend};
 
 use crate::StateRead;
 use crate::core::scope::Scope;
@@ -14,7 +14,7 @@ use crate::money::{books, tabs};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum PrepaidBalance {
     /// A member's, by id.
-    Tab(String),
+    Tab(MemberId),
     /// A guest's, by the vend.
     Claim(String),
 }
@@ -31,7 +31,7 @@ impl PrepaidBalance {
         }
     }
 
-    pub(crate) fn tab(member_id: &str) -> Self {
+    pub(crate) fn tab(member_id: &MemberId) -> Self {
         Self::Tab(member_id.to_owned())
     }
 
@@ -53,22 +53,24 @@ impl PrepaidBalance {
 }
 
 /// The credit; below 0 where a member's credit limit is used.
-pub(crate) fn balance_sats(state: &dyn StateRead, prepaid_balance: &PrepaidBalance) -> i64 {
+pub(crate) fn balance_sats(state: &dyn StateRead, prepaid_balance: &PrepaidBalance) -> SignedSats {
     -books::account(state, &prepaid_balance.credit()).balance_sats
 }
 
 /// What is owed for vanished payments.
-pub(crate) fn debt_sats(state: &dyn StateRead, prepaid_balance: &PrepaidBalance) -> u64 {
+pub(crate) fn debt_sats(state: &dyn StateRead, prepaid_balance: &PrepaidBalance) -> Sats {
     let debt = books::account(state, &prepaid_balance.debt()).balance_sats;
-    u64::try_from(debt).expect("nobody owes less than nothing")
+    u64::try_from(debt.0)
+        .map(Sats)
+        .expect("nobody owes less than nothing")
 }
 
 /// What can be given away: credit that is really there, of one who owes nothing.
-pub(crate) fn own_sats(state: &dyn StateRead, prepaid_balance: &PrepaidBalance) -> u64 {
-    if debt_sats(state, prepaid_balance) > 0 {
-        return 0;
+pub(crate) fn own_sats(state: &dyn StateRead, prepaid_balance: &PrepaidBalance) -> Sats {
+    if debt_sats(state, prepaid_balance) > Sats::ZERO {
+        return Sats::ZERO;
     }
-    u64::try_from(balance_sats(state, prepaid_balance)).unwrap_or_default()
+    balance_sats(state, prepaid_balance).positive_part()
 }
 
 /// Gives `sats`, which lie in the account `from`.
@@ -78,13 +80,13 @@ pub(crate) fn give(
     text: &str,
     from: &str,
     prepaid_balance: &PrepaidBalance,
-    sats: u64,
+    sats: Sats,
 ) {
     let owed = debt_sats(scope, prepaid_balance).min(sats);
     let postings = [
-        (from, books::signed(sats)),
-        (&*prepaid_balance.debt(), -books::signed(owed)),
-        (&*prepaid_balance.credit(), -books::signed(sats - owed)),
+        (from, sats.signed()),
+        (&*prepaid_balance.debt(), -owed.signed()),
+        (&*prepaid_balance.credit(), -(sats - owed).signed()),
     ];
     books::post(scope, reference, text, &postings);
     tabs::emit_record(scope, prepaid_balance);
@@ -98,14 +100,14 @@ pub(crate) fn take_back(
     text: &str,
     to: &str,
     prepaid_balance: &PrepaidBalance,
-    sats: u64,
+    sats: Sats,
 ) {
-    let has = u64::try_from(balance_sats(scope, prepaid_balance)).unwrap_or_default();
+    let has = balance_sats(scope, prepaid_balance).positive_part();
     let taken = has.min(sats);
     let postings = [
-        (to, -books::signed(sats)),
-        (&*prepaid_balance.credit(), books::signed(taken)),
-        (&*prepaid_balance.debt(), books::signed(sats - taken)),
+        (to, -sats.signed()),
+        (&*prepaid_balance.credit(), taken.signed()),
+        (&*prepaid_balance.debt(), (sats - taken).signed()),
     ];
     books::post(scope, reference, text, &postings);
     tabs::emit_record(scope, prepaid_balance);
@@ -118,7 +120,7 @@ pub(crate) fn spend(
     text: &str,
     prepaid_balance: &PrepaidBalance,
     to: &str,
-    sats: u64,
+    sats: Sats,
 ) {
     books::transfer(scope, reference, text, &prepaid_balance.credit(), to, sats);
     tabs::emit_record(scope, prepaid_balance);

@@ -1,6 +1,6 @@
 //! Reads of tabs, top-ups and refunds.
 
-use dctrl_proto::v1::{Member, Refund, Refusal, TabView, TopUp};
+use dctrl_proto::v1::{Member, MemberId, Refund, Refusal, TabView, TopUp};
 
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
@@ -13,7 +13,7 @@ use crate::money::tabs::{self, keys, records};
 ///
 /// # Errors
 /// NOTFOUND where there is no such member.
-pub fn tab(state: &dyn StateRead, member_id: &str) -> Result<TabView, Refusal> {
+pub fn tab(state: &dyn StateRead, member_id: &MemberId) -> Result<TabView, Refusal> {
     members::find(state, member_id)
         .map(|member| tabs::view(state, &member.id))
         .ok_or_else(|| not_found("member", format!("There is no member {member_id}.")))
@@ -23,7 +23,11 @@ pub fn tab(state: &dyn StateRead, member_id: &str) -> Result<TabView, Refusal> {
 ///
 /// # Errors
 /// UNAUTH for strangers, DENIED for the others.
-pub fn require_tab(state: &dyn StateRead, reader: &Reader, member_id: &str) -> Result<(), Refusal> {
+pub fn require_tab(
+    state: &dyn StateRead,
+    reader: &Reader,
+    member_id: &MemberId,
+) -> Result<(), Refusal> {
     if visibility::shows(state, reader, || records::tab(tabs::view(state, member_id))) {
         return Ok(());
     }

@@ -1,6 +1,6 @@
 //! Saves and emits refunds, and tracks which of them still wait.
 
-use dctrl_proto::v1::{Refund, RefundState};
+use dctrl_proto::v1::{Refund, RefundState, Sats};
 
 use crate::StateRead;
 use crate::core::audit::Findings;
@@ -40,9 +40,9 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
             }
             _ => false,
         };
-        let sats = if set_aside { refund.sats } else { 0 };
+        let sats = if set_aside { refund.sats } else { Sats::ZERO };
         let kept = -books::balance_sats(state, &books::refund(&refund.id));
-        found.expect(kept == books::signed(sats), || {
+        found.expect(kept == sats.signed(), || {
             format!(
                 "{kept} sats are set aside for refund {}, not {sats}.",
                 refund.id

@@ -52,6 +52,6 @@ impl Action for CashCount {
 
     fn execute(self, condition: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         conditions::save(scope, condition);
-        self.machine_id
+        self.machine_id.into()
     }
 }

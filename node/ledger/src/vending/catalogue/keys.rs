@@ -1,5 +1,7 @@
 //! Keys of products and slots.
 
+use dctrl_proto::v1::MachineId;
+
 use crate::core::keys::text;
 use crate::core::ring::Ring;
 
@@ -24,10 +26,10 @@ pub(crate) fn owner(product_id: &str) -> Vec<u8> {
     text(OWNERS, product_id)
 }
 
-pub(crate) fn slots_of(machine_id: &str) -> Vec<u8> {
+pub(crate) fn slots_of(machine_id: &MachineId) -> Vec<u8> {
     [SLOTS, machine_id.as_bytes(), b"/"].concat()
 }
 
-pub(crate) fn slot(machine_id: &str, slot: &str) -> Vec<u8> {
+pub(crate) fn slot(machine_id: &MachineId, slot: &str) -> Vec<u8> {
     text(&slots_of(machine_id), slot)
 }

@@ -2,7 +2,7 @@
 //! by selling it. A decision on it makes it everybody's.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::{MemberId, Refusal};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -18,7 +18,9 @@ pub(super) fn require(
     product_id: &str,
 ) -> Result<(), Refusal> {
     let owner = state.get(&keys::owner(product_id));
-    let Some(owner) = owner.and_then(|id| sites::find(state, &String::from_utf8_lossy(&id))) else {
+    let Some(owner) =
+        owner.and_then(|id| sites::find(state, &String::from_utf8_lossy(&id).as_ref().into()))
+    else {
         return Ok(());
     };
     ensure(
@@ -33,7 +35,7 @@ pub(super) fn require(
 }
 
 /// A new product is that of its maker's first site, if they have one.
-pub(super) fn claim(scope: &mut Scope<'_>, member_id: &str, product_id: &str) {
+pub(super) fn claim(scope: &mut Scope<'_>, member_id: &MemberId, product_id: &str) {
     if let Some(site) = rights::tops(scope, member_id, Permission::Prices).first() {
         scope.put_bytes(keys::owner(product_id), site.as_bytes());
     }

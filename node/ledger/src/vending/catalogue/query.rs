@@ -1,6 +1,6 @@
 //! Reads of products and slots.
 
-use dctrl_proto::v1::{Product, ProductReply, Refusal, Slot};
+use dctrl_proto::v1::{MachineId, Product, ProductReply, Refusal, Slot};
 
 use crate::StateRead;
 use crate::core::page::{Page, by_id};
@@ -18,7 +18,7 @@ pub fn products(state: &dyn StateRead, limit: usize, after: &str) -> Page<Produc
 
 /// The slots of a machine, by name.
 #[must_use]
-pub fn slots(state: &dyn StateRead, machine_id: &str) -> Vec<Slot> {
+pub fn slots(state: &dyn StateRead, machine_id: &MachineId) -> Vec<Slot> {
     tables::rows(state, &keys::slots_of(machine_id)).collect()
 }
 

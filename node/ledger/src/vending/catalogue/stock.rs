@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{Slot, Vend};
+use dctrl_proto::v1::{MachineId, Slot, Vend};
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
@@ -85,7 +85,7 @@ pub(super) fn check_invariants(change: &Change<'_>, _: &mut Sums) {
 
 /// Whether each slot holds what vends say that it holds.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
-    let mut held: BTreeMap<(String, String), u32> = BTreeMap::new();
+    let mut held: BTreeMap<(MachineId, String), u32> = BTreeMap::new();
     for vend in tables::rows::<Vend>(state, vend_records::VENDS) {
         if vend.holds_stock {
             *held.entry((vend.machine_id, vend.slot)).or_default() += 1;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::InvoiceState::{Claiming, Held};
-use dctrl_proto::v1::{LightningInvoice, Vend, VendState};
+use dctrl_proto::v1::{LightningInvoice, Sats, SignedSats, Vend, VendState};
 
 use super::{debt, invoices, keys, takers};
 use crate::StateRead;
@@ -12,11 +12,11 @@ use crate::core::tables;
 use crate::money::{books, vend_records};
 
 pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
-    let mut held = BTreeMap::<String, i64>::new();
+    let mut held = BTreeMap::<String, SignedSats>::new();
     for invoice in tables::rows::<LightningInvoice>(state, keys::INVOICES) {
         if invoice.state() == Held || (invoice.is_top_up() && invoice.state() == Claiming) {
             let account = format!("{}{}", books::LIGHTNING_HELD, invoice.operator_id);
-            *held.entry(account).or_default() += books::signed(invoice.sats);
+            *held.entry(account).or_default() += invoice.sats.signed();
         }
     }
     let booked = books::query::balances(state, books::LIGHTNING_HELD).into_iter();
@@ -43,7 +43,7 @@ pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
         found.expect(row.as_ref() == is_listed.then_some(invoice), || {
             format!("Vend {} has another invoice than is listed.", vend.id)
         });
-        let is_taken = vend.lightning_sats > 0 && invoice.state() != Held;
+        let is_taken = vend.lightning_sats > Sats::ZERO && invoice.state() != Held;
         let is_earned = vend.state() == VendState::Dispensed && !invoice.preimage.is_empty();
         found.expect(is_taken == is_earned, || {
             format!(

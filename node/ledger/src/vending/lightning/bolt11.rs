@@ -5,6 +5,7 @@
 
 use bitcoin::bech32::primitives::decode::CheckedHrpstring;
 use bitcoin::bech32::{Bech32, Fe32, Fe32IterExt};
+use dctrl_proto::v1::Sats;
 
 /// The most that its checksum is made for, and more than a QR code on a machine holds well.
 const CHARACTERS_MAX: usize = 1023;
@@ -17,7 +18,7 @@ const HASH: usize = 52;
 ///
 /// # Errors
 /// What else it is, in a sentence.
-pub(super) fn payment_hash(text: &str, network: &str, sats: u64) -> Result<Vec<u8>, &'static str> {
+pub(super) fn payment_hash(text: &str, network: &str, sats: Sats) -> Result<Vec<u8>, &'static str> {
     let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
     if text.len() > CHARACTERS_MAX || !text.bytes().all(plain) {
         return Err("An invoice has at most 1023 letters in lower case and digits.");

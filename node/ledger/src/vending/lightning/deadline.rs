@@ -2,7 +2,7 @@
 
 use dctrl_proto::lightning::ANSWER_MS;
 use dctrl_proto::v1::InvoiceState::{AwaitsMachine, AwaitsNode, Claiming, Held, Open, Returning};
-use dctrl_proto::v1::LightningInvoice;
+use dctrl_proto::v1::{LightningInvoice, Sats};
 
 use super::{invoices, keys, sale, takers};
 use crate::core::deadlines::Queue;
@@ -45,7 +45,7 @@ fn fire(scope: &mut Scope<'_>, id: &str) {
         }
         AwaitsNode => {
             // Nobody else waits for it, until it says again what it takes.
-            takers::change(scope, invoice.seat, |node| node.inbound_sats = 0);
+            takers::change(scope, invoice.seat, |node| node.inbound_sats = Sats::ZERO);
             invoices::decline(scope, invoice, "The node did not answer.");
         }
         Open => {

@@ -1,6 +1,6 @@
 //! What operators' channels have taken, in the books.
 
-use dctrl_proto::v1::LightningInvoice;
+use dctrl_proto::v1::{LightningInvoice, MemberId, Sats};
 
 use super::takers;
 use crate::StateRead;
@@ -8,19 +8,19 @@ use crate::core::scope::Scope;
 use crate::money::books;
 
 /// The account of what an operator owes.
-pub(super) fn owed(operator_id: &str) -> String {
+pub(super) fn owed(operator_id: &MemberId) -> String {
     format!("{}{operator_id}", books::LIGHTNING)
 }
 
-fn held(operator_id: &str) -> String {
+fn held(operator_id: &MemberId) -> String {
     format!("{}{operator_id}", books::LIGHTNING_HELD)
 }
 
-pub(super) fn owed_sats(state: &dyn StateRead, operator_id: &str) -> u64 {
+pub(super) fn owed_sats(state: &dyn StateRead, operator_id: &MemberId) -> Sats {
     books::balance_sats(state, &owed(operator_id)).unsigned_abs()
 }
 
-pub(super) fn held_sats(state: &dyn StateRead, operator_id: &str) -> u64 {
+pub(super) fn held_sats(state: &dyn StateRead, operator_id: &MemberId) -> Sats {
     books::balance_sats(state, &held(operator_id)).unsigned_abs()
 }
 
@@ -75,9 +75,14 @@ pub(super) fn charge(scope: &mut Scope<'_>, invoice: &LightningInvoice) {
 }
 
 /// A share has just accrued: it pays off what its member owes, and payouts pay only the rest.
-pub(crate) fn set_off(scope: &mut Scope<'_>, reference: &str, member_id: &str, share_sats: u64) {
+pub(crate) fn set_off(
+    scope: &mut Scope<'_>,
+    reference: &str,
+    member_id: &MemberId,
+    share_sats: Sats,
+) {
     let sats = owed_sats(scope, member_id).min(share_sats);
-    if sats > 0 {
+    if sats > Sats::ZERO {
         let (share, text) = (books::share(member_id), "share set off against Lightning");
         books::transfer(scope, reference, text, &share, &owed(member_id), sats);
         takers::refresh(scope, member_id);

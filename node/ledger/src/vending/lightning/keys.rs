@@ -1,5 +1,7 @@
 //! Keys of invoices, and of the nodes that take payments.
 
+use dctrl_proto::v1::{MachineId, MemberId};
+
 use crate::core::keys::text;
 
 pub(super) const NODES: &[u8] = b"lightning-node/";
@@ -29,16 +31,16 @@ pub(super) fn hash(hash: &[u8]) -> Vec<u8> {
 }
 
 /// The id of a member's last top-up.
-pub(super) fn last(member_id: &str) -> Vec<u8> {
+pub(super) fn last(member_id: &MemberId) -> Vec<u8> {
     text(LAST, member_id)
 }
 
 /// How many top-ups a member has asked for lately.
-pub(super) fn asked(member_id: &str) -> Vec<u8> {
+pub(super) fn asked(member_id: &MemberId) -> Vec<u8> {
     text(ASKED, member_id)
 }
 
 /// What went back lately for uncertain vends of a machine.
-pub(super) fn doubts(machine_id: &str) -> Vec<u8> {
+pub(super) fn doubts(machine_id: &MachineId) -> Vec<u8> {
     text(DOUBTS, machine_id)
 }

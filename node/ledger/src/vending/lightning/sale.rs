@@ -5,7 +5,7 @@
 use dctrl_proto::lightning::payment_hash;
 use dctrl_proto::v1::InvoiceState::{AwaitsMachine, Claiming, Held};
 use dctrl_proto::v1::VendState::{Authorised, Uncertain};
-use dctrl_proto::v1::{LightningInvoice, Vend};
+use dctrl_proto::v1::{LightningInvoice, Sats, Vend};
 
 use super::{deadline, debt, invoices, keys, records, takers};
 use crate::StateRead;
@@ -35,8 +35,12 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
     let Some(node) = serving.min_by_key(|node| takers::hindrance(node, sats).is_some()) else {
         return;
     };
-    let is_trusted =
-        doubts(scope).allows(scope, &keys::doubts(&vend.machine_id), scope.time_ms(), 0);
+    let is_trusted = doubts(scope).allows(
+        scope,
+        &keys::doubts(&vend.machine_id),
+        scope.time_ms(),
+        Sats::ZERO,
+    );
     let distrust = (!is_trusted).then_some("Too many vends of its machine were uncertain today.");
     if let Some(why) = takers::hindrance(&node, sats).or(distrust) {
         takers::change(scope, node.seat, |node| why.clone_into(&mut node.declined));
@@ -60,9 +64,9 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
 /// Closes an unpaid invoice where the vend does not wait for its whole price any more.
 pub(crate) fn follow(scope: &mut Scope<'_>, vend: &mut Vend) {
     let why = match vend.received_sats {
-        0 if vends::is_open(vend.state()) => return,
-        _ if vend.tab_sats > 0 || vend.is_paid_in_cash() => "It was paid at the machine.",
-        0 => "The purchase is over.",
+        Sats::ZERO if vends::is_open(vend.state()) => return,
+        _ if vend.tab_sats > Sats::ZERO || vend.is_paid_in_cash() => "It was paid at the machine.",
+        Sats::ZERO => "The purchase is over.",
         _ => "Money has come on the chain.",
     };
     if let Some(invoice) = vend
@@ -104,7 +108,7 @@ pub(crate) fn reveal(scope: &mut Scope<'_>, vend: &mut Vend, preimage: &[u8]) {
     let Some(invoice) = &mut vend.lightning else {
         return;
     };
-    let loss = if vend.returned_sats > 0 {
+    let loss = if vend.returned_sats > Sats::ZERO {
         "The machine's receipt came too late."
     } else if invoice.state() != Held {
         return;

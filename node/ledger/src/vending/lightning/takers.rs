@@ -1,6 +1,8 @@
 //! The nodes that take payments: on which terms, and whether one can now.
 
-use dctrl_proto::v1::{LightningInvoice, LightningNode, LightningTerms, Refusal};
+use dctrl_proto::v1::{
+    LightningInvoice, LightningNode, LightningTerms, MemberId, Refusal, Sats, SiteId,
+};
 
 use super::{debt, invoices, keys, records};
 use crate::StateRead;
@@ -25,14 +27,14 @@ pub(super) fn in_seat(state: &dyn StateRead, seat: u32) -> Option<LightningNode>
 }
 
 /// Whether it is switched on for a site.
-pub(super) fn serves(state: &dyn StateRead, node: &LightningNode, site: &String) -> bool {
+pub(super) fn serves(state: &dyn StateRead, node: &LightningNode, site: &SiteId) -> bool {
     let mut above = sites::lineage(state, site);
-    node.debt_sats_max > 0
+    node.debt_sats_max > Sats::ZERO
         && (node.sites.contains(site) || above.any(|one| node.sites.contains(&one.id)))
 }
 
 /// Why it cannot take a payment now.
-pub(super) fn hindrance(node: &LightningNode, sats: u64) -> Option<&'static str> {
+pub(super) fn hindrance(node: &LightningNode, sats: Sats) -> Option<&'static str> {
     if sats > node.room_sats() {
         Some(AT_LIMIT)
     } else {
@@ -67,7 +69,7 @@ pub(super) fn change(scope: &mut Scope<'_>, seat: u32, edit: impl FnOnce(&mut Li
 }
 
 /// The books have changed for an operator.
-pub(super) fn refresh(scope: &mut Scope<'_>, operator_id: &str) {
+pub(super) fn refresh(scope: &mut Scope<'_>, operator_id: &MemberId) {
     let own: Vec<_> = all(scope)
         .filter(|node| node.operator_id == operator_id)
         .collect();
@@ -98,7 +100,7 @@ pub(crate) fn check(state: &dyn StateRead, terms: &LightningTerms) -> Result<u32
     }
     let operator = members::require(state, &terms.operator_id)?;
     ensure(
-        terms.debt_sats_max == 0 || members::is_operator(&operator),
+        terms.debt_sats_max == Sats::ZERO || members::is_operator(&operator),
         || {
             precond(
                 "lightning.operator",
@@ -116,7 +118,7 @@ pub(crate) fn check(state: &dyn StateRead, terms: &LightningTerms) -> Result<u32
 /// Puts terms in force that [`check`] let pass.
 pub(crate) fn carry_out(scope: &mut Scope<'_>, terms: &LightningTerms) {
     let seat = check(scope, terms).expect("it was checked");
-    if terms.debt_sats_max == 0 {
+    if terms.debt_sats_max == Sats::ZERO {
         invoices::withdraw_all(scope, seat);
     }
     let node = LightningNode {
@@ -125,7 +127,7 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, terms: &LightningTerms) {
         operator_id: terms.operator_id.clone(),
         sites: terms.sites.clone(),
         debt_sats_max: terms.debt_sats_max,
-        inbound_sats: in_seat(scope, seat).map_or(0, |before| before.inbound_sats),
+        inbound_sats: in_seat(scope, seat).map_or(Sats::ZERO, |before| before.inbound_sats),
         ..LightningNode::default()
     };
     save(scope, node);
@@ -141,7 +143,7 @@ pub(super) fn realign(scope: &mut Scope<'_>) {
         save(
             scope,
             LightningNode {
-                inbound_sats: 0,
+                inbound_sats: Sats::ZERO,
                 ..node
             },
         );

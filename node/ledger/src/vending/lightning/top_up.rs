@@ -1,7 +1,7 @@
 //! Invoices whose payment is credited to a tab, or pays dues.
 
 use dctrl_proto::v1::InvoiceState::Claiming;
-use dctrl_proto::v1::LightningInvoice;
+use dctrl_proto::v1::{LightningInvoice, MemberId, Sats};
 
 use super::{debt, invoices, keys, takers};
 use crate::StateRead;
@@ -12,14 +12,14 @@ use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 /// The largest top-up that a node takes now.
 #[must_use]
-pub fn top_up_sats_max(state: &dyn StateRead) -> u64 {
+pub fn top_up_sats_max(state: &dyn StateRead) -> Sats {
     let most = takers::all(state).map(|node| node.room_sats().min(node.inbound_sats));
     most.max().unwrap_or_default()
 }
 
 /// A member's last top-up by Lightning, until some minutes after its end.
 #[must_use]
-pub fn last_top_up(state: &dyn StateRead, member_id: &str) -> Option<LightningInvoice> {
+pub fn last_top_up(state: &dyn StateRead, member_id: &MemberId) -> Option<LightningInvoice> {
     let id = state.get(&keys::last(member_id))?;
     invoices::find(state, &String::from_utf8_lossy(&id)).ok()
 }

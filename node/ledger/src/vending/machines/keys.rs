@@ -1,5 +1,7 @@
 //! Keys of machines.
 
+use dctrl_proto::v1::MachineId;
+
 use crate::identity::machine_records;
 
 const MACHINE_RECEIPTS: &[u8] = b"machine-receipt/";
@@ -8,14 +10,14 @@ const MACHINE_RECEIPTS: &[u8] = b"machine-receipt/";
 pub(crate) const TABLES: &[&[u8]] = &[machine_records::MACHINES, MACHINE_RECEIPTS];
 
 /// The machine's own receipt for an order.
-pub(crate) fn machine_receipt(machine_id: &str, incarnation: u32, sequence: u64) -> Vec<u8> {
+pub(crate) fn machine_receipt(machine_id: &MachineId, incarnation: u32, sequence: u64) -> Vec<u8> {
     order_number(MACHINE_RECEIPTS, machine_id, incarnation, sequence)
 }
 
 /// The key of what belongs to one order of a machine.
 pub(crate) fn order_number(
     table: &[u8],
-    machine_id: &str,
+    machine_id: &MachineId,
     incarnation: u32,
     sequence: u64,
 ) -> Vec<u8> {

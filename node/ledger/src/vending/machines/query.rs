@@ -1,6 +1,6 @@
 //! Reads of machines.
 
-use dctrl_proto::v1::{Machine, MachineView, Refusal};
+use dctrl_proto::v1::{Machine, MachineId, MachineView, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::Reader;
@@ -22,21 +22,21 @@ pub fn machines(
     reader: &Reader,
     limit: usize,
     after: &str,
-    machine_id: &str,
+    machine_id: &MachineId,
     now_ms: u64,
 ) -> Page<MachineView> {
     let is_known = |machine: &Machine| is_known(state, reader, machine);
-    let page = match machine_id {
+    let page = match machine_id.as_str() {
         "" => kept_by_id(
             state,
             machine_records::MACHINES,
             limit,
             after,
             is_known,
-            |one: &Machine| one.id.clone(),
+            |one: &Machine| one.id.to_string(),
         ),
-        id => Page {
-            rows: machine_records::find(state, id)
+        _ => Page {
+            rows: machine_records::find(state, machine_id)
                 .into_iter()
                 .filter(is_known)
                 .collect(),
@@ -55,7 +55,7 @@ pub fn machines(
 pub fn machines_at(
     state: &dyn StateRead,
     reader: &Reader,
-    mut site_ids: Vec<String>,
+    mut site_ids: Vec<SiteId>,
     with_unowned: bool,
     now_ms: u64,
 ) -> Vec<MachineView> {
@@ -130,6 +130,6 @@ fn views(
 ///
 /// # Errors
 /// NOTFOUND.
-pub fn machine(state: &dyn StateRead, id: &str) -> Result<Machine, Refusal> {
+pub fn machine(state: &dyn StateRead, id: &MachineId) -> Result<Machine, Refusal> {
     machine_records::find(state, id)
 }

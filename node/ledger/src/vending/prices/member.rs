@@ -2,7 +2,7 @@
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{PriceList, Product};
+use dctrl_proto::v1::{MemberId, PriceList, Product, Sats, SiteId};
 
 use crate::StateRead;
 use crate::core::scope::View;
@@ -22,7 +22,7 @@ pub(crate) struct Own {
 }
 
 impl Own {
-    pub(crate) fn new(view: &View<'_>, site_id: &str, member_id: &str) -> Self {
+    pub(crate) fn new(view: &View<'_>, site_id: &SiteId, member_id: &MemberId) -> Self {
         Self {
             lists: lists(view, site_id, member_id),
             promotion: Promotion::of(view, site_id, member_id),
@@ -38,8 +38,8 @@ impl Own {
         &self,
         view: &View<'_>,
         offered: &Product,
-        usual_sats: u64,
-    ) -> (Option<(Price, u64)>, Promoted) {
+        usual_sats: Sats,
+    ) -> (Option<(Price, Sats)>, Promoted) {
         let listed = best(view, &self.lists, offered, usual_sats);
         let best_sats = listed.as_ref().map_or(usual_sats, |(_, sats)| *sats);
         let lowered = self
@@ -51,7 +51,7 @@ impl Own {
     }
 }
 
-fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &str) -> bool {
+fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &MemberId) -> bool {
     match list.class.as_str() {
         "" => false,
         MEMBERS => rights::has_while_active(state, member_id, &list.site_id, Permission::Tab),
@@ -64,7 +64,7 @@ fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &str) -> bool {
 }
 
 /// The lists that count for a member at a site. Who is locked for their dues has none.
-fn lists(view: &View<'_>, site_id: &str, member_id: &str) -> Vec<PriceList> {
+fn lists(view: &View<'_>, site_id: &SiteId, member_id: &MemberId) -> Vec<PriceList> {
     if !exist(view.state) || club_records::require_unlocked(view.state, member_id).is_err() {
         return Vec::new();
     }
@@ -90,8 +90,8 @@ fn best(
     view: &View<'_>,
     lists: &[PriceList],
     offered: &Product,
-    usual_sats: u64,
-) -> Option<(Price, u64)> {
+    usual_sats: Sats,
+) -> Option<(Price, Sats)> {
     let of = |list: &PriceList| {
         let off = || {
             offered

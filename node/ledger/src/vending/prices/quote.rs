@@ -1,6 +1,6 @@
 //! Decides the price that a buyer is quoted for one unit.
 
-use dctrl_proto::v1::{Product, Refusal};
+use dctrl_proto::v1::{MemberId, Product, Refusal, Sats, SiteId};
 
 use super::member::Own;
 use crate::core::caller::Caller;
@@ -12,7 +12,7 @@ use crate::vending::programs::promotion::Promoted;
 /// A product with the price that this buyer pays.
 pub(crate) struct Priced {
     pub(crate) product: Product,
-    pub(crate) price_sats: u64,
+    pub(crate) price_sats: Sats,
     pub(crate) promoted: Promoted,
 }
 
@@ -21,8 +21,8 @@ pub(crate) struct Priced {
 pub(crate) fn priced(
     view: &View<'_>,
     caller: &Caller,
-    site_id: &str,
-    member_id: &str,
+    site_id: &SiteId,
+    member_id: &MemberId,
     mut product: Product,
 ) -> Result<Priced, Refusal> {
     let price = product

@@ -1,7 +1,7 @@
 //! The decision on a new version.
 
 use dctrl_proto::program::digest;
-use dctrl_proto::v1::{Program, ProgramDeploy, ProgramTerms, ProgramVersion, Refusal};
+use dctrl_proto::v1::{MemberId, Program, ProgramDeploy, ProgramTerms, ProgramVersion, Refusal};
 use dctrl_proto::webhook::check_url;
 use dctrl_wasm::{Entry, Module};
 
@@ -84,7 +84,7 @@ fn check_terms(terms: &ProgramTerms, has_off_chain: bool) -> Result<(), Refusal>
     })
 }
 
-pub(crate) fn carry_out(scope: &mut Scope<'_>, deploy: &ProgramDeploy, proposed_by: &str) {
+pub(crate) fn carry_out(scope: &mut Scope<'_>, deploy: &ProgramDeploy, proposed_by: &MemberId) {
     let entries = check(scope, deploy).expect("it was checked");
     let mut program = find(scope, &deploy.site_id, &deploy.id).unwrap_or_else(|_| Program {
         site_id: deploy.site_id.clone(),

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{Machine, Site, Slot};
+use dctrl_proto::v1::{Machine, MachineId, Site, SiteId, Slot};
 use prost::Message;
 
 use super::rule::{Rule, on_hand};
@@ -37,7 +37,7 @@ pub(super) static MACHINES: Queue = Queue {
     table: WAITING,
     times: Some(WAITING_TIMES),
     fire: |scope, machine_id| {
-        let runs = run(scope, machine_id);
+        let runs = run(scope, &machine_id.into());
         scope.charge(RUN_WORK * runs as u64);
     },
 };
@@ -49,7 +49,7 @@ pub(super) static NEXT_BLOCK: Queue = Queue {
     fire: |_, _| {},
 };
 
-pub(crate) fn mark(scope: &mut Scope<'_>, machine_id: &str) {
+pub(crate) fn mark(scope: &mut Scope<'_>, machine_id: &MachineId) {
     if scope.is_bounded() {
         return MACHINES.enqueue(scope, machine_id);
     }
@@ -59,7 +59,7 @@ pub(crate) fn mark(scope: &mut Scope<'_>, machine_id: &str) {
     }
 }
 
-pub(super) fn mark_below(scope: &mut Scope<'_>, site_id: &str) {
+pub(super) fn mark_below(scope: &mut Scope<'_>, site_id: &SiteId) {
     for machine in sites::machines_below(scope, site_id) {
         mark(scope, &machine.id);
     }
@@ -103,11 +103,11 @@ fn mark_changed(scope: &mut Scope<'_>) {
     );
     for id in products {
         let slots = catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(scope, &id);
-        ids.extend(slots.into_iter().map(|one| one.machine_id));
+        ids.extend(slots.into_iter().map(|one| one.machine_id.into()));
     }
-    ids.iter().for_each(|id| mark(scope, id));
+    ids.into_iter().for_each(|id| mark(scope, &id.into()));
     for site_id in changed(scope, sites::keys::SITES, |it: Site| it.parent) {
-        mark_below(scope, &site_id);
+        mark_below(scope, &site_id.into());
     }
 }
 
@@ -129,13 +129,16 @@ pub(super) fn work(scope: &mut Scope<'_>) {
         if runs >= RUNS_MAX {
             return NEXT_BLOCK.set(scope, "all", Some(scope.time_ms() + 1));
         }
-        runs += run(scope, &String::from_utf8_lossy(&key[DUE.len()..]));
+        runs += run(
+            scope,
+            &String::from_utf8_lossy(&key[DUE.len()..]).as_ref().into(),
+        );
         scope.delete(key);
     }
 }
 
 /// Posts a machine's prices and runs its alert rules. Returns how many runs that counts for.
-fn run(scope: &mut Scope<'_>, machine_id: &str) -> usize {
+fn run(scope: &mut Scope<'_>, machine_id: &MachineId) -> usize {
     let Ok(machine) = machine_records::find(scope, machine_id) else {
         return 0;
     };

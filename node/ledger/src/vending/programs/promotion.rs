@@ -1,7 +1,7 @@
 //! What a program takes off for one member.
 
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{Product, Program, Regular, Vend};
+use dctrl_proto::v1::{MemberId, Product, Program, Regular, Sats, SiteId, Vend};
 use dctrl_wasm::{Entry, Number};
 
 use super::rule::{self, Rule, having};
@@ -31,7 +31,7 @@ pub(crate) enum Promoted {
 }
 
 /// By the machine's own site: what is bought for nothing at one does not count at another.
-fn key(program: &Program, site_id: &str, member_id: &str) -> Vec<u8> {
+fn key(program: &Program, site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
     text(
         REGULARS,
         &format!("{}/{site_id}/{member_id}", program.site_id),
@@ -44,7 +44,7 @@ fn regular(state: &dyn StateRead, key: &[u8]) -> Regular {
 
 impl Promotion {
     /// None while their last cheaper purchase is open: else the tenth could be had many times.
-    pub(crate) fn of(view: &View<'_>, site_id: &str, member_id: &str) -> Option<Self> {
+    pub(crate) fn of(view: &View<'_>, site_id: &SiteId, member_id: &MemberId) -> Option<Self> {
         let state = view.state;
         if !exist(state)
             || member_id.is_empty()
@@ -70,8 +70,8 @@ impl Promotion {
         &self,
         view: &View<'_>,
         offered: &Product,
-        best_sats: u64,
-    ) -> (Option<(Price, u64)>, Promoted) {
+        best_sats: Sats,
+    ) -> (Option<(Price, Sats)>, Promoted) {
         let Self { rule, key } = self;
         let answer = offered
             .price
@@ -122,7 +122,7 @@ pub(crate) fn count(scope: &mut Scope<'_>, vend: &Vend) {
 }
 
 /// A site without programs knows nobody.
-pub(super) fn forget(scope: &mut Scope<'_>, site_id: &str) {
+pub(super) fn forget(scope: &mut Scope<'_>, site_id: &SiteId) {
     let table = text(REGULARS, &format!("{site_id}/"));
     for (key, _) in tables::walk(scope, &table).collect::<Vec<_>>() {
         scope.delete(key);

@@ -1,7 +1,7 @@
 //! One entry of a program that runs, with the inputs that all its runs share.
 
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{Cost, Machine, Program, Slot};
+use dctrl_proto::v1::{Cost, Machine, Program, SiteId, Slot};
 use dctrl_wasm::{Entry, Module, Number, Outcome, Text, World};
 
 use super::{alerts, at, find, module_key, save};
@@ -21,7 +21,7 @@ pub(crate) struct Rule {
 /// The programs with this entry that count at a site, the nearest first.
 pub(super) fn having<'s>(
     state: &'s dyn StateRead,
-    site_id: &str,
+    site_id: &SiteId,
     entry: Entry,
 ) -> impl Iterator<Item = Program> + use<'s> {
     let sites: Vec<_> = sites::lineage(state, site_id).collect();
@@ -93,7 +93,9 @@ impl Rule {
         let readings = conditions::of(state, &machine.id).readings.into_iter();
         let sensed = readings.filter(|one| !one.sensor.starts_with(alerts::SENSOR));
         self.world.readings = sensed.map(|one| (one.sensor, one.value)).collect();
-        self.world.texts.insert(Text::Machine, machine.id.clone());
+        self.world
+            .texts
+            .insert(Text::Machine, machine.id.to_string());
         self
     }
 
@@ -130,7 +132,7 @@ impl Rule {
         *cost
             .fiat
             .as_mut()
-            .map_or(&mut cost.sats, |fiat| &mut fiat.minor_units) = answer.unsigned_abs();
+            .map_or(&mut cost.sats.0, |fiat| &mut fiat.minor_units) = answer.unsigned_abs();
         let price = cost.price();
         if allowed.contains(&(i128::from(answer) * 100))
             && check_price("", "", Some(&price)).is_ok()

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    GetPickListRequest, Machine, MemberStatus, PickList, PickSlot, PickStop, Refusal, Route, Slot,
+    GetPickListRequest, Machine, MachineId, MemberStatus, PickList, PickSlot, PickStop, Refusal,
+    Route, Slot,
 };
 
 use super::lots::{Lots, is_past};
@@ -68,7 +69,7 @@ pub fn pick_list(
         }
         None => Vec::new(),
     };
-    let mut own: BTreeMap<String, Machine> =
+    let mut own: BTreeMap<MachineId, Machine> =
         own.into_iter().map(|one| (one.id.clone(), one)).collect();
     let mut routes: Vec<Route> = tables::rows(state, ROUTES).collect();
     routes.retain_mut(|route| {
@@ -83,7 +84,7 @@ pub fn pick_list(
             .ok_or_else(|| not_found("route", "You have no such route."))?
             .machine_ids
             .clone(),
-        (id, _) if own.contains_key(id) => vec![id.to_owned()],
+        (id, _) if own.contains_key(id) => vec![id.into()],
         _ => return Err(not_found("machine", "You fill no such machine.")),
     };
     let (mut list, mut slots) = (

@@ -1,8 +1,8 @@
 //! Goods on their way from one slot to another. They leave what the first has received, and keep
 //! their lots.
 
-use dctrl_proto::v1::Shipment;
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Shipment, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Reader, Whose};
@@ -19,7 +19,7 @@ pub(super) static BY_SITE: Index = Index {
     table: TABLE,
     groups: |key, value| {
         let row: Shipment = tables::decode(key, value);
-        vec![row.from_site_id, row.to_site_id]
+        vec![row.from_site_id.into(), row.to_site_id.into()]
     },
 };
 
@@ -52,12 +52,12 @@ pub(super) fn find(state: &dyn StateRead, id: &str) -> Option<Shipment> {
 }
 
 /// Whether any is on its way to or from a site.
-pub(crate) fn exist_at(state: &dyn StateRead, site_id: &str) -> bool {
+pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !BY_SITE.first::<Shipment>(state, site_id, 1).is_empty()
 }
 
 /// Those to or from a site; all, without one.
-pub(crate) fn shown(state: &dyn StateRead, reader: &Reader, site_id: &str) -> Vec<Shipment> {
+pub(crate) fn shown(state: &dyn StateRead, reader: &Reader, site_id: &SiteId) -> Vec<Shipment> {
     let is_meant = |one: &Shipment| {
         site_id.is_empty() || one.from_site_id == site_id || one.to_site_id == site_id
     };

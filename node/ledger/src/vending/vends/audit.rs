@@ -2,7 +2,7 @@
 //! time.
 
 use dctrl_proto::v1::VendState::{self, Authorised};
-use dctrl_proto::v1::{HeldReason, Machine, Vend};
+use dctrl_proto::v1::{HeldReason, Machine, Sats, SignedSats, Vend};
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
@@ -33,7 +33,7 @@ fn vends_are_where_their_money_is(state: &dyn StateRead, found: &mut Findings) {
     let balance = |name: &str| -books::balance_sats(state, name);
     for vend in tables::rows::<Vend>(state, vend_records::VENDS) {
         let id = &vend.id;
-        let received: u64 = tables::walk(state, &payments::keys::payments_of_vend(id))
+        let received: Sats = tables::walk(state, &payments::keys::payments_of_vend(id))
             .filter_map(|(key, value)| payments::find(state, &tables::decode(&key, &value)))
             .filter(|payment| payment.booked)
             .map(|payment| payment.amount_sats)
@@ -45,14 +45,15 @@ fn vends_are_where_their_money_is(state: &dyn StateRead, found: &mut Findings) {
                 vend.received_sats
             )
         });
-        let price = books::signed(vends::at_stake_sats(&vend));
-        let unspent = books::signed(vend.received_sats) - books::signed(vend.credited_sats);
+        let price = vends::at_stake_sats(&vend).signed();
+        let unspent = vend.received_sats.signed() - vend.credited_sats.signed();
+        let none = SignedSats::ZERO;
         let (for_vend, held, earned) = match vend.state() {
-            state if vends::is_open(state) => (unspent, 0, 0),
-            Authorised | VendState::Dispatched | VendState::Accepted => (price, 0, 0),
-            VendState::Uncertain => (0, price, 0),
-            VendState::Dispensed => (0, 0, price),
-            _ => (0, 0, 0),
+            state if vends::is_open(state) => (unspent, none, none),
+            Authorised | VendState::Dispatched | VendState::Accepted => (price, none, none),
+            VendState::Uncertain => (none, price, none),
+            VendState::Dispensed => (none, none, price),
+            _ => (none, none, none),
         };
         found.expect(unspent == for_vend + held + earned, || {
             format!("Vend {id} has {unspent} sats that nothing explains.")

@@ -1,5 +1,7 @@
 //! Keys of vends, their orders and their deadlines.
 
+use dctrl_proto::v1::MachineId;
+
 use crate::core::keys::text;
 use crate::money::vend_records;
 use crate::vending::machines::keys::order_number;
@@ -7,16 +9,16 @@ use crate::vending::machines::keys::order_number;
 pub(crate) const DEADLINES: &[u8] = b"deadline/";
 
 /// Id of the vend that an order was for.
-pub(crate) fn order(machine_id: &str, incarnation: u32, sequence: u64) -> Vec<u8> {
+pub(crate) fn order(machine_id: &MachineId, incarnation: u32, sequence: u64) -> Vec<u8> {
     order_number(ORDERS, machine_id, incarnation, sequence)
 }
 
 /// Unpaid quotes of a machine that one principal asked for.
-pub(crate) fn open_quotes_of(machine_id: &str, who: &str) -> Vec<u8> {
+pub(crate) fn open_quotes_of(machine_id: &MachineId, who: &str) -> Vec<u8> {
     [QUOTES, machine_id.as_bytes(), b"/", who.as_bytes(), b"/"].concat()
 }
 
-pub(crate) fn open_quote(machine_id: &str, who: &str, vend_id: &str) -> Vec<u8> {
+pub(crate) fn open_quote(machine_id: &MachineId, who: &str, vend_id: &str) -> Vec<u8> {
     text(&open_quotes_of(machine_id, who), vend_id)
 }
 

@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::PaymentState::{Confirmed, Final, Seen};
 use dctrl_proto::v1::VendState::{Authorised, Credited, Expired, PaymentSeen, Reserved, Underpaid};
-use dctrl_proto::v1::{Payment, Policy, Vend};
+use dctrl_proto::v1::{Payment, Policy, Sats, Vend};
 
 use super::{SEEN_WAIT_MS, is_open, step, window};
 use crate::core::money;
@@ -12,20 +12,20 @@ use crate::money::{books, payments};
 use crate::vending::catalogue::stock;
 
 /// What lies for the vend in the books while it waits.
-fn unspent_sats(vend: &Vend) -> u64 {
+fn unspent_sats(vend: &Vend) -> Sats {
     vend.received_sats - vend.credited_sats
 }
 
 /// What a paid vend moves when it ends: its price, less what was forgiven or has gone back.
-pub(crate) fn at_stake_sats(vend: &Vend) -> u64 {
+pub(crate) fn at_stake_sats(vend: &Vend) -> Sats {
     if vend.is_paid_in_cash() {
-        return 0;
+        return Sats::ZERO;
     }
     vend.price_sats - vend.forgiven_sats - vend.returned_sats
 }
 
 /// What must still come until the vend counts as paid.
-pub(crate) fn missing_sats(policy: &Policy, vend: &Vend) -> u64 {
+pub(crate) fn missing_sats(policy: &Policy, vend: &Vend) -> Sats {
     let least = vend.price_sats - money::forgivable_sats(policy, vend.price_sats);
     least.saturating_sub(unspent_sats(vend))
 }
@@ -35,7 +35,7 @@ pub(crate) fn missing_sats(policy: &Policy, vend: &Vend) -> u64 {
 pub(crate) fn reconsider(scope: &mut Scope<'_>, vend: &mut Vend) {
     assert!(is_open(vend.state()), "vend {} waits for no money", vend.id);
     let missing = missing_sats(scope.policy(), vend);
-    if missing == 0 {
+    if missing == Sats::ZERO {
         authorise(scope, vend);
         return;
     }
@@ -48,12 +48,12 @@ pub(crate) fn reconsider(scope: &mut Scope<'_>, vend: &mut Vend) {
         close(scope, vend);
         return;
     }
-    let (state, detail) = if pending_sats > 0 {
+    let (state, detail) = if pending_sats > Sats::ZERO {
         (
             PaymentSeen,
             format!("{pending_sats} sats are on their way."),
         )
-    } else if unspent_sats(vend) > 0 {
+    } else if unspent_sats(vend) > Sats::ZERO {
         (Underpaid, format!("{missing} sats are missing."))
     } else {
         (Reserved, "The payment is gone.".to_owned())
@@ -64,11 +64,13 @@ pub(crate) fn reconsider(scope: &mut Scope<'_>, vend: &mut Vend) {
 }
 
 /// What is seen or confirmed, and not counted yet.
-fn pending_sats(scope: &Scope<'_>, vend: &Vend) -> u64 {
+fn pending_sats(scope: &Scope<'_>, vend: &Vend) -> Sats {
     payments::pending(scope, vend)
         .iter()
         .filter(|payment| is_live(payment))
-        .fold(0, |sum, payment| sum.saturating_add(payment.amount_sats))
+        .fold(Sats::ZERO, |sum, payment| {
+            sum.saturating_add(payment.amount_sats)
+        })
 }
 
 fn is_live(payment: &Payment) -> bool {
@@ -91,8 +93,8 @@ fn authorise(scope: &mut Scope<'_>, vend: &mut Vend) {
     vend.forgiven_sats = vend.price_sats.saturating_sub(unspent_sats(vend));
     credit(scope, vend, "surplus", surplus);
     let detail = match (surplus, vend.forgiven_sats) {
-        (0, 0) => "Paid.".to_owned(),
-        (0, forgiven) => format!("Paid; {forgiven} sats were missing and forgiven."),
+        (Sats::ZERO, Sats::ZERO) => "Paid.".to_owned(),
+        (Sats::ZERO, forgiven) => format!("Paid; {forgiven} sats were missing and forgiven."),
         _ => format!("Paid; {surplus} sats more than the price were credited."),
     };
     step(scope, vend, Authorised, &detail);
@@ -103,7 +105,7 @@ fn authorise(scope: &mut Scope<'_>, vend: &mut Vend) {
 fn close(scope: &mut Scope<'_>, vend: &mut Vend) {
     stock::release(scope, vend);
     let held = unspent_sats(vend);
-    if held == 0 {
+    if held == Sats::ZERO {
         step(scope, vend, Expired, "No payment came in time.");
         return;
     }
@@ -124,8 +126,8 @@ pub(crate) fn give_up(scope: &mut Scope<'_>, vend: &mut Vend) {
 }
 
 /// What lies for the vend beyond its price becomes the payer's credit.
-fn credit(scope: &mut Scope<'_>, vend: &mut Vend, text: &str, sats: u64) {
-    if sats > 0 {
+fn credit(scope: &mut Scope<'_>, vend: &mut Vend, text: &str, sats: Sats) {
+    if sats > Sats::ZERO {
         let (from, prepaid_balance) = (books::vend(vend), PrepaidBalance::of(vend));
         prepaid_balance::give(scope, &vend.id, text, &from, &prepaid_balance, sats);
         vend.credited_sats += sats;
@@ -156,7 +158,12 @@ pub(crate) fn pay_in_cash(scope: &mut Scope<'_>, vend: &mut Vend) {
 
 /// The whole price lies in the books for a vend that had received nothing.
 pub(crate) fn pay_at_once(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) {
-    assert_eq!(vend.received_sats, 0, "vend {} is paid twice", vend.id);
+    assert_eq!(
+        vend.received_sats,
+        Sats::ZERO,
+        "vend {} is paid twice",
+        vend.id
+    );
     vend.received_sats = vend.price_sats;
     step(scope, vend, Authorised, detail);
     window::enqueue(scope, vend);

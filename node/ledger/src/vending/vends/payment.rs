@@ -3,7 +3,7 @@
 
 use dctrl_proto::v1::PaymentState::Reorged;
 use dctrl_proto::v1::VendState::{Authorised, Expired, PaidLate, Reserved};
-use dctrl_proto::v1::{Payment, Vend};
+use dctrl_proto::v1::{Payment, Sats, Vend};
 
 use super::risk;
 use crate::core::scope::Scope;
@@ -141,12 +141,12 @@ fn uncount(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: 
     let sats = payment.amount_sats;
     let held = vend.received_sats - vend.credited_sats;
     let beyond = vend.state() == Authorised && sats <= vend.credited_sats;
-    let out_of_vend = if beyond { 0 } else { sats.min(held) };
+    let out_of_vend = if beyond { Sats::ZERO } else { sats.min(held) };
     let out_of_prepaid_balance = sats - out_of_vend;
     let (reference, text) = (reference(payment), "gone from the chain");
     let account = books::vend(vend);
     books::transfer(scope, &reference, text, &account, from, out_of_vend);
-    if out_of_prepaid_balance > 0 {
+    if out_of_prepaid_balance > Sats::ZERO {
         let prepaid_balance = PrepaidBalance::of(vend);
         prepaid_balance::take_back(
             scope,
@@ -167,7 +167,7 @@ fn uncount(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: 
         note(scope, vend, "A payment beyond the price is gone.");
     } else if vend.state() == Authorised {
         debug_assert!(held == at_stake_sats(vend), "a paid vend holds its price");
-        vend.forgiven_sats = 0;
+        vend.forgiven_sats = Sats::ZERO;
         leave_queue(scope, vend);
         step(scope, vend, Reserved, "A counted payment is gone.");
     }

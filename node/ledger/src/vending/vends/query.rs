@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Refusal, Vend};
+use dctrl_proto::v1::{MachineId, MemberId, Refusal, Vend};
 
 use crate::StateRead;
 use crate::core::audience::Reader;
@@ -46,7 +46,7 @@ pub fn vends(
     reader: &Reader,
     limit: usize,
     after: &str,
-    machine_id: &str,
+    machine_id: &MachineId,
 ) -> Result<Page<Vend>, Refusal> {
     if let ("", Some(member_id)) = (after, reader.member_id()) {
         return Ok(first_page(state, reader, member_id, limit, machine_id));
@@ -80,9 +80,9 @@ pub fn vends(
 fn first_page(
     state: &dyn StateRead,
     reader: &Reader,
-    member_id: &str,
+    member_id: &MemberId,
     limit: usize,
-    machine_id: &str,
+    machine_id: &MachineId,
 ) -> Page<Vend> {
     let tended = match reader {
         Reader::Staff(_) => {
@@ -120,7 +120,7 @@ fn first_page(
     Page { rows, next }
 }
 
-fn is_wanted(state: &dyn StateRead, reader: &Reader, machine_id: &str, vend: &Vend) -> bool {
+fn is_wanted(state: &dyn StateRead, reader: &Reader, machine_id: &MachineId, vend: &Vend) -> bool {
     let of_machine = machine_id.is_empty() || vend.machine_id == machine_id;
     of_machine && visibility::shows(state, reader, || records::vend(vend.clone()))
 }
@@ -133,7 +133,7 @@ pub fn uncertain(
     reader: &Reader,
     limit: usize,
     after: &str,
-    machine_id: &str,
+    machine_id: &MachineId,
 ) -> Page<Vend> {
     let after = from_id(keys::UNCERTAIN, after);
     let row = |key: &[u8], _: &[u8]| {

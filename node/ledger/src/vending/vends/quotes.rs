@@ -4,7 +4,7 @@
 //! key could keep a machine from selling to anybody else. What a key may hold
 //! at one machine is therefore bounded.
 
-use dctrl_proto::v1::{Refusal, Vend};
+use dctrl_proto::v1::{MachineId, Refusal, Vend};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -20,7 +20,7 @@ pub(crate) const OPEN_PER_CALLER_MAX: usize = 8;
 pub(crate) fn require_room(
     view: &View<'_>,
     caller: &Caller,
-    machine_id: &str,
+    machine_id: &MachineId,
 ) -> Result<(), Refusal> {
     let own = keys::open_quotes_of(machine_id, &caller.principal.encode());
     let open = view.state.scan(&own, None, OPEN_PER_CALLER_MAX).len();

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use dctrl_proto::v1::Vend;
+use dctrl_proto::v1::{MachineId, MemberId, Vend};
 
 use crate::StateRead;
 use crate::core::audience::Whose;
@@ -24,8 +24,8 @@ pub(crate) struct RecentVends {
 #[derive(PartialEq)]
 pub(super) struct RecentVend {
     pub(super) id: String,
-    pub(super) machine_id: String,
-    pub(super) member_ids: Vec<String>,
+    pub(super) machine_id: MachineId,
+    pub(super) member_ids: Vec<MemberId>,
 }
 
 impl From<Vend> for RecentVend {

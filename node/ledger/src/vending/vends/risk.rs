@@ -6,7 +6,7 @@
 //! price, since what goes beyond the price is the payer's to spend at once.
 
 use dctrl_proto::v1::PaymentState::{Confirmed, Seen};
-use dctrl_proto::v1::{Payment, Vend};
+use dctrl_proto::v1::{Payment, Sats, Vend};
 
 use crate::core::money::{self, DUST_SATS};
 use crate::core::scope::Scope;
@@ -37,7 +37,7 @@ pub(super) fn take(scope: &mut Scope<'_>, vend: &Vend, payment: &Payment) {
 
 /// When the first of a vend's payments may count; 0 where none will by itself.
 pub(super) fn recheck_at_ms(scope: &Scope<'_>, vend: &Vend) -> u64 {
-    if scope.policy().zero_conf_sats_max == 0 {
+    if scope.policy().zero_conf_sats_max == Sats::ZERO {
         return 0;
     }
     pending(scope, vend)
@@ -62,19 +62,19 @@ fn from_ms(scope: &Scope<'_>, vend: &Vend, payment: &Payment) -> Option<u64> {
 }
 
 /// Largest payment of this payer that counts unconfirmed.
-fn sats_max(scope: &Scope<'_>, vend: &Vend) -> u64 {
+fn sats_max(scope: &Scope<'_>, vend: &Vend) -> Sats {
     let machine = tables::must(machine_records::find(scope, &vend.machine_id));
     let site = money::site_zero_conf_sats_max(scope.policy(), &machine.site);
     let prepaid_balance = PrepaidBalance::of(vend);
-    if prepaid_balance::debt_sats(scope, &prepaid_balance) > 0 {
-        return 0;
+    if prepaid_balance::debt_sats(scope, &prepaid_balance) > Sats::ZERO {
+        return Sats::ZERO;
     }
     let PrepaidBalance::Tab(member_id) = &prepaid_balance else {
         return site;
     };
     let tab = tabs::tab(scope, member_id);
     match tab.zero_conf_sats_max {
-        _ if tab.zero_conf_withdrawn => 0,
+        _ if tab.zero_conf_withdrawn => Sats::ZERO,
         Some(own) => own.min(site),
         None => site,
     }

@@ -4,7 +4,7 @@
 use dctrl_proto::order::{ORDER_DOMAIN, order_hash};
 use dctrl_proto::v1::VendState::Dispatched;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Machine, Order, Vend};
+use dctrl_proto::v1::{Machine, MachineId, Order, Vend};
 use prost::Message;
 
 use super::step;
@@ -62,7 +62,7 @@ pub(crate) fn leave_queue(scope: &mut Scope<'_>, vend: &Vend) {
 }
 
 /// Issues the order of the oldest paid vend where the machine is free.
-pub(crate) fn dispatch_next(scope: &mut Scope<'_>, machine_id: &str) {
+pub(crate) fn dispatch_next(scope: &mut Scope<'_>, machine_id: &MachineId) {
     for oldest in tables::must(machine_records::find(scope, machine_id)).queue {
         let mut vend = tables::must(vend_records::find(scope, &oldest));
         let Some(why) = sale::hindrance(scope, &vend) else {

@@ -2,7 +2,7 @@
 
 use bitcoin::base58;
 use bitcoin::bech32::{Bech32, Bech32m, ByteIterExt, Checksum, Fe32, Fe32IterExt, Hrp};
-use dctrl_proto::v1::{PayoutAllow, RefundRequest};
+use dctrl_proto::v1::{PayoutAllow, RefundRequest, Sats};
 
 use super::refusals;
 use crate::common::payouts::{CAROL, propose, stranger};
@@ -80,7 +80,7 @@ fn no_payout_or_refund_goes_to_a_bad_address() {
             payout.recipients[0].address.clone_from(&address);
             let refund = RefundRequest {
                 address: address.clone(),
-                sats: 10_000,
+                sats: Sats(10_000),
                 ..RefundRequest::default()
             };
             let allow = PayoutAllow {

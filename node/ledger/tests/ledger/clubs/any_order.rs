@@ -2,7 +2,7 @@
 //! audit after each finds nothing.
 
 use dctrl_proto::calendar::{Day, Zone};
-use dctrl_proto::v1::Vend;
+use dctrl_proto::v1::{Sats, Vend};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::json;
@@ -108,7 +108,7 @@ proptest! {
         club.tip(1);
         operations.into_iter().for_each(|operation| happen(&mut club, operation));
         let mut all = club.file("bob").invoices;
-        all.retain(|it| it.waived_sats == 0);
+        all.retain(|it| it.waived_sats == Sats::ZERO);
         prop_assert!(all.windows(2).all(|two| two[0].site_id != two[1].site_id || two[0].from_on > two[1].to_on), "{all:?}");
     }
 }

@@ -2,7 +2,7 @@
 
 use dctrl_ledger::query;
 use dctrl_proto::v1::DuesState::{Issued, Paid, PartPaid, Waived};
-use dctrl_proto::v1::{Share, SiteShares, Standing};
+use dctrl_proto::v1::{Sats, Share, SiteShares, Standing};
 use serde_json::json;
 
 use super::{club, club_with};
@@ -97,7 +97,7 @@ fn a_payment_that_is_undone_opens_its_invoice_with_new_time_and_is_shared_once()
             club.first().open_sats(),
             &*club.first().pay_by
         ),
-        (Issued, 7_000, "2027-03-11")
+        (Issued, Sats(7_000), "2027-03-11")
     );
     club.confirm(&double, 101);
     assert_eq!(

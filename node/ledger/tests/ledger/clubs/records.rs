@@ -133,7 +133,7 @@ fn personal_data_is_for_the_member_and_their_club() {
         query::require_details(
             &club.state,
             &query::caller(&club.state, &Key::new(seed).public()).unwrap(),
-            "bob",
+            &"bob".into(),
         )
         .is_ok()
     };
@@ -165,7 +165,11 @@ fn only_the_clubs_own_invitation_by_name_gives_a_first_key() {
                 "member_id": named, "expires_at_ms": club.now_ms + 9_000,
             }}),
         );
-        let proof = key.sign(&invitation_proof_bytes(&club.cluster, &invitation, "eva"));
+        let proof = key.sign(&invitation_proof_bytes(
+            &club.cluster,
+            &invitation,
+            &"eva".into(),
+        ));
         let accept = InvitationAccept {
             member_id: "eva".into(),
             name: "Eva".into(),
@@ -184,7 +188,7 @@ fn only_the_clubs_own_invitation_by_name_gives_a_first_key() {
 fn data_custodians_lose_a_key_only_when_a_new_one_has_opened_the_details() {
     let mut club = club();
     let holders = |club: &Federation| {
-        query::person(&club.state, "bob")
+        query::person(&club.state, &"bob".into())
             .details
             .unwrap()
             .wraps
@@ -228,7 +232,7 @@ fn a_club_that_is_not_the_home_erases_the_details_and_nothing_else() {
     );
     for (who, name) in [(OPERATOR, "ALICE"), (ALICE, "")] {
         club.does(who, "person.erase", alice.clone());
-        let person = query::person(&club.state, "alice");
+        let person = query::person(&club.state, &"alice".into());
         assert_eq!(
             (person.details, person.erased_height > 0),
             (None, name.is_empty())
@@ -303,7 +307,7 @@ fn no_erasure_takes_the_way_to_a_full_tab() {
     let (mut club, key) = (club(), Key::new(90));
     let proof = key.sign(&dctrl_proto::member_key::key_proof_bytes(
         &club.cluster,
-        "bob",
+        &"bob".into(),
     ));
     club.does(BOB, "key.add", json!({"key": {"key": hex::encode(key.public()), "label": "password"}, "proof": hex::encode(proof)}));
     club.transfer(12_000, false);

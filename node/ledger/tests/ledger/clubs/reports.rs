@@ -174,7 +174,7 @@ fn a_clubs_income_is_told_in_its_currency_too() {
     );
     club.transfer(2_000, false);
     club.sleep_to("2027-02-02", 9);
-    let rest = club.send(1, club.first().open_sats());
+    let rest = club.send(1, club.first().open_sats().0);
     club.confirm(&rest, 100);
     let made = report(
         &club,

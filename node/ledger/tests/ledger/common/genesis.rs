@@ -3,7 +3,7 @@
 use dctrl_proto::rules::NEWEST;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
-    DepthRule, FiatPrice, Genesis, Machine, Member, MemberStatus, Node, Policy, Product, Slot,
+    DepthRule, FiatPrice, Genesis, Machine, Member, MemberStatus, Node, Policy, Product, Sats, Slot,
 };
 
 use super::{ALICE, Key, MACHINE, NODES, OPERATOR, OTHER_MACHINE, PRICE, STAFF, START_MS};
@@ -99,14 +99,14 @@ pub(crate) fn genesis() -> Genesis {
             heartbeat_ms_max: 86_400_000,
             price_age_ms_max: 60_000,
             price_spread_bps: 100,
-            zero_conf_sats_max: 0,
+            zero_conf_sats_max: Sats::ZERO,
             depths: vec![
                 DepthRule {
-                    sats_max: 100_000,
+                    sats_max: Sats(100_000),
                     confirmations: 1,
                 },
                 DepthRule {
-                    sats_max: 1_000_000,
+                    sats_max: Sats(1_000_000),
                     confirmations: 3,
                 },
             ],

@@ -12,9 +12,9 @@ use dctrl_proto::action::{Payload, body, encoded_body, signing_bytes};
 use dctrl_proto::order::{NO_RECEIPT, receipt_hash};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    BusBody, ChainObserve, MachineAccept, MachineHeartbeat, MachineReceipt, Order, Outcome,
-    Outpoint, PaymentObserve, PaymentView, Receipt, Refusal, SignedAction, TimeTick, Vend,
-    VendQuote, VendState,
+    BusBody, ChainObserve, MachineAccept, MachineHeartbeat, MachineReceipt, MemberId, Order,
+    Outcome, Outpoint, PaymentObserve, PaymentView, Receipt, Refusal, Sats, SignedAction, TimeTick,
+    Vend, VendQuote, VendState,
 };
 use prost::Message;
 use ring::signature::{Ed25519KeyPair, KeyPair};
@@ -223,7 +223,9 @@ impl Federation {
     }
 
     pub(crate) fn incarnation(&self) -> u32 {
-        query::machine(&self.state, "m1").unwrap().incarnation
+        query::machine(&self.state, &"m1".into())
+            .unwrap()
+            .incarnation
     }
 
     pub(crate) fn try_quote(&mut self, slot: &str) -> Result<Vend, Refusal> {
@@ -246,7 +248,7 @@ impl Federation {
         let quote = VendQuote {
             machine_id: "m1".into(),
             slot: "A1".into(),
-            member_id: String::new(),
+            member_id: MemberId::NONE,
             ..VendQuote::default()
         };
         let id = self.submit(MACHINE, &quote).unwrap();
@@ -352,11 +354,11 @@ impl Federation {
         accounts
             .iter()
             .find(|one| one.name == account)
-            .map_or(0, |one| one.balance_sats)
+            .map_or(0, |one| one.balance_sats.0)
     }
 
     pub(crate) fn stock(&self) -> (u32, u32, u64) {
-        let slots = query::slots(&self.state, "m1");
+        let slots = query::slots(&self.state, &"m1".into());
         let slot = slots.iter().find(|slot| slot.slot == "A1").unwrap();
         (slot.stock, slot.held, slot.sold)
     }
@@ -378,7 +380,7 @@ pub(crate) fn payment(vend: &Vend, number: u8, sats: u64) -> PaymentObserve {
             vout: 0,
         }),
         address_index: vend.address_index,
-        amount_sats: sats,
+        amount_sats: Sats(sats),
         view: PaymentView::InMempool.into(),
         ..PaymentObserve::default()
     }

@@ -9,7 +9,7 @@ use dctrl_ledger::query;
 use dctrl_proto::v1::{
     Copayer, Genesis, Member, MemberStatus, Outpoint, PaymentView, Payout, PayoutApprove,
     PayoutObserve, PayoutPropose, PayoutRecipient, PayoutRules, PayoutSign, PayoutState,
-    PayoutTier, PayoutVersion, Refusal,
+    PayoutTier, PayoutVersion, Refusal, Sats,
 };
 
 use super::{Federation, Key, NODES, tip};
@@ -61,11 +61,11 @@ fn rules() -> PayoutRules {
         delay_ms,
     };
     PayoutRules {
-        tiers: vec![tier(SMALL, 1, 0), tier(LARGE, 2, DELAY_MS)],
-        day_sats_max: DAY,
+        tiers: vec![tier(Sats(SMALL), 1, 0), tier(Sats(LARGE), 2, DELAY_MS)],
+        day_sats_max: Sats(DAY),
         fee_rate_min: 1_000,
         fee_rate_max: 100_000,
-        fee_sats_max: FEE_SATS_MAX,
+        fee_sats_max: Sats(FEE_SATS_MAX),
         fee_bps_max: 5_000,
         proposal_ms: PROPOSAL_MS,
         ..PayoutRules::default()
@@ -84,7 +84,7 @@ pub(crate) fn stranger(number: u8) -> String {
 pub(crate) fn propose(amounts: &[u64]) -> PayoutPropose {
     let recipient = |(number, sats): (u8, &u64)| PayoutRecipient {
         address: stranger(number),
-        amount_sats: *sats,
+        amount_sats: Sats(*sats),
     };
     PayoutPropose {
         recipients: (0..).zip(amounts).map(recipient).collect(),

@@ -57,7 +57,7 @@ fn contract(all: &mut Federation, (what, who, number): Operation) {
         let terms = terms(all, number / 11, PEOPLE[who % 2].0, number);
         return drop(all.says(OPERATOR, "contract.propose", &json!({"terms": terms})));
     };
-    let member = it.member_ids.first().map_or("bob", String::as_str);
+    let member = it.member_ids.first().map_or("bob", |id| id.as_str());
     match what {
         2 => {
             let terms = terms(

@@ -4,7 +4,7 @@ use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    Contract, ContractState, Genesis, Member, Outcome, PayoutPropose, Share, SiteShares,
+    Contract, ContractState, Genesis, Member, Outcome, PayoutPropose, Sats, Share, SiteShares,
 };
 use serde_json::{Value, json};
 
@@ -116,7 +116,10 @@ fn no_operator_shares_out_alone_and_what_all_have_signed_is_paid() {
         .into_iter()
         .map(|one| (one.address, one.amount_sats))
         .collect();
-    assert_eq!(paid, [(stranger(20), 1_200), (stranger(21), 998)]);
+    assert_eq!(
+        paid,
+        [(stranger(20), Sats(1_200)), (stranger(21), Sats(998))]
+    );
 }
 
 #[test]
@@ -184,7 +187,7 @@ fn the_shares_of_a_released_genesis_become_contracts_with_the_new_rules() {
         .unwrap();
     assert_eq!(
         (contracts(&all).len(), hall.state(), &hall.member_ids[..]),
-        (2, ContractState::Active, &["alice".to_owned()][..])
+        (2, ContractState::Active, &["alice".into()][..])
     );
     assert_eq!(hall.current.unwrap().says().federation_per_mille, 800);
     assert_eq!(

@@ -1,6 +1,6 @@
 //! What the ledger does by a contract for hosting or membership.
 
-use dctrl_proto::v1::{ContractState, Standing};
+use dctrl_proto::v1::{ContractState, Sats, Standing};
 use serde_json::{Value, json};
 
 use super::hosting;
@@ -25,7 +25,7 @@ fn billed(all: &Federation) -> Vec<(String, u64)> {
         .invoices
         .iter()
         .rev()
-        .map(|one| (one.from_on.clone(), one.sats - one.waived_sats))
+        .map(|one| (one.from_on.clone(), (one.sats - one.waived_sats).0))
         .collect()
 }
 
@@ -46,14 +46,14 @@ fn hosting_is_paid_by_its_days_at_the_price_of_each_month_until_the_notice_has_r
             all.contract(&id).owed_sats,
             all.balance("liability:tab:bob")
         ),
-        (2_800, 0)
+        (Sats(2_800), 0)
     );
     assert_eq!(all.says(BOB, "member.leave", &json!({})), "member.contract");
     all.fill_tab(20_000);
     all.sleep_to("2027-02-02", 0);
     assert_eq!(
         (all.contract(&id).owed_sats, all.balance(BUDGET)),
-        (0, -4_800)
+        (Sats::ZERO, -4_800)
     );
 
     // The least term of two months runs until 14 March.
@@ -70,7 +70,7 @@ fn hosting_is_paid_by_its_days_at_the_price_of_each_month_until_the_notice_has_r
     let ended = all.contract(&id);
     assert_eq!(
         (ended.state(), ended.paid_sats, all.balance(BUDGET)),
-        (ContractState::Ended, 8_800, -8_800)
+        (ContractState::Ended, Sats(8_800), -8_800)
     );
 }
 
@@ -94,7 +94,7 @@ fn a_notice_takes_its_days_and_no_signature_from_before_undoes_it() {
         hosting(json!({"ends_on": "2027-03-10"})),
     );
     all.sleep_to("2027-04-01", 0);
-    assert_eq!(all.contract(&id).owed_sats, 1_700 + 3_100 + 1_000);
+    assert_eq!(all.contract(&id).owed_sats, Sats(1_700 + 3_100 + 1_000));
 }
 
 #[test]
@@ -109,14 +109,17 @@ fn rent_in_a_currency_waits_for_a_fresh_rate() {
     all.sleep_to("2027-02-01", 5);
     let waiting = all.contract(&id);
     assert!(
-        waiting.owed_sats == 0 && waiting.trouble.contains("no fresh price"),
+        waiting.owed_sats == Sats::ZERO && waiting.trouble.contains("no fresh price"),
         "{waiting:?}"
     );
     all.now_ms += crate::clubs::HOUR - 1_000;
     all.prices();
     all.wait(2_000);
     let charged = all.contract(&id);
-    assert_eq!((charged.owed_sats, charged.trouble.as_str()), (3_300, ""));
+    assert_eq!(
+        (charged.owed_sats, charged.trouble.as_str()),
+        (Sats(3_300), "")
+    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Refusals that quote their input or suggest an action keep their released text.
 
 use dctrl_ledger::admit;
-use dctrl_proto::v1::{ActionBody, Member, MemberSet, RefundRequest};
+use dctrl_proto::v1::{ActionBody, Member, MemberSet, RefundRequest, Sats};
 use prost::Message;
 
 use super::schema::VERSIONS;
@@ -45,7 +45,7 @@ fn refusals_that_libraries_used_to_word_read_as_before() {
     );
     let refund = RefundRequest {
         address: "\"ü\u{200b}".to_owned(),
-        sats: 1000,
+        sats: Sats(1000),
         ..RefundRequest::default()
     };
     assert_eq!(
@@ -60,7 +60,7 @@ fn every_character_is_quoted_as_at_the_release() {
     let letters: Vec<char> = ('\0'..=char::MAX).collect();
     let quote = |letters: &[char]| {
         let member = Some(Member {
-            id: "bob".to_owned(),
+            id: "bob".into(),
             key: vec![7; 32],
             roles: vec![letters.iter().collect()],
             ..Member::default()

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::order::NO_RECEIPT;
-use dctrl_proto::v1::LightningTopUp;
+use dctrl_proto::v1::{LightningTopUp, Sats};
 
 use super::*;
 use crate::common::{absent, payment};
@@ -27,7 +27,9 @@ fn act(it: &mut Federation, vend: &Vend, id: &str, [what, how]: [u8; 2]) {
                 Outcome::Failed,
                 Outcome::Unknown,
             ][pick(4)];
-            let out = query::machine(&it.state, "m1").unwrap().outstanding_vend;
+            let out = query::machine(&it.state, &"m1".into())
+                .unwrap()
+                .outstanding_vend;
             if !out.is_empty() {
                 assert_eq!(
                     it.reports(&it.vend(&out), outcome, if how < 220 { &out } else { "" }),
@@ -69,7 +71,7 @@ fn the_books_hold_the_limit_holds_and_everything_ends() {
             .submit(
                 ALICE,
                 &LightningTopUp {
-                    sats: PRICE,
+                    sats: Sats(PRICE),
                     for_dues: false,
                 },
             )
@@ -90,7 +92,7 @@ fn the_books_hold_the_limit_holds_and_everything_ends() {
                 .filter(|vend| it.invoice(vend).loss.contains("too late"))
                 .map(|_| PRICE);
             assert!(
-                node.debt_sats + node.held_sats <= LIMIT + late.sum::<u64>(),
+                node.debt_sats + node.held_sats <= Sats(LIMIT + late.sum::<u64>()),
                 "seed {seed}"
             );
         }
@@ -99,7 +101,7 @@ fn the_books_hold_the_limit_holds_and_everything_ends() {
         }
         assert_eq!(
             (it.taker().held_sats, it.balance("liability:top-ups")),
-            (0, 0),
+            (Sats::ZERO, 0),
             "seed {seed}"
         );
         for vend in &vends {

@@ -1,7 +1,7 @@
 //! What a node says costs only its own operator; top-ups, and how a debt ends.
 
 use dctrl_ledger::audience::Reader;
-use dctrl_proto::v1::{LightningTopUp, Share, SiteShares};
+use dctrl_proto::v1::{LightningTopUp, Sats, Share, SiteId, SiteShares};
 
 use super::*;
 use crate::common::STAFF;
@@ -14,7 +14,7 @@ fn top_up(federation: &mut Federation) -> String {
         .submit(
             ALICE,
             &LightningTopUp {
-                sats: PRICE,
+                sats: Sats(PRICE),
                 for_dues: false,
             },
         )
@@ -79,7 +79,7 @@ fn shares_pay_off_the_debt_before_a_payout_pays_them() {
             address: stranger(1),
         }];
         genesis.payouts.as_mut().unwrap().shares = vec![SiteShares {
-            site: String::new(),
+            site: SiteId::NONE,
             shares,
         }];
     });
@@ -98,7 +98,7 @@ fn a_top_up_is_credited_once_when_it_is_claimed() {
     let mut federation = taking(10_000);
     let (replaced, id) = (top_up(&mut federation), top_up(&mut federation));
     assert_eq!(
-        query::last_top_up(&federation.state, "alice")
+        query::last_top_up(&federation.state, &"alice".into())
             .unwrap()
             .state(),
         Open
@@ -173,6 +173,6 @@ fn a_held_payment_needs_no_cover_in_the_wallet() {
 
     let vend = federation.invoiced();
     assert_eq!(federation.holds(&vend.id, DEADLINE + 10), "");
-    assert_eq!(federation.taker().held_sats, PRICE);
+    assert_eq!(federation.taker().held_sats, Sats(PRICE));
     assert_eq!(federation.owed_to_others(), owed);
 }

@@ -179,7 +179,7 @@ fn by_the_released_rules_a_receipt_has_no_preimage() {
     );
     assert_eq!(federation.reports(&vend, Outcome::Dispensed, &vend.id), "");
     assert_eq!(
-        query::machine(&federation.state, "m1")
+        query::machine(&federation.state, &"m1".into())
             .unwrap()
             .last_receipt_hash,
         without

@@ -11,7 +11,7 @@ fn a_held_payment_is_claimed_with_the_receipts_preimage_and_then_owed() {
     assert_eq!(federation.order().payment_hash, hash(&vend.id));
     assert_eq!(
         (federation.balance(OWED), federation.taker().held_sats),
-        (0, PRICE)
+        (0, Sats(PRICE))
     );
     assert_eq!(federation.ends(&vend.id, true), "lightning.state");
     federation.reports(&vend, Outcome::Dispensed, &vend.id);
@@ -51,7 +51,7 @@ fn any_other_receipt_returns_it_at_once_and_credits_nothing() {
                 federation.invoice(&vend).state(),
                 federation.vend(&vend.id).returned_sats
             ),
-            (Returned, PRICE)
+            (Returned, Sats(PRICE))
         );
     }
 }

@@ -218,7 +218,13 @@ fn a_machines_queue_is_short_and_who_pays_beyond_it_is_credited() {
     }
     all.tip(100);
     all.catch_up();
-    assert_eq!(query::machine(&all.state, "m1").unwrap().queue.len(), 200);
+    assert_eq!(
+        query::machine(&all.state, &"m1".into())
+            .unwrap()
+            .queue
+            .len(),
+        200
+    );
     let states = open
         .iter()
         .map(|receipt| all.vend(&receipt.subject).state());

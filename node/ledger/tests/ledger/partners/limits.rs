@@ -1,7 +1,7 @@
 //! What guests, members and the partner cannot get by the contract.
 
 use dctrl_ledger::{StateRead, circles};
-use dctrl_proto::v1::Invitation;
+use dctrl_proto::v1::{Invitation, SiteId};
 
 use super::*;
 use crate::invitations::{accept, to_the_hall};
@@ -12,7 +12,7 @@ fn settle(pair: &mut Pair) -> [(u64, u64); 2] {
     pair.talk();
     [&pair.north, &pair.south]
         .map(partner)
-        .map(|it| (it.due_to_them_sats, it.due_from_them_sats))
+        .map(|it| (it.due_to_them_sats.0, it.due_from_them_sats.0))
 }
 
 fn end(pair: &mut Pair) {
@@ -44,12 +44,12 @@ fn what_is_held_beyond_the_credit_goes_home_too() {
     pair.talk();
     assert_eq!(
         (pair.tabs(), partner(&pair.south).held_sats),
-        ((14_000, 1_000), 5_000)
+        ((14_000, 1_000), Sats(5_000))
     );
     end(&mut pair);
     assert_eq!(
         (pair.tabs(), partner(&pair.south).held_sats),
-        ((20_000, 0), 0)
+        ((20_000, 0), Sats::ZERO)
     );
 }
 
@@ -168,7 +168,7 @@ fn a_visit_does_not_begin_with_a_bitcoin_wallets_key() {
             public,
             ..MemberKey::default()
         }),
-        proof: signed(1, &key_proof_bytes(&north.cluster, "alice"), 0),
+        proof: signed(1, &key_proof_bytes(&north.cluster, &"alice".into()), 0),
     };
     north.submit(GUEST, &add).unwrap();
     let mut visit = north.written(GUEST, "visit.begin", &json!({"partner_id": "south"}));
@@ -189,7 +189,7 @@ fn a_guest_gets_no_role_by_an_invitation() {
 
     let mut pair = Pair::visiting();
     let as_operator = Invitation {
-        site_id: String::new(),
+        site_id: SiteId::NONE,
         roles: Vec::new(),
         member_id: "north-alice".into(),
         operator: true,

@@ -1,5 +1,7 @@
 //! Paying what a statement says is due.
 
+use dctrl_proto::v1::Sats;
+
 use super::*;
 use crate::common::payouts::{CAROL, DAVE, newest, with_payouts};
 
@@ -34,7 +36,7 @@ fn what_a_statement_says_is_due_is_paid_out_once() {
     let north = &mut pair.north;
     let id = north.makes(CAROL, "partner.pay", south.clone());
     let payout = north.approve_payout(DAVE, &north.payout(&id)).unwrap();
-    assert_eq!(payout.recipients[0].amount_sats, 9_000);
+    assert_eq!(payout.recipients[0].amount_sats, Sats(9_000));
     assert_eq!(north.says(CAROL, "partner.pay", &south), "payout.nothing");
     let payout = north.signed_by(&payout, &[0, 1]);
     north.mined(&payout, &newest(&payout).txid, 111, 120);

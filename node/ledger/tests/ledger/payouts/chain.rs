@@ -2,7 +2,7 @@
 //! replacements.
 
 use dctrl_ledger::audit;
-use dctrl_proto::v1::{PayoutBump, PayoutCancel, PayoutKind, PayoutState, Refusal};
+use dctrl_proto::v1::{PayoutBump, PayoutCancel, PayoutKind, PayoutState, Refusal, Sats};
 
 use crate::common::nodes::rule;
 use crate::common::payouts::{
@@ -197,7 +197,7 @@ fn a_bump_spends_the_same_coins_pays_the_same_people_and_more_fee() {
     let payout = federation.mined(&payout, &first.txid, 111, 116);
     assert!(payout.settled);
     assert_eq!(payout.settled_txid, first.txid);
-    let fee = i64::try_from(first.fee_sats).unwrap();
+    let fee = first.fee_sats.signed().0;
     assert_eq!(federation.balance("expense:network-fees"), fee);
     assert_eq!(federation.balance("expense:payouts"), 41_000);
 }
@@ -292,7 +292,7 @@ fn afterwards_its_coins_come_free_only_when_they_are_spent_back_and_buried() {
     let back = newest(&payout).clone();
     assert_eq!(back.kind(), PayoutKind::Cancel);
     assert_eq!(back.inputs, first.inputs);
-    assert_eq!(back.change_sats + back.fee_sats, 60_000);
+    assert_eq!(back.change_sats + back.fee_sats, Sats(60_000));
     assert_eq!(
         rule(federation.propose_payout(DAVE, &[20_000])),
         "payout.funds"
@@ -311,7 +311,7 @@ fn afterwards_its_coins_come_free_only_when_they_are_spent_back_and_buried() {
         PayoutState::Cancelled
     );
     assert_eq!(federation.balance("expense:payouts"), 0);
-    let fee = i64::try_from(back.fee_sats).unwrap();
+    let fee = back.fee_sats.signed().0;
     assert_eq!(federation.balance("expense:network-fees"), fee);
     federation.propose_payout(DAVE, &[20_000]).unwrap();
 }

@@ -1,6 +1,6 @@
 //! Many small coins become one: nobody is paid, and the fee is booked.
 
-use dctrl_proto::v1::{FeeObserve, Payout, PayoutKind, PayoutPropose, PayoutState, Refusal};
+use dctrl_proto::v1::{FeeObserve, Payout, PayoutKind, PayoutPropose, PayoutState, Refusal, Sats};
 
 use super::chain::{bump, cancel};
 use super::room::with_coins;
@@ -40,7 +40,10 @@ fn the_smallest_coins_become_one_for_the_fee_alone() {
     federation.tip(110);
     let before = federation.balance("asset:bitcoin");
     let payout = consolidate(&mut federation).unwrap();
-    assert_eq!((payout.amount_sats, payout.approvals_needed), (0, 1));
+    assert_eq!(
+        (payout.amount_sats, payout.approvals_needed),
+        (Sats::ZERO, 1)
+    );
     let version = newest(&payout);
     assert_eq!(version.kind(), PayoutKind::Consolidation);
     assert_eq!(version.inputs.len(), 88);
@@ -48,9 +51,9 @@ fn the_smallest_coins_become_one_for_the_fee_alone() {
         version
             .inputs
             .iter()
-            .all(|input| input.amount_sats == 1_500)
+            .all(|input| input.amount_sats == Sats(1_500))
     );
-    assert_eq!(version.change_sats, 88 * 1_500 - version.fee_sats);
+    assert_eq!(version.change_sats, Sats(88 * 1_500) - version.fee_sats);
     let of_the_others = consolidate(&mut federation).unwrap();
     assert_eq!(rule(consolidate(&mut federation)), "payout.coins");
     cancel(&mut federation, &of_the_others.id).unwrap();
@@ -62,11 +65,11 @@ fn the_smallest_coins_become_one_for_the_fee_alone() {
     assert_eq!(transaction(&version).output.len(), 1);
     let payout = federation.mined(&payout, &version.txid, 111, 116);
     assert!(payout.settled);
-    let fee = i64::try_from(version.fee_sats).unwrap();
+    let fee = version.fee_sats.signed().0;
     assert_eq!(federation.balance("expense:network-fees"), fee);
     assert_eq!(federation.balance("expense:payouts"), 0);
     assert_eq!(federation.balance("asset:bitcoin"), before - fee);
-    let spent = propose(&[version.change_sats - 1_000]);
+    let spent = propose(&[version.change_sats.0 - 1_000]);
     let id = federation.submit(ERIN, &spent).unwrap();
     assert_eq!(newest(&federation.payout(&id)).inputs.len(), 1);
 }
@@ -116,7 +119,7 @@ fn it_goes_with_no_recipient_and_no_amount() {
             ..consolidation()
         },
         PayoutPropose {
-            sats_max: 1,
+            sats_max: Sats(1),
             ..consolidation()
         },
     ] {

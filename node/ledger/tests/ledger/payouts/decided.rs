@@ -3,7 +3,7 @@
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
     FederationPart, FederationPause, Outcome, PayoutCancel, PayoutPropose, PayoutRules,
-    PayoutState, Share, SiteShares,
+    PayoutState, Share, SiteId, SiteShares,
 };
 
 use crate::common::nodes::rule;
@@ -45,7 +45,7 @@ fn shares_that_come_back_to_who_has_none_any_more_go_onto_the_tab() {
             per_mille: 500,
         };
         vec![SiteShares {
-            site: String::new(),
+            site: SiteId::NONE,
             shares: vec![share],
         }]
     };

@@ -3,7 +3,7 @@
 use bitcoin::consensus::encode::serialize;
 use bitcoin::{Psbt, Script, TxOut, Witness};
 use dctrl_ledger::{BlockInput, MemoryState, apply, query};
-use dctrl_proto::v1::{PaymentView, PayoutState};
+use dctrl_proto::v1::{PaymentView, PayoutState, Sats};
 use miniscript::Interpreter;
 use proptest::prelude::*;
 
@@ -24,7 +24,7 @@ fn a_payout_is_proposed_approved_signed_sent_confirmed_and_settled() {
     );
     let version = newest(&payout).clone();
     let owed = format!("liability:payout:{}", payout.id);
-    let fee = i64::try_from(version.fee_sats).unwrap();
+    let fee = version.fee_sats.signed().0;
     assert_eq!(federation.balance(&owed), -50_000 - fee);
 
     let payout = federation.approve_payout(DAVE, &payout).unwrap();
@@ -94,7 +94,7 @@ fn the_finished_transaction_satisfies_the_scripts_that_it_spends() {
         .iter()
         .map(|one| one.value.to_sat())
         .sum();
-    assert_eq!(93_000 - pays, version.fee_sats);
+    assert_eq!(93_000 - pays, version.fee_sats.0);
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn change_becomes_a_coin_and_its_address_is_never_used_twice() {
     let mut federation = Federation::rich(&[90_000]);
     let first = federation.ready(&[20_000]);
     let version = newest(&first).clone();
-    assert!(version.change_sats > 0);
+    assert!(version.change_sats > Sats::ZERO);
     assert_eq!(version.change_index, 0);
     federation.mined(&first, &version.txid, 111, 120);
     let second = federation.ready(&[30_000]);

@@ -4,7 +4,7 @@
 use dctrl_ledger::audit;
 use dctrl_proto::v1::{
     Outpoint, Payout, PayoutBump, PayoutCancel, PayoutKind, PayoutLift, PayoutObserve, PayoutState,
-    Refusal,
+    Refusal, Sats,
 };
 
 use crate::common::nodes::rule;
@@ -65,14 +65,14 @@ fn a_child_spends_the_change_back_to_the_wallet_and_lifts_both() {
     let child = lift(&mut federation, &parent, 9_000).unwrap();
     assert_eq!(child.state(), PayoutState::Approved, "nobody approves anew");
     assert!(child.awaits.contains("signature"), "{}", child.awaits);
-    assert_eq!((child.amount_sats, child.recipients.len()), (0, 0));
+    assert_eq!((child.amount_sats, child.recipients.len()), (Sats::ZERO, 0));
     let (old, new) = (newest(&parent), newest(&child));
     assert_eq!(new.kind(), PayoutKind::Child);
     assert_eq!(new.inputs.len(), 1);
     assert_eq!(new.inputs[0].outpoint, Some(change(&parent)));
     let size = u64::from(old.virtual_size + new.virtual_size);
-    assert!((old.fee_sats + new.fee_sats) * 1_000 >= 9_000 * size);
-    assert!(new.fee_sats * 1_000 >= 9_000 * u64::from(new.virtual_size));
+    assert!((old.fee_sats + new.fee_sats) * 1_000 >= Sats(9_000 * size));
+    assert!(new.fee_sats * 1_000 >= Sats(9_000 * u64::from(new.virtual_size)));
     assert_eq!(new.change_sats + new.fee_sats, old.change_sats);
     let child = federation.signed_by(&child, &[0, 1]);
     assert_eq!(child.state(), PayoutState::Ready);
@@ -105,7 +105,7 @@ fn parent_and_child_settle_in_either_order_and_both_fees_are_booked() {
             assert_eq!(payout.state(), PayoutState::Confirmed);
         }
         let fees = newest(&parent).fee_sats + newest(&child).fee_sats;
-        let fees = i64::try_from(fees).unwrap();
+        let fees = fees.signed().0;
         assert_eq!(federation.balance("expense:network-fees"), fees);
         assert_eq!(federation.balance("expense:payouts"), 20_000);
         assert_eq!(federation.balance("asset:bitcoin"), before - 20_000 - fees);
@@ -148,13 +148,13 @@ fn another_version_of_the_parent_ends_the_child_without_a_loss() {
     assert!(child.settled && !child.frozen);
     assert_eq!(
         (child.state(), child.lost_sats),
-        (PayoutState::Invalidated, 0)
+        (PayoutState::Invalidated, Sats::ZERO)
     );
     assert_eq!(
         child.settled_txid, txid,
         "the conflicting transaction is named"
     );
-    let fee = i64::try_from(newest(&parent).fee_sats).unwrap();
+    let fee = newest(&parent).fee_sats.signed().0;
     assert_eq!(federation.balance("expense:network-fees"), fee);
     audit::full(&federation.state).unwrap();
     federation.propose_payout(DAVE, &[5_000]).unwrap();
@@ -219,7 +219,7 @@ fn a_childs_fee_can_be_raised_and_is_bounded() {
     let (old, new) = (newest(&parent), newest(&raised));
     let size = u64::from(old.virtual_size + new.virtual_size);
     assert!(
-        (old.fee_sats + new.fee_sats) * 1_000 >= 20_000 * size,
+        (old.fee_sats + new.fee_sats) * 1_000 >= Sats(20_000 * size),
         "still for both"
     );
     assert_eq!(
@@ -258,7 +258,7 @@ fn only_what_waits_and_has_change_is_lifted_and_by_more_than_it_pays() {
     let payout = federation.ready(&[20_100]);
     let txid = newest(&payout).txid.clone();
     let payout = federation.see_payout(&NODES, &waiting(&payout, &txid));
-    assert_eq!(newest(&payout).change_sats, 0);
+    assert_eq!(newest(&payout).change_sats, Sats::ZERO);
     assert_eq!(rule(lift(&mut federation, &payout, 9_000)), "payout.change");
 }
 

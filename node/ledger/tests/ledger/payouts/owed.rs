@@ -4,7 +4,7 @@
 use dctrl_ledger::{audience::Reader, query};
 use dctrl_proto::v1::{
     FeeObserve, Outcome, Payout, PayoutCancel, PayoutPropose, PayoutState, Refund, RefundRequest,
-    RefundState, RefundWithdraw, Refusal, Share, SiteShares,
+    RefundState, RefundWithdraw, Refusal, Sats, Share, SiteId, SiteShares,
 };
 
 use crate::common::nodes::rule;
@@ -13,7 +13,7 @@ use crate::common::{ALICE, Federation, NODES};
 
 fn ask(federation: &mut Federation, sats: u64, stranger_number: u8) -> String {
     let request = RefundRequest {
-        sats,
+        sats: Sats(sats),
         address: stranger(stranger_number),
         ..RefundRequest::default()
     };
@@ -72,7 +72,7 @@ fn refunds_are_paid_together_once_and_a_reorganisation_puts_them_back() {
     let paid: Vec<(String, u64)> = payout
         .recipients
         .iter()
-        .map(|one| (one.address.clone(), one.amount_sats))
+        .map(|one| (one.address.clone(), one.amount_sats.0))
         .collect();
     assert_eq!(paid, [(stranger(7), 20_000), (stranger(8), 9_000)]);
     let withdraw = RefundWithdraw {
@@ -109,7 +109,7 @@ fn a_refund_that_does_not_fit_keeps_no_other_one_back() {
     let mut federation = Federation::rich(&[600_000, 700_000]);
     let most = LARGE;
     let large = RefundRequest {
-        sats: most + 1,
+        sats: Sats(most + 1),
         address: stranger(7),
         ..RefundRequest::default()
     };
@@ -129,18 +129,18 @@ fn a_refund_that_does_not_fit_keeps_no_other_one_back() {
     }
     let amounts = |payout: &Payout| -> Vec<u64> {
         let paid = payout.recipients.iter();
-        paid.map(|one| one.amount_sats).collect()
+        paid.map(|one| one.amount_sats.0).collect()
     };
-    let payout = propose(&mut federation, &limited(25_000)).unwrap();
+    let payout = propose(&mut federation, &limited(Sats(25_000))).unwrap();
     assert_eq!(amounts(&payout), [20_000]);
-    let payout = propose(&mut federation, &limited(25_000)).unwrap();
+    let payout = propose(&mut federation, &limited(Sats(25_000))).unwrap();
     assert_eq!(amounts(&payout), [9_000]);
-    let nothing = propose(&mut federation, &limited(5_000));
+    let nothing = propose(&mut federation, &limited(Sats(5_000)));
     assert_eq!(rule(nothing), "payout.nothing");
     let typed = PayoutPropose {
         refunds: false,
         recipients: payout.recipients.clone(),
-        ..limited(1)
+        ..limited(Sats(1))
     };
     assert_eq!(rule(propose(&mut federation, &typed)), "payout.source");
 }
@@ -205,11 +205,11 @@ fn sales_accrue_to_their_sharers_and_a_payout_pays_exactly_that() {
     federation.earn(&[60_000]);
     let paid = |payout: &Payout| -> Vec<u64> {
         let paid = payout.recipients.iter();
-        paid.map(|one| one.amount_sats).collect()
+        paid.map(|one| one.amount_sats.0).collect()
     };
     let half = PayoutPropose {
         split: true,
-        sats_max: 1_500,
+        sats_max: Sats(1_500),
         ..PayoutPropose::default()
     };
     let payout = propose(&mut federation, &half).unwrap();
@@ -268,7 +268,7 @@ fn shares_of_more_than_the_whole_or_for_strangers_are_refused() {
         per_mille,
     };
     genesis.payouts.as_mut().unwrap().shares = vec![SiteShares {
-        site: String::new(),
+        site: SiteId::NONE,
         shares: vec![
             share("olga", 20, 600),
             share("stefan", 21, 500),

@@ -5,7 +5,7 @@ use bitcoin::secp256k1::Secp256k1;
 use dctrl_ledger::{audience::Reader, facts};
 use dctrl_proto::action::{ACTION_BYTES_MAX, Payload};
 use dctrl_proto::v1::{
-    ActionBody, PaymentObserve, Payout, PayoutSign, PayoutState, PayoutVersion, SignedAction,
+    ActionBody, PaymentObserve, Payout, PayoutSign, PayoutState, PayoutVersion, Sats, SignedAction,
 };
 use dctrl_wallet::SIGNED_BYTES_MAX;
 use prost::Message;
@@ -104,7 +104,7 @@ fn a_higher_fee_also_pays_for_the_coins_that_it_takes() {
     };
     assert!(second.virtual_size > first.virtual_size + 400);
     // BIP-125: what the one before pays, and a satoshi for each virtual byte.
-    let needed = first.fee_sats + u64::from(second.virtual_size);
+    let needed = first.fee_sats + Sats(u64::from(second.virtual_size));
     assert!(second.fee_sats >= needed, "{} {needed}", second.fee_sats);
 }
 
@@ -114,12 +114,15 @@ fn what_pays_almost_the_highest_fee_can_be_taken_back_for_the_highest() {
     fee_rate(&mut federation, 5_000);
     let payout = large(&mut federation, 790_000);
     let (paid, size) = (newest(&payout).fee_sats, newest(&payout).virtual_size);
-    assert!(paid * 5 / 4 > FEE_SATS_MAX, "a quarter more is too much");
+    assert!(
+        paid * 5 / 4 > Sats(FEE_SATS_MAX),
+        "a quarter more is too much"
+    );
     cancel(&mut federation, &payout.id).unwrap();
     let back = newest(&federation.payout(&payout.id)).clone();
-    let passed_on = paid + u64::from(size);
+    let passed_on = paid + Sats(u64::from(size));
     assert!(back.fee_sats > passed_on, "nodes pass it on");
-    assert!(back.fee_sats <= FEE_SATS_MAX.max(passed_on + 400));
+    assert!(back.fee_sats <= Sats(FEE_SATS_MAX).max(passed_on + Sats(400)));
     assert_eq!(back.fee_note, "the highest fee that taking back may have");
 }
 

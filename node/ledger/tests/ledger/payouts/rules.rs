@@ -3,7 +3,7 @@
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
     FeeObserve, Genesis, MemberChange, MemberSet, PayoutAllow, PayoutApprove, PayoutCancel,
-    PayoutPropose, PayoutRecipient, PayoutReject, PayoutState,
+    PayoutPropose, PayoutRecipient, PayoutReject, PayoutState, Sats,
 };
 
 use crate::common::genesis::genesis;
@@ -65,7 +65,7 @@ fn an_operator_cannot_make_copayers_that_approve() {
     };
     assert_eq!(rule(federation.submit(OPERATOR, &set)), "member.together");
     // Nor put an own key into a copayer's place.
-    let mut carol = dctrl_ledger::query::member(&federation.state, "carol").unwrap();
+    let mut carol = dctrl_ledger::query::member(&federation.state, &"carol".into()).unwrap();
     carol.key = Key::new(78).public();
     let set = MemberSet {
         member: Some(carol),
@@ -202,7 +202,7 @@ fn proposed(address: &str, sats: u64) -> PayoutPropose {
     PayoutPropose {
         recipients: vec![PayoutRecipient {
             address: address.into(),
-            amount_sats: sats,
+            amount_sats: Sats(sats),
         }],
         ..PayoutPropose::default()
     }

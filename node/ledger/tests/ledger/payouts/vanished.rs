@@ -3,7 +3,7 @@
 
 use dctrl_ledger::{audit, query};
 use dctrl_proto::v1::{
-    Outpoint, PaymentObserve, Payout, PayoutBump, PayoutInput, PayoutObserve, PayoutState,
+    Outpoint, PaymentObserve, Payout, PayoutBump, PayoutInput, PayoutObserve, PayoutState, Sats,
 };
 
 use crate::common::nodes::rule;
@@ -49,7 +49,10 @@ fn bump(federation: &mut Federation, payout: &Payout) -> Payout {
 
 fn by_sats(payout: &Payout, sats: u64) -> PayoutInput {
     let mut inputs = newest(payout).inputs.iter();
-    inputs.find(|one| one.amount_sats == sats).unwrap().clone()
+    inputs
+        .find(|one| one.amount_sats == Sats(sats))
+        .unwrap()
+        .clone()
 }
 
 #[test]
@@ -85,7 +88,11 @@ fn a_deposit_that_is_replaced_for_good_ends_the_payout_and_frees_its_other_coin(
         assert_eq!(payout.state(), PayoutState::Invalidated);
         assert!(payout.settled && !payout.frozen);
         assert_eq!(payout.settled_txid, REPLACEMENT);
-        assert_eq!(payout.lost_sats, 0, "nobody has spent anything of ours");
+        assert_eq!(
+            payout.lost_sats,
+            Sats::ZERO,
+            "nobody has spent anything of ours"
+        );
         if !payment_first {
             federation.see(&NODES, &absent(&payments[0]));
         }
@@ -149,7 +156,7 @@ fn where_only_a_later_version_needs_the_coin_the_one_before_is_made_again() {
         assert_eq!(payout.state(), PayoutState::Ready);
         assert_eq!(payout.versions, std::slice::from_ref(&first));
         assert_eq!((payout.versions_dropped, payout.frozen), (1, false));
-        assert_eq!(payout.lost_sats, if stolen { 70_000 } else { 0 });
+        assert_eq!(payout.lost_sats, Sats(if stolen { 70_000 } else { 0 }));
         assert_eq!(federation.balance("asset:bitcoin"), 20_400);
         audit::full(&federation.state).unwrap();
         // The nodes look again and find nothing that speaks against it.
@@ -188,13 +195,13 @@ fn a_coin_of_settled_change_that_is_gone_is_lost_in_the_books() {
     let second = federation.ready(&[5_000]);
     let origin = &second.origins[0];
     assert_eq!((origin.txid.clone(), origin.block_height), (txid, 111));
-    let input = by_sats(&second, change);
+    let input = by_sats(&second, change.0);
     federation.see_payout(&NODES, &undone(&second, &[&input], 112));
     federation.tip(120);
     let second = federation.payout(&second.id);
     assert_eq!(second.state(), PayoutState::Invalidated);
     assert_eq!(second.lost_sats, change);
-    let lost = i64::try_from(change).unwrap();
+    let lost = change.signed().0;
     assert_eq!(federation.balance("expense:unexplained"), lost);
     audit::full(&federation.state).unwrap();
 }

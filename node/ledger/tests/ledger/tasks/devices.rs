@@ -64,7 +64,7 @@ fn edits_of_different_fields_merge_and_of_the_same_one_are_both_kept() {
     };
     assert_eq!(
         [
-            &conflict.member_id,
+            conflict.member_id.as_str(),
             &conflict.wanted.as_ref().unwrap().title
         ],
         ["alice", "Blue bin"]

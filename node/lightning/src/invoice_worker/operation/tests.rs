@@ -1,6 +1,7 @@
 use std::sync::mpsc::{Sender, channel};
 
 use InvoiceState::{AwaitsNode, Claiming, Held, Open, Returning};
+use dctrl_proto::v1::Sats;
 
 use super::*;
 use crate::Liquidity;
@@ -40,7 +41,7 @@ fn serve(state: InvoiceState, hold: Hold) -> (Option<Report>, Vec<(&'static str,
     };
     let invoice = LightningInvoice {
         machine_id: "m1".into(),
-        sats: 1500,
+        sats: Sats(1500),
         state: state.into(),
         payment_hash: vec![3; 32],
         preimage: vec![4; 32],

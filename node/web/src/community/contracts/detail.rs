@@ -3,7 +3,7 @@
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     site::Permission,
-    v1::{Contract, ContractVersion, GetContractRequest, dctrl_server::Dctrl},
+    v1::{Contract, ContractVersion, GetContractRequest, Sats, dctrl_server::Dctrl},
 };
 use dctrl_ui::{components::form, features::contract, format::money};
 use maud::{Markup, html};
@@ -59,7 +59,7 @@ pub(crate) async fn page(
         h1 data-still { (it.title) }
         (navigation(contracts::PATH))
         div id="state" { (stage.mark()) p { (stage.sentence) } }
-        @if it.paid_sats > 0 { p class="quiet" { "Paid so far: " (money::sats(it.paid_sats)) "." } }
+        @if it.paid_sats > Sats::ZERO { p class="quiet" { "Paid so far: " (money::sats(it.paid_sats)) "." } }
         @if let Some(one) = &it.proposed {
             section id="proposed" { h2 { "Version " (one.number) ", to be signed" } (version(one)) (answers(&user, &it, one, is_party)) }
         }

@@ -87,8 +87,9 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
 
 fn read(params: &QueryParams, is_new: bool, terms: &mut ContractTerms) -> Result<(), Refusal> {
     if is_new {
-        [terms.site_id, terms.member_id, terms.machine_id] =
-            ["site", "member", "machine"].map(|name| params.id(name));
+        terms.site_id = params.id("site");
+        terms.member_id = params.id("member");
+        terms.machine_id = params.id("machine");
     }
     [terms.title, terms.starts_on, terms.ends_on] =
         ["title", "starts_on", "ends_on"].map(|name| params.text(name).to_owned());
@@ -150,7 +151,7 @@ fn fields(
         .collect();
     sites.sort_by_key(|(id, _)| {
         (
-            *id != terms.site_id,
+            terms.site_id != *id,
             !user.caller.sites.iter().any(|row| row.site_id == *id),
         )
     });

@@ -4,7 +4,7 @@ pub(super) mod detail;
 pub(super) mod draft;
 
 use axum::response::Response;
-use dctrl_proto::v1::{Contract, ListContractsRequest, Refusal, dctrl_server::Dctrl};
+use dctrl_proto::v1::{Contract, ListContractsRequest, MemberId, Refusal, dctrl_server::Dctrl};
 use dctrl_ui::features::contract;
 use maud::{Markup, html};
 
@@ -18,7 +18,7 @@ fn row(one: &Contract) -> Markup {
         li {
             span class="what" {
                 a href={(PATH) "/" (one.id)} { (one.title) }
-                small { (one.kind().words()) @for part in [&one.site_id].into_iter().chain(&one.member_ids).filter(|it| !it.is_empty()) { " · " (part) } }
+                small { (one.kind().words()) @for part in [one.site_id.as_str()].into_iter().chain(one.member_ids.iter().map(MemberId::as_str)).filter(|it| !it.is_empty()) { " · " (part) } }
             }
             (contract::state(one).mark())
         }
@@ -28,7 +28,7 @@ fn row(one: &Contract) -> Markup {
 /// The contracts that the user has yet to sign, for their own page and the admin start page.
 pub(crate) async fn to_sign(user: &CurrentUser) -> Result<Markup, Refusal> {
     let member_id = if user.has_admin_access() {
-        String::new()
+        MemberId::NONE
     } else {
         user.member.id.clone()
     };
@@ -52,7 +52,7 @@ pub(crate) async fn to_sign(user: &CurrentUser) -> Result<Markup, Refusal> {
 /// `GET /me/contracts`
 pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     let member_id = if user.has_admin_access() {
-        String::new()
+        MemberId::NONE
     } else {
         user.member.id.clone()
     };

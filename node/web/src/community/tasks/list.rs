@@ -4,7 +4,7 @@ use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     promise::Replica,
     site::Permission,
-    v1::{Promise, PromiseFields, PromiseList, dctrl_server::Dctrl},
+    v1::{MemberId, Promise, PromiseFields, PromiseList, dctrl_server::Dctrl},
 };
 use dctrl_ui::{components::form, features::task as words, format::money};
 use maud::{Markup, html};
@@ -117,7 +117,7 @@ fn new(access: &ListAccess<'_>) -> Markup {
 
 fn sharing(access: &ListAccess<'_>, list: &PromiseList) -> Markup {
     let with = |but: &str| {
-        let member_ids: Vec<&String> = list.member_ids.iter().filter(|id| *id != but).collect();
+        let member_ids: Vec<&MemberId> = list.member_ids.iter().filter(|id| *id != but).collect();
         json!({"list_id": list.id, "expected_version": list.version, "name": list.name, "member_ids": member_ids})
     };
     let leave = |word: &str, remove: bool| {

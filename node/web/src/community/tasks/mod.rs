@@ -31,7 +31,7 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let records = user.own_sites(named).await?;
     let kept = user
         .sites(Permission::Read)
-        .map(|id| (id, records.name_of(id)));
+        .map(|id| (id.as_str(), records.name_of(id)));
     let whose: Vec<(&str, &str)> = [("", "Me")].into_iter().chain(kept).collect();
     let main = html! {
         h1 data-still data-keep { "Lists" }

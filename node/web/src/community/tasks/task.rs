@@ -3,7 +3,7 @@
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     promise::FIELDS,
-    v1::{Promise, PromiseFields, PromiseKind, PromiseList, PromiseState},
+    v1::{Promise, PromiseFields, PromiseKind, PromiseList, PromiseState, Sats},
 };
 use dctrl_ui::{components::form, features::task as words};
 use maud::{Markup, html};
@@ -25,7 +25,9 @@ pub(crate) struct ListAccess<'s> {
 impl ListAccess<'_> {
     fn binds(&self, task: &Promise) -> bool {
         match task.kind() {
-            PromiseKind::Chore => self.pays || !(task.says().pays() || task.reward_sats > 0),
+            PromiseKind::Chore => {
+                self.pays || !(task.says().pays() || task.reward_sats > Sats::ZERO)
+            }
             _ => task.by_id == self.own,
         }
     }
@@ -38,7 +40,7 @@ impl ListAccess<'_> {
     fn confirms(&self, task: &Promise) -> bool {
         !["", self.own].contains(&task.by_id.as_str())
             && ["", self.own].contains(&task.to_id.as_str())
-            && (self.pays || task.reward_sats == 0)
+            && (self.pays || task.reward_sats == Sats::ZERO)
     }
 
     /// The steps that the user can take now, with the main one first.
@@ -77,7 +79,7 @@ impl ListAccess<'_> {
 
 fn step(task: &Promise, step: &str, word: &str, class: &str) -> Markup {
     let sats = if task.by_id.is_empty() {
-        0
+        Sats::ZERO
     } else {
         task.worth_sats(0)
     };
@@ -95,7 +97,7 @@ fn step(task: &Promise, step: &str, word: &str, class: &str) -> Markup {
 
 pub(crate) fn row(access: &ListAccess<'_>, task: &Promise) -> Markup {
     let (fields, stage) = (task.says(), words::state(task, access.today, now_ms()));
-    let deletes = access.has_made(task) || (access.manages && task.reward_sats == 0);
+    let deletes = access.has_made(task) || (access.manages && task.reward_sats == Sats::ZERO);
     html! {
         li id={"promise-" (task.id)} {
             span class="what" { strong { (fields.title) } small { (stage.sentence) } }
@@ -164,7 +166,7 @@ fn edit(access: &ListAccess<'_>, task: &Promise) -> Markup {
             (form::later(&format!("edit {}", task.id), &format!("Change: {}", fields.title)))
             @if binds { (binding("after", fields)) }
             @if rewards { (reward("after", fields)) }
-            @if owes { (form::count("Sats for them", "after.sats", fields.sats)) }
+            @if owes { (form::count("Sats for them", "after.sats", fields.sats.0)) }
             (loose("after", fields))
             div class="acts" { button class="act save" { "Save" } }
         },
@@ -190,10 +192,10 @@ pub(crate) fn binding(at: &str, fields: &PromiseFields) -> Markup {
 
 pub(crate) fn reward(at: &str, fields: &PromiseFields) -> Markup {
     html! {
-        (form::count("Reward in sats", &format!("{at}.sats"), fields.sats))
+        (form::count("Reward in sats", &format!("{at}.sats"), fields.sats.0))
         div class="choices" {
-            (form::count("More for each month that it waits", &format!("{at}.month_sats"), fields.month_sats))
-            (form::count("At most, or 0", &format!("{at}.cap_sats"), fields.cap_sats))
+            (form::count("More for each month that it waits", &format!("{at}.month_sats"), fields.month_sats.0))
+            (form::count("At most, or 0", &format!("{at}.cap_sats"), fields.cap_sats.0))
         }
     }
 }

@@ -10,7 +10,7 @@ use axum::{
     response::Response,
 };
 use dctrl_http::Client;
-use dctrl_proto::v1::{Refusal, RefusalCode};
+use dctrl_proto::v1::{MemberId, Refusal, RefusalCode};
 use dctrl_vault::Secret;
 use serde::Deserialize;
 
@@ -19,7 +19,7 @@ use crate::{AppState, common::json, identity::session};
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Credentials {
-    member_id: String,
+    member_id: MemberId,
     password: Secret,
     ticket: Secret,
     code: Secret,

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use axum::{Extension, extract::State, http::HeaderMap, response::Response};
 use dctrl_auth::key_code;
 use dctrl_http::Client;
-use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::{MemberId, Refusal};
 use dctrl_ui::components::{form, qr};
 use dctrl_vault::{
     Secret,
@@ -97,13 +97,14 @@ async fn next(app: &AppState, ticket: Secret, refusal: Option<&Refusal>) -> Resp
             key,
             proof,
         }) => {
+            let member_id = MemberId::from(member_id);
             let main = admit(&member_id, &key, &proof);
             app.pairings.add_password(member_id, key, proof);
             ("Allow the password", main)
         }
         Ok(Step::App { member_id, secret }) => (
             "Connect your app",
-            authenticator(site.name(), &member_id, &secret),
+            authenticator(site.name(), &member_id.into(), &secret),
         ),
         Ok(Step::Mail) => (
             "Look into your mail",
@@ -113,7 +114,7 @@ async fn next(app: &AppState, ticket: Secret, refusal: Option<&Refusal>) -> Resp
     page(site, title, refusal, &main)
 }
 
-fn admit(member_id: &str, key: &[u8; 32], proof: &[u8]) -> Markup {
+fn admit(member_id: &MemberId, key: &[u8; 32], proof: &[u8]) -> Markup {
     let code = key_code::of(key);
     html! {
         p {
@@ -138,7 +139,7 @@ fn admit(member_id: &str, key: &[u8; 32], proof: &[u8]) -> Markup {
     }
 }
 
-fn authenticator(federation: &str, member_id: &str, secret: &Secret) -> Markup {
+fn authenticator(federation: &str, member_id: &MemberId, secret: &Secret) -> Markup {
     let issuer = form_urlencoded::byte_serialize(federation.as_bytes())
         .collect::<String>()
         .replace('+', "%20");

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::mail::fill;
-use dctrl_proto::v1::{Billing, Club, DuesInvoice, MailKind, MailTemplate, MembershipView};
+use dctrl_proto::v1::{Billing, Club, DuesInvoice, MailKind, MailTemplate, MembershipView, Sats};
 use dctrl_ui::features::dues;
 use dctrl_ui::format::{date, money};
 use maud::{DOCTYPE, Markup, html};
@@ -80,7 +80,7 @@ pub fn invoice_values(club: &Club, view: &MembershipView, invoice: &DuesInvoice)
         .payable()
         .filter(|one| one.id < invoice.id)
         .chain([invoice]);
-    let (sats, units) = all.fold((0, 0), |(sats, units), one| {
+    let (sats, units) = all.fold((Sats::ZERO, 0), |(sats, units), one| {
         (sats + one.open_sats(), units + one.open_amount())
     });
     let (sum, mut ways) = (dues::amount(club, units), Vec::new());

@@ -17,7 +17,7 @@ fn samples() -> String {
         pay_by: "2026-03-08".to_owned(),
         lock_on: "2026-03-23".to_owned(),
         amount: 1_500,
-        sats: 21_000,
+        sats: Sats(21_000),
         currency: "EUR".to_owned(),
         decimals: 2,
         address: "ADDRESS".to_owned(),

@@ -109,7 +109,7 @@ pub(in crate::chaos) fn pulses(federation: &Federation, load: &Load) -> Result<P
 
 /// How often the machine moved for a vend.
 pub(in crate::chaos) fn moved(vend: &Vend, pulses: &Pulses) -> usize {
-    let order = (vend.machine_id.clone(), vend.incarnation, vend.sequence);
+    let order = (vend.machine_id.to_string(), vend.incarnation, vend.sequence);
     pulses.get(&order).copied().unwrap_or(0)
 }
 
@@ -174,15 +174,17 @@ async fn books(federation: &Federation, load: &Load, node: usize, sales: &[Sale]
 
 #[cfg(test)]
 mod tests {
+    use dctrl_proto::v1::Sats;
+
     use super::*;
 
     fn vend(state: VendState) -> Vend {
         Vend {
             state: state.into(),
-            machine_id: MACHINE.to_owned(),
+            machine_id: MACHINE.into(),
             incarnation: 1,
             sequence: 3,
-            price_sats: 1_500,
+            price_sats: Sats(1_500),
             ..Vend::default()
         }
     }
@@ -213,7 +215,7 @@ mod tests {
     fn a_paid_vend_that_is_neither_dispensed_nor_credited_is_found() {
         assert!(judged(&vend(VendState::Credited), &Pulses::new()).is_err());
         let credited = Vend {
-            credited_sats: 1_500,
+            credited_sats: Sats(1_500),
             ..vend(VendState::Credited)
         };
         assert!(judged(&credited, &Pulses::new()).is_ok());

@@ -76,7 +76,7 @@ pub(in crate::chaos) async fn quote(
     random: &mut Random,
 ) -> Option<Result<Vend, Refusal>> {
     let quote = VendQuote {
-        machine_id: machine.to_owned(),
+        machine_id: machine.into(),
         slot: SLOT_SOLD.to_owned(),
         ..VendQuote::default()
     };
@@ -95,11 +95,11 @@ pub(in crate::chaos) async fn quote(
 /// If the chain does not take it.
 pub(in crate::chaos) async fn pay(load: &Load, vend: &Vend) -> Result<(), anyhow::Error> {
     load.prepaid_balance
-        .pay(&vend.address, vend.price_sats)
+        .pay(&vend.address, vend.price_sats.0)
         .await?;
     load.final_answers().sales.push(Sale {
         vend: vend.id.clone(),
-        sats: vend.price_sats,
+        sats: vend.price_sats.0,
     });
     Ok(())
 }

@@ -41,7 +41,7 @@ pub(super) async fn work(load: Arc<Load>, home: usize) {
             }
         } else {
             let restock = SlotRestock {
-                machine_id: MACHINE.to_owned(),
+                machine_id: MACHINE.into(),
                 slot: SLOT_COUNTED.to_owned(),
                 added: 1,
                 shrinkage: 1,

@@ -73,15 +73,15 @@ pub(super) fn found(
             let identity = Identity::generate()?;
             identity.save(&folder.join("agent.key"))?;
             genesis.machines.push(Machine {
-                id: machine.clone(),
-                site: NODE_NAMES[usize::from(number) % federation.len()].to_owned(),
+                id: machine.as_str().into(),
+                site: NODE_NAMES[usize::from(number) % federation.len()].into(),
                 key: identity.public_key().to_vec(),
                 curve_key: identity.curve_public().to_vec(),
                 enabled: true,
                 ..Machine::default()
             });
             genesis.slots.push(Slot {
-                machine_id: machine.clone(),
+                machine_id: machine.as_str().into(),
                 slot: SLOT_SOLD.to_owned(),
                 product_id: "club-mate".to_owned(),
                 ..Slot::default()

@@ -168,7 +168,7 @@ impl Station {
     /// A new incarnation, as for a machine that lost its journal.
     async fn reset(&mut self, shared: &Shared) -> Result<()> {
         let reset = MachineReset {
-            machine_id: self.machine.clone(),
+            machine_id: self.machine.as_str().into(),
             key: Vec::new(),
         };
         let action = shared.load.sign(&reset);

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::v1::{ListRequest, Vend, VendState};
+use dctrl_proto::v1::{ListRequest, MachineId, Vend, VendState};
 
 use crate::{
     chaos::{
@@ -86,7 +86,7 @@ async fn all(
         if vend.state() == VendState::Uncertain {
             *verdict.reasons.entry(why(&vend)).or_default() += 1;
         }
-        orders.insert((vend.machine_id, vend.incarnation, vend.sequence));
+        orders.insert((vend.machine_id.into(), vend.incarnation, vend.sequence));
     }
     for order in pulses.keys().filter(|order| !orders.contains(*order)) {
         findings.violation(format!("nobody paid for the order {order:?}"));
@@ -101,7 +101,7 @@ async fn listed(client: &Client) -> Result<BTreeSet<String>> {
         let request = ListRequest {
             limit: ROWS,
             after,
-            machine_id: String::new(),
+            machine_id: MachineId::NONE,
         };
         let page = client.grpc().list_uncertain(request).await?.into_inner();
         ids.extend(page.vends.into_iter().map(|vend| vend.id));
@@ -178,7 +178,7 @@ mod tests {
         };
         Vend {
             id: "v1".to_owned(),
-            machine_id: "m1".to_owned(),
+            machine_id: "m1".into(),
             incarnation: 1,
             sequence: 3,
             state: state.into(),

@@ -52,7 +52,7 @@ pub(super) async fn found(north: &mut Federation, south: &Federation) -> Result<
 
 async fn address_of(north: &Federation) -> Result<String> {
     let request = dctrl_proto::v1::GetTabRequest {
-        member_id: "alice".to_owned(),
+        member_id: "alice".into(),
     };
     let view = north
         .client()?
@@ -70,7 +70,7 @@ async fn owes(federation: &Federation, due: (u64, u64)) -> Result<Partner> {
         let it: Partner = serde_json::from_value(
             federation.cli().line("partners list").await?["partners"][0].take(),
         )?;
-        Ok(((it.due_to_them_sats, it.due_from_them_sats) == due).then_some(it))
+        Ok(((it.due_to_them_sats.0, it.due_from_them_sats.0) == due).then_some(it))
     })
     .await
 }

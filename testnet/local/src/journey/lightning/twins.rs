@@ -1,7 +1,7 @@
 //! What goes wrong with a payment by Lightning, and costs the buyer nothing.
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::v1::{InvoiceState, Vend, VendState};
+use dctrl_proto::v1::{InvoiceState, Sats, Vend, VendState};
 
 use crate::{
     federation::{Federation, MACHINE, SLOT_SATS},
@@ -104,11 +104,11 @@ pub(super) async fn jam(
         .next();
     let vend = ended(federation, &newest.context("no vend")?.id).await?;
     let invoice = vend.lightning.unwrap_or_default();
-    let is_back = invoice.state() == InvoiceState::Returned && vend.credited_sats == 0;
+    let is_back = invoice.state() == InvoiceState::Returned && vend.credited_sats == Sats::ZERO;
     ensure!(is_back && invoice.preimage.is_empty(), "{invoice:?}");
     // Slow enough for a node to die meanwhile.
     restart_agent(federation, &[("DCTRL_AGENT__ACTUATOR__PULSE_MS", "2000")]).await?;
-    Ok(vend.returned_sats)
+    Ok(vend.returned_sats.0)
 }
 
 async fn bill(federation: &Federation) -> Result<(String, String)> {

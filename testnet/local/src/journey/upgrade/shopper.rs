@@ -124,7 +124,7 @@ impl Customer {
         })
         .await?;
         self.prepaid_balance
-            .pay(&vend.address, vend.price_sats)
+            .pay(&vend.address, vend.price_sats.0)
             .await?;
         let paid = Instant::now();
         self.prepaid_balance.mine(1).await?;

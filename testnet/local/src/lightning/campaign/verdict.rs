@@ -56,7 +56,7 @@ impl Campaign<'_> {
             let end = assess(&vend, has_can, has_paid).with_context(|| format!("{vend:?}"))?;
             *ends.entry(end).or_default() += 1;
             if vend.state() == VendState::Dispensed {
-                owed += i64::try_from(vend.price_sats)?;
+                owed += vend.price_sats.signed().0;
             }
         }
         let (mut accounts, sum) = client.balances().await?;

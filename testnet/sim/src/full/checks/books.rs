@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 
 use dctrl_ledger::ChangeSet;
 use dctrl_proto::v1::{
-    Account, Machine, Member, MemberStatus, Payment, PaymentState, Payout, PayoutKind, PayoutState,
-    Slot, Vend, VendState,
+    Account, Machine, MachineId, Member, MemberStatus, Payment, PaymentState, Payout, PayoutKind,
+    PayoutState, Sats, Slot, Vend, VendState,
 };
 use prost::Message;
 
@@ -53,8 +53,8 @@ pub(in crate::full) fn is_settled(state: VendState) -> bool {
     )
 }
 
-fn signed(sats: u64) -> i64 {
-    i64::try_from(sats).unwrap_or(i64::MAX)
+fn signed(sats: Sats) -> i64 {
+    sats.saturating_signed().0
 }
 
 impl Books {
@@ -114,7 +114,7 @@ impl Books {
         for (key, value) in changes {
             let value = value.as_deref();
             if let Some(name) = key.strip_prefix(b"account/") {
-                let after = value.map_or(0, |value| decode::<Account>(value).balance_sats);
+                let after = value.map_or(0, |value| decode::<Account>(value).balance_sats.0);
                 let before = self.accounts.insert(name.to_vec(), after).unwrap_or(0);
                 self.total += after - before;
                 if name.starts_with(b"asset:debt:") {
@@ -140,7 +140,7 @@ impl Books {
                 }
             } else if key.starts_with(b"machine/") {
                 if let Some(machine) = value.map(decode::<Machine>) {
-                    self.machines.insert(machine.id.clone(), machine);
+                    self.machines.insert(machine.id.to_string(), machine);
                 }
             } else if key.starts_with(b"member/")
                 && let Some(member) = value.map(decode::<Member>)
@@ -192,7 +192,7 @@ impl Books {
         let earned = if state == VendState::Dispensed {
             vend.price_sats - vend.forgiven_sats
         } else {
-            0
+            Sats::ZERO
         };
         if vend.credited_sats + earned > vend.received_sats {
             let (credited, received) = (vend.credited_sats, vend.received_sats);
@@ -287,7 +287,7 @@ impl Books {
     }
 
     /// Machines that must be reset before they sell again.
-    pub(in crate::full) fn lost_machines(&self) -> Vec<String> {
+    pub(in crate::full) fn lost_machines(&self) -> Vec<MachineId> {
         let lost = |machine: &&Machine| machine.quarantined || machine.detail.contains("lost");
         let lost = self.machines.values().filter(lost);
         lost.map(|machine| machine.id.clone()).collect()

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_bitcoin::{Hash, Output, Transaction};
-use dctrl_proto::v1::{Payout, PayoutKind, PayoutVersion};
+use dctrl_proto::v1::{Payout, PayoutKind, PayoutVersion, Sats};
 
 use crate::copayer_keys::CHANGE;
 use crate::full::copayers::is_over;
@@ -46,7 +46,7 @@ impl World {
         let mut wanted: Vec<(Vec<u8>, u64)> = Vec::new();
         if !cancels {
             let recipients = intent.recipients.iter();
-            wanted.extend(recipients.map(|one| (script_of(&one.address), one.amount_sats)));
+            wanted.extend(recipients.map(|one| (script_of(&one.address), one.amount_sats.0)));
         }
         let change = self.copayers.keys.leaf(CHANGE, version.change_index);
         let mut left: Vec<&Output> = spend.outputs.iter().collect();
@@ -126,7 +126,7 @@ impl World {
         let ours = |one: &&Output| one.script == change.output.as_bytes();
         let back = sum(&mut spend.outputs.iter().filter(ours));
         let booked = (payout.reserved_sats, payout.reserved_fee_sats);
-        if booked == (pays - back, has.saturating_sub(pays)) {
+        if booked == (Sats(pays - back), Sats(has.saturating_sub(pays))) {
             Ok(())
         } else {
             Err(format!(

@@ -11,7 +11,10 @@ use dctrl_http::outgoing;
 use dctrl_ledger::{MemoryState, query};
 use dctrl_proto::{
     genesis::simulated_chain_genesis,
-    v1::{GetTipRequest, Outpoint, SimBlockRequest, simulated_chain_client::SimulatedChainClient},
+    v1::{
+        GetTipRequest, Outpoint, Sats, SignedSats, SimBlockRequest,
+        simulated_chain_client::SimulatedChainClient,
+    },
 };
 use dctrl_ui::terminal::text::sats;
 use serde::Serialize;
@@ -27,9 +30,9 @@ type Output = (Vec<u8>, u64);
 #[derive(Default, Serialize)]
 pub(super) struct Checked {
     pub(super) found: usize,
-    pub(super) found_sats: u64,
+    pub(super) found_sats: Sats,
     /// Spent, and held by a payout that has all its signatures and is not settled yet.
-    pub(super) leaving_sats: u64,
+    pub(super) leaving_sats: Sats,
 }
 
 enum Backend {
@@ -80,7 +83,7 @@ impl Backend {
                 unspent.extend((0..).zip(it.outputs).map(|(vout, one)| {
                     (
                         (it.txid.clone(), vout),
-                        (one.script_pubkey, one.amount_sats),
+                        (one.script_pubkey, one.amount_sats.0),
                     )
                 }));
             }
@@ -134,11 +137,11 @@ pub(super) async fn check(
         }
         _ => return Ok(None),
     };
-    let (mut checked, mut all) = (Checked::default(), 0);
+    let (mut checked, mut all) = (Checked::default(), Sats::ZERO);
     for coin in query::coins(state) {
         all += coin.sats;
         match backend.unspent(&coin.outpoint)? {
-            Some(output) if output == (coin.script, coin.sats) => {
+            Some(output) if output == (coin.script, coin.sats.0) => {
                 checked.found += 1;
                 checked.found_sats += coin.sats;
             }
@@ -159,8 +162,8 @@ pub(super) async fn check(
     let booked = query::balances(state, "asset:bitcoin")
         .iter()
         .map(|one| one.balance_sats)
-        .sum::<i64>();
-    if u64::try_from(booked) != Ok(all) {
+        .sum::<SignedSats>();
+    if booked != all.saturating_signed() {
         findings.push(format!(
             "The books have {booked} sats in the chain, and the coins {all}."
         ));

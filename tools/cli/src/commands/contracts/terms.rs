@@ -93,7 +93,7 @@ fn share(text: &str) -> Result<Share, String> {
         parse::address(address)?
     };
     Ok(Share {
-        member_id: member.to_lowercase(),
+        member_id: member.to_lowercase().into(),
         address,
         per_mille: per_mille(percent)?,
     })

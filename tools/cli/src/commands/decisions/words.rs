@@ -96,7 +96,7 @@ pub(crate) fn event(event: &DecisionChanged) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use dctrl_proto::v1::{Decision, DecisionApproval, PayoutTier, decision::Kind};
+    use dctrl_proto::v1::{Decision, DecisionApproval, PayoutTier, Sats, decision::Kind};
 
     use crate::standard;
 
@@ -112,7 +112,7 @@ mod tests {
     fn a_proposal_names_what_it_changes_and_nothing_else() {
         let genesis = genesis();
         let mut payouts = genesis.payouts.clone().unwrap();
-        payouts.day_sats_max = 5;
+        payouts.day_sats_max = Sats(5);
         payouts.tiers[0] = PayoutTier {
             approvals: 2,
             ..payouts.tiers[0]

@@ -6,7 +6,7 @@ use dctrl_import::matching::{
     Effect,
     transfers::{Matcher, complete_until},
 };
-use dctrl_proto::v1::DuesStatement;
+use dctrl_proto::v1::{DuesStatement, SiteId};
 
 use crate::context::Context;
 use crate::failure::Failure;
@@ -21,7 +21,7 @@ const QUERY_TRANSFERS_MAX: usize = 1_000;
 #[derive(Args, Debug)]
 pub struct ImportArgs {
     /// The club's site
-    site_id: String,
+    site_id: SiteId,
     #[command(flatten)]
     sheet: SheetArgs,
     /// Whose dues a transfer is; no member for none
@@ -44,8 +44,9 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         .sheet
         .read(|bytes, options| dctrl_import::bank::read(bytes, club.decimals, options))?;
     let mut matcher = Matcher::new(&club, clubs::everybody(context, &args.site_id, true).await?);
+    let assigned = args.assign.into_iter().map(|(line, id)| (line, id.into()));
     let matches = matcher
-        .find(&statement.transfers, &args.assign)
+        .find(&statement.transfers, &Vec::from_iter(assigned))
         .map_err(|why| Failure::usage("dues.assign", why))?;
     let mut outcomes = Vec::new();
     for chunk in matches.chunks(QUERY_TRANSFERS_MAX) {

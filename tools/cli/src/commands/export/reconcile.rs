@@ -11,7 +11,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{Account, JournalEntry, Payment, PaymentState, Payout};
+use dctrl_proto::v1::{Account, JournalEntry, Payment, PaymentState, Payout, Sats};
 
 /// Counted, and in the chain.
 const BITCOIN: &str = "asset:bitcoin";
@@ -143,7 +143,7 @@ fn add_paid(sums: &mut Sums, payout: &Payout) -> Result<(), String> {
         return Err(format!("payout {id} pays off other accounts than it pays"));
     }
     for (account, sats) in payout.accounts.iter().zip(amounts) {
-        let sats = if paid == 0 { 0 } else { sats };
+        let sats = if paid == 0 { Sats::ZERO } else { sats };
         add(sums, account, id, sats.into());
     }
     Ok(())

@@ -1,12 +1,12 @@
 use super::{tables::source, *};
 use dctrl_proto::v1::{
-    Outpoint, PaymentState, PayoutParent, PayoutRecipient, PayoutState, Posting,
+    Outpoint, PaymentState, PayoutParent, PayoutRecipient, PayoutState, Posting, Sats, SignedSats,
 };
 
 fn entry(reference: &str, text: &str, postings: &[(&str, i64)]) -> JournalEntry {
     let posting = |&(account, amount_sats): &(&str, i64)| Posting {
         account: account.into(),
-        amount_sats,
+        amount_sats: SignedSats(amount_sats),
     };
     JournalEntry {
         reference: reference.into(),
@@ -26,7 +26,7 @@ fn books() -> Books {
             txid: vec![0xab],
             vout: 0,
         }),
-        amount_sats: 1500,
+        amount_sats: Sats(1500),
         booked: true,
         ..Payment::default()
     };
@@ -36,12 +36,12 @@ fn books() -> Books {
         purpose: "-rent, 5".into(),
         proposed_at_ms: 951_782_400_123,
         recipients: vec![PayoutRecipient {
-            amount_sats: 1000,
+            amount_sats: Sats(1000),
             ..PayoutRecipient::default()
         }],
-        amount_sats: 1000,
-        reserved_sats: 1000,
-        reserved_fee_sats: 20,
+        amount_sats: Sats(1000),
+        reserved_sats: Sats(1000),
+        reserved_fee_sats: Sats(20),
         settled: true,
         settled_txid: vec![0xcd],
         ..Payout::default()
@@ -56,10 +56,10 @@ fn books() -> Books {
     Books {
         height: 3,
         accounts: vec![
-            account("asset:bitcoin", 480),
-            account("expense:network-fees", 20),
-            account("expense:payouts", 1000),
-            account("income:sales", -1500),
+            account("asset:bitcoin", SignedSats(480)),
+            account("expense:network-fees", SignedSats(20)),
+            account("expense:payouts", SignedSats(1000)),
+            account("income:sales", SignedSats(-1500)),
         ],
         payments: vec![payment],
         payouts: vec![payout],
@@ -130,9 +130,9 @@ fn a_payment_has_the_time_at_which_it_was_first_booked() {
 #[test]
 fn books_that_are_a_satoshi_apart_are_not_exported() {
     let changes: [fn(&mut Books); 3] = [
-        |books| books.accounts[0].balance_sats += 1,
-        |books| books.payments[0].amount_sats += 1,
-        |books| books.payouts[0].reserved_fee_sats += 1,
+        |books| books.accounts[0].balance_sats += SignedSats(1),
+        |books| books.payments[0].amount_sats += Sats(1),
+        |books| books.payouts[0].reserved_fee_sats += Sats(1),
     ];
     for change in changes {
         let mut wrong = books();

@@ -3,7 +3,7 @@
 
 use dctrl_proto::rules::NEWEST;
 use dctrl_proto::v1::{
-    Copayer, Genesis, Machine, Member, MemberStatus, Node, PayoutRules, SiteOwner, Slot,
+    Copayer, Genesis, Machine, Member, MemberStatus, Node, PayoutRules, SiteId, SiteOwner, Slot,
 };
 use dctrl_wallet::{Chain, Wallet};
 
@@ -84,7 +84,7 @@ fn member(card: &Content) -> Member {
     };
     let copayer = person.copayer.map(|_| "copayer");
     Member {
-        id: person.id.clone(),
+        id: person.id.as_str().into(),
         name: person.name.clone(),
         key: person.key.0.to_vec(),
         roles: [first]
@@ -100,17 +100,20 @@ fn member(card: &Content) -> Member {
 /// Who has a node runs the site of that name.
 fn site(card: &Content) -> Option<SiteOwner> {
     Some(SiteOwner {
-        site_id: card.node.as_ref()?.name.clone(),
-        operator_id: card.member.id.clone(),
+        site_id: card.node.as_ref()?.name.as_str().into(),
+        operator_id: card.member.id.as_str().into(),
         machine_ids: Vec::new(),
     })
 }
 
 /// A machine stands at the site of its node.
 fn machines(card: &Content) -> Vec<Machine> {
-    let site = card.node.as_ref().map(|node| node.name.clone());
+    let site = card
+        .node
+        .as_ref()
+        .map(|node| SiteId::from(node.name.as_str()));
     let machine = |machine: &card::Machine| Machine {
-        id: machine.id.clone(),
+        id: machine.id.as_str().into(),
         site: site.clone().unwrap_or_default(),
         key: machine.key.0.to_vec(),
         curve_key: machine.curve_key.0.to_vec(),
@@ -122,7 +125,7 @@ fn machines(card: &Content) -> Vec<Machine> {
 
 fn copayer(card: &Content) -> Option<Copayer> {
     Some(Copayer {
-        member_id: card.member.id.clone(),
+        member_id: card.member.id.as_str().into(),
         fingerprint: card.member.copayer?.0.to_vec(),
     })
 }

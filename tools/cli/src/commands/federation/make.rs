@@ -186,9 +186,17 @@ fn of_machine(args: &CardArgs, machine: &str, name: &str) -> PathBuf {
 fn settings(args: &CardArgs, setup: &NodeSetup<'_>) -> Result<Vec<PathBuf>, Failure> {
     let has_node = args.host.is_some();
     let node = has_node.then(|| (args.file("node.toml"), setup.node()));
-    let client = (args.file("dctrl.toml"), setup.client(&args.name, has_node));
+    let client = (
+        args.file("dctrl.toml"),
+        setup.client(&args.name.as_str().into(), has_node),
+    );
     let machines = args.machines.iter();
-    let agents = machines.map(|id| (of_machine(args, id, "agent.toml"), setup.agent(id)));
+    let agents = machines.map(|id| {
+        (
+            of_machine(args, id, "agent.toml"),
+            setup.agent(&id.as_str().into()),
+        )
+    });
     let mut written = Vec::new();
     for (file, text) in node.into_iter().chain([client]).chain(agents) {
         if files::write_first(&file, &text)? {

@@ -7,7 +7,7 @@
 use std::path::Path;
 
 use dctrl_host::settings::spelling;
-use dctrl_proto::v1::{Consensus, PayoutRules, Policy, Product, Slot};
+use dctrl_proto::v1::{Consensus, MachineId, PayoutRules, Policy, Product, Slot};
 use dctrl_ui::parse;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value};
@@ -53,7 +53,7 @@ struct WrittenProduct {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct WrittenSlot {
-    machine: String,
+    machine: MachineId,
     slot: String,
     product: String,
     capacity: u32,
@@ -240,6 +240,8 @@ fn slot(written: &WrittenSlot) -> Slot {
 
 #[cfg(test)]
 mod tests {
+    use dctrl_proto::v1::Sats;
+
     use super::*;
 
     fn with(text: &str) -> Result<Rules, Vec<String>> {
@@ -257,9 +259,9 @@ mod tests {
         .unwrap();
         let standard = Rules::standard(3);
         assert_eq!(rules.name, "mate");
-        assert_eq!(rules.policy.zero_conf_sats_max, 2000);
+        assert_eq!(rules.policy.zero_conf_sats_max, Sats(2000));
         assert_eq!(rules.policy.depths, standard.policy.depths);
-        assert_eq!(rules.policy.money.unwrap().credit_sats_max, Some(5));
+        assert_eq!(rules.policy.money.unwrap().credit_sats_max, Some(Sats(5)));
         assert!(rules.payouts.allow_list);
         assert_eq!(rules.payouts.tiers, standard.payouts.tiers);
         assert_eq!(rules.consensus, None);

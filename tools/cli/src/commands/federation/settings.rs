@@ -2,6 +2,8 @@
 
 use std::path::Path;
 
+use dctrl_proto::v1::{MachineId, MemberId};
+
 use super::network::Network;
 
 /// The node's ports, from the first one on.
@@ -105,7 +107,7 @@ impl NodeSetup<'_> {
     }
 
     /// `dctrl.toml` of who has this node; `member` is the person's id.
-    pub(super) fn client(&self, member: &str, has_node: bool) -> String {
+    pub(super) fn client(&self, member: &MemberId, has_node: bool) -> String {
         let api = quoted(&format!("http://127.0.0.1:{}", self.port + API));
         let pages = quoted(&format!("http://127.0.0.1:{}", self.port + PAGES));
         let mut text = if has_node {
@@ -124,7 +126,7 @@ impl NodeSetup<'_> {
     }
 
     /// A machine's `agent.toml`, in a folder next to the genesis.
-    pub(super) fn agent(&self, machine: &str) -> String {
+    pub(super) fn agent(&self, machine: &MachineId) -> String {
         let actuator = if self.network.is_real() {
             "# How the motors are wired: see the manual, and run `dctrl-agent --check` before they\n\
              # have power.\n\

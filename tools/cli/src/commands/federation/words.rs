@@ -4,7 +4,7 @@
 use dctrl_consensus::{PublicKey, Roster, RosterMember};
 use dctrl_proto::{
     genesis::cluster_id,
-    v1::{Genesis, PayoutRules, Policy},
+    v1::{Genesis, PayoutRules, Policy, Sats},
 };
 use dctrl_ui::terminal::{
     table::{Table, printable},
@@ -67,13 +67,13 @@ fn people(genesis: &Genesis) -> String {
     let mut table = Table::new(&["WHO", "NAME", "ROLES", "NODE AT", "MACHINES"]);
     for member in &genesis.members {
         // On a card, the node has the name of its operator.
-        let node = genesis.nodes.iter().find(|node| node.name == member.id);
+        let node = genesis.nodes.iter().find(|node| member.id == *node.name);
         let machines = genesis.machines.iter();
-        let machines = machines.filter(|one| node.is_some() && one.site == member.id);
+        let machines = machines.filter(|one| node.is_some() && one.site == *member.id);
         let machines: Vec<&str> = machines.map(|one| one.id.as_str()).collect();
         let at = node.map_or("-", |node| node.gossip_endpoint.as_str());
         table.row([
-            member.id.clone(),
+            member.id.to_string(),
             printable(&member.name),
             member.roles.join(", "),
             at.to_owned(),
@@ -109,11 +109,11 @@ fn payouts(rules: &PayoutRules) -> String {
 
 fn policy(rules: &Policy) -> String {
     let mut text = match rules.zero_conf_sats_max {
-        0 => "Unconfirmed payments do not count.\n".to_owned(),
+        Sats::ZERO => "Unconfirmed payments do not count.\n".to_owned(),
         most => format!("Unconfirmed payments count up to {}.\n", sats(most)),
     };
     let depth = |rule: &dctrl_proto::v1::DepthRule| match rule.sats_max {
-        u64::MAX => format!("more {}", rule.confirmations),
+        Sats::MAX => format!("more {}", rule.confirmations),
         most => format!("up to {} {}", sats(most), rule.confirmations),
     };
     let depths: Vec<String> = rules.depths.iter().map(depth).collect();

@@ -7,7 +7,7 @@ use dctrl_proto::{
     action,
     genesis::cluster_id,
     member_key::key_proof_bytes,
-    v1::{KeyAdd, KeyLimits, ListRequest, MemberKey},
+    v1::{KeyAdd, KeyLimits, ListRequest, MemberId, MemberKey, Sats},
 };
 use dctrl_ui::parse;
 
@@ -40,7 +40,7 @@ pub struct AddArgs {
     /// What it may take from your tab within 24 hours: nothing, where only other limits are
     /// named. Without any limit it may do all that you may
     #[arg(long, value_name = "AMOUNT", value_parser = parse::sats)]
-    day: Option<u64>,
+    day: Option<Sats>,
     /// Days for which it is good
     #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u64).range(1..=3650))]
     valid: Option<u64>,
@@ -137,7 +137,7 @@ pub(super) async fn add(context: &mut Context, args: AddArgs) -> Result<(), Fail
 }
 
 /// Whose the key is that signs.
-pub(crate) async fn own_id(context: &Context) -> Result<String, Failure> {
+pub(crate) async fn own_id(context: &Context) -> Result<MemberId, Failure> {
     let own = context.identity()?.public_key();
     let mut after = String::new();
     loop {

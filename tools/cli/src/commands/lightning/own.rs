@@ -8,6 +8,7 @@ use std::{
 
 use anyhow::{Context, anyhow};
 use clap::{Args, Subcommand};
+use dctrl_proto::v1::Sats;
 use dctrl_ui::{
     parse::{self, Payee},
     terminal::table::printable,
@@ -51,7 +52,7 @@ pub enum OwnCommand {
         peer: String,
         /// Its size
         #[arg(long, value_parser = parse::sats)]
-        sats: u64,
+        sats: Sats,
         #[command(flatten)]
         at: At,
     },
@@ -72,7 +73,7 @@ pub enum OwnCommand {
         address: Payee,
         /// How much
         #[arg(long, value_parser = parse::sats, required_unless_present = "all")]
-        sats: Option<u64>,
+        sats: Option<Sats>,
         /// All but the reserve for channels
         #[arg(long, conflicts_with = "sats")]
         all: bool,

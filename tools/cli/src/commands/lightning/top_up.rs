@@ -6,7 +6,7 @@ use anyhow::anyhow;
 use clap::Args;
 use dctrl_proto::{
     lightning::INVOICES_TOPIC,
-    v1::{LightningInvoiceChanged, LightningTopUp, Stage, bus_body::Event},
+    v1::{LightningInvoiceChanged, LightningTopUp, Sats, Stage, bus_body::Event},
 };
 use dctrl_ui::{
     components::qr,
@@ -28,7 +28,7 @@ use crate::{
 pub struct TopUpArgs {
     /// How much
     #[arg(long, value_parser = parse::sats)]
-    sats: u64,
+    sats: Sats,
     /// It pays your dues instead
     #[arg(long)]
     for_dues: bool,

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use anyhow::Context as _;
 use clap::Args;
+use dctrl_proto::v1::MachineId;
 use dctrl_ui::components::qr;
 use maud::html;
 use serde::Serialize;
@@ -17,7 +18,7 @@ const CODE_MM: u32 = 50;
 #[derive(Args, Debug)]
 pub struct StickerArgs {
     /// The machine's id
-    id: String,
+    id: MachineId,
     /// URL of a node's pages, such as <https://mate.example.org> [default: `pages` of the settings]
     #[arg(long, value_name = "URL")]
     pages: Option<String>,
@@ -28,7 +29,7 @@ pub struct StickerArgs {
 
 #[derive(Debug, Serialize)]
 struct Sticker {
-    machine: String,
+    machine: MachineId,
     url: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     svg: Option<PathBuf>,
@@ -66,7 +67,7 @@ pub(super) async fn run(context: &mut Context, args: StickerArgs) -> Result<(), 
 }
 
 /// The sticker as SVG; nothing where the URL does not fit into a code.
-fn picture(machine: &str, url: &str) -> Option<String> {
+fn picture(machine: &MachineId, url: &str) -> Option<String> {
     let (side, path) = qr::path(url)?;
     let scale = format!(
         "translate(10 22) scale({})",
@@ -92,11 +93,11 @@ mod tests {
 
     #[test]
     fn a_sticker_has_the_code_and_the_words() {
-        let picture = picture("m<1", "https://mate.example.org/m/m1").unwrap();
+        let picture = picture(&"m<1".into(), "https://mate.example.org/m/m1").unwrap();
         assert!(
             picture.contains("m&lt;1") && picture.contains("<path d=\"M4 4h7"),
             "{picture}"
         );
-        assert!(super::picture("m1", &"x".repeat(5_000)).is_none());
+        assert!(super::picture(&"m1".into(), &"x".repeat(5_000)).is_none());
     }
 }

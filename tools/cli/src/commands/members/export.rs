@@ -2,6 +2,7 @@
 
 use clap::Args;
 use dctrl_import::members;
+use dctrl_proto::v1::SiteId;
 use serde_json::json;
 
 use crate::clubs;
@@ -13,7 +14,7 @@ use crate::failure::Failure;
 #[derive(Args, Debug)]
 pub struct ExportArgs {
     /// The club's site
-    site_id: String,
+    site_id: SiteId,
     /// What stands between two cells
     #[arg(long, value_enum, default_value = "comma")]
     separator: Separator,

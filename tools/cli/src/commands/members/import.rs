@@ -12,7 +12,7 @@ use dctrl_import::{
     },
     members::List,
 };
-use dctrl_proto::v1::Club;
+use dctrl_proto::v1::{Club, SiteId};
 use dctrl_ui::parse::Digits;
 
 use crate::{
@@ -27,7 +27,7 @@ use crate::{
 #[derive(Args, Debug)]
 pub struct ImportArgs {
     /// The club's site
-    site_id: String,
+    site_id: SiteId,
     #[command(flatten)]
     sheet: SheetArgs,
     /// For new members whose row names none [default: the club's only one]

@@ -4,8 +4,8 @@ use clap::{Args, Subcommand};
 use dctrl_auth::sealed;
 use dctrl_import::matching::group_ids;
 use dctrl_proto::v1::{
-    DataKeeper, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms, PersonErase,
-    PersonSet, PersonalDetails, SealedDetails,
+    DataKeeper, MemberId, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms,
+    PersonErase, PersonSet, PersonalDetails, SealedDetails, SiteId,
 };
 use dctrl_ui::terminal::{table::printable, text::or_dash};
 
@@ -28,7 +28,7 @@ pub enum RecordsCommand {
     /// Ask to be taken into a club
     Apply {
         /// The club's site
-        site_id: String,
+        site_id: SiteId,
         /// The plan's id
         plan_id: String,
         /// How to submit.
@@ -40,7 +40,7 @@ pub enum RecordsCommand {
     /// Give notice, or turn an application down
     End {
         /// The member's id
-        member_id: String,
+        member_id: MemberId,
         /// At once, and they cannot apply again
         #[arg(long)]
         ban: bool,
@@ -54,7 +54,7 @@ pub enum RecordsCommand {
     /// Destroy the key to somebody's personal data, for good
     Erase {
         /// The member's id
-        member_id: String,
+        member_id: MemberId,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -65,15 +65,15 @@ pub enum RecordsCommand {
 #[derive(Args, Debug)]
 pub struct EnrolArgs {
     /// The club's site
-    site_id: String,
+    site_id: SiteId,
     /// Their id. It stays in the books for good, so a new one had better not be their name
-    member_id: String,
+    member_id: MemberId,
     /// The plan's id
     #[arg(long, conflicts_with = "payer")]
     plan: Option<String>,
     /// The member of the family who pays
     #[arg(long, value_name = "MEMBER")]
-    payer: Option<String>,
+    payer: Option<MemberId>,
     /// How much less they pay
     #[arg(long, value_name = "PERCENT")]
     reduction: Option<u32>,
@@ -100,7 +100,7 @@ pub struct EnrolArgs {
 #[derive(Args, Debug)]
 pub struct DetailsArgs {
     /// The member's id [default: your own]
-    member_id: Option<String>,
+    member_id: Option<MemberId>,
     #[command(flatten)]
     fields: Fields,
     /// Keep nothing of what is there, which then need not be opened

@@ -1,6 +1,6 @@
 //! Refunds that payers have asked for, and how far each is.
 
-use dctrl_proto::v1::{Refund, RefundList, RefundState};
+use dctrl_proto::v1::{Refund, RefundList, RefundState, Sats};
 use dctrl_ui::terminal::{
     table::Table,
     text::{sats, time, words},
@@ -34,7 +34,7 @@ pub(super) fn list(list: &RefundList) -> String {
     let rows = list.refunds.iter();
     let open = rows.filter(|one| one.state() == RefundState::RefundOpen);
     // A node may say anything.
-    let (count, all) = open.fold((0, 0u64), |(count, all), one| {
+    let (count, all) = open.fold((0, Sats::ZERO), |(count, all), one| {
         (count + 1, all.saturating_add(one.sats))
     });
     format!(
@@ -50,19 +50,21 @@ fn payer(refund: &Refund) -> String {
     if refund.member_id.is_empty() {
         format!("claim of {}", refund.vend_id)
     } else {
-        refund.member_id.clone()
+        refund.member_id.to_string()
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use dctrl_proto::v1::MemberId;
+
     use super::*;
 
     fn refund(id: &str, sats: u64, state: RefundState) -> Refund {
         Refund {
             id: id.into(),
             member_id: "alice".into(),
-            sats,
+            sats: Sats(sats),
             address: "bcrt1qalice".into(),
             state: state.into(),
             time_ms: 951_782_400_000,
@@ -82,7 +84,7 @@ mod tests {
             ..refund("r3", 300, RefundState::RefundPaid)
         };
         let guest = Refund {
-            member_id: String::new(),
+            member_id: MemberId::NONE,
             vend_id: "v7".into(),
             ..refund("r4", 40, RefundState::RefundOpen)
         };

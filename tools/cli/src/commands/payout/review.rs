@@ -6,7 +6,7 @@ mod lifts;
 use std::{collections::BTreeSet, str::FromStr};
 
 use bitcoin::{Network, OutPoint, Psbt, Txid, hashes::Hash};
-use dctrl_proto::v1::{Genesis, Payout, PayoutKind, PayoutRules, PayoutVersion};
+use dctrl_proto::v1::{Genesis, MemberId, Payout, PayoutKind, PayoutRules, PayoutVersion, Sats};
 use dctrl_ui::terminal::{
     table::printable,
     text::{sats, time},
@@ -44,13 +44,13 @@ pub(super) struct Review {
     spends: Vec<Spends>,
     /// Comes back to the wallet, at the address derived here.
     change: Option<Change>,
-    fee_sats: u64,
+    fee_sats: Sats,
     /// Satoshi for 1000 virtual bytes of the largest it can become.
     fee_rate: u64,
     fee_note: String,
-    approved_by: Vec<String>,
+    approved_by: Vec<MemberId>,
     approvals_needed: u32,
-    signed_by: Vec<String>,
+    signed_by: Vec<MemberId>,
     signatures_needed: u32,
     unusual: Vec<String>,
     #[serde(rename = "final")]
@@ -60,7 +60,7 @@ pub(super) struct Review {
 #[derive(Debug, Serialize)]
 struct Pays {
     address: String,
-    sats: u64,
+    sats: Sats,
     /// None where the payout's ledger did not say it.
     known: Option<Known>,
 }
@@ -69,14 +69,14 @@ struct Pays {
 struct Spends {
     outpoint: String,
     address: String,
-    sats: u64,
+    sats: Sats,
 }
 
 #[derive(Debug, Serialize)]
 struct Change {
     address: String,
     index: u32,
-    sats: u64,
+    sats: Sats,
 }
 
 fn wrong(rule: &'static str, message: impl Into<String>) -> Failure {
@@ -139,14 +139,14 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
     let spends = plan.inputs.iter().map(|coin| Spends {
         outpoint: coin.outpoint.to_string(),
         address: wallet.address(coin.chain, coin.index).to_string(),
-        sats: coin.sats,
+        sats: Sats(coin.sats),
     });
     let change = plan.change.map(|(sats, _)| Change {
         address: wallet
             .address(Chain::Change, version.change_index)
             .to_string(),
         index: version.change_index,
-        sats,
+        sats: Sats(sats),
     });
     Ok(Review {
         payout: payout.id.clone(),
@@ -159,7 +159,7 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
         consolidates: consolidates(payout, version, &plan)?,
         spends: spends.collect(),
         change,
-        fee_sats: plan.fee_sats,
+        fee_sats: Sats(plan.fee_sats),
         fee_rate,
         fee_note: version.fee_note.clone(),
         approved_by: payout
@@ -221,7 +221,7 @@ fn remade(wallet: &Wallet, payout: &Payout, version: &PayoutVersion) -> Result<P
                 .map_err(|error| wrong("payout.address", error.to_string()))?;
             Ok(Recipient {
                 script,
-                sats: one.amount_sats,
+                sats: one.amount_sats.0,
             })
         })
         .collect::<Result<_, Failure>>()?;
@@ -239,7 +239,7 @@ fn remade(wallet: &Wallet, payout: &Payout, version: &PayoutVersion) -> Result<P
         .iter()
         .map(coin)
         .collect::<Result<Vec<_>, _>>()?;
-    let plan = Plan::again(wallet, &inputs, &terms, version.change_sats)
+    let plan = Plan::again(wallet, &inputs, &terms, version.change_sats.0)
         .map_err(|error| wrong("payout.plan", error.to_string()))?;
     if plan.psbt.serialize() != version.psbt {
         let message = "the PSBT is not the one that inputs, recipients and change make";
@@ -247,9 +247,9 @@ fn remade(wallet: &Wallet, payout: &Payout, version: &PayoutVersion) -> Result<P
     }
     let mut txid: [u8; 32] = plan.txid.to_byte_array();
     txid.reverse();
-    let change = (version.change_sats, version.change_vout);
+    let change = (version.change_sats.0, version.change_vout);
     if txid[..] != version.txid[..]
-        || plan.fee_sats != version.fee_sats
+        || plan.fee_sats != version.fee_sats.0
         || plan.change.unwrap_or_default() != change
     {
         let message = "transaction id, fee or change are not those of the PSBT";
@@ -268,7 +268,7 @@ fn coin(input: &dctrl_proto::v1::PayoutInput) -> Result<Coin, Failure> {
     }
     Ok(Coin {
         outpoint: OutPoint::new(Txid::from_byte_array(txid), outpoint.vout),
-        sats: input.amount_sats,
+        sats: input.amount_sats.0,
         chain: if input.change {
             Chain::Change
         } else {
@@ -322,7 +322,7 @@ fn unusual(
     };
     let paid: u64 = recipients(payout, version)
         .iter()
-        .map(|one| one.amount_sats)
+        .map(|one| one.amount_sats.0)
         .sum();
     let part = paid / FEE_PART;
     say(
@@ -330,7 +330,7 @@ fn unusual(
         format!("the fee is more than 1 in {FEE_PART} of what is paid"),
     );
     say(
-        plan.fee_sats > rules.fee_sats_max,
+        plan.fee_sats > rules.fee_sats_max.0,
         format!("the fee is above the limit of {} sats", rules.fee_sats_max),
     );
     say(

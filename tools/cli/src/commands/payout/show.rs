@@ -39,7 +39,7 @@ pub(super) fn list(list: &PayoutList) -> String {
             payout.id.clone(),
             state(payout.state()),
             sats(payout.amount_sats),
-            payout.creator.clone(),
+            payout.creator.to_string(),
             since(payout),
             or_dash(&payout.awaits).to_owned(),
         ]);

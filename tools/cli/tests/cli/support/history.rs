@@ -27,7 +27,7 @@ impl Federation {
         federation.genesis = Genesis {
             chain_genesis_hash: vec![9; 32],
             members: vec![Member {
-                id: "olga".to_owned(),
+                id: "olga".into(),
                 name: "Olga".to_owned(),
                 key: Identity::generate().unwrap().public_key().to_vec(),
                 roles: vec!["operator".to_owned()],
@@ -40,7 +40,7 @@ impl Federation {
                 heartbeat_ms_max: 120_000,
                 price_age_ms_max: 60_000,
                 depths: vec![DepthRule {
-                    sats_max: 1_000_000,
+                    sats_max: Sats(1_000_000),
                     confirmations: 1,
                 }],
                 final_depth: 6,

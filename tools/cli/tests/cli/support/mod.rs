@@ -189,11 +189,11 @@ pub(crate) fn quoted(address: &str) -> Event {
     Event::Vend(VendChanged {
         vend: Some(Vend {
             id: "vend-1".to_owned(),
-            machine_id: "m1".to_owned(),
+            machine_id: "m1".into(),
             slot: "A1".to_owned(),
             product_id: "club-mate".to_owned(),
             state: VendState::Reserved.into(),
-            price_sats: 1500,
+            price_sats: Sats(1500),
             address: address.to_owned(),
             expires_at_ms: 1_750_000_900_000,
             ..Vend::default()

@@ -223,7 +223,7 @@ impl dctrl_server::Dctrl for Script {
         Ok(Response::new(Balances {
             height: HEIGHT,
             accounts: self.books.accounts.clone(),
-            sum_sats: 0,
+            sum_sats: SignedSats::ZERO,
         }))
     }
     async fn get_block(&self, _: Request<GetBlockRequest>) -> Answer<BlockReply> {

@@ -50,6 +50,6 @@ impl Action for MembershipApply {
             "The club has not answered yet.",
         );
         clubs::keep(scope, &membership);
-        membership.member_id
+        membership.member_id.into()
     }
 }

@@ -1,7 +1,7 @@
 //! `membership.end`: notice, a ban, or an application that is turned down.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DuesInvoice, Membership, MembershipEnd, Refusal, Standing};
+use dctrl_proto::v1::{DuesInvoice, Membership, MembershipEnd, Refusal, Sats, Standing};
 
 use crate::StateRead;
 use crate::club::contracts;
@@ -17,7 +17,9 @@ use crate::identity::club_records;
 fn last_day(state: &dyn StateRead, file: &File) -> Day {
     let payer = club_records::membership(state, file.membership.payer_id()).ok();
     let stands = |one: &DuesInvoice| {
-        dues::day(&one.from_on) <= file.today || one.paid_sats + one.transferred_amount > 0
+        dues::day(&one.from_on) <= file.today
+            || one.paid_sats > Sats::ZERO
+            || one.transferred_amount > 0
     };
     let mut own = invoices::newest(state, payer.as_ref().unwrap_or(&file.membership))
         .take_while(|one| one.site_id == file.club.site_id);
@@ -118,6 +120,6 @@ impl Action for MembershipEnd {
             contracts::membership::ban(scope, &self.member_id, &file.club.site_id, file.today);
         }
         file.close(scope);
-        self.member_id
+        self.member_id.into()
     }
 }

@@ -3,8 +3,8 @@
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Member, MemberStatus, Membership, MembershipSet, Refusal, RefusalCode, SealedDetails,
-    SiteMember, Standing,
+    Member, MemberId, MemberStatus, Membership, MembershipSet, Refusal, RefusalCode, SealedDetails,
+    SiteId, SiteMember, Standing,
 };
 
 use crate::StateRead;
@@ -106,8 +106,8 @@ pub(in crate::club::clubs) fn begin(
 /// What a new member is at the club's site.
 pub(in crate::club::clubs) fn at_site(
     state: &dyn StateRead,
-    site_id: &str,
-    id: &str,
+    site_id: &SiteId,
+    id: &MemberId,
 ) -> Result<SiteMember, Refusal> {
     let mut row = people::with(state, site_id, id, &["member".to_owned()]);
     row.roles.retain(|role| role != "guest");
@@ -188,6 +188,6 @@ impl Action for MembershipSet {
             persons::keep_sealed(scope, &self.member_id, details);
         }
         dues::File::open(scope, plan.membership).close(scope);
-        self.member_id
+        self.member_id.into()
     }
 }

@@ -200,6 +200,6 @@ impl Action for ClubSet {
             crate::vending::programs::zone_changed(scope, &club.site_id);
         }
         reports::club_changed(scope, &before, &club);
-        club.site_id
+        club.site_id.into()
     }
 }

@@ -1,6 +1,6 @@
 //! `contract.notice`: one party ends it, as early as its terms allow.
 
-use dctrl_proto::v1::{Contract, ContractNotice, ContractVersion, Refusal};
+use dctrl_proto::v1::{Contract, ContractNotice, ContractVersion, MemberId, Refusal};
 
 use crate::club::contracts::{self, membership, parties, review};
 use crate::club::dues;
@@ -81,7 +81,7 @@ impl Action for ContractNotice {
         );
         // Signatures from before would undo the notice.
         contracts::drop_proposed(scope, &mut contract, &words);
-        contracts::write(scope, &contract, "", &words);
+        contracts::write(scope, &contract, &MemberId::NONE, &words);
         review::review(scope, contract);
         self.contract_id
     }

@@ -3,7 +3,7 @@
 use dctrl_proto::contract::digest;
 use dctrl_proto::v1::{
     ActionBody, Contract, ContractKind, ContractPropose, ContractState, ContractTerms,
-    ContractVersion, Refusal,
+    ContractVersion, Refusal, Sats,
 };
 use prost::Message;
 
@@ -27,7 +27,7 @@ const DOCUMENT_BYTES_MAX: usize = 32 << 10;
 const PROPOSED: Cap = Cap {
     period_ms: DAY_MS,
     before: 0,
-    sats_max: 50,
+    sats_max: Sats(50),
 };
 
 /// The payload with its terms unread.
@@ -157,7 +157,7 @@ impl Action for ContractPropose {
             view.state,
             &text(keys::PROPOSALS, caller.member_id()?),
             view.time_ms,
-            1,
+            Sats(1),
         );
         ensure(has_room, || {
             exhausted(
@@ -187,7 +187,7 @@ impl Action for ContractPropose {
         caller: &Caller,
     ) -> String {
         let (id, by) = (contract.id.clone(), &caller.signing_member().id);
-        PROPOSED.add(scope, text(keys::PROPOSALS, by), 1);
+        PROPOSED.add(scope, text(keys::PROPOSALS, by), Sats(1));
         contracts::drop_proposed(
             scope,
             &mut contract,

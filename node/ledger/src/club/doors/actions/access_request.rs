@@ -27,6 +27,6 @@ impl Action for DoorKnock {
 
     fn execute(self, verdict: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         doors::order(scope, &self.machine_id, self.nonce, verdict);
-        self.machine_id
+        self.machine_id.into()
     }
 }

@@ -1,7 +1,7 @@
 //! `door.open`: a member's key in the place of a fob.
 
 use dctrl_proto::site::is_admin_role;
-use dctrl_proto::v1::{DoorOpen, Passage, Refusal, Verdict};
+use dctrl_proto::v1::{DoorOpen, MemberId, Passage, Refusal, Verdict};
 
 use crate::club::doors;
 use crate::core::caller::Caller;
@@ -13,7 +13,7 @@ use crate::identity::sites::rights;
 use crate::vending::machines;
 
 impl Action for DoorOpen {
-    type Plan = String;
+    type Plan = MemberId;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)
@@ -59,6 +59,6 @@ impl Action for DoorOpen {
             ..Passage::default()
         };
         doors::access_log::note(scope, &mut passage);
-        passage.machine_id
+        passage.machine_id.into()
     }
 }

@@ -92,6 +92,6 @@ impl Action for DoorSet {
         } else {
             scope.put(text(machine_records::DOORS, &door.machine_id), &door);
         }
-        door.machine_id
+        door.machine_id.into()
     }
 }

@@ -1,7 +1,7 @@
 //! `dues.billed`: the club's node says what the outside biller has answered. The money is the
 //! club's alone, so that node is believed.
 
-use dctrl_proto::v1::{Billing, DuesBilled, DuesInvoice, DuesState, MailKind, Refusal};
+use dctrl_proto::v1::{Billing, DuesBilled, DuesInvoice, DuesState, MailKind, Refusal, Sats};
 
 use crate::club::dues::{File, invoices, money};
 use crate::core::caller::Caller;
@@ -45,7 +45,7 @@ impl Action for DuesBilled {
             invoice.set_billing(Billing::Paid);
             let amount = invoice.billed_amount;
             membership.credit_amount += money::transfer(scope, &mut invoice, amount, today);
-        } else if invoice.open_sats() > 0
+        } else if invoice.open_sats() > Sats::ZERO
             && invoice.stage() == DuesState::Due
             && invoice.state() != DuesState::Disputed
         {

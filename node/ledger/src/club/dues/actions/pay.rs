@@ -1,6 +1,6 @@
 //! `dues.pay`: from the tab to dues, or what is not needed there back.
 
-use dctrl_proto::v1::{DuesPay, Refusal};
+use dctrl_proto::v1::{DuesPay, MemberId, Refusal};
 
 use crate::club::dues::{self, money};
 use crate::core::caller::Caller;
@@ -12,7 +12,7 @@ use crate::money::tabs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 impl Action for DuesPay {
-    type Plan = String;
+    type Plan = MemberId;
 
     fn check(&self) -> Result<(), Refusal> {
         tabs::amount(self.sats)
@@ -48,6 +48,6 @@ impl Action for DuesPay {
             );
             dues::review(scope, &id);
         }
-        id
+        id.into()
     }
 }

@@ -33,6 +33,6 @@ impl Action for DuesStatement {
     fn execute(self, mut club: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         club.statement_until = club.statement_until.max(self.until);
         clubs::save(scope, club);
-        self.site_id
+        self.site_id.into()
     }
 }

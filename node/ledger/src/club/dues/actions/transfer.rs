@@ -1,7 +1,7 @@
 //! `dues.transfer`: the club has received money, or had to give it back.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{DuesTransfer, Membership, Refusal};
+use dctrl_proto::v1::{DuesTransfer, MemberId, Membership, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::club::dues::money::{self, Way};
@@ -15,13 +15,17 @@ use crate::core::{ids, tables};
 use crate::identity::club_records;
 use crate::identity::sites::rights;
 
-fn key(site_id: &str, id: &str) -> Vec<u8> {
+fn key(site_id: &SiteId, id: &str) -> Vec<u8> {
     text(keys::TRANSFERS, &format!("{site_id}/{id}"))
 }
 
 /// For whom a club has recorded the transfer with this id.
-pub(crate) fn recorded_transfer(state: &dyn StateRead, site_id: &str, id: &str) -> Option<String> {
-    tables::read(state, &key(site_id, id))
+pub(crate) fn recorded_transfer(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    id: &str,
+) -> Option<MemberId> {
+    tables::read::<String>(state, &key(site_id, id)).map(MemberId::from)
 }
 
 impl Action for DuesTransfer {
@@ -71,7 +75,10 @@ impl Action for DuesTransfer {
     }
 
     fn execute(self, membership: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        scope.put(key(&membership.site_id, &self.id), &self.member_id);
+        scope.put(
+            key(&membership.site_id, &self.id),
+            &self.member_id.to_string(),
+        );
         let mut file = dues::File::open(scope, membership);
         let credit = file.membership.credit_amount;
         if self.returned {
@@ -86,6 +93,6 @@ impl Action for DuesTransfer {
             file.membership.credit_amount += self.amount;
         }
         file.close(scope);
-        self.member_id
+        self.member_id.into()
     }
 }

@@ -2,7 +2,9 @@
 
 use dctrl_proto::fob::{WRONG_PIN, pay_bytes};
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Fob, FobPay, MemberStatus, Refusal, Vend, VendState};
+use dctrl_proto::v1::{
+    Fob, FobPay, MemberId, MemberStatus, Refusal, Sats, SiteId, Vend, VendState,
+};
 
 use crate::StateRead;
 use crate::club::fobs::{self, keys};
@@ -18,7 +20,7 @@ use crate::money::{tabs, vend_records};
 use crate::vending::programs::promotion::Promoted;
 use crate::vending::{catalogue, machines, prices, vends};
 
-fn may_buy(view: &View<'_>, member_id: &str, site_id: &str, sats: u64) -> bool {
+fn may_buy(view: &View<'_>, member_id: &MemberId, site_id: &SiteId, sats: Sats) -> bool {
     let state = view.state;
     members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
         && (!rights::is_private(state, site_id)
@@ -30,7 +32,7 @@ fn may_buy(view: &View<'_>, member_id: &str, site_id: &str, sats: u64) -> bool {
 }
 
 /// It does not check whether a PIN is right: a guard can be asked without being counted.
-fn require_within(view: &View<'_>, fob: &Fob, sats: u64, has_pin: bool) -> Result<(), Refusal> {
+fn require_within(view: &View<'_>, fob: &Fob, sats: Sats, has_pin: bool) -> Result<(), Refusal> {
     let within = |most| {
         members::limits::cap(most).allows(view.state, &keys::spent(&fob.id), view.time_ms, sats)
     };

@@ -2,7 +2,7 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Fob, FobRevoke, Refusal};
+use dctrl_proto::v1::{Fob, FobRevoke, Refusal, SiteId};
 
 use crate::club::fobs;
 use crate::core::caller::Caller;
@@ -24,7 +24,8 @@ impl Action for FobRevoke {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let (fob, own) = (fobs::find(view.state, &self.fob_id)?, caller.member_id()?);
         if fob.member_id != own {
-            let cares = |site_id: &str| rights::has(view.state, own, site_id, Permission::People);
+            let cares =
+                |site_id: &SiteId| rights::has(view.state, own, site_id, Permission::People);
             let cares = cares(&fob.site_id) || cares(&people::home(view.state, &fob.member_id));
             ensure(cares && caller.has_admin_key(), fobs::unknown)?;
             caller.may(Self::ACTION, view)?;

@@ -1,7 +1,7 @@
 //! `fob.set`: only its member lets a fob spend, or open the doors of other sites. Else one operator
 //! could make a key to anybody's tab.
 
-use dctrl_proto::v1::{Fob, FobSet, Refusal};
+use dctrl_proto::v1::{Fob, FobSet, Refusal, Sats};
 
 use crate::club::fobs::{self, keys};
 use crate::core::caller::Caller;
@@ -17,7 +17,7 @@ impl Action for FobSet {
     fn check(&self) -> Result<(), Refusal> {
         ids::bytes32("fob_id", &self.fob_id)?;
         ensure(
-            self.pin_day_sats == 0 || self.pin_day_sats > self.day_sats,
+            self.pin_day_sats == Sats::ZERO || self.pin_day_sats > self.day_sats,
             || {
                 invalid(
                     "fob.pin_sum",
@@ -39,11 +39,11 @@ impl Action for FobSet {
     fn execute(self, mut fob: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         (fob.confirmed, fob.day_sats, fob.pin_day_sats) = (true, self.day_sats, self.pin_day_sats);
         fob.everywhere = self.everywhere;
-        if self.new_pin || fob.pin_day_sats == 0 {
+        if self.new_pin || fob.pin_day_sats == Sats::ZERO {
             (fob.has_pin, fob.wrong_pins) = (false, 0);
             scope.delete(keys::pin(&fob.id));
         }
-        let lacks_pin = fob.pin_day_sats > 0 && !fob.has_pin;
+        let lacks_pin = fob.pin_day_sats > Sats::ZERO && !fob.has_pin;
         fob.new_pin_until_ms = if lacks_pin {
             scope.time_ms() + HOUR_MS
         } else {

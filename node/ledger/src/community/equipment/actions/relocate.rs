@@ -1,7 +1,7 @@
 //! `asset.move`: one site sends it, and the other one says that it has come.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Asset, AssetMove, Refusal};
+use dctrl_proto::v1::{Asset, AssetMove, MemberId, Refusal};
 
 use crate::community::equipment;
 use crate::core::caller::Caller;
@@ -47,7 +47,7 @@ impl Action for AssetMove {
                 format!("{} has it: take it back first.", asset.holder_id),
             )
         })?;
-        equipment::require_free(&asset, "", &today.to_string(), "")?;
+        equipment::require_free(&asset, &MemberId::NONE, &today.to_string(), "")?;
         asset.to_site_id.clone_from(&self.site_id);
         Ok(asset)
     }

@@ -1,7 +1,7 @@
 //! `asset.reserve`: some days on which nobody else gets it.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Asset, AssetReserve, Refusal, Reservation};
+use dctrl_proto::v1::{Asset, AssetReserve, MemberId, Refusal, Reservation};
 
 use crate::club::dues;
 use crate::community::equipment;
@@ -84,7 +84,7 @@ impl Action for AssetReserve {
         ensure(is_back, || {
             precond("asset.lent", format!("{} has it then.", asset.holder_id))
         })?;
-        equipment::require_free(&asset, "", &from_on, &until_on)?;
+        equipment::require_free(&asset, &MemberId::NONE, &from_on, &until_on)?;
         let has_room = asset.reservations.len() < RESERVATIONS_MAX
             && asset
                 .reservations

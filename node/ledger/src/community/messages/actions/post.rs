@@ -1,7 +1,7 @@
 //! `message.post`: one more at the end.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{MessagePost, Refusal, SiteMessage};
+use dctrl_proto::v1::{MemberId, MessagePost, Refusal, SiteMessage};
 
 use crate::community::messages;
 use crate::core::caller::Caller;
@@ -14,7 +14,7 @@ use crate::identity::sites::{groups, rights};
 const NAMED_MAX: usize = 100;
 
 impl Action for MessagePost {
-    type Plan = String;
+    type Plan = MemberId;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("site_id", &self.site_id)?;
@@ -32,7 +32,7 @@ impl Action for MessagePost {
         messages::check_text(&self.text)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
         messages::require_writer(view, caller, &self.site_id)?;
         let (state, site_id, group) = (view.state, &self.site_id, &self.group);
         if !group.is_empty() {
@@ -54,7 +54,7 @@ impl Action for MessagePost {
         Ok(caller.member_id()?.to_owned())
     }
 
-    fn execute(self, author_id: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, author_id: MemberId, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let before = messages::newest(scope, &self.site_id).unwrap_or_default();
         let message = SiteMessage {
             site_id: self.site_id,

@@ -1,7 +1,7 @@
 //! `budget.move`: sats between the own tab and a site's budget.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{BudgetMove, Refusal};
+use dctrl_proto::v1::{BudgetMove, MemberId, Refusal, Sats, SiteId};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -17,9 +17,9 @@ use crate::money::{books, tabs};
 /// Refuses to give a member more than a budget has.
 pub(super) fn require(
     state: &dyn StateRead,
-    site_id: &str,
-    member_id: &str,
-    sats: u64,
+    site_id: &SiteId,
+    member_id: &MemberId,
+    sats: Sats,
 ) -> Result<(), Refusal> {
     let has = books::budget_sats(state, site_id);
     ensure(sats <= has, || {
@@ -74,6 +74,6 @@ impl Action for BudgetMove {
                 self.sats,
             );
         }
-        self.site_id
+        self.site_id.into()
     }
 }

@@ -1,7 +1,7 @@
 //! `promise.edit`: what a device has changed, however long ago it read the list.
 
 use dctrl_proto::v1::{
-    Promise, PromiseConflict, PromiseEdit, PromiseFields, PromiseKind, PromiseList, Refusal,
+    Promise, PromiseConflict, PromiseEdit, PromiseFields, PromiseKind, PromiseList, Refusal, Sats,
 };
 
 use crate::StateRead;
@@ -23,7 +23,9 @@ pub(super) fn require_say(
     wanted: &PromiseFields,
 ) -> Result<(), Refusal> {
     match task.kind() {
-        PromiseKind::Chore if task.says().pays() || wanted.pays() || task.reward_sats > 0 => {
+        PromiseKind::Chore
+            if task.says().pays() || wanted.pays() || task.reward_sats > Sats::ZERO =>
+        {
             lists::require_treasurer(state, caller, list)
         }
         PromiseKind::Chore => Ok(()),
@@ -84,7 +86,7 @@ impl Action for PromiseEdit {
         let (now, then) = (task.says(), was.says());
         let (is_moved, grows_anew) = (
             (&now.due_on, &now.repeat) != (&then.due_on, &then.repeat),
-            then.month_sats == 0 && now.month_sats > 0,
+            then.month_sats == Sats::ZERO && now.month_sats > Sats::ZERO,
         );
         if is_moved {
             task.anchor_on.clear();

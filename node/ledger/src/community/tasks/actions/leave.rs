@@ -1,6 +1,6 @@
 //! `list.leave`: a member goes from a list, or the list goes.
 
-use dctrl_proto::v1::{ListLeave, Promise, PromiseList, Refusal};
+use dctrl_proto::v1::{ListLeave, MemberId, Promise, PromiseList, Refusal};
 
 use crate::StateRead;
 use crate::community::tasks::{self, keys, lists, time};
@@ -56,7 +56,8 @@ impl Action for ListLeave {
                 tasks::forget(scope, &task);
                 scope.emit_record(tasks::record(time::gone(&task, scope.time_ms())));
             }
-            let scores: Vec<_> = tables::walk(scope, &keys::score(&list.id, "")).collect();
+            let scores: Vec<_> =
+                tables::walk(scope, &keys::score(&list.id, &MemberId::NONE)).collect();
             scores.into_iter().for_each(|(key, _)| scope.delete(key));
             scope.delete(keys::clock(&list.id));
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{ListSet, PromiseList, Refusal};
+use dctrl_proto::v1::{ListSet, PromiseList, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::community::tasks::{keys, lists};
@@ -18,7 +18,7 @@ use crate::identity::sites::rights;
 const LISTS_MAX: usize = 100;
 const MEMBERS_MAX: usize = 100;
 
-fn fresh(state: &dyn StateRead, caller: &Caller, site_id: &str) -> Result<PromiseList, Refusal> {
+fn fresh(state: &dyn StateRead, caller: &Caller, site_id: &SiteId) -> Result<PromiseList, Refusal> {
     let mut list = PromiseList {
         id: ids::fresh('l', caller),
         site_id: site_id.to_owned(),

@@ -1,6 +1,8 @@
 //! `promise.make`: a chore, a pledge or a settlement.
 
-use dctrl_proto::v1::{Promise, PromiseKind, PromiseList, PromiseMake, PromiseState, Refusal};
+use dctrl_proto::v1::{
+    MemberId, Promise, PromiseKind, PromiseList, PromiseMake, PromiseState, Refusal,
+};
 
 use crate::community::tasks::{self, fields, lists};
 use crate::core::caller::Caller;
@@ -82,7 +84,7 @@ impl Action for PromiseMake {
             fields: Some(typed),
             made_by: own.to_owned(),
             by_id: if is_chore {
-                String::new()
+                MemberId::NONE
             } else {
                 own.to_owned()
             },

@@ -4,7 +4,9 @@
 
 use dctrl_proto::v1::PromiseKind::{Chore, Settlement};
 use dctrl_proto::v1::PromiseState::{Done, Fulfilled, Pending, Withdrawn};
-use dctrl_proto::v1::{Promise, PromiseList, PromiseMove as Move, PromiseStep, Refusal};
+use dctrl_proto::v1::{
+    MemberId, Promise, PromiseList, PromiseMove as Move, PromiseStep, Refusal, Sats, SignedSats,
+};
 
 use super::{budget, edit};
 use crate::community::tasks::{self, lists, rounds, time};
@@ -22,11 +24,11 @@ pub(crate) struct Plan {
     list: PromiseList,
     task: Promise,
     /// Where the round is fulfilled by it: what that pays.
-    pays_sats: Option<u64>,
+    pays_sats: Option<Sats>,
 }
 
 impl Plan {
-    fn claim(&mut self, view: &View<'_>, own: &str) -> Result<(), Refusal> {
+    fn claim(&mut self, view: &View<'_>, own: &MemberId) -> Result<(), Refusal> {
         let task = &mut self.task;
         ensure(task.kind() == Chore, || {
             precond("promise.kind", "Only a chore is claimed.")
@@ -43,7 +45,7 @@ impl Plan {
         Ok(())
     }
 
-    fn done(&mut self, view: &View<'_>, caller: &Caller, sats_max: u64) -> Result<(), Refusal> {
+    fn done(&mut self, view: &View<'_>, caller: &Caller, sats_max: Sats) -> Result<(), Refusal> {
         let own = caller.member_id()?;
         if self.task.by_id.is_empty() {
             self.claim(view, own)?;
@@ -62,13 +64,14 @@ impl Plan {
         let sats = task.says().sats;
         if task.kind() != Settlement {
             let is_alone = list.site_id.is_empty() && list.member_ids.is_empty();
-            self.pays_sats = is_alone.then_some(0);
+            self.pays_sats = is_alone.then_some(Sats::ZERO);
         } else if task.to_id.is_empty() {
             let tab = tabs::view(view.state, own);
-            ensure(tab.balance_sats >= 0 && tab.debt_sats == 0, || {
-                precond("tab.balance", "Your tab is below zero: top it up first.")
-            })?;
-            self.pays_sats = Some(0);
+            ensure(
+                tab.balance_sats >= SignedSats::ZERO && tab.debt_sats == Sats::ZERO,
+                || precond("tab.balance", "Your tab is below zero: top it up first."),
+            )?;
+            self.pays_sats = Some(Sats::ZERO);
         } else {
             require_seen(sats, sats_max)?;
             members::limits::require(view, caller, sats)?;
@@ -96,7 +99,7 @@ impl Plan {
                 format!("It is promised to {}.", task.to_id),
             )
         })?;
-        if task.reward_sats > 0 {
+        if task.reward_sats > Sats::ZERO {
             lists::require_treasurer(view.state, caller, &self.list)?;
         }
         Ok(())
@@ -113,8 +116,8 @@ impl Plan {
     }
 
     fn trash(&mut self, view: &View<'_>, caller: &Caller, step: Move) -> Result<(), Refusal> {
-        let tidies =
-            self.task.reward_sats == 0 && lists::is_custodian(view.state, caller, &self.list);
+        let tidies = self.task.reward_sats == Sats::ZERO
+            && lists::is_custodian(view.state, caller, &self.list);
         if !tidies {
             self.require_maker(view, caller)?;
         }
@@ -160,7 +163,7 @@ impl Plan {
                 self.require_other_side(view, caller)?;
                 let sats = self.task.reward_sats;
                 require_seen(sats, step.sats)?;
-                if sats > 0 {
+                if sats > Sats::ZERO {
                     members::limits::require(view, caller, sats)?;
                 }
                 budget::require(view.state, &self.list.site_id, &self.task.by_id, sats)?;
@@ -182,7 +185,7 @@ impl Plan {
     }
 }
 
-fn require_seen(sats: u64, seen: u64) -> Result<(), Refusal> {
+fn require_seen(sats: Sats, seen: Sats) -> Result<(), Refusal> {
     ensure(sats <= seen, || {
         aborted(
             "promise.sats",
@@ -245,10 +248,10 @@ impl Action for PromiseStep {
                 PrepaidBalance::tab(&task.by_id),
                 self.step() == Move::Confirm,
             );
-            if sats > 0 {
+            if sats > Sats::ZERO {
                 members::limits::count(scope, caller, sats);
             }
-            if sats > 0 && is_confirmed {
+            if sats > Sats::ZERO && is_confirmed {
                 prepaid_balance::give(
                     scope,
                     &task.by_id,
@@ -257,7 +260,7 @@ impl Action for PromiseStep {
                     &by,
                     sats,
                 );
-            } else if sats > 0 {
+            } else if sats > Sats::ZERO {
                 let text = format!("settlement from {} to {}", task.by_id, task.to_id);
                 prepaid_balance::give(
                     scope,

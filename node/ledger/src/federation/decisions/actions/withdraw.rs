@@ -38,7 +38,7 @@ impl Action for DecisionWithdraw {
     }
 
     fn execute(self, mut open: OpenDecision, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let by = caller.signing_member().id.as_str();
+        let by = &caller.signing_member().id;
         let detail = if recovers(&open) == Some(by) {
             "The member objects."
         } else if open.proposed_by == by {

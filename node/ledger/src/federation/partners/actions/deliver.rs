@@ -3,7 +3,7 @@
 
 use dctrl_consensus::BlockHeader;
 use dctrl_proto::v1::partner_letter::Kind;
-use dctrl_proto::v1::{Partner, PartnerDeliver, PartnerLetter, Refusal};
+use dctrl_proto::v1::{Partner, PartnerDeliver, PartnerLetter, Refusal, Sats};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -26,7 +26,7 @@ fn carry_out(
             let is_fit =
                 offer.credit_sats_max <= SATS_MAX && ids::text("address", &offer.address).is_ok();
             if !is_fit {
-                (offer.credit_sats_max, offer.address) = (0, String::new());
+                (offer.credit_sats_max, offer.address) = (Sats::ZERO, String::new());
             }
             partner.theirs = Some(offer);
             if !partner.is_in_force() {

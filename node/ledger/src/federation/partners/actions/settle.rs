@@ -1,7 +1,7 @@
 //! `partner.ask`, `partner.settle` and `partner.pay`
 
 use dctrl_proto::v1::{
-    FederationPart, PartnerAsk, PartnerPay, PartnerSettle, PayoutRecipient, Refusal,
+    FederationPart, MemberId, PartnerAsk, PartnerPay, PartnerSettle, PayoutRecipient, Refusal, Sats,
 };
 
 use crate::core::caller::Caller;
@@ -25,7 +25,7 @@ impl Action for PartnerAsk {
 
     fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {
         partners::change(scope, &self.partner_id, |scope, partner| {
-            calls::ask(scope, partner, "", 0)
+            calls::ask(scope, partner, &MemberId::NONE, Sats::ZERO)
         })
         .to_string()
     }
@@ -60,7 +60,7 @@ impl Action for PartnerPay {
         let partner = partners::find(view.state, &self.partner_id)?;
         let (account, due) = money::due_to(view.state, &partner);
         let amount_sats = due.min(payouts::left(view));
-        ensure(amount_sats > 0, || {
+        ensure(amount_sats > Sats::ZERO, || {
             precond(
                 "payout.nothing",
                 "Nothing is due, or the limits for payouts leave nothing today.",

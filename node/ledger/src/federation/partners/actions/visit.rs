@@ -68,7 +68,7 @@ impl Action for VisitBegin {
             name: if ids::name("name", &member.name).is_ok() {
                 member.name
             } else {
-                member.id.clone()
+                member.id.to_string()
             },
             member_id: member.id,
             key: if signs_there {

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::v1::manifest::Cage;
-use dctrl_proto::v1::{Refusal, Release, ReleasePublish, ReleaseStage, ReleaseState, SiteFile};
+use dctrl_proto::v1::{
+    Refusal, Release, ReleasePublish, ReleaseStage, ReleaseState, SiteFile, SiteId,
+};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -56,7 +58,7 @@ impl Action for ReleasePublish {
         let (state, id) = (view.state, &self.addon_id);
         caller.require_full()?;
         let publisher_id = caller.member_id()?;
-        let mut site_ids: Vec<String> = addons::following(state, publisher_id, id)
+        let mut site_ids: Vec<SiteId> = addons::following(state, publisher_id, id)
             .into_iter()
             .map(|one| one.site_id)
             .collect();

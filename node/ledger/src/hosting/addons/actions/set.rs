@@ -1,7 +1,7 @@
 //! `addon.set`: a site says where an add-on runs, and whose releases it takes.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Addon, AddonSet, Refusal};
+use dctrl_proto::v1::{Addon, AddonSet, Refusal, SiteId};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exhausted};
@@ -32,7 +32,7 @@ impl Action for AddonSet {
         nodes::require_named(state, &self.node)?;
         members::require(state, &self.publisher_id)?;
         addons::find(state, &self.site_id, &self.id).or_else(|_| {
-            let top = |id: &str| sites::lineage(state, id).last().map(|site| site.id);
+            let top = |id: &SiteId| sites::lineage(state, id).last().map(|site| site.id);
             let (all, own): (Vec<Addon>, _) = (tables::rows(state, addons::ADDONS).collect(), top(&self.site_id));
             let has_room = all.iter().filter(|one| top(&one.site_id) == own).count() < AT_A_SITE_MAX && all.len() < ALL_MAX;
             ensure(has_room, || {

@@ -3,7 +3,7 @@
 use dctrl_proto::member_key::{invitation_id, invitation_proof_bytes};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    FederationPart, InvitationAccept, Member, MemberStatus, Refusal, SiteMember,
+    FederationPart, InvitationAccept, Member, MemberId, MemberStatus, Refusal, SiteMember,
 };
 
 use crate::core::caller::{Caller, Principal, limits};
@@ -23,7 +23,7 @@ pub(crate) struct Joined {
     at_site: Option<SiteMember>,
 }
 
-fn accepted(caller: &Caller, member_id: &str) -> Vec<u8> {
+fn accepted(caller: &Caller, member_id: &MemberId) -> Vec<u8> {
     text(
         ACCEPTED,
         &format!("{}/{member_id}", invitation_id(&caller.key)),
@@ -163,6 +163,6 @@ impl Action for InvitationAccept {
             invitations::save(scope, issued);
             scope.put_bytes(accepted(caller, &self.member_id), &[]);
         }
-        self.member_id
+        self.member_id.into()
     }
 }

@@ -1,7 +1,7 @@
 //! `invitation.cancel`: an invitation lets nobody in any more.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{InvitationCancel, IssuedInvitation, Refusal};
+use dctrl_proto::v1::{InvitationCancel, IssuedInvitation, Refusal, SiteId};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -19,7 +19,10 @@ impl Action for InvitationCancel {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<IssuedInvitation, Refusal> {
         let issued = invitations::find(view.state, &self.invitation_id)?;
-        let site = issued.invitation.as_ref().map_or("", |one| &one.site_id);
+        let site = issued
+            .invitation
+            .as_ref()
+            .map_or(const { &SiteId::NONE }, |one| &one.site_id);
         rights::require(view.state, caller, Self::ACTION, site)?;
         Ok(issued)
     }

@@ -25,7 +25,8 @@ impl Action for InvitationMake {
         })?;
         match invitation.site_id.as_str() {
             "" => caller.require(&[Role::Operator])?,
-            site => {
+            _ => {
+                let site = &invitation.site_id;
                 rights::site(view.state, caller, Self::ACTION, site)?;
                 rights::require_permission(
                     view.state,

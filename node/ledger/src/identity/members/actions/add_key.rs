@@ -72,6 +72,6 @@ impl Action for KeyAdd {
     fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
         let id = member.id.clone();
         members::save(scope, member);
-        id
+        id.into()
     }
 }

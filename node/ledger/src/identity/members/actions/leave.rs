@@ -1,7 +1,9 @@
 //! `member.leave`: a member with whom all is settled goes.
 
 use dctrl_proto::action::Role;
-use dctrl_proto::v1::{MemberLeave, MemberStatus, Membership, Refusal, SiteMember};
+use dctrl_proto::v1::{
+    MemberLeave, MemberStatus, Membership, Refusal, Sats, SignedSats, SiteMember,
+};
 
 use crate::core::caller::Caller;
 use crate::core::feature;
@@ -45,11 +47,14 @@ impl Action for MemberLeave {
         )?;
         feature::all().try_for_each(|it| (it.blocks_member_leaving)(view.state, id))?;
         let tab = members::tab(view.state, id);
-        ensure(tab.balance_sats == 0 && tab.debt_sats == 0, || {
-            let message = "Your tab is not at zero: pay what you owe, and have the rest paid \
+        ensure(
+            tab.balance_sats == SignedSats::ZERO && tab.debt_sats == Sats::ZERO,
+            || {
+                let message = "Your tab is not at zero: pay what you owe, and have the rest paid \
                            out or give it to somebody.";
-            precond("member.tab", message)
-        })?;
+                precond("member.tab", message)
+            },
+        )?;
         let mut rows = people::of(view.state, id);
         for row in &mut rows {
             row.roles.clear();
@@ -66,6 +71,6 @@ impl Action for MemberLeave {
         member.set_status(MemberStatus::Left);
         let id = member.id.clone();
         members::save(scope, member);
-        id
+        id.into()
     }
 }

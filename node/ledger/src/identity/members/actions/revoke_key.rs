@@ -53,6 +53,6 @@ impl Action for KeyRevoke {
             decided::follow(scope, &member);
         }
         members::save(scope, member);
-        id
+        id.into()
     }
 }

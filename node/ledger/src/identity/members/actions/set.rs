@@ -104,6 +104,6 @@ impl Action for MemberSet {
         if is_new {
             people::welcome(scope, &caller.signing_member().id, &id);
         }
-        id
+        id.into()
     }
 }

@@ -38,6 +38,6 @@ impl Action for MemberSuspend {
 
     fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
         members::save(scope, member);
-        self.member_id
+        self.member_id.into()
     }
 }

@@ -2,7 +2,7 @@
 //! stay.
 
 use dctrl_proto::site::is_admin_role;
-use dctrl_proto::v1::{Member, Person, PersonErase, Refusal};
+use dctrl_proto::v1::{Member, MemberId, Person, PersonErase, Refusal, SignedSats};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -15,7 +15,7 @@ use crate::identity::sites::people;
 use crate::identity::{club_records, members};
 
 /// A club that is not their home has no say about name and password.
-fn is_whole(state: &dyn StateRead, caller: &Caller, id: &str) -> bool {
+fn is_whole(state: &dyn StateRead, caller: &Caller, id: &MemberId) -> bool {
     caller.member_id() == Ok(id) || club_records::site_of(state, id) == people::home(state, id)
 }
 
@@ -26,7 +26,7 @@ fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
         .flat_map(|row| row.roles)
         .chain(member.roles.clone());
     !member.keys.is_empty()
-        && (members::tab(state, &member.id).balance_sats > 0
+        && (members::tab(state, &member.id).balance_sats > SignedSats::ZERO
             || roles.any(|role| is_admin_role(&role)))
 }
 
@@ -94,6 +94,6 @@ impl Action for PersonErase {
                 },
             );
         }
-        self.member_id
+        self.member_id.into()
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{DataKeeper, Person, PersonSet, Refusal, SealedDetails};
+use dctrl_proto::v1::{DataKeeper, MemberId, Person, PersonSet, Refusal, SealedDetails};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -46,7 +46,7 @@ pub(crate) fn require_sealed(
 }
 
 /// Keeps it in the place of the version before.
-pub(crate) fn keep_sealed(scope: &mut Scope<'_>, member_id: &str, details: SealedDetails) {
+pub(crate) fn keep_sealed(scope: &mut Scope<'_>, member_id: &MemberId, details: SealedDetails) {
     let before = persons::person(scope, member_id);
     persons::save(
         scope,
@@ -77,6 +77,6 @@ impl Action for PersonSet {
 
     fn execute(self, details: SealedDetails, scope: &mut Scope<'_>, _: &Caller) -> String {
         keep_sealed(scope, &self.member_id, details);
-        self.member_id
+        self.member_id.into()
     }
 }

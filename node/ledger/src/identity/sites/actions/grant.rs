@@ -30,6 +30,6 @@ impl Action for SiteGrant {
 
     fn execute(self, row: SiteMember, scope: &mut Scope<'_>, _: &Caller) -> String {
         people::save(scope, row);
-        self.member_id
+        self.member_id.into()
     }
 }

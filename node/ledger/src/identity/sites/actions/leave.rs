@@ -1,6 +1,6 @@
 //! `site.leave`: a member gives up the own roles at a site.
 
-use dctrl_proto::v1::{Refusal, SiteLeave, SiteMember};
+use dctrl_proto::v1::{Refusal, SignedSats, SiteLeave, SiteMember};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -24,7 +24,7 @@ impl Action for SiteLeave {
             not_found("site.own", "You have no role at such a site.")
         })?;
         ensure(
-            !row.home || members::tab(view.state, &row.member_id).balance_sats >= 0,
+            !row.home || members::tab(view.state, &row.member_id).balance_sats >= SignedSats::ZERO,
             || precond("member.tab", "Pay what you owe before you leave your home."),
         )?;
         row.roles.clear();
@@ -34,6 +34,6 @@ impl Action for SiteLeave {
 
     fn execute(self, row: SiteMember, scope: &mut Scope<'_>, _: &Caller) -> String {
         people::save(scope, row);
-        self.site_id
+        self.site_id.into()
     }
 }

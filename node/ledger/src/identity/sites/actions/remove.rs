@@ -1,7 +1,7 @@
 //! `site.remove`: a site that is empty goes.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Refusal, Site, SiteRemove};
+use dctrl_proto::v1::{Refusal, Site, SiteId, SiteRemove};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -52,12 +52,12 @@ impl Action for SiteRemove {
         }
         scope.delete(keys::site(&site.id));
         scope.emit_record(records::site(site, true));
-        self.site_id
+        self.site_id.into()
     }
 }
 
 /// What other features still keep at a site, which the next site of this name would inherit.
-fn blocking_records(state: &dyn StateRead, site_id: &str) -> Vec<String> {
+fn blocking_records(state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
     let mut all: Vec<_> = feature::all()
         .flat_map(|it| it.blocks_site_removal)
         .collect();

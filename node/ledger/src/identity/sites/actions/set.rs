@@ -64,6 +64,6 @@ impl Action for SiteSet {
         if let Some(row) = operator {
             people::save(scope, row);
         }
-        id
+        id.into()
     }
 }

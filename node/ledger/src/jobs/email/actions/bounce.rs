@@ -31,6 +31,6 @@ impl Action for MailBounce {
     fn execute(self, one: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         let member_id = one.member_id.clone();
         email::end(scope, one, MailState::Bounced);
-        member_id
+        member_id.into()
     }
 }

@@ -39,6 +39,6 @@ impl Action for MailChoose {
                 ..person
             },
         );
-        self.member_id
+        self.member_id.into()
     }
 }

@@ -1,7 +1,7 @@
 //! `mail.news`: one text for all members of a club or of a group. Its answer is how many get it.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{MailKind, MailNews, MailTemplate, Membership, Refusal};
+use dctrl_proto::v1::{MailKind, MailNews, MailTemplate, Membership, Refusal, Sats};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -19,7 +19,7 @@ use crate::jobs::email::{self, keys};
 const SENT: Cap = Cap {
     period_ms: DAY_MS,
     before: 0,
-    sats_max: 10,
+    sats_max: Sats(10),
 };
 
 fn template(news: &MailNews) -> MailTemplate {
@@ -46,7 +46,7 @@ impl Action for MailNews {
                 view.state,
                 &text(keys::NEWS_SENT, &self.site_id),
                 view.time_ms,
-                1,
+                Sats(1),
             ),
             || {
                 exhausted(
@@ -67,7 +67,7 @@ impl Action for MailNews {
 
     fn execute(self, readers: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let id = hex::encode(&caller.action_id[..16]);
-        SENT.add(scope, text(keys::NEWS_SENT, &self.site_id), 1);
+        SENT.add(scope, text(keys::NEWS_SENT, &self.site_id), Sats(1));
         scope.put(text(keys::NEWS, &id), &template(&self));
         let posted = readers
             .iter()

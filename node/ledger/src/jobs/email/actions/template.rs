@@ -44,6 +44,6 @@ impl Action for MailTemplateSet {
         } else {
             scope.put(key, &template);
         }
-        self.site_id
+        self.site_id.into()
     }
 }

@@ -1,6 +1,6 @@
 //! `payment.observe`: a node's present view of one payment.
 
-use dctrl_proto::v1::{PaymentObserve, PaymentView, Refusal};
+use dctrl_proto::v1::{PaymentObserve, PaymentView, Refusal, Sats};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -17,7 +17,7 @@ impl Action for PaymentObserve {
     fn check(&self) -> Result<(), Refusal> {
         let txid = self.outpoint.as_ref().map_or(&[][..], |o| &o.txid);
         ids::bytes32("outpoint.txid", txid)?;
-        ensure((1..=SATS_MAX).contains(&self.amount_sats), || {
+        ensure((Sats(1)..=SATS_MAX).contains(&self.amount_sats), || {
             let message = "An amount is 1 to 21 million bitcoin in satoshi.";
             invalid("payment.amount", "amount_sats", message)
         })?;
@@ -71,7 +71,7 @@ impl Action for PaymentObserve {
         let index = self.address_index;
         payments::observe(scope, caller.node(), self);
         vend_records::at_address(scope, index)
-            .or_else(|| tabs::top_up(scope, index).map(|top_up| top_up.member_id))
+            .or_else(|| tabs::top_up(scope, index).map(|top_up| top_up.member_id.into()))
             .unwrap_or_default()
     }
 }

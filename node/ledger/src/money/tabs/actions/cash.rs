@@ -4,7 +4,7 @@
 //! records for themselves, and what one person may record in a day is bounded.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Refusal, TabCash};
+use dctrl_proto::v1::{MemberId, Refusal, Sats, TabCash};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -30,7 +30,7 @@ fn cap(policy: &dctrl_proto::v1::Policy) -> Cap {
 
 /// Where an entry is counted. All who record by a site's roles share one day, since the site can
 /// make as many of them as it likes.
-fn day(state: &dyn StateRead, caller: &Caller, by: &str) -> Vec<u8> {
+fn day(state: &dyn StateRead, caller: &Caller, by: &MemberId) -> Vec<u8> {
     let action = TabCash::ACTION;
     match rights::tops(state, by, action.permission).first() {
         Some(site) if caller.require_role(action.signers).is_err() => {
@@ -41,19 +41,19 @@ fn day(state: &dyn StateRead, caller: &Caller, by: &str) -> Vec<u8> {
 }
 
 /// The cash box of whoever records.
-fn cash_box(member_id: &str) -> String {
+fn cash_box(member_id: &MemberId) -> String {
     format!("{}{member_id}", books::CASH)
 }
 
 /// What is in a cash box.
-fn in_cash_box(state: &dyn StateRead, member_id: &str) -> u64 {
+fn in_cash_box(state: &dyn StateRead, member_id: &MemberId) -> Sats {
     let cash_box = books::account(state, &cash_box(member_id)).balance_sats;
-    u64::try_from(cash_box).unwrap_or_default()
+    cash_box.positive_part()
 }
 
 impl Action for TabCash {
     /// Who records.
-    type Plan = String;
+    type Plan = MemberId;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)?;
@@ -64,7 +64,7 @@ impl Action for TabCash {
         tabs::amount(self.sats)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
         let by = caller.member_id()?.to_owned();
         ensure(by != self.member_id, || {
             denied("tab.own", "Nobody records cash for themselves.")
@@ -97,7 +97,7 @@ impl Action for TabCash {
         Ok(by)
     }
 
-    fn execute(self, by: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, by: MemberId, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let cap = cap(scope.policy());
         cap.add(scope, day(scope, caller, &by), self.sats);
         payable::count(scope, &self.member_id, &by, self.sats, self.paid_out);
@@ -110,6 +110,6 @@ impl Action for TabCash {
             let text = format!("cash paid in: {}", self.reason);
             prepaid_balance::give(scope, id, &text, &cash_box, &prepaid_balance, self.sats);
         }
-        self.member_id
+        self.member_id.into()
     }
 }

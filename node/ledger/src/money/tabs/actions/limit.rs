@@ -34,7 +34,7 @@ impl Action for TabLimit {
         })?;
         let balance =
             prepaid_balance::balance_sats(view.state, &PrepaidBalance::tab(&self.member_id));
-        let used = u64::try_from(-balance).unwrap_or_default();
+        let used = (-balance).positive_part();
         ensure(used <= self.credit_limit_sats, || {
             precond("tab.overdrawn", format!("{used} sats are used already."))
         })
@@ -48,6 +48,6 @@ impl Action for TabLimit {
             ..tabs::tab(scope, &self.member_id)
         };
         tabs::save(scope, &tab);
-        self.member_id
+        self.member_id.into()
     }
 }

@@ -1,6 +1,6 @@
 //! `tab.request_cash`: a member wants cash for what is on the tab.
 
-use dctrl_proto::v1::{Refusal, TabRequestCash};
+use dctrl_proto::v1::{MemberId, Refusal, TabRequestCash};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -12,14 +12,14 @@ use crate::money::tabs::{self, payable};
 
 impl Action for TabRequestCash {
     /// Who asks.
-    type Plan = String;
+    type Plan = MemberId;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("from_member_id", &self.from_member_id)?;
         tabs::amount(self.sats)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
         let id = caller.member_id()?;
         members::require(view.state, &self.from_member_id)?;
         limits::require(view, caller, self.sats)?;
@@ -27,9 +27,9 @@ impl Action for TabRequestCash {
         Ok(id.to_owned())
     }
 
-    fn execute(self, id: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, id: MemberId, scope: &mut Scope<'_>, caller: &Caller) -> String {
         limits::count(scope, caller, self.sats);
         payable::request(scope, &id, &self.from_member_id, self.sats);
-        id
+        id.into()
     }
 }

@@ -2,7 +2,7 @@
 //! an address that the payer has signed for. A payout carries it out.
 
 use dctrl_proto::claim::refund_bytes;
-use dctrl_proto::v1::{Refund, RefundRequest, RefundState, Refusal};
+use dctrl_proto::v1::{MemberId, Refund, RefundRequest, RefundState, Refusal, Sats};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, precond};
@@ -15,7 +15,7 @@ use crate::money::tabs::{self, claims, keys, refunds};
 use crate::money::{books, payouts, vend_records};
 
 /// Less is dust for some kind of address, and is not relayed, satoshi.
-const REFUND_SATS_MIN: u64 = 546;
+const REFUND_SATS_MIN: Sats = Sats(546);
 /// Longest address, bytes: bech32 has at most 90.
 const ADDRESS_BYTES_MAX: usize = 90;
 
@@ -41,7 +41,7 @@ impl Action for RefundRequest {
         let network = address::network(view.genesis)?;
         address::script(&self.address, network, "refund.address", "address")?;
         let most = payouts::most(&payouts::rules(view.genesis));
-        ensure(self.sats <= most || most == 0, || {
+        ensure(self.sats <= most || most == Sats::ZERO, || {
             let message = format!("At most {most} sats are paid out at once: ask for parts.");
             precond("refund.tier", message)
         })?;
@@ -73,7 +73,7 @@ impl Action for RefundRequest {
     ) -> String {
         let member_id = match &prepaid_balance {
             PrepaidBalance::Tab(member_id) => member_id.clone(),
-            PrepaidBalance::Claim(_) => String::new(),
+            PrepaidBalance::Claim(_) => MemberId::NONE,
         };
         if !member_id.is_empty() {
             members::limits::count(scope, caller, self.sats);

@@ -1,6 +1,6 @@
 //! `tab.top_up`: an address of one's own, whose payments are credited.
 
-use dctrl_proto::v1::{Refusal, TabTopUp};
+use dctrl_proto::v1::{MemberId, Refusal, TabTopUp};
 
 use crate::core::address;
 use crate::core::caller::Caller;
@@ -10,7 +10,7 @@ use crate::money::tabs;
 
 impl Action for TabTopUp {
     /// The member, and whether a fresh address is needed.
-    type Plan = (String, bool);
+    type Plan = (MemberId, bool);
 
     fn check(&self) -> Result<(), Refusal> {
         Ok(())
@@ -35,6 +35,6 @@ impl Action for TabTopUp {
             // Emitted again, so that whoever asked finds a certified frame.
             tabs::issued(scope, &member_id);
         }
-        member_id
+        member_id.into()
     }
 }

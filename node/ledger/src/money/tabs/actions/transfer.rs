@@ -1,6 +1,6 @@
 //! `tab.transfer`: give another member what one has.
 
-use dctrl_proto::v1::{MemberStatus, Refusal, TabTransfer};
+use dctrl_proto::v1::{MemberId, MemberStatus, Refusal, TabTransfer};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -13,7 +13,7 @@ use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
 impl Action for TabTransfer {
     /// Who gives.
-    type Plan = String;
+    type Plan = MemberId;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("to_member_id", &self.to_member_id)?;
@@ -21,7 +21,7 @@ impl Action for TabTransfer {
         tabs::amount(self.sats)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
         let from = caller.member_id()?.to_owned();
         ensure(from != self.to_member_id, || {
             let message = "It is on your own tab already.";
@@ -41,7 +41,7 @@ impl Action for TabTransfer {
         Ok(from)
     }
 
-    fn execute(self, from: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, from: MemberId, scope: &mut Scope<'_>, caller: &Caller) -> String {
         members::limits::count(scope, caller, self.sats);
         let text = format!(
             "transfer from {from} to {}: {}",
@@ -54,6 +54,6 @@ impl Action for TabTransfer {
         let between = from.credit();
         prepaid_balance::give(scope, &self.to_member_id, &text, &between, &to, self.sats);
         tabs::emit_record(scope, &from);
-        self.to_member_id
+        self.to_member_id.into()
     }
 }

@@ -1,6 +1,6 @@
 //! `lightning.settle`: an operator pays from the tab what shares have not paid off.
 
-use dctrl_proto::v1::{LightningSettle, Refusal};
+use dctrl_proto::v1::{LightningSettle, MemberId, Refusal};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, precond};
@@ -12,13 +12,13 @@ use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::vending::lightning::{debt, takers};
 
 impl Action for LightningSettle {
-    type Plan = String;
+    type Plan = MemberId;
 
     fn check(&self) -> Result<(), Refusal> {
         tabs::amount(self.sats)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
         let id = caller.member_id()?;
         let owed = debt::owed_sats(view.state, id);
         ensure(self.sats <= owed, || {
@@ -32,7 +32,7 @@ impl Action for LightningSettle {
         Ok(id.to_owned())
     }
 
-    fn execute(self, id: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, id: MemberId, scope: &mut Scope<'_>, caller: &Caller) -> String {
         members::limits::count(scope, caller, self.sats);
         prepaid_balance::spend(
             scope,
@@ -43,6 +43,6 @@ impl Action for LightningSettle {
             self.sats,
         );
         takers::refresh(scope, &id);
-        id
+        id.into()
     }
 }

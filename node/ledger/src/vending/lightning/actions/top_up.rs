@@ -1,6 +1,6 @@
 //! `lightning.top_up`: a member asks for an invoice, and gets an address as well.
 
-use dctrl_proto::v1::{InvoiceState, LightningInvoice, LightningTopUp, Refusal, TabTopUp};
+use dctrl_proto::v1::{InvoiceState, LightningInvoice, LightningTopUp, Refusal, Sats, TabTopUp};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exhausted, precond};
@@ -16,7 +16,7 @@ use crate::vending::lightning::{invoices, keys, takers, top_up};
 const ASKED: Cap = Cap {
     period_ms: 60 * 60 * 1000,
     before: 0,
-    sats_max: 20,
+    sats_max: Sats(20),
 };
 
 impl Action for LightningTopUp {
@@ -33,7 +33,7 @@ impl Action for LightningTopUp {
         }
         tabs::has_room(state, member_id, self.sats)?;
         ensure(
-            ASKED.allows(state, &keys::asked(member_id), view.time_ms, 1),
+            ASKED.allows(state, &keys::asked(member_id), view.time_ms, Sats(1)),
             || {
                 let message = format!(
                     "You have asked for {} invoices in this hour.",
@@ -48,7 +48,7 @@ impl Action for LightningTopUp {
             .min_by_key(|node| !takers::serves(state, node, &home))
             .ok_or_else(|| {
                 let message = match top_up::top_up_sats_max(state) {
-                    0 => "No node takes Lightning now: top up on the chain.".to_owned(),
+                    Sats::ZERO => "No node takes Lightning now: top up on the chain.".to_owned(),
                     most => format!(
                         "Lightning takes {most} sats at most now: top up less, or on the chain."
                     ),
@@ -82,7 +82,7 @@ impl Action for LightningTopUp {
             invoices::withdraw(&mut last, "Another invoice has taken its place.");
             invoices::save(scope, last);
         }
-        ASKED.add(scope, keys::asked(member_id), 1);
+        ASKED.add(scope, keys::asked(member_id), Sats(1));
         scope.put_bytes(keys::last(member_id), id.as_bytes());
         invoices::save(scope, invoice);
         id

@@ -72,7 +72,7 @@ impl Action for MachineHeartbeat {
         if paid_for {
             vends::dispatch_next(scope, &self.machine_id);
         }
-        self.machine_id
+        self.machine_id.into()
     }
 }
 

@@ -61,6 +61,6 @@ impl Action for MachineReport {
         let topic = format!("machine.{}.report", machine.id);
         let reported = MachineReported { report: Some(self) };
         scope.emit(&topic, Event::Report(reported));
-        machine.id
+        machine.id.into()
     }
 }

@@ -67,6 +67,6 @@ impl Action for MachineReset {
         "reset".clone_into(&mut machine.detail);
         machines::save(scope, machine);
         conditions::forget_readings(scope, &self.machine_id);
-        self.machine_id
+        self.machine_id.into()
     }
 }

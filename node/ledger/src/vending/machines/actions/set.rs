@@ -71,6 +71,6 @@ impl Action for MachineSet {
         machine.curve_key = wanted.curve_key;
         machine.enabled = wanted.enabled;
         machines::save(scope, machine);
-        id
+        id.into()
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Refusal, Route, RouteSet};
+use dctrl_proto::v1::{MachineId, Refusal, Route, RouteSet};
 
 use crate::core::caller::Caller;
 use crate::core::keys::text;
@@ -22,7 +22,7 @@ impl Action for RouteSet {
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("id", &self.id)?;
-        let unique: BTreeSet<&String> = self.machine_ids.iter().collect();
+        let unique: BTreeSet<&MachineId> = self.machine_ids.iter().collect();
         ensure(
             unique.len() == self.machine_ids.len() && unique.len() <= STOPS_MAX,
             || {
@@ -37,7 +37,8 @@ impl Action for RouteSet {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
-        let fills = |id: &String| rights::machine(view.state, caller, Self::ACTION, id).map(drop);
+        let fills =
+            |id: &MachineId| rights::machine(view.state, caller, Self::ACTION, id).map(drop);
         self.machine_ids.iter().try_for_each(fills)?;
         match tables::read::<Route>(view.state, &text(ROUTES, &self.id)) {
             // One is enough: the others may have been moved away.

@@ -8,7 +8,7 @@ use dctrl_proto::action::Role;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::VendState::{Quoted, Reserved};
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{MemberStatus, Refusal, Vend, VendQuote};
+use dctrl_proto::v1::{MemberId, MemberStatus, Refusal, Vend, VendQuote};
 use dctrl_wallet::Chain;
 
 use crate::core::caller::Caller;
@@ -153,7 +153,7 @@ impl Action for VendQuote {
 }
 
 /// Refuses to sell on somebody else's tab, or on that of a member who may not buy.
-fn buyer(view: &View<'_>, caller: &Caller, member_id: &str) -> Result<(), Refusal> {
+fn buyer(view: &View<'_>, caller: &Caller, member_id: &MemberId) -> Result<(), Refusal> {
     if member_id.is_empty() {
         return Ok(());
     }
@@ -177,7 +177,7 @@ fn buyer(view: &View<'_>, caller: &Caller, member_id: &str) -> Result<(), Refusa
 
 /// Only the member spends what is on the tab: a machine or operator that could
 /// name any member would otherwise hold everybody's money.
-fn own_tab(caller: &Caller, member_id: &str) -> Result<(), Refusal> {
+fn own_tab(caller: &Caller, member_id: &MemberId) -> Result<(), Refusal> {
     let own = caller.member.as_ref().map(|own| own.id.as_str());
     ensure(own == Some(member_id), || {
         denied("vend.tab", "You can buy on your own tab only.")

@@ -3,7 +3,7 @@
 //! What comes for the vend later goes the same way, and so does what vanishes.
 
 use dctrl_proto::claim::redeem_bytes;
-use dctrl_proto::v1::{ClaimRedeem, Refusal, Vend};
+use dctrl_proto::v1::{ClaimRedeem, MemberId, Refusal, Sats, Vend};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, precond};
@@ -18,7 +18,7 @@ use crate::vending::vends;
 /// The vend, and who redeems.
 pub(crate) struct Plan {
     vend: Box<Vend>,
-    member_id: String,
+    member_id: MemberId,
 }
 
 impl Action for ClaimRedeem {
@@ -36,7 +36,7 @@ impl Action for ClaimRedeem {
         let bytes = redeem_bytes(&cluster, &vend.id, &member_id);
         claims::is_theirs(&vend, caller, &bytes, &self.signature)?;
         let sats = prepaid_balance::own_sats(view.state, &PrepaidBalance::of(&vend));
-        ensure(sats > 0, || {
+        ensure(sats > Sats::ZERO, || {
             precond("claim.empty", "Nothing is left over of this vend.")
         })?;
         tabs::has_room(view.state, &member_id, sats)?;

@@ -1,4 +1,4 @@
-use dctrl_proto::v1::{Outpoint, PayoutParent, PayoutRecipient, Posting};
+use dctrl_proto::v1::{Outpoint, PayoutParent, PayoutRecipient, Posting, SignedSats};
 
 use super::*;
 
@@ -18,17 +18,18 @@ impl Books {
     fn post(&mut self, reference: &str, postings: &[(&str, i64)]) {
         for (name, sats) in postings {
             match self.accounts.iter_mut().find(|one| one.name == *name) {
-                Some(account) => account.balance_sats += sats,
+                Some(account) => account.balance_sats.0 += sats,
                 None => self.accounts.push(Account {
                     name: (*name).to_owned(),
-                    balance_sats: *sats,
+                    balance_sats: SignedSats(*sats),
                 }),
             }
         }
-        self.accounts.retain(|one| one.balance_sats != 0);
+        self.accounts
+            .retain(|one| one.balance_sats != SignedSats::ZERO);
         let posting = |(account, amount_sats): &(&str, i64)| Posting {
             account: (*account).to_owned(),
-            amount_sats: *amount_sats,
+            amount_sats: SignedSats(*amount_sats),
         };
         self.journal.push(JournalEntry {
             reference: reference.to_owned(),
@@ -48,7 +49,7 @@ fn payment(vout: u32, amount_sats: u64, state: PaymentState) -> Payment {
             txid: vec![0xab],
             vout,
         }),
-        amount_sats,
+        amount_sats: Sats(amount_sats),
         booked: true,
         ..Payment::default()
     };
@@ -58,16 +59,16 @@ fn payment(vout: u32, amount_sats: u64, state: PaymentState) -> Payment {
 
 fn payout(id: &str, recipients: &[u64], reserved_fee_sats: u64) -> Payout {
     let recipient = |sats: &u64| PayoutRecipient {
-        amount_sats: *sats,
+        amount_sats: Sats(*sats),
         ..PayoutRecipient::default()
     };
-    let amount_sats = recipients.iter().sum();
+    let amount_sats = Sats(recipients.iter().sum());
     Payout {
         id: id.to_owned(),
         recipients: recipients.iter().map(recipient).collect(),
         amount_sats,
         reserved_sats: amount_sats,
-        reserved_fee_sats,
+        reserved_fee_sats: Sats(reserved_fee_sats),
         ..Payout::default()
     }
 }
@@ -96,7 +97,7 @@ fn books() -> Books {
                 ..payout("child", &[], 50)
             },
             Payout {
-                reserved_sats: 0,
+                reserved_sats: Sats::ZERO,
                 settled: true,
                 ..payout("cancelled", &[2_000], 80)
             },
@@ -105,13 +106,13 @@ fn books() -> Books {
                 ..payout("owed", &[300, 200], 10)
             },
             Payout {
-                reserved_sats: 0,
+                reserved_sats: Sats::ZERO,
                 settled: true,
-                lost_sats: 500,
+                lost_sats: Sats(500),
                 ..payout("stolen", &[400], 0)
             },
             Payout {
-                reserved_sats: 0,
+                reserved_sats: Sats::ZERO,
                 ..payout("rejected", &[60], 0)
             },
         ],
@@ -169,15 +170,18 @@ fn payments_and_payouts_explain_what_the_chain_and_the_payouts_hold() {
     let books = books();
     books.check().unwrap();
     let of = |name: &str| books.accounts.iter().find(|one| one.name == name).unwrap();
-    assert_eq!(of(BITCOIN).balance_sats, 10_000 - 3_100 - 80 - 500);
-    assert_eq!(of(FEES).balance_sats, 100 + 50 + 80 + 10);
+    assert_eq!(
+        of(BITCOIN).balance_sats,
+        SignedSats(10_000 - 3_100 - 80 - 500)
+    );
+    assert_eq!(of(FEES).balance_sats, SignedSats(100 + 50 + 80 + 10));
 }
 
 #[test]
 fn a_list_that_is_a_satoshi_off_is_found_and_named() {
     type Change = fn(&mut Books);
     let changes: [(&str, Change); 12] = [
-        ("ab:0", |books| books.payments[0].amount_sats += 1),
+        ("ab:0", |books| books.payments[0].amount_sats += Sats(1)),
         ("ab:0", |books| drop(books.payments.remove(0))),
         ("ab:1", |books| books.payments[1].booked = false),
         ("ab:1", |books| {
@@ -185,19 +189,23 @@ fn a_list_that_is_a_satoshi_off_is_found_and_named() {
         }),
         ("ab:3", |books| books.payments[3].booked = true),
         ("paid", |books| books.payout("paid").settled = false),
-        ("paid", |books| books.payout("paid").reserved_sats -= 1),
-        ("child", |books| {
-            books.payout("child").reserved_fee_sats += 1;
+        ("paid", |books| {
+            books.payout("paid").reserved_sats -= Sats(1)
         }),
-        ("stolen", |books| books.payout("stolen").lost_sats -= 1),
+        ("child", |books| {
+            books.payout("child").reserved_fee_sats += Sats(1);
+        }),
+        ("stolen", |books| {
+            books.payout("stolen").lost_sats -= Sats(1)
+        }),
         // The sum is as before.
         ("owed", |books| {
-            books.payout("owed").recipients[0].amount_sats -= 1;
-            books.payout("owed").recipients[1].amount_sats += 1;
+            books.payout("owed").recipients[0].amount_sats -= Sats(1);
+            books.payout("owed").recipients[1].amount_sats += Sats(1);
         }),
         ("owed", |books| drop(books.payouts.remove(3))),
         ("cancelled", |books| {
-            books.payout("cancelled").reserved_sats = 2_000;
+            books.payout("cancelled").reserved_sats = Sats(2_000);
         }),
     ];
     for (position, (name, change)) in changes.into_iter().enumerate() {

@@ -1,6 +1,6 @@
 //! A child that pays for its parent: that it pays only ourselves, and what it lifts.
 
-use dctrl_proto::v1::{Payout, PayoutKind, PayoutVersion};
+use dctrl_proto::v1::{Payout, PayoutKind, PayoutVersion, Sats};
 use dctrl_ui::terminal::table::printable;
 use dctrl_wallet::Plan;
 use serde::Serialize;
@@ -44,8 +44,8 @@ impl Lifts {
         if txids != [parent.txid.as_slice()] {
             return bad("a child spends something else than what it lifts");
         }
-        let rate = |fee_sats: u64, size: u64| {
-            let thousands = fee_sats.saturating_mul(1000).checked_div(size);
+        let rate = |fee_sats: Sats, size: u64| {
+            let thousands = fee_sats.0.saturating_mul(1000).checked_div(size);
             thousands.unwrap_or_default()
         };
         let size = u64::from(parent.virtual_size);
@@ -55,7 +55,7 @@ impl Lifts {
             txid: hex::encode(&parent.txid),
             fee_rate_before: rate(parent.fee_sats, size),
             fee_rate_of_both: rate(
-                parent.fee_sats.saturating_add(plan.fee_sats),
+                parent.fee_sats.saturating_add(Sats(plan.fee_sats)),
                 size.saturating_add(plan.virtual_size),
             ),
         }))

@@ -60,13 +60,13 @@ pub(in crate::commands::payout) fn honest() -> Payout {
                 txid: vec![9; 32],
                 vout: 1,
             }),
-            amount_sats: 60_000,
+            amount_sats: Sats(60_000),
             change: false,
             address_index: 4,
         }],
-        fee_sats: plan.fee_sats,
+        fee_sats: Sats(plan.fee_sats),
         fee_rate: 1_000,
-        change_sats,
+        change_sats: Sats(change_sats),
         change_index: 3,
         change_vout,
         ..PayoutVersion::default()
@@ -75,9 +75,9 @@ pub(in crate::commands::payout) fn honest() -> Payout {
         id: "p1".into(),
         recipients: vec![PayoutRecipient {
             address,
-            amount_sats: 20_000,
+            amount_sats: Sats(20_000),
         }],
-        amount_sats: 20_000,
+        amount_sats: Sats(20_000),
         versions: vec![version],
         ..Payout::default()
     }
@@ -140,7 +140,7 @@ fn child() -> Payout {
     };
     let waits = dctrl_wallet::Parent {
         change: coin(&input).unwrap(),
-        fee_sats: of.fee_sats,
+        fee_sats: of.fee_sats.0,
         virtual_size: 200,
     };
     let plan = dctrl_wallet::child(&wallet, &waits, &terms);
@@ -164,9 +164,9 @@ fn child() -> Payout {
             txid,
             psbt: plan.psbt.serialize(),
             inputs: vec![input],
-            fee_sats: plan.fee_sats,
+            fee_sats: Sats(plan.fee_sats),
             fee_rate: 9_000,
-            change_sats,
+            change_sats: Sats(change_sats),
             change_index: 7,
             change_vout,
             ..PayoutVersion::default()
@@ -219,7 +219,7 @@ fn consolidation() -> Payout {
             txid: vec![9; 32],
             vout,
         }),
-        amount_sats: 1_500,
+        amount_sats: Sats(1_500),
         change: false,
         address_index: vout,
     };
@@ -246,9 +246,9 @@ fn consolidation() -> Payout {
             txid,
             psbt: plan.psbt.serialize(),
             inputs,
-            fee_sats: plan.fee_sats,
+            fee_sats: Sats(plan.fee_sats),
             fee_rate: 1_000,
-            change_sats,
+            change_sats: Sats(change_sats),
             change_index: 5,
             change_vout,
             ..PayoutVersion::default()
@@ -271,7 +271,7 @@ fn a_consolidation_is_said_to_pay_nobody_and_how_many_coins_become_one() {
 #[test]
 fn whatever_the_words_and_the_psbt_do_not_agree_on_is_refused() {
     assert_eq!(
-        refused(|one| one.recipients[0].amount_sats -= 1),
+        refused(|one| one.recipients[0].amount_sats -= Sats(1)),
         "payout.psbt"
     );
     let other = wallet(&genesis()).unwrap().address(Chain::Payments, 901);
@@ -284,7 +284,7 @@ fn whatever_the_words_and_the_psbt_do_not_agree_on_is_refused() {
         "payout.psbt"
     );
     assert_eq!(
-        refused(|one| one.versions[0].change_sats -= 1),
+        refused(|one| one.versions[0].change_sats -= Sats(1)),
         "payout.psbt"
     );
     assert_eq!(
@@ -292,10 +292,13 @@ fn whatever_the_words_and_the_psbt_do_not_agree_on_is_refused() {
         "payout.psbt"
     );
     assert_eq!(
-        refused(|one| one.versions[0].inputs[0].amount_sats += 1),
+        refused(|one| one.versions[0].inputs[0].amount_sats += Sats(1)),
         "payout.psbt"
     );
-    assert_eq!(refused(|one| one.versions[0].fee_sats -= 1), "payout.txid");
+    assert_eq!(
+        refused(|one| one.versions[0].fee_sats -= Sats(1)),
+        "payout.txid"
+    );
     assert_eq!(refused(|one| one.versions[0].txid[0] ^= 1), "payout.txid");
     assert_eq!(
         refused(|one| one.versions[0].psbt.truncate(90)),
