@@ -113,11 +113,7 @@ impl Agent {
         let time_ms = self.machine.time_ms(now).unwrap_or(now.wall_ms);
         let mut main = Vec::new();
         for mut report in reports {
-            // A sensor has this computer's clock, which may be far off.
-            report.observed_at_ms = match report.observed_at_ms {
-                0 => time_ms,
-                wall_ms => time_ms.saturating_sub(now.wall_ms.saturating_sub(wall_ms)),
-            };
+            report.observed_at_ms = in_federation_time(report.observed_at_ms, now.wall_ms, time_ms);
             main.extend(telemetry.take(now.boot_ms, report));
         }
         main.extend(telemetry.due(now.boot_ms));
@@ -224,5 +220,30 @@ impl Agent {
             passage,
             ..Report::default()
         }])
+    }
+}
+
+/// Converts a sensor's time, which is by this computer's clock and may be far off. That clock now
+/// shows `wall_ms`, and the federation's shows `time_ms`. A time of 0 means now.
+fn in_federation_time(observed_at_ms: u64, wall_ms: u64, time_ms: u64) -> u64 {
+    match observed_at_ms {
+        0 => time_ms,
+        _ => time_ms.saturating_sub(wall_ms.saturating_sub(observed_at_ms)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reading_keeps_its_age_however_wrong_the_machines_clock_is() {
+        let time_ms = 1_750_000_000_000;
+        for wall_ms in [60_000, time_ms, 2 * time_ms] {
+            let convert = |observed_at_ms| in_federation_time(observed_at_ms, wall_ms, time_ms);
+            assert_eq!(convert(wall_ms - 300), time_ms - 300);
+            assert_eq!(convert(wall_ms + 300), time_ms, "the clock was set back");
+            assert_eq!(convert(0), time_ms);
+        }
     }
 }

@@ -199,6 +199,11 @@ fn failed() -> Refusal {
 #[cfg(test)]
 mod tests {
     use dctrl_consensus::Limits;
+    use dctrl_ledger::BlockInput;
+    use dctrl_proto::{
+        genesis::cluster_id,
+        v1::{Product, ProductSet, product::Price},
+    };
     use dctrl_store::Options;
 
     use super::*;
@@ -219,5 +224,46 @@ mod tests {
         admission.close("node.stopping", "ask another one");
         let refusal = admission.submit(SignedAction::default()).unwrap_err();
         assert_eq!(refusal.code(), RefusalCode::Unavailable);
+    }
+
+    #[test]
+    fn an_applied_action_gets_its_receipt_while_the_pool_is_full() {
+        let (founded, now_ms) = (crate::testing::founded(), clock::now_ms());
+        let payload = ProductSet {
+            product: Some(Product {
+                id: "mate".to_owned(),
+                name: "Mate".to_owned(),
+                price: Some(Price::PriceSats(1500)),
+                version: 0,
+            }),
+            expected_version: 0,
+        };
+        let (cluster, operator) = (cluster_id(&founded.genesis), &founded.operator);
+        let [known, unknown] =
+            [1, 2].map(|id| operator.sign_action(&cluster, [id; 16], now_ms + 60_000, &payload));
+        let block = BlockInput {
+            height: 1,
+            time_ms: now_ms,
+            transactions: &[&known.encode_to_vec()],
+        };
+        let store = founded.store.clone();
+        let applied = dctrl_ledger::apply(&store.snapshot(), &block);
+        let mut batch = store.begin();
+        batch
+            .block(1, b"", b"")
+            .state(&applied.changes)
+            .outputs(1, &applied.outputs)
+            .executed(1);
+        store.commit(batch).unwrap();
+
+        let (pipeline, _end) = crate::pipeline::channel(&Limits::default()).unwrap();
+        while pipeline.submit(Bytes::from_static(b"filler")).is_ok() {}
+        let admission = Admission::new(store, pipeline, ActionSignatures::default());
+        assert_eq!(
+            admission.submit(unknown).unwrap_err().code(),
+            RefusalCode::Exhausted
+        );
+        let receipt = admission.submit(known).unwrap().receipt.unwrap();
+        assert_eq!(applied.receipts, [receipt]);
     }
 }

@@ -27,6 +27,8 @@ pub mod signatures;
 pub mod space;
 pub mod status;
 pub mod stopping;
+#[cfg(test)]
+mod testing;
 mod trace;
 pub mod void;
 mod waiting;

@@ -122,7 +122,8 @@ impl Worker for InvoiceWorker {
     }
 
     fn step(&mut self, context: &Context) -> Result<Next, Error> {
-        let pause = self.serve(context);
+        let begun = Instant::now();
+        let pause = self.serve(|| context.keep_going(), || begun.elapsed());
         self.measure();
         for (subject, ended) in self.outbox.work((self.common.clock)(), &self.rpc) {
             if let (Subject::Invoice(id), Ended::Refused(refusal)) = (subject, ended) {
@@ -170,8 +171,8 @@ impl InvoiceWorker {
 
     /// Does what invoices need, unless a report is on its way; returns when to go on. Those that
     /// only wait come last and take turns, so that a slow node keeps no buyer waiting for them.
-    fn serve(&mut self, context: &Context) -> Duration {
-        let (mut trouble, mut pause, since) = (None, self.poll, Instant::now());
+    fn serve(&mut self, keep_going: impl Fn() -> bool, elapsed: impl Fn() -> Duration) -> Duration {
+        let (mut trouble, mut pause) = (None, self.poll);
         let is_urgent = |it: &LightningInvoice| {
             matches!(
                 it.state(),
@@ -181,9 +182,9 @@ impl InvoiceWorker {
         let mut all: Vec<_> = self.invoices.iter().collect();
         all.sort_by_key(|(id, invoice)| (!is_urgent(invoice), **id <= self.last_polled));
         let mut has_polled = false;
-        for (id, invoice) in all.into_iter().take_while(|_| context.keep_going()) {
+        for (id, invoice) in all.into_iter().take_while(|_| keep_going()) {
             if !is_urgent(invoice) {
-                if std::mem::replace(&mut has_polled, true) && since.elapsed() > POLL {
+                if std::mem::replace(&mut has_polled, true) && elapsed() > POLL {
                     pause = Duration::ZERO;
                     break;
                 }
@@ -261,3 +262,6 @@ fn rounded(Sats(sats): Sats) -> Sats {
     let step = 10_u64.pow(sats.checked_ilog10().unwrap_or_default().saturating_sub(1));
     Sats(sats - sats % step)
 }
+
+#[cfg(test)]
+mod tests;

@@ -45,6 +45,23 @@ pub(super) struct Mirror {
     nodes: Vec<(String, Client)>,
 }
 
+/// Until when each node is not asked, so that one that hangs does not hold up the others.
+struct Pauses(Vec<Instant>);
+
+impl Pauses {
+    fn is_paused(&self, node: usize, now: Instant) -> bool {
+        now < self.0[node]
+    }
+
+    fn are_all_paused(&self, now: Instant) -> bool {
+        self.0.iter().all(|until| now < *until)
+    }
+
+    fn brought_nothing(&mut self, node: usize, asked: Instant, now: Instant) {
+        self.0[node] = now + (now - asked) * REST_TIMES;
+    }
+}
+
 /// Keeps the blocks up to the first that is wrong, and says what is wrong with that.
 fn take(store: &Store, blocks: Vec<FinalBlock>) -> anyhow::Result<Option<replay::Wrong>> {
     let (state, mut changes, mut batch) = (store.snapshot(), ChangeSet::new(), store.begin());
@@ -135,12 +152,12 @@ impl Mirror {
         troubles: &watch::Sender<String>,
     ) -> anyhow::Result<()> {
         let mut said = vec![String::new(); self.nodes.len()];
-        let mut rests = vec![Instant::now(); self.nodes.len()];
+        let mut pauses = Pauses(vec![Instant::now(); self.nodes.len()]);
         for (at, (url, mut client)) in self.nodes.into_iter().enumerate().cycle() {
             let (after_height, asked) = (heights.borrow().final_height, Instant::now());
-            if asked < rests[at] {
+            if pauses.is_paused(at, asked) {
                 // Others go on meanwhile.
-                if rests.iter().all(|until| asked < *until) {
+                if pauses.are_all_paused(asked) {
                     sleep(PAUSE).await;
                 }
                 continue;
@@ -177,10 +194,27 @@ impl Mirror {
             });
             heights.send_replace(progress(&self.store)?);
             if heights.borrow().final_height == after_height {
-                rests[at] = Instant::now() + asked.elapsed() * REST_TIMES;
+                pauses.brought_nothing(at, asked, Instant::now());
                 sleep(PAUSE).await;
             }
         }
         std::future::pending().await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_node_that_hangs_is_passed_over_for_five_times_as_long_as_it_hung() {
+        let start = Instant::now();
+        let after = |seconds| start + Duration::from_secs(seconds);
+        let mut pauses = Pauses(vec![start; 2]);
+        pauses.brought_nothing(0, start, after(60));
+        assert!(!pauses.is_paused(1, after(60)) && !pauses.are_all_paused(after(60)));
+        pauses.brought_nothing(1, after(60), after(61));
+        assert!(pauses.are_all_paused(after(65)) && !pauses.is_paused(1, after(66)));
+        assert!(pauses.is_paused(0, after(359)) && !pauses.is_paused(0, after(360)));
     }
 }

@@ -60,3 +60,32 @@ impl Shadow {
         })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_copy_leaves_out_files_that_only_reserve_space() {
+        let data = tempfile::tempdir().unwrap();
+        fs::create_dir(data.path().join("journal")).unwrap();
+        let files = [
+            ("CURRENT", true),
+            ("journal/segment", true),
+            ("ballast", false),
+            ("journal/spare", false),
+            ("journal/spare-3", false),
+        ];
+        for (name, _) in files {
+            fs::write(data.path().join(name), name).unwrap();
+        }
+        let shadow = Shadow::of(data.path()).unwrap();
+        for (name, is_copied) in files {
+            assert_eq!(
+                shadow.folder.path().join(name).exists(),
+                is_copied,
+                "{name}"
+            );
+        }
+    }
+}

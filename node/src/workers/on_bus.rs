@@ -108,12 +108,7 @@ impl BusWorkers {
     /// nodes of the genesis, which may all be gone. A removed node's workers are not updated, so
     /// that they read its last blocks first.
     pub(crate) fn roster_setter(&self) -> Box<dyn Fn(&NodeRoster) + Send> {
-        let (rosters, seat) = (self.rosters.clone(), self.seat.clone());
-        Box::new(move |roster| {
-            if seat().is_some() {
-                rosters.learn(roster);
-            }
-        })
+        roster_setter(self.rosters.clone(), self.seat.clone())
     }
 
     /// Asks for a block behind a consensus time that somebody waits for.
@@ -383,5 +378,51 @@ impl<'a> Settings<'a> {
         let mut config = ChainNotifierConfig::new(self.backends.clone(), network, hash);
         config.cursor = Some(self.file(log_folder::CURSOR));
         Ok(chain_notifier::start(self.common.clone(), config)?)
+    }
+}
+
+fn roster_setter(rosters: Rosters, seat: Seat) -> Box<dyn Fn(&NodeRoster) + Send> {
+    Box::new(move |roster| {
+        if seat().is_some() {
+            rosters.learn(roster);
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use dctrl_proto::v1::{Genesis, Node, RosterNode};
+
+    use super::*;
+
+    /// The number of the roster whose endpoints the workers know after a change to roster 1.
+    fn known_after_a_change(seat: Option<u32>) -> Option<u64> {
+        let node = Node {
+            name: "alpha".to_owned(),
+            key: Identity::generate().unwrap().public_key().to_vec(),
+            curve_key: vec![2; 32],
+            ..Node::default()
+        };
+        let genesis = Genesis {
+            nodes: vec![node.clone()],
+            ..Genesis::default()
+        };
+        let rosters = Rosters::of(&Federation::from_genesis(&genesis).unwrap());
+        let next = NodeRoster {
+            number: 1,
+            nodes: vec![RosterNode {
+                node: Some(node),
+                ..RosterNode::default()
+            }],
+            ..NodeRoster::default()
+        };
+        roster_setter(rosters.clone(), Arc::new(move || seat))(&next);
+        rosters.node_endpoints().map(|known| known.number)
+    }
+
+    #[test]
+    fn workers_learn_a_new_roster_early_unless_their_node_was_removed() {
+        assert_eq!(known_after_a_change(Some(0)), Some(1));
+        assert_eq!(known_after_a_change(None), None);
     }
 }

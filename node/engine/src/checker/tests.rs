@@ -3,8 +3,9 @@
 use std::sync::Mutex;
 
 use dctrl_consensus::{
-    Digest, Ed25519Signer, NodeIndex, Roster, RosterMember, Signature, Signer,
+    Digest, Ed25519Signer, Event, NodeIndex, Roster, RosterMember, Signature, Signer, Timestamp,
     certificate::signing_bytes,
+    event::EventHeader,
     message::{BlockSignature, Known},
 };
 
@@ -184,4 +185,35 @@ fn the_threads_end_when_nobody_takes_their_messages_any_more() {
         Left::NothingFor(None)
     );
     drop(checker);
+}
+
+#[test]
+fn a_peer_is_charged_for_hashing_each_transaction_even_in_a_malformed_message() {
+    let header = EventHeader {
+        anchor: Digest::ZERO,
+        epoch: 0,
+        creator: NodeIndex(1),
+        seq: 0,
+        timestamp: Timestamp(1),
+        coin: 0,
+        self_parent: None,
+        other_parents: Vec::new(),
+        transaction_count: 0,
+        payload_digest: Digest::ZERO,
+    };
+    let event = Event::create(header, &vec![Bytes::from_static(b"x"); 500], &signer(1));
+    let whole = Message::Events(vec![event]).encode().to_vec();
+    let context = CheckerContext {
+        inbox: Inbox::new(),
+        rules: rules(),
+        took: Arc::default(),
+    };
+    let decode = |bytes| {
+        let (from, messages) = (signer(1).public_key(), vec![bytes]);
+        context.decode(PeerMessages { from, messages }, &Limits::default())
+    };
+    let (good, malformed) = (decode(whole.clone()), decode([whole, vec![0]].concat()));
+    assert_eq!((good.messages.len(), malformed.messages.len()), (1, 0));
+    assert_eq!(good.cost, Cost::transactions(500));
+    assert!(good.cost > Cost::default() && malformed.cost >= good.cost);
 }

@@ -36,7 +36,7 @@ const TRANSACTION_BYTES_MIN: usize = 5;
 const PER_SIGNATURE: Duration = Duration::from_micros(15);
 
 /// What checking messages cost.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd)]
 pub(crate) struct Cost(Duration);
 
 impl Cost {

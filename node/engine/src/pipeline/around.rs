@@ -233,3 +233,58 @@ impl Watch for Around {
         self.views.set_back.notify_one();
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use dctrl_consensus::{Digest, Limits};
+    use dctrl_net::gossip::GossipConfig;
+
+    use super::*;
+    use crate::{
+        membership::roster_of,
+        testing::{ANY_PORT, founded, zap},
+    };
+
+    #[test]
+    fn each_epoch_renews_the_keys_of_the_tls_links() {
+        let (founded, limits) = (founded(), Limits::default());
+        let (store, roster) = (&founded.store, roster_of(&founded.genesis).unwrap());
+        let start = |epoch| EpochStart {
+            epoch,
+            anchor: Digest::ZERO,
+            roster: roster.clone(),
+            me: None,
+        };
+        let (handle, (_commands, wake_end)) = crate::pipeline::channel(&limits).unwrap();
+        let config = GossipConfig {
+            zap: zap(),
+            me: PublicKey(founded.node.public_key()),
+            listen: ANY_PORT.to_owned(),
+            curve_secret: founded.node.curve_secret(),
+            peers: Vec::new(),
+            linger: Duration::ZERO,
+            unanswered_max: Duration::from_secs(15),
+            frame_bytes_max: limits.message_bytes_max,
+            encrypted: true,
+        };
+        let views = Views {
+            summary: Arc::default(),
+            roster: Arc::new(Mutex::new(roster.clone())),
+            gate: handle.gate(),
+            set_back: handle.set_back(),
+            meters: Meters::default(),
+        };
+        let mut around = Around::new(
+            store.clone(),
+            BatchWriter::start(store.clone(), handle.clone(), Arc::default()).unwrap(),
+            States::start(store, &handle, 0, None).unwrap(),
+            Gossip::open(config, handle.waker(), wake_end).unwrap(),
+            checker::Rules::new(start(0), limits),
+            views,
+        );
+        for epoch in 1..=2 {
+            around.epoch(start(epoch));
+            assert_eq!(around.gossip.stats().key_renewals, epoch);
+        }
+    }
+}

@@ -193,3 +193,58 @@ pub(crate) fn reached(roster: NodeRoster, detours: &Detours) -> Vec<Peer> {
     };
     nodes.filter_map(peer).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use std::sync::{Arc, mpsc};
+
+    use dctrl_consensus::Limits;
+    use dctrl_ledger::MemoryState;
+    use dctrl_net::bus::{Bus, BusConfig};
+
+    use super::*;
+    use crate::{
+        membership::Membership,
+        testing::{ANY_PORT, founded, zap},
+    };
+
+    #[test]
+    fn the_workers_learn_the_roster_of_a_state_that_was_taken_over() {
+        let (founded, zap) = (founded(), zap());
+        let (store, own_key) = (founded.store.clone(), founded.node.curve_public());
+        let membership = Membership::of_stranger(founded.genesis.clone()).unwrap();
+        let machines = Machines::new(
+            zap.allowed().clone(),
+            &membership,
+            own_key,
+            &store.snapshot(),
+        );
+        let config = BusConfig {
+            zap,
+            listen: ANY_PORT.to_owned(),
+            rpc_listen: ANY_PORT.to_owned(),
+            curve_secret: founded.node.curve_secret(),
+        };
+        let bus = Bus::start(config, Box::new(|_, _| unreachable!("nobody calls"))).unwrap();
+        let (pipeline, _end) = crate::pipeline::channel(&Limits::default()).unwrap();
+        let (sender, learned) = mpsc::channel();
+        let mut application = LedgerApplication {
+            signatures: ActionSignatures::default(),
+            publisher: Publisher::start(Arc::new(bus), store.clone(), 0).unwrap(),
+            progress: watch::Sender::default(),
+            next_deadline: Box::new(|_| {}),
+            new_roster: Box::new(move |roster| sender.send(roster.clone()).unwrap()),
+            machines: machines.unwrap(),
+            admission: Admission::new(store.clone(), pipeline, ActionSignatures::default()),
+            detours: Detours::default(),
+            approvals: Approvals::in_folder(founded.folder.path()),
+            store,
+        };
+
+        let (mut other, mut state) = (founded.genesis.clone(), MemoryState::default());
+        other.nodes[0].name = "echo".to_owned();
+        state.apply(&dctrl_ledger::genesis(&other).unwrap().changes);
+        application.taken_over(7, &state);
+        assert_eq!(Vec::from_iter(learned.try_iter()), [query::roster(&state)]);
+    }
+}

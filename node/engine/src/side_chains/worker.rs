@@ -40,6 +40,21 @@ struct Supervised {
     waits_ms: Option<u64>,
 }
 
+impl Supervised {
+    /// Notes where the nodes with these names are now. Returns true if one has moved: the chain must
+    /// then be stopped, and may start again at once.
+    fn note_endpoints(&mut self, names: &[&str], present: &NodeRoster) -> bool {
+        let nodes = present.nodes.iter().filter_map(|it| it.node.as_ref());
+        let own = nodes.filter(|node| names.contains(&node.name.as_str()));
+        let endpoints: Vec<_> = own.map(|node| node.gossip_endpoint.clone()).collect();
+        let has_moved = endpoints != self.endpoints;
+        if has_moved {
+            (self.endpoints, self.started_ms) = (endpoints, 0);
+        }
+        has_moved
+    }
+}
+
 /// The worker for side chains. New blocks wake it.
 pub struct SideChainWorker {
     supervisor: Supervisor,
@@ -124,15 +139,8 @@ impl Supervisor {
             tracing::error!(chain = name, why, "a further chain has ended");
             self.chains.all().insert(name.clone(), Err(why));
         }
-        let (names, nodes) = (
-            duty.chain.names(),
-            present.nodes.iter().filter_map(|it| it.node.as_ref()),
-        );
-        let own = nodes.filter(|node| names.contains(&node.name.as_str()));
-        let endpoints: Vec<_> = own.map(|node| node.gossip_endpoint.clone()).collect();
-        if endpoints != one.endpoints {
+        if one.note_endpoints(&duty.chain.names(), present) {
             self.stop(name, one).await;
-            (one.endpoints, one.started_ms) = (endpoints, 0);
         }
         if one.engine.is_none() && one.started_ms + AGAIN_MS <= now_ms {
             one.started_ms = now_ms;
@@ -206,5 +214,43 @@ impl Supervisor {
                 tracing::debug!(%refusal, "an anchor was not taken");
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dctrl_proto::v1::{Node, RosterNode};
+
+    use super::*;
+
+    fn roster(ports: [u16; 2]) -> NodeRoster {
+        let node = |(name, port): (&str, u16)| RosterNode {
+            node: Some(Node {
+                name: name.to_owned(),
+                gossip_endpoint: format!("tcp://192.0.2.1:{port}"),
+                ..Node::default()
+            }),
+            ..RosterNode::default()
+        };
+        NodeRoster {
+            nodes: ["alpha", "bravo"]
+                .into_iter()
+                .zip(ports)
+                .map(node)
+                .collect(),
+            ..NodeRoster::default()
+        }
+    }
+
+    #[test]
+    fn a_side_chain_restarts_at_once_when_one_of_its_own_nodes_has_a_new_address() {
+        let mut chain = Supervised::default();
+        chain.note_endpoints(&["alpha"], &roster([7000, 7010]));
+        chain.started_ms = 5_000;
+        assert!(!chain.note_endpoints(&["alpha"], &roster([7000, 8010])));
+        assert_eq!(chain.started_ms, 5_000);
+        assert!(chain.note_endpoints(&["alpha"], &roster([8000, 8010])));
+        assert_eq!(chain.started_ms, 0);
+        assert!(!chain.note_endpoints(&["alpha"], &roster([8000, 8010])));
     }
 }

@@ -16,6 +16,7 @@ use dctrl_proto::{
     program::digest as sha256,
     v1::{GetPiece, SiteFile, TopicCursor},
 };
+use tokio::task::{JoinHandle, spawn_blocking};
 
 use crate::{
     Fetch, Hosting, PIECE_BYTES,
@@ -142,21 +143,8 @@ impl ReplicationWorker {
 
     async fn round(&mut self) {
         let (client, hosting) = (&self.client, &self.hosting);
-        let (shelf, verifies) = (
-            hosting.parts.shelf.clone(),
-            self.verified_at.elapsed() >= VERIFY,
-        );
-        if verifies {
-            self.verified_at = Instant::now();
-            let shelf = shelf.clone();
-            drop(tokio::task::spawn_blocking(move || {
-                shelf
-                    .list()
-                    .unwrap_or_default()
-                    .iter()
-                    .for_each(|one| drop(shelf.verify(&one.digest)))
-            }));
-        }
+        let shelf = hosting.parts.shelf.clone();
+        drop(verify_if_due(&shelf, &mut self.verified_at, Instant::now()));
         let is_pressed = hosting
             .shelf_bytes()
             .await
@@ -176,6 +164,21 @@ impl ReplicationWorker {
             );
         }
     }
+}
+
+/// Once a day, starts reading all files in the background. A damaged one is removed, so that a later
+/// round fetches it again.
+fn verify_if_due(shelf: &Shelf, verified_at: &mut Instant, now: Instant) -> Option<JoinHandle<()>> {
+    if now.saturating_duration_since(*verified_at) < VERIFY {
+        return None;
+    }
+    *verified_at = now;
+    let shelf = shelf.clone();
+    Some(spawn_blocking(move || {
+        for file in shelf.list().unwrap_or_default() {
+            drop(shelf.verify(&file.digest));
+        }
+    }))
 }
 
 /// Deletes what nothing names, and if space is short what is here only because somebody asked for
@@ -214,3 +217,6 @@ fn sweep(state: &dyn StateRead, node: &str, shelf: &Shelf, is_pressed: bool) -> 
     own.sort_by_key(|one| std::cmp::Reverse((booted.contains(&one.digest), one.time_ms)));
     own
 }
+
+#[cfg(test)]
+mod tests;

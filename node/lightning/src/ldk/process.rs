@@ -51,17 +51,28 @@ pub fn run(signalled: impl FnOnce() + Send + 'static) -> End {
     let (end, ended) = channel();
     let orphaned = end.clone();
     thread::spawn(move || {
-        let _ = io::copy(&mut io::stdin(), &mut io::sink());
-        let _ = orphaned.send(Ok(()));
-        thread::sleep(STOP_MAX);
-        tracing::error!("Lightning does not stop in order, and makes way for the next start");
-        std::process::exit(1);
+        stop_when_orphaned(io::stdin(), &orphaned, STOP_MAX, || std::process::exit(1));
     });
     ends_with(&end, || {
         signalled();
         Ok(())
     });
     serve(&settings, &end, &ended).inspect_err(|error| report_to_node(&error.to_string()))
+}
+
+/// When the node's end of `input` closes, asks for an orderly stop. If the process is still there
+/// after `grace`, calls `exit`.
+fn stop_when_orphaned(
+    mut input: impl io::Read,
+    end: &Sender<End>,
+    grace: Duration,
+    exit: impl FnOnce(),
+) {
+    let _ = io::copy(&mut input, &mut io::sink());
+    let _ = end.send(Ok(()));
+    thread::sleep(grace);
+    tracing::error!("Lightning does not stop in order, and makes way for the next start");
+    exit();
 }
 
 /// A thread whose end is that of the process.
@@ -187,5 +198,24 @@ impl LogWriter for Log {
             LogLevel::Info => tracing::debug!(target: "ldk", "{}", record.args),
             _ => tracing::trace!(target: "ldk", "{}", record.args),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_orphan_is_asked_to_stop_and_forced_to_after_the_grace_period() {
+        let (end, ended) = channel();
+        let (grace, begun) = (Duration::from_millis(10), std::time::Instant::now());
+        let mut at_exit = None;
+        stop_when_orphaned(io::empty(), &end, grace, || {
+            at_exit = Some((
+                matches!(ended.try_recv(), Ok(Ok(()))),
+                begun.elapsed() >= grace,
+            ));
+        });
+        assert_eq!(at_exit, Some((true, true)));
     }
 }

@@ -169,6 +169,7 @@ impl Pump {
     }
 
     pub(super) fn renew_keys(&mut self) {
+        super::stats::count(&self.shared.counters.key_renewals);
         let tls_links = self
             .dialled
             .iter_mut()

@@ -22,6 +22,8 @@ pub struct GossipStats {
     pub oversize: u64,
     /// Own messages over the size limit, not sent.
     pub own_oversize: u64,
+    /// How often new keys were requested for the TLS links.
+    pub key_renewals: u64,
     /// Connections to the listener that were closed.
     pub connections: ConnectionStats,
 }
@@ -54,6 +56,7 @@ pub(super) struct Counters {
     pub(super) empty: AtomicU64,
     pub(super) oversize: AtomicU64,
     pub(super) own_oversize: AtomicU64,
+    pub(super) key_renewals: AtomicU64,
     pub(super) connections: ConnectionCounters,
 }
 
@@ -80,6 +83,7 @@ impl Counters {
             empty: of(&self.empty),
             oversize: of(&self.oversize),
             own_oversize: of(&self.own_oversize),
+            key_renewals: of(&self.key_renewals),
             connections: self.connections.read(),
         }
     }

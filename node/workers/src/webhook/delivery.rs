@@ -48,6 +48,15 @@ enum Next {
     Nothing,
 }
 
+/// A node that knows that it would fail lets all other senders go first.
+fn extra_wait_ms(http: &WebhookClient, hook: &Webhook, next: &Next) -> u64 {
+    if matches!(next, Next::Lost) || !http.may_go(&hook.url) {
+        hook.senders.len() as u64 * TURN_MS
+    } else {
+        0
+    }
+}
+
 impl Delivery {
     /// Leaves a due event to the others for `wait_ms`. Returns `after` and `due_ms`.
     pub(super) async fn run(mut self, wait_ms: u64) -> (Cursor, u64) {
@@ -61,14 +70,7 @@ impl Delivery {
     async fn send_all(&mut self, wait_ms: u64) -> Result<(), Refusal> {
         let mut next = self.next(self.after, true).await?;
         let hook = &self.hook;
-        // Who knows that it would fail lets all others go first.
-        let is_able = !matches!(next, Next::Lost) && self.http.may_go(&hook.url);
-        let later_ms = wait_ms
-            + if is_able {
-                0
-            } else {
-                hook.senders.len() as u64 * TURN_MS
-            };
+        let later_ms = wait_ms + extra_wait_ms(&self.http, hook, &next);
         let due_ms = match &next {
             Next::Event(event) => event.0.time_ms.max(hook.due_ms) + later_ms,
             Next::Lost => hook.due_ms + later_ms,
@@ -234,5 +236,31 @@ impl Delivery {
                 answer => return answer,
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_sender_that_may_not_reach_the_url_or_lacks_the_blocks_waits_for_all_others() {
+        let hook = Webhook {
+            url: "http://chat.example:8080/hook".to_owned(),
+            senders: vec![Default::default(); 3],
+            ..Webhook::default()
+        };
+        let allowing = |receiver: &str| WebhookClient {
+            send: true,
+            private: vec![receiver.to_owned()],
+        };
+        let (able, unable) = (
+            allowing("chat.example:8080"),
+            allowing("other.example:8080"),
+        );
+        let event = Next::Event(Box::default());
+        assert_eq!(extra_wait_ms(&able, &hook, &event), 0);
+        assert_eq!(extra_wait_ms(&unable, &hook, &event), 3 * TURN_MS);
+        assert_eq!(extra_wait_ms(&able, &hook, &Next::Lost), 3 * TURN_MS);
     }
 }

@@ -1,0 +1,109 @@
+//! Which files a node keeps, deletes, evicts and verifies.
+
+use dctrl_ledger::MemoryState;
+use dctrl_proto::v1::{LedgerMeta, Node, NodeRoster, RosterNode};
+use prost::Message;
+use tempfile::TempDir;
+
+use super::*;
+
+const NODES: [&str; 4] = ["alpha", "bravo", "charlie", "delta"];
+const CONTENTS: &[u8] = b"Clean up after yourself.";
+
+fn shelf_with_a_file() -> (TempDir, Shelf, SiteFile) {
+    let folder = tempfile::tempdir().unwrap();
+    let shelf = Shelf::open(folder.path()).unwrap();
+    let digest = crate::blobs::digest_of(CONTENTS);
+    shelf.put(&digest, CONTENTS).unwrap();
+    let record = SiteFile {
+        digest: digest.to_vec(),
+        bytes: CONTENTS.len() as u64,
+        node: "delta".to_owned(),
+        ..SiteFile::default()
+    };
+    (folder, shelf, record)
+}
+
+/// A state of four nodes with at most one file, whose time is so far ahead of the clock.
+fn state(file: Option<&SiteFile>, ahead_ms: u64) -> MemoryState {
+    let node = |name: &str| RosterNode {
+        node: Some(Node {
+            name: name.to_owned(),
+            ..Node::default()
+        }),
+        ..RosterNode::default()
+    };
+    let roster = NodeRoster {
+        nodes: NODES.map(node).into(),
+        ..NodeRoster::default()
+    };
+    let meta = LedgerMeta {
+        time_ms: now_ms() + ahead_ms,
+        ..LedgerMeta::default()
+    };
+    let rows = [
+        (b"meta".to_vec(), Some(meta.encode_to_vec())),
+        (
+            [&b"roster/"[..], &[0; 8]].concat(),
+            Some(roster.encode_to_vec()),
+        ),
+        (
+            b"file/hall/rules.txt".to_vec(),
+            file.map(Message::encode_to_vec),
+        ),
+    ];
+    let mut state = MemoryState::default();
+    state.apply(&rows.into());
+    state
+}
+
+fn count(shelf: &Shelf) -> usize {
+    shelf.list().unwrap().len()
+}
+
+#[test]
+fn a_file_without_a_record_is_deleted_an_hour_after_its_upload_by_the_states_time() {
+    let (_folder, shelf, record) = shelf_with_a_file();
+    sweep(&state(None, GRACE_MS / 2), "delta", &shelf, true);
+    assert_eq!(count(&shelf), 1, "it may still be signed");
+    sweep(&state(Some(&record), 2 * GRACE_MS), "delta", &shelf, false);
+    assert_eq!(count(&shelf), 1, "it has a record");
+    sweep(&state(None, 2 * GRACE_MS), "delta", &shelf, false);
+    assert_eq!(count(&shelf), 0);
+}
+
+#[test]
+fn a_node_that_is_short_of_space_evicts_only_what_three_others_keep() {
+    let has_evicted = |node: &&str| {
+        let (_folder, shelf, record) = shelf_with_a_file();
+        let state = state(Some(&record), 2 * GRACE_MS);
+        sweep(&state, node, &shelf, false);
+        assert_eq!(count(&shelf), 1, "{node} has space");
+        let to_keep = sweep(&state, node, &shelf, true);
+        assert_eq!(count(&shelf), to_keep.len(), "{node}");
+        to_keep.is_empty()
+    };
+    let evicted: Vec<_> = NODES.into_iter().filter(has_evicted).collect();
+    assert_eq!(evicted.len(), 1, "{evicted:?}");
+    assert_ne!(evicted, ["delta"], "it took the upload");
+}
+
+#[tokio::test]
+async fn a_damaged_file_is_removed_by_the_daily_check() {
+    let (_folder, shelf, _) = shelf_with_a_file();
+    let damaged = crate::blobs::digest_of(b"other");
+    std::fs::write(shelf.path(&damaged), b"othre").unwrap();
+    let start = Instant::now();
+    let mut verified_at = start;
+    let mut verify = |hours| {
+        verify_if_due(
+            &shelf,
+            &mut verified_at,
+            start + Duration::from_hours(hours),
+        )
+    };
+    assert!(verify(23).is_none());
+    verify(24).unwrap().await.unwrap();
+    assert_eq!((count(&shelf), shelf.size(&damaged)), (1, None));
+    assert!(verify(47).is_none());
+}
