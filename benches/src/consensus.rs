@@ -165,7 +165,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
 fn conclude(words: impl Display, json: Option<impl Serialize>, ok: bool) -> ExitCode {
     let mut story = Story::new(json.is_some());
     story.step("Result");
-    story.tell(words);
+    story.say(words);
     if let Some(json) = json {
         story.result(&json);
     }
@@ -186,7 +186,7 @@ fn measure(arguments: &Arguments, programs: &Programs, story: &mut Story) -> Res
                 FLOOD_RATE
             };
             let flood = once(arguments, programs, story, rate, FLOOD_SECONDS)?;
-            story.tell(&flood);
+            story.say(&flood);
             let mut rate = flood.committed_tx_per_s() * MAX_SHARE;
             let mut attempt = 1;
             loop {
@@ -194,7 +194,7 @@ fn measure(arguments: &Arguments, programs: &Programs, story: &mut Story) -> Res
                 if outcome.keeps_up() || attempt == ATTEMPTS {
                     return Ok(outcome);
                 }
-                story.tell(&outcome);
+                story.say(&outcome);
                 rate *= MAX_SHARE;
                 attempt += 1;
             }
@@ -226,7 +226,7 @@ fn once(
     nodes.stop();
     if measured.is_err() || arguments.keep {
         let kept = folder.keep();
-        story.tell(format!("the logs are in {}", kept.display()));
+        story.say(format!("the logs are in {}", kept.display()));
     }
     let outcome = measured?;
     ensure!(

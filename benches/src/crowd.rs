@@ -77,7 +77,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         );
         let measured = tokio::task::spawn_blocking(move || measure(&node, listener, &arguments));
         let measured = measured.await?.with_context(|| name.clone())?;
-        story.tell(format!("{name:9} {measured}"));
+        story.say(format!("{name:9} {measured}"));
         is_ok &= measured["p99_ratio"]
             .as_f64()
             .is_some_and(|ratio| ratio < 2.0);

@@ -60,9 +60,9 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     };
     story.step(format!("At rest for {} s, per second", arguments.seconds));
     for (name, rate) in (0..).map(|n| format!("node {n}")).zip(&nodes) {
-        story.tell(format!("{name}: {rate}"));
+        story.say(format!("{name}: {rate}"));
     }
-    story.tell(format!("agent: {agent}"));
+    story.say(format!("agent: {agent}"));
     if arguments.json {
         story.result(&json!({
             "ok": true,

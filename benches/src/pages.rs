@@ -59,7 +59,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         ("bench".to_owned(), json!("pages")),
     ]);
     for (name, page) in measured.context("the measurement broke off")?? {
-        story.tell(format!("{name:9} {page}"));
+        story.say(format!("{name:9} {page}"));
         result.insert(name.to_owned(), page);
     }
     if arguments.json {

@@ -114,7 +114,7 @@ async fn measure(
             .await?;
         filled = *actions;
         let fill_s = begun.elapsed().as_secs();
-        story.tell(format!("{fill_s} s"));
+        story.say(format!("{fill_s} s"));
         let mut size = restarted(arguments.restarts, federation, story).await?;
         size["actions"] = json!(actions);
         size["fill_s"] = json!(fill_s);
@@ -166,11 +166,11 @@ async fn restarted(
             let rank = (all.len() * percent).div_ceil(100);
             let found = all.get(rank.saturating_sub(1)).copied().unwrap_or(0);
             figures[format!("{name}_{figure}_ms")] = json!(found);
-            story.tell(format!("{name}, {figure}: {found} ms"));
+            story.say(format!("{name}, {figure}: {found} ms"));
         }
         figures[format!("{name}_ms")] = json!(all);
     }
-    story.tell(format!("{disk_mb} MB on disk, {rss_mb} MB in memory"));
+    story.say(format!("{disk_mb} MB on disk, {rss_mb} MB in memory"));
     Ok(figures)
 }
 

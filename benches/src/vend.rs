@@ -77,7 +77,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         }
     };
     story.step("Payment in the mempool to pin high");
-    story.tell(&distribution);
+    story.say(&distribution);
     if arguments.json {
         let mut result = json!({"ok": true, "bench": "vend", "nodes": arguments.nodes});
         distribution.into_json(&mut result);
@@ -105,7 +105,7 @@ async fn measure(
             distribution.add(delay_ms);
         }
         if number % PROGRESS == 0 {
-            story.tell(format!("{number} vends"));
+            story.say(format!("{number} vends"));
         }
     }
     Ok(distribution)

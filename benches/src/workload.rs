@@ -13,7 +13,7 @@ use dctrl_ledger::{Applied, BlockInput, MemoryState, apply};
 use dctrl_proto::{
     action::{self, Payload},
     genesis::cluster_id,
-    rules::NEWEST,
+    protocol_version::NEWEST,
     v1::{
         DepthRule, Genesis, Machine, MachineHeartbeat, MachineReport, Member, MemberId,
         MemberStatus, Node, Policy, Product, Sats, SignedAction, Slot, VendQuote, product::Price,

@@ -139,7 +139,7 @@ impl Agent {
         let (follower, rpc) = link::connect(&screen_context, durable.followed)?;
         let mut nonce_seed = [0; 32];
         getrandom::fill(&mut nonce_seed).map_err(AgentError::Randomness)?;
-        let facts = MachineSettings {
+        let settings = MachineSettings {
             cluster,
             machine_id: config.machine.clone(),
             slots,
@@ -154,7 +154,7 @@ impl Agent {
         let wake_follow = follower.waker();
         let follow = link::follow(follower, to_events, Arc::clone(&stop));
         Ok(Self {
-            machine: Machine::new(facts, identity, durable),
+            machine: Machine::new(settings, identity, durable),
             journal,
             actuator: own
                 .or_else(|| by_driver(config, &drivers))

@@ -157,7 +157,7 @@ pub struct Sending {
 
 /// The agent's decisions and what they rest on.
 pub struct Machine {
-    facts: MachineSettings,
+    settings: MachineSettings,
     identity: Arc<Identity>,
     durable: Durable,
     time: Option<TimeBase>,
@@ -192,10 +192,10 @@ pub struct Machine {
 impl Machine {
     /// The state machine after a start, with what the journal remembers.
     #[must_use]
-    pub fn new(facts: MachineSettings, identity: Arc<Identity>, durable: Durable) -> Self {
+    pub fn new(settings: MachineSettings, identity: Arc<Identity>, durable: Durable) -> Self {
         Self {
             latch_wanted: matches!(durable.stage, Stage::Firing(_)),
-            facts,
+            settings,
             identity,
             durable,
             time: None,
@@ -335,7 +335,7 @@ impl Machine {
     }
 
     fn on_status(&mut self, reported_at: Position, status: v1::Machine, out: &mut Vec<Effect>) {
-        if status.id != self.facts.machine_id {
+        if status.id != self.settings.machine_id {
             return;
         }
         self.on_applied(&status.last_receipt_hash, out);

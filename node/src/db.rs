@@ -52,7 +52,7 @@ pub fn check(data: &Path, logs: Option<&Path>) -> Result<Outcome, StoreError> {
     let mut report = check::check(data, &Options::default(), &trust)?;
     if let Some(problem) = disk::damage(data) {
         report.findings.push(Finding {
-            place: Disk::mark_of(data).display().to_string(),
+            location: Disk::mark_of(data).display().to_string(),
             number: None,
             problem,
         });
@@ -87,7 +87,7 @@ pub fn repair(data: &Path, logs: Option<&Path>, all: bool) -> Result<Outcome, St
     if findings.is_empty() && !all {
         return Ok(outcome);
     }
-    let only_exports = !all && findings.iter().all(|finding| finding.place == EXPORTS);
+    let only_exports = !all && findings.iter().all(|finding| finding.location == EXPORTS);
     let extent = if only_exports {
         Extent::Exports
     } else {
@@ -130,7 +130,7 @@ impl Outcome {
     #[must_use]
     pub fn json(&self) -> Value {
         let report = &self.report;
-        let finding = |one: &Finding| json!({"place": one.place, "number": one.number, "problem": one.problem});
+        let finding = |one: &Finding| json!({"place": one.location, "number": one.number, "problem": one.problem});
         let findings: Vec<Value> = report.findings.iter().map(finding).collect();
         let damage = |one: &log_folder::Damage| json!({"place": one.path, "problem": one.problem});
         let effects: Vec<Value> = self.effects.iter().map(damage).collect();
@@ -158,7 +158,7 @@ impl Outcome {
             let number = finding
                 .number
                 .map_or(String::new(), |number| format!(" {number}"));
-            text += &format!("{}{number}: {}\n", finding.place, finding.problem);
+            text += &format!("{}{number}: {}\n", finding.location, finding.problem);
         }
         text += &match (&self.aside, report.is_sound()) {
             (None, true) => format!(

@@ -4,7 +4,7 @@ use std::{io, path::PathBuf, sync::Arc};
 
 use dctrl_api::{Gateway, Service};
 use dctrl_auth::Identity;
-use dctrl_engine::{rpc::ReadPiece, space::Space};
+use dctrl_engine::{disk_space::Space, rpc::ReadPiece};
 use dctrl_hosting::{
     Hosting, PIECE_BYTES, Parts, blobs::Shelf, database, jobs::replication, metrics,
     runtimes::Runtimes,

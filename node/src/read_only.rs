@@ -103,7 +103,7 @@ fn gateway(
     let core = core.map(Mutex::new);
     Ok(Gateway {
         store,
-        facts: Arc::new(NodeIdentity {
+        identity: Arc::new(NodeIdentity {
             name: MARK.to_owned(),
             index: u16::MAX,
             cluster: membership.cluster,

@@ -18,6 +18,7 @@ use dctrl_engine::{
     boot::{self, BootError},
     crash_report::CrashReport,
     disk::Disk,
+    disk_space::DiskSpaceGuard,
     engine::{Engine, Idle, Keeping, Network},
     machines::Machines,
     membership::Membership,
@@ -27,7 +28,6 @@ use dctrl_engine::{
     scrub,
     side_chains::{Chains, Founder},
     signatures::ActionSignatures,
-    space::DiskSpaceGuard,
     status::LiveViews,
 };
 use dctrl_hosting::blobs::Shelf;
@@ -429,7 +429,7 @@ impl Node {
         };
         Gateway {
             store: self.store.clone(),
-            facts: Arc::new(NodeIdentity {
+            identity: Arc::new(NodeIdentity {
                 name: self.name(),
                 index: self.membership.me.map_or(u16::MAX, |me| me.0),
                 cluster: self.membership.cluster,

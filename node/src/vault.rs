@@ -105,7 +105,7 @@ pub(crate) fn start(
     {
         tracing::error!(%refusal, "the vault stays sealed");
     }
-    let name = gateway.facts.genesis.name.clone();
+    let name = gateway.identity.genesis.name.clone();
     let mailer = |server| AccountMailer::start(server, name, pages_url(config), health.clone());
     let around = Around {
         gateway: gateway.clone(),
@@ -137,7 +137,7 @@ struct Around {
 
 impl Outside for Around {
     fn cluster(&self) -> [u8; 32] {
-        self.gateway.facts.cluster
+        self.gateway.identity.cluster
     }
 
     fn has_limits(&self, member_id: &str, key: &[u8; 32]) -> Option<bool> {
@@ -180,7 +180,7 @@ impl Outside for Around {
         ))
     }
 
-    fn mail(&self, email: AccountEmail, password: Option<Secret>) {
+    fn send_email(&self, email: AccountEmail, password: Option<Secret>) {
         let Some(mailer) = &self.mailer else {
             return tracing::warn!("a member expects a mail, but the settings have no `mail.host`");
         };

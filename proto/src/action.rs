@@ -3,7 +3,7 @@
 use prost::Message;
 use ring::digest::{SHA256, digest};
 
-use crate::rules::NEWEST;
+use crate::protocol_version::NEWEST;
 use crate::site::Permission;
 use crate::v1::{ActionBody, Refusal, RefusalCode, SignedAction};
 
@@ -52,7 +52,7 @@ pub struct Description {
     pub permission: Permission,
     /// How long its answer is kept, and with it the request id.
     pub retention: Retention,
-    /// The protocol version that introduced it; see [`rules`](crate::rules).
+    /// The protocol version that introduced it; see [`rules`](crate::protocol_version).
     pub since_rules: u32,
     /// One sentence for people.
     pub summary: &'static str,

@@ -141,7 +141,10 @@ mod tests {
         bytes
     }
 
-    fn assert_encoding<M: Message + Default + PartialEq + std::fmt::Debug>(message: &M, bytes: &[u8]) {
+    fn assert_encoding<M: Message + Default + PartialEq + std::fmt::Debug>(
+        message: &M,
+        bytes: &[u8],
+    ) {
         assert_eq!(message.encode_to_vec(), bytes);
         assert_eq!(message.encoded_len(), bytes.len());
         assert_eq!(&M::decode(bytes).unwrap(), message);
@@ -185,7 +188,11 @@ mod tests {
     fn the_last_value_counts_and_a_malformed_one_is_refused() {
         let twice = [text(1, "ada"), text(1, "bob")].concat();
         assert_eq!(Tab::decode(&twice[..]).unwrap().member_id, "bob");
-        let (not_utf8, number, group) = (&[1 << 3 | 2, 1, 0xff], &[1 << 3, 1], &[1 << 3 | 3, 1 << 3 | 4]);
+        let (not_utf8, number, group) = (
+            &[1 << 3 | 2, 1, 0xff],
+            &[1 << 3, 1],
+            &[1 << 3 | 3, 1 << 3 | 4],
+        );
         for bytes in [&not_utf8[..], number, group] {
             assert!(Tab::decode(bytes).is_err(), "{bytes:?}");
         }

@@ -5,11 +5,11 @@
 //! shares: which actions there are and what is signed ([`action`], [`claim`]), how topics match
 //! ([`topic`]), which digests a machine's answers, an approval and a block name
 //! ([`order`], [`proposal`], [`receipt`]), what a new key signs ([`member_key`]), how many decimals a currency has
-//! ([`currency`]), by which protocol version a federation works ([`rules`]), how decimal numbers
+//! ([`currency`]), by which protocol version a federation works ([`protocol_version`]), how decimal numbers
 //! are read ([`decimal`]), what the roles at a [`site`] permit, when a club's days begin
-//! ([`calendar`]), what an email may say ([`mail`]), how a [`fob`] proves itself, whom a [`door`]
+//! ([`calendar`]), what an email may say ([`email_template`]), how a [`fob`] proves itself, whom a [`door`]
 //! lists, what the parties of a [`contract`] sign, how a device keeps a list of tasks
-//! ([`promise`]), how a [`position`] in the log is written, where a [`webhook`] may lead, how a
+//! ([`task_list`]), how a [`position`] in the log is written, where a [`webhook`] may lead, how a
 //! row's [`proof`] is checked, what a [`partner`] and a [`side`] chain are known by, and how
 //! messages look in JSON.
 //!
@@ -28,12 +28,12 @@ pub mod currency;
 pub mod decimal;
 pub mod door;
 mod dues;
+pub mod email_template;
 pub mod fob;
 pub mod genesis;
 mod id;
 mod json;
 pub mod lightning;
-pub mod mail;
 pub mod member_key;
 pub mod order;
 pub mod partner;
@@ -41,19 +41,19 @@ mod payload;
 mod person;
 pub mod position;
 pub mod program;
-pub mod promise;
 pub mod proof;
 pub mod proposal;
+pub mod protocol_version;
 pub mod receipt;
 #[cfg(feature = "rpc")]
 pub mod reference;
 mod restock;
-pub mod rules;
 mod sats;
 pub mod side;
 pub mod site;
 #[cfg(feature = "rpc")]
 pub mod status;
+pub mod task_list;
 pub mod topic;
 pub mod webhook;
 

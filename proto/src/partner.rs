@@ -20,11 +20,12 @@ pub fn guest_id(partner_id: &str, home_id: &str) -> MemberId {
     let plain = format!("{partner_id}-{home_id}");
     if plain.len() <= ID_BYTES_MAX {
         plain.into()
-} else {
+    } else {
         format!(
             "{partner_id}-{}",
             hex::encode(&hash(&[home_id.as_bytes()])[..7])
-).into()
+        )
+        .into()
     }
 }
 

@@ -50,11 +50,11 @@ pub(super) fn compare(
         // First, so that a mistake in it shows at once.
         story.step(command);
         let other = run(command)?;
-        story.tell(other);
+        story.say(other);
         theirs.push(other);
         settle_disks();
         let outcome = measure(arguments, programs, story)?;
-        story.tell(outcome.figures());
+        story.say(outcome.figures());
         ok &= outcome.is_sound();
         ours.push(outcome.figures());
         settle_disks();

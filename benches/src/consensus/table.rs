@@ -33,7 +33,7 @@ pub(super) fn measure_all(
     let mut run = |name: &str, arguments: &Arguments| -> Result<Outcome> {
         let outcome = measure(arguments, programs, story)?;
         let row = row(name, &outcome);
-        story.tell(&row);
+        story.say(&row);
         rows.push(row);
         Ok(outcome)
     };

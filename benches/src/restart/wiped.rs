@@ -59,7 +59,7 @@ pub(super) async fn measure(
     let fetched = folder::bytes(&data)?;
     let process = federation.node(WIPED).context("the node runs")?;
     let rss_mb = folder::resident_mb(process.id())?;
-    story.tell(format!(
+    story.say(format!(
         "{catch_up_ms} ms for what a copy of {} MB takes {copy_ms} ms",
         bytes / 1_000_000
     ));

@@ -15,7 +15,7 @@ const ASKED_MAX: usize = 8;
 
 impl Machine {
     fn preimage(&self, vend_id: &str) -> [u8; 32] {
-        preimage(&self.identity.seed(), &self.facts.cluster, vend_id)
+        preimage(&self.identity.seed(), &self.settings.cluster, vend_id)
     }
 
     /// A price was quoted.

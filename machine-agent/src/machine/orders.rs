@@ -50,11 +50,11 @@ impl Machine {
         let order = &held.order;
         if order.domain != ORDER_DOMAIN {
             Some("domain")
-        } else if order.cluster != self.facts.cluster {
+        } else if order.cluster != self.settings.cluster {
             Some("cluster")
         } else if order.roster_epoch != roster {
             Some("roster number")
-        } else if order.machine_id != self.facts.machine_id {
+        } else if order.machine_id != self.settings.machine_id {
             Some("machine")
         } else {
             None

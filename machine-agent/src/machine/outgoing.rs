@@ -124,7 +124,7 @@ impl Machine {
         request_id.copy_from_slice(&digest(&SHA256, &said).as_ref()[..16]);
         let action =
             self.identity
-                .sign_action(&self.facts.cluster, request_id, expires_at_ms, payload);
+                .sign_action(&self.settings.cluster, request_id, expires_at_ms, payload);
         (action, expires_at_ms)
     }
 
@@ -162,7 +162,7 @@ impl Machine {
             None if self.lost => self.orders_of,
             None => return,
         };
-        if !self.beat.due(now, self.facts.heartbeat_ms) {
+        if !self.beat.due(now, self.settings.heartbeat_ms) {
             return;
         }
         // The beat before this one brought no beacon.
@@ -177,12 +177,12 @@ impl Machine {
         let nonce = self.fresh_nonce(now);
         let not_ready = self.not_ready();
         let heartbeat = MachineHeartbeat {
-            machine_id: self.facts.machine_id.clone(),
+            machine_id: self.settings.machine_id.clone(),
             incarnation,
             nonce,
             ready: not_ready.is_none(),
             detail: shortened(&not_ready.unwrap_or_default()),
-            served: served(&self.facts.slots),
+            served: served(&self.settings.slots),
         };
         let (action, _) = self.sign(now, HEARTBEAT_LIFE_MS, &heartbeat);
         self.send_by("machine.heartbeat", action, another, out);
@@ -192,7 +192,7 @@ impl Machine {
     #[must_use]
     pub fn access_request(&self, now: Now, fob_id: Vec<u8>, nonce: u64, another: bool) -> Sending {
         let access_request = DoorKnock {
-            machine_id: self.facts.machine_id.clone(),
+            machine_id: self.settings.machine_id.clone(),
             fob_id,
             nonce,
         };
@@ -206,7 +206,7 @@ impl Machine {
     fn fresh_nonce(&mut self, now: Now) -> Vec<u8> {
         self.nonce_count += 1;
         let seed = [
-            self.facts.nonce_seed.as_slice(),
+            self.settings.nonce_seed.as_slice(),
             &self.nonce_count.to_be_bytes(),
         ]
         .concat();
@@ -285,7 +285,7 @@ impl Machine {
             Some(action) => action,
             None => {
                 let payload = MachineReport {
-                    machine_id: self.facts.machine_id.clone(),
+                    machine_id: self.settings.machine_id.clone(),
                     incarnation: life.incarnation,
                     number,
                     sensor: as_id(&report.sensor),

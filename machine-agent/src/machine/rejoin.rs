@@ -43,7 +43,7 @@ impl Machine {
     /// for the ledger, which answers what it has not heard before.
     pub(super) fn not_rejoined(&self) -> Option<String> {
         let skip = self.durable.skipped?;
-        let mark = digest(&SHA256, &self.facts.nonce_seed);
+        let mark = digest(&SHA256, &self.settings.nonce_seed);
         let mark = hex::encode(&mark.as_ref()[..MARK_BYTES]);
         let height = skip.to.height;
         Some(format!("blocks up to {height} were not read ({mark})"))

@@ -50,7 +50,7 @@ impl Bench {
             line: 17,
             pulse_ms: 200,
         };
-        let facts = MachineSettings {
+        let settings = MachineSettings {
             cluster: CLUSTER,
             machine_id: "m1".into(),
             slots: [("A1".to_owned(), slot)].into(),
@@ -59,7 +59,7 @@ impl Bench {
             nonce_seed: [3; 32],
         };
         Self {
-            machine: Machine::new(facts, Arc::new(identity.unwrap()), durable),
+            machine: Machine::new(settings, Arc::new(identity.unwrap()), durable),
             now: Now {
                 boot_ms: 5_000,
                 wall_ms: 900_000,

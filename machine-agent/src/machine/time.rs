@@ -44,7 +44,7 @@ impl TimeBase {
 
 impl Machine {
     pub(super) fn on_beacon(&mut self, beacon: &Beacon, out: &mut Vec<Effect>) {
-        let ours = beacon.machine_id == self.facts.machine_id
+        let ours = beacon.machine_id == self.settings.machine_id
             && self
                 .durable
                 .life

@@ -48,7 +48,7 @@ impl Machine {
             return;
         }
         let order = &held.order;
-        let Some(slot) = self.facts.slots.get(&order.slot).copied() else {
+        let Some(slot) = self.settings.slots.get(&order.slot).copied() else {
             return;
         };
         let sequence = order.sequence;
@@ -79,7 +79,7 @@ impl Machine {
                 Outcome::Failed,
                 "its payment hash is of another key".to_owned(),
             ))
-        } else if !self.facts.slots.contains_key(&held.order.slot) {
+        } else if !self.settings.slots.contains_key(&held.order.slot) {
             let slot = &held.order.slot;
             Some((Outcome::Failed, format!("there is no slot {slot:?}")))
         } else {
@@ -95,7 +95,7 @@ impl Machine {
             self.settle(now, held, end, out);
             return false;
         }
-        let spaced = |end| now.boot_ms >= end + self.facts.spacing_ms;
+        let spaced = |end| now.boot_ms >= end + self.settings.spacing_ms;
         self.pulse_end_ms.is_none_or(spaced)
     }
 

@@ -42,7 +42,7 @@ impl Asker {
             return Ok(Self::Stranger);
         };
         let now = clock::now();
-        let token_owner = token::owner_for(audience, token, &gateway.facts.cluster, now)?;
+        let token_owner = token::owner_for(audience, token, &gateway.identity.cluster, now)?;
         // A stranger's token opens nothing, and uses no capacity.
         if token_owner.terms.once
             && let Ok(caller) = query::caller(&gateway.store.snapshot(), &token_owner.key)

@@ -46,7 +46,7 @@ pub struct Gateway {
     /// All state is read from its snapshots.
     pub store: Store,
     /// What never changes while the node runs.
-    pub facts: Arc<NodeIdentity>,
+    pub identity: Arc<NodeIdentity>,
     /// The way in for actions.
     pub submit: Submit,
     /// What this node has taken and not ordered.
@@ -73,7 +73,7 @@ pub struct Gateway {
 impl fmt::Debug for Gateway {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Gateway")
-            .field("node", &self.facts.name)
+            .field("node", &self.identity.name)
             .field("progress", &*self.progress.borrow())
             .finish_non_exhaustive()
     }

@@ -65,7 +65,7 @@ impl NodeClient {
     /// The federation's id.
     #[must_use]
     pub fn cluster(&self) -> [u8; 32] {
-        self.service.gateway().facts.cluster
+        self.service.gateway().identity.cluster
     }
 
     /// Calls `read` with a snapshot and this node's name. Returns the default while the node has

@@ -36,14 +36,14 @@ pub(crate) async fn read<T: Send + 'static>(
     read: impl FnOnce(&Snapshot<'_>) -> Result<T, ReadError> + Send + 'static,
 ) -> Result<T, Status> {
     let store = gateway.store.clone();
-    let facts = Arc::clone(&gateway.facts);
+    let identity = Arc::clone(&gateway.identity);
     tokio::task::spawn_blocking(move || read(&store.snapshot()))
         .await
         .map_err(|_| Status::internal("the read was cut off"))?
         .map_err(|error| match error {
             ReadError::Refused(refused) => refusal::status(&refused),
             ReadError::Store(StoreError::Pruned { first }) => {
-                let name = &facts.name;
+                let name = &identity.name;
                 let message = format!("Node {name} keeps blocks from {first} on; ask another one.");
                 let rule = "store.pruned";
                 refusal::status(&Refusal::rule(RefusalCode::Unavailable, rule, message))
@@ -51,7 +51,10 @@ pub(crate) async fn read<T: Send + 'static>(
             broken => {
                 tracing::error!(error = &broken as &dyn std::error::Error, "a read failed");
                 // Another node's disk may be well, so the caller is sent there.
-                let message = format!("Node {} cannot read its disk; ask another one.", facts.name);
+                let message = format!(
+                    "Node {} cannot read its disk; ask another one.",
+                    identity.name
+                );
                 refusal::status(&Refusal::rule(
                     RefusalCode::Unavailable,
                     "store.read",

@@ -17,7 +17,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_http::Capacity;
 use dctrl_ledger::{
     audience::{self, Reader},
-    facts, query,
+    query, records,
 };
 use dctrl_proto::v1::{
     Balances, BlockReply, BusFrame, CallerReply, ClubReply, ContractList, ContractReply, DagReply,
@@ -102,7 +102,7 @@ impl Service {
 
     /// Identity of the federation.
     pub(crate) fn cluster(&self) -> &[u8; 32] {
-        &self.gateway.facts.cluster
+        &self.gateway.identity.cluster
     }
 
     /// Capacity for streams over HTTP.
@@ -145,7 +145,7 @@ impl Dctrl for Service {
         let asker = self.asker(&request)?;
         let is_narrowed = !asker.reads(EVERYTHING);
         let mut live = (self.gateway.live)();
-        let facts = Arc::clone(&self.gateway.facts);
+        let facts = Arc::clone(&self.gateway.identity);
         self.read_for(asker, move |snapshot, reader| {
             // They name vends and members, and places in the operator's network.
             if *reader != Reader::Officer || is_narrowed {
@@ -159,7 +159,7 @@ impl Dctrl for Service {
     }
 
     async fn get_genesis(&self, _: Request<GetGenesisRequest>) -> Answer<GenesisReply> {
-        let facts = &self.gateway.facts;
+        let facts = &self.gateway.identity;
         Ok(Response::new(GenesisReply {
             genesis: Some(facts.genesis.clone()),
             cluster: facts.cluster.to_vec(),
@@ -288,7 +288,7 @@ impl Dctrl for Service {
     }
 
     async fn list_passages(&self, request: Request<ListPassagesRequest>) -> Answer<PassageList> {
-        self.query(EVERYTHING, request, query::passages).await
+        self.query(EVERYTHING, request, query::access_log).await
     }
 
     async fn get_pick_list(&self, request: Request<GetPickListRequest>) -> Answer<PickList> {
@@ -332,7 +332,7 @@ impl Dctrl for Service {
     }
 
     async fn get_promises(&self, request: Request<GetPromisesRequest>) -> Answer<PromiseChanges> {
-        self.query("promise.*", request, query::promises).await
+        self.query("promise.*", request, query::task_changes).await
     }
 
     async fn get_inventory(&self, request: Request<GetInventoryRequest>) -> Answer<Inventory> {
@@ -421,7 +421,7 @@ impl Dctrl for Service {
             audience::require_some(reader, &wanted.topics)?;
             let most = wanted.events_max as usize;
             let allowed = |topic: &str| asker.reads(topic);
-            let page = facts::page_within(
+            let page = records::page_within(
                 snapshot,
                 reader,
                 &wanted.topics,

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use dctrl_ledger::query;
-use dctrl_proto::{rules::NEWEST, v1::Status as NodeStatus};
+use dctrl_proto::{protocol_version::NEWEST, v1::Status as NodeStatus};
 use dctrl_store::Snapshot;
 
 use crate::{LiveStatus, NodeIdentity, read::ReadError};
@@ -11,18 +11,18 @@ use crate::{LiveStatus, NodeIdentity, read::ReadError};
 /// The status at the snapshot's height.
 pub(crate) fn status(
     snapshot: &Snapshot<'_>,
-    facts: &NodeIdentity,
+    identity: &NodeIdentity,
     live: LiveStatus,
 ) -> Result<NodeStatus, ReadError> {
     let tip = query::chain_tip(snapshot);
     let rules = query::meta(snapshot).rules;
     Ok(NodeStatus {
-        federation: facts.genesis.name.clone(),
-        cluster: facts.cluster.to_vec(),
-        network: facts.genesis.network.clone(),
-        node: facts.name.clone(),
-        node_index: facts.index.into(),
-        version: facts.version.clone(),
+        federation: identity.genesis.name.clone(),
+        cluster: identity.cluster.to_vec(),
+        network: identity.genesis.network.clone(),
+        node: identity.name.clone(),
+        node_index: identity.index.into(),
+        version: identity.version.clone(),
         height: snapshot.height()?,
         final_height: snapshot.final_height()?,
         time_ms: query::meta(snapshot).time_ms,

@@ -110,7 +110,7 @@ struct Broadcaster {
 impl Worker for Broadcaster {
     fn update(&mut self, update: Update) {
         if let Some(BusEvent::Payout(changed)) = update.into_body().event
-            && self.payouts.told(changed.payout.unwrap_or_default())
+            && self.payouts.on_event(changed.payout.unwrap_or_default())
         {
             self.ask_at = Instant::now();
         }
@@ -196,14 +196,14 @@ impl Broadcaster {
         }
         self.health.clear("held");
         self.payouts
-            .look(&self.adaptor)
+            .poll(&self.adaptor)
             .inspect_err(|_| self.payouts.interrupted())?;
         // One that the backend refuses must not keep the others back.
         let mut sent = Ok(());
         for order in self.payouts.take_due((self.common.clock)()) {
             sent = sent.and(self.send(&order));
         }
-        self.payouts.look(&self.adaptor)?;
+        self.payouts.poll(&self.adaptor)?;
         for (id, said) in self.payouts.unsaid() {
             self.say(id, &said);
         }

@@ -113,7 +113,7 @@ impl Sight {
     }
 
     /// The same for a current record: what is so at some height, since whenever.
-    pub fn fact(&mut self, body: &BusBody, own_seat: Option<u32>) -> bool {
+    pub fn on_record(&mut self, body: &BusBody, own_seat: Option<u32>) -> bool {
         self.take(body, own_seat, None)
     }
 

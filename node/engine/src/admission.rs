@@ -22,7 +22,7 @@ use dctrl_proto::v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, S
 use dctrl_store::Store;
 use prost::Message;
 
-use crate::{pipeline::PipelineHandle, signatures::ActionSignatures, waiting::Waiting};
+use crate::{pipeline::PipelineHandle, signatures::ActionSignatures, unordered_actions::Waiting};
 use combine::Combiner;
 use throttle::Throttle;
 

@@ -24,7 +24,7 @@ mod tests {
 
     #[test]
     fn every_crash_point_of_this_crate_stands_in_the_code() {
-        let code = concat!(include_str!("disk.rs"), include_str!("space.rs"));
+        let code = concat!(include_str!("disk.rs"), include_str!("disk_space.rs"));
         for name in CRASH_POINTS {
             assert!(code.contains(&format!("\"{name}\"")), "{name}");
         }

@@ -36,7 +36,7 @@ use dctrl_net::{
     wake::{self, WakeEnd},
 };
 use dctrl_pipeline::{Application, Diverged};
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_store::{InstallError, StoreError};
 use thiserror::Error;
 

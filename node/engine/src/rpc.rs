@@ -8,7 +8,7 @@ use std::{
 
 use dctrl_api::{Progress, Question, ReadError, acknowledge};
 use dctrl_host::clock;
-use dctrl_ledger::{audience::Reader, facts, query};
+use dctrl_ledger::{audience::Reader, query, records};
 use dctrl_net::{
     bus,
     zap::{AllowList, Domain},
@@ -131,7 +131,7 @@ impl RpcHandler {
     fn facts(&self, caller: &[u8; 32], wanted: &GetFacts) -> Result<FactsReply, Refusal> {
         let topics = granted(&self.allowed, caller, &wanted.topics)?;
         let most = wanted.events_max as usize;
-        let page = facts::page(
+        let page = records::page(
             &self.store.snapshot(),
             &Reader::Officer,
             &topics,

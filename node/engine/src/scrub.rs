@@ -90,7 +90,7 @@ async fn pass(store: &Store, findings: &Findings, pause: Duration) -> bool {
             Err(finding) => {
                 let sentence = format!(
                     "the disk is damaged: {}: {}; stop the node and see `dctrl db check`",
-                    finding.place, finding.problem
+                    finding.location, finding.problem
                 );
                 tracing::error!("{sentence}");
                 findings.add(&sentence);

@@ -7,7 +7,7 @@ use dctrl_consensus::{ForkProof, PublicKey, Roster, Summary, Timestamp};
 use dctrl_host::clock;
 use dctrl_proto::v1::{ActorLag, PeerStatus};
 
-use crate::{crash_report::CrashReport, scrub::Findings, space::Space};
+use crate::{crash_report::CrashReport, disk_space::Space, scrub::Findings};
 
 /// A peer that was not heard from for this long is shown as unreachable,
 /// milliseconds. Idle nodes still exchange a summary every three seconds.

@@ -2,7 +2,7 @@
 
 use dctrl_auth::Identity;
 use dctrl_net::zap::{AllowList, Zap};
-use dctrl_proto::v1::{DepthRule, Genesis, Member, MemberStatus, Node, Policy};
+use dctrl_proto::v1::{DepthRule, Genesis, Member, MemberStatus, Node, Policy, Sats};
 use dctrl_store::{Options, Store};
 use tempfile::TempDir;
 
@@ -36,7 +36,7 @@ pub(crate) fn founded() -> Founded {
             door_endpoint: "tcp://192.0.2.1:7002".to_owned(),
         }],
         members: vec![Member {
-            id: "olga".to_owned(),
+            id: "olga".into(),
             name: "Olga".to_owned(),
             key: operator.public_key().to_vec(),
             roles: vec!["operator".to_owned()],
@@ -49,13 +49,13 @@ pub(crate) fn founded() -> Founded {
             heartbeat_ms_max: 120_000,
             price_age_ms_max: 60_000,
             depths: vec![DepthRule {
-                sats_max: 1_000_000,
+                sats_max: Sats(1_000_000),
                 confirmations: 1,
             }],
             final_depth: 6,
             ..Policy::default()
         }),
-        rules: dctrl_proto::rules::NEWEST,
+        rules: dctrl_proto::protocol_version::NEWEST,
         ..Genesis::default()
     };
     let folder = tempfile::tempdir().unwrap();

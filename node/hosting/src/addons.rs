@@ -57,7 +57,7 @@ impl Hosting {
         let addon = self
             .parts
             .service
-            .look(move |state| query::addon(state, &reader, &name.site_id, &name.id))
+            .read_state(move |state| query::addon(state, &reader, &name.site_id, &name.id))
             .await?;
         if addon.node != self.name().await? {
             return Err(refused(
@@ -148,7 +148,7 @@ impl Hosting {
         let who = self
             .parts
             .service
-            .look(move |state| Ok(ticket::who(state, key)))
+            .read_state(move |state| Ok(ticket::who(state, key)))
             .await?;
         self.addon(
             who.reader,

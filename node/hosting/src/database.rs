@@ -28,7 +28,7 @@ pub fn start(
     let events = Arc::new(move |after| events(&store, after));
     let sink = Sink::start(
         settings.clone(),
-        gateway.facts.name.clone(),
+        gateway.identity.name.clone(),
         Journal::global().clone(),
         events,
         log.to_owned(),

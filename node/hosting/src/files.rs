@@ -124,7 +124,7 @@ impl Hosting {
         self.require_space(put.bytes).await?;
         self.parts
             .service
-            .look(move |state| {
+            .read_state(move |state| {
                 query::file_fits(state, &put.site_id, &put.name, put.bytes)?;
                 require_few_unnamed(&shelf, &query::files(state).map(|one| one.digest).collect())?;
                 shelf.put(&it.digest, &it.bytes).map_err(disk)?;
@@ -171,7 +171,7 @@ impl Hosting {
         let file = self
             .parts
             .service
-            .look(move |state| query::file(state, &who.reader, &file.site_id, &file.name))
+            .read_state(move |state| query::file(state, &who.reader, &file.site_id, &file.name))
             .await?;
         let digest = self.have(&file).await?;
         Ok((file, digest))
@@ -197,7 +197,7 @@ impl Hosting {
             .owner_of(ticket, &file_path(&file.site_id, &file.name), now_ms());
         self.parts
             .service
-            .look(move |state| Ok(ticket::who(state, key)))
+            .read_state(move |state| Ok(ticket::who(state, key)))
             .await
     }
 

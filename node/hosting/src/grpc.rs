@@ -140,7 +140,7 @@ impl Local for Hosting {
         text(
             self.parts
                 .service
-                .look(move |state| query::build_log(state, &who.reader, &name))
+                .read_state(move |state| query::build_log(state, &who.reader, &name))
                 .await,
         )
     }

@@ -92,11 +92,11 @@ impl Hosting {
     async fn name(&self) -> Result<String, Refusal> {
         let (key, otherwise) = (
             self.parts.key,
-            self.parts.service.gateway().facts.name.clone(),
+            self.parts.service.gateway().identity.name.clone(),
         );
         self.parts
             .service
-            .look(move |state: &dyn StateRead| {
+            .read_state(move |state: &dyn StateRead| {
                 let mut nodes = query::roster(state)
                     .nodes
                     .into_iter()

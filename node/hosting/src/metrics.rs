@@ -68,7 +68,7 @@ async fn figures(hosting: &Hosting, sink: Option<&Sink>) -> Figures {
         log: Journal::global().counts(),
         sink: sink.map(Sink::status),
         ..service
-            .look(|state| Ok(machines(state)))
+            .read_state(|state| Ok(machines(state)))
             .await
             .unwrap_or_default()
     }

@@ -23,7 +23,7 @@ use axum::{extract::Request, response::Response};
 
 use crate::runtimes::roster::Roster;
 pub use crate::runtimes::terms::{
-    Abilities, Cage, Condition, Console, Executed, Health, RuntimeError, Settings, Spec,
+    Abilities, Condition, Console, Executed, Health, RuntimeError, Sandbox, Settings, Spec,
 };
 
 /// The add-ons of one node. Dropping the last clone is like [`Runtimes::stop`], without waiting.
@@ -70,8 +70,8 @@ impl Runtimes {
         let addon = self.0.admitted(name)?;
         let lines = lines.min(limits::LOG_LINES_MAX) as usize;
         let written = match addon.spec.sandbox {
-            Cage::Container { .. } => self.0.engine.log(&addon, lines).await?,
-            Cage::Machine { .. } => addon.tape.all(),
+            Sandbox::Container { .. } => self.0.engine.log(&addon, lines).await?,
+            Sandbox::Machine { .. } => addon.tape.all(),
         };
         Ok(last_lines(&written, lines))
     }

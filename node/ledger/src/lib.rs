@@ -29,9 +29,9 @@ mod vending;
 // The read interfaces, which may import from every layer.
 pub mod audience;
 pub mod circles;
-pub mod facts;
 pub mod inbox;
 pub mod query;
+pub mod records;
 pub mod replay;
 
 #[cfg(test)]

@@ -38,7 +38,7 @@ pub fn next(
         }
     };
     require(
-        meta.rules <= dctrl_proto::rules::NEWEST,
+        meta.rules <= dctrl_proto::protocol_version::NEWEST,
         "its rules are newer than this program",
     )?;
     let certificate =

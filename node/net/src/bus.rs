@@ -84,7 +84,7 @@ impl Bus {
 
     /// Where callers of the RPC socket connect, with the real port.
     #[must_use]
-    pub fn door_endpoint(&self) -> &str {
+    pub fn rpc_endpoint(&self) -> &str {
         self.rpc.endpoint()
     }
 

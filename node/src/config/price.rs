@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use dctrl_host::settings::{Key, Kind};
-use dctrl_workers::price::{Shape, ShapeError, Source, TimeAt, TimeUnit, rate_decimals};
+use dctrl_workers::exchange_rates::{Shape, ShapeError, Source, TimeAt, TimeUnit, rate_decimals};
 use serde::Deserialize;
 
 /// Price sources.

@@ -109,7 +109,7 @@ fn take(store: &Store, blocks: Vec<FinalBlock>) -> anyhow::Result<Option<replay:
 
 impl Mirror {
     pub(super) fn new(settings: &ReadOnly, gateway: &Gateway) -> anyhow::Result<Self> {
-        let (mut nodes, cluster) = (Vec::new(), gateway.facts.cluster);
+        let (mut nodes, cluster) = (Vec::new(), gateway.identity.cluster);
         let identity = settings
             .key
             .as_deref()

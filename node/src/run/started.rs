@@ -6,14 +6,14 @@ use dctrl_api::Api;
 use dctrl_client::worker::Running;
 use dctrl_engine::{
     engine::EngineError,
-    hint,
+    height_beacon,
     pipeline::PipelineError,
     scrub,
     stopping::{self, Shutdown},
 };
 use dctrl_host::process::Watchdog;
 use dctrl_ledger::query;
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_vault::VaultHandle;
 use tokio::{sync::oneshot, task::JoinHandle};
 
@@ -108,7 +108,7 @@ impl Parts {
             partner_calls,
             chains: chains.transpose()?,
             hosting: working,
-            hints: tokio::spawn(hint::repeat(self.bus.clone(), progress.clone())),
+            hints: tokio::spawn(height_beacon::repeat(self.bus.clone(), progress.clone())),
             renewal: tokio::spawn(self.renewal.clone().run(progress)),
             disk_space: tokio::spawn(self.disk_space.clone().run()),
             control: tokio::spawn(control::run(

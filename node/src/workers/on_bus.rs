@@ -22,8 +22,8 @@ use dctrl_store::Store;
 use dctrl_workers::{
     deadlines::{self, DeadlineHandle},
     event_logger::{self, EventLoggerConfig},
+    exchange_rates::{self, FixedRate, FixedRateError, Limits, PriceNotifierConfig},
     machine::{self, Alerts, MachineNotifierConfig},
-    price::{self, FixedRate, FixedRateError, Limits, PriceNotifierConfig},
 };
 use thiserror::Error;
 
@@ -188,7 +188,7 @@ pub(crate) fn start(
 ) -> Result<BusWorkers, WorkersError> {
     let (key, curve_public) = (identity.public_key(), identity.curve_public());
     let roster = query::roster(&store.snapshot());
-    let rules = query::rules(&store.snapshot());
+    let rules = query::decided_genesis(&store.snapshot());
     let federation = Federation::from_genesis(&membership.genesis)?.at_present(&roster)?;
     let federation = federation.dialled(|named| config.net.dial.lead(named));
     let mut all = federation.nodes.iter();
@@ -336,7 +336,7 @@ impl<'a> Settings<'a> {
             },
             agreed_age_ms_max: u64::from(self.policy.price_age_ms_max),
         };
-        Ok(price::start(self.common.clone(), config)?)
+        Ok(exchange_rates::start(self.common.clone(), config)?)
     }
 
     /// Where the genesis allows payouts.

@@ -35,7 +35,7 @@ pub type Trust<'t> = &'t dyn Fn(&dyn StateRead) -> Option<(ClusterId, Roster)>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// The file or the column family.
-    pub place: String,
+    pub location: String,
     /// The height or number in it, where it has one.
     pub number: Option<u64>,
     /// What is wrong.
@@ -66,10 +66,10 @@ impl Report {
         self.findings.is_empty()
     }
 
-    fn find(&mut self, place: &str, number: Option<u64>, problem: impl Into<String>) {
+    fn find(&mut self, location: &str, number: Option<u64>, problem: impl Into<String>) {
         if self.findings.len() < FINDINGS_MAX {
             self.findings.push(Finding {
-                place: place.to_owned(),
+                location: location.to_owned(),
                 number,
                 problem: problem.into(),
             });
@@ -77,8 +77,8 @@ impl Report {
     }
 
     /// Keeps the result, or notes why there is none.
-    fn keep<T>(&mut self, place: &str, number: u64, read: Result<T, StoreError>) -> Option<T> {
-        read.map_err(|error| self.find(place, Some(number), error.to_string()))
+    fn keep<T>(&mut self, location: &str, number: u64, read: Result<T, StoreError>) -> Option<T> {
+        read.map_err(|error| self.find(location, Some(number), error.to_string()))
             .ok()
     }
 }
@@ -107,13 +107,13 @@ pub fn check(folder: &Path, options: &Options, trust: Trust<'_>) -> Result<Repor
             }
         }
         Err(error) if error.blame() == Blame::Damage => {
-            let place = match &error {
+            let location = match &error {
                 StoreError::JournalDamaged { path, .. } | StoreError::Journal { path, .. } => {
                     path.display().to_string()
                 }
                 _ => folder.display().to_string(),
             };
-            report.find(&place, None, error.to_string());
+            report.find(&location, None, error.to_string());
             physical::unopened(folder, &mut report);
         }
         Err(error) => return Err(error),

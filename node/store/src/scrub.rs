@@ -20,7 +20,7 @@ use crate::store::Store;
 /// A pass over a store, and how far it is.
 #[derive(Debug, Default)]
 pub struct Scrub {
-    place: Cursor,
+    location: Cursor,
 }
 
 /// Whether a pass has come to its end; the next step begins another.
@@ -56,15 +56,15 @@ impl Scrub {
     /// # Errors
     /// What is damaged; the next step goes on behind it.
     pub fn step(&mut self, store: &Store, bytes_max: usize) -> Result<Scrubbed, Finding> {
-        let place = std::mem::take(&mut self.place);
-        match place {
+        let location = std::mem::take(&mut self.location);
+        match location {
             Cursor::Rows { column, from } => {
                 let (name, _) = columns::ALL[column];
                 let (next, read) = match rows(store, name, &from, bytes_max) {
                     Ok(next) => (next, Ok(Scrubbed::Part)),
                     Err(finding) => (None, Err(finding)),
                 };
-                self.place = match next {
+                self.location = match next {
                     Some(from) => Cursor::Rows { column, from },
                     None if column + 1 < columns::ALL.len() => Cursor::Rows {
                         column: column + 1,
@@ -81,7 +81,7 @@ impl Scrub {
                 let Some(next) = all.next_from(from).filter(|next| *next < current) else {
                     return Ok(Scrubbed::Whole);
                 };
-                self.place = Cursor::Segments { from: next + 1 };
+                self.location = Cursor::Segments { from: next + 1 };
                 all.check_full(next)
                     .map(|()| Scrubbed::Part)
                     .map_err(|error| finding(&format!("journal segment {next}"), &error))
@@ -90,9 +90,9 @@ impl Scrub {
     }
 }
 
-fn finding(place: &str, error: &StoreError) -> Finding {
+fn finding(location: &str, error: &StoreError) -> Finding {
     Finding {
-        place: place.to_owned(),
+        location: location.to_owned(),
         number: None,
         problem: error.to_string(),
     }
@@ -116,7 +116,7 @@ fn rows(
     {
         // The error names the file and the offset in it.
         let (key, value) = row.map_err(|error| Finding {
-            place: name.to_owned(),
+            location: name.to_owned(),
             number: None,
             problem: error.to_string(),
         })?;

@@ -6,7 +6,7 @@ use dctrl_auth::Identity;
 use dctrl_engine::membership::{Membership, MembershipError};
 use dctrl_node::{check, config};
 use dctrl_proto::v1::{Genesis, Node};
-use dctrl_workers::price::TimeUnit;
+use dctrl_workers::exchange_rates::TimeUnit;
 
 fn write_config(folder: &Path, text: &str) -> std::path::PathBuf {
     let file = folder.join("node.toml");

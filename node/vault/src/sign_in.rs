@@ -49,7 +49,7 @@ pub trait Outside: Send {
     /// Why not.
     fn check_address(&self, address: &str) -> Result<(), Refusal>;
     /// Sends a mail without waiting for it, with the mail server's password if there is one.
-    fn mail(&self, email: AccountEmail, password: Option<Secret>);
+    fn send_email(&self, email: AccountEmail, password: Option<Secret>);
 }
 
 /// Something that happened to an account.

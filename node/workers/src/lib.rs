@@ -10,9 +10,9 @@ pub mod custody;
 pub mod deadlines;
 pub mod email;
 pub mod event_logger;
+pub mod exchange_rates;
 pub mod machine;
 pub mod partners;
-pub mod price;
 pub mod webhook;
 
 mod crash;

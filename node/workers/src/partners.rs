@@ -90,7 +90,7 @@ impl PartnerCaller {
         for (partner, turn_ms) in partners {
             let attempts = self.attempts.entry(partner.id.clone()).or_insert_with(|| {
                 Some(Attempts {
-                    endpoint: client.service.gateway().facts.index.into(),
+                    endpoint: client.service.gateway().identity.index.into(),
                     ..Attempts::default()
                 })
             });

@@ -134,7 +134,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     }
     let manifest = Manifest::draw(plan.seed);
     story.step(headline(&plan, &arguments, grounds));
-    story.tell(format!("{manifest:?}"));
+    story.say(format!("{manifest:?}"));
     let temporary = tempfile::Builder::new().prefix("dctrl-chaos-").tempdir()?;
     let folder = match &arguments.dir {
         Some(dir) => std::path::absolute(dir)?,
@@ -154,11 +154,11 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
             return Err(error.context(format!("the logs are in {}", kept.display())));
         }
     };
-    report.tell(&mut story);
+    report.say(&mut story);
     let sound = report.is_sound();
     if !sound && arguments.dir.is_none() {
         let kept = temporary.keep();
-        story.tell(format!("logs and schedule are in {}", kept.display()));
+        story.say(format!("logs and schedule are in {}", kept.display()));
     }
     if arguments.json {
         story.result(&report.into_json().context("no report")?);

@@ -76,14 +76,14 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         match campaign.meet(point, occasion).await {
             Ok(()) => met.push(point.clone()),
             Err(error) => {
-                story.tell(format!("{error:#}"));
+                story.say(format!("{error:#}"));
                 unmet.push(json!({"point": point, "problem": format!("{error:#}")}));
             }
         }
     }
     let checked = campaign.finish().await;
     if let Err(error) = &checked {
-        story.tell(format!("{error:#}"));
+        story.say(format!("{error:#}"));
     }
     let ok = unmet.is_empty() && checked.is_ok();
     let elsewhere: Vec<_> = elsewhere.into_iter().map(|(point, _)| point).collect();

@@ -37,7 +37,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let mut federation = match federation {
         Ok(federation) => federation,
         Err(error) => {
-            story.tell(format!("FAILED: {error:#}"));
+            story.say(format!("FAILED: {error:#}"));
             if arguments.json {
                 story.result(&Outcome::failed_before_start(&arguments, &error));
             }
@@ -52,7 +52,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let succeeded = match ended {
         Some(Ok(outcome)) => {
             story.step("Result");
-            story.tell(outcome.describe());
+            story.say(outcome.describe());
             if !arguments.once {
                 stay(&federation, arguments.lightning, &mut story, &mut interrupt).await;
             }
@@ -63,7 +63,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
             outcome.ok()
         }
         Some(Err(error)) => {
-            story.tell(format!("FAILED: {error:#}"));
+            story.say(format!("FAILED: {error:#}"));
             stop(&mut federation, &mut story).await;
             let kept = keep_logs(&federation, temporary, &story);
             if arguments.json {
@@ -95,16 +95,16 @@ async fn stay(
     interrupt: &mut Interrupt,
 ) {
     story.step("The federation stays up. Open in a browser:");
-    story.tell(Urls::new(federation).describe());
-    story.tell("\nTry in another terminal:");
-    story.tell(format!(
+    story.say(Urls::new(federation).describe());
+    story.say("\nTry in another terminal:");
+    story.say(format!(
         "alias dctrl='{} --config {}'",
         federation.cli().program().display(),
         federation.cli_config().display()
     ));
-    story.tell(steps::next_commands(federation));
-    story.tell(steps::lightning_commands(federation, lightning));
-    story.tell("Ctrl-C stops everything.");
+    story.say(steps::next_commands(federation));
+    story.say(steps::lightning_commands(federation, lightning));
+    story.say("Ctrl-C stops everything.");
     interrupt.wait().await;
 }
 
@@ -112,9 +112,9 @@ async fn stop(federation: &mut Federation, story: &mut Story) {
     story.step("Stopping the agent, the nodes and the chain");
     let killed = federation.stop().await;
     if killed.is_empty() {
-        story.tell("all have ended");
+        story.say("all have ended");
     } else {
-        story.tell(format!("had to be killed: {}", killed.join(", ")));
+        story.say(format!("had to be killed: {}", killed.join(", ")));
     }
 }
 
@@ -127,10 +127,10 @@ fn keep_logs(
     // The folder now outlives us; where it is follows from the logs' paths.
     let _ = temporary.keep();
     let logs = federation.logs();
-    story.tell("The logs end so; the whole folder is kept:");
+    story.say("The logs end so; the whole folder is kept:");
     for log in &logs {
-        story.tell(format!("--- {}", log.display()));
-        story.tell(tail(log));
+        story.say(format!("--- {}", log.display()));
+        story.say(tail(log));
     }
     logs
 }

@@ -174,9 +174,9 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     if gone.is_err() {
         // It outlives us, for whoever looks for the reason.
         let kept = folder.keep();
-        story.tell(format!("The whole folder is kept: {}", kept.display()));
+        story.say(format!("The whole folder is kept: {}", kept.display()));
         for log in federation.logs() {
-            story.tell(format!("--- {}\n{}", log.display(), tail(&log)));
+            story.say(format!("--- {}\n{}", log.display(), tail(&log)));
         }
     }
     federation.stop().await;
@@ -235,7 +235,7 @@ fn end(
     match gone {
         Ok(facts) => merge(&mut result, facts),
         Err(error) => {
-            story.tell(format!("FAILED: {error:#}"));
+            story.say(format!("FAILED: {error:#}"));
             result["reason"] = format!("{error:#}").into();
         }
     }
@@ -243,7 +243,7 @@ fn end(
     if arguments.json {
         story.result(&result);
     } else {
-        story.tell(&result);
+        story.say(&result);
     }
     if ok {
         ExitCode::SUCCESS

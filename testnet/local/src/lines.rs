@@ -120,8 +120,8 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     result["ok"] = json!(played.is_ok());
     result["seconds"] = json!(begun.elapsed().as_secs());
     if let Err(error) = &played {
-        story.tell(format!("FAILED: {error:#}"));
-        story.tell(format!(
+        story.say(format!("FAILED: {error:#}"));
+        story.say(format!(
             "logs and traces are in {}",
             folder.keep().display()
         ));
@@ -159,7 +159,7 @@ async fn campaign(
             let figures = figures.map_err(|error| {
                 error.context(format!("--interfaces {interface} --scenes {name}"))
             })?;
-            story.tell(&figures);
+            story.say(&figures);
             result[interface][name] = figures;
         }
         stage.federation.stop().await;

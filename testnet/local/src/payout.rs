@@ -75,9 +75,9 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         Err(error) => Err(error),
     };
     let outcome = ended.unwrap_or_else(|error| {
-        story.tell(format!("FAILED: {error:#}"));
+        story.say(format!("FAILED: {error:#}"));
         let logs = temporary.keep();
-        story.tell(format!("the logs are kept in {}", logs.display()));
+        story.say(format!("the logs are kept in {}", logs.display()));
         Outcome::failed(arguments.chain, &error)
     });
     if arguments.json {
@@ -105,14 +105,14 @@ async fn play(
 
     story.step("Copayer 1 proposes to pay two recipients");
     let payout = federation.propose_payout(&PAID_SATS).await?;
-    story.tell(format!(
+    story.say(format!(
         "payout {}; it waits for {}",
         payout.id, payout.awaits
     ));
 
     story.step("Copayer 2 reviews and approves");
     let words = federation.review_payout(&payout.id).await?;
-    story.tell(&words);
+    story.say(&words);
     federation.approve_payout(&payout.id, 2).await?;
 
     story.step("Copayer 1 signs with our command line");
@@ -124,7 +124,7 @@ async fn play(
             let said = federation
                 .sign_with_electrum(&payout.id, 2, electrum)
                 .await?;
-            story.tell(said);
+            story.say(said);
             signers.push("electrum".to_owned());
         }
         None => {
@@ -139,12 +139,12 @@ async fn play(
         .payout_reaches(&payout.id, &[PayoutState::Broadcast])
         .await?;
     let again = federation.broadcast_again(&payout).await?;
-    story.tell(format!("the same transaction once more: {again}"));
+    story.say(format!("the same transaction once more: {again}"));
 
     story.step("Six blocks bury it");
     federation.mine(SETTLED_DEPTH).await?;
     let payout = federation.payout_settles(&payout.id).await?;
-    tell_history(story, &payout);
+    print_history(story, &payout);
     let books_balanced = federation.books_balance(&payout).await?;
     finish(
         federation,
@@ -155,10 +155,10 @@ async fn play(
     )
 }
 
-fn tell_history(story: &Story, payout: &Payout) {
+fn print_history(story: &Story, payout: &Payout) {
     for step in &payout.history {
         let state = step.state().as_str_name().replace("PAYOUT_STATE_", "");
-        story.tell(format!(
+        story.say(format!(
             "{state:10} in block {:4}  {}",
             step.height, step.detail
         ));

@@ -113,7 +113,7 @@ async fn play(
             .await
             .with_context(|| format!("at depth {depth}"))?;
         checked = campaign.check().await?;
-        story.tell(serde_json::to_string(&checked)?);
+        story.say(serde_json::to_string(&checked)?);
     }
     Ok(checked)
 }

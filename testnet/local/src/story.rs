@@ -50,7 +50,7 @@ impl Story {
     }
 
     /// Tells a detail of the present step.
-    pub fn tell(&self, text: impl Display) {
+    pub fn say(&self, text: impl Display) {
         let indented: String = text
             .to_string()
             .lines()

@@ -9,7 +9,7 @@ mod server;
 mod truth;
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::promise::Replica;
+use dctrl_proto::task_list::Replica;
 
 pub use crate::dues::Counts;
 use crate::prng::Prng;

@@ -8,7 +8,7 @@ mod module;
 
 use anyhow::{Context, Result, anyhow, ensure};
 use dctrl_ledger::audience::Reader;
-use dctrl_ledger::{Applied, BlockInput, MemoryState, apply_with, facts, query};
+use dctrl_ledger::{Applied, BlockInput, MemoryState, apply_with, query, records};
 use dctrl_proto::action::{encoded_body, find};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{GetPricesRequest, SignedAction, bus_body::Event};
@@ -135,7 +135,7 @@ impl World {
             );
             return Ok("refused");
         }
-        let told = facts::page(
+        let told = records::page(
             &self.nodes[0],
             &Reader::Officer,
             &["program".to_owned()],

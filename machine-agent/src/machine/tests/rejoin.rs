@@ -86,7 +86,7 @@ fn what_it_says_meanwhile_is_new_in_every_run_so_that_it_is_answered() {
     bench.pass(30_000);
     let first = heartbeat(&bench).detail;
     let mut again = bench.restart();
-    again.machine.facts.nonce_seed = [4; 32];
+    again.machine.settings.nonce_seed = [4; 32];
     again.input(Input::Ready(Ok(())));
     again.pass(30_000);
     let second = heartbeat(&again).detail;

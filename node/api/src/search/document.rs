@@ -91,7 +91,7 @@ impl Document {
                     )
                 }
             }
-            Event::Promise(it) => Self::promise(it),
+            Event::Promise(it) => Self::task(it),
             Event::Asset(it) => {
                 let text = joined([it.id.as_str(), &it.notes, &it.site_id, &it.holder_id]);
                 Self {
@@ -149,7 +149,7 @@ impl Document {
         )
     }
 
-    fn promise(it: &Promise) -> Self {
+    fn task(it: &Promise) -> Self {
         let fields = it.says();
         let text = joined(
             [fields.notes.as_str(), &it.by_id, &it.to_id]

@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use dctrl_ledger::{audience::Reader, facts};
+use dctrl_ledger::{audience::Reader, records};
 use dctrl_proto::v1::BusBody;
 use dctrl_store::{Snapshot, StoreError};
 use prost::Message;
@@ -40,7 +40,7 @@ impl Reading {
                 continue;
             };
             if let Some(cursor) = &self.cursor {
-                let page = facts::page(snapshot, &Reader::Officer, &topics, cursor, STEP)?;
+                let page = records::page(snapshot, &Reader::Officer, &topics, cursor, STEP)?;
                 index.hear(snapshot, &page.events)?;
                 self.cursor = Some(page.next).filter(|next| !next.is_empty());
                 continue;

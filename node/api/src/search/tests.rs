@@ -2,7 +2,7 @@
 //! at home nowhere.
 
 use dctrl_auth::{Identity, fresh_request_id};
-use dctrl_ledger::{BlockInput, MemoryState, facts};
+use dctrl_ledger::{BlockInput, MemoryState, records};
 use dctrl_proto::{
     action,
     genesis::{cluster_id, simulated_chain_genesis},
@@ -58,7 +58,7 @@ impl World {
         index
             .hear(
                 &state,
-                &facts::page(&state, &Reader::Officer, &[], &[], 0)
+                &records::page(&state, &Reader::Officer, &[], &[], 0)
                     .unwrap()
                     .events,
             )
@@ -180,7 +180,7 @@ impl World {
 
     /// What the index gives is what the reader sees, before anything is taken out of it.
     fn assert_circles_are_audiences(&self) {
-        let all = facts::page(
+        let all = records::page(
             &self.state,
             &Reader::Officer,
             &document::TOPICS.map(str::to_owned),

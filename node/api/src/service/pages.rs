@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use dctrl_host::clock::now_ms;
-use dctrl_ledger::{facts, query};
+use dctrl_ledger::{query, records};
 use dctrl_proto::v1::{Guest, MachineView, MemberId, SiteId, bus_body::Event};
 use tonic::Request;
 
 use super::{Answer, Service};
 
 impl Service {
-    /// The records of a topic with these ids that the caller may see: [`facts::with_ids`].
+    /// The records of a topic with these ids that the caller may see: [`records::with_ids`].
     ///
     /// # Errors
     /// A token that is invalid or lacks the topic's scope.
@@ -22,7 +22,7 @@ impl Service {
         let asker = self.asker_for(topic, &ids)?;
         let ids = ids.into_inner();
         self.read_for(asker, move |snapshot, reader| {
-            Ok(facts::with_ids(snapshot, reader, topic, &ids))
+            Ok(records::with_ids(snapshot, reader, topic, &ids))
         })
         .await
     }

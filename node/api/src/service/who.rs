@@ -71,7 +71,7 @@ impl Service {
     ) -> Result<Who, Refusal> {
         let asker = Asker::of(shown, &self.gateway, audience)?;
         asker.require(topics)?;
-        self.look(move |state| {
+        self.read_state(move |state| {
             asker.reader(state)?;
             let session = asker
                 .token_owner()
@@ -92,7 +92,7 @@ impl Service {
     ///
     /// # Errors
     /// Those of `inspect`.
-    pub async fn look<T: Send + 'static>(
+    pub async fn read_state<T: Send + 'static>(
         &self,
         inspect: impl FnOnce(&dyn StateRead) -> Result<T, Refusal> + Send + 'static,
     ) -> Result<T, Refusal> {

@@ -69,7 +69,7 @@ impl Staging {
 
     /// Takes a current record. Returns whether the backend should be asked for news.
     pub(super) fn on_record(&mut self, body: &BusBody) -> bool {
-        self.sight.fact(body, (self.common.seat)())
+        self.sight.on_record(body, (self.common.seat)())
     }
 
     /// Puts what is unsaid on its way.

@@ -37,7 +37,7 @@ fn broadcaster(backend: &Shared) -> Broadcaster {
     let rpc = common.rpc();
     let mut made = Broadcaster::new(common, config, adaptor, rpc, Health::default());
     for (id, transaction) in [("p1", 1), ("p2", 2), ("p3", 3)] {
-        made.payouts.told(ready(id, transaction));
+        made.payouts.on_event(ready(id, transaction));
     }
     made
 }

@@ -89,7 +89,7 @@ impl Payouts {
     }
 
     /// Takes a payout that the bus reports. Returns whether the backend should be asked soon.
-    pub fn told(&mut self, payout: Payout) -> bool {
+    pub fn on_event(&mut self, payout: Payout) -> bool {
         if is_over(&payout) {
             return self.open.remove(&payout.id).is_some();
         }
@@ -136,7 +136,7 @@ impl Payouts {
     ///
     /// # Errors
     /// The backend gives no answer; then nothing has changed here.
-    pub fn look(&mut self, adaptor: &dyn ChainSource) -> Result<(), ChainError> {
+    pub fn poll(&mut self, adaptor: &dyn ChainSource) -> Result<(), ChainError> {
         let tip = adaptor.tip()?;
         let mut wanted: BTreeSet<OutputId> = BTreeSet::new();
         for watched in self.open.values_mut() {

@@ -169,12 +169,12 @@ fn a_node_that_hears_of_an_address_after_blocks_that_pay_it_finds_the_payment() 
 fn an_address_that_comes_as_a_fact_is_looked_for_as_far_as_after_a_start() {
     let chain = Chain { height: 100 };
     let mut sight = begun(&chain);
-    sight.fact(&agreed(900, 100), None);
-    sight.fact(&quote(900), None);
+    sight.on_record(&agreed(900, 100), None);
+    sight.on_record(&quote(900), None);
     sight.refresh(&chain, &|| true).unwrap();
     assert_eq!(payments(&sight), 1);
     // Known since: nothing is scanned again.
-    sight.fact(&quote(950), None);
+    sight.on_record(&quote(950), None);
     assert!(!sight.will_rescan());
 }
 

@@ -62,14 +62,16 @@ fn checked(threads: usize, sent: &[(u16, Message)], good: usize) -> Vec<Vec<Mess
         taken[node.expect("a member")].push(message.message().clone());
     };
     let taken = Arc::clone(&out);
-    let sink = move |from: PublicKey, message: VerifiedMessage, _bytes| {
-        note(&taken, from, &message);
-        true
-    };
     let (woken, wakes) = std::sync::mpsc::channel();
     let wake = move || {
         // The test may be over.
         let _ = woken.send(());
+    };
+    let count_again = wake.clone();
+    let sink = move |from: PublicKey, message: VerifiedMessage, _bytes| {
+        note(&taken, from, &message);
+        count_again();
+        true
     };
     let checker = Checker::start(Inbox::new(), rules(), Arc::default(), threads, sink, wake);
     let checker = checker.expect("threads");

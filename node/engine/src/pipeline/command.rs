@@ -20,7 +20,7 @@ use super::{
     gate::Gate,
     permits::{Permit, Permits},
 };
-use crate::space::Space;
+use crate::disk_space::Space;
 
 /// Commands that may wait for the pipeline. Peers' messages take a part of it
 /// only, bounded in bytes, so that users are never crowded out.

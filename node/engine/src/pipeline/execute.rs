@@ -11,7 +11,7 @@ use dctrl_ledger::{Signatures, StateRead, query};
 use dctrl_net::gossip::Peer;
 use dctrl_pipeline::{Application, Execution, apply, roster_of};
 use dctrl_proto::{
-    rules::NEWEST,
+    protocol_version::NEWEST,
     v1::{NodeRoster, Receipt, SignedAction},
 };
 use dctrl_store::Store;

@@ -20,7 +20,7 @@ use std::{
 use bytes::Bytes;
 use dctrl_consensus::{Limits, RefusalReason};
 
-use crate::space::Space;
+use crate::disk_space::Space;
 
 /// For so long behind a refusal the pool holds what so many events carry, at most.
 const OVERRUN_LASTS: Duration = Duration::from_secs(1);

@@ -17,9 +17,9 @@ use dctrl_store::{Options, Store};
 
 use super::Entrance;
 use crate::{
+    disk_space::Space,
     engine::{Engine, Idle, Keeping, Network},
     pipeline::{Meters, PipelineError, Worth, reached},
-    space::Space,
 };
 
 /// What each chain takes over from the main one.

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{Addon, AddonHealth, AddonReport, Release, SiteId, TimeTick
 
 use crate::{
     Hosting,
-    runtimes::{Cage, Condition, Health, Spec},
+    runtimes::{Condition, Health, Sandbox, Spec},
 };
 
 /// How often the add-ons are checked while there are any.
@@ -175,8 +175,8 @@ fn spec(
         ));
     }
     let manifest = release.manifest.clone().unwrap_or_default();
-    let cage = match manifest.cage {
-        Some(manifest::Cage::Container(it)) => Cage::Container {
+    let sandbox = match manifest.cage {
+        Some(manifest::Cage::Container(it)) => Sandbox::Container {
             image: it.image,
             command: it.command,
             environment: it.environment,
@@ -184,7 +184,7 @@ fn spec(
             health_path: it.health_path,
             network: it.network,
         },
-        Some(manifest::Cage::MicroVm(it)) => Cage::Machine {
+        Some(manifest::Cage::MicroVm(it)) => Sandbox::Machine {
             kernel: path(hosting, &it.kernel)?,
             initrd: path(hosting, &it.initrd)?,
             arguments: it.arguments,
@@ -203,7 +203,7 @@ fn spec(
         revision: release.time_ms,
         memory_mib: manifest.memory_mib,
         cpu_percent: manifest.cpu_percent,
-        sandbox: cage,
+        sandbox,
     })
 }
 

@@ -44,9 +44,9 @@ fn rank(digest: &[u8], first: &str, node: &str) -> (bool, Vec<u8>) {
 
 /// A function that fetches a missing file from the other nodes.
 pub fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detours) -> Fetch {
-    let (store, facts) = (gateway.store.clone(), Arc::clone(&gateway.facts));
+    let (store, own) = (gateway.store.clone(), Arc::clone(&gateway.identity));
     Arc::new(move |digest, bytes, first| {
-        let federation = Federation::from_genesis(&facts.genesis)
+        let federation = Federation::from_genesis(&own.genesis)
             .ok()?
             .at_present(&query::roster(&store.snapshot()))
             .ok()?;

@@ -4,7 +4,7 @@ use axum::http::uri::PathAndQuery;
 use thiserror::Error;
 
 use crate::runtimes::{
-    Cage, Settings, Spec,
+    Sandbox, Settings, Spec,
     image::Pinned,
     limits::{ADDONS_MAX, CONTAINER_MIB_MIN, MACHINE_MIB_MIN},
 };
@@ -53,8 +53,8 @@ impl<'a> Quota<'a> {
     /// Takes the add-on's share, unless it is refused.
     pub(crate) fn admit(&mut self, spec: &Spec) -> Result<(), Refusal> {
         let least = match &spec.sandbox {
-            Cage::Container { .. } => CONTAINER_MIB_MIN,
-            Cage::Machine { .. } => MACHINE_MIB_MIN,
+            Sandbox::Container { .. } => CONTAINER_MIB_MIN,
+            Sandbox::Machine { .. } => MACHINE_MIB_MIN,
         };
         allowed(self.settings, &spec.sandbox)?;
         // To an engine 0 means no limit.
@@ -72,8 +72,8 @@ impl<'a> Quota<'a> {
     }
 }
 
-fn allowed(settings: &Settings, sandbox: &Cage) -> Result<(), Refusal> {
-    let Cage::Container {
+fn allowed(settings: &Settings, sandbox: &Sandbox) -> Result<(), Refusal> {
+    let Sandbox::Container {
         image,
         environment,
         port,

@@ -21,7 +21,7 @@ use tokio::time::sleep;
 pub(crate) use self::engine::Engine;
 use self::engine::Trouble;
 use crate::runtimes::{
-    Cage, Health,
+    Health, Sandbox,
     addon::Addon,
     limits::{POLL_INTERVAL, POLL_INTERVAL_SHORT, STRIKES_MAX, WARM_UP},
     proxy,
@@ -48,7 +48,7 @@ pub(crate) async fn keep(engine: &Engine, addon: &Addon) {
 
 /// One run, from its start or adoption to what ended it.
 async fn run(engine: &Engine, addon: &Addon) -> Result<Infallible, Trouble> {
-    let Cage::Container {
+    let Sandbox::Container {
         image,
         port,
         health_path,

@@ -23,7 +23,7 @@ use tokio::{
 };
 
 use crate::runtimes::{
-    Cage, RuntimeError,
+    RuntimeError, Sandbox,
     addon::Addon,
     limits::{CHECK_TIMEOUT, CONNECTIONS_MAX, HEAD_BYTES_MAX, HEAD_TIMEOUT, IDLE_MAX, TUNNEL_LIFE},
 };
@@ -53,7 +53,7 @@ impl Proxy {
         request: Request,
     ) -> Result<Response, RuntimeError> {
         let name = addon.spec.name.clone();
-        if !matches!(addon.spec.sandbox, Cage::Container { port: 1.., .. }) {
+        if !matches!(addon.spec.sandbox, Sandbox::Container { port: 1.., .. }) {
             return Err(RuntimeError::Wrong(format!(
                 "The add-on {name} has no pages."
             )));

@@ -9,7 +9,7 @@ use std::{
 use tokio::{runtime::Handle, sync::Mutex as Turn, task::AbortHandle, time::sleep};
 
 use crate::runtimes::{
-    Cage, Condition, Health, RuntimeError, Settings, Spec,
+    Condition, Health, RuntimeError, Sandbox, Settings, Spec,
     addon::{Addon, Leave, lock},
     admission::Quota,
     container::{self, Engine},
@@ -113,8 +113,8 @@ impl Roster {
                 turn = turn.lock() => turn,
             };
             match addon.spec.sandbox {
-                Cage::Container { .. } => container::keep(&engine, &addon).await,
-                Cage::Machine { .. } => machine::keep(&hall, &addon).await,
+                Sandbox::Container { .. } => container::keep(&engine, &addon).await,
+                Sandbox::Machine { .. } => machine::keep(&hall, &addon).await,
             }
         });
     }
@@ -147,7 +147,7 @@ impl Roster {
     }
 
     /// Whether no add-on in such a sandbox is to bear this stem.
-    fn is_unwanted(&self, stem: &str, holds: fn(&Cage) -> bool) -> bool {
+    fn is_unwanted(&self, stem: &str, holds: fn(&Sandbox) -> bool) -> bool {
         let book = lock(&self.book);
         let claims = |addon: &Arc<Addon>| {
             addon.stem == stem && holds(&addon.spec.sandbox) && addon.health() != Health::Refused
@@ -168,12 +168,12 @@ async fn sweep(roster: Weak<Roster>) {
         (lock(&it.book).turns).retain(|_, turn| Arc::strong_count(turn) > 1);
         (it.engine.clone(), it.hall.clone())
     }) {
-        let unwanted = |stem: &str, holds: fn(&Cage) -> bool| {
+        let unwanted = |stem: &str, holds: fn(&Sandbox) -> bool| {
             (roster.upgrade()).is_some_and(|it| it.is_unwanted(stem, holds))
         };
-        hall.sweep(|stem| unwanted(stem, |sandbox| matches!(sandbox, Cage::Machine { .. })));
+        hall.sweep(|stem| unwanted(stem, |sandbox| matches!(sandbox, Sandbox::Machine { .. })));
         let swept = engine
-            .sweep(|stem| unwanted(stem, |sandbox| matches!(sandbox, Cage::Container { .. })));
+            .sweep(|stem| unwanted(stem, |sandbox| matches!(sandbox, Sandbox::Container { .. })));
         if let Err(error) = swept.await {
             tracing::debug!(%error, "unwanted containers are left for later");
         }

@@ -56,12 +56,12 @@ pub struct Spec {
     /// Its share of the processor, 100 being one core.
     pub cpu_percent: u32,
     /// What it is, and what holds it.
-    pub sandbox: Cage,
+    pub sandbox: Sandbox,
 }
 
 /// What holds an add-on.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Cage {
+pub enum Sandbox {
     /// A container without privileges.
     Container {
         /// `REPOSITORY[:TAG]@sha256:HEX`. Of an image that was loaded by hand, `HEX` is its id.

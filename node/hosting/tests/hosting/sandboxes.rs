@@ -12,7 +12,7 @@ use crate::fixtures;
 
 use std::time::{Duration, Instant};
 
-use dctrl_hosting::runtimes::{Cage, Condition, Health, Runtimes, Spec};
+use dctrl_hosting::runtimes::{Condition, Health, Runtimes, Sandbox, Spec};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -48,7 +48,7 @@ fn container(name: &str, image: &str, script: &str, pages: (u16, &str), network:
         revision: 1,
         memory_mib: 32,
         cpu_percent: 20,
-        sandbox: Cage::Container {
+        sandbox: Sandbox::Container {
             image: image.to_owned(),
             command: ["sh", "-c", script].map(String::from).into(),
             environment: vec!["GREETING=good day".to_owned()],

@@ -126,17 +126,17 @@ fn assign(scope: &mut Scope<'_>, addon: Addon, release: u64, release_before: u64
         since_ms: scope.time_ms(),
         ..addon
     };
-    let has_pages = matches!(cage(scope, &addon), Some(Cage::Container(it)) if it.port > 0);
+    let has_pages = matches!(sandbox(scope, &addon), Some(Cage::Container(it)) if it.port > 0);
     save(scope, &Addon { has_pages, ..addon });
 }
 
-fn cage(state: &dyn StateRead, addon: &Addon) -> Option<Cage> {
+fn sandbox(state: &dyn StateRead, addon: &Addon) -> Option<Cage> {
     releases::of(state, addon)?.manifest?.cage
 }
 
 /// Whether a micro-VM of the site needs these bytes.
 pub(crate) fn boots_from(state: &dyn StateRead, site_id: &SiteId, digest: &[u8]) -> bool {
-    at(state, site_id).iter().any(|one| matches!(cage(state, one), Some(Cage::MicroVm(it)) if it.kernel == digest || it.initrd == digest))
+    at(state, site_id).iter().any(|one| matches!(sandbox(state, one), Some(Cage::MicroVm(it)) if it.kernel == digest || it.initrd == digest))
 }
 
 fn remove(scope: &mut Scope<'_>, addon: &Addon) {

@@ -117,7 +117,7 @@ pub(crate) fn by_lot(
 pub(crate) fn blame(
     scope: &mut Scope<'_>,
     node: &str,
-    errand: &str,
+    job: &str,
     kind: ExecutorFaultKind,
     keys: Vec<String>,
 ) {
@@ -136,7 +136,7 @@ pub(crate) fn blame(
         faults.recent.remove(0);
     }
     faults.recent.push(ExecutorFault {
-        errand: errand.to_owned(),
+        errand: job.to_owned(),
         kind: kind.into(),
         keys,
         time_ms,
@@ -146,6 +146,6 @@ pub(crate) fn blame(
 }
 
 /// A successor takes a job that `node` had taken.
-pub(crate) fn lapsed(scope: &mut Scope<'_>, node: &str, errand: &str) {
-    blame(scope, node, errand, ExecutorFaultKind::Silent, Vec::new());
+pub(crate) fn lapsed(scope: &mut Scope<'_>, node: &str, job: &str) {
+    blame(scope, node, job, ExecutorFaultKind::Silent, Vec::new());
 }

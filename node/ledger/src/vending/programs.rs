@@ -85,7 +85,7 @@ fn module_key(program: &Program, version: u32) -> Vec<u8> {
 }
 
 /// What executors call its runs off-chain.
-fn errand(program: &Program) -> String {
+fn job_name(program: &Program) -> String {
     format!("program {}/{}", program.site_id, program.id)
 }
 
@@ -132,7 +132,7 @@ fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
         due_ms: scope.time_ms(),
         ..Program::default()
     };
-    crate::jobs::executors::results::forget(scope, &errand(&program));
+    crate::jobs::executors::results::forget(scope, &job_name(&program));
     save(scope, &program);
     run_site(scope, &program.site_id);
 }

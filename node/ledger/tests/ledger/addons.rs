@@ -19,8 +19,8 @@ fn with_cameras() -> Federation {
     all
 }
 
-fn manifest(cage: Value) -> Value {
-    json!({"manifest": {"memory_mib": 64, "cpu_percent": 50, "cage": cage}})
+fn manifest(sandbox: Value) -> Value {
+    json!({"manifest": {"memory_mib": 64, "cpu_percent": 50, "cage": sandbox}})
 }
 
 fn publish(all: &mut Federation, by: u8, more: Value) -> String {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::action::{ACTIONS, body};
-use dctrl_proto::rules::{NEWEST, approval};
+use dctrl_proto::protocol_version::{NEWEST, approval};
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{ActionBody, NodeUpgrade, ProgramDeploy, Refusal, SignedAction, TimeTick};
 use prost::Message;

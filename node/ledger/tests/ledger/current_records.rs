@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_ledger::{MemoryState, StateRead, audience::Reader, facts};
+use dctrl_ledger::{MemoryState, StateRead, audience::Reader, records};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, Outcome, Tab, TabView};
 
@@ -16,7 +16,7 @@ pub(crate) fn all(state: &dyn StateRead, topics: &[&str], events: usize) -> Vec<
     let topics: Vec<String> = topics.iter().map(|topic| (*topic).to_owned()).collect();
     let (mut all, mut cursor) = (Vec::new(), Vec::new());
     loop {
-        let page = facts::page(state, &Reader::Officer, &topics, &cursor, events).unwrap();
+        let page = records::page(state, &Reader::Officer, &topics, &cursor, events).unwrap();
         assert!(events == 0 || page.events.len() <= events);
         all.extend(page.events);
         cursor = page.next;
@@ -200,7 +200,7 @@ fn facts_come_in_pages_of_the_wanted_topics_alone() {
     assert!(all(&federation.state, &["vend.m10"], 0).is_empty());
     let height = vends.iter().map(|body| body.height).max();
     assert_eq!(height, Some(federation.height));
-    let bad = facts::page(&federation.state, &Reader::Officer, &[], b"\xffvend/", 0).unwrap_err();
+    let bad = records::page(&federation.state, &Reader::Officer, &[], b"\xffvend/", 0).unwrap_err();
     assert_eq!(bad.rule, "facts.cursor");
     drop(other);
 }

@@ -189,7 +189,7 @@ fn approvals_count_while_who_gave_them_is_an_operator() {
 #[test]
 fn new_rules_hold_for_all_from_the_next_block_on_and_only_over_those_that_were_seen() {
     let mut federation = three();
-    let present = query::rules(&federation.state).policy.unwrap();
+    let present = query::decided_genesis(&federation.state).policy.unwrap();
     let quick = Policy {
         quote_ms: 1_000,
         ..present.clone()
@@ -218,7 +218,10 @@ fn new_rules_hold_for_all_from_the_next_block_on_and_only_over_those_that_were_s
     approve(&mut federation, OPERATOR, &second).unwrap();
     assert_eq!(ends(&federation).last(), Some(&ProposalState::Void));
     assert_eq!(
-        query::rules(&federation.state).policy.unwrap().final_depth,
+        query::decided_genesis(&federation.state)
+            .policy
+            .unwrap()
+            .final_depth,
         6
     );
 }
@@ -232,7 +235,7 @@ fn rules_for_payouts_change_with_the_people_and_shares_in_them() {
         per_mille,
     };
     let with = |federation: &Federation, shares| {
-        let mut rules = query::rules(&federation.state).payouts.unwrap();
+        let mut rules = query::decided_genesis(&federation.state).payouts.unwrap();
         rules.shares = vec![SiteShares {
             site: SiteId::NONE,
             shares,
@@ -253,7 +256,7 @@ fn rules_for_payouts_change_with_the_people_and_shares_in_them() {
     assert_eq!(federation.balance("liability:share:alice"), 0);
     assert_eq!(federation.balance("liability:tab:alice"), -750);
     // All keys of the wallet keep their copayers.
-    let mut rules = query::rules(&federation.state).payouts.unwrap();
+    let mut rules = query::decided_genesis(&federation.state).payouts.unwrap();
     rules.copayers.pop();
     let refusal = propose(&mut federation, OPERATOR, Kind::Payouts(rules)).unwrap_err();
     assert_eq!(refusal.rule, "payout.rules");

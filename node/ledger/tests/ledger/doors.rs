@@ -243,7 +243,7 @@ fn the_log_keeps_the_last_thousand_with_their_own_time_and_names_no_stranger() {
         all.block(part);
     }
     let log = |reader| {
-        query::passages(
+        query::access_log(
             &all.state,
             &reader,
             &ListPassagesRequest {

@@ -158,7 +158,7 @@ fn a_copayer_goes_on_deciding_with_the_key_that_they_named() {
     let mut federation = Federation::with(with_payouts);
     add(&mut federation, CAROL, "carol", LAPTOP, None).unwrap();
     revoke(&mut federation, CAROL, CAROL).unwrap();
-    let rules = query::rules(&federation.state);
+    let rules = query::decided_genesis(&federation.state);
     let carol = rules.members.iter().find(|one| one.id == "carol").unwrap();
     assert_eq!(carol.key, Key::new(LAPTOP).public());
 }

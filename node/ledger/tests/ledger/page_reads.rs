@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::fmt::Debug;
 
 use dctrl_ledger::audience::Reader;
-use dctrl_ledger::{Cache, MemoryState, StateRead, circles, facts, query};
+use dctrl_ledger::{Cache, MemoryState, StateRead, circles, query, records};
 use dctrl_proto::v1::{
     GetPickListRequest, GetPricesRequest, ListFobsRequest, ListPromiseListsRequest, MachineId,
     SiteId,
@@ -207,7 +207,7 @@ fn ask(state: &dyn StateRead, question: &str) -> String {
                 true,
                 0,
             )),
-            "sites" => Box::new(facts::with_ids(state, reader, "site", &[site_id].into())),
+            "sites" => Box::new(records::with_ids(state, reader, "site", &[site_id].into())),
             "guest" => Box::new(query::guest(state, reader, &member_id.into()).unwrap()),
             other => panic!("there is no question {other}"),
         }

@@ -137,7 +137,7 @@ fn a_state_of_the_first_rules_gets_its_tree_over_some_blocks() {
         .map(|seed| {
             let body = dctrl_proto::action::body(
                 &all.cluster,
-                dctrl_proto::rules::approval(1),
+                dctrl_proto::protocol_version::approval(1),
                 all.now_ms + 60_000,
                 &NodeUpgrade { rules: 1 },
             );

@@ -2,7 +2,7 @@
 
 use dctrl_ledger::query;
 use dctrl_proto::action::body;
-use dctrl_proto::rules::{NEWEST, approval};
+use dctrl_proto::protocol_version::{NEWEST, approval};
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
     FiatPrice, MachineHeartbeat, NodeUpgrade, Product, ProductSet, Refusal, ServedSlots,

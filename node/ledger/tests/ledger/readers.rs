@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_ledger::{MemoryState, audience::Reader, facts, query};
+use dctrl_ledger::{MemoryState, audience::Reader, query, records};
 use dctrl_proto::v1::VendState::Uncertain;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
@@ -32,7 +32,7 @@ fn emitted(state: &MemoryState, reader: &Reader) -> Names {
     let mut names = Names::new();
     let mut cursor = Vec::new();
     loop {
-        let page = facts::page(state, reader, &[], &cursor, 3).unwrap();
+        let page = records::page(state, reader, &[], &cursor, 3).unwrap();
         let named = page
             .events
             .into_iter()

@@ -1,7 +1,7 @@
 //! At a site only its own roles count.
 
 use dctrl_ledger::audience::{Reader, reader};
-use dctrl_ledger::{facts, query};
+use dctrl_ledger::{query, records};
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{MachineId, Member, Sats, SiteOwner};
 use serde_json::{Value, json};
@@ -216,7 +216,7 @@ fn a_private_site_is_like_none_for_who_has_no_role_there() {
         let (state, reader) = (&federation.state, reader_of(&federation, seed));
         let all = format!(
             "{:?} {:?}",
-            facts::page(state, &reader, &[], &[], 0),
+            records::page(state, &reader, &[], &[], 0),
             query::machines(state, &reader, 0, "", &MachineId::NONE, 0)
         );
         assert_eq!(

@@ -4,7 +4,7 @@ mod devices;
 
 use dctrl_ledger::audience::{self, Reader};
 use dctrl_ledger::query;
-use dctrl_proto::promise::Replica;
+use dctrl_proto::task_list::Replica;
 use dctrl_proto::v1::{
     GetReportRequest, KeyLimits, MailKind, Promise, PromiseMove, PromiseState, PromiseStep,
     RefusalCode, ReportKind, Sats, bus_body::Event,
@@ -71,7 +71,7 @@ impl Board {
     fn replica(&self) -> Replica {
         let mut replica = Replica::default();
         while replica.hear(
-            query::promises(
+            query::task_changes(
                 &self.all.state,
                 &Reader::Officer,
                 &replica.question(&self.id),

@@ -2,7 +2,7 @@
 
 use dctrl_ledger::query;
 use dctrl_proto::action::body;
-use dctrl_proto::rules::approval;
+use dctrl_proto::protocol_version::approval;
 use dctrl_proto::v1::{NodeUpgrade, Outcome, PayoutState, Share, SiteShares, VendState};
 use prost::Message;
 

@@ -61,7 +61,7 @@ fn with_a_slow_node_claims_come_first_and_open_invoices_take_turns() {
         rpc: common.rpc(),
         common,
         health: Health::default(),
-        low_sats: 0,
+        low_sats: Sats::ZERO,
         poll: POLL,
         terms: None,
         invoices: (1..)

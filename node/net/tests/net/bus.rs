@@ -275,7 +275,7 @@ fn garbage_on_either_port_leaves_the_bus_alive() {
     let zap = zap(&[ALICE]);
     let bus = start(&zap);
     throw_garbage(bus.endpoint());
-    throw_garbage(bus.door_endpoint());
+    throw_garbage(bus.rpc_endpoint());
     let alice = subscribe(&bus, ALICE, &["block"]);
     publish(&bus, "block", "alive");
     assert_eq!(next(&alice), pair("block", "alive"));

@@ -53,7 +53,7 @@ fn reply(action_id: Vec<u8>) -> DoorReply {
 
 fn caller(bus: &Bus, me: u8) -> Socket {
     let socket = client(zmq::DEALER, me, NODE);
-    socket.connect(bus.door_endpoint()).unwrap();
+    socket.connect(bus.rpc_endpoint()).unwrap();
     socket
 }
 

@@ -52,7 +52,7 @@ fn after(change: impl FnOnce(&mut dctrl_store::Batch, &Chain)) -> Vec<(String, O
     let findings = run_check(folder.path(), &chain).findings;
     findings
         .into_iter()
-        .map(|one| (one.place, one.number))
+        .map(|one| (one.location, one.number))
         .collect()
 }
 
@@ -125,7 +125,7 @@ fn a_lost_end_of_the_journal_is_damage_and_no_earlier_height() {
         "{refused:?}"
     );
     let report = run_check(crashed.path(), &chain);
-    assert!(report.findings[0].place.ends_with(".seg"), "{report:?}");
+    assert!(report.findings[0].location.ends_with(".seg"), "{report:?}");
 }
 
 pub(crate) fn copy(from: &Path) -> TempDir {

@@ -17,8 +17,10 @@ const FOLDER: &str = "DCTRL_STORE_POINTS_FOLDER";
 const VISITS: &str = "DCTRL_CRASH_VISITS";
 const SEED: u64 = 3;
 const HEIGHT: u64 = 9;
+/// Far shorter than in production, so that little has to be written to fill many.
+const SEGMENT_BYTES: usize = 1 << 20;
 /// Records that fill segments; two fit into one.
-const LONG: usize = 14 << 20;
+const LONG: usize = SEGMENT_BYTES * 7 / 16;
 /// Enough of them that RocksDB writes its files and old segments are given up.
 const LONG_RECORDS: u64 = 30;
 
@@ -27,7 +29,7 @@ fn is_elsewhere(point: &str) -> bool {
     point.starts_with("store.migrate.")
 }
 
-/// Those that only segments of the journal's full length lead to.
+/// Those that only full segments of the journal lead to.
 fn needs_long(point: &str) -> bool {
     ["roll.", "retire.", "flush.", "segment.spare"]
         .iter()
@@ -52,14 +54,21 @@ fn acknowledged(folder: &Path) -> u64 {
         .unwrap_or(0)
 }
 
+fn options() -> Options {
+    Options {
+        segment_bytes: SEGMENT_BYTES,
+        ..Options::default()
+    }
+}
+
 /// Everything that the store ever writes.
 fn work(home: &Path, long: bool) {
     let chain = Chain::new(SEED, HEIGHT);
     let data = home.join("data");
     let options = Options {
-        history_bytes: 64 << 20,
+        history_bytes: 2 * SEGMENT_BYTES as u64,
         sync: !long,
-        ..Options::default()
+        ..options()
     };
     let store = Store::open(&data, &options).unwrap();
     let from = store.snapshot().height().unwrap();
@@ -110,7 +119,7 @@ fn fill(store: &Store) {
 }
 
 fn take_over(folder: &Path) {
-    let store = Store::open(folder, &Options::default()).unwrap();
+    let store = Store::open(folder, &options()).unwrap();
     let (mut wrong, pieces) = exported(2);
     wrong.state_digest = dctrl_consensus::Digest::ZERO;
     if store.snapshot().executed().unwrap().is_none() {
@@ -164,7 +173,7 @@ fn run(home: &Path, long: bool, crash: &str) -> bool {
 }
 
 fn nothing_acknowledged_is_lost(home: &Path, point: &str) {
-    let store = Store::open(&home.join("data"), &Options::default())
+    let store = Store::open(&home.join("data"), &options())
         .unwrap_or_else(|error| panic!("{point}: {error}"));
     let height = store.snapshot().height().unwrap();
     let said = acknowledged(home);
@@ -172,8 +181,7 @@ fn nothing_acknowledged_is_lost(home: &Path, point: &str) {
     drop(store);
     let chain = Chain::new(SEED, HEIGHT);
     let trust = |_: &dyn dctrl_ledger::StateRead| Some((chain.cluster, chain.genesis.clone()));
-    let report =
-        dctrl_store::check::check(&home.join("data"), &Options::default(), &trust).unwrap();
+    let report = dctrl_store::check::check(&home.join("data"), &options(), &trust).unwrap();
     assert_eq!(report.findings, [], "{point}");
 }
 

@@ -91,7 +91,7 @@ fn rot_in_a_table_of_rocksdb_is_named_and_the_pass_goes_on() {
         let found = pass(&store);
         let in_tables = found.iter().all(|it| it.problem.contains(".sst"));
         assert!(in_tables, "{found:?}");
-        let columns: BTreeSet<_> = found.iter().map(|it| it.place.as_str()).collect();
+        let columns: BTreeSet<_> = found.iter().map(|it| it.location.as_str()).collect();
         if columns.is_superset(&["blocks", "headers"].into()) {
             return;
         }
@@ -107,6 +107,6 @@ fn rot_in_a_full_segment_of_the_journal_is_named_and_the_pass_goes_on() {
         // In the header of the first entry; behind the last there is nothing.
         flip(&journal.join(format!("{number:020}.seg")), 5);
     }
-    let places: Vec<_> = pass(&store).into_iter().map(|it| it.place).collect();
+    let places: Vec<_> = pass(&store).into_iter().map(|it| it.location).collect();
     assert_eq!(places, ["journal segment 1", "journal segment 3"]);
 }

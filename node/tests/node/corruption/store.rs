@@ -132,7 +132,7 @@ impl Images {
                 report
                     .findings
                     .iter()
-                    .all(|finding| finding.place == "seals")
+                    .all(|finding| finding.location == "seals")
             };
             let extent = if report.as_ref().is_ok_and(of_exports) {
                 Extent::Exports

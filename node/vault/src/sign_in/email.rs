@@ -34,7 +34,7 @@ pub enum EmailReason {
 
 impl SignIn<'_> {
     /// Has an email sent, if the member has given an address.
-    pub(super) fn mail(&mut self, account: &Account, reason: EmailReason) {
+    pub(super) fn send_email(&mut self, account: &Account, reason: EmailReason) {
         if account.address.is_empty() {
             return;
         }
@@ -48,6 +48,6 @@ impl SignIn<'_> {
             reason,
         };
         self.outside
-            .mail(email, password.ok().map(|kept| kept.value));
+            .send_email(email, password.ok().map(|kept| kept.value));
     }
 }

@@ -157,7 +157,7 @@ impl SignIn<'_> {
                 Err(Refusal::rule(Precond, "password.limits", message))
             }
             (Some(true), Some(secret)) => Ok(Step::App { member_id, secret }),
-            (Some(true), None) => self.mail_code(&account).map(|()| Step::Mail),
+            (Some(true), None) => self.email_code(&account).map(|()| Step::Mail),
         }
     }
 
@@ -188,7 +188,7 @@ impl SignIn<'_> {
                     key: before.identity().public_key().to_vec(),
                 },
             );
-            self.mail(&before, EmailReason::PasswordChanged);
+            self.send_email(&before, EmailReason::PasswordChanged);
         }
         Ok(codes)
     }

@@ -16,7 +16,7 @@ const LOCK: u64 = 15 * 60;
 const DOUBLINGS_MAX: u32 = 6;
 /// Seconds for which a mailed code counts, and before it is sent again.
 const CODE_LIFE: u64 = 10 * 60;
-const MAIL_AGAIN: u64 = 60;
+const EMAIL_AGAIN: u64 = 60;
 const RECOVERY_CODES: usize = 8;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -88,17 +88,17 @@ pub(super) fn wrong_code() -> Refusal {
 
 impl SignIn<'_> {
     /// Mails a code, where the account gets them that way. Until it is used, it is the same one.
-    pub(super) fn mail_code(&mut self, account: &Account) -> Result<(), Refusal> {
+    pub(super) fn email_code(&mut self, account: &Account) -> Result<(), Refusal> {
         if !account.factor.is_mailed() {
             return Ok(());
         }
         let code = match self.pending.codes.get(&account.seed.name()) {
-            Some((end, _)) if self.now + CODE_LIFE < end + MAIL_AGAIN => return Ok(()),
+            Some((end, _)) if self.now + CODE_LIFE < end + EMAIL_AGAIN => return Ok(()),
             Some((_, code)) => code.clone(),
             None => format!("{:08}", u64::from_le_bytes(random()) % 100_000_000).into(),
         };
         self.note(&account.member_id, "code mailed")?;
-        self.mail(account, EmailReason::Code(code.clone()));
+        self.send_email(account, EmailReason::Code(code.clone()));
         self.pending
             .codes
             .insert(account.seed.name(), (self.now + CODE_LIFE, code));
@@ -142,7 +142,7 @@ impl SignIn<'_> {
         if account.factor.wrong.is_multiple_of(TRIES_MAX) {
             let doublings = (account.factor.wrong / TRIES_MAX - 1).min(DOUBLINGS_MAX);
             account.factor.locked_until = self.now + (LOCK << doublings);
-            self.mail(account, EmailReason::WrongCodes);
+            self.send_email(account, EmailReason::WrongCodes);
         }
         self.record(account, "wrong code")?;
         Err(wrong_code())

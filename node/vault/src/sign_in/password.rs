@@ -147,7 +147,7 @@ impl SignIn<'_> {
         self.note(who, "right password")?;
         self.pending.wrong_passwords.remove(&id);
         self.require_key(&account)?;
-        self.mail_code(&account)?;
+        self.email_code(&account)?;
         let ticket = Secret::fresh();
         self.pending
             .challenges
@@ -174,7 +174,7 @@ impl SignIn<'_> {
         };
         self.note(&id, "link for a new password mailed")?;
         let ticket = Secret::from(format!("{id}.{}", Secret::fresh().expose()));
-        self.mail(&account, EmailReason::PasswordReset(ticket.clone()));
+        self.send_email(&account, EmailReason::PasswordReset(ticket.clone()));
         self.pending
             .resets
             .insert(id, (self.now + RESET_LIFE, ticket));
@@ -206,7 +206,7 @@ impl SignIn<'_> {
         }
         self.record(&mut account, "password changed")?;
         self.forget_begun(id);
-        self.mail(&account, EmailReason::PasswordChanged);
+        self.send_email(&account, EmailReason::PasswordChanged);
         Ok(())
     }
 

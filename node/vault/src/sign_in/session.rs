@@ -237,7 +237,7 @@ impl SignIn<'_> {
         if EVERYDAY.contains(&action.name) {
             self.note(&account.member_id, &what)?;
         } else if code.is_empty() {
-            self.mail_code(&account)?;
+            self.email_code(&account)?;
             let from = if account.factor.is_mailed() {
                 "that was just mailed to you"
             } else {
@@ -302,7 +302,7 @@ impl SignIn<'_> {
         if turn != session.turn && !is_repeated {
             self.end(&mut account, id);
             self.record(&mut account, "a copied session was ended")?;
-            self.mail(&account, EmailReason::SessionCopied);
+            self.send_email(&account, EmailReason::SessionCopied);
             let message =
                 "This refresh token was used before, so its session has ended: sign in again.";
             return Err(Refusal::rule(Unauth, "session.reused", message));

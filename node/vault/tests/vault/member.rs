@@ -48,7 +48,7 @@ impl Outside for World {
     fn check_address(&self, _: &str) -> Result<(), Refusal> {
         Ok(())
     }
-    fn mail(&self, email: AccountEmail, _: Option<Secret>) {
+    fn send_email(&self, email: AccountEmail, _: Option<Secret>) {
         self.get().emails.push(email);
     }
 }

@@ -53,12 +53,12 @@ pub(crate) fn product_ids(machines: &[MachineView]) -> BTreeSet<String> {
 impl Site {
     /// The id of the federation.
     pub(crate) fn cluster(&self) -> &[u8; 32] {
-        &self.service.gateway().facts.cluster
+        &self.service.gateway().identity.cluster
     }
 
     /// The federation's name.
     pub(crate) fn name(&self) -> &str {
-        &self.service.gateway().facts.genesis.name
+        &self.service.gateway().identity.genesis.name
     }
 
     pub(crate) async fn status(&self) -> Result<NodeStatus, Refusal> {

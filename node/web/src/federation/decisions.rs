@@ -38,7 +38,7 @@ pub(crate) fn paused(
 
 pub(crate) fn decision(open: &OpenDecision, user: &CurrentUser, rules: &FederationRules) -> Markup {
     let decision = open.decision.clone().unwrap_or_default();
-    let genesis = &user.site().service.gateway().facts.genesis;
+    let genesis = &user.site().service.gateway().identity.genesis;
     let lines = decisions::lines(&decision, rules, genesis);
     let approved = open
         .approvals

@@ -126,7 +126,11 @@ pub(crate) fn ask_code(was_wrong: bool) -> Markup {
 pub(crate) fn admit(user: &CurrentUser, pairing: &PairingRequest, then: &str) -> Markup {
     let mut key = json!({"key": hex::encode(pairing.key)});
     if pairing.is_password {
-        key["label"] = format!("password at {}", user.site().service.gateway().facts.name).into();
+        key["label"] = format!(
+            "password at {}",
+            user.site().service.gateway().identity.name
+        )
+        .into();
         key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
     }
     let fields = html! {

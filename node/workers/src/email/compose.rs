@@ -5,7 +5,7 @@ use dctrl_auth::Identity;
 use dctrl_email_templates::{self as templates, Rendered, Values};
 use dctrl_ledger::StateRead;
 use dctrl_ledger::query;
-use dctrl_proto::mail::message_id;
+use dctrl_proto::email_template::message_id;
 use dctrl_proto::v1::{
     GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, Payout, Person,
     PersonalDetails, ReportKind, Vend,

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use dctrl_proto::{mail::is_dead_address, v1::MailState};
+use dctrl_proto::{email_template::is_dead_address, v1::MailState};
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Attachment, Mailbox, MultiPart};
 use lettre::{Message, Transport};

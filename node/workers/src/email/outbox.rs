@@ -10,7 +10,7 @@ use dctrl_api::node_client::{NodeClient, outside};
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
-use dctrl_proto::mail::LEASE_MS;
+use dctrl_proto::email_template::LEASE_MS;
 use dctrl_proto::v1::{MailReport, MailState, MailTake, Refusal};
 use dctrl_vault::{Secret, VaultHandle, sign_in::MAIL_PASSWORD_PATH};
 use tokio::time::sleep;

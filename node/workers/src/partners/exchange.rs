@@ -80,7 +80,7 @@ impl Exchange {
         let (origin, steps) = (origin.to_vec(), steps.to_vec());
         let (_, roster) = self
             .own
-            .look(move |state| query::origin(state, &origin, &steps))
+            .read_state(move |state| query::origin(state, &origin, &steps))
             .await?;
         let stranger = || {
             Refusal::rule(

@@ -54,7 +54,7 @@ pub(super) fn prepare(disks: Wanted, nets: Wanted, story: &Story) -> Result<Grou
                 Err(error.context(format!("{what} cannot be had here")))
             }
             Err(error) => {
-                story.tell(format!("SKIPPED: {what} cannot be had here: {error:#}"));
+                story.say(format!("SKIPPED: {what} cannot be had here: {error:#}"));
                 Ok(false)
             }
         }

@@ -120,7 +120,7 @@ impl Campaign {
             stage.play(round).await?;
             let healed = stage.heal(number).await?;
             rounds += 1;
-            story.tell(format!(
+            story.say(format!(
                 "round {number}: {} faults, progress on all nodes {healed:.1} s after the heal, \
                  {} final actions",
                 round.faults.len(),

@@ -73,7 +73,7 @@ pub(super) async fn all(federation: &Federation, load: &Arc<Load>, story: &Story
     let begun = Instant::now();
     let progress = |what: &str, findings: &Findings| {
         let (seconds, wrong) = (begun.elapsed().as_secs_f64(), findings.violation_count);
-        story.tell(format!(
+        story.say(format!(
             "{what}: {wrong} violations until here, {seconds:.1} s"
         ));
     };

@@ -115,16 +115,16 @@ impl Report {
     }
 
     /// For people.
-    pub(super) fn tell(&self, story: &mut Story) {
+    pub(super) fn say(&self, story: &mut Story) {
         let findings = &self.findings;
         story.step(format!(
             "{} rounds, {} final actions, {} paid vends, {} violations",
             self.rounds, findings.final_actions, findings.vends, findings.violation_count
         ));
-        story.tell(format!("faults: {:?}", self.faults));
-        story.tell(format!("ends of vends: {:?}", findings.vends_by_end));
+        story.say(format!("faults: {:?}", self.faults));
+        story.say(format!("ends of vends: {:?}", findings.vends_by_end));
         for violation in &findings.violations {
-            story.tell(format!("VIOLATION {violation}"));
+            story.say(format!("VIOLATION {violation}"));
         }
     }
 

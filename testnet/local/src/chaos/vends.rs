@@ -103,7 +103,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
     let sound = result["ok"] == json!(true);
     if !sound && arguments.dir.is_none() {
         let kept = temporary.keep();
-        story.tell(format!("logs and traces are in {}", kept.display()));
+        story.say(format!("logs and traces are in {}", kept.display()));
     }
     if arguments.json {
         story.result(&result);
@@ -177,7 +177,7 @@ async fn serve(
                 Some(station) => back.push(station.context("a shift has panicked")?),
                 None => return Ok(back),
             },
-            _ = progress.tick() => story.tell(shared.tally().progress()),
+            _ = progress.tick() => story.say(shared.tally().progress()),
         }
     }
 }
@@ -194,9 +194,9 @@ fn report(
         "{} paid vends, the agent died in {} of them; {} violations",
         findings.vends, tally.harmed, findings.violation_count
     ));
-    story.tell(format!("ends of vends: {:?}", findings.vends_by_end));
+    story.say(format!("ends of vends: {:?}", findings.vends_by_end));
     for violation in &findings.violations {
-        story.tell(format!("VIOLATION {violation}"));
+        story.say(format!("VIOLATION {violation}"));
     }
     json!({
         "ok": findings.violation_count == 0,

@@ -51,7 +51,7 @@ pub(super) async fn play(
         ));
         for (node, name) in NODE_NAMES.iter().enumerate().take(arguments.kill.into()) {
             federation.kill_node(node);
-            story.tell(format!("node {name} is gone"));
+            story.say(format!("node {name} is gone"));
         }
     }
 
@@ -70,7 +70,7 @@ pub(super) async fn play(
             invoice.state() == InvoiceState::Claimed,
             "the payment was not claimed"
         );
-        story.tell(format!(
+        story.say(format!(
             "claimed with the preimage {}",
             hex::encode(invoice.preimage)
         ));
@@ -106,15 +106,14 @@ async fn pay(
             .wallet
             .send(vend.bolt11().context("the quote has no invoice")?)
             .await?;
-        story
-            .tell("node alpha holds the payment, and can take it only with the machine's preimage");
+        story.say("node alpha holds the payment, and can take it only with the machine's preimage");
         sent_ms
     } else {
         let txid = federation
             .chain()?
             .pay(&vend.address, vend.price_sats.0)
             .await?;
-        story.tell(format!("transaction {txid} is in the mempool"));
+        story.say(format!("transaction {txid} is in the mempool"));
         now_ms()
     })
 }
@@ -122,7 +121,7 @@ async fn pay(
 async fn start(federation: &mut Federation, story: &mut Story) -> Result<()> {
     story.step("Starting the chain");
     federation.start_chain().await?;
-    story.tell(format!(
+    story.say(format!(
         "block {} is the newest",
         federation.chain()?.height().await?
     ));
@@ -133,7 +132,7 @@ async fn start(federation: &mut Federation, story: &mut Story) -> Result<()> {
     }
     federation.nodes_ready().await?;
     for (node, status) in federation.statuses().await {
-        story.tell(format!(
+        story.say(format!(
             "node {:8} is up at height {}",
             NODE_NAMES[node], status.height
         ));
@@ -142,7 +141,7 @@ async fn start(federation: &mut Federation, story: &mut Story) -> Result<()> {
     story.step("Starting the agent of machine m1, which trusts no single node");
     federation.start_agent(&[])?;
     federation.sells().await?;
-    story.tell("the machine has reported itself, and can be sold from");
+    story.say("the machine has reported itself, and can be sold from");
     Ok(())
 }
 
@@ -164,7 +163,7 @@ async fn quote(federation: &Federation, story: &Story) -> Result<Vend> {
         .await?
         .ok()
         .context("`dctrl vend quote` failed")?;
-    story.tell(&shown);
+    story.say(&shown);
     let vends = client.vends(MACHINE).await?;
     let vend = vends
         .into_iter()
@@ -191,7 +190,7 @@ async fn follow(federation: &Federation, story: &Story, id: &str) -> Result<Vend
     until(VEND_LIMIT, "the vend to end", async || {
         let vend = client.vend(id).await?;
         for step in vend.history.iter().skip(shown) {
-            story.tell(format!(
+            story.say(format!(
                 "{:12} in block {:4}  {}",
                 word(step.state()),
                 step.height,
@@ -202,7 +201,7 @@ async fn follow(federation: &Federation, story: &Story, id: &str) -> Result<Vend
         if vend.state() == VendState::PaymentSeen && !mined {
             mined = true;
             let height = chain.mine(1).await?;
-            story.tell(format!(
+            story.say(format!(
                 "(a miner finds block {height} of the bitcoin chain)"
             ));
         }
@@ -236,7 +235,7 @@ async fn who_saw(federation: &Federation, story: &Story, vend: &Vend) -> Result<
             .iter()
             .filter_map(|vote| NODE_NAMES.get(usize::try_from(vote.node).ok()?).copied())
             .collect();
-        story.tell(format!(
+        story.say(format!(
             "payment of {} sats was reported by {}",
             payment.amount_sats,
             names.join(", ")
@@ -251,7 +250,7 @@ async fn compare(federation: &Federation, story: &Story) -> Result<(u64, bool)> 
     })
     .await?;
     for (node, digest) in &digests {
-        story.tell(format!(
+        story.say(format!(
             "node {:8} state at height {height}: {}",
             NODE_NAMES[*node],
             hex::encode(digest)

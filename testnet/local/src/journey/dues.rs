@@ -3,8 +3,8 @@
 //! locked; a sender of mail dies.
 
 mod biller;
+mod custodians;
 mod emails;
-mod keepers;
 mod pages;
 mod testbed;
 mod weeks;
@@ -52,11 +52,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step(
         "A keeper comes back with an empty vault; a member is erased; another node takes over",
     );
-    keepers::lose_a_vault(testbed).await?;
-    keepers::erase(testbed).await?;
-    keepers::hand_over(testbed).await?;
+    custodians::lose_a_vault(testbed).await?;
+    custodians::erase(testbed).await?;
+    custodians::hand_over(testbed).await?;
     story.step("All nodes give the same reports");
-    let reports = keepers::same_reports(testbed).await?;
+    let reports = custodians::same_reports(testbed).await?;
     Ok(json!({
         "imported": imported, "not_locked_because": paused, "news": emails::READERS, "sender_killed_after": killed_after,
         "repeated_with_the_same_message_id": repeated, "reports_equal_on_all_nodes": reports,

@@ -76,11 +76,11 @@ pub(super) async fn go(programs: &Programs, story: &mut Story) -> Result<Value> 
         let kept = folder.keep();
         stage
             .story
-            .tell(format!("The whole folder is kept: {}", kept.display()));
+            .say(format!("The whole folder is kept: {}", kept.display()));
         for log in stage.computers.iter().flat_map(Computer::logs) {
             stage
                 .story
-                .tell(format!("--- {}\n{}", log.display(), tail(log)));
+                .say(format!("--- {}\n{}", log.display(), tail(log)));
         }
     }
     for computer in &mut stage.computers {
@@ -99,14 +99,14 @@ impl Stage<'_> {
         let wrong = Clock::ahead(HOUR_S);
         if wrong.is_none() {
             self.story
-                .tell("SKIPPED: without libfaketime every clock is right");
+                .say("SKIPPED: without libfaketime every clock is right");
         }
         let card_clock_named = self.cards(wrong.as_ref()).await?;
         self.story
             .step("Each gathers the cards, delta by other rules");
         let digest = self.gather().await?;
         let secrets = self.secrets()?;
-        self.story.tell(format!(
+        self.story.say(format!(
             "digest {digest}; none of {secrets} secrets has left its folder"
         ));
 

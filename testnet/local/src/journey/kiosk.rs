@@ -57,7 +57,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     go_back(&browser).await?;
     let tap_to_qr_ms = browser.touch_until(&slot(), "svg.qr").await?;
     let asked = bill(&browser.scan().await?)?;
-    story.tell(format!(
+    story.say(format!(
         "the code asks for {} sats, after {tap_to_qr_ms} ms",
         asked.sats
     ));

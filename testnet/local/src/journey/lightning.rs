@@ -44,7 +44,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
 
     story.step(format!("{TIMED} cans, timed from the payment to the pin"));
     let times = timed(federation, lightning).await?;
-    story.tell(format!("{times:?} ms"));
+    story.say(format!("{times:?} ms"));
 
     story.step("Somebody scans the machine's screen, and takes the can");
     let screen = studio.browser(KIOSK).await?;

@@ -27,7 +27,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("Somebody scans the sticker: `dctrl machines sticker m1`");
     let url = sticker(federation).await?;
     let home = url.split("/m/").next().context("a URL without a machine")?;
-    story.tell(&url);
+    story.say(&url);
 
     let browser = studio.browser(PHONE).await?;
     for (name, at) in [

@@ -8,7 +8,7 @@ mod shopper;
 use std::{fs, path::PathBuf, time::Duration};
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::{rules::NEWEST, v1::Status};
+use dctrl_proto::{protocol_version::NEWEST, v1::Status};
 use serde_json::{Value, json};
 
 use crate::{
@@ -123,7 +123,7 @@ async fn take_up(
     for node in (0..federation.len()).filter(|node| *node != LATE) {
         ensure!(rules(federation, 0).await? == old, "taken up too early");
         approved = approve(federation, node).await?;
-        story.tell(&approved);
+        story.say(&approved);
     }
     ensure!(
         approved["taken_up"] == true,
@@ -137,7 +137,7 @@ async fn take_up(
         })
         .await?
     };
-    story.tell(&told);
+    story.say(&told);
     shopper.buys(PURCHASES).await?;
     Ok(told)
 }

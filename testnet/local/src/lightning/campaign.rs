@@ -125,7 +125,7 @@ async fn play(
     for (victim, step) in plan.into_iter().cycle() {
         let round = format!("{victim:?} killed at {step:?}");
         campaign.round(victim, step).await.context(round.clone())?;
-        story.tell(format!("{:5} payments; {round}", campaign.sent.len()));
+        story.say(format!("{:5} payments; {round}", campaign.sent.len()));
         if campaign.sent.len() >= arguments.payments.into() {
             break;
         }

@@ -8,7 +8,7 @@ mod club;
 use std::{env, fs, os::unix::fs::PermissionsExt, path::Path, process::Command};
 
 use anyhow::{Context, Result, ensure};
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_testnet::{Federation, MACHINE, Options, Programs, SLOT_SATS, run, until};
 use serde_json::Value;
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use anyhow::{Result, ensure};
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Zone;
-use dctrl_proto::promise::Replica;
+use dctrl_proto::task_list::Replica;
 use dctrl_proto::v1::{
     GetPromisesRequest, PromiseEdit, PromiseFields, PromiseMake, PromiseMove, PromiseStep,
     SignedAction,

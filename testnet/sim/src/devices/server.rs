@@ -120,7 +120,7 @@ impl Server {
     }
 
     pub(super) fn changes(&self, who: usize, asked: &GetPromisesRequest) -> Result<PromiseChanges> {
-        Ok(query::promises(
+        Ok(query::task_changes(
             &self.state,
             &Reader::Member(MEMBERS[who].0.into()),
             asked,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Result, ensure};
-use dctrl_proto::promise::FIELDS;
+use dctrl_proto::task_list::FIELDS;
 use dctrl_proto::v1::{Promise, PromiseEdit, PromiseFields};
 
 /// A promise, and the name of one of its fields.

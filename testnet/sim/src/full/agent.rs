@@ -32,7 +32,7 @@ const DRIFT_PPM: u64 = 500;
 /// A machine, its agent up or down.
 pub(super) struct Agent {
     pub(super) id: String,
-    facts: MachineSettings,
+    settings: MachineSettings,
     identity: Arc<Identity>,
     pub(super) machine: Option<Machine>,
     pub(super) ears: Ears,
@@ -76,7 +76,7 @@ impl Agent {
         let nodes = founding.nodes.len();
         Self {
             id: machine_id(number).into(),
-            facts: MachineSettings {
+            settings: MachineSettings {
                 cluster: founding.cluster,
                 machine_id: machine_id(number),
                 slots,
@@ -137,11 +137,11 @@ impl Agent {
         );
         let mut seed = [0; 32];
         seed[..8].copy_from_slice(&chance.bits().to_be_bytes());
-        self.facts.nonce_seed = seed;
+        self.settings.nonce_seed = seed;
         self.tested_at = None;
         self.pulsing = false;
-        let (facts, identity) = (self.facts.clone(), Arc::clone(&self.identity));
-        self.machine = Some(Machine::new(facts, identity, durable));
+        let (settings, identity) = (self.settings.clone(), Arc::clone(&self.identity));
+        self.machine = Some(Machine::new(settings, identity, durable));
     }
 
     fn open_journal(&mut self) -> Durable {

@@ -6,7 +6,7 @@ use bitcoin::{Amount, Transaction, TxOut};
 use dctrl_bitcoin::Hash;
 use dctrl_bitcoin::model::SimError;
 use dctrl_bitcoin::payout::view::Order;
-use dctrl_ledger::{audience::Reader, facts, query};
+use dctrl_ledger::{audience::Reader, query, records};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, FeeObserve, PaymentView, Payout, PayoutObserve};
 
@@ -47,10 +47,11 @@ impl World {
         let topics = ["payout".to_owned()];
         let mut cursor = Vec::new();
         // It reads its own cursors, which fit.
-        while let Ok(page) = facts::page(&node.store().state, &Reader::Officer, &topics, &cursor, 0)
+        while let Ok(page) =
+            records::page(&node.store().state, &Reader::Officer, &topics, &cursor, 0)
         {
             for payout in page.events.iter().filter_map(payout_of) {
-                node.notifier.payouts.told(payout);
+                node.notifier.payouts.on_event(payout);
             }
             cursor = page.next;
             if cursor.is_empty() {
@@ -111,7 +112,7 @@ impl World {
             &mut self.nodes[seat].notifier.payouts,
             super::notifier::payouts(seat),
         );
-        let seen = payouts.look(&self.backend(seat)).is_ok();
+        let seen = payouts.poll(&self.backend(seat)).is_ok();
         if !seen {
             payouts.interrupted();
             self.nodes[seat].notifier.pay_at = self.now + AFTER_ERROR;

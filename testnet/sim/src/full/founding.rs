@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dctrl_consensus::{ClusterId, Digest, Roster, RosterMember};
 use dctrl_proto::genesis::{cluster_id, simulated_chain_genesis};
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
     Copayer, DepthRule, FiatPrice, Genesis, Machine, MachineId, Member, MemberId, MemberStatus,

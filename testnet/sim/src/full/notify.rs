@@ -7,7 +7,7 @@ use std::rc::Rc;
 use dctrl_bitcoin::Hint;
 use dctrl_bitcoin::sight::Saying;
 use dctrl_client::subscriber::outbox::Ended;
-use dctrl_ledger::{audience::Reader, facts, query};
+use dctrl_ledger::{audience::Reader, query, records};
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{BusBody, PriceObserve, TimeTick};
 
@@ -96,7 +96,7 @@ impl World {
             for body in bodies {
                 news |= notifier.sight.frame(&body, own);
                 let payout = payout_of(&body).filter(|_| payouts_are_news);
-                if payout.is_some_and(|payout| notifier.payouts.told(payout)) {
+                if payout.is_some_and(|payout| notifier.payouts.on_event(payout)) {
                     notifier.pay_at = self.now;
                 }
             }
@@ -131,11 +131,11 @@ impl World {
         let own = u32::try_from(seat).ok();
         let mut cursor = Vec::new();
         // It reads its own cursors, which fit.
-        while let Ok(page) = facts::page(&node.store().state, &Reader::Officer, &[], &cursor, 0) {
+        while let Ok(page) = records::page(&node.store().state, &Reader::Officer, &[], &cursor, 0) {
             for body in &page.events {
-                node.notifier.sight.fact(body, own);
+                node.notifier.sight.on_record(body, own);
                 if let Some(payout) = payout_of(body) {
-                    node.notifier.payouts.told(payout);
+                    node.notifier.payouts.on_event(payout);
                 }
             }
             cursor = page.next;

@@ -7,7 +7,7 @@ use dctrl_consensus::crypto::{Ed25519Signer, Signer};
 use dctrl_ledger::{Claim, Signatures};
 use dctrl_proto::action::{Payload, body};
 use dctrl_proto::genesis::{cluster_id, simulated_chain_genesis};
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::{
     Copayer, DepthRule, Genesis, Member, MemberId, MemberStatus, Node, PayoutRules, PayoutTier,
     Policy, Sats, SignedAction,
@@ -150,7 +150,7 @@ pub(crate) fn bare(members: Vec<Member>) -> Genesis {
         members,
         policy: Some(policy()),
         created_at_ms: START_MS,
-        rules: dctrl_proto::rules::NEWEST,
+        rules: dctrl_proto::protocol_version::NEWEST,
         ..Genesis::default()
     }
 }

@@ -87,7 +87,7 @@ impl World {
             if let Some(Event::Payout(changed)) = &body.event {
                 let mut payout = changed.payout.clone().unwrap_or_default();
                 planted::spoil_watched(self.plan.planted, &mut payout);
-                watcher.payouts.told(payout);
+                watcher.payouts.on_event(payout);
             }
         }
         watcher.read = until.max(watcher.read);
@@ -169,7 +169,7 @@ impl World {
     fn poll_backend(&mut self, seat: usize) -> bool {
         let watcher = &mut self.watchers[seat];
         let backend = backend(&self.net, watcher, seat, self.now_ms);
-        let seen = watcher.payouts.look(&backend).is_ok();
+        let seen = watcher.payouts.poll(&backend).is_ok();
         if !seen {
             watcher.payouts.interrupted();
         }
@@ -211,7 +211,7 @@ impl World {
         for id in self.known.keys() {
             if let Ok(mut payout) = query::payout(state, id) {
                 planted::spoil_watched(self.plan.planted, &mut payout);
-                watcher.payouts.told(payout);
+                watcher.payouts.on_event(payout);
             }
         }
     }

@@ -107,7 +107,7 @@ pub(super) async fn passages(
 }
 
 async fn list(context: &mut Context) -> Result<(), Failure> {
-    let mut views = machines::views(context, "").await?;
+    let mut views = machines::views(context, &MachineId::NONE).await?;
     views.retain(|view| view.door.is_some());
     let mut table = Table::new(&["DOOR", "NAME", "STATE", "RULES"]);
     for view in &views {

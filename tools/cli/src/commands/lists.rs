@@ -2,7 +2,7 @@
 
 use clap::Subcommand;
 use dctrl_host::clock::now_ms;
-use dctrl_proto::promise::Replica;
+use dctrl_proto::task_list::Replica;
 use dctrl_proto::v1::{
     BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, MemberId, Promise, PromiseChanges,
     PromiseLists, Sats, SiteId,

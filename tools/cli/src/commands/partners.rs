@@ -77,7 +77,7 @@ pub struct AtSite {
     which: Which,
     /// The site; it counts for those below it, too
     #[arg(value_parser = |text: &str| id(text).map(SiteId::from))]
-site: SiteId,
+    site: SiteId,
 }
 
 /// The own card.

@@ -210,7 +210,7 @@ async fn manifest(context: &Context, path: &Path) -> Result<Manifest, Failure> {
         })?;
         Ok::<_, Failure>(files::find(context, &site.into(), name).await?.digest)
     };
-    let cage = match (container, micro_vm) {
+    let sandbox = match (container, micro_vm) {
         (
             Some(WrittenContainer {
                 image,
@@ -238,7 +238,7 @@ async fn manifest(context: &Context, path: &Path) -> Result<Manifest, Failure> {
         _ => return Err(wrong("it has either [container] or [micro_vm]".to_owned())),
     };
     Ok(Manifest {
-        cage: Some(cage),
+        cage: Some(sandbox),
         memory_mib,
         cpu_percent,
     })

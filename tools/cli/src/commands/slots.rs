@@ -108,7 +108,7 @@ pub async fn run(context: &mut Context, command: SlotsCommand) -> Result<(), Fai
 
 /// The machine's record, where a node shows it.
 async fn find(context: &Context, id: &str) -> Option<Machine> {
-    views(context, id).await.ok()?.pop()?.machine
+    views(context, &id.into()).await.ok()?.pop()?.machine
 }
 
 /// The note for a slot that the machine's agent cannot serve. It is not an error, because a slot

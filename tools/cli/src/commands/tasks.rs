@@ -1,7 +1,7 @@
 //! `dctrl promises`: tasks, such as chores and pledges.
 
 use clap::{Args, Subcommand, ValueEnum};
-use dctrl_proto::promise::Repeat;
+use dctrl_proto::task_list::Repeat;
 use dctrl_proto::v1::{
     MemberId, Promise, PromiseEdit, PromiseFields, PromiseKind, PromiseMake, PromiseMove,
     PromiseStep, Sats,

@@ -4,7 +4,7 @@ use bitcoin::{Network, constants::genesis_block, hashes::Hash};
 use dctrl_auth::Identity;
 use dctrl_proto::{
     genesis::simulated_chain_genesis,
-    rules::NEWEST,
+    protocol_version::NEWEST,
     v1::{
         Copayer, FiatPrice, Genesis, Machine, Member, MemberId, MemberStatus, MoneyPolicy, Node,
         PayoutRules, Policy, Product, Sats, Slot, product::Price,

@@ -2,7 +2,7 @@
 //!
 //! Other string literals are not checked, because many are released: routes, flags, settings and
 //! the text of refusals. Names from the `.proto` files are released as well, so code may use them,
-//! and comments may quote anything in backticks.
+//! though not for anything new. Comments may quote anything in backticks.
 
 use std::collections::BTreeSet;
 
@@ -29,6 +29,11 @@ const RETIRED: &[(&str, &str)] = &[
 
 /// Type names that once meant many different things each.
 const RETIRED_TYPES: &[&str] = &["House", "Office", "Place"];
+
+/// The keywords that give something a name.
+const DEFINERS: &[&str] = &[
+    "const", "enum", "fn", "let", "mod", "static", "struct", "trait", "type",
+];
 
 /// The names in the `.proto` files, without regard to case and underscores.
 #[derive(Default)]
@@ -60,9 +65,7 @@ pub(super) fn check(path: &str, source: &str, wire: &WireNames) -> Vec<Finding> 
     let mut findings = Vec::new();
     for Piece { kind, line, text } in pieces(source) {
         let names: Vec<&str> = match kind {
-            Kind::Code => names(text)
-                .filter(|it| !wire.0.contains(&words(it)))
-                .collect(),
+            Kind::Code => own_names(text, wire),
             Kind::Prose => text.split('`').step_by(2).flat_map(names).collect(),
             Kind::Literal => continue,
         };
@@ -77,6 +80,15 @@ pub(super) fn check(path: &str, source: &str, wire: &WireNames) -> Vec<Finding> 
         }
     }
     findings
+}
+
+/// The names in a piece of code, except for those that it only takes from the `.proto` files.
+fn own_names<'a>(code: &'a str, wire: &WireNames) -> Vec<&'a str> {
+    let before = std::iter::once("").chain(names(code));
+    let is_own =
+        |(name, before): &(&str, &str)| DEFINERS.contains(before) || !wire.0.contains(&words(name));
+    let own = names(code).zip(before).filter(is_own);
+    own.map(|(name, _)| name).collect()
 }
 
 fn remedy_for(name: &str) -> Option<&'static str> {
@@ -197,6 +209,12 @@ mod tests {
         );
         let literals = r###"a("/desk \" till", '"', r#"a "desk""#, '\"'); purse()"###;
         assert_eq!(found(literals), ["a.rs:1 purse"]);
+    }
+
+    #[test]
+    fn a_released_name_is_not_given_to_anything_else() {
+        let source = "struct DataKeeper;\nfn a() { let patience_s = b.patience_s; }";
+        assert_eq!(found(source), ["a.rs:1 DataKeeper", "a.rs:2 patience_s"]);
     }
 
     #[test]

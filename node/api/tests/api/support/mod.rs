@@ -101,7 +101,7 @@ fn genesis(operator: &Identity, signers: &[Ed25519Signer]) -> Genesis {
             ..Policy::default()
         }),
         created_at_ms: now_ms(),
-        rules: dctrl_proto::rules::NEWEST,
+        rules: dctrl_proto::protocol_version::NEWEST,
         ..Genesis::default()
     }
 }
@@ -131,7 +131,7 @@ impl TestNode {
         let members = genesis.nodes.iter().zip(&signers).map(member).collect();
         let (progress, receiver) = watch::channel(Progress::default());
         let pool = Arc::new(Mutex::new(Vec::new()));
-        let facts = NodeIdentity {
+        let identity = NodeIdentity {
             name: "node-1".to_owned(),
             index: 0,
             cluster,
@@ -139,7 +139,7 @@ impl TestNode {
             version: "0.0.0-test".to_owned(),
         };
         let wishes = Arc::new(AtomicUsize::new(0));
-        let mut gateway = gateway(store.clone(), facts, receiver, Arc::clone(&pool));
+        let mut gateway = gateway(store.clone(), identity, receiver, Arc::clone(&pool));
         let wished = Arc::clone(&wishes);
         gateway.expire = Arc::new(move |_| {
             wished.fetch_add(1, Ordering::SeqCst);
@@ -310,7 +310,7 @@ impl TestNode {
 
 fn gateway(
     store: Store,
-    facts: NodeIdentity,
+    identity: NodeIdentity,
     progress: watch::Receiver<Progress>,
     pool: Arc<Mutex<Vec<SignedAction>>>,
 ) -> Gateway {
@@ -318,7 +318,7 @@ fn gateway(
     let waiting = Arc::clone(&pool);
     Gateway {
         store,
-        facts: Arc::new(facts),
+        identity: Arc::new(identity),
         submit: Arc::new(move |action| {
             let admitted = admit(&admission.snapshot(), now_ms(), &action)?;
             if admitted.already.is_none() {

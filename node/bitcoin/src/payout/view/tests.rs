@@ -22,7 +22,7 @@ fn ready(executors: &[u32]) -> Payout {
 fn sends(seat: u32, now_ms: u64) -> Option<usize> {
     let mut payouts = Payouts::new(Arc::new(move || Some(seat)), 10_000);
     payouts.take_due(0);
-    payouts.told(ready(&[2, 0, 3, 1]));
+    payouts.on_event(ready(&[2, 0, 3, 1]));
     payouts.take_due(now_ms).first().map(|order| order.rank)
 }
 
@@ -40,7 +40,7 @@ fn the_first_executor_acts_at_once_and_the_others_take_over_in_their_order() {
 fn behind_a_break_that_all_had_only_the_first_executor_acts_at_once() {
     let due = |seat: u32, back_ms: u64, now_ms: u64| {
         let mut payouts = Payouts::new(Arc::new(move || Some(seat)), 10_000);
-        payouts.told(ready(&[2, 0]));
+        payouts.on_event(ready(&[2, 0]));
         payouts.interrupted();
         let at_once = !payouts.take_due(back_ms).is_empty();
         (at_once, !payouts.take_due(now_ms).is_empty())
@@ -54,7 +54,7 @@ fn behind_a_break_that_all_had_only_the_first_executor_acts_at_once() {
 #[test]
 fn what_is_seen_is_not_sent_and_what_was_sent_is_sent_again_only_later() {
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(ready(&[2]));
+    payouts.on_event(ready(&[2]));
     assert_eq!(payouts.take_due(1_000).len(), 1);
     assert!(payouts.take_due(2_000).is_empty());
     assert_eq!(payouts.take_due(31_000).len(), 1);
@@ -78,9 +78,9 @@ fn a_settled_payout_that_the_chain_has_undone_is_sent_again() {
         settled_txid: vec![7; 32],
         ..ready(&[2])
     };
-    payouts.told(settled.clone());
+    payouts.on_event(settled.clone());
     assert!(payouts.take_due(50_000).is_empty(), "it is in the chain");
-    payouts.told(Payout {
+    payouts.on_event(Payout {
         frozen: true,
         ..settled
     });
@@ -153,11 +153,14 @@ fn behind_as_many_settled_payouts_as_a_node_watches_it_watches_and_sends_new_one
     let many = u16::try_from(PAYOUTS_MAX).unwrap();
     let coin = Hash([1; 32]);
     for number in 0..many + 3 {
-        assert!(payouts.told(spending(number, coin)), "{number} is watched");
+        assert!(
+            payouts.on_event(spending(number, coin)),
+            "{number} is watched"
+        );
         let orders = payouts.take_due(1_000);
         assert_eq!(orders.len(), 1, "{number} is sent, and nothing else");
         assert_eq!(orders[0].txid, transaction_of(number).0);
-        payouts.told(settled(spending(number, coin), u32::from(number)));
+        payouts.on_event(settled(spending(number, coin), u32::from(number)));
     }
     assert_eq!(payouts.open.len(), PAYOUTS_MAX);
     let first = payouts.open.keys().next().unwrap();
@@ -169,9 +172,9 @@ fn payouts_that_are_not_settled_make_no_room() {
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
     let many = u16::try_from(PAYOUTS_MAX).unwrap();
     for number in 0..many {
-        assert!(payouts.told(spending(number, Hash([1; 32]))));
+        assert!(payouts.on_event(spending(number, Hash([1; 32]))));
     }
-    assert!(!payouts.told(spending(many, Hash([1; 32]))));
+    assert!(!payouts.on_event(spending(many, Hash([1; 32]))));
     assert_eq!(payouts.take_due(1_000).len(), PAYOUTS_MAX);
 }
 
@@ -179,18 +182,18 @@ fn payouts_that_are_not_settled_make_no_room() {
 fn a_settled_payout_is_watched_until_a_hundred_blocks_bury_it() {
     let (mut chain, coin) = chain_with_a_coin();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(spending(1, coin));
+    payouts.on_event(spending(1, coin));
     chain.submit(spend(transaction_of(1), coin)).unwrap();
     chain.mine(6).unwrap();
-    payouts.look(&chain).unwrap();
-    payouts.told(settled(spending(1, coin), 2));
+    payouts.poll(&chain).unwrap();
+    payouts.on_event(settled(spending(1, coin), 2));
     chain.mine(93).unwrap();
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     payouts.said("p001");
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     assert!(!payouts.is_empty(), "99 confirmations");
     chain.mine(1).unwrap();
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     assert!(payouts.is_empty(), "100 confirmations");
 }
 
@@ -221,16 +224,16 @@ fn a_node_that_begins_again_finds_a_settled_payout_however_old_it_is() {
     let (mut chain, payout) = chain_with_a_settled_payout();
     chain.mine(50).unwrap();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(payout.clone());
-    payouts.look(&chain).unwrap();
+    payouts.on_event(payout.clone());
+    payouts.poll(&chain).unwrap();
     assert!(payouts.unsaid().is_empty());
     assert!(!payouts.is_empty(), "not buried yet");
     for _ in 0..3 {
         chain.mine(800).unwrap();
     }
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(payout);
-    payouts.look(&chain).unwrap();
+    payouts.on_event(payout);
+    payouts.poll(&chain).unwrap();
     assert!(payouts.unsaid().is_empty());
     assert!(payouts.is_empty(), "buried");
 }
@@ -239,12 +242,12 @@ fn a_node_that_begins_again_finds_a_settled_payout_however_old_it_is() {
 fn a_settled_payout_whose_block_is_gone_is_looked_for_again() {
     let (mut chain, payout) = chain_with_a_settled_payout();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(payout);
-    payouts.look(&chain).unwrap();
+    payouts.on_event(payout);
+    payouts.poll(&chain).unwrap();
     assert!(payouts.unsaid().is_empty());
     chain.reorganise(7, true).unwrap();
     chain.mine(7).unwrap();
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     let said = payouts.unsaid();
     assert_eq!(said.len(), 1);
     assert_eq!(said[0].1.view(), PaymentView::Absent);
@@ -254,10 +257,10 @@ fn a_settled_payout_whose_block_is_gone_is_looked_for_again() {
 fn a_transaction_that_nobody_ordered_is_named_while_it_waits_for_its_block() {
     let (mut chain, coin) = chain_with_a_coin();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(spending(1, coin));
+    payouts.on_event(spending(1, coin));
     let thief = Hash([8; 32]);
     chain.submit(spend(thief, coin)).unwrap();
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     let said = payouts.unsaid();
     assert_eq!(said.len(), 1);
     assert_eq!(said[0].1.view(), PaymentView::InMempool);
@@ -299,9 +302,9 @@ impl ChainSource for Late {
 fn a_transaction_of_ours_that_is_broadcast_while_it_is_looked_for_is_no_conflict() {
     let (mut chain, coin) = chain_with_a_coin();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(spending(1, coin));
+    payouts.on_event(spending(1, coin));
     chain.submit(spend(transaction_of(1), coin)).unwrap();
-    payouts.look(&Late(chain)).unwrap();
+    payouts.poll(&Late(chain)).unwrap();
     let (_, said) = &payouts.unsaid()[0];
     assert_eq!(said.txid, transaction_of(1).0);
     // The ledger refuses inputs that are named of a transaction of ours.
@@ -313,18 +316,18 @@ fn a_spend_that_a_reorganisation_has_put_below_the_proposal_is_seen() {
     let (mut chain, coin) = chain_with_a_coin();
     chain.mine(119).unwrap();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(Payout {
+    payouts.on_event(Payout {
         chain_height: 120,
         ..spending(1, coin)
     });
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     chain.submit(spend(transaction_of(1), coin)).unwrap();
     chain.mine(1).unwrap();
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     assert_eq!(payouts.unsaid()[0].1.block_height, 121);
     chain.reorganise(100, false).unwrap();
     chain.mine(101).unwrap();
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     assert_eq!(payouts.unsaid()[0].1.block_height, 22);
 }
 
@@ -335,12 +338,12 @@ fn a_node_that_begins_behind_the_reorganisation_sees_it_too() {
     chain.submit(spend(transaction_of(1), coin)).unwrap();
     chain.mine(10).unwrap();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(Payout {
+    payouts.on_event(Payout {
         chain_height: 25,
         sign_from_ms: 1,
         ..spending(1, coin)
     });
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     assert_eq!(payouts.unsaid()[0].1.block_height, 22);
 }
 
@@ -386,14 +389,14 @@ fn replace_deposit(chain: &mut SimChain, coin: Hash) -> Hash {
 fn what_has_replaced_a_deposit_is_named_with_the_input_that_is_gone() {
     let (mut chain, coin, payout) = chain_with_a_deposit();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(payout.clone());
-    payouts.look(&chain).unwrap();
+    payouts.on_event(payout.clone());
+    payouts.poll(&chain).unwrap();
     assert!(
         payouts.unsaid().is_empty(),
         "the deposit itself is no conflict"
     );
     let replacement = replace_deposit(&mut chain, coin);
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     let (_, said) = payouts.unsaid().remove(0);
     assert_eq!(said.view(), PaymentView::InBlock);
     assert_eq!(said.txid, replacement.0);
@@ -408,8 +411,8 @@ fn a_node_that_begins_behind_that_reads_the_deposit_in_the_block_that_is_gone() 
     let (mut chain, coin, payout) = chain_with_a_deposit();
     let replacement = replace_deposit(&mut chain, coin);
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(payout);
-    payouts.look(&chain).unwrap();
+    payouts.on_event(payout);
+    payouts.poll(&chain).unwrap();
     assert_eq!(payouts.unsaid()[0].1.txid, replacement.0);
 }
 
@@ -417,18 +420,18 @@ fn a_node_that_begins_behind_that_reads_the_deposit_in_the_block_that_is_gone() 
 fn a_node_that_hears_of_a_payout_behind_that_looks_at_blocks_again_that_it_knows() {
     let (mut chain, coin, payout) = chain_with_a_deposit();
     let mut payouts = Payouts::new(Arc::new(|| Some(2)), 10_000);
-    payouts.told(Payout {
+    payouts.on_event(Payout {
         chain_height: payout.chain_height,
         ..spending(2, Hash([9; 32]))
     });
     let replacement = replace_deposit(&mut chain, coin);
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     // Proposed by a ledger that has not seen the reorganisation yet.
-    payouts.told(Payout {
+    payouts.on_event(Payout {
         sign_from_ms: 0,
         ..payout
     });
-    payouts.look(&chain).unwrap();
+    payouts.poll(&chain).unwrap();
     let said = payouts.unsaid();
     let named: Vec<&[u8]> = said.iter().map(|(_, one)| &one.txid[..]).collect();
     assert_eq!(named, [&replacement.0[..]]);

@@ -1,6 +1,6 @@
 //! Describes tasks, such as chores and pledges. The protocol calls them promises.
 
-use dctrl_proto::promise::Repeat;
+use dctrl_proto::task_list::Repeat;
 use dctrl_proto::v1::{
     Promise, PromiseConflict, PromiseFields, PromiseKind, PromiseScore, PromiseState, Sats,
 };

@@ -15,7 +15,7 @@ use super::{
     sandbox::USER,
 };
 use crate::runtimes::{
-    Cage, Executed, RuntimeError,
+    Executed, RuntimeError, Sandbox,
     addon::Addon,
     limits::{ENGINE_TIMEOUT, EXEC_BYTES_MAX, EXEC_TIMEOUT, LOG_BYTES_MAX, POLL_INTERVAL_SHORT},
 };
@@ -52,7 +52,7 @@ impl Engine {
         command: Vec<String>,
     ) -> Result<Executed, RuntimeError> {
         let wrong = |words: &str| Err(RuntimeError::Wrong(words.to_owned()));
-        if matches!(addon.spec.sandbox, Cage::Machine { .. }) {
+        if matches!(addon.spec.sandbox, Sandbox::Machine { .. }) {
             return wrong("A micro-VM takes no commands: use its console.");
         }
         if command.is_empty() {

@@ -8,7 +8,7 @@ use bollard::models::{
 };
 
 use crate::runtimes::{
-    Cage,
+    Sandbox,
     addon::Addon,
     limits::{LOG_FILE_SIZE, PIDS_MAX, SCRATCH_BYTES},
 };
@@ -24,7 +24,7 @@ const CPU_PERIOD_US: i64 = 100_000;
 
 /// A network of its own, so that add-ons do not reach each other; none where it needs none.
 pub(super) fn network(owner: &str, addon: &Addon) -> Option<NetworkCreateRequest> {
-    let Cage::Container { port, network, .. } = addon.spec.sandbox else {
+    let Sandbox::Container { port, network, .. } = addon.spec.sandbox else {
         return None;
     };
     (network || port != 0).then(|| NetworkCreateRequest {
@@ -49,7 +49,7 @@ pub(super) fn container(owner: &str, addon: &Addon, image: ImageInspect) -> Cont
         ..ContainerCreateBody::default()
     };
     let mut bars = bars(addon, volumes.unwrap_or_default());
-    if let Cage::Container {
+    if let Sandbox::Container {
         command,
         environment,
         port,

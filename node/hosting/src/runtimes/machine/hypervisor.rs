@@ -15,7 +15,7 @@ use tokio::{
 };
 
 use super::{Trouble, firecracker};
-use crate::runtimes::{Cage, Spec, limits::CORES_MAX};
+use crate::runtimes::{Sandbox, Spec, limits::CORES_MAX};
 
 /// Has the kernel kill a program when its parent dies, which we cannot ask without `unsafe`.
 pub(super) const SETPRIV: &str = "setpriv";
@@ -38,7 +38,7 @@ pub(super) struct Guest {
 
 impl Guest {
     pub(super) fn of(spec: &Spec) -> Option<Self> {
-        let Cage::Machine {
+        let Sandbox::Machine {
             kernel,
             initrd,
             arguments,
@@ -152,7 +152,7 @@ impl fmt::Display for Hypervisor {
             (Kind::Firecracker, _) => "Micro-VMs run in Firecracker.",
             (Kind::Qemu, true) => "Micro-VMs run in QEMU with KVM.",
             (Kind::Qemu, false) => {
-                "Micro-VMs are emulated by QEMU, which is slow and a weaker cage: \
+                "Micro-VMs are emulated by QEMU, which is slow and a weaker sandbox: \
                  let the node's user open /dev/kvm."
             }
         })

@@ -9,7 +9,7 @@ use tokio::{
 };
 
 use crate::runtimes::{
-    Cage, Console, RuntimeError,
+    Console, RuntimeError, Sandbox,
     addon::Addon,
     limits::{CONSOLES_MAX, LOG_BYTES_MAX, PIECE_BYTES, PIECES_MAX},
 };
@@ -118,7 +118,7 @@ fn note(words: &str) -> String {
 }
 
 pub(crate) fn console(addon: Arc<Addon>, runtime: &Handle) -> Result<Console, RuntimeError> {
-    if !matches!(addon.spec.sandbox, Cage::Machine { .. }) {
+    if !matches!(addon.spec.sandbox, Sandbox::Machine { .. }) {
         let words = "A container has no console: read its log, or run a command in it.";
         return Err(RuntimeError::Wrong(words.to_owned()));
     }

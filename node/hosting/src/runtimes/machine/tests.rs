@@ -17,7 +17,7 @@ use axum::{
 use serde_json::{Value, json};
 use tokio::{net::UnixListener, sync::mpsc, time::sleep};
 
-use crate::runtimes::{Cage, Health, Runtimes, Settings, Spec, roster::Roster};
+use crate::runtimes::{Health, Runtimes, Sandbox, Settings, Spec, roster::Roster};
 
 /// Its console gives back what is typed.
 const STAND_IN: &str = r#"#!/bin/sh
@@ -62,7 +62,7 @@ fn node(folder: &Path, kvm: &str) -> Runtimes {
         revision: 1,
         memory_mib: 64,
         cpu_percent: 150,
-        sandbox: Cage::Machine {
+        sandbox: Sandbox::Machine {
             kernel: "/k".into(),
             initrd: "/i".into(),
             arguments: "a=\"b\"".to_owned(),

@@ -24,7 +24,7 @@ async fn addon() -> (Arc<Addon>, TcpListener) {
         revision: 1,
         memory_mib: 8,
         cpu_percent: 1,
-        sandbox: Cage::Container {
+        sandbox: Sandbox::Container {
             image: String::new(),
             command: Vec::new(),
             environment: Vec::new(),

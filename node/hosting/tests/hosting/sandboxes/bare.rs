@@ -1,6 +1,6 @@
 //! A node with neither engine nor hypervisor.
 
-use dctrl_hosting::runtimes::{Cage, Health, RuntimeError, Runtimes, Settings, Spec};
+use dctrl_hosting::runtimes::{Health, RuntimeError, Runtimes, Sandbox, Settings, Spec};
 use tempfile::TempDir;
 
 use crate::sandboxes::{becomes, container, plain};
@@ -30,7 +30,7 @@ async fn a_node_without_sandboxs_starts_and_names_the_remedy() {
         let boxed = plain("a/box", &image("busybox"), "");
         let machine = Spec {
             name: "a/vm".to_owned(),
-            sandbox: Cage::Machine {
+            sandbox: Sandbox::Machine {
                 kernel: "kernel".into(),
                 initrd: "initrd".into(),
                 arguments: String::new(),

@@ -6,7 +6,7 @@ use std::{
     process::{Command, Stdio},
 };
 
-use dctrl_hosting::runtimes::{Cage, Console, Health, Runtimes, Settings, Spec};
+use dctrl_hosting::runtimes::{Console, Health, Runtimes, Sandbox, Settings, Spec};
 use tempfile::TempDir;
 
 use crate::sandboxes::{TIMEOUT, becomes, eventually, fixtures, until};
@@ -41,7 +41,7 @@ fn node(folder: &Path, revision: u64, arguments: &str, life_s: u32) -> Runtimes 
         revision,
         memory_mib: 128,
         cpu_percent: 100,
-        sandbox: Cage::Machine {
+        sandbox: Sandbox::Machine {
             kernel,
             initrd,
             arguments: format!("{HURRY} {arguments}"),

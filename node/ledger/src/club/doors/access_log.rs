@@ -67,7 +67,7 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
 ///
 /// # Errors
 /// UNAUTH or DENIED for who may not read at its site; NOTFOUND.
-pub fn passages(
+pub fn access_log(
     state: &dyn StateRead,
     reader: &Reader,
     request: &ListPassagesRequest,

@@ -1,6 +1,6 @@
 //! Which values the fields of a task can have.
 
-use dctrl_proto::promise::Repeat;
+use dctrl_proto::task_list::Repeat;
 use dctrl_proto::v1::{MemberId, PromiseFields, PromiseKind, PromiseList, Refusal, Sats};
 
 use crate::community::tasks::lists;

@@ -3,7 +3,7 @@
 //! A value is only ever replaced or dropped by somebody who has seen it, and says so by naming it
 //! as what was there before. So no clock decides, and nothing is lost unseen.
 
-use dctrl_proto::promise::{FIELDS, Field};
+use dctrl_proto::task_list::{FIELDS, Field};
 use dctrl_proto::v1::{Promise, PromiseConflict, PromiseFields};
 
 use crate::community::tasks::fields::tags;

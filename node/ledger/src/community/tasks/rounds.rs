@@ -1,7 +1,7 @@
 //! How a round of a task ends, and the next one begins.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::promise::Repeat;
+use dctrl_proto::task_list::Repeat;
 use dctrl_proto::v1::{
     MemberId, Promise, PromiseKind, PromiseList, PromiseRound, PromiseScore, PromiseState, Sats,
 };

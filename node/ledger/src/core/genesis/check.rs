@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::{Consensus, Genesis, Policy, Refusal};
 
 use crate::core::money::{SATS_MAX, UNDERPAID_BPS_MAX};

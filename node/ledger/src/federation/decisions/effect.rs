@@ -34,12 +34,12 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
     match kind {
         Kind::Policy(policy) => {
             require_present(decision, decided::present(view.state).policy_since_height)?;
-            together(check_policy(policy))
+            refuse_if_any(check_policy(policy))
         }
         Kind::Payouts(rules) => {
             require_present(decision, decided::present(view.state).payouts_since_height)?;
             let genesis = overruled(view.genesis.clone(), &with_payouts(view, rules));
-            together(payouts::check_rules(&genesis, &address::wallet(&genesis)))?;
+            refuse_if_any(payouts::check_rules(&genesis, &address::wallet(&genesis)))?;
             contracts::decided::require_open(view, rules)
         }
         Kind::Member(change) => changed(view.state, change).map(drop),
@@ -140,7 +140,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
 }
 
 /// Several faults as one refusal.
-fn together(faults: Vec<Refusal>) -> Result<(), Refusal> {
+fn refuse_if_any(faults: Vec<Refusal>) -> Result<(), Refusal> {
     let mut faults = faults.into_iter();
     let Some(mut first) = faults.next() else {
         return Ok(());

@@ -9,7 +9,7 @@ use crate::core::scope::Scope;
 
 /// The rules in force: the genesis with what was decided since in the place of what it said.
 #[must_use]
-pub fn rules(state: &dyn StateRead) -> Genesis {
+pub fn decided_genesis(state: &dyn StateRead) -> Genesis {
     Founded::of(state).genesis.clone()
 }
 

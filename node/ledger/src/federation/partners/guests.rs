@@ -109,9 +109,8 @@ fn newcomer(scope: &mut Scope<'_>, partner: &mut Partner, reported: &Projection)
             &format!("{}/{}/{round:032}", reported.member_id, scope.height()),
         )
     };
-    let mut ids = std::iter::once(guest_id(&partner.id, &reported.member_id))
-        .chain((0..8).map(salted))
-        ;
+    let mut ids =
+        std::iter::once(guest_id(&partner.id, &reported.member_id)).chain((0..8).map(salted));
     let id = ids
         .find(|id| members::find(scope, id).is_none())
         .filter(|_| partner.guests_ever < GUESTS_MAX)?;

@@ -60,7 +60,7 @@ pub fn booted_at(state: &dyn StateRead, node: &str) -> BTreeSet<Vec<u8>> {
     let mut all = BTreeSet::new();
     for addon in tables::rows(state, ADDONS).filter(|one: &Addon| one.node == node) {
         for release in [addon.release, addon.release_before] {
-            if let Some(Cage::MicroVm(it)) = super::cage(
+            if let Some(Cage::MicroVm(it)) = super::sandbox(
                 state,
                 &Addon {
                     release,

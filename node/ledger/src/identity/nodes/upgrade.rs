@@ -1,7 +1,7 @@
 //! Whether the nodes take up a higher protocol version.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::rules::approval;
+use dctrl_proto::protocol_version::approval;
 use dctrl_proto::v1::{NodeUpgrade, RosterChange, RosterNode};
 
 use super::{present, row};

@@ -1,6 +1,6 @@
 //! Keys of email.
 
-use dctrl_proto::mail::Lane;
+use dctrl_proto::email_template::Lane;
 use dctrl_proto::v1::{MailState, MemberMail, SiteId};
 
 use crate::core::keys::text;

@@ -1,6 +1,6 @@
 //! What a sender asks, and what a club sees of its email.
 
-use dctrl_proto::mail::{Lane, TAKEN_MAX};
+use dctrl_proto::email_template::{Lane, TAKEN_MAX};
 use dctrl_proto::v1::{ClubReply, MailKind, MailTemplate, MemberMail, SiteId};
 
 use super::{find, keys, turn};

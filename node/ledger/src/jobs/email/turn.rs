@@ -4,7 +4,7 @@
 //! elects the first; after a try it is the one behind who has tried. Each further one may take it a
 //! little later, and the order of the blocks lets only one have it.
 
-use dctrl_proto::mail::Lane;
+use dctrl_proto::email_template::Lane;
 use dctrl_proto::v1::{DataKeeper, MemberMail};
 
 use crate::StateRead;

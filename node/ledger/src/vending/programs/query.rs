@@ -22,7 +22,7 @@ pub(super) fn turn_ms(state: &dyn StateRead, program: &Program, node: &str) -> O
     }
     // So many run it at once as must agree. Who has run it ends the turn when all have had their time.
     let federation = Federation::of(tables::meta(state).seats);
-    let turns = if Turn::of(state, &super::errand(program), program.turn).has(node) {
+    let turns = if Turn::of(state, &super::job_name(program), program.turn).has(node) {
         federation.seats().len() as u64 + 1
     } else {
         (rank + 1).saturating_sub(federation.one_honest() as u64)

@@ -68,7 +68,7 @@ fn bad_addresses() -> Vec<String> {
 
 #[test]
 fn no_payout_or_refund_goes_to_a_bad_address() {
-    for version in [0, 1, dctrl_proto::rules::NEWEST] {
+    for version in [0, 1, dctrl_proto::protocol_version::NEWEST] {
         let mut federation = Federation::with(|genesis| {
             crate::common::payouts::with_payouts(genesis);
             genesis.rules = version;

@@ -1,7 +1,7 @@
 //! The outbox.
 
 use dctrl_ledger::query;
-use dctrl_proto::mail::LEASE_MS;
+use dctrl_proto::email_template::LEASE_MS;
 use dctrl_proto::v1::{
     DuesTransfer, GetClubRequest, MailKind, MailNews, MailState, MailTake, MemberMail, Outcome,
 };
@@ -11,7 +11,7 @@ use super::{HOUR, club, club_with, sealed};
 use crate::common::{ALICE, Federation, Key, NODES, OPERATOR};
 use crate::sites::{BOB, reader_of};
 
-fn mail(club: &Federation, id: u64) -> MemberMail {
+fn email(club: &Federation, id: u64) -> MemberMail {
     query::email_context(&club.state, id).unwrap().mail
 }
 
@@ -19,7 +19,7 @@ fn mail(club: &Federation, id: u64) -> MemberMail {
 fn race(club: &mut Federation) -> String {
     let tries = NODES.map(|node| club.action(node, &MailTake { mail_ids: vec![1] }));
     club.block(&tries);
-    Some(mail(club, 1))
+    Some(email(club, 1))
         .filter(|it| it.taken)
         .unwrap_or_default()
         .sender
@@ -55,7 +55,7 @@ fn a_node_knows_when_it_has_to_check_the_outbox_again() {
     assert_eq!((due(turn_ms - 1), due(turn_ms)), (vec![], vec![1]));
     assert_eq!(next_ms(&club, "node-3"), None, "it sends no mail");
     race(&mut club);
-    assert_eq!(next_ms(&club, "node-0"), Some(mail(&club, 1).due_ms));
+    assert_eq!(next_ms(&club, "node-0"), Some(email(&club, 1).due_ms));
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn one_that_is_put_off_waits_ever_longer_is_given_up_and_forgotten() {
             "mail.report",
             json!({"mail_id": 1, "state": "Waiting", "code": 451}),
         );
-        assert_eq!(mail(&club, 1).due_ms - club.now_ms, wait);
+        assert_eq!(email(&club, 1).due_ms - club.now_ms, wait);
         club.wait(wait);
     }
     (0..12).for_each(|_| club.wait(12 * HOUR));
@@ -235,7 +235,7 @@ fn what_one_server_refuses_the_next_data_custodian_tries() {
             "mail.report",
             json!({"mail_id": 1, "state": "Failed", "code": 554}),
         );
-        assert_eq!(mail(&club, 1).state(), then);
+        assert_eq!(email(&club, 1).state(), then);
         club.wait(15_000);
     }
 }

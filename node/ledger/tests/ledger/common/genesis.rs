@@ -1,6 +1,6 @@
 //! The genesis of the tests: four nodes, one operator, one machine that sells.
 
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
     DepthRule, FiatPrice, Genesis, Machine, Member, MemberStatus, Node, Policy, Product, Sats, Slot,

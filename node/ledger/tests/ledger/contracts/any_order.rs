@@ -94,9 +94,9 @@ fn contract(all: &mut Federation, (what, who, number): Operation) {
     };
 }
 
-fn promise(all: &mut Federation, list_id: &str, (what, who, number): Operation) {
+fn change_task(all: &mut Federation, list_id: &str, (what, who, number): Operation) {
     let (id, by) = (format!("p{}", number % 3), PEOPLE[who % 3].1);
-    let known = query::promises(
+    let known = query::task_changes(
         &all.state,
         &Reader::Officer,
         &GetPromisesRequest {
@@ -139,7 +139,7 @@ fn promise(all: &mut Federation, list_id: &str, (what, who, number): Operation) 
 fn happen(all: &mut Federation, list_id: &str, operation @ (what, who, number): Operation) {
     match what {
         0..8 => contract(all, operation),
-        8..14 => promise(all, list_id, operation),
+        8..14 => change_task(all, list_id, operation),
         14 => drop(all.says(OPERATOR, "membership.end", &json!({"member_id": PEOPLE[who].0, "ban": number % 2 == 0}))),
         15 => drop(all.says(OPERATOR, "membership.set", &json!({"member_id": PEOPLE[who % 2].0, "site_id": "hall", "terms": {"plan_id": "month"}}))),
         16 => {

@@ -171,7 +171,7 @@ fn the_shares_of_a_released_genesis_become_contracts_with_the_new_rules() {
     sell(&mut all);
     assert_eq!(contracts(&all), []);
     for seed in NODES {
-        let request = dctrl_proto::rules::approval(1);
+        let request = dctrl_proto::protocol_version::approval(1);
         let body = dctrl_proto::action::body(
             &all.cluster,
             request,

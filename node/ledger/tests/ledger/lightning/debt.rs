@@ -144,7 +144,7 @@ fn top_ups_are_their_members_own_business_and_are_counted() {
         "lightning.asked"
     );
     let sees = |reader| {
-        dctrl_ledger::facts::page(&federation.state, &reader, &["lightning.".into()], &[], 0)
+        dctrl_ledger::records::page(&federation.state, &reader, &["lightning.".into()], &[], 0)
             .unwrap()
             .events
             .len()

@@ -3,7 +3,7 @@
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{StateRead, admit, query};
 use dctrl_proto::action::body;
-use dctrl_proto::rules::approval;
+use dctrl_proto::protocol_version::approval;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Contract, GetContractRequest, NodeUpgrade, RefusalCode, VendState};
 use prost::Message;

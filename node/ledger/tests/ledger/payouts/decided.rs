@@ -13,7 +13,7 @@ use crate::decisions::propose;
 
 /// The only operator decides.
 fn decide(federation: &mut Federation, change: impl FnOnce(&mut PayoutRules)) {
-    let mut rules = dctrl_ledger::query::rules(&federation.state)
+    let mut rules = dctrl_ledger::query::decided_genesis(&federation.state)
         .payouts
         .unwrap();
     change(&mut rules);

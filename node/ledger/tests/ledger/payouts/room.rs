@@ -2,7 +2,7 @@
 
 use bitcoin::Psbt;
 use bitcoin::secp256k1::Secp256k1;
-use dctrl_ledger::{audience::Reader, facts};
+use dctrl_ledger::{audience::Reader, records};
 use dctrl_proto::action::{ACTION_BYTES_MAX, Payload};
 use dctrl_proto::v1::{
     ActionBody, PaymentObserve, Payout, PayoutSign, PayoutState, PayoutVersion, Sats, SignedAction,
@@ -150,7 +150,7 @@ fn however_often_the_fee_of_many_coins_is_raised_a_message_holds_the_payout() {
     let topics = ["payout".to_owned(), "payment".to_owned()];
     let mut cursor = Vec::new();
     loop {
-        let page = facts::page(&federation.state, &Reader::Officer, &topics, &cursor, 0).unwrap();
+        let page = records::page(&federation.state, &Reader::Officer, &topics, &cursor, 0).unwrap();
         let bytes: usize = page.events.iter().map(Message::encoded_len).sum();
         assert!(page.events.len() == 1 || bytes <= 512 * 1024, "{bytes}");
         cursor = page.next;

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{BlockInput, ChangeSet, Changed, MemoryState, StateRead, apply, query};
 use dctrl_proto::action::ACTIONS;
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::LedgerMeta;
 use prost::Message;
 use serde_json::{Value, json};
@@ -108,7 +108,7 @@ fn other_club(count: usize) -> Federation {
 }
 
 /// The rows of such a club, to lay them beside any other state.
-fn rows_of_other_club(count: usize) -> MemoryState {
+fn rows_of_other_club(count: usize) -> ChangeSet {
     let has = |bytes: &[u8], part: &str| bytes.windows(part.len()).any(|it| it == part.as_bytes());
     let is_theirs = |(key, value): &(Vec<u8>, Vec<u8>)| {
         let is_of = |table: &str| key.starts_with(table.as_bytes());
@@ -121,27 +121,23 @@ fn rows_of_other_club(count: usize) -> MemoryState {
     };
     let rows = other_club(count).state.scan(b"", None, usize::MAX);
     let rows = rows.into_iter().filter(is_theirs);
-    let mut state = MemoryState::default();
-    state.apply(&rows.map(|(key, value)| (key, Some(value))).collect());
-    state
+    rows.map(|(key, value)| (key, Some(value))).collect()
 }
 
-/// A recorded state as it would be under another protocol version, with its indexes built.
+/// What would differ in a recorded state under another protocol version, with its indexes built.
 fn under(rules: u32, recorded: &MemoryState) -> ChangeSet {
     let meta = LedgerMeta {
         rules,
         ..query::meta(recorded)
     };
-    let mut state = recorded.clone();
-    state.apply(&[(b"meta".to_vec(), Some(meta.encode_to_vec()))].into());
+    let mut changes = ChangeSet::from([(b"meta".to_vec(), Some(meta.encode_to_vec()))]);
     let empty = BlockInput {
         height: meta.height,
         time_ms: meta.time_ms,
         transactions: &[],
     };
-    state.apply(&apply(&state, &empty).changes);
-    let rows = state.scan(b"", None, usize::MAX).into_iter();
-    rows.map(|(key, value)| (key, Some(value))).collect()
+    changes.extend(apply(&Changed::new(recorded, &changes), &empty).changes);
+    changes
 }
 
 /// Counts the rows that are read from a state.
@@ -163,19 +159,19 @@ impl StateRead for Counted<'_> {
 }
 
 /// The rows that a block reads, and what it did: its actions, its refusals and its deadlines.
-fn measure(step: &Step, own: &ChangeSet, other: &MemoryState) -> (usize, BTreeSet<String>) {
+fn measure(step: &Step, own: &dyn StateRead, other: &ChangeSet) -> (usize, BTreeSet<String>) {
     let signed: Vec<Vec<u8>> = step.transactions.iter().map(Transaction::signed).collect();
     let block = BlockInput {
         height: step.height,
         time_ms: step.time_ms,
         transactions: &signed.iter().map(Vec::as_slice).collect::<Vec<_>>(),
     };
-    let state = Counted(Changed::new(other, own), Cell::new(0));
+    let state = Counted(Changed::new(own, other), Cell::new(0));
     let applied = apply(&state, &block);
     let removed = applied.changes.iter().filter(|(_, value)| value.is_none());
     let removed = removed
         .map(|(key, _)| key)
-        .filter(|key| own.contains_key(*key));
+        .filter(|key| own.get(key).is_some());
     (state.1.get(), subjects(step, &applied.receipts, removed))
 }
 
@@ -233,7 +229,8 @@ fn compare(rules: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>) {
         player.rewind(step.height);
         // The step from version 0 reads all machines and slots once, to begin the reports.
         if player.state.get(b"report-day").is_some() {
-            let own = under(rules, &player.state);
+            let upgraded = under(rules, &player.state);
+            let own = Changed::new(&player.state, &upgraded);
             let [small, large] = others.each_ref().map(|other| measure(step, &own, other));
             if large.0 > small.0 {
                 grown.insert(format!("{:?}: {} rows, then {}", small.1, small.0, large.0));

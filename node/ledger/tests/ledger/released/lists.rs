@@ -25,7 +25,7 @@ const NOT_FOR_BLOCKS: [&str; 8] = [
 #[rustfmt::skip]
 const NOT_RUN_BY_BLOCKS: [&str; 18] = [
     "/audit", "/query.rs", "/replay.rs", "/verify.rs", "/side_chains/side.rs", "/core/audience.rs",
-    "/src/facts.rs", "/src/inbox.rs", "/core/page.rs", "/club/reports/", "wallet/src/version",
+    "/src/records.rs", "/src/inbox.rs", "/core/page.rs", "/club/reports/", "wallet/src/version",
     "wallet/src/descriptor.rs", "wallet/src/signers.rs", "proto/src/bearer.rs",
     "proto/src/decimal.rs", "proto/src/payload.rs", "proto/src/person.rs", "proto/src/reference",
 ];

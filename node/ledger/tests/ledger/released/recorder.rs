@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use dctrl_ledger::query;
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use prost::Message;
 
 use super::explore::Explorer;

@@ -1,8 +1,8 @@
 //! Edits from several devices, cursors, and lists that are shared no more.
 
 use dctrl_ledger::audience::{Reader, sees};
-use dctrl_ledger::{facts, query};
-use dctrl_proto::promise::Replica;
+use dctrl_ledger::{query, records};
+use dctrl_proto::task_list::Replica;
 use dctrl_proto::v1::{GetPromisesRequest, ListPromiseListsRequest, PromiseChanges, RefusalCode};
 use serde_json::json;
 
@@ -12,7 +12,7 @@ use crate::sites::{BOB, reader_of};
 
 impl Board {
     fn changes(&self, replica: &Replica, limit: u32) -> PromiseChanges {
-        query::promises(
+        query::task_changes(
             &self.all.state,
             &Reader::Officer,
             &GetPromisesRequest {
@@ -148,7 +148,7 @@ fn a_cursor_gives_only_what_has_changed_and_one_that_is_too_old_begins_anew() {
             limit: 0,
         };
         assert_eq!(
-            query::promises(&board.all.state, &Reader::Officer, &asked)
+            query::task_changes(&board.all.state, &Reader::Officer, &asked)
                 .unwrap_err()
                 .code(),
             code
@@ -178,11 +178,11 @@ fn a_list_that_is_shared_no_more_leaks_nothing_not_even_its_past() {
             emitted
                 .filter(|body| sees(state, reader, &body.topic, body.event.as_ref().unwrap()))
                 .count(),
-            facts::page(state, reader, &topics, &[], 0)
+            records::page(state, reader, &topics, &[], 0)
                 .unwrap()
                 .events
                 .len(),
-            query::promises(state, reader, &Replica::default().question(&board.id))
+            query::task_changes(state, reader, &Replica::default().question(&board.id))
                 .map_or(0, |it| it.promises.len()),
             query::task_lists(state, reader, &own).unwrap().lists.len(),
         ]

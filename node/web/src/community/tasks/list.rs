@@ -2,8 +2,8 @@
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
-    promise::Replica,
     site::Permission,
+    task_list::Replica,
     v1::{MemberId, Promise, PromiseFields, PromiseList, dctrl_server::Dctrl},
 };
 use dctrl_ui::{components::form, features::task as words, format::money};

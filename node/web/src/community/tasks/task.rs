@@ -2,7 +2,7 @@
 
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
-    promise::FIELDS,
+    task_list::FIELDS,
     v1::{Promise, PromiseFields, PromiseKind, PromiseList, PromiseState, Sats},
 };
 use dctrl_ui::{components::form, features::task as words};

@@ -153,7 +153,7 @@ impl Viewer {
             Frame::Admin(user) => user.page(title, &main),
             Frame::Site(app) => app.site.page(title, &main),
             Frame::ReadOnly => {
-                let site = &self.service.gateway().facts.genesis.name;
+                let site = &self.service.gateway().identity.genesis.name;
                 Html(
                     Page {
                         title,

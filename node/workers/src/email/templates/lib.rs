@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::mail::fill;
+use dctrl_proto::email_template::fill;
 use dctrl_proto::v1::{Billing, Club, DuesInvoice, MailKind, MailTemplate, MembershipView, Sats};
 use dctrl_ui::features::dues;
 use dctrl_ui::format::{date, money};

@@ -71,7 +71,7 @@ impl Stage<'_> {
         }
         let (ok, said) = self.computers[0].json(&gathering()).await?;
         ensure!(!ok && only(&said, "file", "charlie.card.json"), "{said}");
-        self.story.tell(&said["faults"][0]["fault"]);
+        self.story.say(&said["faults"][0]["fault"]);
         self.card(&self.computers[CHARLIE], &Clock::Right).await?;
         self.swap("card.json", &self.computers)?;
         Ok(true)

@@ -39,7 +39,7 @@ impl Stage<'_> {
         for fault in said.await?["faults"].as_array().into_iter().flatten() {
             let [of, fault] = ["at", "fault"].map(|name| fault[name].as_str().unwrap_or_default());
             self.story
-                .tell(format!("{} reads: {of}: {fault}", computer.name));
+                .say(format!("{} reads: {of}: {fault}", computer.name));
         }
         Ok(())
     }

@@ -1,7 +1,7 @@
 //! The genesis that follows from cards, wallet and rules, and from nothing else:
 //! no clock, no order of files, no name of a file.
 
-use dctrl_proto::rules::NEWEST;
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::{
     Copayer, Genesis, Machine, Member, MemberStatus, Node, PayoutRules, SiteId, SiteOwner, Slot,
 };

@@ -1,6 +1,6 @@
 //! `dctrl mail bounce`: a delivery status notification of RFC 3464.
 
-use dctrl_proto::{genesis::cluster_id, mail::message_id};
+use dctrl_proto::{email_template::message_id, genesis::cluster_id};
 use std::path::Path;
 
 use dctrl_proto::v1::MailBounce;
@@ -32,7 +32,7 @@ fn bounced(text: &str, cluster: &[u8; 32]) -> Result<u64, &'static str> {
     });
     let is_dead = fields
         .flat_map(|(_, value)| value.split([' ', '-', ';']))
-        .any(dctrl_proto::mail::is_dead_address);
+        .any(dctrl_proto::email_template::is_dead_address);
     is_dead
         .then_some(id)
         .ok_or("it does not say that the address is wrong")

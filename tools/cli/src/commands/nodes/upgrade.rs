@@ -11,7 +11,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,
-    rules::approval,
+    protocol_version::approval,
     v1::{GetStatusRequest, NodeList, NodeUpgrade, RosterNode, Stage, Status, SubmitRequest},
 };
 use prost::Message;

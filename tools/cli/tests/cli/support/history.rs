@@ -46,7 +46,7 @@ impl Federation {
                 final_depth: 6,
                 ..Policy::default()
             }),
-            rules: dctrl_proto::rules::NEWEST,
+            rules: dctrl_proto::protocol_version::NEWEST,
             ..federation.genesis
         };
         federation

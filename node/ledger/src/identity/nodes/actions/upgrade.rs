@@ -2,7 +2,7 @@
 //!
 //! The receipt is the approval, and counts at the end of the block.
 
-use dctrl_proto::rules::approval;
+use dctrl_proto::protocol_version::approval;
 use dctrl_proto::v1::{NodeUpgrade, Refusal};
 
 use crate::core::caller::Caller;

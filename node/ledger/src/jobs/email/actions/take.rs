@@ -1,7 +1,7 @@
 //! `mail.take`: some emails are one node's to send. Whose turn it is shows only in the block's
 //! time.
 
-use dctrl_proto::mail::{LEASE_MS, TAKEN_MAX};
+use dctrl_proto::email_template::{LEASE_MS, TAKEN_MAX};
 use dctrl_proto::v1::{MailState, MailTake, MemberMail, Refusal};
 
 use crate::core::caller::Caller;

@@ -67,7 +67,7 @@ impl Action for ProgramReport {
         let turn_ms =
             query::turn_ms(view.state, &program, &node).filter(|_| program.turn == self.turn);
         let is_late =
-            || Turn::of(view.state, &programs::errand(&program), self.turn).has_missed(&node);
+            || Turn::of(view.state, &programs::job_name(&program), self.turn).has_missed(&node);
         ensure(turn_ms.is_some() || is_late(), || {
             aborted("program.turn", "This turn is over.")
         })?;
@@ -80,12 +80,12 @@ impl Action for ProgramReport {
         scope: &mut Scope<'_>,
         caller: &Caller,
     ) -> String {
-        let (now_ms, node, errand) = (
+        let (now_ms, node, job) = (
             scope.time_ms(),
             nodes::name(scope, caller),
-            programs::errand(&program),
+            programs::job_name(&program),
         );
-        let turn = Turn::of(scope, &errand, self.turn);
+        let turn = Turn::of(scope, &job, self.turn);
         let Some(turn_ms) = turn_ms else {
             turn.late(scope, &node, values(&self));
             return String::new();

@@ -41,7 +41,7 @@ impl Action for ProgramSwitch {
         for version in &program.versions {
             scope.delete(programs::module_key(&program, version.number));
         }
-        crate::jobs::executors::results::forget(scope, &programs::errand(&program));
+        crate::jobs::executors::results::forget(scope, &programs::job_name(&program));
         scope.delete(programs::key(&self.site_id, &self.id));
         scope.emit_record(programs::record(Program {
             removed: true,

@@ -4,7 +4,7 @@ use std::{
 };
 
 use super::*;
-use crate::price::TimeUnit;
+use crate::exchange_rates::TimeUnit;
 
 /// One price from a server that gives one answer.
 fn price(answer: String, pointer: &str) -> Result<u64, SourceError> {

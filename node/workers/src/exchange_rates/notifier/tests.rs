@@ -11,7 +11,7 @@ use dctrl_proto::v1::{ActionBody, Rate, RateAgreed, Receipt, SignedAction};
 use prost::Message;
 
 use super::*;
-use crate::price::Shape;
+use crate::exchange_rates::Shape;
 
 const MINUTE_MS: u64 = 60_000;
 
