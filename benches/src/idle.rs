@@ -102,7 +102,7 @@ impl std::fmt::Display for Rate {
     }
 }
 
-/// `None` where a node has none.
+/// `None` if a node has none.
 fn mean(rates: &[Rate], of: impl Fn(&Rate) -> Option<f64>) -> Option<f64> {
     let values = rates.iter().map(of).collect::<Option<Vec<f64>>>()?;
     Some(values.iter().sum::<f64>() / values.len() as f64)

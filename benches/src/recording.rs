@@ -146,7 +146,7 @@ impl World {
         self.queue.insert((time, self.queued), (node, recorded));
     }
 
-    /// The next thing happens; false where there is none.
+    /// The next thing happens; false if there is none.
     fn happen(&mut self) -> bool {
         let Some(((time, _), (node, recorded))) = self.queue.pop_first() else {
             return false;

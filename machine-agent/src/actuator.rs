@@ -188,7 +188,7 @@ fn cut_short() -> PulseEnd {
     unknown("the pulse was cut short: the agent was told to end at once".to_owned())
 }
 
-/// The line was pulsed as it should be; a drop sensor, where there is one,
+/// The line was pulsed as it should be; a drop sensor, if there is one,
 /// decides.
 fn pulsed(dropped: Option<bool>) -> PulseEnd {
     let (outcome, reason) = match dropped {

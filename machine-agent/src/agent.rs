@@ -303,7 +303,7 @@ impl Agent {
     }
 
     /// Journals what the sensors had seen when the stop came. Ends when the
-    /// threads have, since they look at the same flag; a driver does not.
+    /// threads have, since they check the same flag; a driver does not.
     fn keep_reports(&mut self) -> Result<(), AgentError> {
         let until = Instant::now() + 3 * KEEP_TIMEOUT;
         while Instant::now() < until
@@ -412,7 +412,7 @@ fn at_rest(
     Ok(Some(actuator))
 }
 
-/// What has happened; nothing where the loop is to end. The threads look
+/// What has happened; nothing if the loop is to end. The threads look
 /// at `stop` too, and may have ended before this one has: then nobody is left to hear.
 fn heard(
     event: Result<Event, RecvTimeoutError>,

@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn the_level_at_rest_is_told_and_where_the_chip_itself_would_vend() {
+    fn the_level_at_rest_is_reported_and_whether_the_chip_itself_would_vend() {
         let wired = |active_low: bool, line: u32| {
             checked(&format!(
                 "kind = \"gpio\"\nchip = \"/dev/gpiochip-none\"\nactive_low = {active_low}\n\

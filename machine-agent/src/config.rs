@@ -157,7 +157,7 @@ pub enum ConfigError {
     /// Two rows for one slot, or more than [`LINES_MAX`].
     #[error("[[slot]] {0:?} stands there twice, or there are more than {LINES_MAX}")]
     Slots(String),
-    /// A GPIO line is pulsed only where somebody has named it.
+    /// A GPIO line is pulsed only if somebody has named it.
     #[error(
         "a slot has no line: name each one's in its [[slot]], or one for all as `actuator.line`"
     )]

@@ -232,7 +232,7 @@ fn refuse_lost_end(folder: &Path, newest: Option<&(Found, PathBuf)>) -> Result<(
     })
 }
 
-/// Writes the file of a new generation beside the old one, and only gives it
+/// Writes the file of a new generation next to the old one, and only gives it
 /// its name when it is whole.
 fn begin(
     folder: &Path,

@@ -19,7 +19,7 @@
 //!   to the federation.
 //!
 //! Hardware requirement: a guard process puts the GPIO lines to rest when the agent
-//! dies, but nothing does where the agent or the kernel hangs. The motor must be behind
+//! dies, but nothing does if the agent or the kernel hangs. The motor must be behind
 //! a hardware one-shot or watchdog relay that bounds its on-time.
 //!
 //! Deliberately absent: any retry of a pulse, and prices, members and payments wherever

@@ -3,7 +3,7 @@
 //! One follows the machine's topics and delivers certified frames, the other
 //! submits actions to a node's RPC socket. Both are joined by bounded queues: frames
 //! wait for the machine (the bus replays them), actions that find the queue
-//! full are dropped (the machine says them again). Where a quorum of nodes has
+//! full are dropped (the machine says them again). If a quorum of nodes has
 //! forgotten what comes next, the follower goes on behind it, and notifies the machine.
 
 use std::sync::Arc;
@@ -30,7 +30,7 @@ const CATCH_UP_POLL: Duration = Duration::from_millis(50);
 /// The same, once it has come: it only serves to record the position.
 const AT_REST: Duration = Duration::from_secs(2);
 
-/// What is said where nothing can come any more.
+/// What is said if nothing can come any more.
 const TOO_FEW: &str = "the nodes that are followed have forgotten what comes next, but are too \
                        few to be believed: name more of them";
 

@@ -96,7 +96,7 @@ pub struct Pulse {
 pub struct PulseEnd {
     /// DISPENSED, FAILED or UNKNOWN.
     pub outcome: Outcome,
-    /// Why, for people; empty where all went well.
+    /// Why, for people; empty if all went well.
     pub reason: String,
     /// Pulses that the line saw.
     pub pulses: u32,
@@ -116,7 +116,7 @@ pub enum Input {
     Ready(Result<(), String>),
     /// The end of the pulse that [`Effect::Pulse`] asked for.
     Pulsed(PulseEnd),
-    /// What a latched drop sensor says, where there is one.
+    /// What a latched drop sensor says, if there is one.
     Latched(Option<bool>),
     /// A debounced change of a sensor.
     Sensed(Report),

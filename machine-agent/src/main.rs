@@ -16,7 +16,7 @@ use dctrl_agent::stopping::{Phase, STOP_MAX, UNSTOPPED};
 use dctrl_host::process::{log_to_stderr, write_manual};
 use nix::sys::signal::{SigSet, Signal};
 
-/// Exit code of a process that was told twice, as a shell shows SIGINT.
+/// Exit code of a process that was signalled twice, as a shell shows SIGINT.
 const SIGNALLED_TWICE: i32 = 130;
 
 /// Actuate one machine: obey certified orders, report what happened.

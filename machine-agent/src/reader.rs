@@ -66,7 +66,7 @@ pub enum ReaderError {
     OneLine(u32),
 }
 
-/// Takes what was read; false where nobody wants any more.
+/// Takes what was read; false if nobody wants any more.
 pub type Deliver = Box<dyn Fn(Read) -> bool + Send>;
 
 /// Checks a row without opening anything.

@@ -2,7 +2,7 @@
 //!
 //! The screen trusts no single node. It asks for a price itself, with the machine's own
 //! key, and shows an address only if a quorum has signed it and the federation's wallet
-//! derives the same ([`checkout`]). It is a subscriber beside the loop that moves the goods,
+//! derives the same ([`checkout`]). It is a subscriber next to the loop that moves the goods,
 //! and can neither hold it up nor give it orders.
 //!
 //! - [`catalogue`]: what is sold, and why not,

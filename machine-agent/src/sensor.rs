@@ -62,7 +62,7 @@ pub enum SensorError {
     Line(#[from] ActuatorError),
 }
 
-/// Takes a report; false where nobody wants any more.
+/// Takes a report; false if nobody wants any more.
 pub type Deliver = Box<dyn Fn(Report) -> bool + Send>;
 
 /// Reads a source on a thread of its own until `stop` is set.

@@ -2,7 +2,7 @@
 //!
 //! The agent ends in phases: no order is taken any more; the pulse that is on
 //! goes to its end and is journalled; what the sensors still had to say is
-//! journalled; the receipt is handed in where a node takes it; the threads end.
+//! journalled; the receipt is handed in if a node takes it; the threads end.
 //! Each phase says its name first, so that one which does not end can be named.
 
 mod cut;
@@ -12,7 +12,7 @@ use std::time::Duration;
 
 pub use cut::Cut;
 
-/// Exit code where a part of the agent did not stop in its time.
+/// Exit code if a part of the agent did not stop in its time.
 pub const UNSTOPPED: u8 = 4;
 
 /// How long a stop may take: the longest pulse, what sensors and RPC calls may take

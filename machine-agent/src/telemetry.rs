@@ -43,7 +43,7 @@ pub(crate) struct Telemetry {
 }
 
 impl Telemetry {
-    /// Where the settings name a chain. Its thread ends with this, and keeps no stop waiting.
+    /// If the settings name a chain. Its thread ends with this, and keeps no stop waiting.
     pub(crate) fn start(
         screen_context: &screen::ScreenContext<'_>,
         stop: &Arc<AtomicBool>,
@@ -70,7 +70,7 @@ impl Telemetry {
         }
     }
 
-    /// Records a report that has its time, and gives it back where the main chain must hear it.
+    /// Records a report that has its time, and gives it back if the main chain must hear it.
     pub(crate) fn take(&mut self, boot_ms: u64, report: Report) -> Option<Report> {
         // The chain knows a reading by its time.
         self.last_ms = if report.observed_at_ms.abs_diff(self.last_ms) < 1_000 {

@@ -100,7 +100,7 @@ fn run(command: &str) -> Result<Figures> {
 }
 
 impl Ratio {
-    /// Nothing where a turn lacks the figure, or theirs is zero.
+    /// Nothing if a turn lacks the figure, or theirs is zero.
     fn of(
         ours: &[Figures],
         theirs: &[Figures],

@@ -28,7 +28,7 @@ impl Histogram {
     }
 
     /// The delay that at least `percent` of all do not exceed, milliseconds;
-    /// 0 where there is none.
+    /// 0 if there is none.
     pub(super) fn percentile_ms(&self, percent: u64) -> f64 {
         let rank = (self.total * percent).div_ceil(100).max(1);
         let mut seen = 0;

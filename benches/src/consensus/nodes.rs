@@ -75,7 +75,7 @@ impl Nodes {
         self.processes.iter().map(Process::id).collect()
     }
 
-    /// Fails where a node has ended.
+    /// Fails if a node has ended.
     pub(super) fn must_live(&mut self) -> Result<()> {
         self.processes.iter_mut().try_for_each(Process::must_live)
     }

@@ -12,7 +12,7 @@ pub(super) struct Figures {
 
 const BARS: [char; 2] = ['|', '│'];
 
-/// The last figures in this output; nothing where it names no rate.
+/// The last figures in this output; nothing if it names no rate.
 pub(super) fn read(output: &str) -> Option<Figures> {
     let mut lines = output.lines().rev();
     lines

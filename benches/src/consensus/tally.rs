@@ -24,7 +24,7 @@ pub(super) enum Report {
 }
 
 /// Reads one report from the front of `bytes`; gives it with its length, and
-/// nothing where it is not whole yet.
+/// nothing if it is not whole yet.
 pub(super) fn parse(bytes: &[u8]) -> Option<(Option<Report>, usize)> {
     let (kind, rest) = bytes.split_first()?;
     let (length, rest) = rest.split_first_chunk::<4>()?;

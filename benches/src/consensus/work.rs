@@ -106,7 +106,7 @@ pub(super) fn run(
     })
 }
 
-/// The load of each node, from time 0 on; none where nothing is offered.
+/// The load of each node, from time 0 on; none if nothing is offered.
 fn streams(arguments: &Arguments, rate: f64, span_ns: u64) -> Vec<Stream> {
     if rate <= 0.0 {
         return Vec::new();

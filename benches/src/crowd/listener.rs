@@ -28,7 +28,7 @@ pub(super) enum Listener {
 pub(super) struct Node {
     /// Of its process.
     pub(super) id: u32,
-    /// Gossip, bus, door and gRPC.
+    /// Gossip, bus, RPC and gRPC.
     pub(super) ports: [u16; 4],
     pub(super) listeners: Listeners,
     pub(super) grpc: Grpc,
@@ -104,7 +104,7 @@ impl Node {
         Ok(())
     }
 
-    /// Lists the products: at the listener itself, or over gRPC where that is one of ZeroMQ.
+    /// Lists the products: at the listener itself, or over gRPC if that is one of ZeroMQ.
     pub(super) fn honest(&self, listener: Listener) -> Result<Box<dyn FnMut() -> Result<()>>> {
         let Some(kind) = listener.kind() else {
             let (mut grpc, runtime) = (self.grpc.clone(), self.runtime.clone());

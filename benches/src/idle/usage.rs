@@ -14,7 +14,7 @@ pub(super) struct Usage {
     pub(super) cpu_ns: u64,
     /// Waits that a thread began by itself and was woken from.
     pub(super) wakes: u64,
-    /// Bytes handed to TCP for other processes; `None` where there is no `ss`.
+    /// Bytes handed to TCP for other processes; `None` if there is no `ss`.
     pub(super) sent: Option<u64>,
 }
 

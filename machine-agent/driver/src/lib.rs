@@ -176,7 +176,7 @@ impl Drop for Driver {
                 thread::sleep(POLL_INTERVAL);
             }
             if thread.is_finished() {
-                // A panic has been printed where it happened.
+                // A panic has been printed if it happened.
                 let _ = thread.join();
             }
         }

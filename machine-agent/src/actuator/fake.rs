@@ -51,7 +51,7 @@ pub struct FakeActuator {
     path: PathBuf,
     trace: File,
     physics: Physics,
-    /// How long the drop sensor is watched; none where there is no sensor.
+    /// How long the drop sensor is watched; none if there is no sensor.
     sensor_wait: Option<Duration>,
     high: Option<Pulse>,
     held: BTreeSet<u32>,

@@ -134,7 +134,7 @@ impl Sensor {
     }
 }
 
-/// Lines of one chip, and a drop sensor where there is one.
+/// Lines of one chip, and a drop sensor if there is one.
 pub struct GpioActuator {
     outputs: BTreeMap<u32, Output>,
     sensor: Option<Sensor>,
@@ -186,7 +186,7 @@ impl GpioActuator {
         gpiocdev::chip::chips().unwrap_or_default()
     }
 
-    /// The name that the driver gives a chip; nothing where it is not here.
+    /// The name that the driver gives a chip; nothing if it is not here.
     #[must_use]
     pub fn name_of(chip: &Path) -> Option<String> {
         let chip = gpiocdev::chip::Chip::from_path(chip);

@@ -22,7 +22,7 @@ impl Level {
         if active_low { Self::Low } else { Self::High }
     }
 
-    /// The other one: where this one switches on, the one at rest.
+    /// The other one: if this one switches on, the one at rest.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {
@@ -34,7 +34,7 @@ impl Level {
     /// Where a Raspberry Pi pulls a line of its header that nobody drives: from
     /// power-on until a program takes it, and with many kernels again once the
     /// program has ended. `chip` is the name that the driver gives the chip; one
-    /// that is not here is taken for a Raspberry Pi's. Nothing where it is not known.
+    /// that is not here is taken for a Raspberry Pi's. Nothing if it is not known.
     #[must_use]
     pub fn unheld(chip: Option<&str>, line: u32) -> Option<Self> {
         match line {

@@ -56,7 +56,7 @@ impl ScriptActuator {
                 return failed(ActuatorError::Program { path, source }.to_string());
             }
         };
-        // It goes on by itself where the agent ends, and puts its own lines to rest.
+        // It goes on by itself if the agent ends, and puts its own lines to rest.
         cut.rests();
         dctrl_host::crash::point("agent.pulse_high");
         let limit = self.timeout + Duration::from_millis(u64::from(pulse.pulse_ms));

@@ -33,7 +33,7 @@ fn fake(physics: Physics, wait_ms: Option<u64>, pulse_ms: u32) -> (PulseEnd, Vec
 }
 
 #[test]
-fn the_drop_sensor_decides_where_there_is_one() {
+fn the_drop_sensor_decides_if_there_is_one() {
     let cases = [
         (Physics::Normal, None, Outcome::Dispensed),
         (Physics::Jam, None, Outcome::Dispensed),

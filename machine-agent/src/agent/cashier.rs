@@ -24,7 +24,7 @@ pub(super) struct Cashier {
     currency: String,
     /// What was last sent to the driver; it counts down from there.
     due: Option<u32>,
-    /// The federation has rules that know cash: it has kept the words of a report.
+    /// The federation uses a protocol version with cash: it has kept the words of a report.
     is_understood: bool,
 }
 

@@ -43,7 +43,7 @@ pub enum AgentError {
     /// The system gives no thread for a driver.
     #[error("a driver cannot be started: {0}")]
     Driver(std::io::Error),
-    /// A door's files beside the journal.
+    /// A door's files next to the journal.
     #[error("the door's list or time cannot be kept: {0}")]
     Memory(std::io::Error),
     /// The screen.

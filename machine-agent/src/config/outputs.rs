@@ -99,7 +99,7 @@ impl Config {
         }
     }
 
-    /// The GPIO line that sees the goods fall, where there is one.
+    /// The GPIO line that sees the goods fall, if there is one.
     #[must_use]
     pub fn drop_sensor(&self) -> Option<DropSensor> {
         let actuator = &self.actuator;

@@ -113,7 +113,7 @@ impl Memory {
         Ok(true)
     }
 
-    /// How late it is at most: `certified` where a beacon has come, else by the last mark.
+    /// How late it is at most: `certified` if a beacon has come, else by the last mark.
     ///
     /// # Errors
     /// The folder cannot be written.

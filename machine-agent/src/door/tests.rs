@@ -76,7 +76,7 @@ fn passed(fob: u8, verdict: Verdict, offline: bool) -> [Effect; 1] {
 }
 
 #[test]
-fn the_answer_to_this_very_knock_counts_and_beats_the_list() {
+fn the_answer_to_this_very_request_counts_and_beats_the_list() {
     let mut bench = Bench::new(false);
     bench.tap(1);
     assert_eq!(
@@ -171,7 +171,7 @@ fn who_is_let_in_while_it_falls_shut_still_gets_in() {
 }
 
 #[test]
-fn forced_and_held_are_told_once_and_end_when_it_closes() {
+fn forced_and_held_are_reported_once_and_end_when_it_closes() {
     for (has_exit_button, verdict) in [(true, Verdict::Forced), (false, Verdict::HeldOpen)] {
         let mut bench = Bench::new(has_exit_button);
         assert_eq!(

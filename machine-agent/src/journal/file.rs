@@ -20,7 +20,7 @@ pub(super) struct Found {
     pub(super) torn: bool,
 }
 
-/// Reads a file: nothing where there is none, the offset of the damage where
+/// Reads a file: nothing if there is none, the offset of the damage if
 /// more than its end is damaged.
 pub(super) fn inspect(path: &Path) -> Result<Option<Result<Found, usize>>, JournalError> {
     let bytes = match std::fs::metadata(path) {

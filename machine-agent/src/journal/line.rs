@@ -37,7 +37,7 @@ pub(super) fn encode(before: &Chain, record: &impl Serialize) -> io::Result<(Vec
 }
 
 /// The record at the start of `bytes`: its text, and the chain after it.
-/// Nothing where the line is incomplete or damaged.
+/// Nothing if the line is incomplete or damaged.
 pub(super) fn decode<'a>(before: &Chain, bytes: &'a [u8]) -> Option<(&'a [u8], Chain)> {
     let text = whole(bytes)?;
     let chain = link(before, text);

@@ -1,4 +1,4 @@
-//! How far the journal was written, beside it.
+//! How far the journal was written, recorded in a file next to it.
 //!
 //! A line that is gone looks like one that was never written, and it may say
 //! that the pulse was given. So after each synced line its position is noted here,

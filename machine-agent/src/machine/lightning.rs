@@ -48,7 +48,7 @@ impl Machine {
         }
     }
 
-    /// False where the hash was given with another key: the goods would be a gift.
+    /// False if the hash was given with another key: the goods would be a gift.
     pub(super) fn can_be_paid(&self, order: &Order) -> bool {
         order.payment_hash.is_empty()
             || order.payment_hash == payment_hash(&self.preimage(&order.vend_id))

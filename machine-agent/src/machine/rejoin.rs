@@ -9,7 +9,7 @@
 //! it is ready again, and what came since it can read stands as ever.
 //!
 //! Whoever adopted an incarnation without having read the blocks cannot know
-//! whether orders of it went to another journal. Where there were any, it is lost.
+//! whether orders of it went to another journal. If there were any, it is lost.
 //!
 //! Absent: a way to learn that the machine was reset in those blocks. Its
 //! heartbeats are refused then, and it must be reset once more.

@@ -19,7 +19,7 @@ pub fn can_be_ordered(name: &str) -> bool {
     (1..=NAME_BYTES_MAX).contains(&name.len()) && name.bytes().all(plain)
 }
 
-/// What a heartbeat says of `slots`; nothing where there are more than the ledger
+/// What a heartbeat says of `slots`; nothing if there are more than the ledger
 /// takes.
 pub(super) fn served(slots: &BTreeMap<String, SlotLine>) -> Option<ServedSlots> {
     let names = slots.keys().filter(|name| can_be_ordered(name));

@@ -36,7 +36,7 @@ struct Bench {
     roster: u64,
     /// A later one is known.
     superseded: bool,
-    /// How the next pulse ends; none where the power goes in mid-pulse.
+    /// How the next pulse ends; none if the power goes in mid-pulse.
     end: Option<Outcome>,
 }
 

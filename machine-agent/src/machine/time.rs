@@ -95,7 +95,7 @@ impl Machine {
                 .is_some_and(|time_ms| time_ms < issued_ms + life_ms)
     }
 
-    /// Consensus time for the expiry of actions: the beacon's where there is
+    /// Consensus time for the expiry of actions: the beacon's if there is
     /// one, else the wall clock, but never before a frame that was seen.
     pub(super) fn action_time(&self, now: Now) -> u64 {
         self.time

@@ -62,8 +62,8 @@ impl Machine {
         }));
     }
 
-    /// Whether the order may be started now. Where it never may, it is
-    /// settled; where only time is missing, it waits.
+    /// Whether the order may be started now. If it never may, it is
+    /// settled; if only time is missing, it waits.
     fn may_start(&mut self, now: Now, held: &OrderInHand, out: &mut Vec<Effect>) -> bool {
         let Some(time) = self.time else {
             self.beat.now();

@@ -16,7 +16,7 @@ pub(super) struct Catalogue {
 }
 
 impl Catalogue {
-    /// Takes in what concerns the goods; true where something may look otherwise now.
+    /// Takes in what concerns the goods; true if something may look otherwise now.
     pub(super) fn hear(&mut self, machine_id: &MachineId, event: Event) -> bool {
         match event {
             Event::Machine(changed) => {

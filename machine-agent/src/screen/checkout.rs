@@ -147,7 +147,7 @@ impl Checkout {
         }
     }
 
-    /// Somebody chose; false where somebody else is buying.
+    /// Somebody chose; false if somebody else is buying.
     pub(super) fn choose(&mut self, slot: &str, claim: Claim) -> bool {
         let free = matches!(self.hand, Hand::Free | Hand::Refused { .. });
         if free {

@@ -17,7 +17,7 @@ use maud::{Markup, html};
 use super::Appearance;
 use super::scene::{Sale, Scene};
 
-/// Seconds after which a browser without scripts looks again.
+/// Seconds after which a browser without scripts reloads.
 const AGAIN_S: u32 = 2;
 
 /// The whole page; `version` is the number of the last change in it.

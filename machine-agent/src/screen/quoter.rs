@@ -70,7 +70,7 @@ impl Quoter {
                     }
                 }
                 Ok(Ask::GiveUp { vend_id }) => {
-                    // Refused where money is on its way: then the vend goes on.
+                    // Refused if money is on its way: then the vend goes on.
                     if let Err(error) = self.submit(&VendCancel { vend_id }) {
                         tracing::info!(%error, "a price is not given up");
                     }

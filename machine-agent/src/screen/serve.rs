@@ -177,7 +177,7 @@ async fn choose(State(shared): State<Arc<Shared>>, headers: HeaderMap, body: Bod
                     Scene::Asking(_)
                 )
             };
-            // The page says that it is on its way, and is told when it is there.
+            // The page says that it is on its way, and is notified when it is there.
             let _ = tokio::time::timeout(PRICE_WAIT, changes.wait_for(asking)).await;
         }
     }

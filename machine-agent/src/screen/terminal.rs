@@ -115,8 +115,8 @@ fn draw(
 fn press(screen_state: &ScreenState, code: KeyCode, typed: &mut String) {
     let key = match code {
         KeyCode::Char(digit) if screen_state.asks_for_pin() => Key::Slot(digit.to_string()),
-        KeyCode::Char(letter) if letter.is_ascii_alphanumeric() || letter == '-' => {
-            typed.push(letter.to_ascii_uppercase());
+        KeyCode::Char(character) if character.is_ascii_alphanumeric() || character == '-' => {
+            typed.push(character.to_ascii_uppercase());
             return screen_state.wake();
         }
         KeyCode::Backspace if !typed.is_empty() => {

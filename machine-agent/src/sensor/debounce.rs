@@ -36,7 +36,7 @@ impl Debouncer {
         }
     }
 
-    /// A sensor shows `value`; returns it where that is an event.
+    /// A sensor shows `value`; returns it if that is an event.
     pub fn feed(&mut self, sensor: &str, value: i64, now_ms: u64) -> Option<i64> {
         if self.contacts.len() >= SENSORS_MAX && !self.contacts.contains_key(sensor) {
             return None;

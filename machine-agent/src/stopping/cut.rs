@@ -1,4 +1,4 @@
-//! The end of a pulse before its time, where the process ends at once.
+//! The end of a pulse before its time, if the process ends at once.
 //!
 //! Whoever ends the process must not leave a motor running: nobody would switch it
 //! off. So it ends the pulse first, and waits until the line is at rest.
@@ -25,14 +25,14 @@ struct At {
 }
 
 impl Cut {
-    /// A line is about to be switched on; false where none may be any more.
+    /// A line is about to be switched on; false if none may be any more.
     pub(crate) fn begins(&self) -> bool {
         let mut at = self.lock();
         at.on = !at.cut;
         at.on
     }
 
-    /// Lets `length` pass; false where the pulse ends before.
+    /// Lets `length` pass; false if the pulse ends before.
     pub(crate) fn holds(&self, length: Duration) -> bool {
         let at = self.lock();
         let waited = self.changed.wait_timeout_while(at, length, |at| !at.cut);

@@ -60,7 +60,7 @@ fn a_check_says_what_the_lines_of_a_board_do() {
 }
 
 #[test]
-fn the_settings_are_documented_also_where_a_configuration_is_named() {
+fn the_settings_are_documented_even_if_a_configuration_is_named() {
     let output = run(&["--document"], Path::new("/nowhere/agent.toml"));
     assert!(output.status.success());
     let text = String::from_utf8(output.stdout).unwrap();
@@ -68,7 +68,7 @@ fn the_settings_are_documented_also_where_a_configuration_is_named() {
 }
 
 #[test]
-fn an_agent_that_is_told_twice_ends_the_pulse_before_itself() {
+fn an_agent_that_is_signalled_twice_ends_the_pulse_before_itself() {
     let world = World::new();
     let length = PULSE_MS_MAX.to_string();
     let mut agent = world.agent(&[("DCTRL_AGENT__ACTUATOR__PULSE_MS", &length)]);

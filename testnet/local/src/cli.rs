@@ -18,7 +18,7 @@ const COMMAND_LIMIT: Duration = Duration::from_secs(60);
 /// What a command said and how it ended.
 #[derive(Debug, Clone)]
 pub struct Said {
-    /// Exit code; -1 where a signal ended it.
+    /// Exit code; -1 if a signal ended it.
     pub code: i32,
     /// Standard output.
     pub out: String,
@@ -27,7 +27,7 @@ pub struct Said {
 }
 
 impl Said {
-    /// Standard output, where the command succeeded.
+    /// Standard output, if the command succeeded.
     ///
     /// # Errors
     /// If it did not, with what it said.

@@ -1,4 +1,4 @@
-//! One node's gRPC door, as any client uses it.
+//! One node's gRPC listener, as any client uses it.
 
 use std::{fs, path::Path, time::Duration};
 

@@ -66,9 +66,9 @@ pub struct Options {
     /// Largest price sold on an unconfirmed payment, satoshi.
     pub zero_conf_sats_max: u64,
     /// How long an unconfirmed payment must have been seen, milliseconds; the
-    /// standard time where it is not given.
+    /// standard time if it is not given.
     pub zero_conf_wait_ms: Option<u32>,
-    /// Folder of `bitcoind`, where it is not found by itself.
+    /// Folder of `bitcoind`, if it is not found by itself.
     pub bitcoind: Option<PathBuf>,
 }
 
@@ -445,12 +445,12 @@ impl Federation {
         self.chain.as_ref().context("no chain runs")
     }
 
-    /// The agent's process, where it runs.
+    /// The agent's process, if it runs.
     pub fn agent(&mut self) -> Option<&mut Process> {
         self.agent.as_mut()
     }
 
-    /// One node's process, where it runs.
+    /// One node's process, if it runs.
     pub fn node(&mut self, node: usize) -> Option<&mut Process> {
         self.nodes.get_mut(node).and_then(Option::as_mut)
     }

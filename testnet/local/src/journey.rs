@@ -1,4 +1,4 @@
-//! Journeys: what people do with the product, with real processes and, where they see pages,
+//! Journeys: what people do with the product, with real processes and, if they see pages,
 //! a real browser; each with its failure twin.
 //!
 //! [`browser`] is a Chromium that looks at each page with axe, too. A journey prints one
@@ -126,7 +126,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
         let gone = found::go(&programs, &mut story).await;
         return Ok(end(&story, &arguments, name, gone, json!({})));
     }
-    // Nobody sees a page where nodes are upgraded.
+    // Nobody sees a page if nodes are upgraded.
     let (studio, founders) = if name == Name::Upgrade {
         let first = arguments.released.first();
         (
@@ -233,7 +233,7 @@ fn end(
     let ok = gone.is_ok();
     let mut result = json!({"ok": ok, "journey": name});
     match gone {
-        Ok(facts) => merge(&mut result, facts),
+        Ok(details) => merge(&mut result, details),
         Err(error) => {
             story.say(format!("FAILED: {error:#}"));
             result["reason"] = format!("{error:#}").into();
@@ -252,8 +252,8 @@ fn end(
     }
 }
 
-fn merge(result: &mut Value, facts: Value) {
-    if let (Some(all), Value::Object(facts)) = (result.as_object_mut(), facts) {
-        all.extend(facts);
+fn merge(result: &mut Value, details: Value) {
+    if let (Some(all), Value::Object(details)) = (result.as_object_mut(), details) {
+        all.extend(details);
     }
 }

@@ -3,7 +3,7 @@
 //! One harness serves `cargo xtask demo`, the benchmarks in `benches` and the
 //! system tests: a [`Federation`] is made with `dctrl testnet init`, its nodes,
 //! chain and agent are processes of ours, and everything is asked through the
-//! doors that the outside has: gRPC, the `dctrl` command line, and the pin
+//! entry points that the outside has: gRPC, the `dctrl` command line, and the pin
 //! trace of the agent.
 //!
 //! Invariants: every wait has a deadline; every process is stopped by its own

@@ -96,7 +96,7 @@ mod tests {
 
     use super::*;
 
-    /// Threads of one process begin to look at the same base.
+    /// Threads of one process begin to search at the same base.
     static ALONE: Mutex<()> = Mutex::new(());
 
     #[test]

@@ -106,7 +106,7 @@ impl Process {
         matches!(self.ended(), Ok(None))
     }
 
-    /// Fails where the process has ended, with the end of its log.
+    /// Fails if the process has ended, with the end of its log.
     ///
     /// # Errors
     /// If it has ended.
@@ -119,7 +119,7 @@ impl Process {
         Ok(())
     }
 
-    /// Asks it to end (SIGTERM). Nothing happens where it has ended already.
+    /// Asks it to end (SIGTERM). Nothing happens if it has ended already.
     pub fn ask_to_stop(&mut self) {
         self.signal(Signal::SIGTERM);
     }
@@ -207,7 +207,7 @@ impl Drop for Process {
     }
 }
 
-/// The same command through `setpriv`, where there is one (it is essential on
+/// The same command through `setpriv`, if there is one (it is essential on
 /// Debian): should we be killed without a chance to clean up, the kernel kills
 /// our children too.
 fn bound_to_us(command: &Command) -> Command {

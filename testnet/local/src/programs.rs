@@ -7,7 +7,7 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 
-/// Names the folder of the programs, where it is not found by itself.
+/// Names the folder of the programs, if it is not found by itself.
 pub(crate) const PROGRAMS: &str = "DCTRL_PROGRAMS";
 
 /// Names the folder of `bitcoind` and `bitcoin-cli`.

@@ -101,7 +101,7 @@ async fn play(
     let mut checked = checks::Checked::default();
     for (number, depth) in depths.iter().enumerate() {
         story.step(format!("{depth} blocks are undone"));
-        // In each second round the waiting payout is proposed last; but not where
+        // In each second round the waiting payout is proposed last; but not if
         // it could spend a payment that is final by then and is to be replaced.
         let late = number % 2 == 1 && *depth < DEPTH_MAX;
         let round = Round {

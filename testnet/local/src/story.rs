@@ -19,7 +19,7 @@ pub struct Story {
 }
 
 impl Story {
-    /// A story on standard output, or on standard error where `json` is asked for.
+    /// A story on standard output, or on standard error if `json` is asked for.
     #[must_use]
     pub fn new(json: bool) -> Self {
         let styled = if json {

@@ -15,7 +15,7 @@ use serde::Deserialize;
 pub struct Pulse {
     /// When it went high, milliseconds since the Unix epoch.
     pub high_at_ms: u64,
-    /// When it went low again, where it did.
+    /// When it went low again, if it did.
     pub low_at_ms: Option<u64>,
     /// The order that asked for it, which has its number within the
     /// incarnation.

@@ -70,7 +70,7 @@ mod tests {
     use crate::process::Process;
 
     #[tokio::test]
-    async fn a_failing_look_is_repeated_until_it_succeeds() {
+    async fn a_failing_poll_is_repeated_until_it_succeeds() {
         let mut attempts = 0;
         let found = until(Duration::from_secs(5), "it", async || {
             attempts += 1;

@@ -20,12 +20,12 @@ static AGENT: LazyLock<ureq::Agent> = LazyLock::new(|| {
 pub struct Answer {
     /// Its status.
     pub status: u16,
-    /// Its body; as one text where it is no JSON.
+    /// Its body; as one text if it is no JSON.
     pub body: Value,
 }
 
 impl Answer {
-    /// A field of the body; empty where there is none.
+    /// A field of the body; empty if there is none.
     #[must_use]
     pub fn text(&self, name: &str) -> &str {
         self.body[name].as_str().unwrap_or_default()

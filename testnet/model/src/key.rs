@@ -113,7 +113,7 @@ const ORDERS: [Order; 6] = [
 ];
 
 /// The renamings of honest lines that put what no renaming changes into rising
-/// order; more of them only where lines are equal in that.
+/// order; more of them only if lines are equal in that.
 fn orders(family: &Family, fronts: &[Front]) -> impl Iterator<Item = &'static Order> {
     let mut rank = [0_u64; HONEST];
     for front in fronts.iter().filter(|front| front.place < HONEST) {

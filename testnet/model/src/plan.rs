@@ -10,7 +10,7 @@ use crate::{
 /// How far a run goes.
 #[derive(Debug, Clone, Copy)]
 pub struct Bounds {
-    /// Layers of the enumerated graphs; several bounds where not given.
+    /// Layers of the enumerated graphs; several bounds if not given.
     pub layers: Option<usize>,
     /// First seed of the random graphs.
     pub first: u64,

@@ -50,7 +50,7 @@ pub struct Report {
     pub graphs: usize,
     /// Wall time.
     pub seconds: f64,
-    /// Most memory the process had, MB; 0 where the system does not say.
+    /// Most memory the process had, MB; 0 if the system does not say.
     pub peak_rss_mb: usize,
     /// Whether everything is as it has to be.
     pub ok: bool,

@@ -15,14 +15,14 @@ pub struct Rules {
     pub strongly: usize,
     /// Equal votes among those an event strongly sees that decide.
     pub tally: usize,
-    /// Creators whose first votes, all YES, decide at once; `None` where the
+    /// Creators whose first votes, all YES, decide at once; `None` if the
     /// unanimity shortcut is off.
     pub shortcut_yes: Option<usize>,
     /// The same for NO.
     pub shortcut_no: Option<usize>,
     /// Creators whose first votes must be known before an unknown candidate
     /// counts as NO, in addition to the rule that any second vote closes the layer.
-    /// `None` where only a second vote closes.
+    /// `None` if only a second vote closes.
     pub closing: Option<usize>,
     /// Every so many steps an undecided voter takes its coin; 0 for never.
     pub coin_every: u32,

@@ -72,7 +72,7 @@ impl Votes {
         self.rules.nodes - self.rules.faulty()
     }
 
-    /// Most YES and most NO that one event can count. Where twins are not kept
+    /// Most YES and most NO that one event can count. If twins are not kept
     /// apart, every liar may be counted on either side, which is more than its
     /// votes allow: the planted errors are looked for, nothing is proven then.
     fn most(&self, state: &State) -> (usize, usize) {

@@ -66,7 +66,7 @@ pub struct Move {
     pub self_parent: Option<u8>,
     /// Its other-parents.
     pub others: Set,
-    /// Its coin; it varies only where it is used.
+    /// Its coin; it varies only if it is used.
     pub coin: bool,
 }
 

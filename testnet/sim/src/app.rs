@@ -48,7 +48,7 @@ impl App {
         outcome
     }
 
-    /// The state behind the next block, and the members where that changes them.
+    /// The state behind the next block, and the members if that changes them.
     pub(crate) fn advance(&mut self, setting: &Setting, block: &Block) -> Option<Roster> {
         let next = self.next_roster(setting, block);
         self.made_of = [self.state, digest_of(block)];
@@ -129,7 +129,7 @@ pub(crate) enum Change {
 }
 
 impl Change {
-    /// The members behind the change; `None` where it does nothing.
+    /// The members behind the change; `None` if it does nothing.
     fn applied(self, seats: &[Seat]) -> Option<Vec<Seat>> {
         let member = |seat: Seat| seats.contains(&seat);
         match self {
@@ -186,7 +186,7 @@ impl Action {
         Bytes::from(bytes)
     }
 
-    /// The action in a transaction; `None` where a liar made it.
+    /// The action in a transaction; `None` if a liar made it.
     pub(crate) fn decode(bytes: &[u8]) -> Option<(Self, Option<Change>)> {
         let rest = bytes.strip_prefix(&[Self::KIND])?;
         let (number, rest) = rest.split_first_chunk::<4>()?;

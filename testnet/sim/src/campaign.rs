@@ -122,7 +122,7 @@ impl Total {
         &self.marks
     }
 
-    /// What was never met, where enough was run to expect it.
+    /// What was never met, if enough was run to expect it.
     #[must_use]
     pub fn missing(&self) -> Vec<&'static str> {
         if self.runs < RUNS_FOR_COVERAGE {

@@ -40,10 +40,10 @@ pub(crate) fn wallet(threshold: usize, copayers: usize) -> Rc<Keys> {
 
 /// A transaction without its witnesses, as backends show it.
 pub(crate) fn reduced(raw: &Transaction) -> dctrl_bitcoin::Transaction {
-    let place = |hash: &[u8; 32]| Hash::from_internal(*hash);
+    let to_hash = |hash: &[u8; 32]| Hash::from_internal(*hash);
     let inputs = raw.input.iter().map(|input| {
         let from = input.previous_output;
-        (place(from.txid.as_ref()), from.vout)
+        (to_hash(from.txid.as_ref()), from.vout)
     });
     let outputs = (0..).zip(&raw.output).map(|(vout, one)| Output {
         vout,
@@ -51,7 +51,7 @@ pub(crate) fn reduced(raw: &Transaction) -> dctrl_bitcoin::Transaction {
         amount_sats: one.value.to_sat(),
     });
     dctrl_bitcoin::Transaction {
-        txid: place(raw.compute_txid().as_ref()),
+        txid: to_hash(raw.compute_txid().as_ref()),
         coinbase: false,
         inputs: inputs.collect(),
         outputs: outputs.collect(),

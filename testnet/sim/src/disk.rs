@@ -112,7 +112,7 @@ impl Disk {
         self.synced = whole;
     }
 
-    /// Harms a frame that was safe, but not the last one; `None` where there
+    /// Harms a frame that was safe, but not the last one; `None` if there
     /// is none.
     pub(crate) fn damage(&mut self, chance: &mut Prng) -> Option<Damage> {
         let frames = self.starts.len().checked_sub(2)?;

@@ -65,7 +65,7 @@ impl Node {
         self.process.crash(fate, chance, marks);
     }
 
-    /// Reads its disk again; false where that is impossible.
+    /// Reads its disk again; false if that is impossible.
     pub(crate) fn open(&mut self) -> bool {
         let is_read = self.process.around.store.open();
         self.states.lose_from(self.store().height + 1);

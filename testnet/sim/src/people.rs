@@ -71,7 +71,7 @@ impl Rosters {
         Self { people, epochs }
     }
 
-    /// A node begins this epoch; false where another one began it otherwise.
+    /// A node begins this epoch; false if another one began it otherwise.
     pub(crate) fn begins(&mut self, start: &EpochStart) -> bool {
         let start = EpochStart {
             me: None,

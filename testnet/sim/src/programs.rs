@@ -135,7 +135,7 @@ impl World {
             );
             return Ok("refused");
         }
-        let told = records::page(
+        let record = records::page(
             &self.nodes[0],
             &Reader::Officer,
             &["program".to_owned()],
@@ -144,7 +144,7 @@ impl World {
         )?
         .events
         .pop();
-        let Some(Event::Program(program)) = told.and_then(|body| body.event) else {
+        let Some(Event::Program(program)) = record.and_then(|body| body.event) else {
             return Err(anyhow!("it was decided on, and is not there"));
         };
         let fault = [

@@ -27,7 +27,7 @@ pub struct Report {
     pub rules: Rules,
     /// What the run was about, for people.
     pub story: String,
-    /// What went wrong; empty where nothing did.
+    /// What went wrong; empty if nothing did.
     pub violations: Vec<String>,
     /// Virtual nanoseconds.
     pub simulated_ns: u64,
@@ -39,7 +39,7 @@ pub struct Report {
     pub blocks: u64,
     /// What the run met.
     pub marks: Marks,
-    /// What honest nodes knew, where something went wrong.
+    /// What honest nodes knew, if something went wrong.
     pub pictures: Vec<Picture>,
     /// A digest of all that happened: the same seed gives the same.
     pub digest: Digest,

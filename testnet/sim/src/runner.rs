@@ -24,7 +24,7 @@ pub(crate) trait Run: Sync + RefUnwindSafe {
 
     fn play(&self) -> Self::Report;
 
-    /// What is reported where the run ended in a panic with this text.
+    /// What is reported if the run ended in a panic with this text.
     fn panicked(&self, text: &str) -> Self::Report;
 
     /// The digest of all that happened, and what went wrong.
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn reports_come_in_order_and_tell_of_panics_and_of_runs_that_differ() {
+    fn reports_come_in_order_and_show_panics_and_runs_that_differ() {
         let runner = Runner {
             threads: 3,
             batch: 4,

@@ -14,7 +14,7 @@ use crate::world::World;
 /// Runs between two times at which reports are handed over.
 const BATCH: usize = 1024;
 
-/// What is to be run: all faults at all places, for each seed and number of
+/// What is to be run: all faults at all positions, for each seed and number of
 /// nodes.
 #[derive(Debug, Clone)]
 pub struct Seals {
@@ -36,12 +36,12 @@ struct Job {
     seed: u64,
     nodes: usize,
     blow: Blow,
-    place: (u64, u64),
+    position: (u64, u64),
 }
 
 impl Job {
     fn run(self, rules: Rules) -> Report {
-        let strike = Strike::of(self.seed, self.nodes, self.blow, self.place);
+        let strike = Strike::of(self.seed, self.nodes, self.blow, self.position);
         let scenario = Scenario::at_a_seal(self.seed, self.nodes, strike);
         World::of(scenario, self.seed, rules).run(self.seed, rules)
     }
@@ -53,12 +53,12 @@ impl Seals {
         for seed in self.first..self.first.saturating_add(self.seeds) {
             for &nodes in &self.nodes {
                 for blow in Blow::ALL {
-                    for place in places() {
+                    for position in places() {
                         jobs.push(Job {
                             seed,
                             nodes,
                             blow,
-                            place,
+                            position,
                         });
                     }
                 }

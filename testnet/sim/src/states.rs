@@ -100,9 +100,9 @@ impl States {
             },
             StateQuestion::Chunk { manifest, index } => {
                 let found = self.find(manifest);
-                let place = usize::try_from(index).unwrap_or(usize::MAX);
+                let position = usize::try_from(index).unwrap_or(usize::MAX);
                 let chunk = found.as_ref().and_then(|(_, content)| {
-                    let chunk = content.chunks(CHUNK_BYTES).nth(place)?;
+                    let chunk = content.chunks(CHUNK_BYTES).nth(position)?;
                     Some(Bytes::copy_from_slice(chunk))
                 });
                 match chunk {

@@ -206,7 +206,7 @@ fn disagreement(lab: &Lab<Case>, shown: &str) -> Option<String> {
     other.map(|other| format!("process {other} has another state than process 0, after {shown}"))
 }
 
-/// The rules that a campaign runs under where none are given.
+/// The rules that a campaign runs under if none are given.
 #[must_use]
 pub fn standard_rules() -> Vec<Ordering> {
     let layered = |order, unanimity| Ordering {

@@ -134,7 +134,7 @@ pub(crate) async fn everybody(
     Ok(all)
 }
 
-/// Nothing where it is not there.
+/// Nothing if it is not there.
 pub(crate) fn if_any<T>(found: Result<T, Failure>) -> Result<Option<T>, Failure> {
     match found {
         Err(Failure::Refused(refusal)) if refusal.code() == RefusalCode::Notfound => Ok(None),

@@ -11,7 +11,7 @@ use crate::failure::Failure;
 /// Prefix of environment variables that override the file.
 const ENV_PREFIX: &str = "DCTRL_CLI";
 
-/// Looked for in this order where neither `--config` nor its variable names a file.
+/// Looked for in this order if neither `--config` nor its variable names a file.
 pub const FILES: [&str; 3] = [
     "dctrl.toml",
     "testnet-data/dctrl.toml",
@@ -37,7 +37,7 @@ pub struct Config {
     pub pages: Vec<String>,
     /// PEM file of the authority that issued the nodes' TLS certificates.
     pub tls_authority: Option<PathBuf>,
-    /// The file that these settings are from; none where there was none.
+    /// The file that these settings are from; none if there was none.
     #[serde(skip)]
     pub file: Option<PathBuf>,
 }

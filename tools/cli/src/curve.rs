@@ -103,7 +103,7 @@ impl Welcome {
     /// Shows who we are, as a DEALER.
     ///
     /// # Errors
-    /// [`Silence::Shut`] where our key is not let in.
+    /// [`Silence::Shut`] if our key is not let in.
     pub(crate) async fn enter(self, who: &Identity) -> Result<Session, Silence> {
         let entered = tokio::time::timeout(TIMEOUT, self.initiate(who)).await;
         entered.map_err(|_| Silence::Shut)?

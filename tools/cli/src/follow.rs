@@ -22,7 +22,7 @@ pub struct Wanted {
     pub after_height: u64,
     /// Topics, or prefixes that end in `.`; none means all.
     pub topics: Vec<String>,
-    /// Only this vend, which may be a guest's; none where it is empty.
+    /// Only this vend, which may be a guest's; none if it is empty.
     pub vend_id: String,
     /// Whether to try the nodes again and again when none answers.
     pub patient: bool,

@@ -66,7 +66,7 @@ impl Nodes {
         })
     }
 
-    /// Remembers which file names them, for where none answers.
+    /// Remembers which file names them, for if none answers.
     #[must_use]
     pub fn named_in(self, file: Option<&Path>) -> Self {
         Self {
@@ -85,7 +85,7 @@ impl Nodes {
     /// Asks one node after the other until one answers or refuses.
     ///
     /// # Errors
-    /// The refusal, or what each node suffered from where none answered.
+    /// The refusal, or what each node suffered from if none answered.
     pub async fn ask<T>(
         &self,
         timeout: Duration,
@@ -141,7 +141,7 @@ fn none_answered(mut troubles: Vec<(String, Failure)>, named_in: Option<&Path>) 
     Failure::Unreachable(format!("no node answered: {}{named}", list.join("; ")))
 }
 
-/// A lazily connected channel to `url`, with TLS where it begins with `https`.
+/// A lazily connected channel to `url`, with TLS if it begins with `https`.
 ///
 /// # Errors
 /// If the URL is wrong, or TLS is asked for without an authority.
@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_each_node_suffered_from_is_told_with_the_file_that_names_them() {
+    fn what_each_node_suffered_from_is_reported_with_the_file_that_names_them() {
         let trouble = |url: &str| (url.to_owned(), Failure::Unreachable("refused".to_owned()));
         let alone = none_answered(vec![trouble("http://a")], Some(Path::new("hall.toml")));
         let expected = "UNAVAILABLE (node.reachable): no node answered: http://a: UNAVAILABLE \

@@ -55,7 +55,7 @@ impl Output {
     /// Prints one result: `value` as JSON, or the text that `human` makes.
     ///
     /// # Errors
-    /// If the output cannot be written; [`Failure::PipeClosed`] where its
+    /// If the output cannot be written; [`Failure::PipeClosed`] if its
     /// reader went away.
     pub fn show<T: Serialize>(
         &mut self,

@@ -17,11 +17,11 @@ use crate::{
     verify::{Signatures, Verifier},
 };
 
-/// Checks what `reply` brings for an end, and who signed; `None` where it is no
+/// Checks what `reply` brings for an end, and who signed; `None` if it is no
 /// end, or the node has nothing to prove it with. What was checked is taken out.
 ///
 /// # Errors
-/// [`Failure::Unverified`] where something does not hold.
+/// [`Failure::Unverified`] if something does not hold.
 pub(crate) async fn check(
     context: &Context,
     reply: &mut SubmitReply,

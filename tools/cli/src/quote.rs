@@ -26,7 +26,7 @@ pub(crate) const FRAME_TIMEOUT: Duration = Duration::from_secs(10);
 pub struct Quote {
     /// The vend as the federation signed it.
     pub vend: Vend,
-    /// BIP-21, with the Lightning invoice where there is one.
+    /// BIP-21, with the Lightning invoice if there is one.
     pub uri: String,
     /// Who signed.
     #[serde(rename = "final")]
@@ -49,7 +49,7 @@ pub(crate) fn vend_of(verified: &Verified) -> Option<&Vend> {
 }
 
 /// Fetches the certified frame behind a final quote and checks its address.
-/// None where the caller did not wait until the quote was final.
+/// None if the caller did not wait until the quote was final.
 ///
 /// # Errors
 /// If no node brings the frame, or the address is not the federation's.

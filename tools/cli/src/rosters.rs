@@ -1,7 +1,7 @@
 //! The chain of rosters that the command line has once believed, and its file.
 //!
 //! A member that was removed must not be believed again after a restart, so
-//! what was learned is kept next to the genesis. Where the folder cannot be
+//! what was learned is kept next to the genesis. If the folder cannot be
 //! written the run goes on with what it has learned, and says so.
 
 use std::{
@@ -83,7 +83,7 @@ impl Rosters {
     }
 
     /// Asks the nodes for the steps to a roster, one after the other until one
-    /// of them has led to it. Where none does, the roster stays unknown.
+    /// of them has led to it. If none does, the roster stays unknown.
     pub(crate) async fn learn(&self, nodes: &Nodes, roster: Digest) {
         for (url, client) in nodes.iter() {
             if self.knows(&roster) {

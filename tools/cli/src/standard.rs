@@ -1,4 +1,4 @@
-//! The standard rules of a new federation: what holds where its founders say
+//! The standard rules of a new federation: what holds if its founders say
 //! nothing else. The `.proto` files explain each field.
 
 use dctrl_proto::v1::{Copayer, DepthRule, MoneyPolicy, PayoutRules, PayoutTier, Policy, Sats};

@@ -145,7 +145,7 @@ pub struct Outcome {
     pub reply: SubmitReply,
     /// In hexadecimal, for `--request-id`.
     pub request_id: String,
-    /// Who signed its end; absent before the end, and where it is not proven.
+    /// Who signed its end; absent before the end, and if it is not proven.
     #[serde(rename = "final", skip_serializing_if = "Option::is_none")]
     pub signatures: Option<Signatures>,
 }

@@ -131,7 +131,7 @@ fn init(args: &InitArgs) -> Result<Made, Failure> {
     })
 }
 
-/// The folder as an absolute path, made where it did not exist.
+/// The folder as an absolute path, made if it did not exist.
 fn empty_folder(dir: &Path) -> Result<PathBuf, Failure> {
     let what = || format!("cannot use {}", dir.display());
     fs::create_dir_all(dir).with_context(what)?;

@@ -84,7 +84,7 @@ impl Verifier {
         })
     }
 
-    /// Asks the nodes who signs now, where a certificate names a roster that
+    /// Asks the nodes who signs now, if a certificate names a roster that
     /// is not known yet. To be called before it is verified.
     pub async fn prepare(&self, nodes: &Nodes, certificate: &[u8]) {
         if let Ok(certificate) = Certificate::decode(certificate) {

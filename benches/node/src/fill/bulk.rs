@@ -173,7 +173,7 @@ impl Done {
     }
 }
 
-/// The ledger where nobody listens.
+/// The ledger when nobody listens.
 struct Alone {
     store: Store,
     done: watch::Sender<Done>,

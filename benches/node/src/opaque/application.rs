@@ -27,7 +27,7 @@ const STATE_KEY: &[u8] = b"digest";
 /// Bytes of each transaction that the load process gets back.
 const LABEL_BYTES: usize = 8;
 
-/// Writes the state of height 0 where there is none.
+/// Writes the state of height 0 if there is none.
 pub(super) fn prepare(store: &Store, genesis: Option<&Genesis>) -> Result<(), BootError> {
     if store.snapshot().executed()?.is_none() {
         let mut batch = store.begin();
@@ -95,7 +95,7 @@ impl Opaque {
         }
     }
 
-    /// Where the load process does not keep up, it finds a gap in the heights.
+    /// If the load process does not keep up, it finds a gap in the heights.
     fn send_report(&self, report: Report) {
         let _ = self.reports.try_send(report);
     }

@@ -75,7 +75,7 @@ pub(super) struct Ingress {
     connection: Connection,
 }
 
-/// The present load process, where there is one.
+/// The present load process, if there is one.
 type Connection = Arc<Mutex<Option<TcpStream>>>;
 
 impl Ingress {

@@ -12,7 +12,7 @@ const POLL: u8 = 0x12;
 const DATA_BYTES_MAX: usize = 35;
 
 /// The master of a bus on which the driver is the cashless device. Its methods
-/// fail where an answer is missing or malformed.
+/// fail if an answer is missing or malformed.
 pub struct Controller {
     line: Line,
 }

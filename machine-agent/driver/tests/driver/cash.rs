@@ -80,7 +80,7 @@ fn nothing_is_taken_for_which_there_is_no_change() {
 }
 
 #[test]
-fn change_is_found_where_the_largest_coin_misleads() {
+fn change_is_found_if_the_largest_coin_misleads() {
     let checkout = Checkout::with([0, 3, 1, 0, 0]);
     checkout.pays(60, 60);
     checkout.pays(u32::MAX, 50);
@@ -159,7 +159,7 @@ fn a_jammed_or_missing_changer_degrades_until_it_is_back() {
 }
 
 #[test]
-fn acceptance_ends_with_the_agent_and_the_next_driver_tells_a_last_coin() {
+fn acceptance_ends_with_the_agent_and_the_next_driver_reports_a_last_coin() {
     let checkout = Checkout::with(FILLED);
     checkout.rig.driver.accept(100);
     checkout.takes(10);

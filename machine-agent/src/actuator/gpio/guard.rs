@@ -104,7 +104,7 @@ pub fn stand_guard() -> io::Result<()> {
     let (mut pipe, mut duty_json) = (io::stdin().lock(), String::new());
     pipe.read_line(&mut duty_json)?;
     let Duty { chip, mut rests } = serde_json::from_str(&duty_json)?;
-    // Either fails only where the agent is gone.
+    // Either fails only if the agent is gone.
     let _ = writeln!(io::stdout());
     let _ = io::copy(&mut pipe, &mut io::sink());
 

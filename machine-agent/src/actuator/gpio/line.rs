@@ -133,7 +133,7 @@ impl Chip {
     }
 
     /// Whether a line can be requested: it is there, and nobody else holds it. It is
-    /// only asked after, so that its level stays what it is. True where a running agent
+    /// only asked after, so that its level stays what it is. True if a running agent
     /// holds it already.
     pub(super) fn is_ours(&self, line: u32) -> Result<bool, ActuatorError> {
         let holder = info(&self.path, self.interface, line)?.holder;
@@ -152,7 +152,7 @@ fn is_agent(holder: Option<&str>) -> Result<bool, String> {
     match holder {
         None => Ok(false),
         Some(CONSUMER) => Ok(true),
-        // Where the pin does something else, nobody is named.
+        // If the pin does something else, nobody is named.
         Some("") => Err("is in use, perhaps as I2C, SPI or a serial port".to_owned()),
         Some(other) => Err(format!("is held by {other:?}")),
     }

@@ -44,7 +44,7 @@ impl Recording {
         self.lock().levels.insert(line, level);
     }
 
-    /// A line's level; low where nobody has put it to any.
+    /// A line's level; low if nobody has put it to any.
     pub(crate) fn level(&self, line: u32) -> Level {
         let levels = &self.lock().levels;
         levels.get(&line).copied().unwrap_or(Level::Low)

@@ -11,7 +11,7 @@ const RELAY: u32 = 5;
 const MOTOR: u32 = 22;
 const BARRIER: u32 = 6;
 
-/// A relay that low switches on beside a motor that high does.
+/// A relay that low switches on, next to a motor that high does.
 fn board(recording: &Recording, sensor: Option<DropSensor>) -> Actuator {
     let lines = [(RELAY, Level::Low), (MOTOR, Level::High)].into();
     let chip = Chip::recorded(recording);

@@ -96,7 +96,7 @@ fn no_order_is_asked_for_before_the_first_beacon_is_journalled() {
 }
 
 #[test]
-fn an_old_order_proves_nothing_where_a_later_one_is_settled_or_the_journal_is_older() {
+fn an_old_order_proves_nothing_if_a_later_one_is_settled_or_the_journal_is_older() {
     let mut bench = Bench::ready();
     bench.order(order(1));
     bench.order(issued(1, FIRST_BEACON - 1));

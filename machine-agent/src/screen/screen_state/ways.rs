@@ -13,7 +13,7 @@ use crate::screen::pad::{Hitch, Pad, Wish};
 /// How long a door shows what it has decided.
 const VERDICT_MS: u64 = 6_000;
 
-/// What the machine takes beside bitcoin, or that it is a door.
+/// What the machine takes in addition to bitcoin, or that it is a door.
 #[derive(Default)]
 pub(super) struct Ways {
     pub(super) is_door: bool,

@@ -8,7 +8,7 @@ use anyhow::{Result, bail, ensure};
 use super::{Wanted, disks, nets};
 use crate::story::Story;
 
-/// Set where we are in namespaces of our own; says which.
+/// Set if we are in namespaces of our own; says which.
 const APART: &str = "DCTRL_CHAOS_APART";
 
 /// A mount namespace.
@@ -69,7 +69,7 @@ pub(super) fn prepare(disks: Wanted, nets: Wanted, story: &Story) -> Result<Grou
     })
 }
 
-/// Becomes this program in namespaces of its own; where we are not root, in a
+/// Becomes this program in namespaces of its own; if we are not root, in a
 /// user namespace in which we are.
 fn go(networks: bool) -> Result<Infallible> {
     const MOUNT: [&str; 3] = ["--mount", "--propagation", "private"];
@@ -91,7 +91,7 @@ fn go(networks: bool) -> Result<Infallible> {
                 .arg(env::current_exe()?)
                 .args(env::args_os().skip(1))
                 .env(APART, which);
-            // It comes back only where it fails.
+            // It comes back only if it fails.
             return Err(command.exec().into());
         }
     }

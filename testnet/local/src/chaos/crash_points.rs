@@ -1,4 +1,4 @@
-//! The named places at which programs let themselves be killed
+//! The named crash points at which programs let themselves be killed
 //! (`DCTRL_CRASH`).
 
 use std::process::Command;
@@ -10,7 +10,7 @@ use crate::programs::Programs;
 /// The variable that names one.
 pub(super) const VARIABLE: &str = "DCTRL_CRASH";
 
-/// Most places that a program may name.
+/// Most crash points that a program may name.
 const POINTS_MAX: usize = 1_000;
 
 /// Those of the node, as it says itself.

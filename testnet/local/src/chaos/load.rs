@@ -194,7 +194,7 @@ impl Load {
             .sign_action(&self.cluster, fresh_request_id(), expires, payload)
     }
 
-    /// Hands an action in until it is final somewhere; none where everything
+    /// Hands an action in until it is final somewhere; none if everything
     /// stopped before. Every other attempt is at `home`.
     pub(super) async fn drive(
         &self,

@@ -124,7 +124,7 @@ impl Relays {
         Ok(port)
     }
 
-    /// Changes the weather of a link; nothing happens where there is none.
+    /// Changes the weather of a link; nothing happens if there is none.
     pub(crate) fn set(&self, link: Link, weather: Weather) {
         if let Some(sky) = self.links.get(&link) {
             sky.send_modify(|sky| {
@@ -182,13 +182,13 @@ impl LinkPort {
             };
             // Whatever ends here ends as a cable does: without a farewell.
             let _ = client.set_zero_linger();
-            let Ok(place) = crash_points.clone().try_acquire_owned() else {
+            let Ok(permit) = crash_points.clone().try_acquire_owned() else {
                 continue;
             };
             let (link_port, random) = (self.clone(), Random::new(random.draw()));
             connections.spawn(async move {
                 link_port.connect(client, random).await;
-                drop(place);
+                drop(permit);
             });
         }
     }

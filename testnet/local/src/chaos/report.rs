@@ -54,7 +54,7 @@ impl Report {
     }
 
     /// How much longer an honest action takes at the median while hostile
-    /// clients are at all ports; none where too few were measured.
+    /// clients are at all ports; none if too few were measured.
     fn flood_ratio(&self) -> Option<f64> {
         let Latencies {
             calm_ms,

@@ -59,7 +59,7 @@ pub(crate) struct Timed {
 pub(crate) enum Fault {
     /// kill -9, and a start after `down_ms`.
     Kill { nodes: Vec<usize>, down_ms: u64 },
-    /// A restart with a named place at which the node dies the `hit`-th time
+    /// A restart with a crash point at which the node dies the `hit`-th time
     /// it comes there.
     CrashPoint {
         node: usize,
@@ -68,7 +68,7 @@ pub(crate) enum Fault {
     },
     /// kill -9 of the machine's agent.
     KillAgent { down_ms: u64 },
-    /// A restart of the agent with a named place at which it dies.
+    /// A restart of the agent with a crash point at which it dies.
     AgentCrashPoint { place: String },
     /// SIGSTOP, and SIGCONT after `for_ms`.
     Freeze { node: usize, for_ms: u64 },
@@ -95,7 +95,7 @@ pub(crate) enum Fault {
     },
     /// Every write and sync fails.
     DiskError { node: usize, for_ms: u64 },
-    /// Links have this weather, all of the time or, where `flicker_ms` is not
+    /// Links have this weather, all of the time or, if `flicker_ms` is not
     /// 0, in every other span of that length.
     Links {
         links: Vec<Link>,

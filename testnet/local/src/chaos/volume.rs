@@ -177,7 +177,7 @@ impl Volume {
 
     pub(super) fn read(&self, inode: u64, offset: u64, bytes: u32) -> Result<&[u8], Refused> {
         let all = self.data(inode)?.bytes();
-        let at = |place: u64| usize::try_from(place).unwrap_or(usize::MAX).min(all.len());
+        let at = |position: u64| usize::try_from(position).unwrap_or(usize::MAX).min(all.len());
         Ok(&all[at(offset)..at(offset.saturating_add(bytes.into()))])
     }
 
@@ -194,7 +194,7 @@ impl Volume {
         })
     }
 
-    /// Gives a file space up to `end`; where `grows`, it is so long then.
+    /// Gives a file space up to `end`; if `grows`, it is so long then.
     pub(super) fn allocate(&mut self, inode: u64, end: u64, grows: bool) -> Result<(), Refused> {
         let length = self.data(inode)?.bytes().len() as u64;
         if end <= length {
@@ -203,14 +203,14 @@ impl Volume {
         if grows {
             return self.truncate(inode, end);
         }
-        let room = self.capacity.saturating_sub(self.used);
-        if end - length > room {
+        let free_space = self.capacity.saturating_sub(self.used);
+        if end - length > free_space {
             return Err(Refused::Full);
         }
         Ok(())
     }
 
-    /// Makes a file's bytes durable, and names where the volume is not strict.
+    /// Makes a file's bytes durable, and names if the volume is not strict.
     pub(super) fn sync(&mut self, inode: u64) -> Result<(), Refused> {
         let data = self.data_mut(inode)?;
         let released = data.sync();

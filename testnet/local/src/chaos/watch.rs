@@ -28,7 +28,7 @@ pub(super) const DISK_MB_MAX: f64 = 2_000.0;
 /// megabytes a minute.
 pub(super) const SLOPE_MB_PER_MIN_MAX: f64 = 4.0;
 
-/// The slope counts as measured where lives add up to this, seconds.
+/// The slope counts as measured if lives add up to this, seconds.
 const MEASURED_S: f64 = 120.0;
 
 /// All samples.
@@ -79,7 +79,7 @@ impl Watch {
         self.disk_mb = Some((first, all));
     }
 
-    /// Megabytes a minute within lives; none where no life was long enough.
+    /// Megabytes a minute within lives; none if no life was long enough.
     pub(super) fn slope_mb_per_min(&self) -> Option<f64> {
         slope(self.lives.values().map(Vec::as_slice))
     }

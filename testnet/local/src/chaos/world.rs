@@ -37,9 +37,9 @@ const SURPRISES_MAX: usize = 20;
 /// What the world knows of one process.
 #[derive(Debug, Default)]
 struct Seat {
-    /// When it is to be started, where it is down.
+    /// When it is to be started, if it is down.
     start_at: Option<Instant>,
-    /// It is to die at this place when it starts, the so-many-th time it comes
+    /// It is to die at this crash point when it starts, the so-many-th time it comes
     /// there.
     place: Option<String>,
     /// It was started so, and has not died yet.
@@ -229,7 +229,7 @@ impl World {
         self.tend()
     }
 
-    /// Takes down who was started to die at some place, so that all are up
+    /// Takes down who was started to die at a crash point, so that all are up
     /// without that after the next heal.
     pub(super) fn disarm(&mut self) {
         for node in 0..self.seats.len() {
@@ -253,7 +253,7 @@ impl World {
             .collect()
     }
 
-    /// Id of the agent, where it runs.
+    /// Id of the agent, if it runs.
     pub(super) fn agent_id(&mut self) -> Option<u32> {
         self.federation.agent().map(|process| process.id())
     }

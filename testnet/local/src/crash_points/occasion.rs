@@ -16,7 +16,7 @@ pub(super) enum Occasion {
     EmptyFolder,
     /// It starts with an empty folder of the event log.
     EmptyLog,
-    /// It starts where the reserve is larger than the disk.
+    /// It starts if the reserve is larger than the disk.
     LittleRoom,
     /// It starts behind a kill at work.
     Restart,
@@ -73,7 +73,7 @@ const OCCASIONS: [(&str, Occasion); 22] = [
 const LONG_ALERTS_BYTES: usize = 9 << 20;
 
 impl Occasion {
-    /// `None` where the point is the store's.
+    /// `None` if the point is the store's.
     pub(super) fn of(point: &str) -> Option<Self> {
         if point.contains(".before_begun") || point.contains("begun_") {
             return Some(Self::NewIncarnation);

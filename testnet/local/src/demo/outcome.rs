@@ -23,7 +23,7 @@ pub(super) struct Outcome {
     pub(super) pulses: usize,
     pub(super) state_digests_equal: bool,
     /// From the chain's answer to the payment until the pin was high,
-    /// milliseconds; none where there was no pulse.
+    /// milliseconds; none if there was no pulse.
     pub(super) payment_to_pulse_ms: Option<u64>,
     /// Height at which the digests were compared.
     pub(super) height: u64,

@@ -38,7 +38,7 @@ impl Federation {
         format!("http://127.0.0.1:{port}/")
     }
 
-    /// The pin trace of a machine, where there are more than the first.
+    /// The pin trace of a machine, if there are more than the first.
     #[must_use]
     pub fn trace_of(&self, machine: &str) -> Trace {
         Trace::new(self.machine_dir(machine).join("actuator.trace"))
@@ -107,7 +107,7 @@ impl Federation {
         self.ports.base()
     }
 
-    /// Ports of one node: gossip, bus, door and API.
+    /// Ports of one node: gossip, bus, RPC and API.
     #[must_use]
     pub fn node_ports(&self, node: u16) -> [u16; 4] {
         [GOSSIP_PORT, BUS_PORT, RPC_PORT, API_PORT]

@@ -12,7 +12,7 @@ impl Federation {
     /// What `dctrl-node vault` prints at the first node for these words, with `input` typed.
     ///
     /// # Errors
-    /// What it says where it fails.
+    /// What it says if it fails.
     pub async fn vault(&self, words: &str, input: &str) -> Result<String> {
         self.vault_of(0, words, input).await
     }

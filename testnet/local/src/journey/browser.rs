@@ -298,7 +298,7 @@ impl Browser<'_> {
     }
 
     /// Takes pictures by day, by night and narrow, and checks the page by the rules of WCAG 2.2 AA.
-    /// Where scripts are off, axe is, too; the same page was looked at with them.
+    /// If scripts are off, axe is, too; the same page was looked at with them.
     pub(super) async fn check_page(&self, name: &str) -> Result<()> {
         for scheme in ["dark", "light"] {
             let features = json!([{"name": "prefers-color-scheme", "value": scheme}]);
@@ -361,12 +361,12 @@ impl Browser<'_> {
         let Value::Array(found) = found else {
             bail!("axe failed: {found}");
         };
-        let told = found.iter().map(|one| {
-            let places = one["nodes"].as_array().into_iter().flatten();
-            let places: Vec<String> = places.map(|node| node["html"].to_string()).collect();
-            format!("{} at {}", one["help"], places.join(", "))
+        let descriptions = found.iter().map(|one| {
+            let elements = one["nodes"].as_array().into_iter().flatten();
+            let elements: Vec<String> = elements.map(|node| node["html"].to_string()).collect();
+            format!("{} at {}", one["help"], elements.join(", "))
         });
-        Ok(told.collect())
+        Ok(descriptions.collect())
     }
 
     pub(super) async fn close(self) -> Result<()> {

@@ -168,7 +168,7 @@ async fn offline(
     front.network(true);
     prints(federation, LOG, "did not know the time").await?;
     let log: PassageList = serde_json::from_value(federation.cli().line(LOG).await?)?;
-    let told: Vec<Verdict> = log
+    let verdicts: Vec<Verdict> = log
         .passages
         .iter()
         .rev()
@@ -176,14 +176,14 @@ async fn offline(
         .map(Passage::verdict)
         .collect();
     ensure!(
-        told == [
+        verdicts == [
             Verdict::Open,
             Verdict::Revoked,
             Verdict::Open,
             Verdict::ListTooOld,
             Verdict::NoTime
         ],
-        "{told:?}"
+        "{verdicts:?}"
     );
     front.opens_for(BLUE).await?;
     for file in [

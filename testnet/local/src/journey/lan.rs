@@ -94,7 +94,7 @@ impl Computer {
         Cli::new("env".into()).run(&words).await
     }
 
-    /// What `dctrl` prints where it succeeds.
+    /// What `dctrl` prints if it succeeds.
     ///
     /// # Errors
     /// If it does not.
@@ -190,7 +190,7 @@ pub(super) enum Clock {
 }
 
 impl Clock {
-    /// A clock that is wrong, where Debian's package `libfaketime` is installed.
+    /// A clock that is wrong, if Debian's package `libfaketime` is installed.
     pub(super) fn ahead(seconds: i64) -> Option<Self> {
         let folders = fs::read_dir("/usr/lib").ok()?.flatten();
         let files = folders.map(|one| one.path().join("faketime/libfaketimeMT.so.1"));

@@ -173,14 +173,14 @@ impl<'a> Nodes<'a> {
 }
 
 fn slots(slots: &[Slot]) -> Vec<BusBody> {
-    let fact = |slot: &Slot| BusBody {
+    let record = |slot: &Slot| BusBody {
         topic: format!("slot.{}", slot.machine_id),
         event: Some(Event::Slot(SlotChanged {
             slot: Some(slot.clone()),
         })),
         ..BusBody::default()
     };
-    slots.iter().map(fact).collect()
+    slots.iter().map(record).collect()
 }
 
 fn agent(programs: &Programs, folder: &Path, genesis: &Genesis, screen: &str) -> Result<Process> {

@@ -27,7 +27,7 @@ use crate::{
 const USER: &str = "node";
 pub(super) const PASSWORD: &str = "postage";
 
-/// User and group of the server where we are root, which Exim refuses as its user.
+/// User and group of the server if we are root, which Exim refuses as its user.
 const NOBODY: u32 = 65_534;
 
 /// How long the server may take to start, and a mail to come.

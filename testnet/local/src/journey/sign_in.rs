@@ -157,7 +157,7 @@ async fn set_up(phone: &Browser<'_>) -> Result<(totp_rs::Totp, Vec<String>)> {
     Ok((app, recovery.lines().map(str::to_owned).collect()))
 }
 
-/// From "My page", where nobody is signed in.
+/// From "My page", if nobody is signed in.
 async fn password(plain: &Browser<'_>, home: &str, id: &str) -> Result<()> {
     plain.open(&format!("{home}me")).await?;
     plain.touch("#password").await?;

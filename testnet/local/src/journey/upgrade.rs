@@ -45,14 +45,14 @@ pub(super) async fn go(
     let shopper = Shopper::start(federation)?;
     shopper.buys(PURCHASES).await?;
 
-    let (mut mixed, mut told, mut steps) = (0, String::new(), Vec::new());
+    let (mut mixed, mut summary, mut steps) = (0, String::new(), Vec::new());
     let later = later.iter().map(Programs::new);
     for programs in later.chain([Ok(today.clone())]) {
         federation.run_from_now_on(programs?);
         mixed = install(federation, &shopper, story).await?;
         let status = status(federation, 0).await?;
         if status.rules_newest > status.rules {
-            told = take_up(federation, status.rules, &shopper, story).await?;
+            summary = take_up(federation, status.rules, &shopper, story).await?;
         }
         story.step(format!("{} installs it at last", NODE_NAMES[LATE]));
         replace(federation, LATE).await?;
@@ -87,7 +87,7 @@ pub(super) async fn go(
         "rules": rules,
         "height_mixed": mixed,
         "height": end,
-        "told": told,
+        "told": summary,
         "steps": steps,
     }))
 }
@@ -129,7 +129,7 @@ async fn take_up(
         approved["taken_up"] == true,
         "a quorum was not enough: {approved}"
     );
-    let told = if old == 0 {
+    let summary = if old == 0 {
         diverged(federation).await?
     } else {
         until(LIMIT, "the old program to notice", async || {
@@ -137,9 +137,9 @@ async fn take_up(
         })
         .await?
     };
-    story.say(&told);
+    story.say(&summary);
     shopper.buys(PURCHASES).await?;
-    Ok(told)
+    Ok(summary)
 }
 
 async fn stop(process: &mut Process) -> Result<()> {

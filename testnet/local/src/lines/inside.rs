@@ -56,23 +56,23 @@ pub(super) struct Pull {
 /// Serves the host until it is gone.
 ///
 /// # Errors
-/// Outside of a guest, or where its kernel lacks something.
+/// Outside of a guest, or if its kernel lacks something.
 pub fn serve() -> Result<()> {
     ensure!(
         std::process::id() == 1,
         "only the guest of `lines` runs this"
     );
-    for (kind, place) in [
+    for (kind, mount_point) in [
         ("proc", "/proc"),
         ("sysfs", "/sys"),
         ("devtmpfs", "/dev"),
         ("configfs", "/config"),
         ("tracefs", "/tracing"),
     ] {
-        fs::create_dir_all(place)?;
+        fs::create_dir_all(mount_point)?;
         mount(
             Some(kind),
-            place,
+            mount_point,
             Some(kind),
             MsFlags::empty(),
             None::<&str>,

@@ -185,7 +185,7 @@ impl Federation {
             .await
     }
 
-    /// The same where the PSBT is changed on its way there.
+    /// The same if the PSBT is changed on its way there.
     pub(crate) async fn return_from_electrum(
         &self,
         id: &str,

@@ -55,10 +55,10 @@ async fn an_action_has_one_answer_on_every_node_and_it_is_proven() -> Result<()>
         let url = format!("http://127.0.0.1:{}", stage.node_ports(node)[3]);
         // Also a node that never saw it, once it has the block.
         let asked = ["action", &id, "--wait", "final", "--node", &url];
-        let told = cli.json(&asked).await?;
-        ensure!(told["stage"] == "Final", "{told}");
-        ensure!(told["receipt"] == first["receipt"], "{told}");
-        ensure!(told["final"]["signed"].as_u64() >= Some(3), "{told}");
+        let reported = cli.json(&asked).await?;
+        ensure!(reported["stage"] == "Final", "{reported}");
+        ensure!(reported["receipt"] == first["receipt"], "{reported}");
+        ensure!(reported["final"]["signed"].as_u64() >= Some(3), "{reported}");
         let mut again = arguments.clone();
         again.extend(["--node".to_owned(), url]);
         let again = cli.json(&borrowed(&again)).await?;
@@ -93,9 +93,9 @@ async fn an_action_that_came_too_late_has_expired_on_every_node() -> Result<()> 
             "--node",
             &url,
         ];
-        let told: Value = cli.json(&of_request).await?;
-        ensure!(told["stage"] == "Expired", "{told}");
-        ensure!(told["final"]["signed"].as_u64() >= Some(3), "{told}");
+        let reported: Value = cli.json(&of_request).await?;
+        ensure!(reported["stage"] == "Expired", "{reported}");
+        ensure!(reported["final"]["signed"].as_u64() >= Some(3), "{reported}");
         let bare = cli.run(&["action", &unknown, "--node", &url]).await?;
         ensure!(bare.code == 4, "not found, but {}", bare.code);
     }

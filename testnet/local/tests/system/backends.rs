@@ -110,7 +110,7 @@ async fn no_payout_leaves_while_two_backends_contradict_each_other() -> Result<(
         .payout_reaches(&payout.id, &[PayoutState::Broadcast])
         .await?;
 
-    // Where only one answers, that one is believed.
+    // If only one answers, that one is believed.
     drop(second);
     stage.mine(6).await?;
     let payout = stage.payout_settles(&payout.id).await?;

@@ -54,7 +54,7 @@ async fn nobody_forked(stage: &Stage) -> Result<()> {
 }
 
 /// A federation one of whose nodes has its data in a file system of its own, of
-/// which exact copies can be made; none where the machine mounts no such thing.
+/// which exact copies can be made; none if the machine mounts no such thing.
 async fn start() -> Result<Option<(Stage, Image)>> {
     let mut stage = Stage::init(Options::default()).await?;
     let image = Image::make(

@@ -28,7 +28,7 @@ const ACTIONS: &str = "40";
 async fn make_the_folder() -> Result<()> {
     let programs = env::var_os("DCTRL_RELEASED").context("where are the released programs?")?;
     let [.., release] = RELEASES;
-    let place = Path::new(FOLDERS).join(release);
+    let location = Path::new(FOLDERS).join(release);
     let folder = tempfile::tempdir()?;
     let dir = folder.path().join("federation");
     let alone = Options {
@@ -52,10 +52,10 @@ async fn make_the_folder() -> Result<()> {
     .await?;
     let club = club::found(&federation).await?;
     federation.stop().await;
-    copy(&dir, &place)?;
+    copy(&dir, &location)?;
     let mut said = db(&dir.join("node-1/data"))?;
     said["club"] = serde_json::to_value(club)?;
-    Ok(fs::write(place.join(SAID), format!("{said:#}\n"))?)
+    Ok(fs::write(location.join(SAID), format!("{said:#}\n"))?)
 }
 
 #[tokio::test]
@@ -69,22 +69,22 @@ async fn the_folder_of_each_release_holds_the_same_and_goes_on() -> Result<()> {
 
 async fn goes_on(release: &str) -> Result<()> {
     let folder = tempfile::tempdir()?;
-    let place = folder.path().join("federation");
-    copy(&Path::new(FOLDERS).join(release), &place)?;
-    let then: Value = serde_json::from_slice(&fs::read(place.join(SAID))?)?;
+    let location = folder.path().join("federation");
+    copy(&Path::new(FOLDERS).join(release), &location)?;
+    let then: Value = serde_json::from_slice(&fs::read(location.join(SAID))?)?;
     let club: Option<club::Club> = serde_json::from_value(then["club"].clone())?;
-    let data = place.join("node-1/data");
+    let data = location.join("node-1/data");
     let now = db(&data)?;
-    let facts = ["height", "final_height", "blocks", "rows", "state_digest"];
-    for fact in facts.into_iter().chain(["sound"]) {
-        ensure!(now[fact] == then[fact], "another {fact}: {now}");
+    let fields = ["height", "final_height", "blocks", "rows", "state_digest"];
+    for field in fields.into_iter().chain(["sound"]) {
+        ensure!(now[field] == then[field], "another {field}: {now}");
     }
-    let mut federation = Federation::reopen(Programs::find()?, &place)?;
+    let mut federation = Federation::reopen(Programs::find()?, &location)?;
     // A copy is another disk, and there are no other nodes that could accept it.
-    node(&place, &["vouch"])?;
-    let key = place.join("keys/operator.key");
+    node(&location, &["vouch"])?;
+    let key = location.join("keys/operator.key");
     let key = key.to_str().context("a strange folder")?;
-    node(&place, &["fill", "--actions", ACTIONS, "--key", key])?;
+    node(&location, &["fill", "--actions", ACTIONS, "--key", key])?;
 
     federation.start_chain().await?;
     federation.start_node(0)?;
@@ -108,15 +108,15 @@ async fn goes_on(release: &str) -> Result<()> {
     Ok(())
 }
 
-fn node(place: &Path, words: &[&str]) -> Result<()> {
+fn node(location: &Path, words: &[&str]) -> Result<()> {
     let mut command = Command::new(Programs::find()?.node());
     command.args(words).arg("--config");
-    let done = command.arg(place.join("node-1/node.toml")).output()?;
+    let done = command.arg(location.join("node-1/node.toml")).output()?;
     let said = String::from_utf8_lossy(&done.stderr);
     ensure!(
         done.status.success(),
         "{words:?} in {}: {said}",
-        place.display()
+        location.display()
     );
     Ok(())
 }

@@ -88,7 +88,7 @@ async fn nodes_go_and_come_by_approval_and_the_machine_goes_on_selling() -> Resu
     stage.start_node(4)?;
     let key = stage.node_dir(4).join("node.key");
     let ports = stage.node_ports(4);
-    let place: Vec<String> = ports
+    let endpoints: Vec<String> = ports
         .iter()
         .map(|port| format!("tcp://127.0.0.1:{port}"))
         .collect();
@@ -99,11 +99,11 @@ async fn nodes_go_and_come_by_approval_and_the_machine_goes_on_selling() -> Resu
         "--public-key",
         key,
         "--gossip",
-        &place[0],
+        &endpoints[0],
         "--bus",
-        &place[1],
+        &endpoints[1],
         "--door",
-        &place[2],
+        &endpoints[2],
     ];
     change(&stage, &arguments, &[1, 2]).await?;
     has_roster(&stage, 2, 5).await?;
@@ -163,7 +163,7 @@ pub(crate) async fn have_forgotten(stage: &Stage, nodes: &[usize]) -> Result<()>
 
 #[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
-async fn a_member_without_a_disk_takes_over_the_state_where_its_peers_forgot_the_blocks()
+async fn a_member_without_a_disk_takes_over_the_state_if_its_peers_forgot_the_blocks()
 -> Result<()> {
     let mut stage = Stage::init(Options::default()).await?;
     for node in 0..4 {

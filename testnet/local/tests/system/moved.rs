@@ -39,7 +39,7 @@ async fn is_replaced(stage: &mut Stage, node: usize, others: &[usize]) -> Result
     let key = folder.join("node.key");
     let key = key.to_str().context("the folder's name is text")?;
     stage.cli().run(&["key", "new", key]).await?.ok()?;
-    let place: Vec<String> = new
+    let endpoints: Vec<String> = new
         .iter()
         .map(|port| format!("tcp://127.0.0.1:{port}"))
         .collect();
@@ -49,11 +49,11 @@ async fn is_replaced(stage: &mut Stage, node: usize, others: &[usize]) -> Result
         "--public-key",
         key,
         "--gossip",
-        &place[0],
+        &endpoints[0],
         "--bus",
-        &place[1],
+        &endpoints[1],
         "--door",
-        &place[2],
+        &endpoints[2],
     ];
     change(stage, &arguments, others).await?;
     stage.start_node(node)

@@ -41,7 +41,7 @@ async fn a_late_subscriber_gets_every_event_once_in_order_and_the_same_from_ever
     let height = Stage::height_of(&vend);
     stage.is_sound(height).await?;
 
-    let mut told = Vec::new();
+    let mut emitted = Vec::new();
     for node in 0..4 {
         let mut positions = Vec::new();
         for event in events(&stage, node, 0).await? {
@@ -56,10 +56,10 @@ async fn a_late_subscriber_gets_every_event_once_in_order_and_the_same_from_ever
             (1..=height).all(|block| positions.iter().any(|(at, _)| *at == block)),
             "node {node} left out a block"
         );
-        told.push(positions);
+        emitted.push(positions);
     }
     ensure!(
-        told.windows(2).all(|pair| pair[0] == pair[1]),
+        emitted.windows(2).all(|pair| pair[0] == pair[1]),
         "the nodes tell different stories"
     );
 

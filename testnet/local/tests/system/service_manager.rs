@@ -61,7 +61,7 @@ impl Manager {
 
 #[tokio::test]
 #[ignore = "starts processes"]
-async fn node_and_agent_tell_when_they_are_ready_alive_and_stopping() -> Result<()> {
+async fn node_and_agent_report_when_they_are_ready_alive_and_stopping() -> Result<()> {
     let mut stage = Stage::init(Options {
         nodes: 1,
         ..Options::default()

@@ -8,7 +8,7 @@ use dctrl_testnet::{Options, SLOT_SATS, until};
 
 use crate::stage::{STEP_LIMIT, Stage};
 
-/// Exit code where an actor did not stop in its time.
+/// Exit code if an actor did not stop in its time.
 const UNSTOPPED: i32 = 4;
 
 /// Exit code of a process that was signalled twice.

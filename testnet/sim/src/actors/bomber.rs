@@ -1,4 +1,4 @@
-//! Signs many events for one place in its chain, and shows different ones to
+//! Signs many events for one position in its chain, and shows different ones to
 //! different nodes.
 
 use bytes::Bytes;

@@ -36,7 +36,7 @@ impl Stage<'_> {
         (0..self.setting.people.len()).filter(move |seat| *seat != me)
     }
 
-    /// The actor's index in an epoch; where it is no member, the one it had at
+    /// The actor's index in an epoch; if it is no member, the one it had at
     /// the start, which is somebody else's now.
     pub(crate) fn my_index(&self, epoch: u64) -> NodeIndex {
         let index_now = self.rosters.index(epoch, self.me);

@@ -5,7 +5,7 @@ use dctrl_consensus::{Limits, Summary};
 use crate::engine::Seat;
 
 /// Events by which a graph may grow in an hour without quorum: each node makes
-/// at most one in its layer, one more where it wakes, and what was on its way.
+/// at most one in its layer, one more if it wakes, and what was on its way.
 const GROWTH_WITHOUT_QUORUM_MAX: usize = 6;
 
 /// What nodes held when quorum was lost.

@@ -18,8 +18,8 @@ impl Finality {
 
     /// The header that was certified under this index.
     pub(crate) fn header(&self, index: u64) -> Option<Digest> {
-        let place = usize::try_from(index.checked_sub(1)?).ok()?;
-        self.headers.get(place).copied()
+        let position = usize::try_from(index.checked_sub(1)?).ok()?;
+        self.headers.get(position).copied()
     }
 
     /// Whether a header with this hash is certified.
@@ -27,7 +27,7 @@ impl Finality {
         self.headers.contains(header)
     }
 
-    /// A node put out a certificate, which was checked. True where it is the
+    /// A node put out a certificate, which was checked. True if it is the
     /// first one for its block.
     pub(crate) fn certified(
         &mut self,

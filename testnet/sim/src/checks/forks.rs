@@ -1,4 +1,4 @@
-//! Honest nodes never sign two events for one place, and whoever does is
+//! Honest nodes never sign two events for one position, and whoever does is
 //! proven to soon.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,7 +13,7 @@ use crate::engine::Seat;
 /// either end.
 const LAYERS_TO_EVIDENCE: u64 = 6;
 
-/// A liar's event in the graph of a sound node, at a place in the liar's chain.
+/// A liar's event in the graph of a sound node, at a position in the liar's chain.
 #[derive(Debug, Clone, Copy)]
 struct Taken {
     by: Seat,
@@ -68,16 +68,16 @@ impl Forks {
             .for_each(|taken| taken.retain(|one| one.by != seat));
     }
 
-    /// Who must have been proven to fork by now, where the nodes' own events
+    /// Who must have been proven to fork by now, if the nodes' own events
     /// were at the layers `healed` when the network became whole, and are at
     /// the layers `now`.
     pub(crate) fn due(&self, healed: &[u64], now: &[u64]) -> BTreeSet<Seat> {
         let due = |taken: &Vec<Taken>| {
-            let mut told = taken
+            let mut matching = taken
                 .iter()
                 .filter(|one| now[one.by] > one.layer.max(healed[one.by]) + LAYERS_TO_EVIDENCE);
-            let first = told.next();
-            told.any(|one| Some(one.id) != first.map(|first| first.id))
+            let first = matching.next();
+            matching.any(|one| Some(one.id) != first.map(|first| first.id))
         };
         let due = self.taken.iter().filter(|(_, taken)| due(taken));
         due.map(|((liar, _), _)| *liar).collect()

@@ -11,7 +11,7 @@ use crate::people::Rosters;
 /// A light client that is shown every certificate, and nothing else.
 #[derive(Debug)]
 pub(crate) struct Members {
-    /// The real one, where signatures are real.
+    /// The real one, if signatures are real.
     chain: Option<RosterChain>,
     current: Roster,
     epoch: u64,

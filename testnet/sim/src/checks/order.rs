@@ -149,7 +149,7 @@ impl Order {
         Ok(())
     }
 
-    /// A node that still holds the block that was agreed on at this place.
+    /// A node that still holds the block that was agreed on at this position.
     fn node_with_block(&self, offset: usize) -> Option<Seat> {
         let hash = self.agreed.get(offset)?.hash;
         self.chains
@@ -158,7 +158,7 @@ impl Order {
     }
 
     /// The time of the world before which an action cannot be dated. The median
-    /// of the published rules lies among honest times. Where few judges are
+    /// of the published rules lies among honest times. If few judges are
     /// left, the layered profile rather dates back, down to the block before;
     /// and the direct order believes an event's own time down to there. So the
     /// first block of the direct order is as old as its creator says, and the
@@ -224,7 +224,7 @@ impl Order {
 }
 
 /// No time is later than honest clocks are when the action is first executed,
-/// and none is earlier than `earliest`, a time of the world, where there is one.
+/// and none is earlier than `earliest`, a time of the world, if there is one.
 fn check_time(time: Timestamp, earliest: Option<u64>, now: u64) -> Result<(), String> {
     let low = earliest.map_or(0, |earliest| right(earliest).0);
     let low = low.saturating_add_signed(-HONEST_OFFSET_MAX);

@@ -95,9 +95,9 @@ impl Truth {
                 "nobody has deleted {promise:?}"
             );
             for field in &FIELDS {
-                let place = (promise.id.clone(), field.name);
+                let field_key = (promise.id.clone(), field.name);
                 let (Some(typed), Some(replaced)) =
-                    (self.typed.get(&place), self.replaced.get(&place))
+                    (self.typed.get(&field_key), self.replaced.get(&field_key))
                 else {
                     continue;
                 };

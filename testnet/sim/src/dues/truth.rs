@@ -104,7 +104,7 @@ impl Truth {
         self.payers.get_mut(id).expect("only payers are billed")
     }
 
-    /// Checks an invoice's event, and says whether it is new. `is_blind` where a price or
+    /// Checks an invoice's event, and says whether it is new. `is_blind` if a price or
     /// the chain has not been heard of for over an hour.
     pub(super) fn hear(
         &mut self,

@@ -120,7 +120,7 @@ impl Agent {
         }
     }
 
-    /// The process starts; with the machine, where that was off.
+    /// The process starts; with the machine, if that was off.
     pub(super) fn start(&mut self, now: u64, nodes: usize, reboot: bool, chance: &mut Prng) {
         if reboot {
             self.booted_at = now;

@@ -71,7 +71,7 @@ impl World {
         }
     }
 
-    /// A turn of the broadcaster; false where the process died of it.
+    /// A turn of the broadcaster; false if the process died of it.
     pub(super) fn broadcast_due(&mut self, seat: Seat) -> bool {
         if self.plan.payouts == 0 || self.now < self.nodes[seat].notifier.pay_at {
             return true;
@@ -195,12 +195,12 @@ impl World {
         let versions = self.checks.books.payouts.get(id).map(|one| &one.versions);
         let versions = versions.into_iter().flatten();
         let inputs = versions.clone().flat_map(|one| &one.inputs);
-        for (position, place) in slim.inputs.iter().enumerate() {
-            let Some(output) = self.market.output(place) else {
+        for (position, output_id) in slim.inputs.iter().enumerate() {
+            let Some(output) = self.market.output(output_id) else {
                 continue;
             };
             let is = |outpoint: &dctrl_proto::v1::Outpoint| {
-                (Hash::from_slice(&outpoint.txid), outpoint.vout) == (Some(place.0), place.1)
+                (Hash::from_slice(&outpoint.txid), outpoint.vout) == (Some(output_id.0), output_id.1)
             };
             let input = inputs
                 .clone()

@@ -102,8 +102,8 @@ impl World {
     /// and its body is a leaf of the certified outputs.
     fn verified(&mut self, frame: &BusFrame) -> Option<Verified> {
         let body = BusBody::decode(frame.body.as_slice()).ok()?;
-        let fact = sha256(b"dctrl-sim-certificate\0", &[&frame.certificate]);
-        let header = match self.checks.proven.get(&fact) {
+        let cache_key = sha256(b"dctrl-sim-certificate\0", &[&frame.certificate]);
+        let header = match self.checks.proven.get(&cache_key) {
             Some(header) => header.clone(),
             None => {
                 let certificate = Certificate::decode(&frame.certificate).ok()?;
@@ -111,7 +111,7 @@ impl World {
                 if !setting.proves(&certificate, &setting.genesis) {
                     return None;
                 }
-                self.checks.prove(fact, &certificate.header);
+                self.checks.prove(cache_key, &certificate.header);
                 certificate.header
             }
         };

@@ -177,7 +177,7 @@ impl FullTotal {
         self.seen.count(what)
     }
 
-    /// Faults and branches that were never met, where enough was run to expect
+    /// Faults and branches that were never met, if enough was run to expect
     /// them.
     #[must_use]
     pub fn missing(&self) -> Vec<&'static str> {

@@ -28,7 +28,7 @@ use crate::scenario::{SECOND, pick};
 
 /// Between two polls by the copayers.
 const POLL_EVERY: u64 = 2 * SECOND;
-/// The copayer who cheats, where one does.
+/// The copayer who cheats, if one does.
 const CHEAT: usize = COPAYERS - 1;
 /// What a deposit of the patron brings, satoshi.
 const DEPOSIT_SATS: (u64, u64) = (40_000, 400_000);

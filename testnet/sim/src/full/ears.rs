@@ -46,7 +46,7 @@ impl Ears {
         self.sequencer.has_gaps()
     }
 
-    /// A node has sent everything up to this height; `all` where it has no
+    /// A node has sent everything up to this height; `all` if it has no
     /// more.
     pub(super) fn covers(&mut self, node: usize, height: u64, all: bool) {
         self.covered[node] = self.covered[node].max(Some(height));

@@ -50,7 +50,7 @@ impl World {
         self.start_node(seat);
     }
 
-    /// Where the disk is a bad one, something on it may not be as it was; that
+    /// If the disk is a bad one, something on it may not be as it was; that
     /// must be found.
     fn harm(&mut self, seat: Seat) -> bool {
         let bad = !self.plan.cast.remembers(seat) && self.chance.chance(600);

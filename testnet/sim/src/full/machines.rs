@@ -19,7 +19,7 @@ use crate::scenario::{MILLISECOND, SECOND};
 const TICK: u64 = 50 * MILLISECOND;
 const TICK_AT_REST: u64 = 500 * MILLISECOND;
 const SELF_TEST: u64 = 2 * SECOND;
-/// A machine asks this often what it has missed, and where it knows of a gap.
+/// A machine asks this often what it has missed, and if it knows of a gap.
 const ASK_EVERY: u64 = 4 * SECOND;
 const ASK_FOR_GAP: u64 = 300 * MILLISECOND;
 /// A dead agent is started again after so long at most.
@@ -334,7 +334,7 @@ impl World {
         }
     }
 
-    /// The guard's look at an action, and the way to the core.
+    /// The guard's check of an action, and the way to the core.
     pub(super) fn submit(
         &mut self,
         seat: Seat,

@@ -31,7 +31,7 @@ const TICK_STAGGER_MS: u64 = 400;
 const STRUCK_FOR: u64 = 300 * MILLISECOND;
 
 impl World {
-    /// The node's notifiers look again after a while.
+    /// The node's notifiers poll again after a while.
     pub(super) fn plan_notify(&mut self, seat: Seat, after: u64) {
         let life = self.nodes[seat].life();
         let at = self.now + after.max(MILLISECOND);
@@ -71,7 +71,7 @@ impl World {
         self.hand_in_due(seat);
     }
 
-    /// Reads the frames of the own node; false where the process died of it.
+    /// Reads the frames of the own node; false if the process died of it.
     fn read_frames(&mut self, seat: Seat) -> bool {
         let own = u32::try_from(seat).ok();
         self.read_records(seat);
@@ -113,7 +113,7 @@ impl World {
         true
     }
 
-    /// Where the store has forgotten the next frames, the notifier reads the state
+    /// If the store has forgotten the next frames, the notifier reads the state
     /// instead, as it does at an RPC socket.
     fn read_records(&mut self, seat: Seat) {
         let node = &mut self.nodes[seat];
@@ -164,7 +164,7 @@ impl World {
             notifier.sight.compare_mempool();
         }
         let mut sight = std::mem::replace(&mut notifier.sight, super::notifier::sight());
-        // Where it fails the node abstains, and asks again with the next poll.
+        // If it fails the node abstains, and asks again with the next poll.
         let _ = sight.refresh(&self.backend(seat), &|| true);
         self.nodes[seat].notifier.sight = sight;
     }

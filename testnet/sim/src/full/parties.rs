@@ -29,7 +29,7 @@ pub(super) const ACTION_LIFE_MS: u64 = 120_000;
 #[derive(Clone)]
 pub(super) struct Party {
     pub(super) key: [u8; 32],
-    /// Where signatures are real.
+    /// If signatures are real.
     identity: Option<Arc<Identity>>,
 }
 
@@ -112,11 +112,11 @@ impl Verifier {
         if !self.real_only && simulated(claim.key, claim.body) == *claim.signature {
             return true;
         }
-        let fact = sha256(
+        let cache_key = sha256(
             b"dctrl-sim-held\0",
             &[claim.key, claim.signature, claim.body],
         );
-        if self.held.borrow().contains(&fact) {
+        if self.held.borrow().contains(&cache_key) {
             return true;
         }
         let holds = OneByOne.hold(&[*claim]) == [true];
@@ -125,7 +125,7 @@ impl Verifier {
             if held.len() >= REMEMBERED_MAX {
                 held.clear();
             }
-            held.insert(fact);
+            held.insert(cache_key);
         }
         holds
     }

@@ -9,7 +9,7 @@ use crate::scenario::{Cast, Failures, Links, MILLISECOND, SECOND, pick};
 
 /// How many runs have copayers who pay out, in thousandths.
 const PAYOUTS_CHANCE: u64 = 400;
-/// Where they do, no deeper reorganisation loses transactions: here nothing shows
+/// If they do, no deeper reorganisation loses transactions: here nothing shows
 /// what has taken their place, and until nodes have looked, the ledger counts the
 /// new blocks above the old ones.
 const DROP_DEPTH_MAX: u32 = 2;
@@ -57,7 +57,7 @@ pub enum Planted {
     MutePayouts,
 }
 
-/// A process is killed at a named place, once.
+/// A process is killed at a crash point, once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Strike {
     pub(super) point: &'static str,
@@ -242,7 +242,7 @@ impl Plan {
         // So that coins are deep, and payouts settled, within the storm.
         self.block_every /= 3;
         for (_, depth, drop) in &mut self.reorgs {
-            // Coins may be spent from six confirmations on. Where one of them is
+            // Coins may be spent from six confirmations on. If one of them is
             // gone for good, people must look; the world of payouts has that.
             if *drop {
                 *depth = DROP_DEPTH_MAX.min(*depth);

@@ -7,7 +7,7 @@ use prost::Message;
 
 use super::plan::Planted;
 
-/// Spoils what was made of a block, where there is something to spoil.
+/// Spoils what was made of a block, if there is something to spoil.
 pub(super) fn spoil(planted: Planted, applied: &mut Applied) {
     let changes = &mut applied.changes;
     match planted {

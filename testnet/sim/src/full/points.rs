@@ -1,4 +1,4 @@
-//! The named places at which a process is killed.
+//! The named crash points at which a process is killed.
 //!
 //! Those of an agent are the agent's own, of which the ones around its journal
 //! exist for each kind of record. Those of a node stand around each batch, and
@@ -12,7 +12,7 @@ use dctrl_agent::crash::CRASH_POINTS;
 
 use crate::process::Content;
 
-/// The places of a node.
+/// The crash points of a node.
 pub(super) const NODE_POINTS: [[&str; 5]; 3] = [
     [
         "store.commit.before_write.records",

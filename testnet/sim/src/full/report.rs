@@ -22,7 +22,7 @@ pub struct FullReport {
     pub rules: Rules,
     /// What the run was about, for people.
     pub story: String,
-    /// What went wrong; empty where nothing did.
+    /// What went wrong; empty if nothing did.
     pub violations: Vec<String>,
     /// Virtual nanoseconds.
     pub simulated_ns: u64,

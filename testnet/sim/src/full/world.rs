@@ -143,10 +143,10 @@ pub(super) struct World {
     pub(super) executed: BTreeMap<(u64, Digest), Rc<Done>>,
     /// Numbers of requests, so that each action is one of its own.
     pub(super) requests: u128,
-    /// Named places, and who dies at them.
+    /// Crash points, and who dies at them.
     pub(super) crash_points: Rc<CrashPoints>,
     pub(super) struck: Vec<&'static str>,
-    /// How the reorganisation at a step stands, where the plan has one.
+    /// How the reorganisation at a step stands, if the plan has one.
     pub(super) blow: Struck,
     pub(super) marks: Marks,
     pub(super) seen: Seen,
@@ -332,7 +332,7 @@ impl World {
         self.plan.stormy && self.now < self.plan.heal_at
     }
 
-    /// A process passes a named place: whether it dies there.
+    /// A process passes a crash point: whether it dies there.
     pub(super) fn passes(&mut self, point: &'static str) -> bool {
         self.check_agent_step(point);
         let dies = self.crash_points.kills(point);

@@ -189,7 +189,7 @@ impl Struck {
 pub struct CellReport {
     /// Which one it was.
     pub cell: Cell,
-    /// What went wrong; empty where nothing did.
+    /// What went wrong; empty if nothing did.
     pub violations: Vec<String>,
     /// What the reorganisation met.
     pub struck: Struck,

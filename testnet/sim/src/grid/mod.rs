@@ -37,11 +37,11 @@ const REPEAT_EVERY: usize = 64;
 pub struct Grid {
     /// Worlds, each with all of its steps.
     pub worlds: Vec<GridWorld>,
-    /// Names of steps; all where there are none.
+    /// Names of steps; all if there are none.
     pub steps: Vec<String>,
     /// Depths, 1 to [`DEPTH_MAX`] blocks.
     pub depths: Vec<u32>,
-    /// Forms; all where there are none.
+    /// Forms; all if there are none.
     pub forms: Vec<Form>,
     /// What the chance of all cells begins with.
     pub first: u64,
@@ -93,7 +93,7 @@ impl Grid {
     }
 }
 
-/// A cell and its place in the grid.
+/// A cell and its position in the grid.
 struct Numbered {
     number: usize,
     cell: Cell,

@@ -68,16 +68,16 @@ impl Delays {
 /// Sites at random places of a square, scaled so that the mean distance of two
 /// is one message delay.
 fn distances(nodes: usize, chance: &mut Prng) -> Vec<Vec<u64>> {
-    let place = |chance: &mut Prng| (chance.below(1000), chance.below(1000));
-    let places: Vec<_> = (0..nodes).map(|_| place(chance)).collect();
+    let random_point = |chance: &mut Prng| (chance.below(1000), chance.below(1000));
+    let points: Vec<_> = (0..nodes).map(|_| random_point(chance)).collect();
     // A tenth of the square's side is what equipment adds on any way.
     let far = |a: (u64, u64), b: (u64, u64)| 100 + a.0.abs_diff(b.0) + a.1.abs_diff(b.1);
     let pairs = (nodes * nodes.saturating_sub(1)).max(1) as u64;
     let all = || (0..nodes).flat_map(move |a| (0..nodes).map(move |b| (a, b)));
     let between = all().filter(|(a, b)| a != b);
-    let sum: u64 = between.map(|(a, b)| far(places[a], places[b])).sum();
+    let sum: u64 = between.map(|(a, b)| far(points[a], points[b])).sum();
     let scaled =
-        |a: usize, b: usize| far(places[a], places[b]) * MESSAGE_DELAY * pairs / sum.max(1);
+        |a: usize, b: usize| far(points[a], points[b]) * MESSAGE_DELAY * pairs / sum.max(1);
     (0..nodes)
         .map(|a| (0..nodes).map(|b| scaled(a, b)).collect())
         .collect()

@@ -30,8 +30,8 @@ fn due(side: &Side) -> i64 {
 fn on_its_way(from: &Side, to: &Side) -> Result<i64> {
     let (read, mut sats) = (to.partner()?.read, 0);
     for (_, row) in from.state.scan(b"partner-letter/", None, usize::MAX) {
-        let letter = PartnerLetter::decode(row.as_slice())?;
-        if let Some(Kind::Transfer(it)) = letter.kind.filter(|_| letter.number > read) {
+        let message = PartnerLetter::decode(row.as_slice())?;
+        if let Some(Kind::Transfer(it)) = message.kind.filter(|_| message.number > read) {
             sats += i64::try_from(it.sats.0)?;
         }
     }

@@ -21,9 +21,9 @@ fn signed(side: &Side, dispatch: &Dispatch, seats: &[usize]) -> Result<PartnerDe
         dispatch.encode_to_vec(),
         [0; SALT_BYTES],
     );
-    let place = hash(&[key.as_bytes()]);
-    let leaf = [&[LEAF][..], &place, &commitment(&salt, &value)].concat();
-    let root = [&[BRANCH, step(&place, 0)][..], &hash(&[&leaf])].concat();
+    let key_hash = hash(&[key.as_bytes()]);
+    let leaf = [&[LEAF][..], &key_hash, &commitment(&salt, &value)].concat();
+    let root = [&[BRANCH, step(&key_hash, 0)][..], &hash(&[&leaf])].concat();
     let mut proof = RowProof {
         key,
         present: true,

@@ -84,7 +84,7 @@ impl ChainSource for Backend<'_> {
 
     fn mempool_spenders(&self, outputs: &[(Hash, u32)]) -> Result<Vec<Hash>, ChainError> {
         self.up()?;
-        let spender = |place| self.net.spender(self.at, place);
+        let spender = |output_id| self.net.spender(self.at, output_id);
         let found: BTreeSet<Hash> = outputs.iter().filter_map(spender).collect();
         Ok(found.into_iter().collect())
     }

@@ -176,7 +176,7 @@ impl PayoutTotal {
         self.violations == 0
     }
 
-    /// What was never met, where enough was run to expect it.
+    /// What was never met, if enough was run to expect it.
     #[must_use]
     pub fn missing(&self) -> Vec<&'static str> {
         if self.wanted < PAYOUTS_FOR_COVERAGE {

@@ -261,11 +261,11 @@ impl World {
         let state = payout.state().as_str_name();
         let (id, frozen, awaits) = (&payout.id, payout.frozen, &payout.awaits);
         let spender = |version: &PayoutVersion| {
-            let told = places(version).map(|place| self.net.describe(&place));
+            let descriptions = places(version).map(|output_id| self.net.describe(&output_id));
             format!(
                 "version {}: {}",
                 version.number,
-                told.collect::<Vec<_>>().join(", ")
+                descriptions.collect::<Vec<_>>().join(", ")
             )
         };
         let coins: Vec<String> = payout.versions.iter().map(spender).collect();

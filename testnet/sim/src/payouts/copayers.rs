@@ -29,7 +29,7 @@ const WALLET_SATS_MIN: u64 = 12_000_000;
 const CONSOLIDATES: u64 = 97;
 /// Whom payouts go to.
 pub(super) const STRANGERS: u8 = 12;
-/// Of these the first may be paid at once where there is an allow-list.
+/// Of these the first may be paid at once if there is an allow-list.
 const ALLOWED: u8 = 8;
 
 /// What somebody wanted.

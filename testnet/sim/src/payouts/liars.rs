@@ -5,7 +5,7 @@ use dctrl_proto::v1::{ChainObserve, Outpoint, PaymentObserve, PaymentView, Payou
 use super::founding::Party;
 use super::world::World;
 
-/// How often a liar lies where it is to speak, per mille.
+/// How often a liar lies if it is to speak, per mille.
 const LIES: u64 = 500;
 
 impl World {

@@ -104,7 +104,7 @@ fn run(plan: Plan, seed: u64) -> PayoutReport {
     }
 }
 
-/// Storm, healing, burial; it ends early where something is wrong.
+/// Storm, healing, burial; it ends early if something is wrong.
 fn phases(world: &mut World) {
     let mut left = STORM_STEPS;
     while left > 0 && world.step < STORM_STEPS_MAX && world.violations.is_empty() {

@@ -9,7 +9,7 @@ use super::checks::{is_over, places};
 use super::planted::Planted;
 use super::world::World;
 
-/// Where a payout's transaction has more confirmations the payment stays: what
+/// If a payout's transaction has more confirmations the payment stays: what
 /// is settled on it meanwhile is a matter for people.
 const CONFIRMATIONS_MAX: u32 = 2;
 

@@ -101,9 +101,9 @@ pub(super) fn spoil_watched(planted: Option<Planted>, payout: &mut Payout) {
 
 /// Whether the ledger knows from this node of a block that holds the payout's
 /// transaction.
-pub(super) fn is_said_in_block(told: &Payout, seat: usize) -> bool {
+pub(super) fn is_said_in_block(reported: &Payout, seat: usize) -> bool {
     let said = |vote: &&PayoutVote| usize::try_from(vote.node).ok() == Some(seat);
-    let spends = told.votes.iter().filter(said).flat_map(|vote| &vote.spend);
+    let spends = reported.votes.iter().filter(said).flat_map(|vote| &vote.spend);
     spends
         .into_iter()
         .any(|spend| spend.view() == PaymentView::InBlock)

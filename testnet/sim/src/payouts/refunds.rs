@@ -89,12 +89,12 @@ impl World {
             let carries = |payout: &&Payout| payout.accounts.contains(&account);
             let by = self.known.values().filter(carries);
             let times = by.filter(|payout| self.is_paid(&payout.id)).count();
-            let told = refund.state() == RefundState::RefundPaid;
-            if times > 1 || told != (times == 1) {
+            let reported_paid = refund.state() == RefundState::RefundPaid;
+            if times > 1 || reported_paid != (times == 1) {
                 let (id, state) = (&refund.id, refund.state().as_str_name());
                 found.push(format!("refund {id} in {state} was paid {times} times"));
             }
-            paid += u64::from(told);
+            paid += u64::from(reported_paid);
         }
         if paid > 0 {
             *self.seen.entry("refund_paid".to_owned()).or_default() += paid;

@@ -16,7 +16,7 @@ pub struct PayoutReport {
     pub payouts: u64,
     /// What the run was about, for people.
     pub story: String,
-    /// What went wrong; empty where nothing did.
+    /// What went wrong; empty if nothing did.
     pub violations: Vec<String>,
     /// Payouts that were proposed and taken.
     pub taken: u64,

@@ -58,7 +58,7 @@ fn payouts(seat: usize) -> Payouts {
 }
 
 impl World {
-    /// All nodes look, act and speak.
+    /// All nodes poll, act and speak.
     pub(super) fn watch(&mut self) {
         for seat in 0..self.plan.nodes {
             if self.now_ms < self.watchers[seat].dead_until_ms {
@@ -147,7 +147,7 @@ impl World {
             self.watchers[seat].payouts.said(&id);
             if self.plan.planted == Some(Planted::StaysInBlock)
                 && query::payout(self.replicas.state(), &id)
-                    .is_ok_and(|told| planted::is_said_in_block(&told, seat))
+                    .is_ok_and(|reported| planted::is_said_in_block(&reported, seat))
             {
                 continue;
             }

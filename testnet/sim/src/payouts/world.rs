@@ -319,7 +319,7 @@ impl World {
             self.chance.between(1, most)
         };
         let depth = u32::try_from(depth).unwrap_or(1);
-        // What is settled is taken as final: where more than that is undone and
+        // What is settled is taken as final: if more than that is undone and
         // something else is mined in its place, people must look.
         let settled = depth >= SETTLED_DEPTH;
         let forgets = !settled && self.chance.chance(400);

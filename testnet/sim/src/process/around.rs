@@ -45,7 +45,7 @@ pub(crate) enum Output {
 /// Why a process ended in the middle of a turn.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Ended {
-    /// It was killed at a named place.
+    /// It was killed at a crash point.
     Killed(&'static str),
     Diverged(u64),
     /// The store refused a batch, and says why.

@@ -1,13 +1,13 @@
-//! Named places at which a process is killed.
+//! Named crash points at which a process is killed.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-/// The named places that processes pass, and those at which one is killed.
+/// The crash points that processes pass, and those at which one is killed.
 #[derive(Debug, Default)]
 pub(crate) struct CrashPoints {
     passed: RefCell<BTreeMap<&'static str, u32>>,
-    /// By place, at which of its passings.
+    /// By crash point, at which of its passings.
     strikes: Vec<(&'static str, u32)>,
 }
 

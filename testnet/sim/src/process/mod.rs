@@ -124,7 +124,7 @@ impl<A: Ordered> Process<A> {
         Ok(started)
     }
 
-    /// Has a turn with what has come. Where the process waits for its disk, that
+    /// Has a turn with what has come. If the process waits for its disk, that
     /// waits, too.
     pub(crate) fn turn(
         &mut self,
@@ -173,7 +173,7 @@ impl<A: Ordered> Process<A> {
         std::mem::take(&mut self.around.pending_outputs)
     }
 
-    /// When the process is to have a turn by itself, where that is news.
+    /// When the process is to have a turn by itself, if that is news.
     pub(crate) fn plan_turn(&mut self, now: u64) -> Option<u64> {
         let pipeline = self.pipeline.as_mut()?;
         if self.around.is_held() {
@@ -183,7 +183,7 @@ impl<A: Ordered> Process<A> {
         }
         let timeout = pipeline.timeout(&self.around).as_nanos();
         let at = now + u64::try_from(timeout).unwrap_or(u64::MAX / 2).max(1);
-        // Where one is planned before that, it plans the next one.
+        // If one is planned before that, it plans the next one.
         let is_planned = |planned: u64| (now + 1..=at).contains(&planned);
         if self.turn_at.is_some_and(is_planned) {
             return None;

@@ -207,7 +207,7 @@ impl Store {
     }
 
     /// Reads what is durable of the log, as if the power had gone now; false
-    /// where it cannot be read.
+    /// if it cannot be read.
     pub(crate) fn open_durable(&mut self) -> bool {
         self.disk.forget_unsynced();
         self.open()
@@ -235,7 +235,7 @@ impl Store {
         *self = Self::new(Rc::clone(&self.founded), Rc::clone(&self.library));
     }
 
-    /// Reads the log from its beginning; false where something in it is not as
+    /// Reads the log from its beginning; false if something in it is not as
     /// it was written, and then it must not be used.
     pub(crate) fn open(&mut self) -> bool {
         if self.disk.is_damaged() {

@@ -107,7 +107,7 @@ impl Cast {
         cast
     }
 
-    /// The honest seats of one side, and the colluders, where liars tell two
+    /// The honest seats of one side, and the colluders, if liars tell two
     /// stories together; one bit a seat.
     pub(crate) fn sides(&self) -> Option<(u32, u32)> {
         let mut found = None;

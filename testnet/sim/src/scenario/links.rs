@@ -117,7 +117,7 @@ impl Links {
         }
     }
 
-    /// Cut in two until the end, where there are sides; whoever is spared
+    /// Cut in two until the end, if there are sides; whoever is spared
     /// reaches both.
     pub(crate) fn cut_along(mut self, sides: Option<(u32, u32)>, until: u64) -> Self {
         let cut = |(side, spared)| Cut {

@@ -58,13 +58,13 @@ pub(crate) struct Strike {
     /// brings it on.
     pub(crate) epoch: u64,
     pub(crate) layer: u64,
-    /// Whom it strikes, where it strikes one.
+    /// Whom it strikes, if it strikes one.
     pub(crate) seat: Seat,
     /// The side of a partition, one bit a seat.
     pub(crate) side: u32,
 }
 
-/// All places around the first seal.
+/// All positions around the first seal.
 pub(crate) fn places() -> Vec<(u64, u64)> {
     let before = SEAL_LAYERS - BEFORE..SEAL_LAYERS + BEHIND;
     let next = 0..NEXT;
@@ -73,19 +73,19 @@ pub(crate) fn places() -> Vec<(u64, u64)> {
 }
 
 impl Strike {
-    pub(crate) fn of(seed: u64, nodes: usize, blow: Blow, place: (u64, u64)) -> Self {
+    pub(crate) fn of(seed: u64, nodes: usize, blow: Blow, position: (u64, u64)) -> Self {
         let mut chance = Prng::new(seed ^ 0x5ea1);
         let everyone = (1_u64 << nodes) - 1;
         Self {
             blow,
-            epoch: place.0,
-            layer: place.1,
+            epoch: position.0,
+            layer: position.1,
             seat: super::pick(&mut chance, nodes),
             side: u32::try_from(chance.between(1, everyone.max(2) - 1)).unwrap_or(1),
         }
     }
 
-    /// The partition, where it is one, from now on.
+    /// The partition, if it is one, from now on.
     pub(crate) fn cut(&self, now: u64) -> Option<Cut> {
         let kind = match self.blow {
             Blow::CutWhole => CutKind::Whole,

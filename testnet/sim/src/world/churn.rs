@@ -68,7 +68,7 @@ impl World {
         self.submit(seat, number, attempt);
     }
 
-    /// Where members change, a proven forker is to go.
+    /// If members change, a proven forker is to go.
     pub(super) fn ask_to_remove(&mut self, seat: Seat, forker: Seat) {
         let member = self
             .rosters

@@ -41,7 +41,7 @@ use crate::trace::Trace;
 use collusion::Split;
 use happening::Happening;
 
-/// Events of one node that are drawn where a run failed.
+/// Events of one node that are drawn if a run failed.
 const PICTURED_EVENTS_MAX: usize = 200;
 
 /// An action that a user waits for.

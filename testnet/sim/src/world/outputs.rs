@@ -32,8 +32,8 @@ impl World {
     /// Handles the outputs of the node's pipeline since the last time.
     pub(super) fn hear(&mut self, seat: Seat) -> Next {
         let mut next = Next::default();
-        for told in self.nodes[seat].process.take_outputs() {
-            match told {
+        for output in self.nodes[seat].process.take_outputs() {
+            match output {
                 Output::Send { to, frame } => self.send(seat, &to, &frame),
                 Output::Executed(header) => self.executed(seat, &header),
                 Output::Final(certificate) => self.certified(seat, &certificate),
@@ -50,8 +50,8 @@ impl World {
                 }
                 Output::Install(step) => {
                     let progress = self.nodes[seat].install(step);
-                    let told = |(manifest, progress)| Input::Install { manifest, progress };
-                    next.installed.extend(progress.map(told));
+                    let to_input = |(manifest, progress)| Input::Install { manifest, progress };
+                    next.installed.extend(progress.map(to_input));
                 }
                 Output::TookOver(finish) => {
                     let header = finish.certificate.header.clone();
@@ -128,7 +128,7 @@ impl World {
         self.note_digest(3, seat, header.state_digest);
     }
 
-    /// Where a sound node recorded an event of a liar, notes which one.
+    /// If a sound node recorded an event of a liar, notes which one.
     pub(super) fn note_taken(&mut self, seat: Seat, record: &[u8]) {
         let cast = &self.scenario.cast;
         if !cast.sound(seat) || self.liars.is_empty() {

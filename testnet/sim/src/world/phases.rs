@@ -57,7 +57,7 @@ impl World {
                 return;
             }
             if self.now > timeout || steps > STEPS_MAX {
-                // Where little happens, as at a single node, the last check is long ago.
+                // If little happens, as at a single node, the last check is long ago.
                 if self.settled() {
                     return;
                 }

@@ -58,7 +58,7 @@ fn parse_id(text: &str) -> Result<ActionId, String> {
 struct Shown {
     #[serde(flatten)]
     reply: SubmitReply,
-    /// Who signed its end; absent where that is not proven.
+    /// Who signed its end; absent if that is not proven.
     #[serde(rename = "final", skip_serializing_if = "Option::is_none")]
     signatures: Option<Signatures>,
 }

@@ -43,7 +43,7 @@ struct Report {
     log: log::Checked,
     accounts: Vec<Account>,
     tab: Option<Tab>,
-    /// Missing where no bitcoin backend was named.
+    /// Missing if no bitcoin backend was named.
     coins: Option<coins::Checked>,
     findings: Vec<String>,
 }

@@ -91,10 +91,10 @@ fn target(request: &Parts) -> String {
 /// The pages of the nodes, of which there is one at least.
 fn nodes(context: &Context) -> Result<Vec<Upstream>, Failure> {
     if context.config.pages.is_empty() {
-        let place = context.config.location_of("pages");
+        let location = context.config.location_of("pages");
         return Err(Failure::usage(
             "config.pages",
-            format!("no node's pages to ask: {place}"),
+            format!("no node's pages to ask: {location}"),
         ));
     }
     context
@@ -110,7 +110,7 @@ fn nodes(context: &Context) -> Result<Vec<Upstream>, Failure> {
 /// # Errors
 /// Wrong settings, or an address that is taken.
 pub async fn run(context: &mut Context, command: AuthproxyCommand) -> Result<(), Failure> {
-    let (place, relay) = match command {
+    let (location, relay) = match command {
         AuthproxyCommand::Out(args) => (
             Endpoint {
                 listen: args.listen,
@@ -144,7 +144,7 @@ pub async fn run(context: &mut Context, command: AuthproxyCommand) -> Result<(),
     let stopped = async move {
         tokio::select! { _ = term.recv() => {} _ = interrupt.recv() => {} }
     };
-    let http = dctrl_http::serve(place, routes, stopped)
+    let http = dctrl_http::serve(location, routes, stopped)
         .await
         .map_err(anyhow::Error::from)?;
     let address = http.address();

@@ -340,7 +340,7 @@ async fn approve(context: &mut Context, args: IdArgs) -> Result<(), Failure> {
     submit_and_show(context, &args.submit, &DecisionApprove { decision_id }).await
 }
 
-/// One proposal for the policy and one for payouts, where the file changes both.
+/// One proposal for the policy and one for payouts, if the file changes both.
 async fn propose_rules(
     context: &mut Context,
     file: &std::path::Path,

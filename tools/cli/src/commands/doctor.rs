@@ -23,7 +23,7 @@ const ROWS: u32 = 1000;
 struct Need {
     /// What is the matter.
     what: String,
-    /// What to do about it; empty where the words say it.
+    /// What to do about it; empty if the words say it.
     command: String,
 }
 

@@ -1,7 +1,7 @@
 //! `dctrl export`: the books for other programs, every satoshi of them.
 //!
-//! All pages are read from one node. The export ends with an error where money
-//! moved meanwhile, where a list is longer than can be read, or where the lists
+//! All pages are read from one node. The export ends with an error if money
+//! moved meanwhile, if a list is longer than can be read, or if the lists
 //! do not reconcile.
 
 mod reconcile;
@@ -153,7 +153,7 @@ fn chosen(name: &str, books: &Books) -> serde_json::Value {
     }
 }
 
-/// Balances are read before and after the rest; where they are equal, no money
+/// Balances are read before and after the rest; if they are equal, no money
 /// moved between.
 async fn read(context: &mut Context) -> Result<Books, Failure> {
     let read = async |mut client: Client| {

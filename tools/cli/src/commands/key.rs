@@ -114,7 +114,7 @@ pub async fn run(global: &Global, command: KeyCommand) -> Result<(), Failure> {
 pub struct KeyArg {
     /// The Ed25519 public key.
     pub public: [u8; 32],
-    /// The CurveZMQ public key, where a key file was named.
+    /// The CurveZMQ public key, if a key file was named.
     pub curve: Option<[u8; 32]>,
 }
 

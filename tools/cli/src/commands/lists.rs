@@ -208,7 +208,7 @@ async fn own(context: &Context) -> Result<Answered<PromiseLists>, Failure> {
         .await
 }
 
-/// The id of the one thing that has this id or name; what was typed where none has.
+/// The id of the one thing that has this id or name; what was typed if none has.
 pub(super) fn named<'n>(
     typed: &str,
     all: impl Iterator<Item = (&'n String, &'n String)>,

@@ -161,7 +161,7 @@ async fn find(context: &Context, id: &str) -> Result<Option<Machine>, Failure> {
     Ok(view.and_then(|view| view.machine))
 }
 
-/// Whether the machine's agent can serve a slot; nothing where it has not said.
+/// Whether the machine's agent can serve a slot; nothing if it has not said.
 pub(super) fn serves(machine: &Machine, slot: &str) -> Option<bool> {
     let served = machine.served.as_ref()?;
     Some(served.slots.iter().any(|one| one == slot))

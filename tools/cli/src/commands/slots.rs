@@ -106,7 +106,7 @@ pub async fn run(context: &mut Context, command: SlotsCommand) -> Result<(), Fai
     }
 }
 
-/// The machine's record, where a node shows it.
+/// The machine's record, if a node shows it.
 async fn find(context: &Context, id: &str) -> Option<Machine> {
     views(context, &id.into()).await.ok()?.pop()?.machine
 }
@@ -132,7 +132,7 @@ mod tests {
     use dctrl_proto::v1::ServedSlots;
 
     #[test]
-    fn who_sets_up_a_slot_is_told_where_the_agent_does_not_serve_it() {
+    fn who_sets_up_a_slot_is_warned_if_the_agent_does_not_serve_it() {
         let mut machine = Machine {
             id: "m1".into(),
             ..Machine::default()

@@ -37,7 +37,7 @@ impl SecretBox {
         sealed
     }
 
-    /// What was sealed, where it was sealed between the same keys.
+    /// What was sealed, if it was sealed between the same keys.
     pub(super) fn open(&self, nonce: &[u8; 24], sealed: &[u8]) -> Option<Vec<u8>> {
         let mut plain = vec![0; sealed.len().checked_sub(CRYPTO_BOX_MACBYTES)?];
         crypto_box_open_easy_afternm(&mut plain, sealed, nonce, &self.0).ok()?;

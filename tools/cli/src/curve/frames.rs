@@ -42,7 +42,7 @@ impl Frame {
         }
     }
 
-    /// What follows the name, where it is this one.
+    /// What follows the name, if it is this one.
     pub(super) fn named(&self, name: &str) -> Option<&[u8]> {
         self.body.strip_prefix(named(name).as_slice())
     }

@@ -38,7 +38,7 @@ pub struct NodePlan {
     pub name: &'static str,
     /// Such as `node-1`.
     pub folder: String,
-    /// The first of its ports: gossip, then bus, door, api and pages.
+    /// The first of its ports: gossip, then bus, RPC, api and pages.
     port: u16,
 }
 
@@ -84,7 +84,7 @@ impl Plan {
         format!("127.0.0.1:{}", self.args.base_port + SCREEN_PORT_OFFSET)
     }
 
-    /// URL of the simulated chain, where there is one.
+    /// URL of the simulated chain, if there is one.
     #[must_use]
     pub fn chain_url(&self) -> Option<String> {
         (self.args.chain == ChainKind::Simulated)

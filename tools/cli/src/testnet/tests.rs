@@ -1,4 +1,4 @@
-//! A testnet's folder is complete, private where it must be, and the same
+//! A testnet's folder is complete, private if it must be, and the same
 //! for the same options but for its keys.
 
 use std::{fs, os::unix::fs::PermissionsExt, path::Path};
@@ -120,8 +120,8 @@ fn a_folder_that_is_not_empty_is_left_alone() {
 fn ports_out_of_range_are_refused_before_anything_is_made() {
     let dir = tempfile::tempdir().unwrap();
     for port in ["1023", "64636", "65535"] {
-        let place = dir.path().join(port);
-        let refused = init(&args(&place, &["--base-port", port])).unwrap_err();
+        let target = dir.path().join(port);
+        let refused = init(&args(&target, &["--base-port", port])).unwrap_err();
         assert!(
             matches!(
                 refused,
@@ -132,7 +132,7 @@ fn ports_out_of_range_are_refused_before_anything_is_made() {
             ),
             "{port}"
         );
-        assert!(!place.exists());
+        assert!(!target.exists());
     }
     init(&args(
         &dir.path().join("last"),
@@ -180,7 +180,7 @@ fn the_same_options_differ_in_keys_only() {
 #[test]
 fn bitcoind_needs_its_cookie_and_gets_its_endpoints() {
     let dir = tempfile::tempdir().unwrap();
-    let place = dir.path().join("t");
+    let target = dir.path().join("t");
     assert!(
         Line::try_parse_from(["init", "--chain", "bitcoind"]).is_err(),
         "without a cookie"
@@ -191,9 +191,9 @@ fn bitcoind_needs_its_cookie_and_gets_its_endpoints() {
         "--bitcoind-cookie",
         "/srv/bitcoin/.cookie",
     ];
-    let made = init(&args(&place, &more)).unwrap();
+    let made = init(&args(&target, &more)).unwrap();
     assert_eq!(made.chain_url, None);
-    let settings = read(&place.join("node-1/node.toml"));
+    let settings = read(&target.join("node-1/node.toml"));
     let expected = "\
 [chain]
 backend = \"bitcoind\"
@@ -204,7 +204,7 @@ zmq_hashblock = \"tcp://127.0.0.1:28333\"
 zmq_sequence = \"tcp://127.0.0.1:28334\"
 ";
     assert!(settings.contains(expected), "{settings}");
-    let genesis: Genesis = serde_json::from_str(&read(&place.join("genesis.json"))).unwrap();
+    let genesis: Genesis = serde_json::from_str(&read(&target.join("genesis.json"))).unwrap();
     assert_eq!(
         hex::encode(genesis.chain_genesis_hash),
         "0f9188f13cb7b2c71f2a335e3a4fc328bf5beb436012afca590b1a11466e2206"

@@ -147,7 +147,7 @@ fn blocks_carry_the_transactions_of_each_round_in_order() {
         .iter()
         .flat_map(|block| block["txs"].as_array().unwrap());
     assert!(carried.eq(names.iter()));
-    assert!(ordered.iter().map(|(place, _)| *place).eq(0..20));
+    assert!(ordered.iter().map(|(position, _)| *position).eq(0..20));
 }
 
 /// Four nodes in lock step, each naming all events of the layer before.
@@ -295,9 +295,9 @@ fn a_question_about_nothing_is_refused() {
 
 #[test]
 fn a_malformed_graph_is_refused_with_the_event_named() {
-    let change = |place: usize, field: &str, value: Value| {
+    let change = |position: usize, field: &str, value: Value| {
         let mut graph = lock_step(3);
-        graph["events"][place][field] = value;
+        graph["events"][position][field] = value;
         graph
     };
     // Events 4 to 7 are a1 to d1.

@@ -57,15 +57,15 @@ fn an_approval_is_for_the_words_that_are_shown_and_no_others() {
     let genesis = genesis();
     let id = decision_id(&cluster_id(&genesis), &promotion("bob"));
     let honest = open(&id, promotion("bob"));
-    let place = folder(&genesis, &[format!("http://{}", serve(honest.clone()))]);
-    let shown = dctrl(place.path(), &["decisions", "approve", &id, "--json"]);
-    let told = String::from_utf8(shown.stderr).unwrap();
-    assert!(told.contains("bob is operator and nothing else"), "{told}");
+    let workdir = folder(&genesis, &[format!("http://{}", serve(honest.clone()))]);
+    let shown = dctrl(workdir.path(), &["decisions", "approve", &id, "--json"]);
+    let printed = String::from_utf8(shown.stderr).unwrap();
+    assert!(printed.contains("bob is operator and nothing else"), "{printed}");
     assert_eq!(last::<DecisionApprove>(&honest).decision_id, id);
 
     let liar = open(&id, promotion("mallory"));
-    let place = folder(&genesis, &[format!("http://{}", serve(liar.clone()))]);
-    let shown = dctrl(place.path(), &["decisions", "approve", &id, "--json"]);
+    let workdir = folder(&genesis, &[format!("http://{}", serve(liar.clone()))]);
+    let shown = dctrl(workdir.path(), &["decisions", "approve", &id, "--json"]);
     assert_eq!(json(&shown.stdout)["error"]["rule"], "decision.id");
     assert!(liar.submitted.lock().unwrap().is_empty());
 }
@@ -74,13 +74,13 @@ fn an_approval_is_for_the_words_that_are_shown_and_no_others() {
 fn a_rules_file_changes_what_it_names_and_nothing_else() {
     let genesis = genesis();
     let script = Script::default();
-    let place = folder(&genesis, &[format!("http://{}", serve(script.clone()))]);
+    let workdir = folder(&genesis, &[format!("http://{}", serve(script.clone()))]);
     let propose = |text: &str| {
-        let file = place.path().join("rules.toml");
+        let file = workdir.path().join("rules.toml");
         fs::write(&file, text).unwrap();
         let file = file.to_str().unwrap();
         dctrl(
-            place.path(),
+            workdir.path(),
             &["decisions", "propose-rules", file, "--json"],
         )
     };
@@ -98,10 +98,10 @@ fn a_rules_file_changes_what_it_names_and_nothing_else() {
         ("[policy]\n", "names nothing"),
     ] {
         let refused = propose(text);
-        let told = String::from_utf8(refused.stdout).unwrap();
+        let printed = String::from_utf8(refused.stdout).unwrap();
         assert!(
-            refused.status.code() == Some(2) && told.contains(says),
-            "{told}"
+            refused.status.code() == Some(2) && printed.contains(says),
+            "{printed}"
         );
     }
 }

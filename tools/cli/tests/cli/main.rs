@@ -181,9 +181,9 @@ fn a_node_that_refuses_a_repeated_request_says_nothing_of_the_first() {
         &[QUOTE.as_slice(), &["--request-id", id]].concat(),
     );
     assert_eq!(shown.status.code(), Some(3));
-    let told = text(&shown.stderr);
-    assert!(told.contains("may still take effect until 2026-"), "{told}");
-    assert!(told.contains("dctrl action "), "{told}");
+    let printed = text(&shown.stderr);
+    assert!(printed.contains("may still take effect until 2026-"), "{printed}");
+    assert!(printed.contains("dctrl action "), "{printed}");
 }
 
 #[test]

@@ -89,13 +89,13 @@ fn an_approval_is_signed_for_the_digest_of_the_words_that_are_shown() {
         folder.path(),
         &["nodes", "approve", &hex::encode(digest), "--json"],
     );
-    let told = String::from_utf8(shown.stderr).unwrap();
-    assert!(shown.status.success(), "{told}");
+    let printed = String::from_utf8(shown.stderr).unwrap();
+    assert!(shown.status.success(), "{printed}");
     let words = format!(
         "remove the node with key {}",
         hex::encode(&genesis.nodes[3].key)
     );
-    assert!(told.contains(&words), "{told}");
+    assert!(printed.contains(&words), "{printed}");
     assert_eq!(last::<NodeApprove>(&script).proposal, digest);
 
     let unknown = dctrl(folder.path(), &["nodes", "approve", &"0".repeat(64)]);

@@ -149,7 +149,7 @@ fn signers_get_what_made_the_inputs_from_the_first_node_that_really_has_it() {
     assert_eq!(previous.compute_txid(), made.compute_txid());
     assert_eq!(exported.xpub.len(), 3);
     assert!(!words.contains("Trezor"), "{words}");
-    // Where nobody has it, it goes without, and is said.
+    // If nobody has it, it goes without, and is said.
     let (without, words) = psbt(&[&export[..], &["--node", &nodes[0]]].concat());
     assert_eq!(without.inputs[0].non_witness_utxo, None);
     assert!(words.contains("Trezor"), "{words}");

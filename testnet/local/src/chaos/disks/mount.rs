@@ -380,8 +380,8 @@ impl Filesystem for Mounted {
                 .map(|(name, found)| (name, found.inode, kind(found))),
         );
         let after = usize::try_from(offset).unwrap_or(usize::MAX);
-        for (place, (name, inode, kind)) in (1u64..).zip(rows).skip(after) {
-            if reply.add(INodeNo(inode.max(ROOT)), place, kind, &name) {
+        for (position, (name, inode, kind)) in (1u64..).zip(rows).skip(after) {
+            if reply.add(INodeNo(inode.max(ROOT)), position, kind, &name) {
                 break;
             }
         }

@@ -69,7 +69,7 @@ async fn purchase(load: &Load, random: &mut Random) -> Option<()> {
 }
 
 /// Asks a machine for a quote: the vend, or why the federation refuses; none
-/// where everything stopped before.
+/// if everything stopped before.
 pub(in crate::chaos) async fn quote(
     load: &Load,
     machine: &str,

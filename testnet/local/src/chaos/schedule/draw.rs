@@ -64,7 +64,7 @@ pub(crate) struct Means<'m> {
     pub(crate) disks: bool,
     /// Each node has a cable of its own.
     pub(crate) nets: bool,
-    /// Named places of the node.
+    /// Crash points of the node.
     pub(crate) crash_points: &'m [String],
 }
 

@@ -148,7 +148,7 @@ impl Station {
         self.process.is_some()
     }
 
-    /// How the agent ended, once; none while it runs or where it is down.
+    /// How the agent ended, once; none while it runs or if it is down.
     pub(super) fn ended(&mut self) -> Option<End> {
         let status = self.process.as_mut()?.ended().ok()??;
         let end = match self.armed {

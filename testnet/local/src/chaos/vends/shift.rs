@@ -28,7 +28,7 @@ const GLANCE: Duration = Duration::from_millis(10);
 /// How often the federation is asked how the vend is.
 const POLL_INTERVAL: Duration = Duration::from_millis(120);
 
-/// The same where the answer decides when the agent dies.
+/// The same if the answer decides when the agent dies.
 const POLL_INTERVAL_SHORT: Duration = Duration::from_millis(25);
 
 /// How long a vend may take, with all deaths in it: an order lives a minute,
@@ -240,7 +240,7 @@ impl Station {
         self.start(step.as_ref())
     }
 
-    /// Ends the agent from outside, where its time has come.
+    /// Ends the agent from outside, if its time has come.
     fn strike(&mut self, shared: &Shared, watched: &mut Watched) {
         let Step::Blow {
             name,

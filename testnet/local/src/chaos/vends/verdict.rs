@@ -23,7 +23,7 @@ const ROWS: u32 = 1_000;
 /// Most pages that are read.
 const PAGES_MAX: usize = 1_000;
 
-/// What the ledger writes where a receipt of the machine ends a vend.
+/// What the ledger writes if a receipt of the machine ends a vend.
 const BY_RECEIPT: &str = "The machine reported DISPENSED";
 
 /// What was found beyond the findings.

@@ -99,7 +99,7 @@ impl Volume {
         self.attributes(inode)
     }
 
-    /// Takes a name away; that of a folder where `is_folder`.
+    /// Takes a name away; that of a folder if `is_folder`.
     pub(in crate::chaos) fn remove(
         &mut self,
         folder: u64,

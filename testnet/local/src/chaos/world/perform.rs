@@ -287,7 +287,7 @@ fn later(fault: &Fault) -> Option<Later> {
     })
 }
 
-/// How long a fault lasts, where it has an end.
+/// How long a fault lasts, if it has an end.
 fn lasts(fault: &Fault) -> Option<Duration> {
     match fault {
         Fault::Freeze { for_ms, .. }

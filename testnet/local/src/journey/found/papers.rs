@@ -59,7 +59,7 @@ impl Stage<'_> {
         Ok(())
     }
 
-    /// Whether the card of a wrong clock was named, where there was one.
+    /// Whether the card of a wrong clock was named, if there was one.
     pub(super) async fn cards(&self, wrong: Option<&Clock>) -> Result<bool> {
         for (at, computer) in self.computers.iter().enumerate() {
             let clock = wrong.filter(|_| at == CHARLIE).unwrap_or(&Clock::Right);

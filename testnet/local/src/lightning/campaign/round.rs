@@ -178,7 +178,7 @@ impl Campaign<'_> {
         self.federation.nodes_ready().await
     }
 
-    /// Waits until all have ended. Where the channel is lost, some end only with later blocks.
+    /// Waits until all have ended. If the channel is lost, some end only with later blocks.
     async fn rest(&mut self, victim: Victim, first: usize, ids: &[String]) -> Result<()> {
         let (lightning, client) = (&self.lightning, self.federation.client_of(WITNESS));
         let is_lost = until(LIMIT, "the payments to end", async || {

@@ -187,7 +187,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("webhook.take", &[&[Node]]),
 ];
 
-/// Each query with its request, and who is answered; nobody is named where no token is looked at.
+/// Each query with its request, and who is answered; nobody is named if no token is looked at.
 pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ("Follow", r#"{"topics": ["payout"]}"#, Some(OFFICERS)),
     (

@@ -39,17 +39,17 @@ async fn made(stage: &Stage, name: &str, bits: u32) -> Result<String> {
             "openssl genrsa -out {name}.pem {bits} && openssl rsa -in {name}.pem -pubout -out {name}.pub"
         ),
     )?;
-    let told = stage
+    let message = stage
         .cli()
         .line(&format!("key add {name}.pub"))
         .await
         .err()
         .context("taken without a proof")?;
-    let told = format!("{told:#}");
-    let how = told
+    let message = format!("{message:#}");
+    let how = message
         .lines()
         .find(|line| line.starts_with("echo"))
-        .with_context(|| told.clone())?;
+        .with_context(|| message.clone())?;
     Ok(String::from_utf8(shell(
         stage,
         &how.replace("PRIVATE", name),

@@ -29,7 +29,7 @@ fn heard(bus: &zmq::Socket) -> Vec<String> {
         .collect()
 }
 
-fn facts(topic: &str) -> Request {
+fn records_request(topic: &str) -> Request {
     Request::GetFacts(GetFacts {
         topics: vec![topic.to_owned()],
         ..GetFacts::default()
@@ -61,7 +61,7 @@ async fn opens_its_own_machine_only(
     ] {
         answered(cast, &cast.sign(Machine, "vend.quote", &body)?, expected).await?;
     }
-    ensure!(rpc_socket.ask(facts("machine.m1.status"))?.is_empty());
+    ensure!(rpc_socket.ask(records_request("machine.m1.status"))?.is_empty());
     for topic in [
         "machine.m10.status",
         "vend.m10",
@@ -72,7 +72,7 @@ async fn opens_its_own_machine_only(
         "payout",
     ] {
         ensure!(
-            rpc_socket.ask(facts(topic))? == "DENIED topic.denied",
+            rpc_socket.ask(records_request(topic))? == "DENIED topic.denied",
             "{topic}"
         );
     }
@@ -105,9 +105,9 @@ pub(super) async fn disk(stage: &Stage, cast: &Cast) -> Result<()> {
 
     cli.line("machines revoke m1").await?;
     let revoked = Instant::now();
-    let told = std::io::read_to_string(stream)?;
-    ensure!(revoked.elapsed() < REVOKED_WITHIN && told.contains("reader.unknown"));
-    ensure!(!told.contains("machine.m10") && !told.contains("alice"));
+    let streamed = std::io::read_to_string(stream)?;
+    ensure!(revoked.elapsed() < REVOKED_WITHIN && streamed.contains("reader.unknown"));
+    ensure!(!streamed.contains("machine.m10") && !streamed.contains("alice"));
     // The time is what is promised, so it is waited for.
     tokio::time::sleep_until((revoked + REVOKED_WITHIN).into()).await;
     let before = heard(&bus);
@@ -127,7 +127,7 @@ pub(super) async fn disk(stage: &Stage, cast: &Cast) -> Result<()> {
     ensure!(tabs()?.status == 401);
     ensure!(
         !rpc_socket
-            .ask(facts("machine.m1.status"))
+            .ask(records_request("machine.m1.status"))
             .is_ok_and(|said| said.is_empty())
     );
     // A node announces its tip each second.

@@ -1,5 +1,5 @@
 //! Stands between a bitcoind's publishers and their subscribers: hands messages
-//! on, and where it is faulty loses half of them, doubles some and swaps some.
+//! on, and if it is faulty loses half of them, doubles some and swaps some.
 
 use std::{
     sync::{

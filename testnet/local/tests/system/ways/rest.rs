@@ -20,12 +20,12 @@ fn path(paths: &Value, question: &Question<'_>) -> Result<String> {
             .as_array()
             .map_or(std::slice::from_ref(value), Vec::as_slice)
         {
-            let (place, text) = (
+            let (placeholder, text) = (
                 format!("{{{name}}}"),
                 one.as_str().map_or_else(|| one.to_string(), str::to_owned),
             );
-            if path.contains(&place) {
-                path = path.replace(&place, &text);
+            if path.contains(&placeholder) {
+                path = path.replace(&placeholder, &text);
             } else {
                 query += &format!("&{name}={text}");
             }

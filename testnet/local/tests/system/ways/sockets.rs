@@ -89,7 +89,7 @@ pub(crate) fn read(name: &str, reply: Body) -> Result<Value> {
                 ensure!(
                     frame
                         .remove("told")
-                        .is_some_and(|told| told["topic"].is_string()),
+                        .is_some_and(|event| event["topic"].is_string()),
                     "a frame is not told"
                 );
             }

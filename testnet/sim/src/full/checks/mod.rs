@@ -60,23 +60,23 @@ impl Checks {
     }
 
     /// A certificate holds.
-    pub(super) fn prove(&mut self, fact: Digest, header: &BlockHeader) {
+    pub(super) fn prove(&mut self, cache_key: Digest, header: &BlockHeader) {
         if self.order.len() >= PROVEN_MAX
             && let Some(oldest) = self.order.pop_front()
         {
             self.proven.remove(&oldest);
         }
-        self.proven.insert(fact, header.clone());
-        self.order.push_back(fact);
+        self.proven.insert(cache_key, header.clone());
+        self.order.push_back(cache_key);
     }
 
     /// What the ledger says of a vend, against what the machine did: dispensed
-    /// only where the line was pulsed.
+    /// only if the line was pulsed.
     pub(super) fn outcomes(&mut self, _: &Seen) -> Vec<String> {
         let mut found = Vec::new();
         for vend in self.books.newly_dispensed() {
-            let place = (vend.incarnation, vend.sequence);
-            if !self.pulses.was_given(&vend.machine_id, place.0, place.1) {
+            let position = (vend.incarnation, vend.sequence);
+            if !self.pulses.was_given(&vend.machine_id, position.0, position.1) {
                 let id = &vend.id;
                 found.push(format!("vend {id} is dispensed without a pulse"));
             }

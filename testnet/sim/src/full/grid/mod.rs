@@ -78,7 +78,7 @@ fn play(name: &str, depth: u32, lost: bool, seed: u64, planted: Option<Planted>)
 }
 
 impl World {
-    /// What everybody buys, and how they pay, where the plan says so.
+    /// What everybody buys, and how they pay, if the plan says so.
     pub(super) fn blow_step(&self) -> Option<&'static Step> {
         self.plan.blow.map(|blow| blow.step)
     }
@@ -109,7 +109,7 @@ impl World {
         }
     }
 
-    /// An agent passes a named place: whether that is the step.
+    /// An agent passes a crash point: whether that is the step.
     pub(super) fn check_agent_step(&mut self, point: &'static str) {
         let Some(blow) = self.plan.blow.filter(|_| self.blow == Struck::NotYet) else {
             return;
@@ -125,7 +125,7 @@ impl World {
         }
     }
 
-    /// Strikes, where a vend has just come to its step.
+    /// Strikes, if a vend has just come to its step.
     pub(super) fn maybe_strike(&mut self) {
         let Some(blow) = self.plan.blow else { return };
         let Struck::Now(vends) = &self.blow else {

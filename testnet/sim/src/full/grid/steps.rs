@@ -12,7 +12,7 @@ pub(super) enum At {
     Vend(VendState),
     /// Its payment has so many confirmations, for the ledger, and this state.
     Payment(PaymentState, u32),
-    /// Its machine's agent passes this place.
+    /// Its machine's agent passes this crash point.
     Agent(&'static str),
 }
 

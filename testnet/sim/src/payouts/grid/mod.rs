@@ -1,7 +1,7 @@
 //! One reorganisation of a given depth, when the first payout has just come to a
 //! given step; apart from that nothing goes wrong.
 //!
-//! Until the blow blocks are found only where the step needs them, so that the
+//! Until the blow blocks are found only if the step needs them, so that the
 //! coins of the payout are exactly six deep when it is proposed.
 
 mod steps;
@@ -80,14 +80,14 @@ impl World {
         self.blow().is_some() && self.step < WAIT_STEPS_MAX
     }
 
-    /// What becomes of this payout until the blow, where it is the one that is
+    /// What becomes of this payout until the blow, if it is the one that is
     /// struck.
     pub(super) fn course_of(&self, id: &str) -> Option<Course> {
         let course = self.blow()?.step.course;
         (self.target.as_deref() == Some(id)).then_some(course)
     }
 
-    /// What is to become of the payout that is proposed next, where that is the
+    /// What is to become of the payout that is proposed next, if that is the
     /// one that is struck.
     pub(super) fn next_course(&self) -> Option<Course> {
         let course = self.blow()?.step.course;
@@ -191,7 +191,7 @@ impl World {
         self.say(Party::Operator, &PayoutCancel { payout_id, reason });
     }
 
-    /// Strikes, where the payout has just come to its step.
+    /// Strikes, if the payout has just come to its step.
     pub(super) fn maybe_strike(&mut self) {
         let Some(blow) = self.blow() else { return };
         if self.target.is_none() {

@@ -59,7 +59,7 @@ pub(in crate::payouts) struct Step {
     pub(super) at: At,
     /// The least depth that undoes the coin of the payout, so that its payer can
     /// take it back: it was six deep when it was proposed, and nothing was mined
-    /// since but what the step needs. None where what rests on it is too deep.
+    /// since but what the step needs. None if what rests on it is too deep.
     replaced_from: Option<u32>,
 }
 

@@ -55,7 +55,7 @@ impl Net {
         Ok(())
     }
 
-    /// What it would replace, where lock times up to this height have passed.
+    /// What it would replace, if lock times up to this height have passed.
     fn rivals(&self, at: usize, tx: &Tx, height: u32) -> Result<BTreeSet<Hash>, No> {
         let txid = tx.slim.txid;
         let pool = &self.pools[at];

@@ -1,4 +1,4 @@
-//! Signed transactions of the wallet: taken where its scripts are satisfied.
+//! Signed transactions of the wallet: taken if its scripts are satisfied.
 
 use std::rc::Rc;
 
@@ -27,8 +27,8 @@ impl Net {
     fn checked(&self, keys: &Keys, raw: &Transaction) -> Result<Tx, No> {
         let slim = reduced(raw);
         let mut has: u64 = 0;
-        for (position, place) in slim.inputs.iter().enumerate() {
-            let output = self.output(place).ok_or(No::Missing)?;
+        for (position, output_id) in slim.inputs.iter().enumerate() {
+            let output = self.output(output_id).ok_or(No::Missing)?;
             let (chain, index) = self.ours.get(&output.script).ok_or(No::Script)?;
             let spent = Spent {
                 output: bitcoin::TxOut {

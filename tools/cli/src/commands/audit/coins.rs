@@ -122,7 +122,7 @@ impl Backend {
     }
 }
 
-/// Nothing where there is no backend.
+/// Nothing if there is no backend.
 pub(super) async fn check(
     context: &Context,
     state: &MemoryState,

@@ -189,7 +189,7 @@ async fn signed(
     Ok(verifier.certificate(certificate)?.0)
 }
 
-/// Where the first blocks are forgotten: the node's state, and the blocks that lead up to it.
+/// If the first blocks are forgotten: the node's state, and the blocks that lead up to it.
 async fn of_state(
     context: &Context,
     verifier: &Verifier,

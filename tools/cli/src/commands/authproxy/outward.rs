@@ -38,7 +38,7 @@ struct Outward {
     sender: Sender,
     identity: Arc<Identity>,
     cluster: [u8; 32],
-    /// The actions that are signed; none where the other side is no node.
+    /// The actions that are signed; none if the other side is no node.
     allow: Option<Vec<String>>,
     expiries: Mutex<HashMap<[u8; REQUEST_ID_BYTES], u64>>,
 }

@@ -29,7 +29,7 @@ struct Copy {
     cluster: String,
     contract_id: String,
     version: ContractVersion,
-    /// Missing where no node keeps that block any more.
+    /// Missing if no node keeps that block any more.
     frame: Option<BusFrame>,
 }
 
@@ -37,7 +37,7 @@ struct Copy {
 struct Checked {
     contract_id: String,
     version: ContractVersion,
-    /// Missing where nothing says whose the keys are.
+    /// Missing if nothing says whose the keys are.
     attested: Option<Signatures>,
 }
 

@@ -98,7 +98,7 @@ pub(super) fn parse(bytes: &[u8]) -> Result<Graph, Failure> {
             .map(set)
             .collect(),
         events: events
-            .map(|(place, value)| parse_event(place, value))
+            .map(|(position, value)| parse_event(position, value))
             .collect::<Result<_, _>>()?,
         variant: variant(shape.variant.unwrap_or_default()),
     })
@@ -113,10 +113,10 @@ fn wrong(event: &str, message: String) -> Failure {
     ))
 }
 
-fn parse_event(place: usize, value: Value) -> Result<GraphEvent, Failure> {
+fn parse_event(position: usize, value: Value) -> Result<GraphEvent, Failure> {
     let name = match value.get("id") {
         Some(Value::String(id)) => id.clone(),
-        _ => format!("number {place}"),
+        _ => format!("number {position}"),
     };
     let event: EventShape = serde_json::from_value(value)
         .map_err(|error| wrong(&name, format!("event {name}: {error}")))?;

@@ -17,7 +17,7 @@ use dctrl_proto::v1::{Account, JournalEntry, Payment, PaymentState, Payout, Sats
 const BITCOIN: &str = "asset:bitcoin";
 /// Counted, and in no block.
 const UNCONFIRMED: &str = "asset:unconfirmed";
-/// Paid out, where nobody was owed it.
+/// Paid out, if nobody was owed it.
 const PAYOUTS: &str = "expense:payouts";
 /// Paid to miners.
 const FEES: &str = "expense:network-fees";

@@ -22,7 +22,7 @@ pub(super) struct Timed<'a> {
 
 /// Every payment with its time: that of the block which first booked it. One that
 /// is not booked has the time since when a quorum has seen it without a doubt, and
-/// 0 where none does.
+/// 0 if none does.
 pub(super) fn timed(books: &Books) -> Vec<Timed<'_>> {
     let mut booked: BTreeMap<&str, u64> = BTreeMap::new();
     for entry in &books.journal {

@@ -71,7 +71,7 @@ struct Checked {
 /// Runs `dctrl federation check`.
 ///
 /// # Errors
-/// [`Failure::AlreadyPrinted`] where something is wrong, which it prints.
+/// [`Failure::AlreadyPrinted`] if something is wrong, which it prints.
 pub(super) async fn check(
     global: &Global,
     out: &mut Output,

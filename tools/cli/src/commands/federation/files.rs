@@ -17,7 +17,7 @@ const WRITTEN: Replacement = Replacement::new([
     "founding.named",
 ]);
 
-/// The keys in a file, which is made where there is none.
+/// The keys in a file, which is made if there is none.
 ///
 /// # Errors
 /// What is there is no key file of ours, or the disk refuses.
@@ -41,7 +41,7 @@ pub(super) fn write(file: &Path, text: &str) -> Result<(), Failure> {
     Ok(written.with_context(|| format!("cannot write {}", file.display()))?)
 }
 
-/// Writes a file where there is none; whether it did.
+/// Writes a file if there is none; whether it did.
 ///
 /// # Errors
 /// The disk refuses.

@@ -37,8 +37,8 @@ pub(super) fn genesis(
     } = rules;
     products.sort_by(|one, other| one.id.cmp(&other.id));
     slots.sort_by(|one, other| {
-        let place = |slot: &Slot| (slot.machine_id.clone(), slot.slot.clone());
-        place(one).cmp(&place(other))
+        let sort_key = |slot: &Slot| (slot.machine_id.clone(), slot.slot.clone());
+        sort_key(one).cmp(&sort_key(other))
     });
     Genesis {
         name: rules.name,

@@ -43,7 +43,7 @@ struct Gathered {
     ok: bool,
     faults: Vec<Fault>,
     warnings: Vec<String>,
-    /// None where there are faults.
+    /// None if there are faults.
     #[serde(flatten)]
     made: Option<Made>,
 }
@@ -68,7 +68,7 @@ struct Made {
 /// Runs `dctrl federation gather`.
 ///
 /// # Errors
-/// [`Failure::AlreadyPrinted`] where cards, wallet or rules have faults, which it prints.
+/// [`Failure::AlreadyPrinted`] if cards, wallet or rules have faults, which it prints.
 pub(super) fn gather(out: &mut Output, args: &GatherArgs) -> Result<(), Failure> {
     let mut faults = Vec::new();
     let cards = read(&args.cards, &mut faults);
@@ -179,7 +179,7 @@ fn signers(args: &GatherArgs, cards: &[Held], wallet: &Wallet, faults: &mut Vec<
     }
 }
 
-/// Writes the genesis, where none or the same is there.
+/// Writes the genesis, if none or the same is there.
 fn keep(
     args: &GatherArgs,
     genesis: &Genesis,

@@ -120,7 +120,7 @@ impl Rules {
     }
 }
 
-/// What a file changes of the present policy and rules for payouts; none where it names
+/// What a file changes of the present policy and rules for payouts; none if it names
 /// nothing of them.
 ///
 /// # Errors

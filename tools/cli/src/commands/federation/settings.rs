@@ -14,7 +14,7 @@ const PAGES: u16 = 4;
 /// How many ports a node has.
 pub(super) const PORTS: u16 = 5;
 
-/// Where bitcoind keeps its cookie where a system service runs it.
+/// Where bitcoind keeps its cookie if a system service runs it.
 const SERVICE_FOLDER: &str = "/var/lib/bitcoind";
 
 /// Where a node is and what it follows.
@@ -28,7 +28,7 @@ pub(super) struct NodeSetup<'a> {
 }
 
 impl NodeSetup<'_> {
-    /// The endpoints that `host` makes of the ports: gossip, bus and door.
+    /// The endpoints that `host` makes of the ports: gossip, bus and RPC.
     pub(super) fn endpoints(&self, host: &str) -> [String; 3] {
         [0, BUS, RPC].map(|port| format!("tcp://{host}:{}", self.port + port))
     }
@@ -144,7 +144,7 @@ impl NodeSetup<'_> {
     }
 }
 
-/// bitcoind's cookie where it is on this computer, or else where a service has it.
+/// bitcoind's cookie if it is on this computer, or else where a service has it.
 fn cookie(network: Network) -> String {
     let home = std::env::var("HOME").map(|home| format!("{home}/.bitcoin"));
     let folders = home.into_iter().chain([SERVICE_FOLDER.to_owned()]);

@@ -66,7 +66,7 @@ pub(super) async fn run(context: &mut Context, args: StickerArgs) -> Result<(), 
     })
 }
 
-/// The sticker as SVG; nothing where the URL does not fit into a code.
+/// The sticker as SVG; nothing if the URL does not fit into a code.
 fn picture(machine: &MachineId, url: &str) -> Option<String> {
     let (side, path) = qr::path(url)?;
     let scale = format!(

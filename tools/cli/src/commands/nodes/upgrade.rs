@@ -1,4 +1,4 @@
-//! `dctrl nodes upgrade`: a node's operator approves newer rules of the program.
+//! `dctrl nodes upgrade`: a node's operator approves a newer protocol version.
 //!
 //! The operator's own node is asked, because it must be able to carry them out. The rules
 //! of the first release have no such approval: they refuse it, and the refusal, which all
@@ -45,7 +45,7 @@ pub(super) struct Approved {
     missing: u32,
 }
 
-/// Approves `rules`, or the newest that the own node knows.
+/// Approves protocol version `rules`, or the newest that the own node knows.
 pub(super) async fn run(context: &mut Context, rules: Option<u32>) -> Result<(), Failure> {
     let identity = context.identity()?;
     let listed = ask(context).await?;
@@ -126,7 +126,7 @@ async fn approve(
         },
     };
     match failure {
-        // By the rules of the first release, and where it was approved before.
+        // In the first protocol version, and if it was approved before.
         Failure::Refused(refusal)
             if ["action.name", "action.request_id"].contains(&refusal.rule.as_str()) =>
         {

@@ -33,7 +33,7 @@ pub(super) struct Dossier {
     pub(super) as_of: AsOf,
     /// What they signed.
     frame: BusFrame,
-    /// What a file has of the transactions that made its inputs; none where nodes
+    /// What a file has of the transactions that made its inputs; none if nodes
     /// can be asked.
     pub(super) inputs: Option<PayoutInputs>,
 }
@@ -53,7 +53,7 @@ struct Stored {
 struct Framed {
     #[serde(flatten)]
     frame: BusFrame,
-    /// Missing where no node had them, and in files of those programs.
+    /// Missing if no node had them, and in files of those programs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     inputs: Option<PayoutInputs>,
 }

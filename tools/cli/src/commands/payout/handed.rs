@@ -16,7 +16,7 @@ use crate::{context::Context, failure::Failure};
 /// How long a node may take to ask its bitcoin backend for all of them.
 const LOOK_UP_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The PSBT with all that signers want. Where nobody has the transactions, it goes
+/// The PSBT with all that signers want. If nobody has the transactions, it goes
 /// without them, and standard error says who refuses it then.
 ///
 /// # Errors

@@ -19,7 +19,7 @@ use crate::failure::Failure;
 /// Hexadecimal takes twice the bytes, and text may take two bytes for a sign.
 const INPUT_BYTES_MAX: usize = 4 * PSBT_BYTES_MAX;
 
-/// Reads one from a file, or from standard input where it is `-`.
+/// Reads one from a file, or from standard input if it is `-`.
 ///
 /// # Errors
 /// It cannot be read or is too long.
@@ -43,7 +43,7 @@ pub(super) fn read(file: &Path) -> Result<Vec<u8>, Failure> {
     decoded(bytes)
 }
 
-/// Writes one: bytes into a file, base64 to standard output where it is `-`.
+/// Writes one: bytes into a file, base64 to standard output if it is `-`.
 ///
 /// # Errors
 /// It cannot be written; a file that is there is not overwritten.

@@ -61,7 +61,7 @@ pub(super) struct Review {
 struct Pays {
     address: String,
     sats: Sats,
-    /// None where the payout's ledger did not say it.
+    /// None if the payout's ledger did not say it.
     known: Option<Known>,
 }
 

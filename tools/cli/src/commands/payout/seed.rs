@@ -2,7 +2,7 @@
 //!
 //! Sealed: ChaCha20-Poly1305 under a key of PBKDF2-HMAC-SHA-512. Nothing of
 //! its content is in an error text. Deliberately absent: a passphrase as an
-//! argument, where other users of the machine could read it.
+//! argument, if other users of the machine could read it.
 
 use std::{
     fs,
@@ -90,7 +90,7 @@ fn wrong(file: &Path, message: impl std::fmt::Display) -> Failure {
     Failure::usage("payout.seed", format!("{}: {message}", file.display()))
 }
 
-/// Reads a seed file, with its passphrase where it is sealed.
+/// Reads a seed file, with its passphrase if it is sealed.
 ///
 /// # Errors
 /// It is missing, readable by others, no seed file, or the passphrase is wrong.

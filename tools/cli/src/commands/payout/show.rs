@@ -56,12 +56,12 @@ pub(super) fn one(payout: &Payout) -> String {
     );
     let settled = if payout.settled { ", settled" } else { "" };
     if let Some(seen) = &payout.seen {
-        let place = match seen.view() {
+        let location = match seen.view() {
             PaymentView::InBlock => format!("in block {}", seen.block_height),
             _ => "in the mempools".to_owned(),
         };
         text += &format!(
-            "  chain    {} {place}, {} confirmation(s){settled}\n",
+            "  chain    {} {location}, {} confirmation(s){settled}\n",
             hex::encode(&seen.txid),
             seen.confirmations
         );

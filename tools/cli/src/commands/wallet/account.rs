@@ -1,5 +1,5 @@
 //! How other programs write a copayer's account: the fingerprint and the path of
-//! its origin, its extended key, and what stands there where they do not know.
+//! its origin, its extended key, and what stands there if they do not know.
 //!
 //! SLIP-132 gives extended keys other first letters for each kind of script,
 //! such as Zpub for P2WSH; the key is the same.
@@ -18,7 +18,7 @@ use crate::failure::Failure;
 /// The kinds of scripts that an extended key is for, by its first letters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Scripts {
-    /// xpub and tpub: of any kind, or P2SH where a program tells kinds apart.
+    /// xpub and tpub: of any kind, or P2SH if a program tells kinds apart.
     Plain,
     /// Zpub and Vpub.
     Wsh,

@@ -27,7 +27,7 @@ pub(super) const NAME: &str = "BSMS";
 const VERSION: &str = "BSMS 1.0";
 /// What a template's `/**` stands for in our wallets.
 const CHAINS: &str = "/0/*,/1/*";
-/// What stands there where the descriptor is no template.
+/// What stands there if the descriptor is no template.
 const NO_CHAINS: &str = "No path restrictions";
 /// Longest description of a key, characters.
 const DESCRIPTION_MAX: usize = 80;

@@ -2,7 +2,7 @@
 //! Caravan, Electrum, Jade, Keystone, Nunchuk, Passport and Sparrow write it too.
 //!
 //! Each line has a label; a path is that of all keys below it, or of the next one
-//! alone where it stands in a comment, as BlueWallet does it.
+//! alone if it stands in a comment, as BlueWallet does it.
 
 use std::fmt::Write;
 
@@ -48,7 +48,7 @@ pub(super) fn write(wallet: &Wallet, name: &str) -> String {
 /// It is no wallet of ours.
 pub(super) fn read(text: &str, network: Network) -> Result<Found, Failure> {
     let mut policy = None;
-    // What Coldcard takes where nothing is said.
+    // What Coldcard takes if nothing is said.
     let mut scripts = "P2SH".to_owned();
     let (mut path, mut next_path) = ("", None);
     let mut keys: Vec<Key> = Vec::new();

@@ -12,7 +12,7 @@ use super::{
 /// So many addresses of each chain are compared.
 pub(super) const ADDRESSES: u32 = 20;
 
-/// In words; nothing where both are the same.
+/// In words; nothing if both are the same.
 pub(super) fn differences(ours: &Wallet, found: &Found) -> Vec<String> {
     let theirs = &found.wallet;
     let mut all = Vec::new();

@@ -41,7 +41,7 @@ pub(super) struct Found {
     pub(super) format: Format,
     /// The wallet that it describes. [`super::account`] fills in missing origins.
     pub(super) wallet: Wallet,
-    /// Where the file names one.
+    /// If the file names one.
     pub(super) first_address: Option<String>,
     /// Descriptors of single keys that the same file also has.
     pub(super) besides: usize,
@@ -80,7 +80,7 @@ pub(super) fn write(
 /// codes of old systems do no harm.
 ///
 /// # Errors
-/// It is no text, and named where it is known.
+/// It is no text, and named if it is known.
 pub(super) fn text(bytes: &[u8]) -> Result<String, Failure> {
     if let Some(other) = foreign::beginning(bytes) {
         return Err(other);

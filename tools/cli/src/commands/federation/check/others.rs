@@ -65,7 +65,7 @@ async fn probe(node: &Node, who: Option<&Identity>) -> (Seen, Vec<Fault>) {
         at(&node.bus_endpoint),
         greet(&node.door_endpoint, &key, who)
     );
-    // A node that lets nobody in at its door has answered there all the same.
+    // A node that lets nobody in at its RPC socket has answered there all the same.
     let is_there = |silence: &Silence| matches!(silence, Silence::Shut);
     let mut seen = Seen {
         name: node.name.clone(),
@@ -121,7 +121,7 @@ impl Seen {
     }
 }
 
-/// Asks who it is; nothing where we have no key to enter with, or the node is
+/// Asks who it is; nothing if we have no key to enter with, or the node is
 /// too old for the question.
 async fn greet(
     endpoint: &str,
@@ -148,7 +148,7 @@ async fn greet(
     })
 }
 
-/// Names whoever has another genesis: ourselves, where the others agree.
+/// Names whoever has another genesis: ourselves, if the others agree.
 pub(super) fn compare(others: &[Seen], cluster: &[u8; 32], faults: &mut Vec<Fault>) {
     let ours = hex::encode(cluster);
     let heard = || others.iter().filter_map(|seen| seen.cluster.as_ref());

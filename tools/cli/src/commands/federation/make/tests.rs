@@ -42,7 +42,7 @@ fn a_name_a_host_and_a_machine_are_enough() {
 }
 
 #[test]
-fn a_second_run_keeps_keys_and_settings_and_tells_of_a_new_address() {
+fn a_second_run_keeps_keys_and_settings_and_reports_a_new_address() {
     let dir = tempfile::tempdir().unwrap();
     let first = make(dir.path(), &NODE).unwrap().card;
     let settings = dir.path().join("node.toml");

@@ -57,10 +57,10 @@ pub(super) fn join(lines: &[&str]) -> Result<Vec<u8>, Failure> {
             return Err(wrong("they are of more than one"));
         }
         parts.resize(total, None);
-        let place = parts
+        let entry = parts
             .get_mut(index)
-            .filter(|place| place.as_ref().is_none_or(|before| *before == content));
-        *place.ok_or_else(|| wrong(format!("part {index} is not one of {total}")))? = Some(content);
+            .filter(|entry| entry.as_ref().is_none_or(|before| *before == content));
+        *entry.ok_or_else(|| wrong(format!("part {index} is not one of {total}")))? = Some(content);
     }
     if let Some(missing) = parts.iter().position(Option::is_none) {
         return Err(wrong(format!(

@@ -43,7 +43,7 @@ impl AsOf {
 /// What is known of one recipient.
 #[derive(Debug, Serialize)]
 pub(super) struct Known {
-    /// None where it is not on the list.
+    /// None if it is not on the list.
     allow_list: Option<Listed>,
     paid_before: bool,
 }
@@ -64,7 +64,7 @@ impl Known {
         let listed = standing.allowed.as_ref().map(|row| Listed {
             name: row.name.clone(),
             added_by: row.added_by.clone(),
-            // By the rules of the first release it is not said, and the waiting time is the
+            // In the first protocol version it is not said, and the waiting time is the
             // genesis's for good.
             since_ms: match row.added_at_ms {
                 0 => row.usable_from_ms.saturating_sub(rules.allow_delay_ms),
@@ -112,7 +112,7 @@ pub(super) fn words(known: Option<&Known>) -> String {
     )
 }
 
-/// What the payout says of its recipients, by position; nothing where its
+/// What the payout says of its recipients, by position; nothing if its
 /// ledger did not say it of each.
 pub(super) fn of(payout: &Payout, rules: &PayoutRules, as_of: &AsOf) -> Vec<Option<Known>> {
     if payout.standings.len() != payout.recipients.len() {

@@ -20,7 +20,7 @@ pub(super) struct Lifts {
 }
 
 impl Lifts {
-    /// What `payout` lifts, where it is a child.
+    /// What `payout` lifts, if it is a child.
     ///
     /// # Errors
     /// UNVERIFIED: it pays somebody, or spends something else than it says.

@@ -23,7 +23,7 @@ const TOKEN_BYTES: [usize; 2] = [8, 16];
 const MAC_BYTES: usize = 32;
 const COUNTER_BYTES: usize = 16;
 
-/// What the parties of a session share; empty where nothing is encrypted.
+/// What the parties of a session share; empty if nothing is encrypted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Token(Vec<u8>);
 

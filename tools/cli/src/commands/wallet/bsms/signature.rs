@@ -1,5 +1,5 @@
 //! Signatures of text in the form of Bitcoin's message signing, which BIP-129
-//! accepts beside BIP-322: 65 bytes in base64, of which the first says how the
+//! accepts in addition to BIP-322: 65 bytes in base64, of which the first says how the
 //! public key follows from the others.
 
 use bitcoin::{
