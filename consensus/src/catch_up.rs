@@ -96,7 +96,7 @@ impl CatchUp {
     }
 
     /// A member in the same epoch says that it has final blocks which this node
-    /// lacks. Mostly they are final here at once: only where nothing becomes
+    /// lacks. Mostly they are final here at once: only if nothing becomes
     /// final for a while are they fetched.
     pub(crate) fn is_behind(&mut self, peer: PublicKey, index: u64, now: Timestamp, pace: &Pace) {
         self.reached.insert(peer, index);
@@ -209,7 +209,7 @@ impl CatchUp {
         self.buffer = BytesMut::new();
     }
 
-    /// Takes a part of the stream, if it is the one asked for; true where
+    /// Takes a part of the stream, if it is the one asked for; true if
     /// something is new.
     pub(crate) fn take(
         &mut self,

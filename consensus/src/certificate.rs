@@ -48,7 +48,7 @@ pub struct BlockHeader {
     pub outputs_root: Digest,
     /// The hash of the roster that signs.
     pub roster: Digest,
-    /// Where this block seals its epoch: the hash of the roster of the next
+    /// If this block seals its epoch: the hash of the roster of the next
     /// one, be it changed or not. [`Digest::ZERO`] elsewhere.
     pub next_roster: Digest,
 }
@@ -137,7 +137,7 @@ pub struct Certificate {
     pub signatures: Vec<(NodeIndex, Signature)>,
 }
 
-/// Why a certificate proves nothing to the holder of a roster.
+/// Why a certificate cannot be verified with a roster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum CertificateError {
     /// It belongs to another federation.

@@ -31,7 +31,7 @@ pub struct Engine {
 pub struct Progress {
     /// Rounds or layers that are done now.
     pub rounds: usize,
-    /// Events that have their place in the order now.
+    /// Events that have their position in the order now.
     pub events: usize,
     /// Transactions of these events.
     pub transactions: usize,
@@ -62,7 +62,7 @@ pub(crate) struct ElectionStatus {
 
 impl Engine {
     /// An empty graph over nodes of these weights, before the first block.
-    /// `None` where the weights' sum is 0 or too large to be counted.
+    /// `None` if the weights' sum is 0 or too large to be counted.
     #[must_use]
     pub fn of(weights: &[u32], ordering: &Ordering, limits: &Limits) -> Option<Self> {
         Weights::of(weights).map(|weights| Self::new(weights, ordering, limits))
@@ -85,7 +85,7 @@ impl Engine {
         Self { election, ..self }
     }
 
-    /// Lets a round receive events of earlier rounds only, and only where its
+    /// Lets a round receive events of earlier rounds only, and only if its
     /// judges are of a quorum, as Babble does. Received order.
     pub(crate) fn needing_a_later_quorum_of_judges(self) -> Self {
         let order = self.order.with_floor(Floor::Quorum);

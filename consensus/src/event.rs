@@ -51,7 +51,7 @@ pub struct EventHeader {
     pub timestamp: Timestamp,
     /// Random bits; the lowest one is the coin of a coin round.
     pub coin: u32,
-    /// The event before in the creator's chain; `None` exactly where seq is 0.
+    /// The event before in the creator's chain; `None` exactly if seq is 0.
     pub self_parent: Option<Digest>,
     /// Ascending by creator.
     pub other_parents: Vec<ParentRef>,

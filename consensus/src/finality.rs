@@ -26,7 +26,7 @@ pub(crate) struct Divergence {
 /// Signed and certified blocks.
 #[derive(Debug)]
 pub(crate) struct Finality {
-    /// `None` where this node signs nothing.
+    /// `None` if this node signs nothing.
     me: Option<NodeIndex>,
     quorum: usize,
     fault_bound: usize,
@@ -68,7 +68,7 @@ impl Finality {
     }
 
     /// The last block of the epoch before is final; this roster signs the next.
-    /// Votes of peers that are there already count where the roster is the same.
+    /// Votes of peers that are there already count if the roster is the same.
     pub(crate) fn begin(&mut self, me: Option<NodeIndex>, roster: &Roster, same: bool) {
         self.me = me;
         self.quorum = roster.quorum();
@@ -91,14 +91,14 @@ impl Finality {
         self.ordered.drain(..).collect()
     }
 
-    /// This block is the next to be put out, also where the graph ordered it.
+    /// This block is the next to be put out, even if the graph ordered it.
     pub(crate) fn put_first(&mut self, block: Block) {
         self.ordered.retain(|ordered| ordered.index > block.index);
         self.ordered.push_front(block);
     }
 
     /// The hash of the header that execution led to, as it is known itself or
-    /// named by the header behind it; `None` where the block is not executed, or
+    /// named by the header behind it; `None` if the block is not executed, or
     /// final. After a restart neither is known of blocks that this node executed
     /// and did not sign, but for the last two.
     pub(crate) fn header_hash(&self, index: u64) -> Option<Digest> {

@@ -40,7 +40,7 @@ pub struct ForkProof {
 }
 
 impl ForkProof {
-    /// The proof that these two events make; `None` where they exclude nothing.
+    /// The proof that these two events make; `None` if they exclude nothing.
     #[must_use]
     pub fn new(a: &Event, b: &Event) -> Option<Self> {
         Self::of(a.signed_header(), b.signed_header()).ok()

@@ -61,7 +61,7 @@ impl Timestamp {
         Self(self.0.saturating_add(nanos))
     }
 
-    /// Nanoseconds from `earlier` to this time; 0 where that is not earlier.
+    /// Nanoseconds from `earlier` to this time; 0 if that is not earlier.
     #[must_use]
     pub fn since(self, earlier: Self) -> u64 {
         self.0.saturating_sub(earlier.0)

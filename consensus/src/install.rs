@@ -26,7 +26,7 @@ pub enum Install {
         bytes: Bytes,
     },
     /// All chunks are kept: make a state of them next to the present one, and
-    /// see whether it has the digest that the manifest says. Where it has not,
+    /// see whether it has the digest that the manifest says. If it has not,
     /// forget all of it. Answer: [`InstallProgress::Checked`].
     Check {
         /// The manifest's digest.
@@ -34,7 +34,7 @@ pub enum Install {
     },
     /// In one synced write, behind all that was put out before: the checked
     /// state becomes the present one, with this certificate, these steps and
-    /// this record. No answer; where it fails, the driver stops, and the next
+    /// this record. No answer; if it fails, the driver stops, and the next
     /// start finds all of it or nothing.
     Finish(Box<Finish>),
 }

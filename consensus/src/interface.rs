@@ -24,7 +24,7 @@ pub struct Config {
     /// The members of the first epoch. A node whose key is not among them
     /// follows until a later roster names it.
     pub roster: Roster,
-    /// Which disk this node speaks from. It is a member only where the roster
+    /// Which disk this node speaks from. It is a member only if the roster
     /// names the same one; see [`RosterMember::instance`](crate::RosterMember).
     pub instance: u64,
     /// The secret from which this node's coin bits are derived. Chosen at
@@ -57,7 +57,7 @@ pub struct EpochStart {
 /// An input from the driver to the core.
 #[derive(Debug)]
 pub enum Input {
-    /// A transaction of this node's users. Refused where the pool is full;
+    /// A transaction of this node's users. Refused if the pool is full;
     /// see [`Core::admits`](crate::Core::admits).
     Submit(Bytes),
     /// As many [`Input::Submit`] in one step, so that no event is made between them.
@@ -106,7 +106,7 @@ pub struct Outcome {
     pub state_digest: Digest,
     /// The Merkle root of the block's outputs.
     pub outputs_root: Digest,
-    /// The members from the next epoch on, where the block changes them: such
+    /// The members from the next epoch on, if the block changes them: such
     /// a block is the last one of its epoch. Its number is one higher.
     pub next_roster: Option<Roster>,
 }
@@ -174,7 +174,7 @@ pub enum Output {
         offset: u64,
     },
     /// A member that makes no events asks this node to submit a transaction.
-    /// Check it as one of a stranger, and hand it in where it is good.
+    /// Check it as one of a stranger, and hand it in if it is good.
     Entrusted {
         /// Who asks.
         from: PublicKey,
@@ -283,7 +283,7 @@ pub enum RefusalReason {
 pub struct Executed {
     /// The index of the last executed block, 0 for none.
     pub index: u64,
-    /// Its header; needed where `index` is above 0.
+    /// Its header; needed if `index` is above 0.
     pub last_header: Option<BlockHeader>,
 }
 

@@ -141,7 +141,7 @@ pub struct Pace {
     /// The longest wait for live nodes once a quorum is there.
     pub hold_max: u64,
     /// How long an own block signature waits for the next own event, to go with
-    /// it, where one is expected.
+    /// it, if one is expected.
     pub signature_hold: u64,
     /// Between two summaries while there is progress. Without progress the
     /// interval doubles up to the idle one.
@@ -153,8 +153,8 @@ pub struct Pace {
     /// Until missing events are asked for again, from the next peer.
     pub request_retry: u64,
     /// Blocks, no time: a node that is further behind than this takes over the
-    /// state of a seal where it can, though peers keep the blocks. `u64::MAX`
-    /// where it shall have all blocks that peers keep.
+    /// state of a seal if it can, though peers keep the blocks. `u64::MAX`
+    /// if it shall have all blocks that peers keep.
     pub snapshot_gap: u64,
 }
 

@@ -19,7 +19,7 @@ fn inner(left: &Digest, right: &Digest) -> Digest {
 /// Memory: about two digests for each leaf.
 #[derive(Debug, Clone)]
 pub struct Tree {
-    /// From the leaves' digests up to the root; empty where there is no leaf.
+    /// From the leaves' digests up to the root; empty if there is no leaf.
     levels: Vec<Vec<Digest>>,
 }
 
@@ -72,8 +72,8 @@ pub(crate) fn root_above(mut level: Vec<Digest>) -> Digest {
     level.first().copied().unwrap_or_else(empty_root)
 }
 
-/// The sibling digests from the leaf at `index` up to the root. Empty where
-/// there is one leaf, or where `index` is no leaf. Hashes all leaves: for more
+/// The sibling digests from the leaf at `index` up to the root. Empty if
+/// there is one leaf, or if `index` is no leaf. Hashes all leaves: for more
 /// than one proof, make a [`Tree`].
 #[must_use]
 pub fn proof(leaves: &[impl AsRef<[u8]>], index: usize) -> Vec<Digest> {

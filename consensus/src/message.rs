@@ -24,7 +24,7 @@ pub const MESSAGE_VERSION: u8 = 2;
 /// A message from one node to others.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Message {
-    /// Events, each behind its parents where the sender can arrange it.
+    /// Events, each behind its parents if the sender can arrange it.
     Events(Vec<Event>),
     /// What the sender knows: tiny, sent now and then, answered by requests.
     Known(Known),
@@ -119,7 +119,7 @@ pub struct Blocks {
     pub bytes: Bytes,
 }
 
-/// The answer to a [`BlockRequest`] where the block is not kept any more.
+/// The answer to a [`BlockRequest`] if the block is not kept any more.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BlocksGone {
     /// The block that was wanted.
@@ -178,7 +178,7 @@ impl Message {
     }
 
     /// Checks every signature and every node named, by the roster of this
-    /// epoch. What is of the next epoch is taken where the roster is the same.
+    /// epoch. What is of the next epoch is taken if the roster is the same.
     /// Blocks and states prove themselves, and are checked where they are used. Many
     /// messages are checked for less by a [`Verifier`](crate::Verifier).
     ///

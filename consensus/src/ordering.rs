@@ -16,7 +16,7 @@ pub enum Profile {
     Layered,
 }
 
-/// When an event's place in the order is fixed, and by which times.
+/// When an event's position in the order is fixed, and by which times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum OrderRule {
     /// As soon as all judges of a round or layer know it, by the median of the

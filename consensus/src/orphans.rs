@@ -4,7 +4,7 @@
 //! kept aside and enter the graph only when an event of someone else names
 //! them, because honest nodes that met different twins must still be able to
 //! build on each other. Both are bounded per creator, so a liar fills nobody's
-//! share but its own. Where that is full of events whose parents never come,
+//! share but its own. If that is full of events whose parents never come,
 //! those that events of others need are charged to these others.
 
 use std::collections::{BTreeMap, BTreeSet};

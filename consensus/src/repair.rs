@@ -1,7 +1,7 @@
 //! Which missing events to ask whom for, and when.
 //!
 //! For each creator this keeps how far every peer has come, as far as their
-//! messages show it. Where a peer is ahead of the graph, the gap is asked for
+//! messages show it. If a peer is ahead of the graph, the gap is asked for
 //! by range: after a short grace (it may be on its way), first from whoever
 //! showed it last, then from whoever was not asked for the longest time. Who
 //! was asked in vain is given ever more time, and that delays nobody else: a
@@ -77,7 +77,7 @@ impl Repair {
     }
 
     /// Whom to ask now for which range of the creator's events, `have` of
-    /// which are there; `None` where nothing is to be asked now.
+    /// which are there; `None` if nothing is to be asked now.
     pub(crate) fn ask(
         &mut self,
         creator: NodeIndex,

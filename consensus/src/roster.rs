@@ -1,7 +1,7 @@
 //! Who takes part: the members of the federation and the sizes of its quorums.
 //!
 //! Every member has weight one. A roster never changes: membership changes by
-//! the next roster, and only where a block seals the epoch. Many epochs may
+//! the next roster, and only if a block seals the epoch. Many epochs may
 //! follow each other under one roster.
 
 use bytes::Bytes;

@@ -21,7 +21,7 @@
 //! sealing block with its certificate when [`Output::Final`](crate::Output::Final)
 //! names it; keep a [`RosterStep`](crate::RosterStep) for each change of
 //! membership; answer questions about what it keeps, and
-//! [`BlocksGone`](crate::message::BlocksGone) where a block is asked for that it
+//! [`BlocksGone`](crate::message::BlocksGone) if a block is asked for that it
 //! has dropped; perform [`Install`](crate::Install) and say how it went. A liar
 //! is whoever answers otherwise: `consensus/tests/consensus/take_over.rs` has twelve.
 //!

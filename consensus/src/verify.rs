@@ -1,7 +1,7 @@
 //! Checking peers' messages, many at once.
 //!
 //! What costs nothing comes first: epoch and roster. Then all
-//! signatures of all messages go into one batch. Where it does not hold, it is
+//! signatures of all messages go into one batch. If it does not hold, it is
 //! halved by message until the bad ones stand alone, so that nobody's message
 //! falls with another's, and every message gets the verdict that
 //! [`Message::verify`] gives it alone.
@@ -33,7 +33,7 @@ const REMEMBERED_MAX: usize = 16_384;
 #[derive(Debug)]
 pub struct Verifier {
     epoch: EpochStart,
-    /// By node index; `None` where the roster's key is no point.
+    /// By node index; `None` if the roster's key is no point.
     keys: Vec<Option<PreparedKey>>,
     verified: Mutex<Verified>,
 }

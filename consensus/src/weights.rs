@@ -10,7 +10,7 @@ use crate::node_set::NodeSet;
 /// The weights of the nodes of one roster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Weights {
-    /// Empty where each node has weight 1.
+    /// Empty if each node has weight 1.
     unequal: Box<[u32]>,
     members: usize,
     total: u32,
@@ -25,7 +25,7 @@ impl Weights {
         Self::new(Box::default(), members, total)
     }
 
-    /// These weights by node; a node of weight 0 has no voice. `None` where the
+    /// These weights by node; a node of weight 0 has no voice. `None` if the
     /// sum is 0 or too large to be counted.
     pub(crate) fn of(weights: &[u32]) -> Option<Self> {
         let sum = |total: u32, &weight: &u32| total.checked_add(weight);

@@ -52,7 +52,7 @@ pub struct Description {
     pub permission: Permission,
     /// How long its answer is kept, and with it the request id.
     pub retention: Retention,
-    /// The protocol version that introduced it; see [`rules`](crate::protocol_version).
+    /// The protocol version that introduced it; see [`protocol_version`](crate::protocol_version).
     pub since_rules: u32,
     /// One sentence for people.
     pub summary: &'static str,
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn older_rules_neither_know_nor_propose_an_action_that_came_later() {
+    fn older_versions_neither_know_nor_propose_an_action_that_came_later() {
         assert!(known("vend.cancel", 0).is_none() && known("vend.cancel", 1).is_some());
         let nearest = |protocol_version| unknown("vend.cancle", protocol_version).message;
         assert!(!nearest(0).contains("vend.cancel\""), "{}", nearest(0));

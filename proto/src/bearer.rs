@@ -11,7 +11,7 @@ use tonic::{
 const HEADER: &str = "authorization";
 const SCHEME: &str = "Bearer ";
 
-/// Puts a token on each request; nothing, where there is none.
+/// Puts a token on each request; nothing, if there is none.
 #[derive(Clone, Default)]
 pub struct Bearer(Option<Arc<dyn Fn() -> String + Send + Sync>>);
 

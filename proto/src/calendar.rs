@@ -62,7 +62,7 @@ impl fmt::Display for Day {
     }
 }
 
-/// What the clocks of a place show.
+/// What the local clocks show.
 #[derive(Clone, Debug)]
 pub struct Zone(TimeZone);
 

@@ -89,7 +89,7 @@ impl Contract {
         self.last_on.is_empty() || day <= self.last_on.as_str()
     }
 
-    /// The terms that hold on a day, as far as the record tells.
+    /// The terms that hold on a day, according to the record.
     #[must_use]
     pub fn terms_on(&self, day: &str) -> Option<&ContractTerms> {
         let next = self

@@ -2,7 +2,7 @@
 //! rates are counted.
 //!
 //! A rate is in hundredths of the currency's unit for one bitcoin, whatever the
-//! currency. A price says how many decimals it has, and has two where it does
+//! currency. A price says how many decimals it has, and has two if it does
 //! not: that is how prices were stored before they could say it.
 
 use crate::v1::{FiatPrice, Product, Vend, product::Price};
@@ -36,7 +36,7 @@ pub fn decimals(currency: &str) -> u32 {
 }
 
 /// How many decimals a price's `minor_units` have. The generated getter says 0
-/// where none are given, which is wrong here.
+/// if none are given, which is wrong here.
 #[must_use]
 pub fn decimals_of(price: &FiatPrice) -> u32 {
     price.decimals.unwrap_or(DECIMALS)

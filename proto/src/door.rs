@@ -18,7 +18,7 @@ impl DoorList {
 }
 
 impl Door {
-    /// Whether it is for one of these roles at its site. Every office includes membership.
+    /// Whether it is for one of these roles at its site. Every role includes membership.
     #[must_use]
     pub fn is_for(&self, roles: &[String]) -> bool {
         let takes = |role: &str| self.roles.iter().any(|one| one == role);

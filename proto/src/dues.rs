@@ -72,7 +72,7 @@ impl Membership {
         format!("RF{check:02}{number}")
     }
 
-    /// Empty where another member pays.
+    /// Empty if another member pays.
     #[must_use]
     pub fn plan_id(&self) -> &str {
         self.terms.as_ref().map_or("", |terms| &terms.plan_id)

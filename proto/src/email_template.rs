@@ -128,7 +128,7 @@ pub fn fill<'v>(mut text: &str, value: impl Fn(&str) -> Option<&'v str>) -> Resu
 
 impl MailTemplate {
     /// # Errors
-    /// INVALID where it is empty or too long, or names what its kind does not know.
+    /// INVALID if it is empty or too long, or names what its kind does not know.
     pub fn check(&self) -> Result<(), Refusal> {
         let known = self.kind().placeholders();
         for (field, text, most, breaks) in [

@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_program_asks_what_was_decided_and_nothing_beside_it() {
+    fn a_program_asks_what_was_decided_and_nothing_else() {
         let urls = ["https://a.example/now", "https://b.example/open/"]
             .map(String::from)
             .into();

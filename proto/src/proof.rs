@@ -1,13 +1,13 @@
 //! The tree that proves rows, as far as whoever checks a proof needs it.
 //!
-//! A row's place is the SHA-256 of its key, read four bits at a time. A cell is a leaf where it has
+//! A row's path is the SHA-256 of its key, read four bits at a time. A cell is a leaf if it has
 //! one row below it, else a branch, and its hash is that of its bytes.
 
 use ring::digest::{Context, SHA256};
 
 use crate::v1::RowProof;
 
-/// First byte of a leaf. The row's place and its [`commitment`] follow.
+/// First byte of a leaf. The row's path and its [`commitment`] follow.
 pub const LEAF: u8 = 0;
 /// First byte of a branch. For each child follow its four bits as a byte, and its hash.
 pub const BRANCH: u8 = 1;
@@ -28,10 +28,10 @@ pub fn hash(parts: &[&[u8]]) -> [u8; 32] {
     hash
 }
 
-/// The four bits of a place that choose the child at this depth, which is below 64.
+/// The four bits of a path that choose the child at this depth, which is below 64.
 #[must_use]
-pub fn step(place: &[u8; 32], depth: usize) -> u8 {
-    place[depth / 2] >> (4 * (1 - depth % 2)) & 0xf
+pub fn step(path: &[u8; 32], depth: usize) -> u8 {
+    path[depth / 2] >> (4 * (1 - depth % 2)) & 0xf
 }
 
 /// What a leaf has of a value.
@@ -47,23 +47,23 @@ pub fn state_digest(rest: &[u8; 32], root: &[u8; 32]) -> [u8; 32] {
 }
 
 impl RowProof {
-    /// The digest of the state that it speaks of; nothing where it contradicts itself.
+    /// The digest of the state that it speaks of; nothing if it contradicts itself.
     #[must_use]
     pub fn state_digest(&self) -> Option<[u8; 32]> {
-        let place = hash(&[self.key.as_bytes()]);
+        let path = hash(&[self.key.as_bytes()]);
         let (last, above) = self.cells.split_last().filter(|_| self.cells.len() <= 64)?;
         for (depth, branch) in above.iter().enumerate() {
-            let child = child(branch, step(&place, depth))??;
+            let child = child(branch, step(&path, depth))??;
             (child == hash(&[&self.cells[depth + 1]])).then_some(())?;
         }
         let is_leaf = last.len() == LEAF_BYTES && last[0] == LEAF;
         let holds = if self.present {
             let salt = self.salt.as_slice().try_into().ok()?;
-            *last == [&[LEAF][..], &place, &commitment(salt, &self.value)].concat()
+            *last == [&[LEAF][..], &path, &commitment(salt, &self.value)].concat()
         } else if is_leaf {
-            last[1..33] != place
+            last[1..33] != path
         } else {
-            child(last, step(&place, above.len()))?.is_none()
+            child(last, step(&path, above.len()))?.is_none()
         };
         let rest = self.rest.as_slice().try_into().ok()?;
         (holds && (self.present || self.value.is_empty()))

@@ -22,11 +22,11 @@ const APPROVAL: &[u8; 12] = b"dctrl rules ";
 /// The request id of a node's approval of this protocol version: the approval can be
 /// found by it, even if it was ordered under a version that has no such action.
 #[must_use]
-pub fn approval(rules: u32) -> [u8; REQUEST_ID_BYTES] {
+pub fn approval(version: u32) -> [u8; REQUEST_ID_BYTES] {
     let mut id = [0; REQUEST_ID_BYTES];
     let (text, number) = id.split_at_mut(APPROVAL.len());
     text.copy_from_slice(APPROVAL);
-    number.copy_from_slice(&rules.to_be_bytes());
+    number.copy_from_slice(&version.to_be_bytes());
     id
 }
 
@@ -37,10 +37,10 @@ mod tests {
 
     #[test]
     fn what_is_released_gets_no_other_action() {
-        let of = |rules| {
+        let of = |version| {
             ACTIONS
                 .iter()
-                .filter(|one| one.since_rules == rules)
+                .filter(|one| one.since_rules == version)
                 .count()
         };
         assert_eq!(

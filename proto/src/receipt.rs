@@ -3,7 +3,7 @@
 //! The block's own frame (topic `block`) names one digest over the digests of
 //! all receipts that are kept for ever, in the order of their action ids. Who
 //! holds a receipt, that list and the certified frame needs to trust no node.
-//! The list is 32 bytes an action; blocks are small, and where they are not
+//! The list is 32 bytes an action; blocks are small, and if they are not
 //! nobody who waits for one answer needs to ask for the proof.
 
 use ring::digest::{Context, SHA256, digest};
@@ -21,7 +21,7 @@ pub fn receipt_digest(encoded_receipt: &[u8]) -> [u8; 32] {
 }
 
 /// What [`BlockApplied::receipts`](crate::v1::BlockApplied::receipts) says of
-/// the receipts with these digests, in this order; nothing where there is none.
+/// the receipts with these digests, in this order; nothing if there is none.
 #[must_use]
 pub fn receipts_digest<'d>(digests: impl IntoIterator<Item = &'d [u8; 32]>) -> Vec<u8> {
     let mut digests = digests.into_iter().peekable();

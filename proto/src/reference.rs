@@ -37,7 +37,7 @@ pub struct Message {
 /// A field of a message.
 #[derive(Clone, Debug, Serialize)]
 pub struct Field {
-    /// Such as `machine_id`, or `price.price_sats` where one of several is meant.
+    /// Such as `machine_id`, or `price.price_sats` if one of several is meant.
     pub name: String,
     /// Such as `uint32` or `list of Outpoint`.
     pub kind: String,

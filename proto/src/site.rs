@@ -45,7 +45,7 @@ impl CallerReply {
         self.roles.iter().any(|role| is_admin_role(role))
     }
 
-    /// Whether to offer them an action at a place, which may be none of the `sites`. The ledger
+    /// Whether to offer them an action at a location, which may be none of the `sites`. The ledger
     /// decides.
     #[must_use]
     pub fn may(&self, action: &Description, site_id: &SiteId, sites: &[Site]) -> bool {

@@ -56,7 +56,7 @@ pub fn to_status(refusal: &Refusal) -> Status {
     Status::with_details(code, refusal.to_string(), details.encode_to_vec().into())
 }
 
-/// The refusal that a status carries; none where the failure is not a
+/// The refusal that a status carries; none if the failure is not a
 /// refusal of ours, such as a lost connection or a passed deadline.
 #[must_use]
 pub fn from_status(status: &Status) -> Option<Refusal> {

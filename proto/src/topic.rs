@@ -43,7 +43,7 @@ pub fn fits_any(patterns: &[String], topic: &str) -> bool {
     patterns.is_empty() || patterns.iter().any(|pattern| meets(pattern, topic))
 }
 
-/// Whether a pattern fits a topic, or one of those that begin so where it ends in `.`.
+/// Whether a pattern fits a topic, or one of those that begin so if it ends in `.`.
 #[must_use]
 pub fn meets(pattern: &str, topic: &str) -> bool {
     let mut segments = topic.split('.');
@@ -122,7 +122,7 @@ pub fn wire_within(prefix: &[u8], granted: &[String]) -> Vec<Vec<u8>> {
     granted.iter().filter_map(narrower).collect()
 }
 
-/// The topic on which a subscriber is told what it may not have. No frame of the
+/// The topic on which a subscriber learns what it may not have. No frame of the
 /// federation has it.
 #[must_use]
 pub fn own(curve_key: &[u8; 32]) -> String {

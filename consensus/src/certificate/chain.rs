@@ -10,7 +10,7 @@
 //! however many signed: keys that were removed may fall into any hands.
 //!
 //! Deliberately absent: fetching and keeping. A chain in bytes is what its
-//! holder trusts, so it must come from the holder's own disk.
+//! reader trusts, so it must come from the reader's own disk.
 
 use std::collections::VecDeque;
 
@@ -307,7 +307,7 @@ impl RosterChain {
         bytes
     }
 
-    /// Reads a chain that this holder has written.
+    /// Reads a chain that this program has written itself.
     ///
     /// # Errors
     /// If the bytes are damaged or no chain.

@@ -59,7 +59,7 @@ impl Core {
         }
     }
 
-    /// Whether a transaction is in the graph that has no place in the order,
+    /// Whether a transaction is in the graph that has no position in the order,
     /// apart from those in the events to be `ignored`.
     fn unordered(&self, front: &Front, ignored: impl Fn(Slot) -> bool) -> bool {
         let mut payload = self.epoch.order.payload().iter();
@@ -67,7 +67,7 @@ impl Core {
     }
 
     /// Whether honest nodes build on the event. One of a forker that nobody
-    /// names stays unordered for ever, and must keep nobody awake; but where
+    /// names stays unordered for ever, and must keep nobody awake; but if
     /// one of the others named it, they cannot come to an end without us.
     fn will_be_ordered(&self, front: &Front, slot: Slot) -> bool {
         !self
@@ -104,7 +104,7 @@ impl Core {
             // As many of its own as a layer takes: others must go on first.
             Err(RefusalReason::LayerFull) => return self.pool.put_back(transactions),
             Err(_) => {
-                // Only where the disk was exchanged: another branch of this node's
+                // Only if the disk was exchanged: another branch of this node's
                 // own chain is below what it would build on.
                 self.pool.put_back(transactions);
                 self.stop = Some(Stop::Amnesia);

@@ -69,7 +69,7 @@ pub(super) struct Epoch {
     ordered_bytes: usize,
     /// The block that ends the epoch; nothing is ordered behind it.
     pub(super) sealed_by: Option<u64>,
-    /// The members from the next epoch on, where they change.
+    /// The members from the next epoch on, if they change.
     pub(super) next_roster: Option<Roster>,
     /// Own transactions in blocks that came behind the sealing one.
     void: Vec<Bytes>,
@@ -155,7 +155,7 @@ impl Epoch {
         !self.fetched.is_empty() && event.transactions().iter().all(known)
     }
 
-    /// Counts an ordered block; true where the epoch has had its share.
+    /// Counts an ordered block; true if the epoch has had its share.
     fn is_full(&mut self, round: u64, bytes: usize, config: &Config) -> bool {
         self.ordered_bytes += bytes;
         round >= config.limits.seal_layers || self.ordered_bytes >= config.limits.seal_bytes
@@ -200,7 +200,7 @@ impl Core {
         }
     }
 
-    /// Begins the next epoch where the block just certified seals this one.
+    /// Begins the next epoch if the block just certified seals this one.
     pub(super) fn turn(&mut self, header: &BlockHeader) {
         if self.epoch.sealed_by != Some(header.index) {
             return;

@@ -14,7 +14,7 @@ use crate::interface::{Output, Recipient, RefusalReason};
 use crate::message::{BlockRequest, Blocks, Message};
 
 impl Core {
-    /// Asks for blocks where that is due, and says when it is due again.
+    /// Asks for blocks if that is due, and says when it is due again.
     pub(super) fn fetch_due(&mut self) -> Option<Timestamp> {
         // Whoever diverged would find that out again with every answer.
         if self.stop == Some(Stop::Diverged) {

@@ -123,7 +123,7 @@ impl Core {
         self.held.extend(signatures);
     }
 
-    /// Sends own signatures that waited for an own event where none will come,
+    /// Sends own signatures that waited for an own event if none will come,
     /// or none has come; else says until when they wait.
     pub(super) fn held_due(&mut self) -> Option<Timestamp> {
         if self.held.is_empty() {

@@ -153,7 +153,7 @@ impl Core {
         restore::restore(config, signer, records, executed, now)
     }
 
-    /// From the next epoch on this node speaks from that disk, where the roster
+    /// From the next epoch on this node speaks from that disk, if the roster
     /// names it. For a disk that proved to be older than what was sent from it
     /// ([`Output::Amnesia`]): as another one it may ask for its seat again.
     pub fn speak_from(&mut self, instance: u64) {
@@ -178,7 +178,7 @@ impl Core {
     }
 
     /// Whether an own event waits until its record is synced. Everything else
-    /// may be synced with it where one is expected.
+    /// may be synced with it if one is expected.
     #[must_use]
     pub fn event_awaits_sync(&self) -> bool {
         let is_event = |(_, unsent): &(u64, Unsent)| matches!(unsent, Unsent::Event(_));

@@ -92,7 +92,7 @@ impl Core {
 
     fn request_ranges(&mut self, requests: &mut BTreeMap<NodeIndex, Request>) {
         for creator in self.epoch.roster().indices() {
-            // A forker's events are taken only where someone names them, by id.
+            // A forker's events are taken only if someone names them, by id.
             if self.epoch.forkers.contains(creator) {
                 self.epoch.repair.forget(creator);
                 continue;

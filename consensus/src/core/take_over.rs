@@ -1,4 +1,4 @@
-//! The state of a seal: served to others, and taken over where this node is too
+//! The state of a seal: served to others, and taken over if this node is too
 //! far behind to fetch blocks.
 //!
 //! The state becomes the present one together with the record that begins the

@@ -41,7 +41,7 @@ pub struct PreparedKey {
 }
 
 impl PreparedKey {
-    /// Computes the point; `None` where the bytes encode none. As ZIP-215 has
+    /// Computes the point; `None` if the bytes encode none. As ZIP-215 has
     /// it, every encoding of every point is taken: see
     /// [`acceptable_key`](super::acceptable_key) for what may be registered.
     #[must_use]
@@ -61,7 +61,7 @@ impl PreparedKey {
 #[derive(Debug, Clone)]
 pub struct Check {
     key: PreparedKey,
-    /// `None` where the signature's bytes are no signature.
+    /// `None` if the signature's bytes are no signature.
     parts: Option<Parts>,
 }
 

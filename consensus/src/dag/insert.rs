@@ -129,7 +129,7 @@ impl Dag {
         }
     }
 
-    /// What follows from the event's ancestry. Fails where a parent is missing
+    /// What follows from the event's ancestry. Fails if a parent is missing
     /// or not what the event says.
     fn derive(&self, event: Event) -> Result<Vertex, RefusalReason> {
         let header = event.header();

@@ -45,7 +45,7 @@ pub(crate) struct Vertex {
     pub(crate) forked: NodeSet,
     /// The longest path to an event without parents.
     pub(crate) lamport: u64,
-    /// One more than the parents' highest layer m where the ancestors hold
+    /// One more than the parents' highest layer m if the ancestors hold
     /// layer-m events of a quorum, else m; 0 without parents.
     pub(crate) layer: u64,
     /// Creators with an event of this layer among the ancestors and the event.

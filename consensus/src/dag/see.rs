@@ -48,7 +48,7 @@ impl Dag {
         events[events.partition_point(|&event| !self.ancestor(event, y))]
     }
 
-    /// The highest event of the creator that x sees; `None` for none, and where
+    /// The highest event of the creator that x sees; `None` for none, and if
     /// x knows a fork of the creator.
     pub(crate) fn top(&self, x: Slot, creator: NodeIndex) -> Option<Slot> {
         let vertex = self.vertex(x);
@@ -81,7 +81,7 @@ impl Dag {
                 (known, step) = (probe, step * 2);
             };
             low += branch.events[low..known].partition_point(|&event| !self.ancestor(event, x));
-            // Only where the whole branch descends from x may the line before
+            // Only if the whole branch descends from x may the line before
             // the fork hold an earlier one.
             let first = branch.events[low];
             match self.vertex(first).self_parent {

@@ -2,7 +2,7 @@
 //!
 //! - Voters of the first step vote yes on the candidates that they see.
 //! - A later voter takes the majority of the votes of the step before that it
-//!   strongly sees, a tie being yes, and decides where a quorum of them agrees.
+//!   strongly sees, a tie being yes, and decides if a quorum of them agrees.
 //! - In a coin step nobody decides; a voter keeps what a quorum of them says,
 //!   and else tosses the coin in its event.
 //!
@@ -258,7 +258,7 @@ impl Ballot {
         said
     }
 
-    /// Those elected: one per creator, the one with the lowest id where twins
+    /// Those elected: one per creator, the one with the lowest id if twins
     /// are, ascending by id.
     pub(super) fn judges(&self, dag: &Dag) -> Vec<Slot> {
         let elected = self.candidates.iter();

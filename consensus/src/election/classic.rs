@@ -1,7 +1,7 @@
 //! The classic profile: the published hashgraph.
 //!
 //! - An event's round is r, the highest of its parents' (0 without parents),
-//!   or r+1 where it strongly sees round-r witnesses of a quorum of creators.
+//!   or r+1 if it strongly sees round-r witnesses of a quorum of creators.
 //! - A witness is its chain's first event in a round, if its creator counts in
 //!   that round.
 //! - The candidates of round r are its witnesses; the voters of step k are the
@@ -10,7 +10,7 @@
 //! - A round is done when all its witnesses are decided and a witness two
 //!   rounds later is known.
 //!
-//! One rule is sharper than the paper's: where a fork has blinded a witness so
+//! One rule is sharper than the paper's: if a fork has blinded a witness so
 //! that it no longer strongly sees a quorum itself, it counts the votes that
 //! the ancestor which brought it into its round strongly sees. So each voter
 //! counts a quorum, which the proof of agreement needs.
@@ -57,7 +57,7 @@ pub(super) struct Classic {
 struct Round {
     witnesses: Firsts,
     /// Per witness: whose votes of the round before it counts, with weights.
-    /// Empty where that round was done already.
+    /// Empty if that round was done already.
     counts: Vec<Vec<(usize, u32)>>,
     ballot: Ballot,
 }

@@ -13,7 +13,7 @@
 //! - L is closed when all its known candidates are decided and no unknown one
 //!   can be elected: a V2 is known, or the shortcut says so.
 //!
-//! The shortcut, where `unanimity` is on: known V1 of all creators but weight u
+//! The shortcut, if `unanimity` is on: known V1 of all creators but weight u
 //! say the same about a candidate. Every V2 anywhere counts V1 of weight s >= Q,
 //! at most F + u of which say otherwise: u by what is not known or says so, and
 //! F by the twins of liars. Yes stands if 2(F + u) <= Q, for a tie is yes, and
@@ -198,7 +198,7 @@ impl Layer {
         self.steps[step - 1].admit(dag, slot);
     }
 
-    /// Decides what the first votes show, where that counts, and closes the
+    /// Decides what the first votes show, if that counts, and closes the
     /// layer if nothing is left to be decided.
     fn settle(&mut self, dag: &Dag, unanimity: bool, tally: &mut Tally) {
         let unknown_is_no = unanimity && self.shortcut(dag, tally);
@@ -209,7 +209,7 @@ impl Layer {
         }
     }
 
-    /// Decides what enough first votes say; true where they are enough to say
+    /// Decides what enough first votes say; true if they are enough to say
     /// no about a candidate that is unknown here, which none of them knows.
     fn shortcut(&mut self, dag: &Dag, tally: &mut Tally) -> bool {
         let Some(voters) = self.steps.first() else {

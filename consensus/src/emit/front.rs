@@ -15,7 +15,7 @@ pub(crate) struct Front {
     own: Option<Slot>,
     /// Of every other creator that is not known to fork, ascending by creator.
     tips: Vec<Slot>,
-    /// By node: the layer of its last event. `None` where there is none.
+    /// By node: the layer of its last event. `None` if there is none.
     layers: Vec<Option<u64>>,
     /// Who could be waited for: the others that are not known to fork.
     others: NodeSet,
@@ -70,7 +70,7 @@ impl Front {
         }
     }
 
-    /// Where an event made now goes one layer on: by node, whether it has
+    /// If an event made now goes one layer on: by node, whether it has
     /// reached the layer that this node leaves.
     pub(crate) fn in_time(&self) -> Option<Vec<bool>> {
         let left = self.own_layer.filter(|own| own + 1 == self.next_layer)?;

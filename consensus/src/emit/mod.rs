@@ -146,7 +146,7 @@ impl Emit {
     }
 
     /// An own event is made. `advanced` says for each peer whether it had
-    /// reached the layer that this node leaves; `None` where it leaves none.
+    /// reached the layer that this node leaves; `None` if it leaves none.
     pub(crate) fn created(&mut self, now: Timestamp, advanced: Option<&[bool]>) {
         if let (Some(in_time), Some(created_at)) = (advanced, self.created_at) {
             let mut all = true;

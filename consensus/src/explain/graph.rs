@@ -16,7 +16,7 @@ pub const GRAPH_EVENTS_MAX: usize = 100_000;
 pub struct Graph {
     /// Who takes part, in the order of the columns of a drawing.
     pub validators: Vec<Validator>,
-    /// Who counts from which round on; empty where all always do.
+    /// Who counts from which round on; empty if all always do.
     pub sets: Vec<ValidatorSet>,
     /// The events. Parents may be listed before or after their children.
     pub events: Vec<GraphEvent>,
@@ -50,7 +50,7 @@ pub struct GraphEvent {
     /// The id of the validator that made it.
     pub creator: u64,
     /// Its position in its creator's chain, from 0; follows from the parents
-    /// where it is not given.
+    /// if it is not given.
     pub index: Option<u64>,
     /// The event before in its creator's chain.
     pub self_parent: Option<String>,
@@ -58,7 +58,7 @@ pub struct GraphEvent {
     pub other_parents: Vec<String>,
     /// What it carries, for the blocks to name.
     pub transactions: Vec<String>,
-    /// Its creator's clock. Where it is not given: a millisecond after the
+    /// Its creator's clock. If it is not given: a millisecond after the
     /// latest parent, 0 without parents.
     pub timestamp_ms: Option<u64>,
 }
@@ -71,7 +71,7 @@ pub struct Variant {
     /// The coins of events by name; one that is not here says yes.
     pub coin_bits: BTreeMap<String, bool>,
     /// Babble's rule: an event is received in a round after its own, and only
-    /// where the judges are a quorum.
+    /// if the judges are a quorum.
     pub received_needs_supermajority: bool,
 }
 

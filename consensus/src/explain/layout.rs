@@ -84,7 +84,7 @@ pub(super) fn layout(graph: &Graph, explanation: &Explanation) -> Layout {
     }
 }
 
-/// The branch of each event within its column: its self-parent's where it is
+/// The branch of each event within its column: its self-parent's if it is
 /// the first to continue that, else the first branch that ends below it.
 fn branches(graph: &Graph, row: impl Fn(usize) -> usize) -> Vec<usize> {
     let by_id: BTreeMap<&str, usize> = (0..)

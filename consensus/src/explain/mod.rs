@@ -8,7 +8,7 @@
 //! layer), since a published graph may hold them.
 //!
 //! [`notation`] reads and [`draw_text`] writes graphs as text, [`draw_svg`]
-//! draws them. All output is a function of the graph alone; where events are
+//! draws them. All output is a function of the graph alone; if events are
 //! equal in all times, their order follows from their names and contents,
 //! never from their position in the file.
 //!

@@ -1,7 +1,7 @@
 //! Graphs as text, one event a line: the notation of tests, dumps and tools.
 //!
 //! ```text
-//! nodes: A B C*2 D              weights where they are not 1
+//! nodes: A B C*2 D              weights if they are not 1
 //! rules: layered direct         or classic, received, unanimity, coin=4, supermajority
 //! from 3: A B C                 who counts from round 3 on
 //! A0: []

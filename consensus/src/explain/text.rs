@@ -103,7 +103,7 @@ struct Drawn<'a> {
     by_id: BTreeMap<&'a str, usize>,
 }
 
-/// The events' own names where all are of the notation, else creator and
+/// The events' own names if all are of the notation, else creator and
 /// position in the chain, with a tick for each twin before.
 fn drawn_names(graph: &Graph) -> Drawn<'_> {
     let by_id: BTreeMap<&str, usize> = (0..)

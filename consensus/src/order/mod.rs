@@ -33,13 +33,13 @@ pub(crate) enum Floor {
     /// One judge is enough, as in the paper.
     One,
     /// A quorum, except behind a round that was passed over for that reason:
-    /// so the times stay in honest hands, and nobody holds up the order.
+    /// so honest nodes determine the times, and nobody holds up the order.
     QuorumOnce,
     /// Always a quorum, as some published implementations have it.
     Quorum,
 }
 
-/// An event with its consensus time, in its place in the order.
+/// An event with its consensus time, at its position in the order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Ordered {
     pub(crate) slot: Slot,
@@ -72,7 +72,7 @@ pub(crate) struct Order {
 
 impl Order {
     /// The order of an epoch's graph that follows a block of this index, whose last
-    /// transaction has this time; 0 and 0 where there is none.
+    /// transaction has this time; 0 and 0 if there is none.
     pub(crate) fn starting_at(
         ordering: &Ordering,
         epoch: u64,
@@ -136,14 +136,14 @@ impl Order {
         self.last_index
     }
 
-    /// Receives what a done round receives. `None` where that carries nothing.
+    /// Receives what a done round receives. `None` if that carries nothing.
     pub(crate) fn receive(&mut self, dag: &Dag, round: u64, judges: &[Slot]) -> Option<Block> {
         let ordered = self.receive_events(dag, dag.weights(), judges, |_| true);
         self.block(dag, round, &ordered)
     }
 
     /// The events that a done round receives, in order. `weights` are those of
-    /// the round, which differ from the graph's where nodes change within it.
+    /// the round, which differ from the graph's if nodes change within it.
     /// Of a chain, `admits` refuses no event above which it admits one.
     pub(crate) fn receive_events(
         &mut self,

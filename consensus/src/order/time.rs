@@ -2,7 +2,7 @@
 //!
 //! Received order. For each judge, an event has the time of the judge's
 //! earliest self-ancestor that descends from it. Its consensus time is the
-//! lower median of these, by the judges' weights. Where few judges are left,
+//! lower median of these, by the judges' weights. If few judges are left,
 //! liars might be the upper half: so the time is lowered to one that judges of
 //! weight F + 1 reach, of whom one is honest; if there are not even so many
 //! judges, the time is that of the transaction before. (The published rules
@@ -99,7 +99,7 @@ pub(super) fn by_clamp(
 }
 
 /// The highest time such that judges of at least this weight have it or a later
-/// one; 0 where there are not so many. `times` ascend.
+/// one; 0 if there are not so many. `times` ascend.
 fn reached_by(times: &[(Timestamp, u32)], weight: u32) -> Timestamp {
     let mut reached = 0;
     for &(time, of_judge) in times.iter().rev() {

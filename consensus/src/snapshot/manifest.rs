@@ -88,7 +88,7 @@ impl StateManifest {
         encoded_digest(&self.encode())
     }
 
-    /// The length of a chunk, bytes; nothing where there is none.
+    /// The length of a chunk, bytes; nothing if there is none.
     #[must_use]
     pub fn chunk_length(&self, index: u32) -> Option<usize> {
         let length = u64::from(self.chunk_bytes);

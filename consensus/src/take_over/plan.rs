@@ -312,7 +312,7 @@ impl Plan {
         Ok(Install::Begin(manifest))
     }
 
-    /// Takes what the driver says; false where the chunks are not the state.
+    /// Takes what the driver says; false if the chunks are not the state.
     pub(super) fn progress(&mut self, progress: &InstallProgress) -> bool {
         match (progress, &mut self.stage) {
             (InstallProgress::Begun { missing }, Stage::Opening(manifest)) => {

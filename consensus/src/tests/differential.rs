@@ -40,7 +40,7 @@ impl Met {
     }
 }
 
-/// Compares everything; `what` names the graph where they differ.
+/// Compares everything; `what` names the graph in which they differ.
 fn compare(weights: &[u32], ordering: Ordering, drawing: &Drawing, what: &str) -> Met {
     let events: Vec<Event> = drawing
         .events

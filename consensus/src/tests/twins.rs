@@ -97,7 +97,7 @@ impl Process {
     }
 
     /// The parents that an own event would have: the last known event of each
-    /// creator of whom no fork is known, and one branch where it is.
+    /// creator of whom no fork is known, and one branch if it is.
     fn parents(&self, chance: &mut Chance) -> Vec<Slot> {
         let dag = &self.engine.dag;
         let own = self.own.and_then(|own| dag.find(&own));

@@ -39,7 +39,7 @@ fn wiped(lies: &[(usize, Lie)]) -> Federation {
     federation
 }
 
-/// Of these, the one that is asked first where one alone is asked.
+/// Of these, the one that is asked first if one alone is asked.
 fn first_asked(nodes: impl Iterator<Item = usize>) -> usize {
     nodes.min_by_key(|node| key(*node)).unwrap()
 }
@@ -61,7 +61,7 @@ fn is_back(federation: &mut Federation, node: usize) {
 }
 
 #[test]
-fn a_wiped_node_takes_over_the_state_of_a_seal_where_its_peers_have_pruned() {
+fn a_wiped_node_takes_over_the_state_of_a_seal_if_its_peers_have_pruned() {
     let mut federation = wiped(&[]);
     federation.wipe(3);
     federation.run(10 * SECOND);

@@ -15,7 +15,7 @@ use crate::identity::{machine_records, visibility};
 /// Whose inbox it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Owner {
-    /// What is theirs, and what is written to them; nothing that they see by an office.
+    /// What is theirs, and what is written to them; nothing that they see as an officer.
     Member(MemberId),
     /// What its staff sees, with the sites below it.
     Site(SiteId),
@@ -143,7 +143,7 @@ impl Owner {
             (Self::Member(_), _) => false,
             (Self::Machine(id), _) => machine_id == Some(id),
             (Self::Site(id), _) => {
-                let places = match (event, audience, machine_id) {
+                let locations = match (event, audience, machine_id) {
                     (Event::Site(it), ..) => it.site.iter().map(|site| site.id.clone()).collect(),
                     (Event::Club(it), ..) => vec![it.site_id.clone()],
                     (_, _, Some(id)) => machine_records::find(state, &id.into())
@@ -156,9 +156,9 @@ impl Owner {
                     }
                     _ => Vec::new(),
                 };
-                places
+                locations
                     .iter()
-                    .any(|place| sites::lineage(state, place).any(|site| site.id == *id))
+                    .any(|location| sites::lineage(state, location).any(|site| site.id == *id))
             }
         }
     }

@@ -18,7 +18,7 @@ fn no_two_tables_share_a_key() {
 }
 
 #[test]
-fn no_two_sources_of_facts_have_a_number() {
+fn no_two_sources_of_records_have_a_number() {
     let sources = FEATURES.iter().flat_map(|feature| feature.records);
     let mut numbers: Vec<u8> = sources.map(|source| source.number).collect();
     numbers.sort_unstable();

@@ -49,7 +49,7 @@ pub trait Application {
     fn durable(&mut self, height: u64, notice: Self::Notice);
 
     /// Where the nodes of the present roster are, in the state at its
-    /// beginning; `None` where the application does not know.
+    /// beginning; `None` if the application does not know.
     fn peers(&self, _state: &dyn StateRead) -> Option<Vec<Self::Peer>> {
         None
     }
@@ -77,7 +77,7 @@ pub struct Execution<N> {
     pub outputs: Vec<Vec<u8>>,
     /// The digest of the state with the changes.
     pub state_digest: Digest,
-    /// The members from the next epoch on, where the block changes them.
+    /// The members from the next epoch on, if the block changes them.
     pub next_roster: Option<Roster>,
     /// Positions of the transactions that the block had no room for. The node whose event carried
     /// one submits it again.

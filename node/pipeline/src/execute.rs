@@ -105,7 +105,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         }
     }
 
-    /// Another epoch: peers' messages are checked by its roster, and where that
+    /// Another epoch: peers' messages are checked by its roster, and if that
     /// is another one, the nodes behind it are the peers from now on.
     pub(crate) fn begin(&mut self, around: &mut W, epoch: EpochStart) {
         let changed = epoch.roster.number != self.roster.number;

@@ -14,7 +14,7 @@ pub trait History {
     fn height(&self) -> Result<u64, Self::Error>;
 
     /// The first height whose block is kept; more than [`History::height`]
-    /// where the state was just taken over from peers.
+    /// if the state was just taken over from peers.
     ///
     /// # Errors
     /// See [`History::height`].

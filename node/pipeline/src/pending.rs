@@ -2,7 +2,7 @@
 //!
 //! A sync costs as much as everything else in a layer together, so one serves
 //! all: what others wait for less urgently than for an own event goes with
-//! that event where one is on its way, and alone only a short while later.
+//! that event if one is on its way, and alone only a short while later.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ const EVENT_WAIT: Duration = Duration::from_millis(1);
 const LAZY_WAIT: Duration = Duration::from_millis(50);
 const LAZY_BYTES_MAX: usize = 1 << 20;
 
-/// Where a sync can be so quick, the bytes take the time, and so many are written while the rest of
+/// If a sync can be so quick, the bytes take the time, and so many are written while the rest of
 /// the layer comes.
 const QUICK_SYNC: Duration = Duration::from_micros(1500);
 const QUICK_BYTES_MAX: usize = 192 << 10;
@@ -53,7 +53,7 @@ impl SyncTime {
         }
     }
 
-    /// How long a block waits for an own event; not at all where none is to be expected soon.
+    /// How long a block waits for an own event; not at all if none is to be expected soon.
     pub(crate) fn event_wait(&self, event_comes: bool) -> Duration {
         if event_comes {
             EVENT_WAIT + self.usual

@@ -12,7 +12,7 @@ use crate::{
     pending::{Pending, SyncTime},
 };
 
-/// Longest sleep where nothing waits.
+/// Longest sleep if nothing waits.
 pub(crate) const IDLE_WAIT: Duration = Duration::from_secs(60);
 
 /// What is the same as long as the node runs.
@@ -89,7 +89,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         &self.core
     }
 
-    /// From the next epoch on the node speaks from this disk, where the roster
+    /// From the next epoch on the node speaks from this disk, if the roster
     /// names it.
     pub fn speak_from(&mut self, instance: u64) {
         self.core.speak_from(instance);
@@ -118,7 +118,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         self.now
     }
 
-    /// Wakes the core where its time has come.
+    /// Wakes the core if its time has come.
     pub fn take_time(&mut self, around: &W, outputs: &mut Vec<Output>) {
         let now = self.now(around);
         if self.wake_at.is_some_and(|at| at <= now) {

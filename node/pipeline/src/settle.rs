@@ -62,8 +62,8 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         self.sync_time.event_wait(self.core.expects_event())
     }
 
-    /// Hands the batch to the disk where the disk is free and the batch is due;
-    /// with `all` anything that is in it. False where it stays.
+    /// Hands the batch to the disk if the disk is free and the batch is due;
+    /// with `all` anything that is in it. False if it stays.
     pub(crate) fn keep(&mut self, around: &mut W, all: bool) -> Result<bool, A::Error> {
         let goes = self.in_flight.is_none() && self.filling.any && (all || self.is_due(around));
         if goes {

@@ -103,7 +103,7 @@ fn of_field(field: &FieldDescriptorProto) -> Value {
 fn of_enum(names: &EnumDescriptorProto) -> Value {
     let values = names.value.iter().map(|value| {
         let name = spelt(&value.name().to_lowercase());
-        // The generated types leave the name of the enum out where it comes first.
+        // The generated types leave the name of the enum out if it comes first.
         let short = name.strip_prefix(names.name());
         let short = short.filter(|rest| rest.starts_with(|first: char| first.is_uppercase()));
         short.unwrap_or(&name).to_owned()
@@ -120,7 +120,7 @@ fn spelt(name: &str) -> String {
     name.split('_').map(word).collect()
 }
 
-/// With words for people, where there are any. They may also stand next to a reference.
+/// With words for people, if there are any. They may also stand next to a reference.
 fn described(mut schema: Value, doc: &str) -> Value {
     if !doc.is_empty() {
         schema["description"] = doc.into();

@@ -272,10 +272,10 @@ fn a_roster_keeps_its_bytes_in_its_frame() {
             ..RosterChange::default()
         }],
     };
-    let told = Event::Roster(RosterChanged {
+    let changed = Event::Roster(RosterChanged {
         roster: Some(roster),
     });
-    check("bus_body_roster", &frame_body(told).encode_to_vec());
+    check("bus_body_roster", &frame_body(changed).encode_to_vec());
     let proposal = NodeProposal {
         digest: vec![3; 32],
         change: Some(add),
@@ -288,12 +288,12 @@ fn a_roster_keeps_its_bytes_in_its_frame() {
             time_ms: 1_700_000_000_001,
         }],
     };
-    let told = Event::Proposal(ProposalChanged {
+    let changed = Event::Proposal(ProposalChanged {
         proposal: Some(proposal),
         state: ProposalState::Open.into(),
         detail: "x".into(),
     });
-    check("bus_body_proposal", &frame_body(told).encode_to_vec());
+    check("bus_body_proposal", &frame_body(changed).encode_to_vec());
 }
 
 fn genesis() -> Genesis {

@@ -64,7 +64,7 @@ impl Reference {
         verdict
     }
 
-    /// The fame of all witnesses of a done round; `None` where it is not done.
+    /// The fame of all witnesses of a done round; `None` if it is not done.
     pub(super) fn round_verdicts(&self, round: u64) -> Option<Vec<(usize, bool)>> {
         if self.witnesses(round + 2).is_empty() {
             return None;

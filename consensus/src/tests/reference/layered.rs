@@ -104,7 +104,7 @@ impl Reference {
             .then(|| 2 * (self.faults() + silent))
     }
 
-    /// All candidates of a closed layer; `None` where it is not closed.
+    /// All candidates of a closed layer; `None` if it is not closed.
     pub(super) fn layer_verdicts(&self, layer: u64) -> Option<Vec<(usize, bool)>> {
         let first = self.first_voters(layer);
         let mut steps: Vec<Vec<(usize, Vec<usize>)>> = Vec::new();

@@ -15,7 +15,7 @@ pub struct Parent {
     pub virtual_size: u64,
 }
 
-/// The child with which both together pay `terms.fee_rate`; none where the
+/// The child with which both together pay `terms.fee_rate`; none if the
 /// parent pays as much by itself. Of the terms, recipients do not matter: all
 /// goes to `change_index`. It never pays less than that rate for itself, since
 /// nodes would then have no reason to mine it with the parent.

@@ -93,7 +93,7 @@ impl fmt::Display for Key {
 /// The wallet.
 #[derive(Clone, Debug)]
 pub struct Wallet {
-    /// By [`Chain::step`]; without change where keys do not end in `/0/*`.
+    /// By [`Chain::step`]; without change if keys do not end in `/0/*`.
     chains: [Option<Descriptor<DescriptorPublicKey>>; 2],
     network: Network,
     threshold: usize,
@@ -185,7 +185,7 @@ impl Wallet {
     /// The address number `index` of a chain.
     ///
     /// # Panics
-    /// For an index from 2³¹ on, and for change where there is none.
+    /// For an index from 2³¹ on, and for change if there is none.
     #[must_use]
     pub fn address(&self, chain: Chain, index: u32) -> Address {
         self.derived(chain, index)
@@ -276,7 +276,7 @@ fn account(key: &DescriptorPublicKey) -> Option<Key> {
     })
 }
 
-/// The same keys with `/1/*`, where all of them end in `/0/*`.
+/// The same keys with `/1/*`, if all of them end in `/0/*`.
 fn change_keys(keys: &[DescriptorPublicKey]) -> Option<Vec<DescriptorPublicKey>> {
     let step = |chain: Chain| {
         DerivationPath::from(vec![ChildNumber::Normal {

@@ -16,7 +16,7 @@ pub struct PartialSignature {
     pub signature: ecdsa::Signature,
 }
 
-/// The signed transaction, where every input has `threshold` signatures. Of
+/// The signed transaction, if every input has `threshold` signatures. Of
 /// more, those of the first keys in the script's order are taken, so that the
 /// order in which they came does not matter. They must have been checked.
 #[must_use]

@@ -24,7 +24,7 @@ pub struct Recipient {
 /// What a transaction must do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Terms {
-    /// Nobody where everything goes back to the wallet.
+    /// Nobody if everything goes back to the wallet.
     pub recipients: Vec<Recipient>,
     /// Satoshi for 1000 virtual bytes.
     pub fee_rate: u64,
@@ -139,7 +139,7 @@ pub fn plan(wallet: &Wallet, coins: &[Coin], terms: &Terms) -> Result<Plan, Plan
     plan_over(wallet, &[], coins, terms)
 }
 
-/// Pays `terms` from all of `must`, and from `coins` where that is too little:
+/// Pays `terms` from all of `must`, and from `coins` if that is too little:
 /// the result shares its inputs with whatever spends `must`.
 ///
 /// # Errors
@@ -258,7 +258,7 @@ struct Split {
 }
 
 impl Split {
-    /// None where the inputs do not suffice.
+    /// None if the inputs do not suffice.
     fn of(sizes: Sizes, inputs: usize, have: u64, pays: u64, terms: &Terms) -> Option<Self> {
         let rate = terms.fee_rate;
         let fee = |change: bool| {

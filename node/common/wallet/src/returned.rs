@@ -80,7 +80,7 @@ fn refused(place: impl Into<String>, field: &'static str) -> Deviation {
     }
 }
 
-/// Extended keys may be named where they are the wallet's own: every key of
+/// Extended keys may be named if they are the wallet's own: every key of
 /// an input is derived from one of them.
 fn same_globals(ordered: &Psbt, returned: &Psbt) -> Result<(), Deviation> {
     let known = |fingerprint: &Fingerprint| {

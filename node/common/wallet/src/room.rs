@@ -6,7 +6,7 @@
 //! more, the length of the value, and the value; an empty key ends each map.
 //! Each input brings
 //!
-//! - its place in the unsigned transaction,
+//! - its position in the unsigned transaction,
 //! - the output that it spends, the sighash type and the witness script, once,
 //! - for each key of the wallet its derivation and its signature.
 //!

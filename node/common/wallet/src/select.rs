@@ -26,7 +26,7 @@ pub(crate) struct Target {
     pub(crate) inputs_max: usize,
 }
 
-/// Which choice is taken where there are both.
+/// Which choice is taken if there are both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Order {
     /// One without change.
@@ -35,8 +35,8 @@ pub(crate) enum Order {
     LargestFirst,
 }
 
-/// The coins to spend; `None` where they do not suffice. With `must`, those are
-/// spent in any case, and more only where they do not suffice.
+/// The coins to spend; `None` if they do not suffice. With `must`, those are
+/// spent in any case, and more only if they do not suffice.
 pub(crate) fn select(
     must: &[Coin],
     coins: &[Coin],
@@ -106,7 +106,7 @@ fn branch_and_bound(coins: &[Worth], target: u64, slack: u64, room: usize) -> Op
     best.map(|(_, chosen)| chosen.iter().map(|at| coins[*at].coin).collect())
 }
 
-/// The largest coins until there is enough, change included where the room
+/// The largest coins until there is enough, change included if the room
 /// allows.
 fn largest_first(coins: &[Worth], target: u64, change: u64, room: usize) -> Option<Vec<Coin>> {
     let comfortable = target.saturating_add(change);

@@ -9,7 +9,7 @@ use bitcoin::{Psbt, PublicKey, Transaction, Witness, ecdsa};
 use crate::deviation::Deviation;
 use crate::finish::PartialSignature;
 
-/// All that `returned` has of them, where each holds and each key has one for
+/// All that `returned` has of them, if each holds and each key has one for
 /// every input.
 pub(crate) fn signatures(
     ordered: &Psbt,

@@ -7,7 +7,7 @@
 //!   the wallet that it asks its owner about;
 //! - each input's whole previous transaction (`PSBT_IN_NON_WITNESS_UTXO`), which
 //!   proves what the input is worth;
-//! - no sighash type where it says the default: Bitcoin Core refuses to sign by
+//! - no sighash type if it says the default: Bitcoin Core refuses to sign by
 //!   a field that it was not told itself.
 
 use std::collections::BTreeMap;

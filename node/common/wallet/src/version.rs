@@ -86,7 +86,7 @@ pub enum VersionError {
     Content(String),
 }
 
-/// Which version it says it is of, where its head can be read.
+/// Which version it says it is of, if its head can be read.
 pub(crate) fn version_of(bytes: &[u8]) -> Option<u32> {
     let head = Reader::open(bytes).ok()?.map("the head").ok()?;
     read_u32(&head, "the head", &VERSION).map_or(Some(0), |version| version.or(Some(0)))

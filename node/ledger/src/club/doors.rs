@@ -83,7 +83,7 @@ fn order(scope: &mut Scope<'_>, machine_id: &MachineId, nonce: u64, verdict: Ver
 }
 
 impl Entrance {
-    /// Unpaid dues, which may be those of another club, keep nobody from an office at this site.
+    /// Unpaid dues, which may be those of another club, do not lock out this site's officers.
     pub(crate) fn for_member(&self, state: &dyn StateRead, member_id: &MemberId) -> Verdict {
         let roles = rights::roles(state, member_id, &self.machine.site);
         if !self.machine.enabled {

@@ -39,7 +39,7 @@ pub trait Allowance {
 }
 
 /// Whether `action` would be carried out on `state`. `now_ms` is the node's
-/// own clock and serves for the expiry only, where consensus time is not later.
+/// own clock and serves for the expiry only, if consensus time is not later.
 ///
 /// # Errors
 /// The refusal that the action would end with.
@@ -156,7 +156,7 @@ fn measure(
 pub struct Admitted {
     /// The action's id.
     pub id: [u8; 32],
-    /// Its receipt, where it was applied before: there is nothing to submit.
+    /// Its receipt, if it was applied before: there is nothing to submit.
     pub already: Option<Receipt>,
     /// The member, machine or invitation that signed it, such as `member/alice`. `None` for a node.
     pub signer: Option<String>,

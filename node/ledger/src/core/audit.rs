@@ -46,7 +46,7 @@ impl Change<'_> {
         self.scope
     }
 
-    /// The row now; nothing where it went away.
+    /// The row now; nothing if it went away.
     pub(crate) fn now<M: Message + Default>(&self) -> Option<M> {
         self.value.map(|value| tables::decode(self.key, value))
     }

@@ -18,7 +18,7 @@ pub struct Applied {
     pub deferred: Vec<usize>,
     /// Units of work that the block took.
     pub work: u64,
-    /// The nodes from the next block on, exactly where this block changes
+    /// The nodes from the next block on, exactly if this block changes
     /// them: the block is the last of its epoch. All changes of the block are
     /// in it, remaining nodes keep their order, and its number is one more
     /// than that of the roster before.

@@ -41,7 +41,7 @@ const SIGNATURE_WORK: u64 = 50;
 const GROUP_WORK: u64 = 500_000;
 
 /// No further action of a signer starts once they have done this much in a block. The share is
-/// smaller where more than five signers of a group are in the block.
+/// smaller if more than five signers of a group are in the block.
 const SIGNER_WORK: u64 = 100_000;
 
 /// No further deadline of a queue fires once the queue has done this much in one pass.

@@ -111,7 +111,7 @@ pub(crate) struct Caller {
     pub(crate) action_id: [u8; 32],
     pub(crate) request_id: Vec<u8>,
     pub(crate) principal: Principal,
-    /// Where the signer is a member.
+    /// If the signer is a member.
     pub(crate) member: Option<Member>,
     /// The key that has signed.
     pub(crate) key: [u8; 32],

@@ -25,7 +25,7 @@ const SUSPENDED: &[u8] = b"suspended";
 pub(crate) struct Queue {
     /// The table of deadlines.
     pub(crate) table: &'static [u8],
-    /// The table that says when each thing is due, by its id; none where the thing
+    /// The table that says when each thing is due, by its id; none if the thing
     /// itself says it.
     pub(crate) times: Option<&'static [u8]>,
     /// Does what is due to the thing with this id, whose deadline is gone by then.

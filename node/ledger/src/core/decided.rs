@@ -54,7 +54,7 @@ pub(crate) fn require_running(view: &View<'_>, part: FederationPart) -> Result<(
 }
 
 /// Somebody has another key or other roles, by a right that the rules for payouts accept:
-/// where these name the person, they mean this record from now on.
+/// if these name the person, they mean this record from now on.
 pub(crate) fn follow(scope: &mut Scope<'_>, member: &Member) {
     let mut named = scope.view().genesis.members.iter();
     let named = named.any(|one| one.id == member.id);

@@ -7,7 +7,7 @@
 //! "A new paradigm for collision-free hashing" (1997); Lewi, Kim, Maykov and
 //! Weis, "Securing update propagation with homomorphic hashing" (2019).
 //!
-//! The accumulator itself is kept under [`keys::DIGEST`], which it does not cover. Where the
+//! The accumulator itself is kept under [`keys::DIGEST`], which it does not cover. If the
 //! state has a [tree](super::tree), the digest is that of the accumulator's and the tree's root.
 
 #[cfg(target_arch = "x86_64")]
@@ -199,7 +199,7 @@ impl StateDigest {
         (keys::DIGEST.to_vec(), self.sum.to_bytes())
     }
 
-    /// The digest of all entries; `None` where the accumulator among them is
+    /// The digest of all entries; `None` if the accumulator among them is
     /// not theirs, so that the next block would lead elsewhere.
     #[must_use]
     pub fn finish(self) -> Option<[u8; 32]> {

@@ -54,7 +54,7 @@ impl Unverified<'_> {
         })
     }
 
-    /// The action, if it is genuine. `verdict` is that on its claim, where it has one.
+    /// The action, if it is genuine. `verdict` is that on its claim, if it has one.
     pub(crate) fn judged(self, verdict: impl FnOnce() -> bool) -> Result<Envelope, Refusal> {
         let holds = match self.signature {
             Signature::Ed25519(_) => verdict(),

@@ -188,7 +188,7 @@ fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signature
     outcomes
 }
 
-/// Opens the envelopes; a refusal where one is not for this federation or not
+/// Opens the envelopes; a refusal if one is not for this federation or not
 /// genuine. Their signatures are judged together.
 pub(super) fn open(
     scope: &Scope<'_>,

@@ -1,4 +1,4 @@
-//! The rules of a state: its genesis, and what operators have decided since. Every block
+//! The policy of a state: its genesis, and what operators have decided since. Every block
 //! and every admission reads them, and hardly anything changes them.
 //!
 //! Each thread remembers the last ones by their bytes, with the wallet that

@@ -119,7 +119,7 @@ pub(crate) fn fresh(letter: char, caller: &Caller) -> String {
     format!("{letter}{}", hex::encode(&caller.action_id[..8]))
 }
 
-/// Refuses such an id where it is taken.
+/// Refuses such an id if it is taken.
 pub(crate) fn require_free(is_free: bool) -> Result<(), Refusal> {
     ensure(is_free, || {
         precond("id.taken", "Ask again with another request id.")

@@ -1,4 +1,4 @@
-//! The limits on money, with the standard values where the policy says nothing.
+//! The limits on money, with the standard values if the policy says nothing.
 
 use dctrl_proto::v1::{MoneyPolicy, Policy, Sats, SiteId};
 

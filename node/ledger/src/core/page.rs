@@ -98,8 +98,8 @@ pub(crate) fn from_id(table: &[u8], cursor: &str) -> Option<Vec<u8>> {
 
 /// Where a list goes on behind a page that ended between two rows.
 pub(crate) fn between(table: &[u8], cursor: &str) -> Option<Vec<u8>> {
-    let place = hex::decode(cursor.strip_prefix(BETWEEN)?).ok()?;
-    Some([table, &place].concat())
+    let boundary = hex::decode(cursor.strip_prefix(BETWEEN)?).ok()?;
+    Some([table, &boundary].concat())
 }
 
 /// A position behind `shown` and not behind `last`, which it does not name: the id of a
@@ -115,11 +115,11 @@ pub(crate) fn short_of(last: &[u8], shown: &[u8]) -> Vec<u8> {
 
 /// The cursor of a page that has looked as far as the key `last`, and shown up to `shown`.
 pub(crate) fn cursor_between(table: &[u8], last: &[u8], shown: &[u8]) -> String {
-    let place = short_of(last, shown);
-    format!("{BETWEEN}{}", hex::encode(&place[table.len()..]))
+    let boundary = short_of(last, shown);
+    format!("{BETWEEN}{}", hex::encode(&boundary[table.len()..]))
 }
 
-/// A page of the rows to keep. It may be short, with a cursor, where few of
+/// A page of the rows to keep. It may be short, with a cursor, if few of
 /// very many rows are kept.
 pub(crate) fn filtered<T>(
     state: &dyn StateRead,

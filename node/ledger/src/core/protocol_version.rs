@@ -24,7 +24,7 @@ pub(crate) fn at(state: &dyn StateRead, height: u64) -> u32 {
     while number > 0 {
         match state.get(&keys::protocol_version(number)) {
             Some(since) if since.as_slice() > &height.to_be_bytes()[..] => number -= 1,
-            // Where no row says since when, a number was skipped, or stood in the genesis.
+            // If no row says since when, a number was skipped, or stood in the genesis.
             None if number > genesis(state) => number -= 1,
             _ => return number,
         }

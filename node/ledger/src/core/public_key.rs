@@ -53,7 +53,7 @@ fn y_of(point: &[u8; 32]) -> [u8; 32] {
 pub(crate) fn is_canonical(point: &[u8; 32]) -> bool {
     let y = y_of(point);
     let is_high = y[31] == 0x7f && y[1..31] == [0xff; 30];
-    // y is below 2^255 - 19. Where it is 1 or -1, x is 0 and has no sign.
+    // y is below 2^255 - 19. If it is 1 or -1, x is 0 and has no sign.
     let is_signless = (is_high && y[0] == 0xec) || (y[0] == 1 && y[1..] == [0; 31]);
     (!is_high || y[0] < 0xed) && (!is_signless || y == *point)
 }

@@ -26,7 +26,7 @@ use crate::core::{keys, protocol_version, registry, tables};
 /// whoever asks in time learns of it: 1 h.
 pub const KEPT_MS: u64 = 60 * 60 * 1000;
 
-/// Rows that a block forgets at least, where they are due.
+/// Rows that a block forgets at least, if they are due.
 const FORGOTTEN_PER_BLOCK_MIN: usize = 256;
 
 /// Rows that a block forgets for each of its actions, so that what it adds is
@@ -76,7 +76,7 @@ pub(crate) fn find(state: &dyn StateRead, action_id: &[u8]) -> Option<Receipt> {
     tables::read(state, &keys::receipt(action_id))
 }
 
-/// Keeps how an action ended, and its request id where it was the first to use
+/// Keeps how an action ended, and its request id if it was the first to use
 /// it.
 pub(crate) fn keep(
     scope: &mut Scope<'_>,
@@ -86,10 +86,10 @@ pub(crate) fn keep(
 ) {
     scope.put(keys::receipt(&receipt.action_id), receipt);
     if !is_for_ever(&receipt.name, scope.protocol_version()) {
-        let place = keys::forgotten(forgotten_at_ms(expires_at_ms), &receipt.action_id);
+        let expiry_key = keys::forgotten(forgotten_at_ms(expires_at_ms), &receipt.action_id);
         // It comes and goes with the receipt, and there was none.
-        scope.overlay().know_absent(place.clone());
-        scope.put_bytes(place, request.as_deref().unwrap_or_default());
+        scope.overlay().know_absent(expiry_key.clone());
+        scope.put_bytes(expiry_key, request.as_deref().unwrap_or_default());
     }
     if let Some(request) = request {
         scope.put_bytes(request, &receipt.action_id);
@@ -99,25 +99,25 @@ pub(crate) fn keep(
 /// Forgets what is due by the block's time, the oldest first, as far as a block
 /// of so many actions has to.
 pub(crate) fn forget(scope: &mut Scope<'_>, actions: usize) {
-    let is_due = |place: &[u8], now_ms| keys::parse_forgotten(place).0 <= now_ms;
+    let is_due = |expiry_key: &[u8], now_ms| keys::parse_forgotten(expiry_key).0 <= now_ms;
     let first = scope.scan(keys::FORGOTTEN, None, 1);
     if !first
         .iter()
-        .any(|(place, _)| is_due(place, scope.time_ms()))
+        .any(|(expiry_key, _)| is_due(expiry_key, scope.time_ms()))
     {
         return;
     }
     let most = FORGOTTEN_PER_BLOCK_MIN + FORGOTTEN_PER_ACTION * actions;
-    for (place, request) in scope.scan(keys::FORGOTTEN, None, most) {
-        if !is_due(&place, scope.time_ms()) {
+    for (expiry_key, request) in scope.scan(keys::FORGOTTEN, None, most) {
+        if !is_due(&expiry_key, scope.time_ms()) {
             break;
         }
-        let (_, action_id) = keys::parse_forgotten(&place);
+        let (_, action_id) = keys::parse_forgotten(&expiry_key);
         scope.delete(keys::receipt(action_id));
         if !request.is_empty() {
             scope.delete(request);
         }
-        scope.delete(place);
+        scope.delete(expiry_key);
     }
 }
 

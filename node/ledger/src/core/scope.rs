@@ -35,7 +35,7 @@ pub(crate) struct Scope<'s> {
     outputs: Vec<Vec<u8>>,
     next_roster: Option<NodeRoster>,
     meter: Rc<Meter>,
-    /// Absent where no block is applied.
+    /// Absent if no block is applied.
     steps: Option<&'s mut Steps>,
 }
 
@@ -234,7 +234,7 @@ impl<'s> Scope<'s> {
         self.put_meta();
     }
 
-    /// The nodes from the next block on, where this one changes them.
+    /// The nodes from the next block on, if this one changes them.
     pub(crate) fn next_roster(&self) -> Option<NodeRoster> {
         self.next_roster.clone()
     }

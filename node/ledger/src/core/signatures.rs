@@ -1,6 +1,6 @@
 //! Whether keys signed what they are said to have signed.
 //!
-//! A signature is a pure fact: everyone who checks it by the rules of ZIP-215
+//! A signature is objective: everyone who checks it by the rules of ZIP-215
 //! comes to the same verdict, alone or in a batch. So the ledger says which
 //! claims it needs, all of a block at once, and whoever runs it may check them
 //! together, on many cores, or remember those that held before. [`OneByOne`]

@@ -17,13 +17,13 @@ pub trait StateRead {
     /// The value at `key`.
     fn get(&self, key: &[u8]) -> Option<Vec<u8>>;
 
-    /// The value at each key, where asking for all is cheaper than asking for each.
+    /// The value at each key, if asking for all is cheaper than asking for each.
     fn get_all(&self, keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
         keys.iter().map(|key| self.get(key)).collect()
     }
 
     /// At most `limit` entries whose key starts with `prefix`, ascending;
-    /// only keys greater than `after` where it is given.
+    /// only keys greater than `after` if it is given.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)>;
 
     /// The node's cache for queries and the height of this state, if it is a stored one.
@@ -32,7 +32,7 @@ pub trait StateRead {
     }
 }
 
-/// Changes to the state: a new value, or `None` where the key goes away.
+/// Changes to the state: a new value, or `None` if the key goes away.
 pub type ChangeSet = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
 
 /// A state in memory, for tests and the simulator.
@@ -130,7 +130,7 @@ impl StateRead for Changed<'_> {
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
         let changed: Vec<_> = reached(self.changes, prefix, after, limit).collect();
         // Each deletion hides at most one entry of the base, so that at least
-        // `limit` of these remain where the base has more.
+        // `limit` of these remain if the base has more.
         let hidden = changed.iter().filter(|(_, value)| value.is_none()).count();
         let below = self.base.scan(prefix, after, limit + hidden);
         if changed.is_empty() {

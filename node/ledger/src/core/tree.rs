@@ -39,7 +39,7 @@ impl Provable {
     }
 }
 
-/// Leaves' rows by their places; nothing for one that goes.
+/// Leaves' rows by their paths; nothing for one that goes.
 type Leaves = BTreeMap<[u8; 32], Option<Vec<u8>>>;
 
 fn provables() -> impl Iterator<Item = &'static Provable> {
@@ -61,7 +61,7 @@ fn cell(row: &[u8]) -> &[u8] {
     }
 }
 
-fn place_of(leaf: &[u8]) -> [u8; 32] {
+fn key_path_of(leaf: &[u8]) -> [u8; 32] {
     *leaf[1..].first_chunk().expect("a leaf has its place")
 }
 
@@ -69,8 +69,8 @@ fn salt_of(leaf: &[u8]) -> [u8; SALT_BYTES] {
     *leaf.last_chunk().expect("a leaf has its salt")
 }
 
-fn leaf(place: &[u8; 32], salt: &[u8; SALT_BYTES], value: &[u8]) -> Vec<u8> {
-    [&[LEAF][..], place, &commitment(salt, value), salt].concat()
+fn leaf(key_path: &[u8; 32], salt: &[u8; SALT_BYTES], value: &[u8]) -> Vec<u8> {
+    [&[LEAF][..], key_path, &commitment(salt, value), salt].concat()
 }
 
 /// Brings the tree in line with what the block has changed.
@@ -91,12 +91,12 @@ pub(crate) fn follow(scope: &mut Scope<'_>) {
     }
     let secret = digest::secret(scope);
     let leaves = keys.iter().map(|key| {
-        let (place, salt) = (hash(&[key]), hash(&[&secret, key]));
+        let (key_path, salt) = (hash(&[key]), hash(&[&secret, key]));
         (
-            place,
+            key_path,
             scope
                 .get(key)
-                .map(|value| leaf(&place, &salt_of(&salt), &value)),
+                .map(|value| leaf(&key_path, &salt_of(&salt), &value)),
         )
     });
     let leaves = leaves.collect();
@@ -135,7 +135,7 @@ fn update(scope: &mut Scope<'_>, key: Vec<u8>, mut leaves: Leaves) -> Option<Vec
         Some(branch) if branch[0] == BRANCH => branch_out(scope, &key, &branch[1..], leaves),
         before => {
             if let Some(leaf) = before {
-                leaves.entry(place_of(&leaf)).or_insert(Some(leaf));
+                leaves.entry(key_path_of(&leaf)).or_insert(Some(leaf));
             }
             leaves.retain(|_, leaf| leaf.is_some());
             if leaves.len() > 1 || depth == 0 {
@@ -164,11 +164,11 @@ fn branch_out(
     let children = children.chunks_exact(CHILD_BYTES);
     let mut children: BTreeMap<u8, Vec<u8>> = children.map(|one| (one[0], one.to_vec())).collect();
     let mut groups = BTreeMap::<u8, Leaves>::new();
-    for (place, leaf) in leaves {
+    for (key_path, leaf) in leaves {
         groups
-            .entry(step(&place, depth))
+            .entry(step(&key_path, depth))
             .or_default()
-            .insert(place, leaf);
+            .insert(key_path, leaf);
     }
     for (step, group) in groups {
         match update(scope, below(step), group) {
@@ -191,8 +191,8 @@ fn branch_out(
     )
 }
 
-/// The rows of the cells on the way to a place.
-fn way(state: &dyn StateRead, place: &[u8; 32]) -> Vec<Vec<u8>> {
+/// The rows of the cells along a path.
+fn way(state: &dyn StateRead, key_path: &[u8; 32]) -> Vec<Vec<u8>> {
     let (mut key, mut rows) = (CELLS.to_vec(), Vec::new());
     while let Some(row) = state.get(&key) {
         let is_leaf = row[0] == LEAF;
@@ -200,7 +200,7 @@ fn way(state: &dyn StateRead, place: &[u8; 32]) -> Vec<Vec<u8>> {
         if is_leaf {
             break;
         }
-        key.push(step(place, rows.len() - 1));
+        key.push(step(key_path, rows.len() - 1));
     }
     rows
 }
@@ -274,10 +274,10 @@ fn is_right(
         let mut children = row[1..].chunks_exact(CHILD_BYTES);
         return children.all(|one| is_right(state, &[key, &one[..1]].concat(), &one[1..], values));
     }
-    let place = place_of(&row);
+    let key_path = key_path_of(&row);
     let mut steps = key[CELLS.len()..].iter().enumerate();
-    steps.all(|(depth, taken)| step(&place, depth) == *taken)
+    steps.all(|(depth, taken)| step(&key_path, depth) == *taken)
         && values
-            .remove(&place)
-            .is_some_and(|value| leaf(&place, &salt_of(&row), &value) == row)
+            .remove(&key_path)
+            .is_some_and(|value| leaf(&key_path, &salt_of(&row), &value) == row)
 }

@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn more_than_half_decide_and_one_who_is_gone_holds_up_nothing_where_there_are_three() {
+    fn more_than_half_decide_and_one_who_is_gone_holds_up_nothing_if_there_are_three() {
         assert_eq!([1, 2, 3, 4, 5, 7].map(majority), [1, 2, 2, 3, 3, 4]);
     }
 }

@@ -24,7 +24,7 @@ const PLAIN_SINCE: u32 = 2;
 /// Why some bytes are not the expected message, in the words of one protocol version.
 #[derive(Debug)]
 pub struct Malformed {
-    /// Missing where the version does not give details.
+    /// Missing if the version does not give details.
     detail: Option<Detail>,
 }
 

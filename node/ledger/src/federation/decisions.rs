@@ -1,4 +1,4 @@
-//! What the operators decide together: the rules, who is an operator or copayer, with which
+//! What the operators decide together: the policy, who is an operator or copayer, with which
 //! key somebody signs, and whether what one has paused goes on.
 //!
 //! More than half of the operators who may act must approve, so that no one of them is the

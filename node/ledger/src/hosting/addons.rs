@@ -149,7 +149,7 @@ fn remove(scope: &mut Scope<'_>, addon: &Addon) {
     releases::prune(scope, &addon.publisher_id, &addon.id);
 }
 
-/// A member has lost an office at a site by a decision, and runs nothing there any more.
+/// A member has lost a role at a site by a decision, and runs nothing there any more.
 pub(crate) fn oust(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
     let is_theirs = |one: &Addon| {
         one.publisher_id == member_id

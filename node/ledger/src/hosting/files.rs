@@ -113,7 +113,7 @@ pub(crate) fn exist_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
     !state.scan(&key(site_id, ""), None, 1).is_empty()
 }
 
-/// Refuses so many bytes under a name, where they do not fit.
+/// Refuses so many bytes under a name, if they do not fit.
 fn require_room(
     state: &dyn StateRead,
     site_id: &SiteId,

@@ -55,7 +55,7 @@ pub(crate) fn memberships(state: &dyn StateRead, site_id: &SiteId) -> Vec<Member
         .collect()
 }
 
-/// The site that looks after a member's personal data: their club, or else their home.
+/// The site that manages a member's personal data: their club, or else their home.
 pub(crate) fn site_of(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
     membership(state, member_id).map_or_else(|_| people::home(state, member_id), |one| one.site_id)
 }

@@ -60,7 +60,7 @@ pub(crate) fn require_welcome(
     })
 }
 
-/// A guest with one more device. Where there is no room, it takes the place of the first one.
+/// A guest with one more device. If there is no room, it takes the place of the first one.
 pub(crate) fn with_key(mut member: Member, key: &[u8], time_ms: u64) -> Member {
     if member.key.is_empty() || member.keys.len() + 1 >= members::KEYS_MAX {
         member.key = key.to_vec();

@@ -19,7 +19,7 @@ pub(crate) fn key(id: &MachineId) -> Vec<u8> {
 
 pub(crate) const DOORS: &[u8] = b"door/";
 
-/// Machines by the place where they stand, which need not be a site.
+/// Machines by their location, which need not be a site.
 pub(crate) static BY_SITE: Index = Index {
     name: "machines-by-site",
     table: MACHINES,

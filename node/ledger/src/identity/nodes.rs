@@ -80,7 +80,7 @@ pub(crate) static FEATURE: Feature = Feature {
     records: &[records::ROSTERS, records::PROPOSALS],
     check: check::founding,
     found,
-    // Where fewer nodes are a quorum, what they have approved may be enough.
+    // If fewer nodes are a quorum, what they have approved may be enough.
     realign: |scope| scope.count_upgrades(),
     heard: heard::heard,
     conclude: settle::settle,

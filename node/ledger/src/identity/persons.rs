@@ -63,7 +63,7 @@ fn wake_custodians(scope: &mut Scope<'_>) {
     scope.put(CHANGED.to_vec(), &height);
 }
 
-/// Refuses all but the member and who looks after the people of their club.
+/// Refuses all but the member and those who manage the people of their club.
 pub(crate) fn require_care(
     state: &dyn StateRead,
     caller: &Caller,

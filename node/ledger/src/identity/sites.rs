@@ -1,7 +1,7 @@
 //! Sites, and who has which role at each.
 //!
 //! A machine's `site` may name no record, as in all federations of the first release. Such a
-//! place is everybody's: the roles of the federation count there. Who gets it is for
+//! location is everybody's: the roles of the federation count there. Who gets it is for
 //! `decisions`, so that no operator takes the machines of another.
 
 mod actions {

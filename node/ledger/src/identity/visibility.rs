@@ -81,7 +81,7 @@ pub(crate) fn includes(state: &dyn StateRead, whose: &Whose, id: &MemberId) -> b
     }
 }
 
-/// Whether a member belongs to a circle without holding any office.
+/// Whether a member belongs to a circle without being an officer.
 pub(crate) fn is_in(state: &dyn StateRead, circle: &Circle, id: &MemberId) -> bool {
     let is_among = |among: &Among| {
         let is_named = among.member_ids.iter().any(|one| one == id);

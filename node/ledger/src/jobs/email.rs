@@ -63,7 +63,7 @@ pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal
     })
 }
 
-/// Owes a member an email, and says its id: 0 where they cannot get it, or do not want it.
+/// Owes a member an email, and says its id: 0 if they cannot get it, or do not want it.
 pub(crate) fn enqueue(
     scope: &mut Scope<'_>,
     member_id: &MemberId,

@@ -2,7 +2,7 @@
 //! partner messages.
 //!
 //! Those who can do a job stand in a ring. The order of the blocks says who is first, and each
-//! successor may act a little later. What they did comes back as signed actions; where these must
+//! successor may act a little later. What they did comes back as signed actions; if these must
 //! agree, [`results`] counts them. Who was found wrong stands last for a day.
 
 pub(crate) mod results;
@@ -45,7 +45,7 @@ fn record(faults: ExecutorFaults) -> RecordEvent {
 pub(crate) enum First<'n> {
     /// A number that the order has given draws.
     Drawn(u64),
-    /// This node, or the one behind it where it has failed. Where it is gone, the number draws.
+    /// This node, or the one behind it if it has failed. If it is gone, the number draws.
     Last {
         node: &'n str,
         has_failed: bool,
@@ -58,21 +58,21 @@ fn is_quarantined(state: &dyn StateRead, node: &str) -> bool {
         .is_some_and(|it: ExecutorFaults| tables::meta(state).time_ms < it.quarantined_until_ms)
 }
 
-/// How many of the ring come before this node; nothing where it is not in it.
+/// How many of the ring come before this node; nothing if it is not in it.
 pub(crate) fn rank(
     state: &dyn StateRead,
     ring: &[&str],
     first: First<'_>,
     node: &str,
 ) -> Option<u64> {
-    let place = |name: &str| ring.iter().position(|one| *one == name).map(|at| at as u64);
+    let position_of = |name: &str| ring.iter().position(|one| *one == name).map(|at| at as u64);
     let first = match first {
         First::Drawn(number) => number,
         First::Last {
             node,
             has_failed,
             or,
-        } => place(node).map_or(or, |at| at + u64::from(has_failed)),
+        } => position_of(node).map_or(or, |at| at + u64::from(has_failed)),
     };
     let mut order = ring.to_vec();
     order.rotate_left(usize::try_from(first.checked_rem(ring.len() as u64)?).ok()?);

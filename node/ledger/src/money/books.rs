@@ -45,7 +45,7 @@ pub(crate) const LIGHTNING: &str = "asset:lightning:";
 pub(crate) const LIGHTNING_HELD: &str = "asset:lightning-held:";
 /// Top-ups that are held by Lightning.
 pub(crate) const TOP_UPS: &str = "liability:top-ups";
-/// What members have, by member; what they owe within their limit where it is
+/// What members have, by member; what they owe within their limit if it is
 /// a debit.
 pub(crate) const TABS: &str = "liability:tab:";
 /// What guests have, by vend.

@@ -27,7 +27,7 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-/// Nothing where the machine has too many other currencies.
+/// Nothing if the machine has too many other currencies.
 fn box_of<'c>(condition: &'c mut Condition, currency: &str) -> Option<&'c mut CashBox> {
     let all = &mut condition.cash;
     if all.len() < CURRENCIES_MAX && all.iter().all(|one| one.currency != currency) {

@@ -122,7 +122,7 @@ pub(crate) fn posted(
 }
 
 /// That waits for the end of the block, and for room in it. Before protocol version 2 it waited
-/// only where a program has a say.
+/// only if a program has a say.
 fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
     if scope.is_bounded() || rule::sets_prices(scope, machine) {
         due::mark(scope, &machine.id);

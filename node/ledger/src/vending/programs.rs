@@ -137,7 +137,7 @@ fn start(scope: &mut Scope<'_>, program: Program, version: u32) {
     run_site(scope, &program.site_id);
 }
 
-/// All rules are to run for the machines at a site and below it.
+/// All scripts are to run for the machines at a site and below it.
 fn run_site(scope: &mut Scope<'_>, site_id: &SiteId) {
     due::mark_below(scope, site_id);
     plan(scope, site_id);

@@ -68,7 +68,7 @@ fn roll_out(all: &mut Federation) {
 }
 
 #[test]
-fn a_release_goes_stage_by_stage_and_all_go_back_where_one_fails_or_is_silent() {
+fn a_release_goes_stage_by_stage_and_all_go_back_if_one_fails_or_is_silent() {
     let mut all = with_cameras();
     assert_eq!(
         (publish(&mut all, ALICE, json!({})).as_str(), running(&all)),

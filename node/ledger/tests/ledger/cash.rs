@@ -183,7 +183,7 @@ fn coins_a_fob_and_bitcoin_in_any_order_lose_no_cent() {
 }
 
 #[test]
-fn the_first_rules_know_neither_cash_nor_alarms() {
+fn protocol_version_0_knows_neither_cash_nor_alarms() {
     let mut all = Federation::with(|genesis| genesis.rules = 0);
     report(
         &mut all,

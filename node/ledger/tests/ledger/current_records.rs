@@ -43,7 +43,7 @@ pub(crate) fn fold<'b>(known: &mut Known, bodies: impl IntoIterator<Item = &'b B
     }
 }
 
-/// Which thing it is; none where it only happens and does not last.
+/// Which thing it is; none if it only happens and does not last.
 fn name(event: &Event) -> Option<String> {
     Some(match event.clone() {
         Event::Order(_)
@@ -110,7 +110,7 @@ fn id(event: &Event) -> String {
 }
 
 /// What an event says without what changes untold, who has voted and been
-/// heard, and without what is said of the change alone. Nothing where there is nothing to know.
+/// heard, and without what is said of the change alone. Nothing if there is nothing to know.
 fn emitted(mut event: Event) -> Option<Event> {
     match &mut event {
         Event::Payment(it) => {
@@ -188,7 +188,7 @@ pub(crate) fn assert_folds(before: &MemoryState, frames: &[BusBody], after: &Mem
 }
 
 #[test]
-fn facts_come_in_pages_of_the_wanted_topics_alone() {
+fn current_records_come_in_pages_of_the_wanted_topics_alone() {
     let mut federation = Federation::new();
     let vend = federation.dispatched();
     federation.finish(&vend, Outcome::Dispensed);
@@ -206,7 +206,7 @@ fn facts_come_in_pages_of_the_wanted_topics_alone() {
 }
 
 #[test]
-fn every_address_that_was_ever_given_out_is_among_the_facts() {
+fn every_address_that_was_ever_given_out_is_among_the_current_records() {
     let mut federation = Federation::new();
     let paid = federation.dispatched();
     federation.finish(&paid, Outcome::Dispensed);
@@ -226,7 +226,7 @@ fn every_address_that_was_ever_given_out_is_among_the_facts() {
 }
 
 #[test]
-fn a_payment_that_one_node_alone_reports_is_no_fact_yet() {
+fn a_payment_that_one_node_alone_reports_is_no_current_record_yet() {
     let mut federation = Federation::new();
     let vend = federation.quote();
     let seen = crate::common::payment(&vend, 1, PRICE);

@@ -17,7 +17,7 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// Two more operators: with Olga there are three, of whom two decide.
 const OTTO: u8 = 60;
 const ODA: u8 = 61;
-/// Whoever gets somebody's place.
+/// Whoever takes over somebody's account.
 const THIEF: u8 = 99;
 
 pub(crate) fn propose(
@@ -93,7 +93,7 @@ fn anew(id: &str, seed: u8) -> MemberChange {
 }
 
 #[test]
-fn one_operator_takes_nobodys_place() {
+fn one_operator_takes_over_nobodys_account() {
     let mut federation = three();
     cash(&mut federation, "alice", 5000).unwrap();
     let mut alice = member(&federation, "alice");

@@ -1,4 +1,4 @@
-//! Doors. After each block the audit compares every list with what a knock would answer.
+//! Doors. After each block the audit compares every list with the answer to an access request.
 
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;
@@ -57,7 +57,7 @@ fn list(all: &Federation) -> DoorList {
         .unwrap()
 }
 
-/// At once for a knock, and two seconds later on the list.
+/// At once for an access request, and two seconds later on the list.
 #[track_caller]
 fn expect(all: &mut Federation, number: u128, verdict: Verdict) {
     all.does(
@@ -125,7 +125,7 @@ fn whatever_takes_a_right_away_closes_the_door() {
 }
 
 #[test]
-fn dues_that_are_paid_open_it_again_and_keep_nobody_from_an_office() {
+fn dues_that_are_paid_open_it_again_and_never_lock_out_an_officer() {
     let mut all = hall();
     all.lock_bob();
     grant(&mut all, OPERATOR, "shop", "bob", &["restocker"]);
@@ -189,7 +189,7 @@ fn a_door_that_is_removed_lists_nobody_until_it_is_made_again() {
 }
 
 #[test]
-fn a_phone_opens_where_that_is_allowed_for_who_may_enter() {
+fn a_phone_opens_if_that_is_allowed_for_who_may_enter() {
     let (mut all, open) = (hall(), json!({"machine_id": "front"}));
     assert_eq!(all.says(BOB, "door.open", &open), "door.by_phone");
     all.does(OPERATOR, "door.set", rules(json!({"by_phone": true})));

@@ -74,7 +74,7 @@ fn frames_are_numbered_and_the_last_of_every_block_counts_its_actions() {
 }
 
 #[test]
-fn an_empty_block_tells_only_that_it_was() {
+fn an_empty_block_emits_only_that_it_was() {
     let mut federation = Federation::new();
     let applied = federation.raw_block(&[]);
     assert_eq!(applied.outputs.len(), 1);

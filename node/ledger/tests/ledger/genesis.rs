@@ -18,7 +18,7 @@ fn set<const N: usize>(fields: [&str; N]) -> BTreeSet<String> {
 }
 
 #[test]
-fn all_problems_are_told_at_once() {
+fn all_problems_are_reported_at_once() {
     let found = faults(|genesis| {
         genesis.network = "mainnet".into();
         genesis.descriptor.pop();

@@ -1,4 +1,4 @@
-//! The grid of payments in, a row each. Where the order of arrival could
+//! The grid of payments in, a row each. If the order of arrival could
 //! matter, three nodes report their views in every order, and the fourth lies.
 
 use crate::common::{ALICE, Federation, NODES, PRICE, absent, in_block, merges, payment, tip};

@@ -14,7 +14,7 @@ const TAB: &str = "liability:tab:alice";
 /// The order's window, the drift of a slow clock, and time for the receipt.
 const TIMEOUT_MS: u64 = 30_000 + 15 + 5000;
 
-/// After which a machine counts as silent, where a test is about that.
+/// After which a machine counts as silent, if a test is about that.
 const HEARTBEAT_MS_MAX: u32 = 60_000;
 
 fn resolve(vend: &Vend, outcome: VendState) -> VendResolve {

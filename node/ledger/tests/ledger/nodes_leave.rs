@@ -47,11 +47,11 @@ fn not_all_nodes_leave_in_one_block() {
         block.push(federation.action(seed, &leave));
     }
     let receipts = federation.block(&block);
-    let rules: Vec<&str> = receipts
+    let codes: Vec<&str> = receipts
         .iter()
         .map(|receipt| receipt.refusal.as_ref().map_or("", |refusal| &refusal.rule))
         .collect();
-    assert_eq!(rules, ["", "node.last", "node.leave"]);
+    assert_eq!(codes, ["", "node.last", "node.leave"]);
     assert_eq!(federation.names(), ["node-1"]);
 }
 

@@ -50,7 +50,7 @@ impl StateRead for Counted<'_> {
 }
 
 impl Node {
-    /// Bob's club in the hall, and beside it Otto's yard with so many of everything.
+    /// Bob's club in the hall, and next to it Otto's yard with so many of everything.
     fn new(others: u8) -> Self {
         let mut node = Self {
             all: club(),

@@ -208,7 +208,7 @@ fn a_guest_buys_from_the_tab_at_home_within_her_sum_and_does_nothing_else() {
 }
 
 #[test]
-fn an_end_that_no_partner_message_tells_of_counts_within_a_minute() {
+fn an_end_that_no_partner_message_reports_counts_within_a_minute() {
     let mut pair = Pair::visiting();
     pair.north
         .makes(OPERATOR, "partner.end", json!({"partner_id": "south"}));

@@ -350,7 +350,7 @@ fn a_wish_counts_from_the_node_whose_turn_it_is_and_for_three_periods() {
 }
 
 #[test]
-fn a_block_runs_only_so_many_rules_and_the_next_ones_do_the_rest() {
+fn a_block_runs_only_so_many_scripts_and_the_next_ones_do_the_rest() {
     let mut all = two_sites();
     for number in 0..20 {
         let id = format!("n{number}");

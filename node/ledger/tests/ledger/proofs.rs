@@ -18,14 +18,14 @@ fn holds(all: &Federation, proof: &RowProof) -> bool {
     proof.state_digest() == Some(query::state_digest(&all.state))
 }
 
-fn with_products(count: usize, rules: u32) -> Federation {
+fn with_products(count: usize, version: u32) -> Federation {
     Federation::with(|genesis| {
         let mate = genesis.products[0].clone();
         genesis.products.extend((0..count).map(|number| Product {
             id: format!("p{number}"),
             ..mate.clone()
         }));
-        genesis.rules = rules;
+        genesis.rules = version;
     })
 }
 
@@ -124,7 +124,7 @@ fn a_proof_is_shown_to_who_may_see_its_row() {
 }
 
 #[test]
-fn a_state_of_the_first_rules_gets_its_tree_over_some_blocks() {
+fn a_state_of_protocol_version_0_gets_its_tree_over_some_blocks() {
     let mut all = with_products(2_100, 0);
     let rule = |all: &Federation| {
         query::prove(&all.state, &Reader::Officer, "product/p999")

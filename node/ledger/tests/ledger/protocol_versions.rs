@@ -13,7 +13,7 @@ use prost::Message;
 use crate::common::nodes::{ALPHA, BRAVO, CHARLIE, DELTA, rule};
 use crate::common::{ALICE, Federation, MACHINE, STAFF};
 
-/// A day, in which approvals have to come together by the first rules.
+/// A day, in which approvals have to come together in protocol version 0.
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// One that the first release founded.
@@ -21,30 +21,30 @@ fn first_release() -> Federation {
     Federation::with(|genesis| genesis.rules = 0)
 }
 
-fn rules(federation: &Federation) -> u32 {
+fn version_of(federation: &Federation) -> u32 {
     query::meta(&federation.state).rules
 }
 
 /// As `dctrl nodes upgrade` signs it.
-fn approve(federation: &Federation, node: u8, rules: u32) -> SignedAction {
+fn approve(federation: &Federation, node: u8, version: u32) -> SignedAction {
     let expires_at_ms = federation.now_ms + 23 * 60 * 60 * 1000;
-    let upgrade = NodeUpgrade { rules };
+    let upgrade = NodeUpgrade { rules: version };
     let body = body(
         &federation.cluster,
-        approval(rules),
+        approval(version),
         expires_at_ms,
         &upgrade,
     );
     federation.sign(node, body.encode_to_vec())
 }
 
-fn say(federation: &mut Federation, node: u8, rules: u32) -> Option<Refusal> {
-    let action = approve(federation, node, rules);
+fn say(federation: &mut Federation, node: u8, version: u32) -> Option<Refusal> {
+    let action = approve(federation, node, version);
     federation.block(&[action]).remove(0).refusal
 }
 
 #[test]
-fn a_federation_of_the_first_release_takes_up_new_rules_with_a_quorum() {
+fn a_federation_of_the_first_release_takes_up_a_new_protocol_version_with_a_quorum() {
     let mut federation = first_release();
     let vend = federation.guest_quote();
     let cancel = VendCancel {
@@ -52,12 +52,12 @@ fn a_federation_of_the_first_release_takes_up_new_rules_with_a_quorum() {
     };
     assert_eq!(rule(federation.submit(MACHINE, &cancel)), "action.name");
     for node in [ALPHA, BRAVO] {
-        // To the first rules it is an action that nobody knows.
+        // In protocol version 0 it is an action that nobody knows.
         let refusal = say(&mut federation, node, 1).unwrap();
         assert_eq!(refusal.rule, "action.name");
         assert!(!refusal.message.contains("upgrade\" is"), "{refusal}");
         assert!(federation.last.as_ref().unwrap().next_roster.is_none());
-        assert_eq!(rules(&federation), 0);
+        assert_eq!(version_of(&federation), 0);
     }
     let standing = query::upgrades(&federation.state);
     assert_eq!(
@@ -65,7 +65,7 @@ fn a_federation_of_the_first_release_takes_up_new_rules_with_a_quorum() {
         (1, &[0, 1][..])
     );
     say(&mut federation, CHARLIE, 1).unwrap();
-    assert_eq!(rules(&federation), 1);
+    assert_eq!(version_of(&federation), 1);
     let roster = federation
         .last
         .as_ref()
@@ -84,7 +84,7 @@ fn a_federation_of_the_first_release_takes_up_new_rules_with_a_quorum() {
 }
 
 #[test]
-fn only_nodes_approve_and_only_for_a_day_by_the_first_rules() {
+fn only_nodes_approve_and_only_for_a_day_in_protocol_version_0() {
     let mut federation = first_release();
     for stranger in [ALICE, MACHINE] {
         say(&mut federation, stranger, 1).unwrap();
@@ -95,18 +95,18 @@ fn only_nodes_approve_and_only_for_a_day_by_the_first_rules() {
     federation.now_ms += DAY_MS + 1;
     federation.submit(ALPHA, &TimeTick {}).unwrap();
     say(&mut federation, CHARLIE, 1).unwrap();
-    assert_eq!(rules(&federation), 0, "two of three have been forgotten");
+    assert_eq!(version_of(&federation), 0, "two of three have been forgotten");
     for node in [ALPHA, BRAVO] {
         say(&mut federation, node, 1).unwrap();
     }
-    assert_eq!(rules(&federation), 1);
+    assert_eq!(version_of(&federation), 1);
 }
 
 #[test]
-fn later_rules_are_approved_for_good_and_can_be_newer_than_this_program() {
+fn later_versions_are_approved_for_good_and_can_be_newer_than_this_program() {
     let mut federation = Federation::new();
     let (present, next) = (NEWEST, NEWEST + 2);
-    assert_eq!(rules(&federation), present);
+    assert_eq!(version_of(&federation), present);
     assert_eq!(
         say(&mut federation, ALPHA, present).unwrap().rule,
         "node.rules"
@@ -120,11 +120,11 @@ fn later_rules_are_approved_for_good_and_can_be_newer_than_this_program() {
     }
     federation.now_ms += 30 * DAY_MS;
     assert_eq!(say(&mut federation, BRAVO, next), None);
-    assert_eq!(rules(&federation), next);
+    assert_eq!(version_of(&federation), next);
 }
 
 #[test]
-fn by_the_first_rules_fields_that_came_later_are_passed_over() {
+fn in_protocol_version_0_fields_that_came_later_are_passed_over() {
     let mut federation = first_release();
     let heartbeat = MachineHeartbeat {
         machine_id: "m1".into(),

@@ -117,7 +117,7 @@ fn busy() -> (Federation, Vend, Vend) {
 }
 
 #[test]
-fn each_reader_finds_what_concerns_them_in_lists_and_facts_alike() {
+fn each_reader_finds_what_concerns_them_in_lists_and_current_records_alike() {
     let (federation, hers, guests) = busy();
     let state = &federation.state;
     let names = |all: &[&str]| -> Names { all.iter().map(|one| (*one).to_owned()).collect() };

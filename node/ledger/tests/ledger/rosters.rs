@@ -75,7 +75,7 @@ fn step() -> impl Strategy<Value = Step> {
 /// What was signed and is not decided yet: who stands behind which proposal.
 type Behind = BTreeMap<Vec<u8>, BTreeSet<Vec<u8>>>;
 
-/// What the signer wants, to be counted where it is not refused.
+/// What the signer wants, to be counted if it is not refused.
 #[derive(Clone)]
 enum Meant {
     Approval(Vec<u8>),

@@ -66,7 +66,7 @@ fn every_slot_is_sold_from_an_agent_that_does_not_say() {
 }
 
 #[test]
-fn a_change_of_the_slots_is_told_once() {
+fn a_change_of_the_slots_is_emitted_once() {
     let mut federation = Federation::new();
     says(&mut federation, slots(&["A1", "A2"])).unwrap();
     assert!(emitted(&federation));

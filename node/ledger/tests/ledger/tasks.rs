@@ -126,13 +126,13 @@ fn of_two_who_claim_at_once_one_is_paid_once_and_only_when_the_site_confirms() {
         sats: Sats::ZERO,
     };
     let both = [ALICE, BOB].map(|seed| board.all.action(seed, &claim));
-    let rules: Vec<String> = board
+    let codes: Vec<String> = board
         .all
         .block(&both)
         .into_iter()
         .map(|one| one.refusal.unwrap_or_default().rule)
         .collect();
-    assert_eq!(rules, ["", "promise.claimed"]);
+    assert_eq!(codes, ["", "promise.claimed"]);
 
     let anothers = board.about("bins", json!({"round": 1, "step": "Done"}));
     assert_eq!(
@@ -243,7 +243,7 @@ fn a_reward_grows_to_its_cap_is_fixed_by_the_claim_and_needs_a_budget() {
 }
 
 #[test]
-fn what_is_no_promise_is_invalid() {
+fn what_is_no_task_is_invalid() {
     let mut board = Board::of_bob();
     let many: Vec<String> = (0..10_000).map(|number| format!("{number:x}")).collect();
     for (fields, field) in [
@@ -421,16 +421,16 @@ fn a_key_with_limits_pays_no_more_rewards_than_they_say() {
         ..KeyLimits::default()
     };
     crate::member_keys::add(&mut board.all, OPERATOR, "olga", 77, Some(limits)).unwrap();
-    let rules = ["bins", "floor"].map(|id| {
+    let codes = ["bins", "floor"].map(|id| {
         board.make(77, id, "Chore", json!({"sats": 600}));
         board.step(ALICE, id, "Done");
         board.step(77, id, "Confirm")
     });
-    assert_eq!(rules, ["", "key.day"]);
+    assert_eq!(codes, ["", "key.day"]);
 }
 
 #[test]
-fn what_was_told_of_a_promise_is_hidden_once_it_is_deleted_for_good() {
+fn what_was_emitted_about_a_task_is_hidden_once_it_is_deleted_for_good() {
     let mut board = Board::of_bob();
     board.make(BOB, "gift", "Chore", json!({}));
     let emitted = Event::Promise(board.get("gift"));

@@ -61,8 +61,8 @@ fn survive(all: &mut Federation, faults: &[String], actions: &[SignedAction]) ->
 
 #[test]
 fn only_the_action_that_panics_is_voided_and_it_stays_refused() {
-    for rules in 0..=2 {
-        let mut all = Federation::with(|genesis| genesis.rules = rules);
+    for version in 0..=2 {
+        let mut all = Federation::with(|genesis| genesis.rules = version);
         let block = ["ann", "boom", "cleo"]
             .map(|id| all.signed(By::Seed(OPERATOR), "member.set", &member(id)));
         let voided = survive(&mut all, &["member/boom".into()], &block);
@@ -88,8 +88,8 @@ fn only_the_action_that_panics_is_voided_and_it_stays_refused() {
 
 #[test]
 fn deadlines_that_panic_are_suspended_and_the_others_fire() {
-    for rules in 1..=2 {
-        let mut all = Federation::with(|genesis| genesis.rules = rules);
+    for version in 1..=2 {
+        let mut all = Federation::with(|genesis| genesis.rules = version);
         let vends = [(); 3].map(|()| all.quote());
         all.now_ms += 700_000;
         let faults = [0, 2].map(|at| format!("vend/{}", vends[at].id));
@@ -111,7 +111,7 @@ fn deadlines_that_panic_are_suspended_and_the_others_fire() {
 }
 
 #[test]
-fn a_features_own_work_is_voided_where_no_action_is_to_blame() {
+fn a_features_own_work_is_voided_if_no_action_is_to_blame() {
     let mut all = Federation::new();
     let action = all.signed(By::Seed(OPERATOR), "member.set", &member("ann"));
     assert_eq!(

@@ -63,7 +63,7 @@ fn the_key_of_an_address_signs_until_it_is_revoked() {
             );
             action
         });
-        // Those that are judged together keep their verdicts beside them.
+        // Those that are judged together keep their verdicts next to them.
         let plain = federation.action(ALICE, &TabTopUp {});
         let ids = [&genuine, &plain].map(|action| dctrl_proto::action::action_id(action).to_vec());
         let done = federation

@@ -155,12 +155,12 @@ fn only_who_manages_a_site_sets_its_few_webhooks_and_only_for_present_nodes() {
         (hook(&all).cursor(), hook(&all).senders),
         (before.cursor(), before.senders)
     );
-    let rules = (1..=10).map(|number| {
+    let codes = (1..=10).map(|number| {
         all.says(
             OPERATOR,
             "webhook.set",
             &setting(&all, &format!("h{number}")),
         )
     });
-    assert_eq!(rules.collect::<Vec<_>>()[8..], ["", "webhook.count"]);
+    assert_eq!(codes.collect::<Vec<_>>()[8..], ["", "webhook.count"]);
 }

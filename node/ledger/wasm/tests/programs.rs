@@ -162,7 +162,7 @@ fn a_run_is_told_its_world_and_nothing_of_the_run_before() {
     );
 }
 
-/// Where this fails after another interpreter, blocks of the past would give other digests.
+/// If this fails after another interpreter, blocks of the past would give other digests.
 #[test]
 fn the_fuel_reaches_for_exactly_so_many_rounds() {
     let rounds = |count: u32| {

@@ -104,7 +104,7 @@ fn lock(map: &Map, place: &str) -> Result<Lock, VersionError> {
 }
 
 /// The latest of the kind that all inputs with a demand can live with; a
-/// height where both would do.
+/// height if both would do.
 fn lock_time(fallback: u32, locks: &[Lock]) -> Result<u32, VersionError> {
     let demands = || {
         let mut locks = locks.iter();

@@ -62,7 +62,7 @@ fn a_child_lifts_both_to_the_rate_and_pays_back_to_the_wallet() {
 }
 
 #[test]
-fn there_is_no_child_where_it_helps_nothing_or_costs_too_much() {
+fn there_is_no_child_if_it_helps_nothing_or_costs_too_much() {
     let wallet = wallet();
     assert!(
         child(&wallet, &parent(50_000), &terms(1_000))

@@ -129,7 +129,7 @@ fn many_small_coins_are_paid_out_at_once() {
 }
 
 #[test]
-fn a_sum_without_change_gives_way_where_its_coins_cost_too_much() {
+fn a_sum_without_change_gives_way_if_its_coins_cost_too_much() {
     let wallet = wallet(2, 3);
     let mut all = coins(40, 2_000);
     all[0].sats = 60_000;

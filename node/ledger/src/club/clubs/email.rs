@@ -19,9 +19,9 @@ pub struct EmailContext {
     pub club: Club,
     /// Whom it is for.
     pub view: MembershipView,
-    /// Where the words are the club's own.
+    /// If the words are the club's own.
     pub template: Option<MailTemplate>,
-    /// Where it is about one.
+    /// If it is about one.
     pub invoice: Option<DuesInvoice>,
 }
 

@@ -38,7 +38,7 @@ pub fn require_site_reader(
     }
 }
 
-/// Refuses who may not have a member's personal data opened. No office of the federation may.
+/// Refuses who may not have a member's personal data opened. No federation role may.
 ///
 /// # Errors
 /// DENIED.

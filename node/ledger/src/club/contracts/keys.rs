@@ -32,7 +32,7 @@ pub(super) fn version(id: &str, number: u32) -> Vec<u8> {
     [VERSIONS, id.as_bytes(), b"/", &number.to_be_bytes()].concat()
 }
 
-/// In hexadecimal: the place that a genesis names may be any text.
+/// In hexadecimal: the location that a genesis names may be any text.
 fn index(kind: &str, of: &str) -> Vec<u8> {
     text(INDEXES, &format!("{kind}/{}/", hex::encode(of)))
 }

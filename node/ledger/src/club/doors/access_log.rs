@@ -18,15 +18,15 @@ pub(super) const LOG: Ring = Ring {
     rows_max: 1_000,
 };
 
-pub(super) fn note(scope: &mut Scope<'_>, passage: &mut Passage) {
-    passage.number = LOG.next(scope, &passage.machine_id);
-    LOG.add(scope, &passage.machine_id, passage);
+pub(super) fn note(scope: &mut Scope<'_>, entry: &mut Passage) {
+    entry.number = LOG.next(scope, &entry.machine_id);
+    LOG.add(scope, &entry.machine_id, entry);
 }
 
 /// Takes in a machine's report. Of one that is no door only fobs are noted that can be given out.
 pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Passage, at_ms: u64) {
     let fob = fobs::find(scope, &said.fob_id).ok();
-    let mut passage = Passage {
+    let mut entry = Passage {
         machine_id: machine_id.to_owned(),
         time_ms: at_ms.min(scope.time_ms()),
         member_id: MemberId::NONE,
@@ -34,29 +34,29 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
     };
     let Ok(at) = doors::entrance(scope, machine_id) else {
         if fob.is_none_or(|fob| fob.revoked) {
-            passage.set_verdict(Verdict::Unknown);
-            note(scope, &mut passage);
+            entry.set_verdict(Verdict::Unknown);
+            note(scope, &mut entry);
         }
         return;
     };
     // A list does not say why somebody is not on it.
     let verdict = at.for_fob(scope, &said.fob_id);
     if said.verdict() == Verdict::NotListed && verdict != Verdict::Open {
-        passage.set_verdict(verdict);
+        entry.set_verdict(verdict);
     }
     // A site does not learn who a stranger is.
     if let Some(fob) = fob.as_ref().filter(|fob| {
         fob.site_id == at.machine.site
             || !rights::roles(scope, &fob.member_id, &at.machine.site).is_empty()
     }) {
-        passage.member_id.clone_from(&fob.member_id);
+        entry.member_id.clone_from(&fob.member_id);
     }
-    note(scope, &mut passage);
+    note(scope, &mut entry);
     if let Some(fob) = fob {
         fobs::save(
             scope,
             &Fob {
-                last: Some(passage),
+                last: Some(entry),
                 ..fob
             },
         );

@@ -151,8 +151,8 @@ pub(super) fn changed_fobs(scope: &Scope<'_>) -> Vec<Fob> {
 
 /// The machines whose lists are made anew, if they are doors.
 pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
-    let place = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
-    let mut ids: BTreeSet<MachineId> = changed(scope, machine_records::MACHINES, place)
+    let placement = |one: &Machine| (one.site.clone(), one.enabled, one.incarnation);
+    let mut ids: BTreeSet<MachineId> = changed(scope, machine_records::MACHINES, placement)
         .into_iter()
         .map(|one| one.id)
         .collect();

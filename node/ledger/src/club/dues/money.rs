@@ -1,6 +1,6 @@
 //! What pays invoices, and what happens when a payment is undone.
 //!
-//! Bitcoin for dues lies in an account beside the tab: a club sets its own prices, so it takes
+//! Bitcoin for dues lies in an account apart from the tab: a club sets its own prices, so it takes
 //! only what a member has given for dues.
 
 use dctrl_proto::calendar::Day;

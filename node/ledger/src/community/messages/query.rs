@@ -54,7 +54,7 @@ pub fn messages(
         height: tables::meta(state).height,
         next_before_ms: match page.next.as_str() {
             "" => 0,
-            // It is no time where the page ends amid very many for others.
+            // It is no time if the page ends amid very many for others.
             next => next.parse().unwrap_or(looked_at.get()),
         },
         messages: page.rows,

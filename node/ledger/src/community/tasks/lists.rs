@@ -93,7 +93,7 @@ fn holds(
             .is_ok_and(|id| rights::has(state, id, &list.site_id, permission))
 }
 
-/// Whether the signer looks after it.
+/// Whether the signer manages it.
 pub(super) fn is_custodian(state: &dyn StateRead, caller: &Caller, list: &PromiseList) -> bool {
     caller.member_id().is_ok_and(|id| id == list.owner_id)
         || holds(state, caller, list, Permission::Read)

@@ -87,7 +87,7 @@ fn parse(cursor: &str) -> Result<(u64, u64), Refusal> {
 ///
 /// # Errors
 /// UNAUTH for strangers; NOTFOUND, also for a list that the reader does not have; UNAVAILABLE
-/// where the cursor is from a node that is ahead.
+/// if the cursor is from a node that is ahead.
 pub fn task_changes(
     state: &dyn StateRead,
     reader: &Reader,

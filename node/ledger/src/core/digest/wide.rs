@@ -23,7 +23,7 @@ const DERIVE_KEY_MATERIAL: u32 = 64;
 /// Bytes of eight blocks.
 const STEP: usize = 8 * BLOCK_LEN;
 
-/// Fills `out` with what is derived from the joined `parts` under the key of a context. False where
+/// Fills `out` with what is derived from the joined `parts` under the key of a context. False if
 /// that is left to the crate: on another processor, for more than one chunk, and for a part of a step.
 #[allow(unsafe_code, reason = "instructions are chosen when the program runs")]
 pub(super) fn derive(key: &[u8; 32], parts: &[&[u8]], out: &mut [u8]) -> bool {
@@ -112,11 +112,11 @@ const SCHEDULE: [[usize; 16]; 7] = {
     let mut rounds = [[0; 16]; 7];
     let mut at = 0;
     while at < 7 * 16 {
-        let (round, place) = (at / 16, at % 16);
-        rounds[round][place] = if round == 0 {
-            place
+        let (round, position) = (at / 16, at % 16);
+        rounds[round][position] = if round == 0 {
+            position
         } else {
-            rounds[round - 1][PERMUTATION[place]]
+            rounds[round - 1][PERMUTATION[position]]
         };
         at += 1;
     }
@@ -136,7 +136,7 @@ fn compress(
     [v[8], v[9], v[10], v[11]] = [all(IV[0]), all(IV[1]), all(IV[2]), all(IV[3])];
     [v[12], v[14], v[15]] = [counters, all(length as u32), all(flags)];
     for order in &SCHEDULE {
-        let m = |place: usize| block[order[place] % 16];
+        let m = |position: usize| block[order[position] % 16];
         g!(v, 0 4 8 12, m(0), m(1));
         g!(v, 1 5 9 13, m(2), m(3));
         g!(v, 2 6 10 14, m(4), m(5));

@@ -251,8 +251,8 @@ fn recovered(state: &dyn StateRead, recovery: &KeyRecovery) -> Result<Member, Re
 fn take_key(state: &dyn StateRead, member: &mut Member, key: &[u8]) -> Result<(), Refusal> {
     public_key::check("decision.kind.key", key)?;
     let own = Principal::Member(member.id.clone());
-    let holder = Principal::find(state, key);
-    ensure(holder.is_none_or(|holder| holder == own), || {
+    let key_owner = Principal::find(state, key);
+    ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
         exists("member.key", "Somebody else holds this key.")
     })?;
     member.key = key.to_vec();

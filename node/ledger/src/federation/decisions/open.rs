@@ -56,7 +56,7 @@ pub(super) fn of(open: &OpenDecision) -> &Decision {
         .expect("an open decision has its words")
 }
 
-/// The member whose key it would replace, where they may object.
+/// The member whose key it would replace, if they may object.
 pub(super) fn recovers(open: &OpenDecision) -> Option<&MemberId> {
     match &of(open).kind {
         Some(Kind::Recovery(it)) => Some(&it.member_id),

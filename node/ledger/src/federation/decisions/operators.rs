@@ -7,7 +7,7 @@ use crate::StateRead;
 use crate::core::votes;
 use crate::identity::members;
 
-/// Operators who must approve that somebody gets their place back.
+/// Operators who must approve that somebody gets their account back.
 const FOR_RECOVERY: usize = 2;
 
 /// The operators who may act, as they are now.

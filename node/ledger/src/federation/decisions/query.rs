@@ -7,7 +7,7 @@ use crate::core::decided;
 use crate::core::founded::Founded;
 use crate::core::scope::Scope;
 
-/// The rules in force: the genesis with what was decided since in the place of what it said.
+/// The policy in force: the genesis with what was decided since in the place of what it said.
 #[must_use]
 pub fn decided_genesis(state: &dyn StateRead) -> Genesis {
     Founded::of(state).genesis.clone()

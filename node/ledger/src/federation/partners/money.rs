@@ -262,7 +262,7 @@ pub(super) fn plan_month(scope: &mut Scope<'_>, partner: &Partner) {
     );
 }
 
-/// Makes a statement where anything has moved, or asks the first side for one.
+/// Makes a statement if anything has moved, or asks the first side for one.
 pub(super) fn settle(scope: &mut Scope<'_>, partner: &mut Partner) {
     if !is_first(scope, partner) {
         messages::write(scope, partner, Kind::Settle(true));

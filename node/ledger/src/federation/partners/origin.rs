@@ -14,7 +14,7 @@ use crate::identity::nodes::consensus;
 pub(crate) struct Proven {
     /// With the nodes that it has now.
     pub(super) partner: Partner,
-    /// Missing where only its nodes are news.
+    /// Missing if only its nodes are news.
     pub(super) said: Option<(Dispatch, BlockHeader)>,
 }
 

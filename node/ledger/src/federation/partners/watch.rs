@@ -84,7 +84,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     }
 }
 
-/// Says this side's half anew where it has changed. An address is paid to once.
+/// Says this side's half anew if it has changed. An address is paid to once.
 fn offer(scope: &mut Scope<'_>, partner: &mut Partner) {
     let tab = tabs::tab(scope, &partner.member_id());
     if tab.address.is_empty() || tab.address_used {
@@ -103,7 +103,7 @@ fn offer(scope: &mut Scope<'_>, partner: &mut Partner) {
 }
 
 /// Guests are welcome while their federation vouches for them. So a contract that it ends, or a
-/// member that it locks, counts here in time also where no partner message gets through.
+/// member that it locks, counts here in time even if no partner message gets through.
 fn probe(scope: &mut Scope<'_>, partner: &mut Partner) {
     let (now_ms, has_guests) = (scope.time_ms(), partner.guests > 0 && partner.is_in_force());
     let pause_ms = partner.terms().silence_ms() / PROBES;

@@ -28,7 +28,7 @@ pub struct ChainDuty {
     pub machines: BTreeMap<MachineId, Vec<u8>>,
     /// From when on it anchors new blocks.
     pub anchor_ms: u64,
-    /// How long it leaves a block to the others, also where that time has passed.
+    /// How long it leaves a block to the others, even if that time has passed.
     pub wait_ms: u64,
 }
 

@@ -108,7 +108,7 @@ pub(super) fn log(state: &dyn StateRead, release: &Release) -> String {
     String::from_utf8_lossy(&state.get(&own_key(LOGS, release)).unwrap_or_default()).into_owned()
 }
 
-/// Forgets old ones that nobody runs or would go back to; all, where no site takes them any more.
+/// Forgets old ones that nobody runs or would go back to; all, if no site takes them any more.
 pub(super) fn prune(scope: &mut Scope<'_>, publisher_id: &MemberId, addon_id: &str) {
     let addons = following(scope, publisher_id, addon_id);
     let kept = if addons.is_empty() { 0 } else { KEPT };

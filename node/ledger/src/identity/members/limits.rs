@@ -50,7 +50,7 @@ pub(crate) fn count(scope: &mut Scope<'_>, caller: &Caller, sats: Sats) {
     }
 }
 
-/// Whether somebody is about to get the member's place by another key.
+/// Whether somebody is about to get the member's account by another key.
 pub(crate) fn recover(scope: &mut Scope<'_>, member_id: &MemberId, recovering: bool) {
     let key = keys::recovering(member_id);
     if recovering {

@@ -88,7 +88,7 @@ fn history_is_approved(state: &dyn StateRead, meta: &LedgerMeta, found: &mut Fin
     });
 }
 
-/// Stops the process where a block makes a roster that the one before did not
+/// Stops the process if a block makes a roster that the one before did not
 /// approve.
 fn assert_approved(state: &dyn StateRead, roster: &NodeRoster) {
     let Some(number) = roster.number.checked_sub(1) else {

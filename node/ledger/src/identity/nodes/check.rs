@@ -44,7 +44,7 @@ pub(super) fn founding(genesis: &Genesis, problems: &mut Problems) {
         problems.add("genesis.nodes", "nodes", message);
     }
     let mut names = Unique::default();
-    let mut places = Unique::default();
+    let mut seen_endpoints = Unique::default();
     for (index, node) in genesis.nodes.iter().enumerate() {
         let at = format!("nodes[{index}]");
         problems.extend(check_node(&at, node));
@@ -52,7 +52,7 @@ pub(super) fn founding(genesis: &Genesis, problems: &mut Problems) {
         problems.take(names.claim("genesis.duplicate", node.name.as_bytes(), field));
         for (field, endpoint) in endpoints(node) {
             let field = format!("{at}.{field}");
-            problems.take(places.claim("genesis.duplicate", endpoint.as_bytes(), field));
+            problems.take(seen_endpoints.claim("genesis.duplicate", endpoint.as_bytes(), field));
         }
     }
 }
@@ -76,7 +76,7 @@ pub(super) fn unique(nodes: &[RosterNode]) -> Result<(), Refusal> {
     let mut names = Unique::default();
     let mut keys = Unique::default();
     let mut curve_keys = Unique::default();
-    let mut places = Unique::default();
+    let mut seen_endpoints = Unique::default();
     for one in nodes {
         let node = row(one);
         let at = |field: &str| format!("node {}, {field}", node.name);
@@ -84,7 +84,7 @@ pub(super) fn unique(nodes: &[RosterNode]) -> Result<(), Refusal> {
         keys.claim("node.key", &node.key, at("key"))?;
         curve_keys.claim("node.curve_key", &node.curve_key, at("curve_key"))?;
         for (field, endpoint) in endpoints(node) {
-            places.claim("node.endpoint", endpoint.as_bytes(), at(field))?;
+            seen_endpoints.claim("node.endpoint", endpoint.as_bytes(), at(field))?;
         }
     }
     Ok(())
@@ -138,7 +138,7 @@ fn evidence(at: &str, digest: &[u8]) -> Result<(), Refusal> {
     ids::bytes32(at, digest)
 }
 
-/// The digest of what a change holds against the node it takes away, where it
+/// The digest of what a change holds against the node it takes away, if it
 /// does, and the node's key.
 pub(super) fn held_against(change: &NodeChange) -> Option<(&[u8], &[u8])> {
     let (key, evidence) = match change.kind.as_ref()? {
@@ -150,7 +150,7 @@ pub(super) fn held_against(change: &NodeChange) -> Option<(&[u8], &[u8])> {
 }
 
 /// The keys that a change brings in: of the node itself, and for the wire.
-/// Empty where there is none.
+/// Empty if there is none.
 fn new_keys(change: &NodeChange) -> (&[u8], &[u8]) {
     let node = match &change.kind {
         Some(Kind::Add(add)) => &add.node,
@@ -179,9 +179,9 @@ pub(crate) fn require_free(state: &dyn StateRead, change: &NodeChange) -> Result
     if curve_key.is_empty() {
         return Ok(());
     }
-    let holder: Vec<Machine> =
+    let key_owners: Vec<Machine> =
         machine_records::BY_CURVE_KEY.first(state, &hex::encode(curve_key), 1);
-    holder.first().map_or(Ok(()), |machine| {
+    key_owners.first().map_or(Ok(()), |machine| {
         let message = format!("Machine {} has this CURVE key.", machine.id);
         Err(exists("node.curve_key", message))
     })

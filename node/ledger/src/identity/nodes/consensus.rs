@@ -3,7 +3,7 @@
 use dctrl_consensus::{ClusterId, Digest, PublicKey, Roster, RosterMember};
 use dctrl_proto::v1::RosterNode;
 
-/// Nodes as consensus counts them; nothing where they are no roster.
+/// Nodes as consensus counts them; nothing if they are no roster.
 #[must_use]
 pub fn roster(number: u64, nodes: &[RosterNode]) -> Option<Roster> {
     let member = |row: &RosterNode| {
@@ -17,7 +17,7 @@ pub fn roster(number: u64, nodes: &[RosterNode]) -> Option<Roster> {
     Roster::new(number, nodes.iter().map(member).collect::<Option<_>>()?).ok()
 }
 
-/// The identity in these bytes; one that nobody has where they are none.
+/// The identity in these bytes; one that nobody has if they are none.
 #[must_use]
 pub fn cluster(bytes: &[u8]) -> ClusterId {
     ClusterId(bytes.try_into().map_or(Digest::ZERO, Digest))

@@ -21,20 +21,20 @@ pub(super) fn approved(scope: &Scope<'_>) -> Option<RosterChange> {
     }
     let nodes = present(scope).nodes;
     let after = scope.protocol_version() + 1..=scope.protocol_version() + AHEAD_MAX;
-    after.rev().find_map(|rules| {
-        let approve = nodes.iter().filter(|node| approves(scope, node, rules));
+    after.rev().find_map(|version| {
+        let approve = nodes.iter().filter(|node| approves(scope, node, version));
         let approved_by: Vec<u32> = approve.map(|node| node.seat).collect();
         (approved_by.len() >= scope.federation().quorum()).then(|| RosterChange {
             approved_by,
-            rules,
+            rules: version,
             ..RosterChange::default()
         })
     })
 }
 
 /// Whether the node's operator approves this protocol version.
-pub(super) fn approves(state: &dyn StateRead, node: &RosterNode, rules: u32) -> bool {
-    let request = keys::request(&row(node).key, &approval(rules));
+pub(super) fn approves(state: &dyn StateRead, node: &RosterNode, version: u32) -> bool {
+    let request = keys::request(&row(node).key, &approval(version));
     let receipt = state
         .get(&request)
         .and_then(|id| receipts::find(state, &id));

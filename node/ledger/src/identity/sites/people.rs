@@ -47,7 +47,7 @@ pub(crate) fn check_roles(field: &str, roles: &[String]) -> Result<(), Refusal> 
     })
 }
 
-/// What a member is at this very site; without roles where they are nothing.
+/// What a member is at this very site; without roles if they are nothing.
 pub(super) fn find(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> SiteMember {
     tables::read(state, &keys::roles(site_id, member_id)).unwrap_or_else(|| SiteMember {
         site_id: site_id.to_owned(),
@@ -94,7 +94,7 @@ pub(crate) fn of(state: &dyn StateRead, member_id: &MemberId) -> Vec<SiteMember>
     tables::rows(state, &keys::membership(member_id, &SiteId::NONE)).collect()
 }
 
-/// The site that looks after a member; empty where the whole federation does.
+/// The site that manages a member; empty if the whole federation does.
 pub(crate) fn home(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
     let home = of(state, member_id).into_iter().find(|row| row.home);
     home.map(|row| row.site_id).unwrap_or_default()

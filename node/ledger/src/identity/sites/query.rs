@@ -51,12 +51,12 @@ pub(crate) fn machine_ids(state: &dyn StateRead, site_ids: &[SiteId]) -> BTreeSe
         .collect()
 }
 
-/// The places that machines name and that are not sites.
+/// The locations that machines name and that are not sites.
 pub(crate) fn unowned_places(state: &dyn StateRead) -> Vec<SiteId> {
     let (sites, machines) = (SitesByParent::of(state), MachinesBySite::of(state));
     machines
         .groups()
-        .filter(|place| !sites.contains(place))
+        .filter(|location| !sites.contains(location))
         .map(|id| id.as_str().into())
         .collect()
 }

@@ -130,7 +130,7 @@ pub(crate) fn require_permission(
     })
 }
 
-/// Refuses whoever may not sign such an action for a place, which may be nobody's site.
+/// Refuses whoever may not sign such an action for a location, which may be nobody's site.
 pub(crate) fn require(
     state: &dyn StateRead,
     caller: &Caller,
@@ -140,7 +140,7 @@ pub(crate) fn require(
     require_for(state, caller, action, site_id, action.permission)
 }
 
-/// The refusal does not tell whether the place is a site.
+/// The refusal does not tell whether the location is a site.
 fn require_for(
     state: &dyn StateRead,
     caller: &Caller,
@@ -219,7 +219,7 @@ pub(crate) fn machine(
     Ok(machine)
 }
 
-/// Refuses whoever does not look after the people of a member's home. Of a member without one,
+/// Refuses whoever does not manage the people of a member's home. Of a member without one,
 /// those with the action's roles in the federation take care.
 pub(crate) fn require_at_home(
     state: &dyn StateRead,

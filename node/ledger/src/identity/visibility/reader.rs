@@ -64,7 +64,7 @@ pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal>
     };
     let member = members::require(state, &id)?;
     let usable = |mut roles: Vec<String>| {
-        // Every office includes membership, and so does a record without any role.
+        // Every role includes membership, and so does a record without any role.
         if roles != ["guest"] && !roles.iter().any(|role| role == "member") {
             roles.push("member".to_owned());
         }

@@ -43,7 +43,7 @@ pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
     }
 }
 
-/// Those who look after a machine.
+/// Those who manage a machine.
 pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, words: &str) {
     for id in in_charge(scope, &machine.site, Permission::Machines) {
         email::enqueue(

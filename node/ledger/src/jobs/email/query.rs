@@ -11,7 +11,7 @@ use crate::identity::persons;
 
 const FAILED_MAX: usize = 100;
 
-/// The ids of the next emails that a node may take, lane by lane.
+/// The ids of the next emails that a node may take, queue by queue.
 #[must_use]
 pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<u64> {
     let all = persons::custodians::of_club(state, None);
@@ -35,7 +35,7 @@ pub fn next_email_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u
     let mut times_ms = Vec::new();
     for lane in [Lane::Urgent, Lane::Usual, Lane::Bulk].map(keys::lane) {
         for email in tables::rows(state, &lane).map(|id| tables::must(find(state, id))) {
-            // A lane is ordered by time, so no later email can come earlier.
+            // A queue is ordered by time, so no later email can come earlier.
             if email.due_ms > now_ms {
                 times_ms.push(email.due_ms);
                 break;

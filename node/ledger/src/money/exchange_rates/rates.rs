@@ -34,7 +34,7 @@ pub(crate) fn fresh_median(view: &View<'_>, currency: &str) -> Option<u64> {
 }
 
 /// Brings the agreed rate in line with the fresh observations; emits it when it
-/// changed. The rate before stays where too few observations are fresh.
+/// changed. The rate before stays if too few observations are fresh.
 pub(crate) fn agree(scope: &mut Scope<'_>, currency: &str) -> Option<Rate> {
     let median = fresh_median(&scope.view(), currency)?;
     let key = keys::rate(currency);
@@ -71,7 +71,7 @@ pub(crate) fn realign(scope: &mut Scope<'_>) {
 }
 
 /// A price in satoshi at a rate, with the spread, each rounded up; `None`
-/// where it is more than there is. The rate is in hundredths of the currency's
+/// if it is more than there is. The rate is in hundredths of the currency's
 /// unit, the price in the decimals that it says.
 pub(crate) fn in_sats(
     price: &FiatPrice,

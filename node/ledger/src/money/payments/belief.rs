@@ -134,7 +134,7 @@ fn agreed_output(votes: &[PaymentVote], enough: usize) -> Option<(u32, Sats, boo
         .map(|(output, _)| output)
 }
 
-/// The block that enough nodes name: the one believed before where it still
+/// The block that enough nodes name: the one believed before if it still
 /// has enough votes, otherwise the one with most, then the highest.
 fn agreed_block(payment: &Payment, enough: usize) -> Option<(u32, Vec<u8>)> {
     let mut blocks: BTreeMap<(u32, Vec<u8>), usize> = BTreeMap::new();

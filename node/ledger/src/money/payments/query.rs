@@ -10,7 +10,7 @@ use crate::identity::visibility;
 use crate::money::payments::{keys, records};
 use crate::money::vend_records;
 
-/// The agreed best block; height 0 without hash where there is none yet.
+/// The agreed best block; height 0 without hash if there is none yet.
 #[must_use]
 pub fn chain_tip(state: &dyn StateRead) -> ChainTip {
     super::tip(state)
@@ -36,7 +36,7 @@ pub fn payments(
 ) -> Result<Page<Payment>, Refusal> {
     let after = match (after, between(keys::PAYMENTS, after)) {
         ("", _) => None,
-        (_, Some(place)) => Some(place),
+        (_, Some(position)) => Some(position),
         (text, None) => Some(keys::payment(&parse_outpoint(text)?)),
     };
     let row = |key: &[u8], value: &[u8]| tables::decode::<Payment>(key, value);

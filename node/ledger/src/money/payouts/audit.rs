@@ -39,7 +39,7 @@ pub(crate) fn reserves_nothing(state: &dyn StateRead, id: &str) -> bool {
     payout.is_some_and(|payout| payout.reserved_sats == Sats::ZERO)
 }
 
-/// Reservations are owed while a payout is open; each coin has one holder, and
+/// Reservations are owed while a payout is open; each coin has one payout, and
 /// each open payout holds its coins; its transactions share an input.
 pub(super) fn full(state: &dyn StateRead, found: &mut Findings) {
     let mut held: BTreeMap<Vec<u8>, String> = BTreeMap::new();

@@ -84,11 +84,11 @@ fn conclude(scope: &mut Scope<'_>, mut payout: Payout) {
 
 /// A step of the history where a transaction comes or goes.
 fn history_detail(payout: &Payout, before: Option<&PayoutSpend>) -> String {
-    let place = |seen: Option<&PayoutSpend>| {
+    let position = |seen: Option<&PayoutSpend>| {
         seen.map(|seen| (seen.view, seen.txid.clone(), seen.block_hash.clone()))
     };
     let now = payout.seen.as_ref();
-    if place(before) == place(now) {
+    if position(before) == position(now) {
         return String::new();
     }
     let Some(seen) = now else {
@@ -110,9 +110,9 @@ fn history_detail(payout: &Payout, before: Option<&PayoutSpend>) -> String {
 type Outputs = Vec<(Vec<u8>, u32)>;
 /// What must be alike in votes that count together: the transaction, its block,
 /// and the inputs that it spends and undoes.
-type OutputId = (Vec<u8>, u32, Vec<u8>, Outputs, Outputs);
+type VoteKey = (Vec<u8>, u32, Vec<u8>, Outputs, Outputs);
 
-fn place(spend: &PayoutSpend) -> OutputId {
+fn vote_key(spend: &PayoutSpend) -> VoteKey {
     let outputs = |named: &[Outpoint]| -> Outputs {
         let named = named.iter();
         named.map(|one| (one.txid.clone(), one.vout)).collect()
@@ -128,9 +128,9 @@ fn spends(payout: &Payout) -> impl Iterator<Item = &PayoutSpend> {
 
 /// Nodes that see it in exactly this block.
 pub(super) fn votes_for(payout: &Payout, seen: &PayoutSpend) -> usize {
-    let wanted = place(seen);
+    let wanted = vote_key(seen);
     spends(payout)
-        .filter(|one| one.view() == PaymentView::InBlock && place(one) == wanted)
+        .filter(|one| one.view() == PaymentView::InBlock && vote_key(one) == wanted)
         .count()
 }
 
@@ -138,21 +138,21 @@ pub(super) fn votes_for(payout: &Payout, seen: &PayoutSpend) -> usize {
 /// before while it still has enough votes or too few speak against it.
 fn believed(payout: &Payout, federation: &Federation) -> Option<PayoutSpend> {
     let enough = federation.one_honest();
-    let mut blocks: BTreeMap<OutputId, (usize, &PayoutSpend)> = BTreeMap::new();
+    let mut blocks: BTreeMap<VoteKey, (usize, &PayoutSpend)> = BTreeMap::new();
     for one in spends(payout).filter(|one| one.view() == PaymentView::InBlock) {
-        blocks.entry(place(one)).or_insert((0, one)).0 += 1;
+        blocks.entry(vote_key(one)).or_insert((0, one)).0 += 1;
     }
     blocks.retain(|_, (votes, _)| *votes >= enough);
     let before = payout.seen.as_ref();
     if let Some(seen) = before
-        && let Some((_, kept)) = blocks.get(&place(seen))
+        && let Some((_, kept)) = blocks.get(&vote_key(seen))
         && seen.view() == PaymentView::InBlock
     {
         return Some((*kept).clone());
     }
     let best = blocks
         .into_iter()
-        .max_by_key(|(place, (votes, _))| (*votes, place.clone()));
+        .max_by_key(|(id, (votes, _))| (*votes, id.clone()));
     if let Some((_, (_, seen))) = best {
         return Some(seen.clone());
     }
@@ -166,7 +166,7 @@ fn believed(payout: &Payout, federation: &Federation) -> Option<PayoutSpend> {
 }
 
 /// The transaction that enough nodes see waiting or mined; the newest version
-/// where there are two.
+/// if there are two.
 fn in_mempools(payout: &Payout, enough: usize) -> Option<PayoutSpend> {
     let mut waiting: BTreeMap<&[u8], (usize, &PayoutSpend)> = BTreeMap::new();
     for one in spends(payout).filter(|one| one.view() != PaymentView::Absent) {

@@ -66,7 +66,7 @@ fn first_terms(view: &View<'_>, draw: [u8; 2]) -> (Terms, String) {
 }
 
 /// The same payment with a higher fee: all inputs of the version before, and
-/// more where they do not suffice.
+/// more if they do not suffice.
 pub(crate) fn again(
     view: &View<'_>,
     payout: &Payout,
@@ -168,7 +168,7 @@ fn require_another(payout: &Payout, cancels: bool) -> Result<(), Refusal> {
 }
 
 /// The rate with which everything is taken back: a quarter more than before,
-/// within the bounds. Where the version before pays the highest rate already,
+/// within the bounds. If the version before pays the highest rate already,
 /// the least fee of a replacement makes it enough.
 fn replacing(view: &View<'_>, rules: &PayoutRules, before: &PayoutVersion) -> (u64, String) {
     let quarter_more = before.fee_rate.saturating_add(before.fee_rate.div_ceil(4));

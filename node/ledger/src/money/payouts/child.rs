@@ -50,8 +50,8 @@ pub(crate) fn liftable(
     })?;
     let change = change_of(version);
     let lock = keys::coin_locked(coins::outpoint_of(&change));
-    if let Some(holder) = view.state.get(&lock) {
-        let id = String::from_utf8_lossy(&holder);
+    if let Some(locked_by) = view.state.get(&lock) {
+        let id = String::from_utf8_lossy(&locked_by);
         let message = format!("{id} lifts it already: raise the fee of that.");
         return Err(exists("payout.child", message));
     }

@@ -163,9 +163,9 @@ pub(crate) fn lock(scope: &mut Scope<'_>, payout: &mut Payout, version: &PayoutV
     for input in &version.inputs {
         let outpoint = outpoint_of(input);
         let key = keys::coin_locked(outpoint);
-        let holder = scope.get(&key);
+        let locked_by = scope.get(&key);
         assert!(
-            holder.is_none_or(|holder| holder == payout.id.as_bytes()),
+            locked_by.is_none_or(|locked_by| locked_by == payout.id.as_bytes()),
             "two payouts want one coin"
         );
         scope.put_bytes(key, payout.id.as_bytes());

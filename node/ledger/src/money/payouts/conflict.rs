@@ -2,8 +2,8 @@
 //! beside: somebody else has spent an input, or what made an input was replaced
 //! by another transaction of its payer when the chain was reorganised.
 //!
-//! Where that leaves none of the payout's transactions possible it is over, and
-//! the rest of its coins come free. Where only later versions took that input
+//! If that leaves none of the payout's transactions possible it is over, and
+//! the rest of its coins come free. If only later versions took that input
 //! up they are dropped, and the one before them is to be made again.
 
 use dctrl_proto::v1::{Outpoint, Payout, PayoutInput, PayoutKind, PayoutSpend, PayoutState, Sats};

@@ -30,10 +30,10 @@ pub fn payout(state: &dyn StateRead, id: &str) -> Result<Payout, Refusal> {
 /// # Errors
 /// INVALID for a cursor that is no payout.
 pub fn payouts(state: &dyn StateRead, limit: usize, after: &str) -> Result<Page<Payout>, Refusal> {
-    let place = |payout: &Payout| keys::payout_newest(payout.proposed_at_ms, &payout.id);
+    let sort_key = |payout: &Payout| keys::payout_newest(payout.proposed_at_ms, &payout.id);
     let mut after = match after {
         "" => None,
-        id => Some(place(&payouts::find(state, id).map_err(|_| bad_cursor())?)),
+        id => Some(sort_key(&payouts::find(state, id).map_err(|_| bad_cursor())?)),
     };
     let row = |_: &[u8], id: &[u8]| {
         let id = String::from_utf8_lossy(id);
@@ -58,7 +58,7 @@ pub fn payouts(state: &dyn StateRead, limit: usize, after: &str) -> Result<Page<
             let next = found.next;
             return Ok(Page { rows, next });
         }
-        after = rows.last().map(place);
+        after = rows.last().map(sort_key);
     }
 }
 
@@ -99,7 +99,7 @@ pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
         .map(|it: ChangeCoin| (it.outpoint, it.amount_sats, Chain::Change, it.address_index));
     let coin = |(outpoint, sats, chain, index): (Option<Outpoint>, _, _, _)| {
         let outpoint = outpoint.expect("a coin has its outpoint");
-        let holder = state
+        let locked_by = state
             .get(&keys::coin_locked(&outpoint))
             .and_then(|id| payouts::find(state, &String::from_utf8_lossy(&id)).ok());
         let is_signed = |payout: &Payout| {
@@ -109,7 +109,7 @@ pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
                 .any(|version| !version.transaction.is_empty())
         };
         WalletCoin {
-            leaves_by: holder.filter(is_signed).map(|payout| payout.id),
+            leaves_by: locked_by.filter(is_signed).map(|payout| payout.id),
             script: wallet.script(chain, index).into_bytes(),
             outpoint,
             sats,

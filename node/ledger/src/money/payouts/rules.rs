@@ -26,7 +26,7 @@ const DAY_ROWS_MAX: usize = 1_000;
 /// Longest times in the rules: a year.
 const TIME_MS_MAX: u64 = 365 * DAY_MS;
 
-/// The rules; where the genesis has none, they allow nothing.
+/// The rules; if the genesis has none, they allow nothing.
 pub(crate) fn rules(genesis: &Genesis) -> PayoutRules {
     genesis.payouts.clone().unwrap_or_default()
 }

@@ -9,7 +9,7 @@ use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::money::payouts::keys;
 
-/// Keeps a payout whose belief has been brought up to date; settles it where
+/// Keeps a payout whose belief has been brought up to date; settles it if
 /// a quorum of nodes sees it deep enough.
 pub(super) fn settle(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
     let seen = payout.seen.clone().unwrap_or_default();

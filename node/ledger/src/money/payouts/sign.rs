@@ -11,7 +11,7 @@ use super::{current, is_over};
 use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::scope::{Scope, View};
 
-/// The signers whose signatures in `returned` are new, where nothing else in
+/// The signers whose signatures in `returned` are new, if nothing else in
 /// it deviates from what was ordered.
 ///
 /// # Errors
@@ -107,11 +107,11 @@ pub(crate) fn complete(scope: &mut Scope<'_>, payout: &mut Payout, fresh: Vec<Pa
             time_ms,
             ..signer
         }));
-    let place = |signer: &PayoutSigner| {
+    let position_of = |signer: &PayoutSigner| {
         let mut all = rules.copayers.iter();
         all.position(|one| one.fingerprint == signer.fingerprint)
     };
-    version.signers.sort_by_key(place);
+    version.signers.sort_by_key(position_of);
     if version.signers.len() < needed {
         return;
     }

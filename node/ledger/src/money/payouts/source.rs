@@ -28,7 +28,7 @@ const RECIPIENT_VSIZE: u128 = 43 + 105;
 /// Whom a payout pays.
 pub(crate) struct Source {
     pub(crate) recipients: Vec<PayoutRecipient>,
-    /// What is paid off, by recipient; empty where it is an expense.
+    /// What is paid off, by recipient; empty if it is an expense.
     pub(crate) accounts: Vec<String>,
 }
 
@@ -117,7 +117,7 @@ fn due_refunds(view: &View<'_>, most: Sats) -> Vec<Owed> {
     due
 }
 
-/// The shares, or the same part of each where all are too much.
+/// The shares, or the same part of each if all are too much.
 fn due_shares(view: &View<'_>, most: Sats) -> Vec<Owed> {
     let mut due = shares::accrued(view);
     let all: u128 = due.iter().map(|(_, _, sats)| u128::from(*sats)).sum();

@@ -52,7 +52,7 @@ impl PrepaidBalance {
     }
 }
 
-/// The credit; below 0 where a member's credit limit is used.
+/// The credit; below 0 if a member's credit limit is used.
 pub(crate) fn balance_sats(state: &dyn StateRead, prepaid_balance: &PrepaidBalance) -> SignedSats {
     -books::account(state, &prepaid_balance.credit()).balance_sats
 }

@@ -12,7 +12,7 @@ use crate::money::tabs::{self, keys, records};
 /// One member's tab.
 ///
 /// # Errors
-/// NOTFOUND where there is no such member.
+/// NOTFOUND if there is no such member.
 pub fn tab(state: &dyn StateRead, member_id: &MemberId) -> Result<TabView, Refusal> {
     members::find(state, member_id)
         .map(|member| tabs::view(state, &member.id))

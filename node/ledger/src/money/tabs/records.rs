@@ -21,8 +21,8 @@ pub(crate) const TABS: Source = Source {
     }),
     table: members::keys::MEMBERS,
     record: |state, key, value| {
-        let holder: Member = tables::decode(key, value);
-        Some(tab(tabs::view(state, &holder.id)))
+        let member: Member = tables::decode(key, value);
+        Some(tab(tabs::view(state, &member.id)))
     },
 };
 

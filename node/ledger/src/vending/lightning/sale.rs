@@ -61,7 +61,7 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
     scope.emit(&topic, records::invoice(invoice.clone(), false).event);
 }
 
-/// Closes an unpaid invoice where the vend does not wait for its whole price any more.
+/// Closes an unpaid invoice if the vend does not wait for its whole price any more.
 pub(crate) fn follow(scope: &mut Scope<'_>, vend: &mut Vend) {
     let why = match vend.received_sats {
         Sats::ZERO if vends::is_open(vend.state()) => return,

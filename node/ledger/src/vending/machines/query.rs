@@ -15,7 +15,7 @@ use crate::vending::machines::{records, sellable};
 
 /// Machines by id, each with its slots and why it cannot be sold from; only `machine_id`
 /// unless it is empty. What a machine is busy with is shown to whoever may follow it.
-/// `now_ms` tells how old a heartbeat is; consensus time where it is later.
+/// `now_ms` determines how old a heartbeat is; consensus time if it is later.
 #[must_use]
 pub fn machines(
     state: &dyn StateRead,
@@ -50,7 +50,7 @@ pub fn machines(
 }
 
 /// Like [`machines`], but only those at these very sites. `with_unowned` adds the machines whose
-/// place is not a site.
+/// location is not a site.
 #[must_use]
 pub fn machines_at(
     state: &dyn StateRead,

@@ -1,4 +1,4 @@
-//! The machines whose rules have to run. Actions only put them in line, and the end of each block
+//! The machines whose scripts have to run. Actions only put them in line, and the end of each block
 //! takes so many that nobody can make a block slow.
 
 use std::collections::BTreeSet;
@@ -32,7 +32,7 @@ const MODULE_RUNS: usize = 16;
 /// The work of one run, so that a queue has room for [`RUNS_MAX`] of them.
 const RUN_WORK: u64 = budget::QUEUE_WORK / RUNS_MAX as u64;
 
-/// By machine: its prices have to be posted, and its rules have to run.
+/// By machine: its prices have to be posted, and its scripts have to run.
 pub(super) static MACHINES: Queue = Queue {
     table: WAITING,
     times: Some(WAITING_TIMES),

@@ -82,7 +82,7 @@ fn credit(scope: &mut Scope<'_>, vend: &mut Vend, from: &str, reason: &str) {
 }
 
 /// The time for which an uncertain price is held is over: the payer is
-/// credited where that stays below the caps of the day, else people decide.
+/// credited if that stays below the caps of the day, else people decide.
 pub(super) fn release(scope: &mut Scope<'_>, vend: &mut Vend) {
     let cap = Cap {
         period_ms: DAY_MS,

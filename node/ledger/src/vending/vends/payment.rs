@@ -135,7 +135,7 @@ fn lose(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: &st
     note(scope, vend, &detail);
 }
 
-/// Takes a payment out of a vend without order: from the surplus where the
+/// Takes a payment out of a vend without order: from the surplus if the
 /// price stays covered without it, otherwise from what lies for the vend first.
 fn uncount(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: &str) {
     let sats = payment.amount_sats;

@@ -53,7 +53,7 @@ pub fn vends(
     }
     let after = match (after, between(vend_records::VENDS_NEWEST, after)) {
         ("", _) => None,
-        (_, Some(place)) => Some(place),
+        (_, Some(position)) => Some(position),
         (id, None) => {
             let vend = vend_records::find(state, id).map_err(|_| bad_cursor())?;
             Some(vend_records::newest_key(vend.address_index))

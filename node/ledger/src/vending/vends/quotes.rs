@@ -40,10 +40,10 @@ pub(crate) fn opened(scope: &mut Scope<'_>, vend: &Vend, caller: &Caller) {
 /// The vend waits for money no longer, or has been paid once: it does not
 /// count any more.
 pub(crate) fn closed(scope: &mut Scope<'_>, vend: &Vend) {
-    let place = keys::quoted_to(&vend.id);
-    if let Some(who) = scope.get(&place) {
+    let quoted_key = keys::quoted_to(&vend.id);
+    if let Some(who) = scope.get(&quoted_key) {
         let who = String::from_utf8(who).expect("a principal is text");
         scope.delete(keys::open_quote(&vend.machine_id, &who, &vend.id));
-        scope.delete(place);
+        scope.delete(quoted_key);
     }
 }

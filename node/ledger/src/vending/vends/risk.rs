@@ -35,7 +35,7 @@ pub(super) fn take(scope: &mut Scope<'_>, vend: &Vend, payment: &Payment) {
     cap(scope).add(scope, key, payment.amount_sats);
 }
 
-/// When the first of a vend's payments may count; 0 where none will by itself.
+/// When the first of a vend's payments may count; 0 if none will by itself.
 pub(super) fn recheck_at_ms(scope: &Scope<'_>, vend: &Vend) -> u64 {
     if scope.policy().zero_conf_sats_max == Sats::ZERO {
         return 0;
@@ -48,7 +48,7 @@ pub(super) fn recheck_at_ms(scope: &Scope<'_>, vend: &Vend) -> u64 {
         .unwrap_or_default()
 }
 
-/// From when the payment may count; `None` where only its depth counts.
+/// From when the payment may count; `None` if only its depth counts.
 fn from_ms(scope: &Scope<'_>, vend: &Vend, payment: &Payment) -> Option<u64> {
     let fits = matches!(payment.state(), Seen | Confirmed)
         && payment.trusted_since_ms > 0

@@ -61,7 +61,7 @@ pub(crate) fn leave_queue(scope: &mut Scope<'_>, vend: &Vend) {
     machines::save(scope, machine);
 }
 
-/// Issues the order of the oldest paid vend where the machine is free.
+/// Issues the order of the oldest paid vend if the machine is free.
 pub(crate) fn dispatch_next(scope: &mut Scope<'_>, machine_id: &MachineId) {
     for oldest in tables::must(machine_records::find(scope, machine_id)).queue {
         let mut vend = tables::must(vend_records::find(scope, &oldest));
@@ -86,7 +86,7 @@ fn is_free(scope: &Scope<'_>, machine: &Machine) -> bool {
         && silent_ms <= u64::from(scope.policy().heartbeat_ms_max)
 }
 
-/// Issues the order for `vend`, which is the first of its queue, where the
+/// Issues the order for `vend`, which is the first of its queue, if the
 /// machine is free.
 fn dispatch(scope: &mut Scope<'_>, vend: &mut Vend) {
     let mut machine = tables::must(machine_records::find(scope, &vend.machine_id));
@@ -118,8 +118,8 @@ fn dispatch(scope: &mut Scope<'_>, vend: &mut Vend) {
     vend.sequence = order.sequence;
     vend.order_hash = order_hash(&order.encode_to_vec()).to_vec();
     vend.order_expires_at_ms = order.expires_at_ms;
-    let place = keys::order(&machine.id, order.incarnation, order.sequence);
-    scope.put_bytes(place, vend.id.as_bytes());
+    let order_key = keys::order(&machine.id, order.incarnation, order.sequence);
+    scope.put_bytes(order_key, vend.id.as_bytes());
     machines::save(scope, machine);
     let detail = format!("Order {} was issued.", order.sequence);
     step(scope, vend, Dispatched, &detail);

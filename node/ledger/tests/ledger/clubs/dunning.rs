@@ -10,7 +10,7 @@ use crate::common::{ALICE, Federation, NODES, OPERATOR};
 use crate::sites::{BOB, OTTO};
 
 #[test]
-fn each_step_comes_on_its_day_in_berlin_with_one_mail() {
+fn each_step_comes_on_its_day_in_berlin_with_one_email() {
     let mut club = club_with(
         json!({"reminder_days": [-3, 2]}),
         json!({"plan_id": "year"}),

@@ -30,7 +30,7 @@ fn news() -> Value {
 }
 
 #[test]
-fn one_data_custodian_has_a_mail_and_the_next_one_only_after_its_lease() {
+fn one_data_custodian_has_an_email_and_the_next_one_only_after_its_lease() {
     let mut club = club();
     assert_eq!(race(&mut club), "node-1");
     club.wait(LEASE_MS - 10);

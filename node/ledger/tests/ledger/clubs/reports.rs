@@ -167,7 +167,7 @@ fn each_month_is_mailed_once_also_after_an_outage() {
 }
 
 #[test]
-fn a_clubs_income_is_told_in_its_currency_too() {
+fn a_clubs_income_is_reported_in_its_currency_too() {
     let mut club = club_with(
         json!({"currency": "EUR", "decimals": 2}),
         json!({"plan_id": "year"}),

@@ -183,7 +183,7 @@ impl Federation {
             .rule
     }
 
-    /// The same where it must be carried out: the id of what it has made.
+    /// The same if it must be carried out: the id of what it has made.
     #[track_caller]
     pub(crate) fn makes(&mut self, seed: u8, name: &str, json: Value) -> String {
         let action = self.written(seed, name, &json);

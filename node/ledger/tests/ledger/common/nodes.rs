@@ -96,7 +96,7 @@ impl Federation {
         self.propose_change(seed, change)
     }
 
-    /// The same, even where too few nodes are known to work.
+    /// The same, even if too few nodes are known to work.
     pub(crate) fn force(&mut self, seed: u8, kind: Kind) -> Result<Vec<u8>, Refusal> {
         let mut change = self.change(kind);
         change.force = true;

@@ -1,4 +1,4 @@
-//! Whatever parties sign, promise and buy, in whichever order and however long after: no block stops
+//! Whatever parties sign, pledge and buy, in whichever order and however long after: no block stops
 //! a node, the audit after each finds nothing, and nothing stays due.
 
 use dctrl_ledger::audience::Reader;

@@ -163,7 +163,7 @@ fn who_loses_a_share_has_to_sign_that_and_finds_the_rest_on_the_tab() {
 }
 
 #[test]
-fn the_shares_of_a_released_genesis_become_contracts_with_the_new_rules() {
+fn the_shares_of_a_released_genesis_become_contracts_with_protocol_version_1() {
     let mut all = Federation::with(|genesis| {
         founded(vec![row("hall", "alice", 200), row("", "stefan", 100)])(genesis);
         (genesis.rules, genesis.sites) = (0, Vec::new());

@@ -1,4 +1,4 @@
-//! Where a library still decides, it decides as it did at the release.
+//! If a library still decides, it decides as it did at the release.
 
 use std::str::FromStr;
 

@@ -15,10 +15,10 @@ type Decode = fn(&str, &[u8], Option<u32>) -> Result<Vec<u8>, String>;
 fn decode<M: Message + Default>(
     name: &str,
     bytes: &[u8],
-    rules: Option<u32>,
+    version: Option<u32>,
 ) -> Result<Vec<u8>, String> {
-    let message: M = match rules {
-        Some(rules) => wire::decode(name, bytes, rules).map_err(|error| error.to_string())?,
+    let message: M = match version {
+        Some(version) => wire::decode(name, bytes, version).map_err(|error| error.to_string())?,
         None => M::decode(bytes).map_err(|error| error.to_string())?,
     };
     Ok(message.encode_to_vec())
@@ -174,7 +174,7 @@ fn every_payload_is_read_or_refused_as_at_the_release() {
         for _ in 0..500 {
             let bytes = inputs.next(name);
             let [first, second, newest] =
-                [0, 1, u32::MAX].map(|rules| decode(name, &bytes, Some(rules)));
+                [0, 1, u32::MAX].map(|version| decode(name, &bytes, Some(version)));
             if asks_prost {
                 let (prost, input) = (decode(name, &bytes, None), hex::encode(&bytes));
                 assert!(
@@ -209,7 +209,7 @@ fn every_payload_is_read_or_refused_as_at_the_release() {
 
 #[test]
 fn a_field_of_a_later_version_is_dropped_even_if_it_is_damaged() {
-    let read = |bytes: &[u8], rules| decode::<v1::SlotSet>("SlotSet", bytes, Some(rules));
+    let read = |bytes: &[u8], version| decode::<v1::SlotSet>("SlotSet", bytes, Some(version));
     let capacity = [key(4, 0), varint(9)].concat();
     let with_version = [key(5, 0), varint(3), capacity.clone()].concat();
     assert_eq!(read(&with_version, 0), Ok(capacity.clone()));

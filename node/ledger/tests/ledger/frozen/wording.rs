@@ -8,8 +8,8 @@ use super::schema::VERSIONS;
 use super::{Dice, assert_released, is_locked};
 use crate::common::{ALICE, Federation, OPERATOR};
 
-fn on_version(rules: u32) -> Federation {
-    Federation::with(|genesis| genesis.rules = rules)
+fn on_version(version: u32) -> Federation {
+    Federation::with(|genesis| genesis.rules = version)
 }
 
 fn refusal(federation: &Federation, seed: u8, name: &str, payload: Vec<u8>) -> String {
@@ -81,8 +81,8 @@ fn the_nearest_action_is_the_one_that_the_release_suggested() {
     let asks_strsim = is_locked("strsim", "0.11.1");
     let mut dice = Dice(41);
     let mut answers = Vec::new();
-    for rules in [0, 1] {
-        let federation = on_version(rules);
+    for version in [0, 1] {
+        let federation = on_version(version);
         let lines = VERSIONS[..2].iter().flat_map(|table| table.lines());
         let names = lines.filter_map(|line| line.strip_prefix("action ")?.split(' ').next());
         for name in names {
@@ -94,7 +94,7 @@ fn the_nearest_action_is_the_one_that_the_release_suggested() {
             let name: String = letters.into_iter().collect();
             let said = refusal(&federation, ALICE, &name, Vec::new());
             if asks_strsim {
-                assert_eq!(said, dctrl_proto::action::unknown(&name, rules).message);
+                assert_eq!(said, dctrl_proto::action::unknown(&name, version).message);
             }
             answers.push(said);
         }

@@ -99,7 +99,7 @@ fn without_liquidity_or_an_answer_the_address_stays_and_the_operator_is_told() {
 }
 
 #[test]
-fn a_node_takes_payments_only_where_that_was_decided() {
+fn a_node_takes_payments_only_if_that_was_decided() {
     let mut federation = Federation::new();
     assert_eq!(federation.takes(PRICE), "lightning.terms");
     for (wrong, rule) in [
@@ -169,7 +169,7 @@ fn an_invoice_closes_with_its_quote_and_when_money_comes_on_the_chain() {
 }
 
 #[test]
-fn by_the_released_rules_a_receipt_has_no_preimage() {
+fn in_protocol_version_0_a_receipt_has_no_preimage() {
     let mut federation = Federation::with(|genesis| genesis.rules = 0);
     let vend = federation.dispatched();
     let without = receipt_hash(

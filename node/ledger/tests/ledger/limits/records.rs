@@ -15,9 +15,9 @@ use crate::sites::owner;
 use crate::tabs::{DAY_MS, buy, cash};
 
 /// Olga runs the hall, where the machines stand.
-pub(super) fn hall(rules: u32) -> Federation {
+pub(super) fn hall(version: u32) -> Federation {
     Federation::with(|genesis| {
-        genesis.rules = rules;
+        genesis.rules = version;
         genesis.sites = vec![owner("hall", "olga")];
         genesis.machines[0].site = "hall".into();
         genesis.policy.as_mut().unwrap().order_ms = 600_000;

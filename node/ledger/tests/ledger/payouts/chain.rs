@@ -145,7 +145,7 @@ fn a_single_copayer_voids_nobodys_signatures() {
     let payout = federation.signed_by(&payout, &[1]);
     assert_eq!(payout.state(), PayoutState::Ready);
     assert_eq!(by(DAVE, &mut federation), ["payout.creator"; 2]);
-    // Nor keeps it from being sent again, where mempools have dropped it.
+    // Nor keeps it from being sent again, if mempools have dropped it.
     let txid = newest(&payout).txid.clone();
     federation.see_payout(&NODES, &waiting(&payout, &txid));
     assert_eq!(by(DAVE, &mut federation), ["payout.creator"; 2]);
@@ -203,7 +203,7 @@ fn a_bump_spends_the_same_coins_pays_the_same_people_and_more_fee() {
 }
 
 #[test]
-fn a_bump_takes_more_coins_where_its_own_do_not_suffice() {
+fn a_bump_takes_more_coins_if_its_own_do_not_suffice() {
     let mut federation = Federation::rich(&[20_400, 70_000]);
     let payout = federation.approved(&[20_100]);
     assert_eq!(newest(&payout).inputs.len(), 1);

@@ -136,7 +136,7 @@ fn fewer_nodes_than_a_quorum_undo_nothing() {
 }
 
 #[test]
-fn where_only_a_later_version_needs_the_coin_the_one_before_is_made_again() {
+fn if_only_a_later_version_needs_the_coin_the_one_before_is_made_again() {
     for stolen in [false, true] {
         let (mut federation, payments) = rich(&[20_400, 70_000]);
         let payout = federation.ready(&[20_100]);
@@ -159,7 +159,7 @@ fn where_only_a_later_version_needs_the_coin_the_one_before_is_made_again() {
         assert_eq!(payout.lost_sats, Sats(if stolen { 70_000 } else { 0 }));
         assert_eq!(federation.balance("asset:bitcoin"), 20_400);
         audit::full(&federation.state).unwrap();
-        // The nodes look again and find nothing that speaks against it.
+        // The nodes check again and find nothing that speaks against it.
         let payout = federation.see_payout(&NODES, &waiting(&payout, &first.txid));
         assert_eq!(payout.state(), PayoutState::Broadcast);
         let payout = federation.mined(&payout, &first.txid, 114, 119);

@@ -115,8 +115,8 @@ impl Explorer {
         self.here.truncate(height);
         let attempts = Attempt::all_of(&step);
         for base in &attempts {
-            let places = self.known[base.action.name].len();
-            for _ in 0..(ROUNDS_PER_ACTION + self.random.below(places)) / places {
+            let known_count = self.known[base.action.name].len();
+            for _ in 0..(ROUNDS_PER_ACTION + self.random.below(known_count)) / known_count {
                 self.player.rewind(step.height);
                 self.pending.clear();
                 self.round(base, step.time_ms);

@@ -1,7 +1,7 @@
 //! The cost of an action or deadline does not grow with the rest of the federation.
 //!
 //! The recorded histories cover every action and every deadline. Each of their blocks is applied
-//! beside a smaller and a larger club that has nothing to do with it, and has to read as many rows
+//! next to a smaller and a larger club that has nothing to do with it, and has to read as many rows
 //! both times. Not grown are the operators, and the tables with a small fixed limit, such as doors.
 
 use std::cell::Cell;
@@ -107,7 +107,7 @@ fn other_club(count: usize) -> Federation {
     all
 }
 
-/// The rows of such a club, to lay them beside any other state.
+/// The rows of such a club, to add them to any other state.
 fn rows_of_other_club(count: usize) -> ChangeSet {
     let has = |bytes: &[u8], part: &str| bytes.windows(part.len()).any(|it| it == part.as_bytes());
     let is_theirs = |(key, value): &(Vec<u8>, Vec<u8>)| {
@@ -125,9 +125,9 @@ fn rows_of_other_club(count: usize) -> ChangeSet {
 }
 
 /// What would differ in a recorded state under another protocol version, with its indexes built.
-fn under(rules: u32, recorded: &MemoryState) -> ChangeSet {
+fn under(version: u32, recorded: &MemoryState) -> ChangeSet {
     let meta = LedgerMeta {
-        rules,
+        rules: version,
         ..query::meta(recorded)
     };
     let mut changes = ChangeSet::from([(b"meta".to_vec(), Some(meta.encode_to_vec()))]);
@@ -196,8 +196,8 @@ fn subjects<'k>(
     actions.chain(fired.map(str::to_owned)).collect()
 }
 
-/// What was compared under a protocol version, and what read more beside the larger club.
-fn compare(rules: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>) {
+/// What was compared under a protocol version, and what read more next to the larger club.
+fn compare(version: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>) {
     let others = [2, 5].map(rows_of_other_club);
     let (mut compared, mut grown) = (BTreeSet::new(), BTreeSet::new());
     let (mut player, mut seen) = (Player::default(), BTreeMap::<String, usize>::new());
@@ -229,7 +229,7 @@ fn compare(rules: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>) {
         player.rewind(step.height);
         // The step from version 0 reads all machines and slots once, to begin the reports.
         if player.state.get(b"report-day").is_some() {
-            let upgraded = under(rules, &player.state);
+            let upgraded = under(version, &player.state);
             let own = Changed::new(&player.state, &upgraded);
             let [small, large] = others.each_ref().map(|other| measure(step, &own, other));
             if large.0 > small.0 {
@@ -243,7 +243,7 @@ fn compare(rules: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>) {
 }
 
 #[test]
-fn no_action_and_no_deadline_reads_more_beside_a_larger_club() {
+fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
     let (compared, grown) = compare(NEWEST, SAMPLES);
     assert!(grown.is_empty(), "{grown:#?}");
     let actions = ACTIONS.iter().map(|action| action.name);

@@ -72,18 +72,18 @@ impl Mutator<'_> {
     }
 
     fn field(&mut self, field: &'static FieldDescriptorProto, fields: &mut Fields) -> String {
-        let places = (0..fields.len()).filter(|at| fields[*at].0 == tag(field));
-        let places: Vec<usize> = places.collect();
+        let positions = (0..fields.len()).filter(|at| fields[*at].0 == tag(field));
+        let positions: Vec<usize> = positions.collect();
         let is_list = field.label() == Label::Repeated;
-        if !places.is_empty() && self.random.one_in(9) {
+        if !positions.is_empty() && self.random.one_in(9) {
             fields.retain(|(number, _)| *number != tag(field));
             return "dropped".into();
         }
-        let at = if places.is_empty() || (is_list && self.random.one_in(5)) {
+        let at = if positions.is_empty() || (is_list && self.random.one_in(5)) {
             fields.push((tag(field), self.seen(field).unwrap_or_else(|| zero(field))));
             fields.len() - 1
         } else {
-            *self.random.pick(&places)
+            *self.random.pick(&positions)
         };
         if is_list && self.random.one_in(4) {
             let (count, are_distinct) = (*self.random.pick(&COUNTS), !self.random.one_in(3));

@@ -71,7 +71,7 @@ impl Tree {
         let files = std::fs::read_dir(tapes).unwrap();
         let files: BTreeSet<PathBuf> = files.map(|entry| entry.unwrap().path()).collect();
         let mut tree = Self::default();
-        let (mut places, mut federations) = (BTreeMap::new(), BTreeMap::<String, usize>::new());
+        let (mut positions, mut federations) = (BTreeMap::new(), BTreeMap::<String, usize>::new());
         for file in files {
             let mut steps = Record::read(&file).steps;
             let test = std::mem::take(&mut steps[0].test);
@@ -82,7 +82,7 @@ impl Tree {
                 let is_admission = step.is_admission;
                 let key = (parent, *blake3::hash(&step.encode_to_vec()).as_bytes());
                 step.test.clone_from(&test);
-                let at = *places.entry(key).or_insert_with(|| tree.add(parent, step));
+                let at = *positions.entry(key).or_insert_with(|| tree.add(parent, step));
                 tree.nodes[at].is_kept |=
                     *count <= FEDERATIONS_PER_TEST && number < STEPS_PER_FEDERATION;
                 if !is_admission {

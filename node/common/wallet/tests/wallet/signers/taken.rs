@@ -49,7 +49,7 @@ fn notes() -> std::collections::BTreeMap<raw::Key, Vec<u8>> {
 }
 
 #[test]
-fn what_a_signer_says_beside_its_signatures_is_left_aside() {
+fn what_a_signer_says_besides_its_signatures_is_left_aside() {
     let (ordered, handed) = handed();
     let mut psbt = signed(&handed, &[1]);
     let expected = take_signatures(&ordered, &psbt.serialize()).unwrap();

@@ -1,4 +1,4 @@
-//! `door.knock`: a refusal would be one node's word, so the answer is an order also where it is no.
+//! `door.knock`: a refusal would be one node's word, so the answer is an order even if it is no.
 
 use dctrl_proto::v1::{DoorKnock, Refusal, Verdict};
 

@@ -51,14 +51,14 @@ impl Action for DoorOpen {
 
     fn execute(self, member_id: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         doors::order(scope, &self.machine_id, 0, Verdict::Open);
-        let mut passage = Passage {
+        let mut entry = Passage {
             machine_id: self.machine_id,
             time_ms: scope.time_ms(),
             member_id,
             verdict: Verdict::Open.into(),
             ..Passage::default()
         };
-        doors::access_log::note(scope, &mut passage);
-        passage.machine_id.into()
+        doors::access_log::note(scope, &mut entry);
+        entry.machine_id.into()
     }
 }

@@ -26,7 +26,7 @@ impl Action for DuesBilled {
             is_named && club_records::site_of(view.state, &invoice.member_id) == invoice.site_id,
             || denied("club.biller", "This node does not bill that member."),
         )?;
-        // Money counts also where the club has stopped waiting for it.
+        // Money counts even if the club has stopped waiting for it.
         let awaited = invoice.billing() == Billing::Asked
             || (self.paid && invoice.billing() == Billing::Excused);
         ensure(awaited, || {

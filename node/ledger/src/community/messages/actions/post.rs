@@ -36,7 +36,7 @@ impl Action for MessagePost {
         messages::require_writer(view, caller, &self.site_id)?;
         let (state, site_id, group) = (view.state, &self.site_id, &self.group);
         if !group.is_empty() {
-            // Which groups a club has is for who looks after its people.
+            // Which groups a club has is for those who manage its people.
             let may = groups::is_role(group)
                 || rights::require_admin_key(state, caller, site_id, Permission::People).is_ok();
             ensure(may && groups::has_members(state, site_id, group), || {

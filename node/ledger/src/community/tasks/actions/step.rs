@@ -1,6 +1,6 @@
 //! `promise.step`: claim, keep, confirm, withdraw, delete.
 //!
-//! Nobody confirms their own word, but where nobody else could, or the ledger has seen it kept.
+//! Nobody confirms their own word, unless nobody else could, or the ledger has seen it kept.
 
 use dctrl_proto::v1::PromiseKind::{Chore, Settlement};
 use dctrl_proto::v1::PromiseState::{Done, Fulfilled, Pending, Withdrawn};
@@ -23,7 +23,7 @@ use crate::money::{books, tabs};
 pub(crate) struct Plan {
     list: PromiseList,
     task: Promise,
-    /// Where the round is fulfilled by it: what that pays.
+    /// If the round is fulfilled by it: what that pays.
     pays_sats: Option<Sats>,
 }
 

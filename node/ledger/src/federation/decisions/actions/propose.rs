@@ -1,4 +1,4 @@
-//! `decision.propose`: propose new rules, or who somebody is.
+//! `decision.propose`: propose a new policy, or who somebody is.
 
 use dctrl_proto::proposal::decision_id;
 use dctrl_proto::v1::{DecisionPropose, OpenDecision, Refusal};

@@ -31,7 +31,7 @@ fn accepted(caller: &Caller, member_id: &MemberId) -> Vec<u8> {
 }
 
 /// Whether the invitation gives a member whom a club has listed their first key: it names them,
-/// and is of somebody who looks after that club's people.
+/// and is of somebody who manages that club's people.
 fn is_first_key(view: &View<'_>, caller: &Caller, member: &Member) -> bool {
     let issued = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
     let site_id = club_records::site_of(view.state, &member.id);

@@ -1,6 +1,6 @@
 //! `member.set`: register a member or change its name, key, roles or status.
 //!
-//! One operator does that alone, but for what would give them somebody else's place: a key
+//! One operator does that alone, but for what would give them somebody else's account: a key
 //! that signs already, and who is an operator or copayer. That is for `decisions`.
 
 use dctrl_proto::action::{Payload, Role};
@@ -68,9 +68,9 @@ impl Action for MemberSet {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
         let mut member = self.member.clone().unwrap_or_default();
-        let holder = Principal::find(view.state, &member.key);
+        let key_owner = Principal::find(view.state, &member.key);
         let own = Principal::Member(member.id.clone());
-        ensure(holder.is_none_or(|holder| holder == own), || {
+        ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
             exists("member.key", "Somebody else holds this key.")
         })?;
         let is_another = |other: &Member| other.id != member.id && is_operator(other);

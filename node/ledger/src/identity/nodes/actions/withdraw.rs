@@ -43,7 +43,7 @@ fn is_own(proposal: &NodeProposal, caller: &Caller) -> bool {
     proposal.proposed_by == caller.principal.encode()
 }
 
-/// The caller's seat, where it is a node that approved.
+/// The caller's seat, if it is a node that approved.
 fn approved(proposal: &NodeProposal, caller: &Caller) -> Option<u32> {
     let Principal::Node(seat) = caller.principal else {
         return None;

@@ -19,7 +19,7 @@ fn is_whole(state: &dyn StateRead, caller: &Caller, id: &MemberId) -> bool {
     caller.member_id() == Ok(id) || club_records::site_of(state, id) == people::home(state, id)
 }
 
-/// Whether a password may be all that opens money or an office.
+/// Whether a password may be all that protects money or an officer's role.
 fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
     let mut roles = people::of(state, &member.id)
         .into_iter()

@@ -10,7 +10,7 @@ use crate::core::scope::{Scope, View};
 use crate::money::payouts;
 
 impl Action for PayoutCancel {
-    /// The transaction back to the wallet, where one is needed.
+    /// The transaction back to the wallet, if one is needed.
     type Plan = (Payout, Option<PayoutVersion>);
 
     fn check(&self) -> Result<(), Refusal> {

@@ -32,7 +32,7 @@ impl Action for MachineAccept {
         Ok(vend)
     }
 
-    /// Does nothing where the order has ended before: the agent's word was late.
+    /// Does nothing if the order has ended before: the agent's word was late.
     fn execute(self, mut vend: Vend, scope: &mut Scope<'_>, _: &Caller) -> String {
         if vend.state() == Dispatched {
             vends::step(scope, &mut vend, Accepted, "The machine took the order.");

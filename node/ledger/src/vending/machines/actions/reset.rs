@@ -29,9 +29,9 @@ impl Action for MachineReset {
         if view.protocol_version > 0 && !self.key.is_empty() {
             public_key::check_harmless("key", &self.key)?;
         }
-        let holder = Principal::find(view.state, &self.key);
+        let key_owner = Principal::find(view.state, &self.key);
         let own = Principal::Machine(machine.id.clone());
-        ensure(holder.is_none_or(|holder| holder == own), || {
+        ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
             exists("machine.key", "Somebody else holds this key.")
         })?;
         ensure(machine.incarnation < u32::MAX, || {

@@ -47,9 +47,9 @@ impl Action for MachineSet {
         if view.protocol_version > 0 {
             public_key::check_harmless("machine.key", &wanted.key)?;
         }
-        let holder = Principal::find(view.state, &wanted.key);
+        let key_owner = Principal::find(view.state, &wanted.key);
         let own = Principal::Machine(wanted.id.clone());
-        ensure(holder.is_none_or(|holder| holder == own), || {
+        ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
             exists("machine.key", "Somebody else holds this key.")
         })?;
         Ok(wanted)

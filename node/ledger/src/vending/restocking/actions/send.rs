@@ -83,11 +83,11 @@ impl Action for StockReceive {
         let mut slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;
         let mut shipment = shipments::find(view.state, &self.shipment_id)
             .ok_or_else(|| not_found("shipment", "No such goods are on their way."))?;
-        let mut places = sites::lineage(view.state, &machine.site)
+        let mut site_ids = sites::lineage(view.state, &machine.site)
             .map(|site| site.id)
             .chain([machine.site.clone()]);
         ensure(
-            places.any(|id| id == shipment.to_site_id || id == shipment.from_site_id),
+            site_ids.any(|id| id == shipment.to_site_id || id == shipment.from_site_id),
             || {
                 invalid(
                     "stock.site",

@@ -105,7 +105,7 @@ impl Action for VendQuote {
             _ => None,
         };
         let address_index = scope.take_address_index();
-        // Nobody is to pay where the tab pays, so that no address is shown.
+        // Nobody is to pay if the tab pays, so that no address is shown.
         let address = if self.from_tab {
             String::new()
         } else {
