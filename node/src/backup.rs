@@ -88,7 +88,7 @@ fn at(path: &Path) -> impl Fn(io::Error) -> BackupError {
 /// What was written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Backup {
-    /// The last block in it; none where the data were left out.
+    /// The last block in it; none if the data were left out.
     pub height: Option<u64>,
     /// All files together, bytes.
     pub bytes: u64,

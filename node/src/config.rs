@@ -138,7 +138,7 @@ pub struct Bus {
 pub struct Api {
     /// Address and port.
     pub listen: SocketAddr,
-    /// PEM certificate chain; needed where `listen` is not loopback.
+    /// PEM certificate chain; needed if `listen` is not loopback.
     pub tls_certificate: Option<PathBuf>,
     /// PEM private key.
     pub tls_key: Option<PathBuf>,

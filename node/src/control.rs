@@ -141,7 +141,7 @@ pub(crate) struct HeldElsewhere {
     _until: UnixStream,
 }
 
-/// Asks the node that runs with this data folder to hold its store still; none where no node
+/// Asks the node that runs with this data folder to hold its store still; none if no node
 /// runs.
 ///
 /// # Errors

@@ -1,8 +1,8 @@
-//! Look at a stopped node's data folder, and set it aside where it is damaged; at
-//! the files of its effects, too, where the folder of its logs is named.
+//! Look at a stopped node's data folder, and set it aside if it is damaged; at
+//! the files of its effects, too, if the folder of its logs is named.
 //!
-//! Exit codes of both commands: 0 where all is sound (or has been set aside), 1
-//! where something is damaged, 2 where nothing can be said: no such folder, in
+//! Exit codes of both commands: 0 if all is sound (or has been set aside), 1
+//! if something is damaged, 2 if nothing can be said: no such folder, in
 //! use, or of another version.
 //!
 //! Deliberately absent: the rebuilding, which the node does at its next start,
@@ -44,7 +44,7 @@ pub struct Outcome {
     effects_aside: Option<PathBuf>,
 }
 
-/// Looks at everything in a data folder, and in a folder of logs where there is one.
+/// Looks at everything in a data folder, and in a folder of logs if there is one.
 ///
 /// # Errors
 /// If nothing can be said of it.
@@ -74,7 +74,7 @@ fn at(folder: &Path) -> impl FnOnce(std::io::Error) -> StoreError {
     |source| StoreError::Folder { folder, source }
 }
 
-/// Sets aside what is damaged; everything of the data folder where `all` says so.
+/// Sets aside what is damaged; everything of the data folder if `all` says so.
 ///
 /// # Errors
 /// If nothing can be said of it, or it cannot be moved.
@@ -98,13 +98,13 @@ pub fn repair(data: &Path, logs: Option<&Path>, all: bool) -> Result<Outcome, St
 }
 
 fn effects_aside(logs: &Path, damages: &[log_folder::Damage]) -> Result<PathBuf, StoreError> {
-    let place = aside_folder(logs)?;
+    let aside_path = aside_folder(logs)?;
     for damage in damages {
         let path = &damage.path;
         let name = path.file_name().unwrap_or(path.as_os_str());
-        fs::rename(path, place.join(name)).map_err(at(path))?;
+        fs::rename(path, aside_path.join(name)).map_err(at(path))?;
     }
-    Ok(place)
+    Ok(aside_path)
 }
 
 /// The federation and its first roster, as the genesis in the state has them.
@@ -142,10 +142,10 @@ impl Outcome {
             "rows": report.rows,
             "state_digest": report.state_digest.map(|digest| hex::encode(digest.0)),
             "findings": findings,
-            "set_aside": self.aside.as_ref().map(|(place, _)| place.display().to_string()),
+            "set_aside": self.aside.as_ref().map(|(path, _)| path.display().to_string()),
             "everything": self.aside.as_ref().map(|(_, everything)| *everything),
             "effects": effects,
-            "effects_set_aside": self.effects_aside.as_ref().map(|place| place.display().to_string()),
+            "effects_set_aside": self.effects_aside.as_ref().map(|path| path.display().to_string()),
         })
     }
 
@@ -169,22 +169,22 @@ impl Outcome {
                 "{} damages; `dctrl db repair` sets the data aside\n",
                 report.findings.len()
             ),
-            (Some((place, true)), _) => format!(
+            (Some((moved, true)), _) => format!(
                 "the data are in {} now; start the node, and it fetches everything from its \
                  peers and asks them to let it speak again\n",
-                place.display()
+                moved.display()
             ),
-            (Some((place, false)), _) => format!(
+            (Some((moved, false)), _) => format!(
                 "the states kept for peers are in {} now; the node makes new ones\n",
-                place.display()
+                moved.display()
             ),
         };
         for damage in &self.effects {
             text += &format!("{}: {}\n", damage.path.display(), damage.problem);
         }
-        if let Some(place) = &self.effects_aside {
-            let place = place.display();
-            text += &format!("what is damaged of the effects is in {place} now; they begin anew\n");
+        if let Some(moved) = &self.effects_aside {
+            let moved = moved.display();
+            text += &format!("what is damaged of the effects is in {moved} now; they begin anew\n");
         }
         text
     }
@@ -229,8 +229,8 @@ mod tests {
         assert_eq!(check(&data, None).unwrap().exit_code(), 1);
         let outcome = repair(&data, None, false).unwrap();
         assert_eq!(outcome.exit_code(), 0);
-        let (place, everything) = outcome.aside.clone().unwrap();
-        assert!(everything && place.join("journal").is_dir() && place.join("instance").exists());
+        let (moved, everything) = outcome.aside.clone().unwrap();
+        assert!(everything && moved.join("journal").is_dir() && moved.join("instance").exists());
         assert!(outcome.json()["set_aside"].is_string());
         // Without the file next to the key, too.
         fs::remove_file(home.path().join("node.key.instance")).unwrap();

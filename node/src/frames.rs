@@ -15,7 +15,7 @@ use crate::{config::Config, pages::Open};
 pub struct Frames {
     /// Address and port; without it there is no such listener.
     pub listen: Option<SocketAddr>,
-    /// PEM certificate chain; that of the API where it is not named.
+    /// PEM certificate chain; that of the API if it is not named.
     pub tls_certificate: Option<PathBuf>,
     /// PEM private key.
     pub tls_key: Option<PathBuf>,

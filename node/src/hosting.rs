@@ -109,7 +109,7 @@ pub(crate) fn start(
 }
 
 impl Working {
-    /// The listener for Prometheus, where the settings have one.
+    /// The listener for Prometheus, if the settings have one.
     pub(crate) async fn metrics(&self, config: &Config) -> Result<Option<Open>, HostingError> {
         let Some(endpoint) = metrics_endpoint(config)? else {
             return Ok(None);

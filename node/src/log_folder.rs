@@ -1,11 +1,11 @@
 //! Look at what a stopped node's effects keep in its folder of logs.
 //!
 //! All of it can be had again: the event log from the bus, a cursor by walking
-//! further, alerts from the ledger, rosters and places from the nodes. What is
+//! further, alerts from the ledger, rosters and endpoints from the nodes. What is
 //! damaged is therefore set aside and made anew.
 //!
 //! Deliberately absent: what the effects make of damage themselves. A damaged
-//! cursor or file of places is as good as none to them, a damaged alert is
+//! cursor or file of endpoints is as good as none to them, a damaged alert is
 //! skipped; a damaged event log or chain of rosters keeps a node from starting,
 //! since somebody may want to save it.
 
@@ -29,8 +29,8 @@ const ALERTS_BEFORE: &str = "alerts.old";
 pub const CURSOR: &str = "chain.cursor";
 /// What files of rosters that were ever believed end with.
 pub const ROSTERS_SUFFIX: &str = "rosters";
-/// What files of the present nodes' places end with.
-const PLACES_SUFFIX: &str = "places";
+/// What files of the present nodes' endpoints end with.
+const ENDPOINTS_SUFFIX: &str = "places";
 
 /// One damaged file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,7 +74,7 @@ fn problem(path: &Path) -> io::Result<Option<String>> {
         (_, Some(ROSTERS_SUFFIX)) => RosterChain::decode(&fs::read(path)?)
             .err()
             .map(|error| format!("it is damaged: {error}")),
-        (_, Some(PLACES_SUFFIX)) => NodeEndpoints::read(path).is_none().then(unreadable),
+        (_, Some(ENDPOINTS_SUFFIX)) => NodeEndpoints::read(path).is_none().then(unreadable),
         _ => None,
     })
 }

@@ -61,7 +61,7 @@ pub(crate) struct Open {
 }
 
 impl Pages {
-    /// What the settings say; nothing where there are to be no pages.
+    /// What the settings say; nothing if there are to be no pages.
     pub(crate) fn new(config: &Config) -> Result<Option<Self>, PagesError> {
         let Web {
             listen: Some(listen),

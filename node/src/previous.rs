@@ -21,7 +21,7 @@ pub(crate) fn reader(chain: Chain) -> Transactions {
             .backends()
             .and_then(|backends| ChainAdaptor::new(&backends))
             .map_err(|error| unavailable(&error))?;
-        // It is followed from then on; the others are asked where it lacks one.
+        // It is followed from then on; the others are asked if it lacks one.
         adaptor.tip().map_err(|error| unavailable(&error))?;
         read(origins, |txid, block| adaptor.raw_transaction(txid, block))
     })

@@ -71,7 +71,7 @@ pub async fn run(
 /// As [`run`], and hands in what a measurement wants to find in the node.
 ///
 /// # Errors
-/// As [`run`], and where the actions are refused.
+/// As [`run`], and if the actions are refused.
 pub async fn run_filled(
     config: Config,
     order: Fill,

@@ -7,7 +7,7 @@
 //! block's time is not before the expiry and that there is no receipt: the
 //! ledger lets nothing take effect from then on, so it stays like that.
 //!
-//! What a node cannot know is said as such: where only the id is asked for it
+//! What a node cannot know is said as such: if only the id is asked for it
 //! cannot tell an action that expired from one that never was.
 
 use dctrl_consensus::certificate::Certificate;
@@ -35,9 +35,9 @@ const BLOCK_TOPIC: &str = "block";
 pub struct Question {
     /// Its id.
     pub id: ActionId,
-    /// When it becomes void, consensus milliseconds; 0 where that is not known.
+    /// When it becomes void, consensus milliseconds; 0 if that is not known.
     pub expires_at_ms: u64,
-    /// Its name in the registry; empty where that is not known.
+    /// Its name in the registry; empty if that is not known.
     pub name: String,
     /// Add what proves the end.
     pub prove: bool,
@@ -59,7 +59,7 @@ impl TryFrom<&GetActionRequest> for Question {
     }
 }
 
-/// The answer from `snapshot`; `None` where this node knows nothing of the
+/// The answer from `snapshot`; `None` if this node knows nothing of the
 /// action. `waits` says that the action was waiting here before the snapshot
 /// was taken.
 ///
@@ -139,7 +139,7 @@ fn last_certificate(snapshot: &Snapshot<'_>) -> Result<Option<(u64, Vec<u8>)>, R
     Ok(Some((time.as_millis(), bytes)))
 }
 
-/// What proves the receipt without trust in this node; nothing where its block
+/// What proves the receipt without trust in this node; nothing if its block
 /// is not kept here, or does not vouch for receipts of this kind.
 fn proof(snapshot: &Snapshot<'_>, receipt: &Receipt) -> Result<Option<ReceiptProof>, ReadError> {
     let height = receipt.height;

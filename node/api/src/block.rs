@@ -10,7 +10,7 @@ use prost::Message;
 
 use crate::{read::ReadError, refusal};
 
-/// The block at `height`, with its certificate where there is one.
+/// The block at `height`, with its certificate if there is one.
 pub(crate) fn block(snapshot: &Snapshot<'_>, height: u64) -> Result<BlockReply, ReadError> {
     let (header, payload) = (snapshot.header(height)?, snapshot.block(height)?);
     let (Some(header), Some(payload)) = (header, payload) else {

@@ -6,7 +6,7 @@ use dctrl_consensus::{
 };
 use dctrl_proto::v1::{DagEvent, DagJudges, DagReply, GetDagRequest};
 
-/// Events shown where the caller names no number.
+/// Events shown if the caller names no number.
 const EVENTS_DEFAULT: usize = 200;
 
 /// How many events to show.

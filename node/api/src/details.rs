@@ -1,4 +1,4 @@
-//! Personal data in answers. It takes a key's token, also where everybody may read all else.
+//! Personal data in answers. It takes a key's token, even if everybody may read all else.
 
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::{MemberId, MembershipView, Refusal};

@@ -194,7 +194,7 @@ impl Follower {
         let (vend_id, before) = (self.vend_id.clone(), self.reader.clone());
         let (portion, last) = read(&self.gateway, move |snapshot| {
             let mut portion = snapshot.frames(after, &topics, limits::FOLLOW_READ_MAX)?;
-            // Also where the last one is hidden.
+            // Even if the last one is hidden.
             let last = match portion.frames.last() {
                 None => (0, 0),
                 Some(frame) => {

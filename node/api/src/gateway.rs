@@ -35,7 +35,7 @@ pub type ShowWindow = Arc<dyn Fn(usize) -> Result<Window, Refusal> + Send + Sync
 /// does not have all of them. Called on a blocking thread, a few at a time.
 pub type Transactions = Arc<dyn Fn(&[PayoutOrigin]) -> Result<Vec<Vec<u8>>, Refusal> + Send + Sync>;
 
-/// Opens personal data, and notes for whom; nothing where the node has no key to it. Called on a
+/// Opens personal data, and notes for whom; nothing if the node has no key to it. Called on a
 /// blocking thread.
 pub type Details =
     Arc<dyn Fn(String, Vec<Person>) -> Result<Vec<Option<PersonalDetails>>, Refusal> + Send + Sync>;

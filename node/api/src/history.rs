@@ -29,7 +29,7 @@ const STEP_ROWS: usize = 64;
 const READERS_MAX: usize = 2;
 const READER_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The store of a further chain, by its name, where this node has it. Called on a blocking thread.
+/// The store of a further chain, by its name, if this node has it. Called on a blocking thread.
 pub type SideStores = Arc<dyn Fn(&str) -> Option<Store> + Send + Sync>;
 
 struct Past {
@@ -38,7 +38,7 @@ struct Past {
     readers: Arc<Semaphore>,
 }
 
-/// Adds the service to `routes`. Where it is not `closed`, whoever reaches it reads everything.
+/// Adds the service to `routes`. If it is not `closed`, whoever reaches it reads everything.
 #[must_use]
 pub fn with_history(routes: Routes, gateway: Gateway, closed: bool, chains: SideStores) -> Routes {
     routes.add_service(HistoryServer::new(Past {
@@ -97,7 +97,7 @@ fn blocks(snapshot: &Snapshot<'_>, after: u64) -> Result<FinalBlocks, ReadError>
     })
 }
 
-/// Hands on all rows until `send` fails; the state's height where it never did.
+/// Hands on all rows until `send` fails; the state's height if it never did.
 fn rows(
     snapshot: &Snapshot<'_>,
     send: impl Fn(StateRows) -> bool,

@@ -65,11 +65,11 @@ pub fn portion(
         ..Portion::default()
     };
     for frame in read.frames {
-        let told = BusBody::decode(frame.body.as_slice())?;
-        portion.reached = portion.reached.max(Cursor::of(&told));
-        let concerns = |event| owner.is_concerned(snapshot, &told.topic, event);
-        if fits_any(topics, &told.topic) && told.event.as_ref().is_some_and(concerns) {
-            portion.events.push((told, frame));
+        let bus_body = BusBody::decode(frame.body.as_slice())?;
+        portion.reached = portion.reached.max(Cursor::of(&bus_body));
+        let concerns = |event| owner.is_concerned(snapshot, &bus_body.topic, event);
+        if fits_any(topics, &bus_body.topic) && bus_body.event.as_ref().is_some_and(concerns) {
+            portion.events.push((bus_body, frame));
         }
     }
     Ok(portion)
@@ -99,9 +99,9 @@ impl Wish {
             return Err(Refusal::rule(RefusalCode::Unavailable, "reader.changed", message).into());
         }
         let mut portion = portion(snapshot, &self.owner(snapshot)?, &self.asked.topics, after)?;
-        portion.events.retain(|(told, _)| {
-            let sees = |event| audience::sees(snapshot, &reader, &told.topic, event);
-            self.asker.reads(&told.topic) && told.event.as_ref().is_some_and(sees)
+        portion.events.retain(|(bus_body, _)| {
+            let sees = |event| audience::sees(snapshot, &reader, &bus_body.topic, event);
+            self.asker.reads(&bus_body.topic) && bus_body.event.as_ref().is_some_and(sees)
         });
         Ok(portion)
     }
@@ -120,7 +120,7 @@ impl Delivery {
     /// Ends when the client goes away, its token ends, the node stops or the store fails. Only
     /// behind `until_caught_up` it ends without a reason.
     pub(crate) async fn run(self, mut stopped: watch::Receiver<bool>) {
-        // The reason has its place, however full the queue is.
+        // The reason has its slot, however full the queue is.
         let Ok(last) = self.items.reserve().await else {
             return;
         };
@@ -138,19 +138,19 @@ impl Delivery {
     async fn send_all(&self) -> Result<(), Status> {
         let mut progress = self.gateway.progress.clone();
         // How far the store was read, and what the reader knows of that.
-        let (mut reached, mut told, mut is_live) = (self.after, self.after, false);
+        let (mut reached, mut sent_up_to, mut is_live) = (self.after, self.after, false);
         loop {
             let portion = self.read(reached).await?;
             reached = portion.reached;
             for (body, frame) in portion.events {
-                told = Cursor::of(&body);
+                sent_up_to = Cursor::of(&body);
                 if frame.body.len() > limits::FOLLOW_QUEUED_FRAME_BYTES_MAX {
-                    // Waits until the queue is empty but for the place that `run` holds.
+                    // Waits until the queue is empty but for the slot that `run` holds.
                     drop(self.items.reserve_many(self.items.max_capacity() - 1).await);
                 }
                 let frame = self.wish.asked.prove.then_some(frame);
                 self.send(
-                    told,
+                    sent_up_to,
                     InboxItem {
                         told: Some(body),
                         frame,
@@ -162,12 +162,12 @@ impl Delivery {
             let caught_up = !portion.more && !is_live;
             // The position of a hidden event is not revealed.
             let is_due = reached.sub_index == u32::MAX
-                && reached.height - told.height >= limits::CURSOR_EVERY;
+                && reached.height - sent_up_to.height >= limits::CURSOR_EVERY;
             if caught_up || portion.is_lost || is_due {
-                told = reached;
+                sent_up_to = reached;
                 let lost_until_height = if portion.is_lost { reached.height } else { 0 };
                 self.send(
-                    told,
+                    sent_up_to,
                     InboxItem {
                         caught_up,
                         lost_until_height,
@@ -195,7 +195,7 @@ impl Delivery {
     }
 
     async fn read(&self, after: Cursor) -> Result<Portion, Status> {
-        // Never closed. The read goes on where its reader leaves, and so keeps the turn.
+        // Never closed. The read goes on if its reader leaves, and so keeps the turn.
         let turn = Arc::clone(&self.gateway.presence.reads)
             .acquire_owned()
             .await;

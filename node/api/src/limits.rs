@@ -26,7 +26,7 @@ pub(crate) const KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long open streams may take to end at shutdown.
 pub(crate) const SHUTDOWN_GRACE: Duration = Duration::from_secs(5);
 
-/// Wait of Submit where the caller names none, milliseconds.
+/// Wait of Submit if the caller names none, milliseconds.
 pub(crate) const WAIT_MS_DEFAULT: u32 = 10_000;
 /// Longest wait a caller may ask for, milliseconds.
 pub(crate) const WAIT_MS_MAX: u32 = 120_000;
@@ -34,7 +34,7 @@ pub(crate) const WAIT_MS_MAX: u32 = 120_000;
 /// A block that was asked for may not come: it is asked for again after this.
 pub(crate) const EXPIRE_AGAIN: Duration = Duration::from_secs(2);
 
-/// Rows of a page where the caller names no number.
+/// Rows of a page if the caller names no number.
 pub(crate) const PAGE_ROWS_DEFAULT: u32 = 100;
 /// Rows of a page at most.
 pub(crate) const PAGE_ROWS_MAX: u32 = 1000;

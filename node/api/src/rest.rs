@@ -108,7 +108,7 @@ async fn json_body(headers: &HeaderMap, body: Body) -> Result<Bytes, Response> {
         })
 }
 
-/// What is answered where there is nothing.
+/// What is answered if there is nothing.
 #[must_use]
 pub fn unknown(uri: &Uri) -> Response {
     let path = uri.path();

@@ -45,7 +45,7 @@ pub(crate) struct Finder {
 }
 
 impl Finder {
-    /// Answers with the one in `slot`, which is made where there is none. After an error there is
+    /// Answers with the one in `slot`, which is made if there is none. After an error there is
     /// none again.
     pub(crate) fn answer(
         slot: &mut Option<Self>,

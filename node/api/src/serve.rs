@@ -16,7 +16,7 @@ use crate::{Gateway, limits, service::Service, watched::Watched};
 pub struct ApiConfig {
     /// Address to listen on; port 0 takes any free one.
     pub listen: SocketAddr,
-    /// Needed where `listen` is not a loopback address.
+    /// Needed if `listen` is not a loopback address.
     pub tls: Option<TlsFiles>,
     /// Whether people's records are shown only to whom they concern, by the tokens of
     /// their keys. Otherwise whoever reaches the API may read everything.

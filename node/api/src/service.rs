@@ -145,29 +145,29 @@ impl Dctrl for Service {
         let asker = self.asker(&request)?;
         let is_narrowed = !asker.reads(EVERYTHING);
         let mut live = (self.gateway.live)();
-        let facts = Arc::clone(&self.gateway.identity);
+        let identity = Arc::clone(&self.gateway.identity);
         self.read_for(asker, move |snapshot, reader| {
-            // They name vends and members, and places in the operator's network.
+            // They name vends and members, and addresses in the operator's network.
             if *reader != Reader::Officer || is_narrowed {
                 live.alerts.clear();
                 live.chain_backends.clear();
                 live.actors.clear();
             }
-            status::status(snapshot, &facts, live)
+            status::status(snapshot, &identity, live)
         })
         .await
     }
 
     async fn get_genesis(&self, _: Request<GetGenesisRequest>) -> Answer<GenesisReply> {
-        let facts = &self.gateway.identity;
+        let identity = &self.gateway.identity;
         Ok(Response::new(GenesisReply {
-            genesis: Some(facts.genesis.clone()),
-            cluster: facts.cluster.to_vec(),
+            genesis: Some(identity.genesis.clone()),
+            cluster: identity.cluster.to_vec(),
         }))
     }
 
     async fn get_caller(&self, request: Request<GetCallerRequest>) -> Answer<CallerReply> {
-        // Also where everybody may read: that makes nobody somebody.
+        // Even if everybody may read: that makes nobody somebody.
         let asker = Asker::of(
             request.metadata(),
             &self.gateway,

@@ -125,10 +125,10 @@ impl End {
 
 /// One connection.
 trait Wire: Send {
-    /// The next call. Nothing is lost where this is given up halfway.
+    /// The next call. Nothing is lost if this is given up halfway.
     fn receive(&mut self) -> impl Future<Output = Result<Call, End>> + Send;
     fn send(&mut self, answer: Answer) -> impl Future<Output = io::Result<()>> + Send;
-    /// Asks for a sign of life, where the protocol can.
+    /// Asks for a sign of life, if the protocol can.
     fn ping(&mut self) -> impl Future<Output = io::Result<()>> + Send;
     /// Says goodbye, if there is a code, and gives the bare connection back.
     fn close(

@@ -77,7 +77,7 @@ pub(crate) async fn wait(
         progress.borrow_and_update();
         let reached = current_stage(gateway, question).await?;
         let stage = reached.as_ref().map(SubmitReply::stage);
-        // There is nothing to wait for where only what is known is asked for.
+        // There is nothing to wait for if only what is known is asked for.
         if wanted == Stage::Received || stage.is_some_and(|stage| stage >= wanted) {
             return Ok(reached);
         }
@@ -93,7 +93,7 @@ pub(crate) async fn wait(
 
 /// A federation at rest orders nothing, so its time stands still: where the
 /// expiry has passed by this node's clock, it asks for a block. Returns when to
-/// look again.
+/// poll again.
 fn expire(gateway: &Gateway, question: &Question, stage: Option<Stage>) -> Duration {
     let never = Duration::from_millis(limits::WAIT_MS_MAX.into());
     if question.expires_at_ms == 0 || stage.is_some_and(|stage| stage >= Stage::Ordered) {
@@ -107,7 +107,7 @@ fn expire(gateway: &Gateway, question: &Question, stage: Option<Stage>) -> Durat
     limits::EXPIRE_AGAIN
 }
 
-/// The answer where time was over before the asked stage.
+/// The answer if time was over before the asked stage.
 pub(crate) fn too_late(wanted: Stage, reached: &SubmitReply, timeout: Duration) -> Status {
     let at = reached
         .receipt

@@ -34,7 +34,7 @@ pub(crate) fn status(
         // A tip without a hash is one that was not agreed yet.
         chain_tip: (!tip.hash.is_empty()).then_some(tip),
         rates: query::rates(snapshot),
-        alerts: rules_alert(rules).into_iter().chain(live.alerts).collect(),
+        alerts: protocol_version_alert(rules).into_iter().chain(live.alerts).collect(),
         chain_backends: live.chain_backends,
         actors: live.actors,
         rules,
@@ -42,8 +42,8 @@ pub(crate) fn status(
     })
 }
 
-/// What a person has to do about the program's rules.
-fn rules_alert(rules: u32) -> Option<String> {
+/// What a person has to do about the protocol version.
+fn protocol_version_alert(rules: u32) -> Option<String> {
     match rules.cmp(&NEWEST) {
         Ordering::Equal => None,
         Ordering::Less => Some(format!(

@@ -208,7 +208,7 @@ impl ChainAdaptor {
         Ok(())
     }
 
-    /// Asks the backend that is followed, and where its answer will not do the others
+    /// Asks the backend that is followed, and if its answer will not do the others
     /// until one will; else the first answer stands.
     fn anyone<T>(
         &self,
@@ -243,7 +243,7 @@ impl ChainAdaptor {
     }
 
     /// The fee rate with which a transaction gets into one of the next `blocks`
-    /// blocks, satoshi for 1000 virtual bytes; none where no backend knows one.
+    /// blocks, satoshi for 1000 virtual bytes; none if no backend knows one.
     ///
     /// # Errors
     /// The followed backend gives no answer, and no other one knows a rate.

@@ -41,7 +41,7 @@ impl Agreed {
     }
 
     /// Height of the chain's newest block when the ledger was at this height;
-    /// `None` where that is not known.
+    /// `None` if that is not known.
     pub(super) fn at(&self, ledger_height: u64) -> Option<u32> {
         let mut tips = self.tips.iter().rev();
         let found = tips.find(|(height, _)| *height <= ledger_height)?;

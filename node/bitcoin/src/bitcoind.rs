@@ -50,11 +50,11 @@ pub struct BitcoindConfig {
     pub url: String,
     /// Cookie file, or user and password.
     pub credentials: Credentials,
-    /// Endpoint of `-zmqpubrawtx`, where given.
+    /// Endpoint of `-zmqpubrawtx`, if given.
     pub zmq_rawtx: Option<String>,
-    /// Endpoint of `-zmqpubhashblock`, where given.
+    /// Endpoint of `-zmqpubhashblock`, if given.
     pub zmq_hashblock: Option<String>,
-    /// Endpoint of `-zmqpubsequence`, where given.
+    /// Endpoint of `-zmqpubsequence`, if given.
     pub zmq_sequence: Option<String>,
 }
 
@@ -67,7 +67,7 @@ pub struct Bitcoind {
     has_spender_option: AtomicBool,
 }
 
-/// Who spends an output, where anybody does; in a block, where it names one.
+/// Who spends an output, if anybody does; in a block, if it names one.
 #[derive(Deserialize)]
 struct Spent {
     spendingtxid: Option<bitcoin::Txid>,
@@ -136,7 +136,7 @@ impl Bitcoind {
         })
     }
 
-    /// bitcoind 31 and later looks into its index of spenders too, where it has one,
+    /// bitcoind 31 and later looks into its index of spenders too, if it has one,
     /// unless it is told to leave that; older ones know no such option, and say so
     /// with their help. What a bitcoind understood is tried first next time.
     fn spenders(&self, outputs: &Value) -> Result<Vec<Spent>, ChainError> {
@@ -280,7 +280,7 @@ impl client::Client for Bitcoind {
         }
     }
 
-    /// Satoshi for 1000 virtual bytes; none where bitcoind has too little to
+    /// Satoshi for 1000 virtual bytes; none if bitcoind has too little to
     /// estimate from, as on regtest.
     fn fee_rate(&self, blocks: u16) -> Result<Option<u64>, ChainError> {
         #[derive(Deserialize)]

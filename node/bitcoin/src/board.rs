@@ -38,7 +38,7 @@ struct Member {
 struct Inner {
     members: Vec<Member>,
     followed: usize,
-    /// Somebody asks failed backends again beside those who follow one.
+    /// Somebody asks failed backends again, in addition to those who follow one.
     checked: bool,
     /// The backends are to be compared and have not been yet.
     uncompared: bool,

@@ -107,7 +107,7 @@ impl Checker {
         news
     }
 
-    /// The tip of a backend, where it is its turn and it answers.
+    /// The tip of a backend, if it is its turn and it answers.
     fn probe(&self, index: usize) -> Option<Tip> {
         if self.board.rests(index) {
             return None;

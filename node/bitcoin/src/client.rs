@@ -51,7 +51,7 @@ pub trait ChainSource {
     /// There is no answer.
     fn mempool(&self) -> Result<Vec<Hash>, ChainError>;
 
-    /// What speaks against a transaction that waits for a block; `None` where it
+    /// What speaks against a transaction that waits for a block; `None` if it
     /// does not wait.
     ///
     /// # Errors
@@ -66,7 +66,7 @@ pub trait ChainSource {
 
     /// The whole bytes of a transaction, which hash to its id, as signers want
     /// them of what they spend. It waits for a block, or stands in `block`, which
-    /// spares an index of all transactions. `None` where nobody has it, and of the
+    /// spares an index of all transactions. `None` if nobody has it, and of the
     /// simulated chain, whose transactions have no bytes.
     ///
     /// # Errors
@@ -81,7 +81,7 @@ pub trait ChainSource {
     }
 
     /// What waits for a block and spends any of these outputs, each named once;
-    /// nothing where whoever is asked cannot tell. Backends that index by script
+    /// nothing if whoever is asked cannot tell. Backends that index by script
     /// show it of what they were told by [`Self::watch_coins`].
     ///
     /// # Errors
@@ -122,7 +122,7 @@ pub(super) trait Client: ChainSource + fmt::Debug + Send {
     fn broadcast(&self, raw: &[u8]) -> Result<Sent, ChainError>;
 
     /// The fee rate with which a transaction gets into one of the next `blocks`
-    /// blocks, satoshi for 1000 virtual bytes; none where nobody knows one.
+    /// blocks, satoshi for 1000 virtual bytes; none if nobody knows one.
     fn fee_rate(&self, blocks: u16) -> Result<Option<u64>, ChainError>;
 
     /// Listens for hints. The first one is always a gap, because what

@@ -1,7 +1,7 @@
 //! What two backends show of payments, side by side.
 //!
 //! The one that is followed and a second one walk the same blocks. A vote on a
-//! payment in a block is cast when both show it there; where they contradict
+//! payment in a block is cast when both show it there; if they contradict
 //! each other for longer than a grace, the [`Board`](super::Board) says so and
 //! payouts are held. Without a second healthy backend the first one is believed.
 //!
@@ -123,7 +123,7 @@ impl Cross {
         second.map_or_else(BTreeMap::new, |second| inner.first.contradicts(second))
     }
 
-    /// Whether the second backend, where there is one, shows what a vote says.
+    /// Whether the second backend, if there is one, shows what a vote says.
     pub(super) fn confirms(&self, said: &PaymentObserve) -> bool {
         let inner = self.lock();
         let second = inner.second.as_ref();

@@ -74,7 +74,7 @@ struct MerkleAnswer {
 }
 
 impl Electrum {
-    /// Over the connection that others have already, where one is given.
+    /// Over the connection that others have already, if one is given.
     pub(super) fn new(
         config: &ElectrumConfig,
         link: Option<Arc<Link>>,
@@ -153,7 +153,7 @@ impl Books {
         Ok(spenders)
     }
 
-    /// Watches a coin, where the server has it.
+    /// Watches a coin, if the server has it.
     fn watch_coin(&mut self, session: &mut Session, coin: (Hash, u32)) -> Result<(), ChainError> {
         let tip = self.headers.tip();
         // One that is not there yet may come with a block. A question without an

@@ -47,7 +47,7 @@ pub struct EsploraConfig {
     pub key: String,
     /// Of the API, such as `http://127.0.0.1:3000` or `https://…/api`.
     pub url: String,
-    /// User and password, where the server asks for them.
+    /// User and password, if the server asks for them.
     pub login: Option<(String, String)>,
 }
 
@@ -76,7 +76,7 @@ struct TxStatus {
     confirmed: bool,
 }
 
-/// Who spends an output, where anybody does.
+/// Who spends an output, if anybody does.
 #[derive(Deserialize)]
 struct OutSpend {
     txid: Option<bitcoin::Txid>,

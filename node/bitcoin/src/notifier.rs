@@ -188,7 +188,7 @@ struct Notifier {
     cross: Cross,
     /// What was shown last to be compared.
     shown: View,
-    /// Asks for a comparison, where there are several backends.
+    /// Asks for a comparison, if there are several backends.
     checker: Option<Waker>,
     /// The backend's block 0 was seen to be the federation's.
     confirmed: bool,

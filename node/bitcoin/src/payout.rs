@@ -219,7 +219,7 @@ impl Broadcaster {
         }
     }
 
-    /// Says the backend's fee rate, where it knows one. Without it the lowest rate
+    /// Says the backend's fee rate, if it knows one. Without it the lowest rate
     /// serves, and payouts go on.
     fn fee(&mut self) {
         let rate = match self.adaptor.fee_rate(FEE_BLOCKS) {

@@ -28,7 +28,7 @@ const FEE_LIMIT: [&str; 3] = [
     "absurdly-high-fee",
 ];
 
-/// Sorts a refusal; `code` is 0 where only words are known.
+/// Sorts a refusal; `code` is 0 if only words are known.
 pub(super) fn classify(what: &'static str, code: i64, message: String) -> Result<Sent, ChainError> {
     let lower = message.to_lowercase();
     let says = |words: &[&str]| words.iter().any(|one| lower.contains(one));

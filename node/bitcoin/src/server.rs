@@ -57,7 +57,7 @@ pub enum ServeError {
 }
 
 /// Serves a chain at `listen` until `shutdown` is ready, mining a block every
-/// `block_every` where one is given. It is the one that `file` keeps, or else a
+/// `block_every` if one is given. It is the one that `file` keeps, or else a
 /// new one.
 ///
 /// # Errors

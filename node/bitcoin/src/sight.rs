@@ -117,7 +117,7 @@ impl Sight {
         self.take(body, own_seat, None)
     }
 
-    /// `since` is the chain's height when what this tells of began.
+    /// `since` is the chain's height when what this reports began.
     fn take(&mut self, body: &BusBody, own_seat: Option<u32>, since: Option<u32>) -> bool {
         match &body.event {
             Some(Event::Vend(changed)) => {
@@ -264,7 +264,7 @@ impl Sight {
                 break;
             }
             // What a block took between the walk and the question is not gone, and
-            // neither is what the backend tells of late.
+            // neither is what the backend reports late.
             tip = sync::walk(source, &mut self.watch, self.begin, go_on)?;
         }
         if let Some(agreed) = self.ahead_of(tip)
@@ -283,7 +283,7 @@ impl Sight {
         self.agreed.newest()
     }
 
-    /// The agreed tip, where it is so far above `own` that the backend should
+    /// The agreed tip, if it is so far above `own` that the backend should
     /// know its block.
     pub(super) fn ahead_of(&self, own: Tip) -> Option<Tip> {
         self.agreed

@@ -38,7 +38,7 @@ const REOPEN_DELAY: Duration = Duration::from_millis(200);
 pub struct Simulated {
     endpoint: Endpoint,
     runtime: Runtime,
-    /// Replaced where it gave no answer in time: a connection may be half open.
+    /// Replaced if it gave no answer in time: a connection may be half open.
     client: Mutex<Client<Channel>>,
     call_timeout: Duration,
 }

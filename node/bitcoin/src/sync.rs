@@ -59,7 +59,7 @@ pub(super) fn walk(
     Ok(watch.tip().unwrap_or(tip))
 }
 
-/// Begins anew where addresses have become known behind the blocks that may pay
+/// Begins anew if addresses have become known behind the blocks that may pay
 /// them.
 fn go_back(
     source: &dyn ChainSource,

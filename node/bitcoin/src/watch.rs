@@ -65,7 +65,7 @@ struct Known {
     said: Option<(Location, PaymentDoubts)>,
     /// What the ledger has of this node instead, as far as it was reported since.
     in_ledger: Option<(Location, PaymentDoubts)>,
-    /// It was said since this process began, so the bus, which tells of
+    /// It was said since this process began, so the bus, which reports
     /// older views while it catches up, knows nothing newer.
     said_here: bool,
     is_final: bool,
@@ -119,7 +119,7 @@ impl Watch {
     }
 
     /// The newest block that is `depth` below the newest one at least, and no
-    /// higher than `height`, where it is kept.
+    /// higher than `height`, if it is kept.
     pub(super) fn below_tip(&self, depth: usize, height: u32) -> Option<Tip> {
         let deep = self.blocks.len().checked_sub(depth)?;
         let mut deep = self.blocks.iter().take(deep).rev();
@@ -298,7 +298,7 @@ impl Watch {
     }
 
     /// The answer for a transaction of [`Self::unchecked`]: what speaks
-    /// against it in the mempool, or nothing where it is not there.
+    /// against it in the mempool, or nothing if it is not there.
     pub(super) fn checked(&mut self, txid: Hash, in_mempool: Option<PaymentDoubts>) {
         if in_mempool.is_none() {
             self.rivals.forget(txid);
@@ -380,7 +380,7 @@ impl Watch {
         }
     }
 
-    /// The ledger has refused a view. An absence is refused where it comes before
+    /// The ledger has refused a view. An absence is refused if it comes before
     /// what it takes back, or before what others say: then it is said once more.
     pub(super) fn refused(&mut self, key: Key) {
         if let Some(known) = self.payments.get_mut(&key)

@@ -61,7 +61,7 @@ impl Admission {
         }
     }
 
-    /// Refuses at once what the latest state refuses; hands on the rest. An
+    /// Refuses at once what the latest state refuses; forwards the rest. An
     /// action that was applied before is answered with its receipt.
     ///
     /// # Errors

@@ -232,7 +232,7 @@ impl CheckerContext {
         }
     }
 
-    /// Checks and hands on, each peer's in order; true where more of one of
+    /// Checks and hands on, each peer's in order; true if more of one of
     /// the peers waits in the inbox.
     fn check(
         &self,

@@ -24,7 +24,7 @@ impl CrashReport {
     pub fn watch(self) {
         let usual = std::panic::take_hook();
         std::panic::set_hook(Box::new(move |panic| {
-            // The usual message is all that is left where the disk fails, too.
+            // The usual message is all that is left if the disk fails, too.
             let _ = self.write(&format!("{panic}\n\n{}", Backtrace::force_capture()));
             usual(panic);
         }));

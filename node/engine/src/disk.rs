@@ -15,7 +15,7 @@
 //!
 //! A disk that was set back beneath the file system, as by a snapshot of a
 //! virtual machine, looks the same here. For that one the consensus core asks a
-//! quorum at each start what it knows of this node; where that is more than the
+//! quorum at each start what it knows of this node; if that is more than the
 //! disk holds, the disk is made another one, too.
 
 use std::{
@@ -71,7 +71,7 @@ struct Stored {
     instance: String,
     /// Of the mark.
     inode: u64,
-    /// When the mark was made, nanoseconds since the Unix epoch; 0 where the
+    /// When the mark was made, nanoseconds since the Unix epoch; 0 if the
     /// file system does not say.
     born_ns: u64,
     /// Over the others; none in files of kind 1.
@@ -228,7 +228,7 @@ fn born_ns(meta: &fs::Metadata) -> u64 {
     since.map_or(0, |since| u64::try_from(since.as_nanos()).unwrap_or(0))
 }
 
-/// What the file holds; nothing where it is missing or not one of these.
+/// What the file holds; nothing if it is missing or not one of these.
 fn read(path: &Path) -> Result<Option<Stored>, DiskError> {
     match fs::metadata(path) {
         Ok(meta) if meta.len() > FILE_BYTES_MAX => Ok(None),

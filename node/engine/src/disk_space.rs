@@ -140,7 +140,7 @@ impl DiskSpaceGuard {
         Ok(())
     }
 
-    /// Gives the ballast up where the disk is all but full, and makes it where
+    /// Gives the ballast up if the disk is all but full, and makes it where
     /// there is plenty.
     fn trim(&self, free: u64, reserve: u64) -> io::Result<()> {
         let path = self.folder.join(BALLAST);

@@ -127,7 +127,7 @@ impl Inbox {
     }
 
     /// How long it pays to wait for messages of other peers before what is
-    /// there is taken; `None` where it does not.
+    /// there is taken; `None` if it does not.
     pub(crate) fn gathers(&self) -> Option<Duration> {
         let now = self.0.start.elapsed();
         self.lock().gathers(now)
@@ -153,7 +153,7 @@ impl Inbox {
 }
 
 impl State {
-    /// False where it is dropped.
+    /// False if it is dropped.
     fn put(&mut self, from: PublicKey, bytes: Vec<u8>, now: Duration) -> bool {
         if !self.has_room_for(&from) {
             return false;
@@ -220,7 +220,7 @@ impl State {
         behind.map(|(from, _)| *from).collect()
     }
 
-    /// Whether the peer has a share or may get one. Where there are too many,
+    /// Whether the peer has a share or may get one. If there are too many,
     /// a share that nothing is in makes room.
     fn has_room_for(&mut self, from: &PublicKey) -> bool {
         if self.shares.contains_key(from) || self.shares.len() < PEERS_MAX {

@@ -69,7 +69,7 @@ impl Machines {
         for machine in query::listening_machines(state) {
             if let Ok(key) = machine.curve_key.try_into() {
                 let of_machine = grants(&Reader::Machine(machine.id));
-                // Nobody loses anything where another machine names the same key.
+                // Nobody loses anything if another machine names the same key.
                 let before = keys.get(&key).cloned().unwrap_or_default();
                 let both: BTreeSet<&String> = before.iter().chain(&*of_machine).collect();
                 keys.insert(key, both.into_iter().cloned().collect());

@@ -20,7 +20,7 @@ pub struct Membership {
     pub cluster: [u8; 32],
     /// Voters of the first epoch.
     pub roster: Roster,
-    /// This node; `None` where it came later than the genesis.
+    /// This node; `None` if it came later than the genesis.
     pub me: Option<NodeIndex>,
 }
 

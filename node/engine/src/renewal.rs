@@ -2,8 +2,8 @@
 //!
 //! A node whose disk is not the one that the roster names makes no events
 //! (`disk` says why), so it entrusts a signed `node.renew` to the others, one
-//! after the other, until the roster names its disk. Where another disk took
-//! its place after it, it says so and only follows. Where the disk looked like
+//! after the other, until the roster names its disk. If another disk took
+//! its place after it, it says so and only follows. If the disk looked like
 //! the one of the roster, and proves at work to be older than what was sent from
 //! it, it becomes another one first.
 
@@ -25,7 +25,7 @@ use crate::{
 };
 
 /// Between two requests: each reaches another node, and takes effect within a
-/// second where the federation works.
+/// second if the federation works.
 const ASK_EVERY: Duration = Duration::from_secs(3);
 /// How long a request can be ordered, milliseconds.
 const EXPIRY_MS: u64 = 60_000;

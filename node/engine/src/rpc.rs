@@ -24,7 +24,7 @@ use tokio::{runtime::Handle, sync::watch};
 
 use crate::{admission::Admission, side_chains::Chains};
 
-/// Frames in one reply where the caller names no number, and at most.
+/// Frames in one reply if the caller names no number, and at most.
 const FRAMES_PER_REPLY_MAX: u32 = 256;
 
 /// Topics in one replay request.
@@ -185,7 +185,7 @@ impl RpcHandler {
         }
     }
 
-    /// How far an action has come; waits a little where no other answer does.
+    /// How far an action has come; waits a little if no other answer does.
     fn action(&self, wanted: &GetActionRequest) -> Result<SubmitReply, Refusal> {
         let question = Question::try_from(wanted)?;
         let timeout = Duration::from_millis(wanted.timeout_ms.into()).min(WAIT_MAX);
@@ -239,7 +239,7 @@ impl RpcHandler {
 /// Of the topics that a caller asks for those that it may see, as on the bus.
 ///
 /// # Errors
-/// DENIED where it may see nothing of them.
+/// DENIED if it may see nothing of them.
 fn granted(
     allowed: &AllowList,
     caller: &[u8; 32],

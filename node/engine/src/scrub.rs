@@ -33,7 +33,7 @@ const FINDINGS_MAX: usize = 8;
 pub struct Findings(Arc<Mutex<BTreeSet<String>>>);
 
 impl Findings {
-    /// For people; empty where all is sound.
+    /// For people; empty if all is sound.
     pub fn sentences(&self) -> Vec<String> {
         self.lock().iter().cloned().collect()
     }
@@ -67,7 +67,7 @@ pub async fn run(store: Store, findings: Findings) {
     }
 }
 
-/// One pass; false where the runtime ends.
+/// One pass; false if the runtime ends.
 async fn pass(store: &Store, findings: &Findings, pause: Duration) -> bool {
     let mut scrub = Scrub::default();
     let mut found = BTreeSet::new();

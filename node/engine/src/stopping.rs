@@ -3,7 +3,7 @@
 //!
 //! 1. *Intake*: actions are refused with `node.stopping`; all else is answered.
 //! 2. *In flight*: what was taken gets its order, its certificate and with that
-//!    its answer, where the federation gives them within [`IN_FLIGHT`].
+//!    its answer, if the federation gives them within [`IN_FLIGHT`].
 //! 3. *API*: calls that wait end, connections close.
 //! 4. *Followers*: each worker on the bus saves its position and ends.
 //! 5. *Pipeline*: all that was performed is made durable, the network is left.
@@ -21,7 +21,7 @@ use tokio::sync::watch;
 
 use crate::admission::Admission;
 
-/// Exit code where an actor did not stop in its time.
+/// Exit code if an actor did not stop in its time.
 pub const UNSTOPPED: u8 = 4;
 
 /// How long what was taken may still come to its end: some blocks of a
@@ -87,7 +87,7 @@ impl Shutdown {
 }
 
 /// Waits until everything that was taken has ended and is final, [`IN_FLIGHT`]
-/// at most; true where it has.
+/// at most; true if it has.
 pub async fn finish(admission: &Admission, mut progress: watch::Receiver<Progress>) -> bool {
     let ended =
         progress.wait_for(|now| admission.is_empty() && now.final_height >= now.applied_height);

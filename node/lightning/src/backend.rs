@@ -132,7 +132,7 @@ impl Liquidity {
     }
 }
 
-/// A Lightning node. Each call fails where it is away or refuses.
+/// A Lightning node. Each call fails if it is away or refuses.
 pub trait Backend: Send {
     /// Makes an invoice (BOLT 11) whose payment is held. A hash that the node knows is refused,
     /// so that nobody gets at the operator's other invoices.

@@ -53,7 +53,7 @@ pub struct Config {
     pub low_sats: Sats,
 }
 
-/// Starts the worker, and the Lightning node where that is built in.
+/// Starts the worker, and the Lightning node if that is built in.
 ///
 /// # Errors
 /// The bus cannot be followed, or the system gives no thread.

@@ -95,7 +95,7 @@ fn channel(it: &Value) -> Channel {
 
 impl Backend for Lnd {
     fn invoice(&self, wanted: &Wanted) -> Result<String, LightningError> {
-        // Hints at private channels make the QR code finer, so only where there is no other way.
+        // Hints at private channels make the QR code finer, so only if there is no other way.
         let channels = self.ask("/v1/channels", None)?;
         let is_public = list(&channels["channels"]).any(|it| {
             it["active"] == true

@@ -88,7 +88,7 @@ impl Bus {
         self.rpc.endpoint()
     }
 
-    /// Queues an encoded `BusFrame` under `topic`. Never blocks: where the
+    /// Queues an encoded `BusFrame` under `topic`. Never blocks: if the
     /// queue is full its oldest frame is dropped and counted.
     pub fn publish(&self, topic: &str, frame: Bytes) {
         self.publisher.publish(topic, frame);

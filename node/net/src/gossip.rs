@@ -177,7 +177,7 @@ impl Gossip {
     }
 
     /// Queues `message` for one peer or for all; the next [`Gossip::flush`]
-    /// sends it. Never blocks: where a queue is full its oldest message is
+    /// sends it. Never blocks: if a queue is full its oldest message is
     /// dropped and counted.
     pub fn send(&self, to: To, message: &Bytes) {
         self.outlet.0.push(to, message);
@@ -234,7 +234,7 @@ impl Drop for Gossip {
 
 impl Outlet {
     /// Queues `message` for one peer or for all, and wakes the owner. Never
-    /// blocks: where a queue is full its oldest message is dropped and counted.
+    /// blocks: if a queue is full its oldest message is dropped and counted.
     pub fn send(&self, to: To, message: &Bytes) {
         self.0.push(to, message);
         self.0.waker.wake();

@@ -54,7 +54,7 @@ pub(crate) const CONNECTIONS_MAX: usize = 12_000;
 /// Of them from one address: all machines of a site may share it.
 pub(crate) const CONNECTIONS_EACH_MAX: usize = 500;
 
-/// Open files that no connection gets; a quarter, where there are few.
+/// Open files that no connection gets; a quarter, if there are few.
 pub(crate) const FILES_KEPT: u64 = 1_500;
 
 /// Messages that libzmq may hold for one subscriber.

@@ -187,7 +187,7 @@ mod tests {
     #[test]
     fn who_hangs_up_when_nobody_watches_any_more_holds_up_no_other_socket() {
         let context = Context::new();
-        // Where this fails, the context never ends.
+        // If this fails, the context never ends.
         std::mem::forget(context.clone());
         let bound = |kind| {
             let socket = context.socket(kind).unwrap();

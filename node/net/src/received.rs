@@ -11,7 +11,7 @@ pub(crate) struct Received {
 }
 
 impl Received {
-    /// The CURVE key that the handshake proved, or nothing where the
+    /// The CURVE key that the handshake proved, or nothing if the
     /// authenticator did not vouch for the connection.
     pub(crate) fn sender_key(&mut self) -> Option<[u8; 32]> {
         let user = self.parts.last_mut()?.gets("User-Id")?;
@@ -20,7 +20,7 @@ impl Received {
         Some(key)
     }
 
-    /// The key that the sender claims, where connections are not encrypted.
+    /// The key that the sender claims, if connections are not encrypted.
     pub(crate) fn claimed_key(&self) -> Option<[u8; 32]> {
         let (mark, key) = self.parts.first()?.split_first()?;
         (*mark == b'=').then(|| key.try_into().ok()).flatten()

@@ -1,7 +1,7 @@
 //! Decide which CURVE keys may connect (ZeroMQ RFC 27, ZAP).
 //!
 //! libzmq asks `inproc://zeromq.zap.01` about each handshake of each server
-//! socket in a context, so there is one [`Zap`] per context. Where nobody
+//! socket in a context, so there is one [`Zap`] per context. If nobody
 //! answers, libzmq lets everyone in: so every service holds a clone of its
 //! [`Zap`], the thread lives until the last clone is gone, and a panic of the
 //! thread ends the process.

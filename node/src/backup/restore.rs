@@ -29,15 +29,15 @@ pub fn restore(folder: &Path, settings: &Path) -> Result<(), BackupError> {
         Ok(inside) => Some(config.data.join(inside)),
         Err(_) => {
             let known = small.iter().find(|(known, _)| Path::new(known) == name);
-            known.map(|(_, place)| place.clone())
+            known.map(|(_, target)| target.clone())
         }
     };
-    let places: Vec<(PathBuf, PathBuf)> = files
+    let copies: Vec<(PathBuf, PathBuf)> = files
         .iter()
         .filter(|name| name.as_path() != Path::new(SETTINGS))
         .filter_map(|name| Some((folder.join(name), target(name)?)))
         .collect();
-    let (found, free): (Vec<_>, Vec<_>) = places.into_iter().partition(|(_, to)| to.exists());
+    let (found, free): (Vec<_>, Vec<_>) = copies.into_iter().partition(|(_, to)| to.exists());
     let mut there = Vec::new();
     for (from, to) in found {
         if sum_of(&from).map_err(at(&from))? != sum_of(&to).map_err(at(&to))? {

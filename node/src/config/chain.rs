@@ -41,7 +41,7 @@ pub struct ChainBackend {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(untagged)]
 pub enum BackendSetting {
-    /// The kind of the only backend, whose place the other keys of `[chain]` say.
+    /// The kind of the only backend, whose location the other keys of `[chain]` give.
     Only(String),
     /// All backends, the preferred one first.
     Rows(Vec<ChainBackend>),
@@ -92,7 +92,7 @@ impl Chain {
 }
 
 impl Chain {
-    /// URL of the simulated chain, where that is the preferred backend.
+    /// URL of the simulated chain, if that is the preferred backend.
     #[must_use]
     pub fn simulated(&self) -> Option<&str> {
         let (kind, url) = match &self.backend {

@@ -10,7 +10,7 @@ use serde::Deserialize;
 pub struct Web {
     /// Address and port; without it there are no pages.
     pub listen: Option<SocketAddr>,
-    /// PEM certificate chain; that of the API where it is not named.
+    /// PEM certificate chain; that of the API if it is not named.
     pub tls_certificate: Option<PathBuf>,
     /// PEM private key.
     pub tls_key: Option<PathBuf>,

@@ -145,7 +145,7 @@ impl Mirror {
         Ok(Self { store, nodes })
     }
 
-    /// Asks the nodes in turn, so that none can keep blocks back. Ends where the disk fails.
+    /// Asks the nodes in turn, so that none can keep blocks back. Ends if the disk fails.
     pub(super) async fn follow(
         self,
         heights: &watch::Sender<Progress>,

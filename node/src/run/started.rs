@@ -127,7 +127,7 @@ impl Parts {
 
 impl Started {
     /// Waits for `stop`, or for the pipeline to end by itself; then stops
-    /// everything, intake first. Where this program is too old for what the federation
+    /// everything, intake first. If this program is too old for what the federation
     /// does, it goes on showing what it has.
     pub(super) async fn wait(mut self, stop: impl Future<Output = ()>) -> Result<(), RunError> {
         dctrl_host::process::ready();

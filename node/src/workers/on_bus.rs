@@ -188,7 +188,7 @@ pub(crate) fn start(
 ) -> Result<BusWorkers, WorkersError> {
     let (key, curve_public) = (identity.public_key(), identity.curve_public());
     let roster = query::roster(&store.snapshot());
-    let rules = query::decided_genesis(&store.snapshot());
+    let decided = query::decided_genesis(&store.snapshot());
     let federation = Federation::from_genesis(&membership.genesis)?.at_present(&roster)?;
     let federation = federation.dialled(|named| config.net.dial.lead(named));
     let mut all = federation.nodes.iter();
@@ -199,7 +199,7 @@ pub(crate) fn start(
     };
     let mut settings = Settings::new(config, membership, identity, context, ROSTERS_FILE, nodes)?;
     // What operators have decided since the genesis.
-    settings.policy = rules.policy.unwrap_or_default();
+    settings.policy = decided.policy.unwrap_or_default();
     // It may know more than was reported when the workers ran last.
     settings.common.rosters.learn(&roster);
     let (machine, alerts) = settings.machine()?;

@@ -24,7 +24,7 @@ use crate::error::{Blame, StoreError};
 use crate::options::Options;
 use crate::store::Store;
 
-/// Findings that are listed; where there are more, nothing is left to save.
+/// Findings that are listed; if there are more, nothing is left to save.
 pub const FINDINGS_MAX: usize = 1000;
 
 /// Where the trust in certificates begins: the federation and the roster of its
@@ -36,7 +36,7 @@ pub type Trust<'t> = &'t dyn Fn(&dyn StateRead) -> Option<(ClusterId, Roster)>;
 pub struct Finding {
     /// The file or the column family.
     pub location: String,
-    /// The height or number in it, where it has one.
+    /// The height or number in it, if it has one.
     pub number: Option<u64>,
     /// What is wrong.
     pub problem: String,
@@ -45,7 +45,7 @@ pub struct Finding {
 /// What [`check`] found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
-    /// The last executed height; 0 before genesis, and where it is unknown.
+    /// The last executed height; 0 before genesis, and if it is unknown.
     pub height: u64,
     /// The last height with a certificate.
     pub final_height: u64,
@@ -55,7 +55,7 @@ pub struct Report {
     pub rows: u64,
     /// The digest of the state.
     pub state_digest: Option<Digest>,
-    /// Everything that is damaged; empty where all is sound.
+    /// Everything that is damaged; empty if all is sound.
     pub findings: Vec<Finding>,
 }
 

@@ -55,7 +55,7 @@ pub(crate) const PRUNED_KEY: &[u8] = b"pruned";
 /// In `meta`: the position in [`STATES`] of the present state, one byte; absent
 /// before a state was first taken over.
 pub(crate) const LIVE_KEY: &[u8] = b"live";
-/// In `meta`: the first height with outputs; absent where it is 1.
+/// In `meta`: the first height with outputs; absent if it is 1.
 pub(crate) const FIRST_BLOCK_KEY: &[u8] = b"first-block";
 /// In `meta`: the digest of the manifest whose chunks are being taken over.
 pub(crate) const STAGED_KEY: &[u8] = b"staged";

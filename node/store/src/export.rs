@@ -72,7 +72,7 @@ impl Store {
     /// in memory is flushed, so it takes as long as writing that does.
     ///
     /// # Errors
-    /// Before genesis, and where the disk fails.
+    /// Before genesis, and if the disk fails.
     pub fn checkpoint(&self) -> Result<u64, StoreError> {
         // Held so that no block is committed in between.
         let writer = self.writer();
@@ -176,7 +176,7 @@ impl StateExport {
         &self.0.manifest
     }
 
-    /// A chunk; nothing where there is none with this index.
+    /// A chunk; nothing if there is none with this index.
     ///
     /// # Errors
     /// If the disk cannot be read or holds something else than the manifest.
@@ -325,7 +325,7 @@ fn encode(manifest: &StateManifest, starts: &[Start]) -> Vec<u8> {
     out
 }
 
-/// What such a file holds; nothing where it is damaged.
+/// What such a file holds; nothing if it is damaged.
 fn decode(bytes: &[u8]) -> Option<(StateManifest, Vec<Start>)> {
     use crate::manifest::{Front, read_entry};
     let (content, check) = bytes.split_last_chunk::<32>()?;

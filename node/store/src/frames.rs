@@ -96,7 +96,7 @@ impl Snapshot<'_> {
     /// block it reads only the pieces that hold one of the topics.
     ///
     /// # Errors
-    /// If frames after the position are not kept any more, and where the
+    /// If frames after the position are not kept any more, and if the
     /// disk cannot be read or holds something else.
     pub fn frames(
         &self,

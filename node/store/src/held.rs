@@ -52,7 +52,7 @@ impl Store {
     /// until what is returned is dropped.
     ///
     /// # Errors
-    /// If it is held already, and where the disk fails.
+    /// If it is held already, and if the disk fails.
     pub fn hold(&self) -> Result<Held, StoreError> {
         let folder = self.home().join(FOLDER);
         if self.held().swap(true, Ordering::SeqCst) {

@@ -83,7 +83,7 @@ impl Store {
     /// former process has stopped.
     ///
     /// # Errors
-    /// If the present state is not older, and where the disk fails.
+    /// If the present state is not older, and if the disk fails.
     pub fn install(&self, manifest: StateManifest) -> Result<StateInstall, InstallError> {
         let have = self.snapshot().executed()?;
         if let Some(have) = have.filter(|have| *have >= manifest.height) {
@@ -129,7 +129,7 @@ impl StateInstall {
     /// Keeps a chunk; whether it was new.
     ///
     /// # Errors
-    /// If it is not the one of the manifest, and where the disk fails.
+    /// If it is not the one of the manifest, and if the disk fails.
     pub fn put(&mut self, index: u32, chunk: &[u8]) -> Result<bool, InstallError> {
         let wrong = InstallError::Chunk { index };
         let position = usize::try_from(index).unwrap_or(usize::MAX);
@@ -157,7 +157,7 @@ impl StateInstall {
     ///
     /// # Errors
     /// If chunks are missing, or they are not the state that the manifest
-    /// says: then all of them are forgotten; and where the disk fails.
+    /// says: then all of them are forgotten; and if the disk fails.
     pub fn check(self) -> Result<CheckedState, InstallError> {
         match self.missing().count() {
             0 => {}
@@ -199,7 +199,7 @@ impl StateInstall {
     }
 
     /// Writes the entries of all chunks to the other state. Returns their
-    /// digest, or nothing where they are no state.
+    /// digest, or nothing if they are no state.
     fn unpack(&self) -> Result<Option<Digest>, StoreError> {
         let other = self.other();
         let mut changes = WriteBatch::default();
@@ -278,7 +278,7 @@ impl CheckedState {
     /// goes on behind it. Batches begun before are outdated.
     ///
     /// # Errors
-    /// If the header is of another state, and where the disk fails.
+    /// If the header is of another state, and if the disk fails.
     pub fn finish(self, seal: Seal<'_>) -> Result<(), InstallError> {
         let install = &self.0;
         let header = BlockHeader::decode(seal.header).map_err(|_| InstallError::Header)?;

@@ -13,7 +13,7 @@ pub(crate) fn encode(leaves: &[impl AsRef<[u8]>]) -> Vec<u8> {
     value
 }
 
-/// The leaves of a value, or nothing where it is not one.
+/// The leaves of a value, or nothing if it is not one.
 pub(crate) fn decode(value: &[u8]) -> Option<Vec<&[u8]>> {
     let (count, mut rest) = take_length(value)?;
     // Each leaf needs at least its length, so a false count allocates little.

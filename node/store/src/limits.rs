@@ -58,11 +58,11 @@ const _: () = assert!(4 * OUTPUTS_PIECE_BYTES <= FRAMES_BYTES_MAX);
 /// what is read again after a crash, and what a flush is worth.
 pub(crate) const UNFLUSHED_SEGMENTS_MAX: usize = 8;
 
-/// Bytes of old blocks that are kept where nothing else is asked for: years of
+/// Bytes of old blocks that are kept if nothing else is asked for: years of
 /// vending, minutes of a flood.
 pub const HISTORY_BYTES: u64 = 8 << 30;
 
-/// Length of a segment of the journal, bytes, where nothing else is asked for.
+/// Length of a segment of the journal, bytes, if nothing else is asked for.
 pub const SEGMENT_BYTES: usize = 32 << 20;
 
 /// Length of a piece of a filter or an index, bytes: as long as a block.

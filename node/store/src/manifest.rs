@@ -47,7 +47,7 @@ pub(crate) fn read_entry(bytes: &[u8]) -> Front<'_> {
     }
 }
 
-/// A length-prefixed part and what follows, or nothing where it is cut off.
+/// A length-prefixed part and what follows, or nothing if it is cut off.
 type Part<'b> = Option<(&'b [u8], &'b [u8])>;
 
 fn take(bytes: &[u8], max: usize) -> Result<Part<'_>, ()> {

@@ -84,7 +84,7 @@ fn foreign(folder: &Path, problem: String) -> StoreError {
     }
 }
 
-/// The schema version of the database, which is written where it is new.
+/// The schema version of the database, which is written if it is new.
 ///
 /// # Errors
 /// If this program cannot read that version.

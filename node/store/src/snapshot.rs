@@ -76,7 +76,7 @@ impl<'s> Snapshot<'s> {
     }
 
     /// The first height whose block and outputs are kept; more than
-    /// [`Snapshot::height`] where the state was just taken over from peers.
+    /// [`Snapshot::height`] if the state was just taken over from peers.
     ///
     /// # Errors
     /// If the disk cannot be read or holds something else.
@@ -120,7 +120,7 @@ impl<'s> Snapshot<'s> {
         }
     }
 
-    /// The encoded certificate of a block, where it is final here.
+    /// The encoded certificate of a block, if it is final here.
     ///
     /// # Errors
     /// If the disk cannot be read.
@@ -184,7 +184,7 @@ impl<'s> Snapshot<'s> {
         Ok(found.map(|value| value.to_vec()))
     }
 
-    /// Entries from `start` on, below `end` where there is one.
+    /// Entries from `start` on, below `end` if there is one.
     pub(crate) fn entries<'a>(
         &'a self,
         what: &'static str,

@@ -85,7 +85,7 @@ pub(crate) struct Tip {
 }
 
 impl Store {
-    /// Opens the database in `folder`, making it where there is none.
+    /// Opens the database in `folder`, making it if there is none.
     ///
     /// # Errors
     /// If the folder is in use, damaged, or of another version or program.

@@ -112,7 +112,7 @@ impl Journal {
         });
     }
 
-    /// The line is made only where its source has some allowance left, so floods are cheap.
+    /// The line is made only if its source has some allowance left, so floods are cheap.
     fn offer(
         &self,
         origin: Origin,

@@ -12,7 +12,7 @@ const VALUE_BYTES_MAX: usize = 1024;
 /// Of a source, and of the name of a field.
 const NAME_BYTES_MAX: usize = 128;
 const FIELDS_MAX: usize = 32;
-/// What traces are found by. They stay where a line has too many fields.
+/// What traces are found by. They stay if a line has too many fields.
 const TRACE_FIELDS: [&str; 3] = ["request_id", "action_id", "action"];
 /// What a line or a field takes in memory beyond its text, roughly.
 const OVERHEAD_BYTES: usize = 64;

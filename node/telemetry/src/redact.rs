@@ -87,7 +87,7 @@ fn cuts(text: &[u8]) -> Vec<Cut> {
 
 /// Colours stand between a name and its value, so the rules see the text without them.
 fn cuts_between_colours(text: &[u8]) -> Vec<Cut> {
-    let (mut plain, mut places, mut at) = (Vec::new(), Vec::new(), 0);
+    let (mut plain, mut offsets, mut at) = (Vec::new(), Vec::new(), 0);
     while at < text.len() {
         if text[at..].starts_with(b"\x1b[") {
             let end = end_of(text, at + 2, |byte| byte.is_ascii_digit() || byte == b';');
@@ -97,10 +97,10 @@ fn cuts_between_colours(text: &[u8]) -> Vec<Cut> {
             }
         }
         plain.push(text[at]);
-        places.push(at);
+        offsets.push(at);
         at += 1;
     }
-    let back = |(range, with): Cut| (places[range.start]..places[range.end - 1] + 1, with);
+    let back = |(range, with): Cut| (offsets[range.start]..offsets[range.end - 1] + 1, with);
     cuts(&plain).into_iter().map(back).collect()
 }
 

@@ -32,13 +32,13 @@ const STOP_GRACE: Duration = Duration::from_secs(3);
 pub struct Event {
     /// Of its block.
     pub height: u64,
-    /// Its place there; no two events have the same.
+    /// Its position there; no two events have the same.
     pub sub_index: u32,
     /// Since 1970.
     pub time_ms: u64,
     /// What it is published under.
     pub topic: String,
-    /// Empty where it is of none.
+    /// Empty if it is of none.
     pub machine: String,
     /// What happened.
     pub kind: String,
@@ -60,7 +60,7 @@ pub struct Events {
 }
 
 /// Gives a bounded batch of the events after a height and index, which is `(0, 0)` at first.
-/// It may block. Where there is nothing new, `through` is what it was given.
+/// It may block. If there is nothing new, `through` is what it was given.
 pub type EventSource = Arc<dyn Fn((u64, u32)) -> io::Result<Events> + Send + Sync>;
 
 /// How a sink fares; the counts are since its start.
@@ -133,7 +133,7 @@ impl Sink {
     /// Begins to write as `node`, whether the database is there or not. `folder` is its own.
     ///
     /// # Errors
-    /// As [`Database::check`], and where there is no URL or the folder cannot be made.
+    /// As [`Database::check`], and if there is no URL or the folder cannot be made.
     ///
     /// # Panics
     /// Outside of a Tokio runtime.

@@ -50,7 +50,7 @@ fn damage_to_any_file_is_detected_and_healed_or_changes_nothing() {
 #[ignore = "on request: run by cargo xtask campaign corruption"]
 fn corruption_campaign() {
     let number = |name: &str| std::env::var(name).ok().and_then(|text| text.parse().ok());
-    // Where nobody asks for it, it is not run with the other ignored tests.
+    // If nobody asks for it, it is not run with the other ignored tests.
     let Some(cases) = number("DCTRL_CAMPAIGN_CASES") else {
         return;
     };

@@ -77,7 +77,7 @@ fn several_backends_are_rows_and_each_fault_is_named_by_its_row() {
 }
 
 #[test]
-fn a_time_of_the_quote_is_taken_where_the_source_has_one_and_refused_where_nobody_looks() {
+fn a_time_of_the_quote_is_taken_if_the_source_has_one_and_refused_if_nobody_reads_it() {
     let folder = tempfile::tempdir().unwrap();
     let load = |shape: &str, keys: &str| {
         let row = format!(
@@ -120,7 +120,7 @@ fn a_time_of_the_quote_is_taken_where_the_source_has_one_and_refused_where_nobod
 }
 
 #[test]
-fn every_problem_of_the_file_is_told_at_once_with_the_nearest_name() {
+fn every_problem_of_the_file_is_reported_at_once_with_the_nearest_name() {
     let folder = tempfile::tempdir().unwrap();
     let text = GOOD
         .replace("[bus]\nlisten", "[bus]\nlistne")
@@ -172,7 +172,7 @@ fn a_key_that_is_not_in_the_genesis_is_refused_by_name() {
 }
 
 #[test]
-fn a_genesis_that_is_not_json_is_refused_with_its_place() {
+fn a_genesis_that_is_not_json_is_refused_with_its_position() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("genesis.json");
     fs::write(&file, "{\"name\": }").unwrap();

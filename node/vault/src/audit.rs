@@ -69,14 +69,14 @@ impl Audit {
     pub(crate) fn open(path: &Path, own: &Key) -> io::Result<Self> {
         let mut audit = Self::empty(path, own);
         let (mut file, mut text) = (BufReader::new(File::open(path)?), Vec::new());
-        for place in 1_u64.. {
+        for line_number in 1_u64.. {
             text.clear();
             file.read_until(b'\n', &mut text)?;
             if !text.ends_with(b"\n") {
                 break;
             }
             let line = serde_json::from_slice(&text).ok().filter(|line: &Line| {
-                let follows = if place == 1 {
+                let follows = if line_number == 1 {
                     line.what == BEGUN
                 } else {
                     line.before == audit.last.mac
@@ -85,7 +85,7 @@ impl Audit {
             });
             let changed = || {
                 io::Error::other(format!(
-                    "line {place} was changed, or one before it removed"
+                    "line {line_number} was changed, or one before it removed"
                 ))
             };
             audit.last = line.ok_or_else(changed)?;

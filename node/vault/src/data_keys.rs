@@ -74,7 +74,7 @@ impl DataKeys {
         })
     }
 
-    /// Destroys own keys before the announced one, and makes a new one where that is due.
+    /// Destroys own keys before the announced one, and makes a new one if that is due.
     fn renew(&mut self, custodian: &DataKeeper) -> KeeperAnnounce {
         let at = self.own.iter().position(|own| public(own) == custodian.key);
         self.own.drain(..at.unwrap_or_default());
@@ -168,7 +168,7 @@ impl Unsealed {
         Ok((announce, shares))
     }
 
-    /// Opens personal data for `who`; nothing where this vault has no key to it.
+    /// Opens personal data for `who`; nothing if this vault has no key to it.
     ///
     /// # Errors
     /// If that cannot be noted.

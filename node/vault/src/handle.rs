@@ -72,13 +72,13 @@ impl VaultHandle {
     /// If the system has no thread for it.
     pub fn start(mut kept: Kept) -> io::Result<Self> {
         let (questions, mut asked) = mpsc::channel::<Question>(WAITING_MAX);
-        let (tell, trouble) = watch::channel(kept.trouble());
+        let (trouble_sender, trouble) = watch::channel(kept.trouble());
         std::thread::Builder::new()
             .name("vault".to_owned())
             .spawn(move || {
                 while let Some(question) = asked.blocking_recv() {
                     question(&mut kept, now_s());
-                    tell.send_replace(kept.trouble());
+                    trouble_sender.send_replace(kept.trouble());
                 }
             })?;
         Ok(Self { questions, trouble })

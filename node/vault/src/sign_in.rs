@@ -43,12 +43,12 @@ pub trait Outside: Send {
     fn require_running(&self) -> Result<(), Refusal>;
     /// Hands in an action without waiting for it.
     fn submit(&self, action: SignedAction);
-    /// Refuses an address to which no mail can be sent.
+    /// Refuses an address to which no email can be sent.
     ///
     /// # Errors
     /// Why not.
     fn check_address(&self, address: &str) -> Result<(), Refusal>;
-    /// Sends a mail without waiting for it, with the mail server's password if there is one.
+    /// Sends an email without waiting for it, with the mail server's password if there is one.
     fn send_email(&self, email: AccountEmail, password: Option<Secret>);
 }
 

@@ -55,7 +55,7 @@ impl Vault {
         Ok(shares)
     }
 
-    /// Unseals it with the key in a file. Where there is no vault yet, it is made.
+    /// Unseals it with the key in a file. If there is no vault yet, it is made.
     ///
     /// # Errors
     /// As [`Self::unseal`] and [`Self::key_in`].
@@ -70,7 +70,7 @@ impl Vault {
             .map(drop)
     }
 
-    /// The key in a file; with `make`, a new one where there is no such file.
+    /// The key in a file; with `make`, a new one if there is no such file.
     ///
     /// # Errors
     /// If it cannot be read, or everybody can.

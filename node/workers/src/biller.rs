@@ -22,7 +22,7 @@ const ANSWER_BYTES_MAX: u64 = 64 << 10;
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Biller {
-    /// Empty where there is none.
+    /// Empty if there is none.
     pub url: String,
     /// No other club can have its members charged there.
     pub sites: Vec<SiteId>,

@@ -4,7 +4,7 @@
 //! holds the frames of a block until all of its leaves are there, so a hole
 //! is seen at once and never written over. Each line carries the hash of the
 //! line before it and its own; [`verify`] names the first line that is wrong,
-//! or the segment that is missing. Where the nodes have forgotten frames before
+//! or the segment that is missing. If the nodes have forgotten frames before
 //! the log had them, a line of its own says which blocks are missing, and why;
 //! nothing else may be missing.
 //!

@@ -47,7 +47,7 @@ pub struct Message {
 pub struct Reply {
     /// Of HTTP.
     pub code: u16,
-    /// 0 where it names no seconds.
+    /// 0 if it names no seconds.
     pub retry_after_s: u32,
 }
 
@@ -125,7 +125,7 @@ impl WebhookClient {
         body.map_err(|_| "the answer is too long or cut off")
     }
 
-    /// False where the URL alone says that this node does not.
+    /// False if the URL alone says that this node does not.
     #[must_use]
     pub fn may_go(&self, url: &str) -> bool {
         self.agent(url).is_ok()

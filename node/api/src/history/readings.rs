@@ -22,7 +22,7 @@ fn unavailable(message: &str) -> ReadError {
     Refusal::rule(RefusalCode::Unavailable, "chain.node", message).into()
 }
 
-/// Nothing where it is not anchored yet.
+/// Nothing if it is not anchored yet.
 fn prove(
     main: &dyn StateRead,
     chain: &Snapshot<'_>,

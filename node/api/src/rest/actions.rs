@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_in_json_is_named_by_its_place() {
+    fn a_mistake_in_json_is_named_by_its_position() {
         let wrong = read::<SubmitRequest>(br#"{"action": {"body": "zz"}}"#).unwrap_err();
         assert_eq!(
             (wrong.rule.as_str(), wrong.field.as_str()),

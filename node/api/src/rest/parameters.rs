@@ -119,14 +119,14 @@ mod tests {
 
     #[test]
     fn lists_bytes_and_what_stands_in_the_path_are_read_too() {
-        let facts: GetFacts = message(
+        let request: GetFacts = message(
             "GetFacts",
             Vec::new(),
             Some("topics=tab&topics=vend.&cursor=00ff"),
         )
         .unwrap();
-        assert_eq!(facts.topics, ["tab", "vend."]);
-        assert_eq!(facts.cursor, [0, 255]);
+        assert_eq!(request.topics, ["tab", "vend."]);
+        assert_eq!(request.cursor, [0, 255]);
         let path = vec![("height".to_owned(), "7".to_owned())];
         let block: GetBlockRequest = message("GetBlockRequest", path, None).unwrap();
         assert_eq!(block.height, 7);

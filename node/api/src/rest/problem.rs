@@ -18,7 +18,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_waited_too_long_is_not_told_that_it_failed() {
+    fn who_waited_too_long_gets_no_report_of_failure() {
         let late = problem(&Status::deadline_exceeded("too late"));
         assert_eq!(late.status(), StatusCode::GATEWAY_TIMEOUT);
         let fault = problem(&Status::internal("broken"));

@@ -60,12 +60,12 @@ impl Index {
     ///
     /// # Errors
     /// If its file cannot be written.
-    pub fn hear(&self, state: &dyn StateRead, told: &[BusBody]) -> Result<()> {
-        let together = self.0.unchecked_transaction()?;
-        for one in told {
+    pub fn hear(&self, state: &dyn StateRead, bodies: &[BusBody]) -> Result<()> {
+        let transaction = self.0.unchecked_transaction()?;
+        for one in bodies {
             self.file(state, one)?;
         }
-        for what in told
+        for what in bodies
             .iter()
             .filter_map(|one| changes_audience(one.event.as_ref()?))
             .collect::<BTreeSet<_>>()
@@ -80,18 +80,18 @@ impl Index {
                 self.file(state, &one)?;
             }
         }
-        together.commit()
+        transaction.commit()
     }
 
-    fn file(&self, state: &dyn StateRead, told: &BusBody) -> Result<()> {
-        let Some((event, document)) = told
+    fn file(&self, state: &dyn StateRead, bus_body: &BusBody) -> Result<()> {
+        let Some((event, document)) = bus_body
             .event
             .as_ref()
             .and_then(|event| Some((event, Document::of(event)?)))
         else {
             return Ok(());
         };
-        let name = format!("{} {}", told.topic, document.id);
+        let name = format!("{} {}", bus_body.topic, document.id);
         let mut remove = self
             .0
             .prepare_cached("DELETE FROM records WHERE name = ?1 RETURNING number")?;
@@ -130,13 +130,13 @@ impl Index {
         let mut add = self
             .0
             .prepare_cached("INSERT INTO records VALUES (?1, ?2, ?3, ?4)")?;
-        add.execute(params![number, name, rests_on, told.encode_to_vec()])?;
+        add.execute(params![number, name, rests_on, bus_body.encode_to_vec()])?;
 
         let all: BTreeSet<String> = words::of(&document.title)
             .chain(words::of(&document.text))
             .map(|(_, word)| word)
             .collect();
-        let circles = circles::of_record(state, &told.topic, event);
+        let circles = circles::of_record(state, &bus_body.topic, event);
         let terms: Vec<String> = circles
             .iter()
             .flat_map(|circle| all.iter().map(|word| term(circle, document.kind, word)))

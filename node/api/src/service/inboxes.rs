@@ -20,7 +20,7 @@ use crate::{
 const QUEUE_MAX: usize = 8;
 
 impl Service {
-    /// Also where everybody may read: that makes nobody somebody.
+    /// Even if everybody may read: that makes nobody somebody.
     fn somebody<R>(&self, request: &Request<R>) -> Result<Asker, Status> {
         Asker::of(request.metadata(), &self.gateway, "")
             .map_err(|refused| refusal::status(&refused))

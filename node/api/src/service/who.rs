@@ -59,7 +59,7 @@ impl Who {
 }
 
 impl Service {
-    /// By a token for `audience` that reads these topics, also where everybody may read.
+    /// By a token for `audience` that reads these topics, even if everybody may read.
     ///
     /// # Errors
     /// A token that proves nothing, is revoked, or has other scopes.

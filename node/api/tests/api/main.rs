@@ -59,7 +59,7 @@ async fn the_latest_events_are_shown_with_what_is_decided_about_them() {
 }
 
 #[tokio::test]
-async fn the_status_tells_the_alerts_and_how_each_backend_stands() {
+async fn the_status_reports_the_alerts_and_how_each_backend_stands() {
     let node = TestNode::start().await;
     let mut client = node.client().await;
     let status = client.get_status(GetStatusRequest {}).await.unwrap();
@@ -196,19 +196,19 @@ async fn final_is_not_said_before_the_certificate_is_here() {
     node.submitted(1).await;
     let height = node.order();
 
-    let look = |wait_for: Stage, timeout_ms| GetActionRequest {
+    let poll = |wait_for: Stage, timeout_ms| GetActionRequest {
         action_id: id.clone(),
         wait_for: wait_for.into(),
         timeout_ms,
         ..GetActionRequest::default()
     };
     let now = client
-        .get_action(look(Stage::Ordered, 0))
+        .get_action(poll(Stage::Ordered, 0))
         .await
         .unwrap()
         .into_inner();
     assert_eq!(now.stage(), Stage::Ordered);
-    let late = client.get_action(look(Stage::Final, 50)).await.unwrap_err();
+    let late = client.get_action(poll(Stage::Final, 50)).await.unwrap_err();
     assert_eq!(late.code(), Code::DeadlineExceeded);
     assert!(
         late.message().contains("ORDERED at height 1"),
@@ -416,7 +416,7 @@ async fn a_stop_ends_streams_and_waiting_calls_at_once() {
 }
 
 #[tokio::test]
-async fn health_and_reflection_stand_beside_the_service() {
+async fn health_and_reflection_are_served_with_the_service() {
     use tonic_health::pb::{HealthCheckRequest, health_client::HealthClient};
     use tonic_reflection::pb::v1::{
         ServerReflectionRequest, server_reflection_client::ServerReflectionClient,

@@ -1,7 +1,7 @@
 //! The one connection of a node to one server. All of the node's effects share it, and
 //! with it what the server has reported, so that each script is subscribed to once.
 //!
-//! Where thousands of scripts matter, a server with limits (ElectrumX) needs minutes
+//! If thousands of scripts matter, a server with limits (ElectrumX) needs minutes
 //! for the first answer to all. Until then it counts as warming up; whoever waits for
 //! hints goes on asking, a little at a time.
 
@@ -57,7 +57,7 @@ pub(super) struct Books {
     pub(super) lacks: BTreeMap<(Hash, u32), Tip>,
     /// Transactions that were read.
     pub(super) transactions: BTreeMap<Hash, Transaction>,
-    /// Somebody was told that the server warms up.
+    /// It has been reported that the server warms up.
     warms_up: bool,
     /// Until then the histories are not gone on with.
     slow_until: Option<Instant>,

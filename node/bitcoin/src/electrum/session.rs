@@ -30,10 +30,10 @@ const LINE_BYTES_MAX: usize = 16 << 20;
 const READ_MIN: Duration = Duration::from_millis(1);
 /// Calls that are under way at once.
 pub(super) const AT_ONCE_MAX: usize = 100;
-/// Where those take longer than this, half as many are asked next, and twice as many
-/// where they take less than half of it.
+/// If those take longer than this, half as many are asked next, and twice as many
+/// if they take less than half of it.
 const SLOW: Duration = Duration::from_secs(2);
-/// Headers that are asked for beside a call. A server that pads what it sends
+/// Headers that are requested with a call. A server that pads what it sends
 /// (ElectrumX since 1.19) keeps a short answer back for a second, in which more
 /// may come, and sends 1024 bytes and more at once.
 const FILL_HEADERS: usize = 8;
@@ -45,7 +45,7 @@ const IDLE_MAX: Duration = Duration::from_secs(300);
 /// What the server has said unasked.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Notices {
-    /// Its newest header, where that is another one.
+    /// Its newest header, if that is another one.
     pub(super) header: Option<Value>,
     /// Scripts that something happened to, by their hashes, and how the server names
     /// their history now.

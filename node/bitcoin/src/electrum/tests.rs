@@ -63,7 +63,7 @@ fn thousands_of_addresses_stay_within_what_a_session_may_cost() {
 }
 
 #[test]
-fn a_payment_of_which_the_server_tells_behind_its_block_has_that_asked_for_again() {
+fn a_payment_that_the_server_reports_after_its_block_has_that_asked_for_again() {
     let server = Server::start();
     let adaptor = adaptor(&server);
     let all: Vec<Vec<u8>> = (0..200).map(script).collect();
@@ -106,7 +106,7 @@ fn a_server_that_claims_more_blocks_than_there_can_be_is_broken() {
 }
 
 #[test]
-fn a_refusal_that_repeats_the_transaction_is_told_without_it() {
+fn a_refusal_that_repeats_the_transaction_is_reported_without_it() {
     let server = Server::start();
     let adaptor = adaptor(&server);
     let refused = adaptor.broadcast(&[7; 5_000]).unwrap_err().to_string();

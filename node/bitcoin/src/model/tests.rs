@@ -75,7 +75,7 @@ fn a_reorganisation_can_lose_the_transactions() {
 }
 
 #[test]
-fn notices_are_numbered_without_gaps_and_tell_everything_in_order() {
+fn notices_are_numbered_without_gaps_and_report_everything_in_order() {
     let mut chain = SimChain::default();
     let first = chain.pay(vec![1], 5).unwrap();
     let second = chain.replace(&first.txid, vec![1], 6).unwrap();

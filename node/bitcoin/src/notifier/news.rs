@@ -32,7 +32,7 @@ impl News {
         }
     }
 
-    /// When a backend that fails is asked next: as planned, but soon where it
+    /// When a backend that fails is asked next: as planned, but soon if it
     /// gives a hint, since then it is back. The bus knows nothing of that.
     pub(super) fn during_backoff(self, planned: Instant, asked_at: Instant) -> Instant {
         match self {

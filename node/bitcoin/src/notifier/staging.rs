@@ -47,7 +47,7 @@ impl Staging {
         }
     }
 
-    /// Says only what a second backend shows as well, where there is one.
+    /// Says only what a second backend shows as well, if there is one.
     pub(super) fn checked_by(mut self, cross: Cross, board: Board) -> Self {
         self.cross = cross;
         self.board = board;

@@ -77,7 +77,7 @@ fn conflict_in_block(
     first.map(|(_, conflict)| conflict)
 }
 
-/// What waits and spends the inputs, the first by its id where there is more than
+/// What waits and spends the inputs, the first by its id if there is more than
 /// one: none of ours, but for one that was broadcast since they were asked for.
 fn spender_in_mempool(
     payout: &Payout,

@@ -243,7 +243,7 @@ fn is_over(payout: &Payout) -> bool {
 }
 
 /// The highest block that cannot spend its inputs. That is the one at which it
-/// was proposed; but where it may have been signed before this node has heard
+/// was proposed; but if it may have been signed before this node has heard
 /// of it, a reorganisation may have put its transaction below that already.
 fn lowest_spend(payout: &Payout) -> u32 {
     let mut signers = payout.versions.iter().map(|version| version.signers.len());
@@ -312,7 +312,7 @@ struct Turns {
     take_over_ms: u64,
 }
 
-/// This node's rank, where it is its turn.
+/// This node's rank, if it is its turn.
 fn due_rank(
     watched: &Watched,
     version: &PayoutVersion,

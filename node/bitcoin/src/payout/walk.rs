@@ -44,7 +44,7 @@ impl Walk {
         }
     }
 
-    /// Goes on to the backend's tip, and back first where the chain has left
+    /// Goes on to the backend's tip, and back first if the chain has left
     /// what was walked. What spends any of `wanted` is kept.
     ///
     /// # Errors

@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_of_something_else_is_refused_with_the_place() {
+    fn a_file_of_something_else_is_refused_with_the_position() {
         let folder = tempfile::tempdir().expect("a folder");
         let path = folder.path().join("chain");
         std::fs::write(&path, "{\"mine\":{\"blocks\":1}}\n{\"burn\":{}}\n").expect("written");

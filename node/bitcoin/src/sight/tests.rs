@@ -166,7 +166,7 @@ fn a_node_that_hears_of_an_address_after_blocks_that_pay_it_finds_the_payment() 
 }
 
 #[test]
-fn an_address_that_comes_as_a_fact_is_looked_for_as_far_as_after_a_start() {
+fn an_address_that_comes_as_a_record_is_searched_for_as_far_as_after_a_start() {
     let chain = Chain { height: 100 };
     let mut sight = begun(&chain);
     sight.on_record(&agreed(900, 100), None);
@@ -179,7 +179,7 @@ fn an_address_that_comes_as_a_fact_is_looked_for_as_far_as_after_a_start() {
 }
 
 #[test]
-fn an_address_that_comes_in_time_costs_no_look_back() {
+fn an_address_that_comes_in_time_costs_no_rescan() {
     let chain = Chain { height: 100 };
     let mut sight = begun(&chain);
     sight.frame(&agreed(5, 100), None);
@@ -220,7 +220,7 @@ fn a_payment_that_is_mined_while_it_is_looked_for_is_never_said_to_be_absent() {
                 views.push(view.view());
             }
         }
-        // As bitcoind tells of a transaction that a block took.
+        // As bitcoind reports a transaction that a block took.
         sight.hint(Hint::Removed(paying().txid));
     }
     assert_eq!(views, [PaymentView::InMempool, PaymentView::InBlock]);

@@ -30,7 +30,7 @@ fn pair(left: [u8; 32], right: [u8; 32]) -> [u8; 32] {
 }
 
 #[test]
-fn a_header_must_link_and_cost_what_its_place_demands() {
+fn a_header_must_link_and_cost_what_its_height_demands() {
     let (rules, genesis) = regtest();
     let good = mined(&genesis, [1; 32]);
     assert_eq!(rules.check(1, &genesis, &good), Ok(()));
@@ -59,7 +59,7 @@ fn on_mainnet_a_target_changes_only_every_2016_blocks_and_fourfold_at_most() {
 }
 
 #[test]
-fn a_branch_proves_its_transaction_at_its_place_and_nothing_else() {
+fn a_branch_proves_its_transaction_at_its_index_and_nothing_else() {
     let (_, genesis) = regtest();
     let leaves: Vec<[u8; 32]> = (0..4).map(|leaf| [leaf; 32]).collect();
     let (left, right) = (pair(leaves[0], leaves[1]), pair(leaves[2], leaves[3]));

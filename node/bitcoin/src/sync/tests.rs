@@ -118,7 +118,7 @@ fn a_payment_is_followed_through_mempool_block_and_reorganisation() {
 }
 
 #[test]
-fn payments_of_blocks_that_nobody_told_of_are_found_by_the_walk() {
+fn payments_of_blocks_that_nobody_reported_are_found_by_the_walk() {
     let mut scene = Scene::new();
     scene.say();
     for _ in 0..3 {

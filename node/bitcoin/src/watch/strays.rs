@@ -1,11 +1,11 @@
 //! Payments that the federation believes and of which this node has said nothing:
 //! it may have been away while they were there.
 //!
-//! Where they are gone again, its silence would count for them for ever. So it
+//! If they are gone again, its silence would count for them for ever. So it
 //! looks for them itself, and says where they are or that they are nowhere: for one
 //! that is believed in a block once its own chain has another block in that one's
 //! place, for one that waits once another block has come, since what others have
-//! seen has come to its mempool by then. Until then, and where its chain has that
+//! seen has come to its mempool by then. Until then, and if its chain has that
 //! block too, it knows nothing against the payment.
 
 use std::collections::BTreeMap;
@@ -130,7 +130,7 @@ impl Watch {
         }
     }
 
-    /// Has the mempool asked for it; where it is not there either, that is said.
+    /// Has the mempool asked for it; if it is not there either, that is said.
     fn look_for(&mut self, key: Key, stray: &Stray) {
         self.make_room();
         let known = self.payments.entry(key).or_insert(Known {

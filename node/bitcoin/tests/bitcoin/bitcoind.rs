@@ -169,7 +169,7 @@ fn hash(text: &str) -> Hash {
 
 #[test]
 #[ignore = "needs bitcoind: run by cargo xtask test"]
-fn a_real_bitcoind_tells_blocks_payments_replacements_and_reorganisations() {
+fn a_real_bitcoind_reports_blocks_payments_replacements_and_reorganisations() {
     let mut bitcoind = Bitcoind::start();
     let adaptor = bitcoind.adaptor();
     let wrong = adaptor.check_genesis(Hash([9; 32]));

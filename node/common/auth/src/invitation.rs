@@ -10,7 +10,7 @@ use crate::Identity;
 
 const CODE_BYTES: usize = 16;
 
-/// A code that only `maker` can tell from its occasion, and always the same: whoever repeats a
+/// A code that only `maker` can derive from its occasion, and always the same: whoever repeats a
 /// request makes no second invitation.
 #[must_use]
 pub fn code(maker: &Identity, occasion: &[u8]) -> String {

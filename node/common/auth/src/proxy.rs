@@ -58,7 +58,7 @@ impl Sender {
         }
     }
 
-    /// Renewed at two thirds of its life, and where the clock was set back.
+    /// Renewed at two thirds of its life, and if the clock was set back.
     fn token(&self, now: SystemTime) -> String {
         let mut kept = self.token.lock().unwrap_or_else(PoisonError::into_inner);
         kept.take_if(|(made, _)| {

@@ -2,7 +2,7 @@
 //!
 //! Names have segments, joined by `.` or `/`. `*` stands for one whole segment, and a pattern
 //! that ends in a separator for everything below it. One that begins with `!` denies, whatever
-//! the others grant. Where none grants anything, all is granted that is not denied.
+//! the others grant. If none grants anything, all is granted that is not denied.
 
 use serde::{Deserialize, Serialize};
 

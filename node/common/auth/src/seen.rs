@@ -24,7 +24,7 @@ impl Seen {
     /// Whether this id comes for the first time. It is remembered `until` then.
     ///
     /// # Errors
-    /// EXHAUSTED where the signer has shown too many.
+    /// EXHAUSTED if the signer has shown too many.
     pub fn is_first(
         &self,
         signer: &str,

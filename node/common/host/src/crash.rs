@@ -7,7 +7,7 @@
 //! | --- | --- |
 //! | `NAME` | the process aborts when it first comes to that place, as if the power had gone |
 //! | `NAME@K` | it aborts at the K-th visit, from 1 |
-//! | `NAME!eio`, `NAME@K!enospc` | the write there fails so, where it can fail at all (a point that is passed with [`fallible`]) |
+//! | `NAME!eio`, `NAME@K!enospc` | the write there fails so, if it can fail at all (a point that is passed with [`fallible`]) |
 //! | `NAME!hang` | the thread that comes there never goes on, as where a device does not answer |
 //!
 //! A torn point ([`torn`]) writes half of what is to be written before it dies.
@@ -17,7 +17,7 @@
 //!
 //! Without the variables a crash point costs one relaxed load.
 //!
-//! Deliberately absent: the lists themselves, which stand beside the writes
+//! Deliberately absent: the lists themselves, which are next to the writes
 //! that they name; and any use in the pure crates, which write nothing.
 
 mod plan;

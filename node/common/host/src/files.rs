@@ -1,6 +1,6 @@
 //! Replace a file so that a crash at any moment leaves the old one or the new one.
 //!
-//! What is new is written beside the file, synced, and given its name; then the folder is
+//! What is new is written next to the file, synced, and given its name; then the folder is
 //! synced, so that the name survives as well.
 
 use std::fs::{self, File, OpenOptions};

@@ -57,7 +57,7 @@ pub fn load<T: DeserializeOwned>(
     fill(schema, file, read(file), env_prefix, env)
 }
 
-/// The same where there is no file: the environment and the defaults are all.
+/// The same if there is no file: the environment and the defaults are all.
 ///
 /// # Errors
 /// Every problem of the environment at once.

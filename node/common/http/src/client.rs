@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn a_proxy_tells_whom_it_asks_for_and_others_speak_for_themselves() {
+    fn a_proxy_reports_whom_it_asks_for_and_others_speak_for_themselves() {
         let mut headers = HeaderMap::new();
         let of = |peer: &str, headers: &HeaderMap| {
             Client::of(peer.parse().unwrap(), headers)

@@ -12,7 +12,7 @@ use crate::Admitted;
 /// It still gets a tenth of a busy core.
 const NICENESS: i32 = 10;
 
-/// Nothing where the system gives no thread.
+/// Nothing if the system gives no thread.
 static APART: LazyLock<Option<Handle>> = LazyLock::new(|| {
     let runtime = Builder::new_current_thread().enable_time().build().ok()?;
     let handle = runtime.handle().clone();

@@ -48,7 +48,7 @@ pub use streams::{Stream, serve_streams};
 pub struct Endpoint {
     /// Port 0 takes any free one.
     pub listen: SocketAddr,
-    /// PEM files of the certificate chain and its key; needed where `listen` is not a
+    /// PEM files of the certificate chain and its key; needed if `listen` is not a
     /// loopback address.
     pub tls: Option<(PathBuf, PathBuf)>,
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 pub(crate) const CONNECTIONS_MAX: usize = 12_000;
 /// Open files that the process asks the system for.
 pub(crate) const FILES_WANTED: u64 = 65_536;
-/// Of them those that no connection gets; half, where there are few.
+/// Of them those that no connection gets; half, if there are few.
 pub(crate) const FILES_KEPT: usize = 2_000;
 /// What the kernel keeps for a client that does not read. By itself it would keep megabytes, behind
 /// which a slow reader looks like a dead one.

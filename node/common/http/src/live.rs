@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_page_is_told_of_what_it_does_not_show_yet() {
+    async fn a_page_is_notified_of_what_it_does_not_show_yet() {
         let text = Arc::new(Mutex::new("a"));
         let (progress, hears) = watch::channel(());
         let (stop, stopped) = watch::channel(false);

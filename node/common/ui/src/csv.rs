@@ -1,7 +1,7 @@
 //! Tables for other programs: RFC 4180 for those that read them line by line,
 //! and the same for people, who open them with Excel or LibreOffice.
 //!
-//! Excel takes a file for UTF-8 only where it begins with a byte-order mark, and
+//! Excel takes a file for UTF-8 only if it begins with a byte-order mark, and
 //! a program that reads lines finds that mark in the name of the first column. So
 //! the mark is only in the form for spreadsheets, wherever it is written to.
 
@@ -17,7 +17,7 @@ const IN_MEMORY: &str = "writing to memory cannot fail";
 const TIMES: [&str; 2] = ["time", "proposed"];
 
 /// Months as the languages of most members name them, in small letters. With a number
-/// beside it any of them, or its beginning, is a date to Excel.
+/// next to it any of them, or its beginning, is a date to Excel.
 const MONTHS: &str = "january february march april may june july august september october \
     november december januar februar märz mrz juni juli oktober dezember janvier février mars \
     avril mai juin juillet août septembre octobre décembre enero febrero marzo mayo junio julio \

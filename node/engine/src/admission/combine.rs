@@ -18,7 +18,7 @@ struct State<T, R> {
     /// The number of the next ticket.
     next: u64,
     waiting: Vec<(u64, T)>,
-    /// `None` where the work panicked.
+    /// `None` if the work panicked.
     done: Vec<(u64, Option<R>)>,
     /// Somebody works.
     busy: bool,
@@ -39,7 +39,7 @@ impl<T, R> Default for Combiner<T, R> {
 }
 
 impl<T, R> Combiner<T, R> {
-    /// What comes of `one`; `work` does many, in order. `None` where it
+    /// What comes of `one`; `work` does many, in order. `None` if it
     /// panicked in another thread.
     pub(super) fn run(&self, one: T, work: impl Fn(Vec<T>) -> Vec<R>) -> Option<R> {
         let mut state = self.lock();
@@ -79,7 +79,7 @@ impl<T, R> Combiner<T, R> {
 /// What is done now. Dropping it wakes the waiting threads, however it ended.
 struct Round<'c, T, R> {
     combiner: &'c Combiner<T, R>,
-    /// Of the thread that works: where it panics, nobody asks for it.
+    /// Of the thread that works: if it panics, nobody asks for it.
     own: u64,
     tickets: Vec<u64>,
     results: Vec<R>,

@@ -72,7 +72,7 @@ impl Around {
         }
     }
 
-    /// Notes how long the last layer took, where there was work in all of it.
+    /// Notes how long the last layer took, if there was work in all of it.
     fn note_layer(&mut self, summary: &Summary) {
         let Some(layer) = summary.layer else { return };
         let layer = (summary.epoch, layer);

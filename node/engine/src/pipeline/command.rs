@@ -145,7 +145,7 @@ impl PipelineHandle {
     /// Whether the pool has room for so many bytes.
     ///
     /// # Errors
-    /// EXHAUSTED where it has none.
+    /// EXHAUSTED if it has none.
     pub(crate) fn has_room(&self, bytes: usize) -> Result<(), Refusal> {
         if self.gate.is_full(bytes) {
             Err(pool_full())
@@ -172,7 +172,7 @@ impl PipelineHandle {
     /// Shows the latest events of the graph.
     ///
     /// # Errors
-    /// UNAVAILABLE where the pipeline is too busy to answer, or stops.
+    /// UNAVAILABLE if the pipeline is too busy to answer, or stops.
     pub fn window(&self, events_max: usize) -> Result<Window, Refusal> {
         let busy = || {
             Refusal::rule(

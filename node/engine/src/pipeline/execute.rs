@@ -167,7 +167,7 @@ pub fn applied(
 }
 
 /// The ledger's nodes as gossip reaches them: those of the roster with this
-/// number, or of the present one where it is not known any more.
+/// number, or of the present one if it is not known any more.
 pub fn peers_of(state: &dyn StateRead, number: u64, detours: &Detours) -> Vec<Peer> {
     let present = query::roster(state);
     if present.number == number {

@@ -5,7 +5,7 @@
 //! is accepted that would be dropped. While consensus is at work the pipeline has a turn before
 //! each event anyway, so it is woken only when it rests.
 //!
-//! The pool is for bursts. Where more comes than is ordered, for long, a full one
+//! The pool is for bursts. If more comes than is ordered, for long, a full one
 //! would only make each action wait. So while actions are being refused, it holds
 //! no more than keeps the next events full.
 
@@ -142,7 +142,7 @@ impl Gate {
         lacks_room && !self.disk_is_full() && closed() != Some(RefusalReason::Stopped)
     }
 
-    /// Leaves an action for the pipeline's next turn; true where the pipeline
+    /// Leaves an action for the pipeline's next turn; true if the pipeline
     /// must be woken for it.
     pub(super) fn put(&self, action: Bytes) -> bool {
         let mut waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
@@ -157,7 +157,7 @@ impl Gate {
         std::mem::take(&mut *waiting)
     }
 
-    /// The pipeline goes to rest, or not; false where something waits already.
+    /// The pipeline goes to rest, or not; false if something waits already.
     pub(super) fn rest(&self, rests: bool) -> bool {
         self.rests.store(rests, Ordering::SeqCst);
         let waiting = self.waiting.lock().unwrap_or_else(PoisonError::into_inner);
@@ -178,7 +178,7 @@ impl Gate {
         self.pool.bytes.store(bytes, Ordering::Relaxed);
     }
 
-    /// Why nothing is taken at all, where that is so.
+    /// Why nothing is taken at all, if that is so.
     pub(super) fn close(&self, reason: Option<RefusalReason>) {
         *self.closed.lock().unwrap_or_else(PoisonError::into_inner) = reason;
     }

@@ -77,7 +77,7 @@ pub(crate) struct States {
 }
 
 impl States {
-    /// Blocks below the last `keep_blocks` are forgotten where a state behind
+    /// Blocks below the last `keep_blocks` are forgotten if a state behind
     /// them is offered; 0 keeps them all.
     pub(crate) fn start(
         store: &Store,
@@ -290,7 +290,7 @@ impl Worker {
                 Work::Install(step) => self.install(step),
             };
             if let Err(error) = done {
-                // Where the disk failed, the next batch ends the node.
+                // If the disk failed, the next batch ends the node.
                 tracing::error!(%error, "a state cannot be kept or taken over");
             }
         }

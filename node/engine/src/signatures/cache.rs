@@ -65,7 +65,7 @@ impl Default for Keys {
 }
 
 impl Keys {
-    /// The key made ready; `None` where the bytes are no key.
+    /// The key made ready; `None` if the bytes are no key.
     pub(super) fn prepare(&mut self, key: PublicKey) -> Option<PreparedKey> {
         if let Some(known) = self.0.young.get(&key) {
             return Some(*known);

@@ -53,7 +53,7 @@ pub(super) const PAYEE: Field = Field::best(
     "payee payeename targetname beneficiary recipient zahlungsempfaengerin zahlungsempfaenger \
      empfaenger beguenstigter beneficiaire beneficiario",
 );
-/// A bare account number is the other party's only where it follows that party's name.
+/// A bare account number is the other party's only if it follows that party's name.
 pub(super) const IBAN: Field = Field::best(
     "iban",
     "partneriban counterpartyiban ibanzahlungsbeteiligter kontonummeriban tegenrekening \

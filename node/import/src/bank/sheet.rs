@@ -38,7 +38,7 @@ struct Sheet<'a> {
     currency: String,
     /// If no amount has a minus, a type such as "debit" gives the sign.
     has_signs: bool,
-    /// Where debits are mostly written without a minus, one with it is money coming back.
+    /// If debits are mostly written without a minus, one with it is money coming back.
     debit_sign: i64,
 }
 

@@ -1,4 +1,5 @@
-//! Read a list of members. Duplicates, and whether a mail address or IBAN is valid, are the caller's.
+//! Reads a list of members. The caller checks for duplicates and validates email addresses and
+//! IBANs.
 
 mod export;
 mod fields;
@@ -29,7 +30,7 @@ pub struct Row {
     pub number: String,
     /// The whole name, also from a first and a last name.
     pub name: String,
-    /// The mail address.
+    /// The email address.
     pub mail: String,
     /// Phone numbers, with a comma between those of several columns.
     pub phone: String,
@@ -61,7 +62,7 @@ pub struct Row {
     pub faults: Vec<String>,
 }
 
-/// Reads a CSV file. Fails unless a column has names, numbers, ids or mail addresses.
+/// Reads a CSV file. Fails unless a column has names, numbers, ids or email addresses.
 pub fn read(bytes: &[u8], options: &Options) -> Result<List, SheetError> {
     use fields::*;
     let who = [NAME, FIRST_NAME, LAST_NAME, ID, NUMBER, MAIL];

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn the_operator_is_told_while_there_is_still_room() {
+    fn the_operator_is_warned_while_there_is_still_room() {
         assert_eq!(alert_text(799, 500, ChannelState::Usable), "");
         assert!(alert_text(800, 500, ChannelState::Usable).contains("lightning settle"));
         assert!(alert_text(0, 499, ChannelState::Usable).contains("run dry"));

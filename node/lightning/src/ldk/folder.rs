@@ -56,7 +56,7 @@ fn identity(file: &File) -> io::Result<Vec<u8>> {
     Ok(format!("{} {}\n", about.ino(), born.unwrap_or_default().as_nanos()).into())
 }
 
-/// The words from which all its keys follow; made where the folder is new.
+/// The words from which all its keys follow; made if the folder is new.
 pub(super) fn seed(folder: &Path) -> io::Result<Mnemonic> {
     let file = folder.join(SEED);
     if !file.try_exists()? && !folder.join(DATABASE).try_exists()? {

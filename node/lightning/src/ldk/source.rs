@@ -30,7 +30,7 @@ pub enum Login {
 }
 
 impl Source {
-    /// `USER:PASSWORD` as it is now; empty where there is none.
+    /// `USER:PASSWORD` as it is now; empty if there is none.
     pub(super) fn login(&self) -> Result<String, LightningError> {
         let (Self::Bitcoind(_, login) | Self::Esplora(_, Some(login))) = self else {
             return Ok(String::new());

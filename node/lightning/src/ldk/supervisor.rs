@@ -74,7 +74,7 @@ pub(crate) fn supervise(settings: &Settings, stop: &Stop, health: &Health, news:
     }
 }
 
-/// This very program, also where an upgrade has replaced its file.
+/// This very program, even if an upgrade has replaced its file.
 fn command() -> Command {
     let mut command = Command::new("/proc/self/exe");
     command.arg0("dctrl-node").arg(COMMAND);

@@ -137,7 +137,7 @@ impl Wallet {
         })
     }
 
-    /// Says how much there is, where that is the cause.
+    /// Says how much there is, if that is the cause.
     fn unable(&self, error: NodeError) -> LightningError {
         match error {
             NodeError::InsufficientFunds => {}

@@ -62,7 +62,7 @@ impl Link {
             .map_err(refused)
     }
 
-    /// POST where there is a body. Nothing where LND does not know the invoice.
+    /// POST if there is a body. Nothing if LND does not know the invoice.
     pub(super) fn ask(
         &self,
         path: &str,

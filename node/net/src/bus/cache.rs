@@ -34,7 +34,7 @@ pub(super) fn is_state(topic: &str) -> bool {
 }
 
 impl LastValues {
-    /// Keeps `frame` as the last of its topic; false where the cache is full.
+    /// Keeps `frame` as the last of its topic; false if the cache is full.
     pub(super) fn put(&mut self, wire_topic: &[u8], frame: Bytes) -> bool {
         let old = self.values.get(wire_topic).map(|value| value.frame.len());
         let bytes = self.bytes - old.unwrap_or(0) + frame.len();

@@ -34,7 +34,7 @@ const TLS: u8 = 0x16;
 
 const HANDSHAKE: Duration = Duration::from_millis(limits::HANDSHAKE_MS as u64);
 
-/// Before connections are taken again, where the process had no file for one.
+/// Before connections are taken again, if the process had no file for one.
 const OUT_OF_FILES: Duration = Duration::from_millis(100);
 
 /// The running thread. Dropping it frees the port, and ends all connections but the TLS links.

@@ -96,7 +96,7 @@ impl Callers {
         });
     }
 
-    /// Takes a bounded number of messages that came over CURVE; true where more may wait.
+    /// Takes a bounded number of messages that came over CURVE; true if more may wait.
     pub(super) fn read_socket(
         &mut self,
         acceptor: Option<&Acceptor>,

@@ -1,4 +1,4 @@
-//! The way to one peer: by its TLS link where there is one, and else by CURVE.
+//! The way to one peer: by its TLS link if there is one, and else by CURVE.
 
 use std::io;
 use std::sync::Arc;
@@ -99,7 +99,7 @@ impl Dialled {
         }
     }
 
-    /// Reads the peer's answers over CURVE, and takes up an offer. True where the socket has more
+    /// Reads the peer's answers over CURVE, and takes up an offer. True if the socket has more
     /// to say, or takes what waits.
     pub(super) fn ask(&mut self, acceptor: Option<&Acceptor>) -> zmq::Result<bool> {
         for _ in 0..limits::RECEIVE_BATCH {

@@ -4,7 +4,7 @@
 //! answers in its place. So whoever listens answers now and then, and
 //! whoever has dialled counts the time since an answer was owed. It is owed for
 //! what is sent a whole pause after the last answer: less than that may have
-//! fallen into the same pause. It is owed, too, where nothing can be sent: after
+//! fallen into the same pause. It is owed, too, if nothing can be sent: after
 //! an answer that is no ZMTP, such as that of a captive portal, libzmq never
 //! connects there again and says nothing of it.
 //!

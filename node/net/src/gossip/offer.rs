@@ -1,7 +1,7 @@
 //! What the two ends of a TLS link know each other by.
 //!
 //! A listener draws a TLS key at each start, and a ticket for each peer. It sends both in its
-//! answers over CURVE, where both ends are proven. The dialler takes no other key, and shows its
+//! answers over CURVE, if both ends are proven. The dialler takes no other key, and shows its
 //! ticket inside TLS. So a TLS link is open to exactly those to whom the CURVE connection is, and
 //! nothing is stored.
 
@@ -92,7 +92,7 @@ fn no_key<E>(_: E) -> io::Error {
     io::Error::other("no key can be drawn")
 }
 
-/// AES only where both processors help with it: a Raspberry Pi 4 is several times as fast without.
+/// AES only if both processors help with it: a Raspberry Pi 4 is several times as fast without.
 fn provider() -> Arc<CryptoProvider> {
     let aes = has_aes().then_some(cipher_suite::TLS13_AES_256_GCM_SHA384);
     let chacha = cipher_suite::TLS13_CHACHA20_POLY1305_SHA256;

@@ -46,7 +46,7 @@ impl Outbox {
         self.trim(&mut queue);
     }
 
-    /// Queues a message; where the queue is full the oldest is dropped.
+    /// Queues a message; if the queue is full the oldest is dropped.
     pub(super) fn push(&self, frame: Bytes) {
         let mut queue = self.lock();
         queue.bytes += frame.len();

@@ -41,7 +41,7 @@ pub(super) struct Handover<T>(Mutex<Option<T>>);
 #[derive(Clone)]
 pub(super) struct Entry {
     pub(super) link: Arc<Link>,
-    /// When it is refused, where it was removed.
+    /// When it is refused, if it was removed.
     pub(super) leaves_at: Option<Instant>,
 }
 
@@ -158,7 +158,7 @@ impl Peers {
     }
 
     /// Those of the old table that are not in the new one, but for those whose
-    /// place another one has taken. Those that have left first go first where
+    /// place another one has taken. Those that have left first go first if
     /// there are too many.
     fn leaving(&self, old: &[Entry], new: &[Entry], now: Instant) -> Vec<Entry> {
         let replaced = |one: &Peer| {
@@ -179,7 +179,7 @@ impl Peers {
         leaving
     }
 
-    /// Lets the keys of the new table in and no others; where that fails, the
+    /// Lets the keys of the new table in and no others; if that fails, the
     /// keys of the old one.
     fn admit(&self, old: &[Entry], new: &[Entry]) -> Result<(), NetError> {
         for entry in new {

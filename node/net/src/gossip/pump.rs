@@ -27,7 +27,7 @@ use crate::wake::WakeEnd;
 
 pub(super) struct Pump {
     callers: Callers,
-    /// None where nothing is encrypted.
+    /// None if nothing is encrypted.
     acceptor: Option<Acceptor>,
     /// The table that `dialled` and `callers` were made from.
     table: Table,

@@ -1,4 +1,4 @@
-//! When a TLS link is tried again. Where something on the way lets TLS links begin and then spoils
+//! When a TLS link is tried again. If something on the way lets TLS links begin and then spoils
 //! them, CURVE must carry the messages nearly all the time.
 //!
 //! All times are in parts or multiples of the silence after which a connection is lost: 15 s.

@@ -22,7 +22,7 @@ pub(super) struct TlsLink {
     stream: TcpStream,
     tls: Connection,
     arriving: Arriving,
-    /// What was read and not opened, where a turn has ended early.
+    /// What was read and not opened, if a turn has ended early.
     unread: Option<Vec<u8>>,
     /// The next frame is sealed with new keys.
     renews: bool,
@@ -67,7 +67,7 @@ impl TlsLink {
         self.renews = true;
     }
 
-    /// Sends a frame, or begins to. Call it only where the TLS link is not full.
+    /// Sends a frame, or begins to. Call it only if the TLS link is not full.
     pub(super) fn send(&mut self, frame: &[u8]) -> io::Result<()> {
         if std::mem::take(&mut self.renews) {
             self.tls.refresh_traffic_keys().map_err(io::Error::other)?;

@@ -130,7 +130,7 @@ impl Connection {
         }
     }
 
-    /// Passes on what there is; false where one side has ended.
+    /// Passes on what there is; false if one side has ended.
     fn pass(&mut self, deaf: bool, orders: &Orders) -> bool {
         let mut piece = vec![0; PIECE_BYTES];
         if self.waiting.is_empty() {

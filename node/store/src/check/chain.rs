@@ -90,7 +90,7 @@ fn blocks(
 ) {
     let mut previous = match first {
         0 | 1 => Some(Digest::ZERO),
-        // Kept only where the state behind it was taken over.
+        // Kept only if the state behind it was taken over.
         _ => header(snapshot, first - 1, report).map(|header| header.hash()),
     };
     let mut given_up = true;
@@ -229,5 +229,5 @@ fn exports(store: &Store, snapshot: &Snapshot<'_>, report: &mut Report) {
     }
 }
 
-/// As [`super::Finding::place`] names them.
+/// As [`super::Finding::location`] names them.
 pub(super) const EXPORTS: &str = crate::export::FOLDER;

@@ -47,7 +47,7 @@ impl Frame<'_> {
     }
 }
 
-/// The entry at the front of `bytes`, where there is a whole one.
+/// The entry at the front of `bytes`, if there is a whole one.
 pub(super) fn parse(segment: u64, bytes: &[u8]) -> Option<Frame<'_>> {
     let (header, rest) = bytes.split_first_chunk::<HEADER_BYTES>()?;
     let number = |at: usize| {

@@ -100,7 +100,7 @@ impl BlockRow {
 /// A location and a length.
 const PART_BYTES: usize = 32;
 
-/// The block of this row; `None` where a segment of it has been given up.
+/// The block of this row; `None` if a segment of it has been given up.
 pub(crate) fn read_block(
     folder: &Path,
     height: u64,

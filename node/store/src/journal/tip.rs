@@ -6,7 +6,7 @@
 //! without one of its own: what stands here is never ahead of what is durable,
 //! and a batch that stands here and is not in the journal is damage.
 //!
-//! Where this file says nothing (it is not there, torn or damaged) the journal
+//! If this file says nothing (it is not there, torn or damaged) the journal
 //! is taken as it is.
 
 use std::fs::{self, File, OpenOptions};
@@ -34,7 +34,7 @@ impl Tip {
     }
 }
 
-/// The last batch that was noted; 0 where nothing is known.
+/// The last batch that was noted; 0 if nothing is known.
 pub(super) fn read(folder: &Path) -> u64 {
     let bytes = fs::read(folder.join(NAME)).unwrap_or_default();
     decode(&bytes).unwrap_or(0)

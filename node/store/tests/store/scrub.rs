@@ -63,7 +63,7 @@ fn tables(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// Changes a byte where the file is there and so long.
+/// Changes a byte if the file is there and so long.
 fn flip(file: &Path, at: usize) {
     let mut bytes = fs::read(file).unwrap_or_default();
     if let Some(byte) = bytes.get_mut(at) {
@@ -107,6 +107,6 @@ fn rot_in_a_full_segment_of_the_journal_is_named_and_the_pass_goes_on() {
         // In the header of the first entry; behind the last there is nothing.
         flip(&journal.join(format!("{number:020}.seg")), 5);
     }
-    let places: Vec<_> = pass(&store).into_iter().map(|it| it.location).collect();
-    assert_eq!(places, ["journal segment 1", "journal segment 3"]);
+    let locations: Vec<_> = pass(&store).into_iter().map(|it| it.location).collect();
+    assert_eq!(locations, ["journal segment 1", "journal segment 3"]);
 }

@@ -21,12 +21,12 @@ pub struct Found {
     pub next: u64,
 }
 
-/// Lines behind a number. A place is which of all lines of the folder one is, from 1.
+/// Lines behind a number. A position counts all lines of the folder, from 1.
 #[derive(Debug, Default)]
 pub(crate) struct Later {
-    /// The place of that number, unless its line is gone.
+    /// The position of that number, unless its line is gone.
     pub(crate) place: Option<u64>,
-    /// Oldest first, with their places.
+    /// Oldest first, with their positions.
     pub(crate) lines: Vec<(u64, Line)>,
     /// Whether others may follow already.
     pub(crate) has_more: bool,
@@ -79,7 +79,7 @@ pub(super) fn earlier(
     Ok(Found { lines, next: 0 })
 }
 
-/// Of one segment at most; none only where there are none.
+/// Of one segment at most; none only if there are none.
 pub(super) fn later(segments: &[Segment], after: u64) -> io::Result<Later> {
     let place = segments
         .iter()

@@ -62,7 +62,7 @@ impl Segment {
         })
     }
 
-    /// Empty where retention has taken it meanwhile.
+    /// Empty if retention has taken it meanwhile.
     pub(super) fn text(&self) -> io::Result<String> {
         let mut bytes = Vec::new();
         match File::open(&self.path) {

@@ -47,12 +47,12 @@ fn a_flood_takes_nothing_from_other_sources_or_from_its_own_warnings() {
     assert_eq!(admitted(Origin::Own, Level::Info, "a", now), 2000);
     let later = now + Duration::from_secs(1);
     assert_eq!(admitted(Origin::Own, Level::Info, "a", later), 100);
-    let told = queue.take(Some(later), 0);
-    let told: u64 = told
+    let reported = queue.take(Some(later), 0);
+    let reported: u64 = reported
         .iter()
         .map(|it| it.fields["left_out"].parse::<u64>().unwrap())
         .sum();
-    assert_eq!((told, queue.counts.left_out), (27_900, 27_900));
+    assert_eq!((reported, queue.counts.left_out), (27_900, 27_900));
     assert!(queue.take(Some(later), 0).is_empty());
 }
 
@@ -72,7 +72,7 @@ fn ever_new_sources_share_one_allowance_until_the_others_rest() {
 }
 
 #[test]
-fn a_full_disk_costs_lines_that_are_counted_and_told_afterwards() {
+fn a_full_disk_costs_lines_that_are_counted_and_reported_afterwards() {
     let folder = tempfile::tempdir().unwrap();
     let mut store = Store::open(folder.path(), WEEK, NOON_MS).unwrap();
     store.append(vec![line("before", NOON_MS)], NOON_MS);
@@ -85,11 +85,11 @@ fn a_full_disk_costs_lines_that_are_counted_and_told_afterwards() {
     }
     store.file = file;
     store.append(vec![line("after", NOON_MS)], NOON_MS);
-    let [after, told, before] = &messages(&store, "")[..] else {
+    let [after, report, before] = &messages(&store, "")[..] else {
         panic!()
     };
     assert_eq!([after, before], ["after", "before"]);
-    assert!(told.starts_with("6 lines were left out") && told.contains("No space left"));
+    assert!(report.starts_with("6 lines were left out") && report.contains("No space left"));
 }
 
 #[test]

@@ -95,7 +95,7 @@ fn credential(text: &[u8], at: usize) -> Option<Range<usize>> {
     (end - start >= CREDENTIAL_BYTES_MIN && !is_prose(&text[start..end])).then_some(start..end)
 }
 
-/// All between the two lines of a private key, or to the end where it is cut off.
+/// All between the two lines of a private key, or to the end if it is cut off.
 fn pem(text: &[u8], at: usize) -> Option<Range<usize>> {
     let find = |within: &[u8], it: &[u8]| within.windows(it.len()).position(|one| one == it);
     let label = &text[at..text.len().min(at + LABEL_BYTES_MAX)];

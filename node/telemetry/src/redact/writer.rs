@@ -67,7 +67,7 @@ impl<W: Write> Drop for WholeLine<W> {
         if !line.is_empty() {
             let line = String::from_utf8_lossy(line);
             let clean = format!("{}\n", redact(line.strip_suffix('\n').unwrap_or(&line)));
-            // Where the log cannot be written, there is nowhere to say so.
+            // If the log cannot be written, there is nowhere to say so.
             let _ = self.inner.write_all(clean.as_bytes());
         }
     }

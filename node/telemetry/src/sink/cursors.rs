@@ -33,7 +33,7 @@ impl Cursor {
 pub(super) struct Cursors {
     pub(super) lines: Cursor,
     pub(super) events: Cursor,
-    /// The place in the journal of the last line that is dealt with.
+    /// The position in the journal of the last line that is dealt with.
     pub(super) line_place: Option<u64>,
     #[serde(skip)]
     path: PathBuf,

@@ -83,10 +83,10 @@ impl Table {
     pub(super) fn insert(&self, rows: usize) -> String {
         let width = self.columns.len() + 1;
         let row = |row: usize| {
-            let places: Vec<_> = (1..=width)
+            let placeholders: Vec<_> = (1..=width)
                 .map(|at| format!("${}", row * width + at))
                 .collect();
-            format!("({})", places.join(", "))
+            format!("({})", placeholders.join(", "))
         };
         let names: Vec<_> = self.columns.iter().map(|column| column.0).collect();
         let rows: Vec<_> = (0..rows).map(row).collect();

@@ -171,7 +171,7 @@ fn the_folder_keeps_to_its_size_and_pages_stay_as_they_are_while_lines_come() {
 }
 
 #[test]
-fn each_line_of_a_flood_is_kept_or_told_as_left_out() {
+fn each_line_of_a_flood_is_kept_or_reported_as_left_out() {
     let (folder, journal) = (tempfile::tempdir().unwrap(), Journal::new());
     let flood = |source, message: &str, lines| {
         (0..lines).for_each(|_| journal.add(Level::Info, source, message, BTreeMap::new()));
@@ -189,11 +189,11 @@ fn each_line_of_a_flood_is_kept_or_told_as_left_out() {
     let lines = all(&journal, "");
     for (source, logged) in [("many", 20_000), ("large", 400)] {
         let own = || lines.iter().filter(|it| it.source == source);
-        let told = own().filter_map(|it| it.fields.get("left_out"));
-        let told: usize = told.map(|it| it.parse::<usize>().unwrap()).sum();
-        assert!(told > 0);
+        let reported = own().filter_map(|it| it.fields.get("left_out"));
+        let reported: usize = reported.map(|it| it.parse::<usize>().unwrap()).sum();
+        assert!(reported > 0);
         assert_eq!(
-            told + own().filter(|it| it.message.starts_with("flood")).count(),
+            reported + own().filter(|it| it.message.starts_with("flood")).count(),
             logged
         );
     }

@@ -122,7 +122,7 @@ pub(crate) async fn until_trouble(sink: &Sink, words: &str) {
 }
 
 #[test]
-fn unfit_settings_are_told_without_the_password() {
+fn unfit_settings_are_reported_without_the_password() {
     let folder = tempfile::tempdir().unwrap();
     let (missing, empty) = (folder.path().join("missing"), folder.path().join("empty"));
     fs::write(&empty, "\n").unwrap();
@@ -173,8 +173,8 @@ fn unfit_settings_are_told_without_the_password() {
         ),
     ] {
         let error: SinkError = database.check().unwrap_err();
-        let told = format!("{error} {error:?} {database:?}");
-        assert!(told.contains(words) && !told.contains("hush"), "{told}");
+        let printed = format!("{error} {error:?} {database:?}");
+        assert!(printed.contains(words) && !printed.contains("hush"), "{printed}");
     }
 }
 

@@ -135,18 +135,18 @@ pub(crate) fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// The files below a folder, in order, by their place in it.
+/// The files below a folder, in order, by their path in it.
 pub(crate) fn files(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut folders = vec![PathBuf::new()];
     while let Some(inner) = folders.pop() {
         for entry in fs::read_dir(folder.join(&inner)).unwrap() {
             let entry = entry.unwrap();
-            let place = inner.join(entry.file_name());
+            let relative = inner.join(entry.file_name());
             if entry.path().is_dir() {
-                folders.push(place);
+                folders.push(relative);
             } else {
-                found.push(place);
+                found.push(relative);
             }
         }
     }

@@ -20,7 +20,7 @@ use crate::corruption::damage::{Chance, copy, damage, files as files_of};
 use crate::corruption::tally::{Tally, Verdict};
 
 const ROSTERS: &str = "effects.rosters";
-const PLACES: &str = "effects.places";
+const ENDPOINTS: &str = "effects.places";
 /// Blocks in the event log, and in its older version.
 const HEIGHT: u64 = 60;
 const OLDER: u64 = 35;
@@ -145,7 +145,7 @@ impl Logs {
         let (folder, older) = (home.path().join("log"), self.home.path().join("older"));
         copy(&self.live(), &folder);
         let all = files_of(&folder);
-        let part = *chance.one(&[EVENTS, ALERTS, CURSOR, ROSTERS, PLACES]);
+        let part = *chance.one(&[EVENTS, ALERTS, CURSOR, ROSTERS, ENDPOINTS]);
         let of_part: Vec<_> = all.iter().filter(|file| file.starts_with(part)).collect();
         let file = *chance.one(&of_part);
         let others: Vec<_> = all.iter().map(|other| folder.join(other)).collect();
@@ -158,7 +158,7 @@ impl Logs {
             ALERTS => ("effects-alerts", alerts_after(&folder.join(ALERTS))),
             CURSOR => ("effects-cursor", cursor_after(&folder.join(CURSOR))),
             ROSTERS => ("effects-rosters", self.rosters(&folder.join(ROSTERS))),
-            _ => ("effects-places", self.places(&folder)),
+            _ => ("effects-places", self.endpoints(&folder)),
         };
         let verdict = match found {
             Found::Other => Verdict::Served,
@@ -184,7 +184,7 @@ impl Logs {
             (None, true) => Found::Nothing,
             _ => Found::Other,
         };
-        // As the logger does; where it refuses, or cannot know, a person sets the
+        // As the logger does; if it refuses, or cannot know, a person sets the
         // log aside.
         if Log::open(folder, SEGMENT_BYTES).is_err() || verify(folder).is_err() {
             fs::remove_dir_all(folder).unwrap();
@@ -216,10 +216,10 @@ impl Logs {
         )
     }
 
-    fn places(&self, folder: &Path) -> (Found, bool) {
+    fn endpoints(&self, folder: &Path) -> (Found, bool) {
         let (file, truth) = (
-            folder.join(PLACES),
-            NodeEndpoints::read(&self.live().join(PLACES)),
+            folder.join(ENDPOINTS),
+            NodeEndpoints::read(&self.live().join(ENDPOINTS)),
         );
         let found = Found::of(NodeEndpoints::read(&file), |found| {
             Some(found) == truth.as_ref()

@@ -1,5 +1,5 @@
 //! How an account comes about. Anybody can begin one, but it is nothing until the member has
-//! signed that its key is theirs; only then is a mail sent, or anything kept.
+//! signed that its key is theirs; only then is an email sent, or anything kept.
 
 use std::net::IpAddr;
 
@@ -27,9 +27,9 @@ pub struct Application {
     pub member_id: String,
     /// The password.
     pub password: Secret,
-    /// For mail; may be empty.
+    /// For email; may be empty.
     pub address: String,
-    /// Whether codes come by mail, and not from an app.
+    /// Whether codes come by email, and not from an app.
     pub by_mail: bool,
     /// From where they ask.
     pub from: Option<IpAddr>,

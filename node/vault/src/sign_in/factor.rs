@@ -1,4 +1,5 @@
-//! The second factor: a code of an app (RFC 6238) or by mail, or a recovery code. Each counts once.
+//! The second factor: a code of an app (RFC 6238) or by email, or a recovery code. Each counts
+//! once.
 
 use dctrl_auth::{key_code, random};
 use dctrl_proto::v1::Refusal;
@@ -21,7 +22,7 @@ const RECOVERY_CODES: usize = 8;
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Factor {
-    /// From which the app's secret follows; none where codes are mailed.
+    /// From which the app's secret follows; none if codes are mailed.
     app: Option<Secret>,
     /// The last time step whose code was used.
     used_step: u64,
@@ -87,7 +88,7 @@ pub(super) fn wrong_code() -> Refusal {
 }
 
 impl SignIn<'_> {
-    /// Mails a code, where the account gets them that way. Until it is used, it is the same one.
+    /// Mails a code, if the account gets them that way. Until it is used, it is the same one.
     pub(super) fn email_code(&mut self, account: &Account) -> Result<(), Refusal> {
         if !account.factor.is_mailed() {
             return Ok(());

@@ -76,7 +76,7 @@ impl Hashed {
 pub struct Challenge {
     /// To be shown with the code.
     pub ticket: Secret,
-    /// Whether that comes by mail.
+    /// Whether that comes by email.
     pub by_mail: bool,
 }
 
@@ -181,7 +181,8 @@ impl SignIn<'_> {
         Ok(())
     }
 
-    /// Sets another password, by the link and a code that did not come by mail, too. All sessions end.
+    /// Sets another password, by the link and a code that did not come by email, too. All sessions
+    /// end.
     ///
     /// # Errors
     /// A link that has ended, a wrong code, a password that is not fit.

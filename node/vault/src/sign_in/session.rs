@@ -182,7 +182,7 @@ impl SignIn<'_> {
     /// The next tokens of a session.
     ///
     /// # Errors
-    /// UNAUTH where it has ended, or ends because this refresh token was used before.
+    /// UNAUTH if it has ended, or ends because this refresh token was used before.
     pub fn refresh(&mut self, shown: &Secret, is_browser: bool) -> Result<Tokens, Refusal> {
         let (mut account, id, turn) = self.session(shown, is_browser)?;
         let session = account.sessions.get_mut(&id).ok_or_else(ended)?;
@@ -215,7 +215,7 @@ impl SignIn<'_> {
     /// Signs for a browser's session. That takes its refresh token, which no other node is shown.
     ///
     /// # Errors
-    /// `factor.needed` where the action takes a code and there is none; as [`Self::refresh`].
+    /// `factor.needed` if the action takes a code and there is none; as [`Self::refresh`].
     pub fn sign(
         &mut self,
         shown: &Secret,

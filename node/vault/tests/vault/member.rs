@@ -112,7 +112,7 @@ impl Bob {
         self.world.get().emails.last().unwrap().clone()
     }
 
-    /// The code or the ticket in the last mail.
+    /// The code or the ticket in the last email.
     pub(crate) fn mailed(&self) -> String {
         let email = self.last_email();
         assert_eq!((&*email.to, &*email.member_id), ("bob@example.org", "bob"));

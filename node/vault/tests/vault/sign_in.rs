@@ -104,7 +104,7 @@ fn a_mailed_code_counts_once_and_for_ten_minutes() {
 }
 
 #[test]
-fn six_wrong_codes_lock_for_longer_each_time_and_the_member_is_told() {
+fn six_wrong_codes_lock_for_longer_each_time_and_the_member_is_notified() {
     let mut bob = Bob::new(false);
     for minutes in [15, 30] {
         let ticket = bob.password();

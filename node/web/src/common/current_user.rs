@@ -212,7 +212,7 @@ impl CurrentUser {
         self.site().machines_for(id, &self.credentials).await
     }
 
-    /// Loads the machines at the sites where the user has one of these permissions. `with_unowned`
+    /// Loads the machines at the sites if the user has one of these permissions. `with_unowned`
     /// adds the machines that belong to no site.
     pub(crate) async fn own_machines(
         &self,

@@ -38,7 +38,7 @@ pub(super) struct Email {
 /// Why an email has not gone out.
 #[derive(Clone, Debug)]
 pub(super) struct Unsent {
-    /// WAITING where another try may do.
+    /// WAITING if another try may do.
     pub(super) state: MailState,
     /// Of SMTP; 0 for none.
     pub(super) code: u32,

@@ -36,7 +36,7 @@ pub enum Security {
 pub struct MailConfig {
     /// Its name; empty if no email is sent.
     pub host: String,
-    /// The usual one for its security where none is named.
+    /// The usual one for its security if none is named.
     pub port: Option<u16>,
     /// How the way there is protected.
     pub security: Security,

@@ -16,7 +16,7 @@ pub struct Quote {
     /// Hundredths of the currency's unit for one bitcoin.
     pub minor_per_bitcoin: u64,
     /// When that was the price, by the source's own clock, milliseconds since
-    /// the Unix epoch; `None` where its answers do not say.
+    /// the Unix epoch; `None` if its answers do not say.
     pub at_ms: Option<u64>,
 }
 
@@ -24,7 +24,7 @@ pub struct Quote {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// A source's last good answer counts this long, milliseconds: from the
-    /// quote's own time, or from when it came where it has none.
+    /// quote's own time, or from when it came if it has none.
     pub age_ms_max: u64,
     /// How far a source may stand from the median, basis points of it.
     pub spread_bps_max: u32,
@@ -137,7 +137,7 @@ impl Answers {
                 excluded.push(((*source).clone(), reason));
             }
         }
-        // The median is believed only where more than half stand around it.
+        // The median is believed only if more than half stand around it.
         let price = median(near.iter().copied()).filter(|_| near.len() * 2 > fresh.len());
         Verdict {
             price: price.map(|price| (price, u32::try_from(near.len()).unwrap_or(u32::MAX))),

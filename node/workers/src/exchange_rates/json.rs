@@ -22,7 +22,7 @@ pub(super) fn text_at(body: &[u8], pointer: &str) -> Result<Option<String>, serd
     })
 }
 
-/// The names in the object at `pointer`, in their order; none where there is no
+/// The names in the object at `pointer`, in their order; none if there is no
 /// object.
 pub(super) fn names_at(body: &[u8], pointer: &str) -> Result<Vec<String>, serde_json::Error> {
     let Some(value) = value_at(body, pointer)? else {

@@ -1,4 +1,4 @@
-//! What an exchange says itself where it gives no price.
+//! What an exchange says itself if it gives no price.
 
 use super::json;
 
@@ -18,7 +18,7 @@ const POINTERS: [&str; 9] = [
 /// Most that is repeated, characters.
 const WORDS_MAX: usize = 200;
 
-/// The exchange's own words, in one printable line; `None` where it says nothing
+/// The exchange's own words, in one printable line; `None` if it says nothing
 /// in a place that is known.
 pub(super) fn own_words(body: &[u8]) -> Option<String> {
     let said = POINTERS

@@ -16,7 +16,7 @@ use dctrl_client::subscriber::sealed;
 use serde::{Deserialize, Serialize};
 
 /// The file begins anew, with the open alerts, beyond this size, bytes. The
-/// one before it is kept beside it.
+/// one before it is kept next to it.
 const FILE_BYTES_MAX: u64 = 8 << 20;
 
 /// What is wrong.

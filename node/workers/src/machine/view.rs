@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn not_ready_and_quarantined_are_told_with_their_reason() {
+    fn not_ready_and_quarantined_are_reported_with_their_reason() {
         let bad = machine(|it| {
             it.ready = false;
             it.detail = "sensor stuck".to_owned();

@@ -158,7 +158,7 @@ async fn another_body_under_a_request_id_is_refused_with_the_field_named() {
 }
 
 #[tokio::test]
-async fn whoever_waits_for_an_end_is_told_of_whichever_comes() {
+async fn whoever_waits_for_an_end_is_notified_of_whichever_comes() {
     let node = TestNode::start().await;
     let client = node.client().await;
     let action = node.product("mate");
@@ -175,7 +175,7 @@ async fn whoever_waits_for_an_end_is_told_of_whichever_comes() {
         .await
         .unwrap();
     node.certify(node.order());
-    let told = tokio::time::timeout(Duration::from_secs(30), waiting);
-    let told = told.await.unwrap().unwrap().unwrap().into_inner();
-    assert_eq!(told.stage(), Stage::Final);
+    let answer = tokio::time::timeout(Duration::from_secs(30), waiting);
+    let answer = answer.await.unwrap().unwrap().unwrap().into_inner();
+    assert_eq!(answer.stage(), Stage::Final);
 }

@@ -42,7 +42,7 @@ use tonic::{
 /// A client that shows who asks.
 pub(crate) type Shown = DctrlClient<InterceptedService<Channel, Bearer>>;
 
-/// The node, its clients' way in, and the test's hands on its pipeline.
+/// The node, its clients' way in, and the test's controls for its pipeline.
 pub(crate) struct TestNode {
     pub(crate) operator: Identity,
     pub(crate) cluster: [u8; 32],
@@ -112,7 +112,7 @@ impl TestNode {
         Self::start_as(false).await
     }
 
-    /// Records are shown only to whom they concern, where it is `closed`.
+    /// Records are shown only to whom they concern, if it is `closed`.
     pub(crate) async fn start_as(closed: bool) -> Self {
         let operator = Identity::generate().unwrap();
         let signers = signers();

@@ -43,7 +43,7 @@ fn what_spends_one_of_its_coins_has_a_payment_looked_for_at_once() {
 }
 
 #[test]
-fn a_payment_that_still_waits_beside_its_rival_is_in_doubt_until_it_is_mined() {
+fn a_payment_that_still_waits_alongside_its_rival_is_in_doubt_until_it_is_mined() {
     let mut watch = waiting();
     watch.see(&spends(3, &[8], &[9]));
     watch.checked(Hash([1; 32]), Some(PaymentDoubts::default()));
@@ -59,7 +59,7 @@ fn a_payment_that_still_waits_beside_its_rival_is_in_doubt_until_it_is_mined() {
         transactions: vec![spends(1, &[7, 8], &SCRIPT)],
     });
     assert_eq!(watch.unsaid()[0].1.doubts, None);
-    // bitcoind publishes it once more with its block, perhaps behind our look at that.
+    // bitcoind publishes it once more with its block, perhaps after we have read that.
     watch.see(&spends(1, &[7, 8], &SCRIPT));
     assert!(!watch.knows_coins(Hash([1; 32])) && !watch.take_newcomers());
     watch.see(&spends(4, &[7], &[9]));

@@ -45,7 +45,7 @@ impl Bell {
         Waker(Arc::downgrade(&self.ring))
     }
 
-    /// To be waited for beside sockets.
+    /// To be polled together with sockets.
     #[must_use]
     pub fn poll_item(&self) -> zmq::PollItem<'static> {
         let descriptor: RawFd = self.listen.as_raw_fd();

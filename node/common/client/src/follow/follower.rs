@@ -22,13 +22,13 @@ use crate::follow::sequence::{Placed, Sequencer};
 use crate::follow::socket::{LOST_AFTER, Useless, connect};
 use crate::follow::verify::{FrameError, Verifier};
 
-/// Frames asked for in one replay. A node sends fewer where they are long.
+/// Frames asked for in one replay. A node sends fewer if they are long.
 pub(crate) const FRAMES_MAX: u32 = 64;
 
 /// Messages read from one socket before the others have their turn.
 const MESSAGES_PER_TURN: usize = 64;
 
-/// While something is missing, the follower looks at its deadlines at least
+/// While something is missing, the follower checks its deadlines at least
 /// this often; otherwise it sleeps until a node says something.
 const TICK: Duration = Duration::from_millis(50);
 
@@ -167,11 +167,11 @@ impl Follower {
         self.bell.waker()
     }
 
-    /// The next frame, or nothing after `timeout`, when woken, or where the nodes
+    /// The next frame, or nothing after `timeout`, when woken, or if the nodes
     /// have forgotten it ([`Self::forgotten`]).
     ///
     /// # Errors
-    /// Only where ZeroMQ itself is gone; what nodes send is never an error.
+    /// Only if ZeroMQ itself is gone; what nodes send is never an error.
     pub fn next(&mut self, timeout: Duration) -> Result<Option<Verified>, FollowError> {
         let deadline = Instant::now() + timeout;
         loop {
@@ -207,7 +207,7 @@ impl Follower {
         }
     }
 
-    /// Takes note if a frame reports a change of membership; true where it
+    /// Takes note if a frame reports a change of membership; true if it
     /// is not for whoever follows.
     fn is_roster(&mut self, frame: &Verified) -> bool {
         let Some(Event::Roster(RosterChanged { roster })) = &frame.body.event else {
@@ -278,7 +278,7 @@ impl Follower {
 
     /// Whether the nodes that are followed have forgotten what comes next: then
     /// nothing comes any more, until [`Self::skip_to`]. Asked when
-    /// [`Self::next`] had nothing; where something is ready it is nothing.
+    /// [`Self::next`] had nothing; if something is ready it is nothing.
     #[must_use]
     pub fn forgotten(&self) -> Option<Forgotten> {
         if !self.ready.is_empty() {
@@ -293,7 +293,7 @@ impl Follower {
     }
 
     /// Goes on behind `to`: what stands up to there and was not handed out is
-    /// never handed out. Does nothing where that is all behind already.
+    /// never handed out. Does nothing if that is all behind already.
     pub fn skip_to(&mut self, to: Position) {
         if to <= self.settled && !self.sequencer.has_gaps() {
             return;

@@ -38,7 +38,7 @@ pub struct NodeEndpoints {
 }
 
 impl NodeEndpoints {
-    /// What a roster says; nothing where it names no nodes, or too many, or one
+    /// What a roster says; nothing if it names no nodes, or too many, or one
     /// with a key of the wrong length.
     pub(crate) fn of(roster: &NodeRoster) -> Option<Self> {
         let nodes = endpoints(roster).ok()?;
@@ -48,7 +48,7 @@ impl NodeEndpoints {
         })
     }
 
-    /// What the file says; `None` where there is none or it is damaged.
+    /// What the file says; `None` if there is none or it is damaged.
     #[must_use]
     pub fn read(file: &Path) -> Option<Self> {
         if fs::metadata(file).ok()?.len() > FILE_BYTES_MAX {
@@ -76,9 +76,9 @@ impl NodeEndpoints {
     }
 }
 
-/// Whom to talk to of the nodes that are there: all where all of those that were
+/// Whom to talk to of the nodes that are there: all if all of those that were
 /// there `before` were `chosen`; else those of the chosen ones that still are,
-/// by their keys, and all where none is.
+/// by their keys, and all if none is.
 pub(crate) fn chosen(
     present: &[NodeEndpoint],
     before: usize,

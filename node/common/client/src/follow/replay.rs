@@ -22,7 +22,7 @@ const BACK_OFF: Duration = Duration::from_millis(250);
 /// A node that has forgotten what was asked for is asked again after this.
 const FORGOTTEN_PAUSE: Duration = Duration::from_secs(1);
 /// Catch-ups that run at once; a third one would mostly bring duplicates.
-/// More run where so many nodes may lie, or the liars could keep the honest
+/// More run if so many nodes may lie, or the liars could keep the honest
 /// ones from their turn for ever.
 const CATCH_UPS_MIN: usize = 2;
 /// Gaps that are being filled at once.
@@ -52,7 +52,7 @@ pub(crate) struct Ask {
 pub struct Forgotten {
     /// The height that would come next, or in which a frame is missing.
     pub height: u64,
-    /// Where there is something to follow again, behind what is lost: an honest
+    /// If there is something to follow again, behind what is lost: an honest
     /// node keeps what comes after it.
     pub go_on: Position,
     /// As many nodes say so as any two sets of share an honest one (2f+1). One
@@ -278,7 +278,7 @@ impl Replays {
         Some((flight.need, flight.after))
     }
 
-    /// A node says from which height on it keeps frames; true where it cannot
+    /// A node says from which height on it keeps frames; true if it cannot
     /// have answered what was asked for from `after` on.
     pub(crate) fn keeps(&mut self, node: usize, first: u64, after: Position, now: Instant) -> bool {
         let source = &mut self.sources[node];
@@ -316,7 +316,7 @@ impl Replays {
         }
     }
 
-    /// A node has sent everything up to `position`, and has more; false where
+    /// A node has sent everything up to `position`, and has more; false if
     /// it has not gone on.
     pub(crate) fn went_on(&mut self, node: usize, position: Position) -> bool {
         let source = &mut self.sources[node];

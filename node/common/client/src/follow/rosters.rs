@@ -1,7 +1,7 @@
 //! The chain of rosters that a process trusts, and the file that keeps it.
 //!
 //! Clones share one chain, and what is known of where the present nodes listen
-//! ([`NodeEndpoints`]). Where it has a file, a step is on disk before it is
+//! ([`NodeEndpoints`]). If it has a file, a step is on disk before it is
 //! believed: whoever has once obeyed a roster never falls back to the one
 //! before, whatever nodes show it after a restart.
 //!
@@ -100,7 +100,7 @@ impl Rosters {
         Self::with(RosterChain::new(cluster, federation.roster.clone()), None)
     }
 
-    /// The chain that `file` keeps; it begins with the genesis where there is
+    /// The chain that `file` keeps; it begins with the genesis if there is
     /// no file yet.
     ///
     /// # Errors
@@ -147,7 +147,7 @@ impl Rosters {
     }
 
     /// Takes note of where the nodes of a roster are that is believed; true
-    /// where it is a later one. Where it cannot be kept it is known until the
+    /// if it is a later one. If it cannot be kept it is known until the
     /// end of the process.
     pub fn learn(&self, roster: &NodeRoster) -> bool {
         let mut inner = self.lock();

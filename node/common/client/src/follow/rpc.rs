@@ -111,7 +111,7 @@ impl RpcClient {
     }
 
     /// Talks to the present nodes from now on, as far as whoever follows them
-    /// with `rosters` learns of them. Where all nodes were named those that come
+    /// with `rosters` learns of them. If all nodes were named those that come
     /// later are among them.
     #[must_use]
     pub fn among(self, rosters: Rosters) -> Self {
@@ -138,7 +138,7 @@ impl RpcClient {
         }
     }
 
-    /// The receipt of an action, or nothing where the node knows none.
+    /// The receipt of an action, or nothing if the node knows none.
     ///
     /// # Errors
     /// Another refusal, or no answer within `timeout`.
@@ -159,7 +159,7 @@ impl RpcClient {
         }
     }
 
-    /// How far an action has come, or nothing where the node does not know it.
+    /// How far an action has come, or nothing if the node does not know it.
     /// The RPC socket waits a second at most for the stage that is asked for; whoever
     /// has more timeout asks again.
     ///

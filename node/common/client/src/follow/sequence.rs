@@ -21,7 +21,7 @@ const TOPICS_MAX: usize = 100_000;
 pub enum Placed {
     /// Handed out, with all that waited for it.
     Ready,
-    /// Held; `first` where it is the first of its topic to be held.
+    /// Held; `first` if it is the first of its topic to be held.
     Held {
         /// No frame of its topic was held before.
         first: bool,
@@ -61,7 +61,7 @@ impl Sequencer {
         self.last.get(topic).copied().unwrap_or(self.after)
     }
 
-    /// The last missing predecessor in `topic`, where one is known to be.
+    /// The last missing predecessor in `topic`, if one is known to be.
     pub fn missing(&self, topic: &str) -> Option<Position> {
         let (_, first) = self.held.get(topic)?.first_key_value()?;
         Some(Position::before(&first.body))

@@ -1,7 +1,7 @@
 //! Client sockets with CURVE and explicit limits.
 //!
 //! Without heartbeats of ZMTP: libzmq up to 4.3.5 ends the process
-//! (`!_io_error`, its issue 4364) where the peer of a full receive queue goes
+//! (`!_io_error`, its issue 4364) if the peer of a full receive queue goes
 //! and a heartbeat is due, and the queue of a subscriber fills whenever it is
 //! slow. TCP's own probes notice a dead node.
 

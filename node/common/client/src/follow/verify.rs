@@ -1,6 +1,6 @@
 //! Whether a frame is what the federation decided.
 //!
-//! A frame is true where its body is a leaf of the outputs of a block whose
+//! A frame is true if its body is a leaf of the outputs of a block whose
 //! header 2f+1 nodes of its roster have signed. A certificate's signatures are
 //! checked once and its digest remembered; nodes may hold different ones for
 //! the same block, and a damaged copy of a good one is not good.
@@ -151,7 +151,7 @@ fn agrees(body: &BusBody, header: &BlockHeader, cluster: &[u8; 32]) -> Result<()
     } else if body.height != header.index {
         "height"
     } else if body.time_ms < header.time.as_millis() {
-        // The ledger's time never runs backwards, also where a block's does.
+        // The ledger's time never runs backwards, even if a block's does.
         "time"
     } else if body.topic.is_empty()
         || body.topic.len() > TOPIC_BYTES_MAX

@@ -12,7 +12,7 @@ use crate::worker::{Health, StartError, Stop};
 /// The present time, milliseconds since the Unix epoch.
 pub type Clock = Arc<dyn Fn() -> u64 + Send + Sync>;
 
-/// The seat by which the ledger names the identity's node, where it is one. It
+/// The seat by which the ledger names the identity's node, if it is one. It
 /// may be given while the workers run.
 pub type Seat = Arc<dyn Fn() -> Option<u32> + Send + Sync>;
 
@@ -88,7 +88,7 @@ impl Common {
         .among(self.rosters.clone())
     }
 
-    /// The present roster position of the identity that signs, where it is a
+    /// The present roster position of the identity that signs, if it is a
     /// node's. Votes are by seat instead.
     #[must_use]
     pub fn own_index(&self) -> Option<u32> {

@@ -10,7 +10,7 @@
 //! that ran alone and stood still), the records are read again.
 //!
 //! No certificate covers the records. A worker speaks for its own node, so it may
-//! believe that one; where it runs alone, it believes the nodes it is told to
+//! believe that one; if it runs alone, it believes the nodes it is told to
 //! follow.
 
 use std::{
@@ -32,7 +32,7 @@ const PAGE_TIMEOUT: Duration = Duration::from_secs(3);
 const PAGE_AGAIN: Duration = Duration::from_millis(500);
 /// Pages that did not come after which it is said.
 const PAGE_FAILURES: u32 = 6;
-/// Where frames up to the last page do not come for so long, because the nodes
+/// If frames up to the last page do not come for so long, because the nodes
 /// cannot certify them now, a worker acts on the records alone.
 const GIVE_UP_AFTER: Duration = Duration::from_secs(10);
 

@@ -18,7 +18,7 @@ use crate::subscriber::Common;
 
 /// Most subjects at a time.
 pub const SUBJECTS_MAX: usize = 10_000;
-/// Actions handed in before the caller looks at its other work.
+/// Actions handed in before the caller turns to its other work.
 const CALLS_PER_TURN: usize = 64;
 /// How long one call at the RPC socket may take.
 const CALL_TIMEOUT: Duration = Duration::from_secs(3);
@@ -51,12 +51,12 @@ struct Entry {
 
 /// What the outbox needs of a node's RPC socket.
 pub trait Submitter {
-    /// Hands an action in; its receipt, where it was applied before.
+    /// Hands an action in; its receipt, if it was applied before.
     ///
     /// # Errors
     /// The node's refusal, or that there is no node.
     fn submit(&self, action: &SignedAction) -> Result<Option<Receipt>, RpcError>;
-    /// The receipt of an action, where it was applied.
+    /// The receipt of an action, if it was applied.
     ///
     /// # Errors
     /// That there is no node.

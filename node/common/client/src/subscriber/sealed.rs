@@ -23,7 +23,7 @@ pub fn seal<T: Serialize>(value: &T) -> Result<Vec<u8>, serde_json::Error> {
     Ok(line)
 }
 
-/// What was sealed; `None` where a line is anything else.
+/// What was sealed; `None` if a line is anything else.
 #[must_use]
 pub fn open<T: DeserializeOwned>(line: &[u8]) -> Option<T> {
     let rest = line.strip_suffix(END)?;

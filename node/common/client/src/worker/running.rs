@@ -80,7 +80,7 @@ impl Running {
         }
     }
 
-    /// What its threads look at to know when to end.
+    /// What its threads check to know when to end.
     #[must_use]
     pub fn stop_flag(&self) -> Arc<Stop> {
         self.stop.clone()
@@ -180,7 +180,7 @@ struct Stopping {
 }
 
 impl Stop {
-    /// From now on whoever looks shall end, and whoever waits wakes.
+    /// From now on a thread that checks must end, and one that waits wakes.
     pub fn set(&self) {
         let mut state = self.lock();
         state.stopped = true;

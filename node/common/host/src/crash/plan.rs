@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_is_named_alone_with_a_visit_and_with_an_error() {
+    fn a_crash_point_is_named_alone_with_a_visit_and_with_an_error() {
         let one = plan("a.b");
         assert_eq!(
             (one.visit("a.c"), one.visit("a.b")),

@@ -22,7 +22,7 @@ pub fn write_manual(program: Command, share: &Path) -> io::Result<()> {
             format!("{name}.fish"),
         ),
     ] {
-        // Through a buffer, because the generator panics where a write fails.
+        // Through a buffer, because the generator panics if a write fails.
         let mut script = Vec::new();
         clap_complete::generate(shell, &mut program.clone(), &name, &mut script);
         let folder = share.join(folder);

@@ -22,7 +22,7 @@ pub fn stopping() {
 /// process and starts it anew.
 #[derive(Debug)]
 pub struct Watchdog {
-    /// `None` where nobody asks.
+    /// `None` if nobody asks.
     every: Option<Duration>,
     notified_at: Instant,
 }

@@ -18,7 +18,7 @@ const DETOURS_MAX: usize = 192;
 pub struct Detours(BTreeMap<String, String>);
 
 impl Detours {
-    /// What to dial for `endpoint`: itself where there is no detour.
+    /// What to dial for `endpoint`: itself if there is no detour.
     #[must_use]
     pub fn lead<'a>(&'a self, endpoint: &'a str) -> &'a str {
         self.0.get(endpoint).map_or(endpoint, String::as_str)

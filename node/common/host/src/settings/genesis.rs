@@ -95,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_genesis_is_refused_with_its_file_and_place() {
+    fn what_is_no_genesis_is_refused_with_its_file_and_position() {
         for (bytes, expected) in [
             (b"".as_slice(), "is not valid: EOF"),
             (b"\n{\"name\": 7}", "line 2 column"),

@@ -45,7 +45,7 @@ impl fmt::Display for Problem {
 /// Everything that is wrong with a configuration, at least one problem.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingsError {
-    /// The configuration file; empty where there is none.
+    /// The configuration file; empty if there is none.
     pub file: PathBuf,
     /// In the order of the file, then of the environment, then of the schema.
     pub problems: Vec<Problem>,

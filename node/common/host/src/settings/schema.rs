@@ -10,7 +10,7 @@ pub struct Key {
     pub kind: Kind,
     /// Whether the file or the environment must set it.
     pub required: bool,
-    /// Used where nobody sets it, written as in the environment.
+    /// Used if nobody sets it, written as in the environment.
     pub default: Option<&'static str>,
     /// One sentence for people.
     pub doc: &'static str,

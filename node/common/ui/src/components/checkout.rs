@@ -12,11 +12,11 @@ pub struct Checkout {
     pub address: String,
     /// What is still missing.
     pub sats: Sats,
-    /// The price in a currency, where it is one.
+    /// The price in a currency, if it is one.
     pub price: Option<String>,
     /// Until nobody should pay any more.
     pub left_s: u64,
-    /// The Lightning invoice, where there is one.
+    /// The Lightning invoice, if there is one.
     pub invoice: Option<String>,
 }
 

@@ -18,7 +18,7 @@ const NUMBER: &str = "_number";
 const DEPTH_MAX: usize = 8;
 
 /// A form that signs `action`. What it says is `body` with the fields of `inside`, each at the
-/// path that is its name; where `body` has a list there, the field is added to it.
+/// path that is its name; if `body` has a list there, the field is added to it.
 #[must_use]
 pub fn signed(action: &str, body: &Value, inside: &Markup) -> Markup {
     signed_then(action, body, "", inside)
@@ -45,7 +45,7 @@ pub fn stamped(page: &Markup, stamp: &str) -> Markup {
     )
 }
 
-/// What the fields of such a form say together; nothing where they are of none.
+/// What the fields of such a form say together; nothing if they are of none.
 #[must_use]
 pub fn payload(fields: &[(&str, &str)]) -> Option<Value> {
     let (_, body) = fields.iter().find(|(name, _)| *name == BODY)?;

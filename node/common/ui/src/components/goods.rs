@@ -18,7 +18,7 @@ pub struct Good {
     pub note: String,
     /// Where its picture is; empty where there is none.
     pub picture: String,
-    /// Why it cannot be bought now; empty where it can.
+    /// Why it cannot be bought now; empty if it can.
     pub missing: String,
 }
 

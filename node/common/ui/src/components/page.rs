@@ -35,7 +35,7 @@ pub const OFFLINE_PATH: &str = "/me/offline.js";
 pub const ICON_PATH: &str = "/look/icon.svg";
 
 /// The content security policy of all pages: nothing is loaded but the page's own files,
-/// nothing runs but the script, and no other site can frame it. The script may look whether
+/// nothing runs but the script, and no other site can frame it. The script may check whether
 /// `others`, the same pages elsewhere, are there.
 #[must_use]
 pub fn policy(others: &[String]) -> String {
@@ -55,9 +55,9 @@ pub struct Page<'a> {
     pub site: &'a str,
     /// The URL that notifies the page of changes. Empty for a static page.
     pub live: &'a str,
-    /// The same page elsewhere, for when this place is gone.
+    /// The same page elsewhere, for when this address is gone.
     pub others: &'a [String],
-    /// Seconds after which a browser without scripts looks again; 0 for never.
+    /// Seconds after which a browser without scripts reloads; 0 for never.
     pub again_s: u32,
     /// For a machine's own screen, read at arm's length.
     pub is_screen: bool,

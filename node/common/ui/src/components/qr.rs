@@ -20,7 +20,7 @@ fn encode(text: &str) -> Result<QrCode, QrError> {
     QrCode::with_error_correction_level(text, level)
 }
 
-/// The code of `text`; nothing where that is too long for one. `says` is for those who
+/// The code of `text`; nothing if that is too long for one. `says` is for those who
 /// do not see it.
 #[must_use]
 pub fn code(text: &str, says: &str) -> Markup {
@@ -37,7 +37,7 @@ pub fn code(text: &str, says: &str) -> Markup {
 }
 
 /// The side of the code of `text` in modules, with its quiet zone, and what is black in it
-/// as the path of an SVG picture; nothing where the text is too long.
+/// as the path of an SVG picture; nothing if the text is too long.
 #[must_use]
 pub fn path(text: &str) -> Option<(usize, String)> {
     let code = encode(text).ok()?;

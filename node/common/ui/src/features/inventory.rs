@@ -15,8 +15,8 @@ pub fn whereabouts(asset: &Asset) -> String {
         _ if asset.retired => "Retired".to_owned(),
         ("", _, "") => format!("At {}", asset.site_id),
         ("", _, to) => format!("On its way from {} to {to}", asset.site_id),
-        (holder, "", _) => format!("Lent to {holder}"),
-        (holder, until, _) => format!("Lent to {holder} until {}", day(until)),
+        (borrower, "", _) => format!("Lent to {borrower}"),
+        (borrower, until, _) => format!("Lent to {borrower} until {}", day(until)),
     }
 }
 

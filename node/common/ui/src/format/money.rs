@@ -92,7 +92,7 @@ pub fn uri(address: &str, amount: Sats) -> String {
     format!("bitcoin:{address}?amount={whole}.{part:08}")
 }
 
-/// The same with a Lightning invoice, where there is one. A wallet takes the way that it knows.
+/// The same with a Lightning invoice, if there is one. A wallet takes the way that it knows.
 #[must_use]
 pub fn unified(address: &str, amount: Sats, invoice: Option<&str>) -> String {
     let invoice = invoice.map(|text| format!("{LIGHTNING}{text}"));

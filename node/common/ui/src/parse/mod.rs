@@ -19,7 +19,7 @@ use bitcoin::{Amount, Denomination};
 use dctrl_proto::v1::Sats;
 use number::{Number, Unclear};
 
-/// Decimals that an amount may have where its unit is larger than a satoshi.
+/// Decimals that an amount may have if its unit is larger than a satoshi.
 const BITCOIN_DECIMALS: usize = 8;
 
 /// An amount in satoshi: `1500`, `1,500 sats`, `0.000015 BTC`.

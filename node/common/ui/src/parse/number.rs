@@ -32,10 +32,10 @@ impl Number {
     /// Reads a number of something that has `places` decimals.
     ///
     /// Spaces of every width and apostrophes part thousands, `_` stands anywhere.
-    /// Of comma and point the last is the decimal mark where both are there. A
+    /// Of comma and point the last is the decimal mark if both are there. A
     /// single one with three digits behind it is what this program itself would
     /// print: a comma parts thousands, a point is the decimal mark. It is refused
-    /// where `places` make the other reading as likely.
+    /// if `places` make the other reading as likely.
     pub(super) fn read(text: &str, places: usize) -> Result<Self, Unclear> {
         let text: String = text
             .chars()

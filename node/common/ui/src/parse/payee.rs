@@ -12,7 +12,7 @@ const SCHEME: &str = "bitcoin:";
 /// How bech32 addresses begin, by network.
 const BECH32: [&str; 3] = ["bc1", "tb1", "bcrt1"];
 
-/// Whom to pay, and how much where the URI said so.
+/// Whom to pay, and how much if the URI said so.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Payee {
     /// The address, as it is written in the state: bech32 in small letters.

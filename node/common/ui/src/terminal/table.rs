@@ -34,7 +34,7 @@ impl Table {
         self.cells(cells.into_iter());
     }
 
-    /// The same where a node says how many there are.
+    /// The same if a node says how many there are.
     pub fn cells(&mut self, cells: impl Iterator<Item = String>) {
         // A line break or an escape code in a member's name must not reach the terminal.
         let mut row: Vec<String> = cells.map(|cell| printable(&cell)).collect();

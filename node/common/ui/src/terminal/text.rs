@@ -101,7 +101,7 @@ pub fn price(price: Option<&product::Price>) -> String {
     }
 }
 
-/// With the decimals of the currency, or more where the price has them.
+/// With the decimals of the currency, or more if the price has them.
 fn fiat_price(price: &FiatPrice) -> String {
     let amount = match decimals_of(price) {
         places @ 0..=DECIMALS_MAX => decimal(price.minor_units, places, decimals(&price.currency)),

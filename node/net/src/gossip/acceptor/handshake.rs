@@ -31,7 +31,7 @@ pub(super) async fn dial(endpoint: &str, offer: &Offer) -> io::Result<TlsLink> {
     Ok(TlsLink::new(stream.into_std()?, connection.into()))
 }
 
-/// The TLS link and whose it is; nothing where the ticket is no peer's.
+/// The TLS link and whose it is; nothing if the ticket is no peer's.
 pub(super) async fn accept(
     acceptor: &TlsAcceptor,
     stream: TcpStream,

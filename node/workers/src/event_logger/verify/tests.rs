@@ -74,7 +74,7 @@ fn with_gap(blocks: u64, from: u64, to: u64, then: u64) -> Result<Verified, Veri
 }
 
 #[test]
-fn a_gap_that_the_log_tells_of_is_counted_and_any_other_is_an_error() {
+fn a_gap_that_the_log_reports_is_counted_and_any_other_is_an_error() {
     let verified = with_gap(3, 4, 9, 10).unwrap();
     assert_eq!((verified.missing_blocks, verified.height), (6, 10));
     assert_eq!(with_gap(0, 1, 9, 10).unwrap().missing_blocks, 9);
@@ -184,7 +184,7 @@ fn a_missing_line_is_named() {
 }
 
 #[test]
-fn a_torn_tail_is_told_and_cut_off_when_the_log_goes_on() {
+fn a_torn_tail_is_reported_and_cut_off_when_the_log_goes_on() {
     let dir = tempfile::tempdir().unwrap();
     let files = log(dir.path());
     let last = files.last().unwrap();

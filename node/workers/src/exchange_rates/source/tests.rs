@@ -209,7 +209,7 @@ fn an_exchange_without_a_price_is_quoted() {
         let refused = SourceError::Refused(words.to_owned());
         assert_eq!(said(shape, "EUR", answer), Err(refused));
     }
-    // A warning beside a price is none of ours.
+    // A warning next to a price is none of ours.
     let warned = r#"{"error":["WGeneral:Soon"],"result":{"XBTEUR":{"c":["62345.1","1"]}}}"#;
     assert_eq!(said(Shape::Kraken, "EUR", warned), Ok(6_234_510));
     let empty = said(Shape::Kraken, "EUR", r#"{"error":[]}"#);

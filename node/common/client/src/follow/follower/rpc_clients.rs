@@ -159,7 +159,7 @@ impl Follower {
                     self.replays.distrust(node, now);
                 }
             }
-            // Where the hole is still there, another node is asked next.
+            // If the hole is still there, another node is asked next.
             Need::Gap { topic } => {
                 if end.is_none() || !replay.more && self.sequencer.gaps().any(|one| one == topic) {
                     self.replays.distrust(node, now);

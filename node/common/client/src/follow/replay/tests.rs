@@ -148,7 +148,7 @@ fn liars_cannot_send_a_follower_beyond_what_honest_nodes_keep() {
 }
 
 #[test]
-fn who_follows_one_node_is_told_by_it_but_not_in_the_federations_name() {
+fn who_follows_one_node_is_notified_by_it_but_not_in_the_federations_name() {
     let mut replays = Replays::new(1, 4, at(2), Instant::now());
     says(&mut replays, &[(0, 9)]);
     assert_eq!(goes_on(&replays, 3), Some((at(8), false)));

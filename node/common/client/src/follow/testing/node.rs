@@ -60,8 +60,8 @@ impl Shared {
 
     /// Pages of two events each, so that tests see several.
     fn facts(&self, wanted: &GetFacts) -> FactsReply {
-        let facts = self.facts.lock().unwrap();
-        let (height, events) = &*facts;
+        let records = self.facts.lock().unwrap();
+        let (height, events) = &*records;
         let begin = wanted.cursor.first().map_or(0, |begin| usize::from(*begin));
         let end = (begin + 2).min(events.len());
         let more = end < events.len();

@@ -29,7 +29,7 @@ fn forgets(fake: &FakeFederation, firsts: &[(usize, u64)]) {
 }
 
 #[test]
-fn a_follower_that_was_away_too_long_is_told_and_goes_on_behind_it() {
+fn a_follower_that_was_away_too_long_is_notified_and_goes_on_behind_it() {
     let fake = federation();
     for _ in 0..30 {
         block(&fake, &["a"]);
@@ -55,7 +55,7 @@ fn a_follower_that_was_away_too_long_is_told_and_goes_on_behind_it() {
 }
 
 #[test]
-fn while_two_of_four_keep_the_place_nothing_is_left_out() {
+fn while_two_of_four_keep_the_position_nothing_is_left_out() {
     let fake = federation();
     for _ in 0..30 {
         block(&fake, &["a"]);
@@ -69,7 +69,7 @@ fn while_two_of_four_keep_the_place_nothing_is_left_out() {
 }
 
 #[test]
-fn a_follower_of_one_node_is_told_by_that_one() {
+fn a_follower_of_one_node_is_notified_by_that_one() {
     let fake = federation();
     for _ in 0..30 {
         block(&fake, &["a"]);
@@ -82,7 +82,7 @@ fn a_follower_of_one_node_is_told_by_that_one() {
 }
 
 #[test]
-fn a_node_that_jumps_ahead_while_it_is_followed_tells_so_too() {
+fn a_node_that_jumps_ahead_while_it_is_followed_reports_that_too() {
     let fake = federation();
     block(&fake, &["a"]);
     let mut follower = follower(&fake, &[0], &["a"], Position::default());

@@ -82,7 +82,7 @@ fn read_updates(feed: &mut Feed, count: usize) -> Vec<String> {
 }
 
 #[test]
-fn an_effect_begins_with_facts_and_needs_no_frame_from_before_them() {
+fn an_effect_begins_with_records_and_needs_no_frame_from_before_them() {
     let fake = FakeFederation::start(4, |_| {});
     (0..30).for_each(|_| block(&fake));
     fake.forget_before(25);
@@ -95,7 +95,7 @@ fn an_effect_begins_with_facts_and_needs_no_frame_from_before_them() {
 }
 
 #[test]
-fn an_effect_whose_node_jumps_ahead_reads_the_facts_again_and_goes_on() {
+fn an_effect_whose_node_jumps_ahead_reads_the_records_again_and_goes_on() {
     let fake = FakeFederation::start(4, |_| {});
     state(&fake, 0, &["at first"]);
     let mut feed = feed(&fake);
