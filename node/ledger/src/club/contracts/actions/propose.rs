@@ -38,6 +38,7 @@ struct Unread {
 }
 
 /// The terms as they were signed. Parts of a message, one behind the other, are that message.
+/// A payload that cannot be read this way gives no terms, which `guard` refuses.
 fn document(caller: &Caller) -> Vec<u8> {
     let body = ActionBody::decode(caller.signed.body.as_slice()).unwrap_or_default();
     Unread::decode(body.payload.as_slice())
