@@ -72,3 +72,6 @@ impl Hosting {
         answered.await.map_err(disk)?.map(|()| digest)
     }
 }
+
+#[cfg(test)]
+mod tests;

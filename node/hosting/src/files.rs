@@ -246,3 +246,6 @@ fn require_few_unnamed(shelf: &Shelf, named: &BTreeSet<Vec<u8>>) -> Result<(), R
     }
     Ok(())
 }
+
+#[cfg(test)]
+mod tests;

@@ -156,3 +156,6 @@ impl Local for Hosting {
         text(blocking(move || log::add(&who, page.lines).map(|()| who.caller.principal)).await)
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -9,6 +9,8 @@ pub mod blobs;
 pub mod database;
 mod fetch;
 mod files;
+#[cfg(test)]
+mod fixture;
 mod grpc;
 pub mod jobs;
 mod log;

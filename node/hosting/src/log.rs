@@ -143,3 +143,6 @@ pub(crate) fn add(who: &Who, lines: Vec<LogLine>) -> Result<(), Refusal> {
     }
     Ok(())
 }
+
+#[cfg(test)]
+mod tests;

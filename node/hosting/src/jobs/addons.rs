@@ -221,3 +221,6 @@ fn path(hosting: &Hosting, digest: &[u8]) -> Result<PathBuf, Word> {
         )
     })
 }
+
+#[cfg(test)]
+mod tests;

@@ -12,6 +12,7 @@ mod community;
 mod contracts;
 mod doors;
 mod hosting;
+mod hosting_access;
 mod members;
 mod partners;
 mod redaction;

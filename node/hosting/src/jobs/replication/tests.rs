@@ -1,7 +1,9 @@
 //! Which files a node keeps, deletes, evicts and verifies.
 
 use dctrl_ledger::MemoryState;
-use dctrl_proto::v1::{LedgerMeta, Node, NodeRoster, RosterNode};
+use dctrl_proto::v1::{
+    Addon, LedgerMeta, Manifest, MicroVm, Node, NodeRoster, Release, RosterNode, manifest::Cage,
+};
 use prost::Message;
 use tempfile::TempDir;
 
@@ -106,4 +108,66 @@ async fn a_damaged_file_is_removed_by_the_daily_check() {
     verify(24).unwrap().await.unwrap();
     assert_eq!((count(&shelf), shelf.size(&damaged)), (1, None));
     assert!(verify(47).is_none());
+}
+
+/// A state with three files that `delta` took. A micro-VM at `node` boots from the oldest.
+fn state_with_a_micro_vm_at(node: &str) -> MemoryState {
+    let file = |name: &str, time_ms: u64| {
+        let record = SiteFile {
+            name: name.to_owned(),
+            digest: sha256(name.as_bytes()),
+            node: "delta".to_owned(),
+            time_ms,
+            ..SiteFile::default()
+        };
+        (format!("file/hall/{name}"), record.encode_to_vec())
+    };
+    let addon = Addon {
+        id: "camera".to_owned(),
+        node: node.to_owned(),
+        publisher_id: "alice".into(),
+        release: 1,
+        ..Addon::default()
+    };
+    let release = Release {
+        manifest: Some(Manifest {
+            cage: Some(Cage::MicroVm(MicroVm {
+                kernel: sha256(b"kernel"),
+                ..MicroVm::default()
+            })),
+            ..Manifest::default()
+        }),
+        ..Release::default()
+    };
+    let release_key = format!("release/alice/camera/{:020}", 1);
+    let rows = [
+        file("kernel", 1),
+        file("early", 2),
+        file("late", 3),
+        ("addon/hall/camera".to_owned(), addon.encode_to_vec()),
+        (release_key, release.encode_to_vec()),
+    ];
+    let rows = rows.map(|(key, value)| (key.into_bytes(), Some(value)));
+    let mut state = state(None, 0);
+    state.apply(&rows.into());
+    state
+}
+
+fn names_to_fetch(node: &str) -> Vec<String> {
+    let (_folder, shelf, _) = shelf_with_a_file();
+    let files = sweep(&state_with_a_micro_vm_at(node), node, &shelf, false);
+    files.into_iter().map(|file| file.name).collect()
+}
+
+#[test]
+fn a_node_fetches_first_what_it_boots_and_then_the_newest_files() {
+    assert_eq!(names_to_fetch("delta"), ["kernel", "late", "early"]);
+}
+
+#[test]
+fn a_node_fetches_what_it_boots_even_if_three_others_keep_it() {
+    for node in NODES {
+        let names = names_to_fetch(node);
+        assert!(names.iter().any(|name| name == "kernel"), "{node}");
+    }
 }
