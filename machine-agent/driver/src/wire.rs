@@ -108,7 +108,8 @@ fn parse(kind: u8, body: &[u8]) -> Option<Report> {
 
 /// A driver's words, harmless in a log or on a terminal, and no longer than they were.
 pub(crate) fn text(bytes: &[u8]) -> String {
-    let unfit = |character: char| character.is_control() || character == char::REPLACEMENT_CHARACTER;
+    let unfit =
+        |character: char| character.is_control() || character == char::REPLACEMENT_CHARACTER;
     String::from_utf8_lossy(bytes).replace(unfit, "?")
 }
 

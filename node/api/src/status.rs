@@ -34,7 +34,10 @@ pub(crate) fn status(
         // A tip without a hash is one that was not agreed yet.
         chain_tip: (!tip.hash.is_empty()).then_some(tip),
         rates: query::rates(snapshot),
-        alerts: protocol_version_alert(rules).into_iter().chain(live.alerts).collect(),
+        alerts: protocol_version_alert(rules)
+            .into_iter()
+            .chain(live.alerts)
+            .collect(),
         chain_backends: live.chain_backends,
         actors: live.actors,
         rules,

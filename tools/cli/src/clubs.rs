@@ -75,7 +75,7 @@ pub(crate) async fn id_or_own(
         .nodes
         .query(async |mut client| client.get_caller(GetCallerRequest::default()).await)
         .await?;
-    Ok(caller.reply.member.unwrap_or_default().id.into())
+    Ok(caller.reply.member.unwrap_or_default().id)
 }
 
 pub(crate) async fn membership(

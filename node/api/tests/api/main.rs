@@ -20,7 +20,7 @@ use dctrl_proto::{
     v1::{
         BusBody, FollowRequest, GetActionRequest, GetBalancesRequest, GetBlockRequest,
         GetDagRequest, GetGenesisRequest, GetStatusRequest, GetTabRequest, GetVendRequest,
-        ListNodesRequest, ListRequest, RefusalCode, Sats, SignedSats, Stage, SubmitRequest,
+        ListNodesRequest, ListRequest, RefusalCode, SignedSats, Stage, SubmitRequest,
     },
 };
 use prost::Message;
@@ -122,10 +122,8 @@ async fn every_answer_about_state_names_its_height() {
     };
     let tab = client.get_tab(tab).await.unwrap().into_inner();
     let view = tab.tab.unwrap_or_default();
-    assert_eq!(
-        (tab.height, view.balance_sats, view.debt_sats),
-        (1, SignedSats::ZERO, Sats::ZERO)
-    );
+    let amounts = (view.balance_sats.0, view.debt_sats.0);
+    assert_eq!((tab.height, amounts), (1, (0, 0)));
     let stranger = GetTabRequest {
         member_id: "nobody".into(),
     };

@@ -95,7 +95,11 @@ fn only_nodes_approve_and_only_for_a_day_in_protocol_version_0() {
     federation.now_ms += DAY_MS + 1;
     federation.submit(ALPHA, &TimeTick {}).unwrap();
     say(&mut federation, CHARLIE, 1).unwrap();
-    assert_eq!(version_of(&federation), 0, "two of three have been forgotten");
+    assert_eq!(
+        version_of(&federation),
+        0,
+        "two of three have been forgotten"
+    );
     for node in [ALPHA, BRAVO] {
         say(&mut federation, node, 1).unwrap();
     }

@@ -174,7 +174,10 @@ fn unfit_settings_are_reported_without_the_password() {
     ] {
         let error: SinkError = database.check().unwrap_err();
         let printed = format!("{error} {error:?} {database:?}");
-        assert!(printed.contains(words) && !printed.contains("hush"), "{printed}");
+        assert!(
+            printed.contains(words) && !printed.contains("hush"),
+            "{printed}"
+        );
     }
 }
 

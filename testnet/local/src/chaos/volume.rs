@@ -177,7 +177,11 @@ impl Volume {
 
     pub(super) fn read(&self, inode: u64, offset: u64, bytes: u32) -> Result<&[u8], Refused> {
         let all = self.data(inode)?.bytes();
-        let at = |position: u64| usize::try_from(position).unwrap_or(usize::MAX).min(all.len());
+        let at = |position: u64| {
+            usize::try_from(position)
+                .unwrap_or(usize::MAX)
+                .min(all.len())
+        };
         Ok(&all[at(offset)..at(offset.saturating_add(bytes.into()))])
     }
 

@@ -176,13 +176,14 @@ async fn offline(
         .map(Passage::verdict)
         .collect();
     ensure!(
-        verdicts == [
-            Verdict::Open,
-            Verdict::Revoked,
-            Verdict::Open,
-            Verdict::ListTooOld,
-            Verdict::NoTime
-        ],
+        verdicts
+            == [
+                Verdict::Open,
+                Verdict::Revoked,
+                Verdict::Open,
+                Verdict::ListTooOld,
+                Verdict::NoTime
+            ],
         "{verdicts:?}"
     );
     front.opens_for(BLUE).await?;

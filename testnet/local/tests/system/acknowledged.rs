@@ -58,7 +58,10 @@ async fn an_action_has_one_answer_on_every_node_and_it_is_proven() -> Result<()>
         let reported = cli.json(&asked).await?;
         ensure!(reported["stage"] == "Final", "{reported}");
         ensure!(reported["receipt"] == first["receipt"], "{reported}");
-        ensure!(reported["final"]["signed"].as_u64() >= Some(3), "{reported}");
+        ensure!(
+            reported["final"]["signed"].as_u64() >= Some(3),
+            "{reported}"
+        );
         let mut again = arguments.clone();
         again.extend(["--node".to_owned(), url]);
         let again = cli.json(&borrowed(&again)).await?;
@@ -95,7 +98,10 @@ async fn an_action_that_came_too_late_has_expired_on_every_node() -> Result<()> 
         ];
         let reported: Value = cli.json(&of_request).await?;
         ensure!(reported["stage"] == "Expired", "{reported}");
-        ensure!(reported["final"]["signed"].as_u64() >= Some(3), "{reported}");
+        ensure!(
+            reported["final"]["signed"].as_u64() >= Some(3),
+            "{reported}"
+        );
         let bare = cli.run(&["action", &unknown, "--node", &url]).await?;
         ensure!(bare.code == 4, "not found, but {}", bare.code);
     }

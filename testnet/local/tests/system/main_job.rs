@@ -54,8 +54,7 @@ async fn a_payment_on_a_real_bitcoind_is_one_vend() -> Result<()> {
 
 #[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
-async fn a_small_price_is_sold_on_an_unconfirmed_payment_if_the_policy_allows_it() -> Result<()>
-{
+async fn a_small_price_is_sold_on_an_unconfirmed_payment_if_the_policy_allows_it() -> Result<()> {
     let stage = Stage::start(Options {
         zero_conf_sats_max: 1_000_000,
         ..Options::default()

@@ -163,8 +163,8 @@ pub(crate) async fn have_forgotten(stage: &Stage, nodes: &[usize]) -> Result<()>
 
 #[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
-async fn a_member_without_a_disk_takes_over_the_state_if_its_peers_forgot_the_blocks()
--> Result<()> {
+async fn a_member_without_a_disk_takes_over_the_state_if_its_peers_forgot_the_blocks() -> Result<()>
+{
     let mut stage = Stage::init(Options::default()).await?;
     for node in 0..4 {
         forgets_blocks(&stage, node)?;

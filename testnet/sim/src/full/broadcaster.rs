@@ -200,7 +200,8 @@ impl World {
                 continue;
             };
             let is = |outpoint: &dctrl_proto::v1::Outpoint| {
-                (Hash::from_slice(&outpoint.txid), outpoint.vout) == (Some(output_id.0), output_id.1)
+                (Hash::from_slice(&outpoint.txid), outpoint.vout)
+                    == (Some(output_id.0), output_id.1)
             };
             let input = inputs
                 .clone()

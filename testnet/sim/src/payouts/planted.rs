@@ -103,7 +103,11 @@ pub(super) fn spoil_watched(planted: Option<Planted>, payout: &mut Payout) {
 /// transaction.
 pub(super) fn is_said_in_block(reported: &Payout, seat: usize) -> bool {
     let said = |vote: &&PayoutVote| usize::try_from(vote.node).ok() == Some(seat);
-    let spends = reported.votes.iter().filter(said).flat_map(|vote| &vote.spend);
+    let spends = reported
+        .votes
+        .iter()
+        .filter(said)
+        .flat_map(|vote| &vote.spend);
     spends
         .into_iter()
         .any(|spend| spend.view() == PaymentView::InBlock)

@@ -60,7 +60,10 @@ fn an_approval_is_for_the_words_that_are_shown_and_no_others() {
     let workdir = folder(&genesis, &[format!("http://{}", serve(honest.clone()))]);
     let shown = dctrl(workdir.path(), &["decisions", "approve", &id, "--json"]);
     let printed = String::from_utf8(shown.stderr).unwrap();
-    assert!(printed.contains("bob is operator and nothing else"), "{printed}");
+    assert!(
+        printed.contains("bob is operator and nothing else"),
+        "{printed}"
+    );
     assert_eq!(last::<DecisionApprove>(&honest).decision_id, id);
 
     let liar = open(&id, promotion("mallory"));

@@ -182,7 +182,10 @@ fn a_node_that_refuses_a_repeated_request_says_nothing_of_the_first() {
     );
     assert_eq!(shown.status.code(), Some(3));
     let printed = text(&shown.stderr);
-    assert!(printed.contains("may still take effect until 2026-"), "{printed}");
+    assert!(
+        printed.contains("may still take effect until 2026-"),
+        "{printed}"
+    );
     assert!(printed.contains("dctrl action "), "{printed}");
 }
 

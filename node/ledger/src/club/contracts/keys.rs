@@ -71,7 +71,7 @@ pub(super) fn rivals(terms: &ContractTerms) -> Option<Vec<u8>> {
 /// All rows that lead to it.
 pub(super) fn indexes(contract: &Contract) -> Vec<Vec<u8>> {
     let binding = contract.agreed().next().filter(|_| contract.binds());
-    (contract.member_ids.iter().map(|id| of_member(id)))
+    (contract.member_ids.iter().map(of_member))
         .chain([of_site(&contract.site_id)])
         .chain(contract.proposed.as_ref().map(|_| proposed()))
         .chain(binding.and_then(|one| rivals(one.says())))

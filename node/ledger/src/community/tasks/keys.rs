@@ -49,11 +49,7 @@ pub(super) fn siblings(list: &PromiseList) -> Vec<u8> {
 
 /// All rows that lead to it.
 pub(super) fn indexes(list: &PromiseList) -> Vec<Vec<u8>> {
-    let all = list
-        .member_ids
-        .iter()
-        .map(|id| shared(id))
-        .chain([siblings(list)]);
+    let all = list.member_ids.iter().map(shared).chain([siblings(list)]);
     all.map(|index| text(&index, &list.id)).collect()
 }
 

@@ -83,7 +83,7 @@ fn give_up(scope: &mut Scope<'_>, name: &str) {
     let (publisher_id, addon_id) = name.split_once('/').expect("it was set so");
     if let Some(release) = rolling(scope, &publisher_id.into(), addon_id) {
         // If none is late any more, the released behaviour is to roll back and name no site.
-let late = reached(scope, &release)
+        let late = reached(scope, &release)
             .into_iter()
             .find(|one| !is_well(one))
             .unwrap_or_default();

@@ -33,7 +33,9 @@ pub fn payouts(state: &dyn StateRead, limit: usize, after: &str) -> Result<Page<
     let sort_key = |payout: &Payout| keys::payout_newest(payout.proposed_at_ms, &payout.id);
     let mut after = match after {
         "" => None,
-        id => Some(sort_key(&payouts::find(state, id).map_err(|_| bad_cursor())?)),
+        id => Some(sort_key(
+            &payouts::find(state, id).map_err(|_| bad_cursor())?,
+        )),
     };
     let row = |_: &[u8], id: &[u8]| {
         let id = String::from_utf8_lossy(id);

@@ -110,7 +110,7 @@ pub(crate) fn accrue_at(
     let parts = cut(&shares, sats);
     let accounts: Vec<String> = members
         .iter()
-        .map(|id| books::share(id))
+        .map(books::share)
         .chain([books::budget(site)])
         .collect();
     let mut postings = vec![(books::SHARED, parts.iter().sum::<Sats>().signed())];

@@ -82,7 +82,9 @@ impl Tree {
                 let is_admission = step.is_admission;
                 let key = (parent, *blake3::hash(&step.encode_to_vec()).as_bytes());
                 step.test.clone_from(&test);
-                let at = *positions.entry(key).or_insert_with(|| tree.add(parent, step));
+                let at = *positions
+                    .entry(key)
+                    .or_insert_with(|| tree.add(parent, step));
                 tree.nodes[at].is_kept |=
                     *count <= FEDERATIONS_PER_TEST && number < STEPS_PER_FEDERATION;
                 if !is_admission {

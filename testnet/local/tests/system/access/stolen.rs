@@ -61,7 +61,11 @@ async fn opens_its_own_machine_only(
     ] {
         answered(cast, &cast.sign(Machine, "vend.quote", &body)?, expected).await?;
     }
-    ensure!(rpc_socket.ask(records_request("machine.m1.status"))?.is_empty());
+    ensure!(
+        rpc_socket
+            .ask(records_request("machine.m1.status"))?
+            .is_empty()
+    );
     for topic in [
         "machine.m10.status",
         "vend.m10",

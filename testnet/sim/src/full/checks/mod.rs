@@ -76,7 +76,10 @@ impl Checks {
         let mut found = Vec::new();
         for vend in self.books.newly_dispensed() {
             let position = (vend.incarnation, vend.sequence);
-            if !self.pulses.was_given(&vend.machine_id, position.0, position.1) {
+            if !self
+                .pulses
+                .was_given(&vend.machine_id, position.0, position.1)
+            {
                 let id = &vend.id;
                 found.push(format!("vend {id} is dispensed without a pulse"));
             }
