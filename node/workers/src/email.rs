@@ -8,14 +8,14 @@
 //! Each of the two has its own connection to the [`Server`], so no code waits behind a newsletter.
 
 mod account;
+mod account_mailer;
 mod compose;
 mod delivery;
-mod mailer;
 mod outbox;
 mod queue;
 mod server;
 
+pub use account_mailer::AccountMailer;
 pub use compose::Links;
-pub use mailer::AccountMailer;
 pub use outbox::OutboxSender;
 pub use server::{MailConfig, MailError, Security, Server, is_address};
