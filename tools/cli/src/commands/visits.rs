@@ -71,11 +71,11 @@ pub async fn run(context: &mut Context, command: VisitsCommand) -> Result<(), Fa
             day,
             submit,
         } => {
-            let purse_sats = prepaid.unwrap_or_default();
+            let prepaid = prepaid.unwrap_or_default();
             let begin = VisitBegin {
                 partner_id: partner,
-                purse_sats,
-                day_sats: day.unwrap_or(purse_sats.saturating_mul(3)),
+                purse_sats: prepaid,
+                day_sats: day.unwrap_or(prepaid.saturating_mul(3)),
                 invitation_key: Vec::new(),
             };
             submit_and_show(context, &submit, &begin).await

@@ -40,12 +40,12 @@ impl Action for MailReport {
         one.code = self.code;
         one.tries = one.tries.saturating_add(1);
         // What one data custodian's server refuses, another's may take.
-        let keepers = persons::person(scope, &one.member_id)
+        let custodians = persons::person(scope, &one.member_id)
             .details
             .unwrap_or_default()
             .wraps
             .len();
-        let has_others = self.state() == MailState::Failed && (one.tries as usize) < keepers;
+        let has_others = self.state() == MailState::Failed && (one.tries as usize) < custodians;
         if has_others || self.state() == MailState::Waiting {
             one.taken = false;
             one.due_ms = scope.time_ms() + (WAIT_MS << (one.tries - 1).min(DOUBLED_MAX));
