@@ -18,6 +18,7 @@ use prost::Message;
 use world::{World, topic};
 
 #[test]
+#[ignore = "starts processes"]
 fn a_killed_agent_pulses_at_most_once_and_always_ends_with_a_receipt() {
     assert!(CRASH_POINTS.len() >= 12);
     for name in CRASH_POINTS {

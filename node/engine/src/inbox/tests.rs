@@ -178,7 +178,10 @@ fn honest_delays(flood: bool) -> Vec<Duration> {
             }
         }
         if batches.is_empty() {
-            now += Duration::from_micros(1);
+            // Nothing is measured while no honest message waits, so time may pass faster.
+            let is_idle = sent.iter().all(VecDeque::is_empty);
+            let step = Duration::from_micros(if is_idle { 25 } else { 1 });
+            now = (now + step).min(next[0]).min(next[1]);
         }
     }
     delays.retain(|(at, _)| *at >= BEGIN);

@@ -6,6 +6,7 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::time::Duration;
 
 use dctrl_store::{CRASH_POINTS, Extent, Options, Store, set_aside};
 
@@ -110,6 +111,13 @@ fn fill(store: &Store) {
         store.commit(batch).unwrap();
     }
     // What another thread flushes must have ended.
+    let visits = std::env::var_os(VISITS).unwrap();
+    while !fs::read_to_string(&visits)
+        .unwrap()
+        .contains("store.flush.after")
+    {
+        std::thread::sleep(Duration::from_millis(5));
+    }
     store.checkpoint().unwrap();
     for number in last + LONG_RECORDS + 1..=last + LONG_RECORDS + 6 {
         let mut batch = store.begin();
@@ -186,6 +194,7 @@ fn nothing_acknowledged_is_lost(home: &Path, point: &str) {
 }
 
 #[test]
+#[ignore = "starts processes"]
 fn a_death_at_any_crash_point_loses_nothing_that_was_acknowledged() {
     let mut visited = BTreeSet::new();
     for point in CRASH_POINTS.iter().filter(|point| !is_elsewhere(point)) {

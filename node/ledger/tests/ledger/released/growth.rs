@@ -196,8 +196,13 @@ fn subjects<'k>(
     actions.chain(fired.map(str::to_owned)).collect()
 }
 
-/// What was compared under a protocol version, and what read more next to the larger club.
-fn compare(version: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>) {
+/// What was compared under a protocol version, and what read more next to the larger club. It ends
+/// early once the latter is enough.
+fn compare(
+    version: u32,
+    samples: usize,
+    is_enough: impl Fn(&BTreeSet<String>) -> bool,
+) -> (BTreeSet<String>, BTreeSet<String>) {
     let others = [2, 5].map(rows_of_other_club);
     let (mut compared, mut grown) = (BTreeSet::new(), BTreeSet::new());
     let (mut player, mut seen) = (Player::default(), BTreeMap::<String, usize>::new());
@@ -237,6 +242,9 @@ fn compare(version: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>)
             }
             compared.extend(small.1);
         }
+        if is_enough(&grown) {
+            break;
+        }
         player.play(step);
     }
     (compared, grown)
@@ -244,7 +252,7 @@ fn compare(version: u32, samples: usize) -> (BTreeSet<String>, BTreeSet<String>)
 
 #[test]
 fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
-    let (compared, grown) = compare(NEWEST, SAMPLES);
+    let (compared, grown) = compare(NEWEST, SAMPLES, |_| false);
     assert!(grown.is_empty(), "{grown:#?}");
     let actions = ACTIONS.iter().map(|action| action.name);
     // The queues of version 2 fire in the very block that fills them, and are compared with it.
@@ -256,11 +264,12 @@ fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
 
 #[test]
 fn the_comparison_notices_the_table_scans_of_protocol_version_1() {
-    let (_, grown) = compare(1, 1);
-    for name in ["decision.propose", "door.set", "product.set", "site.set"] {
-        assert!(
-            grown.iter().any(|one| one.contains(name)),
-            "{name}: {grown:#?}"
-        );
-    }
+    let has_all = |grown: &BTreeSet<String>| {
+        let names = ["decision.propose", "door.set", "product.set", "site.set"];
+        names
+            .iter()
+            .all(|name| grown.iter().any(|one| one.contains(name)))
+    };
+    let (_, grown) = compare(1, 1, has_all);
+    assert!(has_all(&grown), "{grown:#?}");
 }
