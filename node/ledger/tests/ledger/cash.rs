@@ -152,6 +152,7 @@ fn a_price_in_sats_takes_no_coins() {
 }
 
 #[test]
+#[ignore = "simulation"]
 fn coins_a_fob_and_bitcoin_in_any_order_lose_no_cent() {
     for (round, order) in crate::common::merges(&[2, 2, 1, 1]).into_iter().enumerate() {
         let mut all = two_sites();

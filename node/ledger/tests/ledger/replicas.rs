@@ -389,6 +389,7 @@ fn viewed(seen: &PaymentObserve, view: u8) -> PaymentObserve {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
     #[test]
+    #[ignore = "simulation"]
     fn whatever_happens_the_books_balance_and_two_nodes_agree(
         steps in proptest::collection::vec((step(), any::<bool>()), 1..120)
     ) {

@@ -46,6 +46,7 @@ fn drawn(dice: &[usize; 32]) -> (&'static str, Value) {
 }
 
 #[test]
+#[ignore = "simulation"]
 fn random_histories_keep_sites_whole_and_apart() {
     let mut done = BTreeSet::new();
     for seed in 0..12 {

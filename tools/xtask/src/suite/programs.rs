@@ -15,15 +15,16 @@ use crate::{
     project::Project,
 };
 
-/// The test program of `testnet/sim`.
-const SIMULATIONS: &str = "sim";
+/// The test programs of `testnet/sim`.
+const SIMULATOR: &str = "sim";
 
 /// Decides which stage runs a test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// An ordinary test.
     Unit,
-    /// An ordinary test in the simulator's test program, where most compute for many seconds.
+    /// It plays through long histories, which takes many seconds: a test of the simulator, or one
+    /// that is marked `#[ignore = "simulation"]`.
     Simulation,
     /// It is marked `#[ignore]`, so that a plain `cargo test` stays quick and needs no other programs.
     System,
@@ -109,7 +110,7 @@ fn list(artifact: &Artifact) -> Result<Vec<TestCase>> {
     let case = |path: String| TestCase {
         name: format!("{prefix}::{path}"),
         kind: match kind(&path, &reasons) {
-            Kind::Unit if artifact.target.name == SIMULATIONS => Kind::Simulation,
+            Kind::Unit if prefix == SIMULATOR => Kind::Simulation,
             kind => kind,
         },
         path,
@@ -124,6 +125,7 @@ fn kind(path: &str, reasons: &str) -> Kind {
     match reasons.lines().find_map(|line| line.strip_prefix(&start)) {
         None => Kind::Unit,
         Some(reason) if reason.starts_with(", on request") => Kind::OnRequest,
+        Some(", simulation") => Kind::Simulation,
         Some(_) => Kind::System,
     }
 }
@@ -133,12 +135,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_ignored_test_is_a_system_test_unless_its_reason_says_on_request() {
-        let reasons = "running 3 tests\n\
+    fn an_ignored_test_is_a_system_test_unless_its_reason_says_otherwise() {
+        let reasons = "running 4 tests\n\
+                       test a::any_order ... ignored, simulation\n\
                        test a::sells ... ignored, starts processes\n\
                        test a::bare ... ignored\n\
                        test a::record ... ignored, on request: writes files\n";
         assert_eq!(kind("a::sells", reasons), Kind::System);
+        assert_eq!(kind("a::any_order", reasons), Kind::Simulation);
         assert_eq!(kind("a::bare", reasons), Kind::System);
         assert_eq!(kind("a::record", reasons), Kind::OnRequest);
         assert_eq!(kind("a::sell", reasons), Kind::Unit);

@@ -123,7 +123,7 @@ pub(super) const STAGES: &[Stage] = &[
     },
     Stage {
         name: "simulations",
-        about: "short runs of the deterministic simulator",
+        about: "long generated histories, in the simulator and in the ledger",
         level: Level::Full,
         pace: Pace::Background,
         is_searched: true,

@@ -98,6 +98,7 @@ proptest! {
     })]
 
     #[test]
+    #[ignore = "simulation"]
     fn the_books_hold_and_no_day_is_billed_twice(
         decimals in 2..=4,
         operations in prop::collection::vec((0..17_u8, 0..4_usize, 0..4_usize, any::<bool>(), 1..4_000_u64), 0..120),

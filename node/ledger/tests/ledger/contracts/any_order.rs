@@ -161,6 +161,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 12, rng_seed: RngSeed::Fixed(21), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "simulation"]
     fn no_order_of_agreements_stops_a_node(operations in prop::collection::vec((0..21_u8, 0..4_usize, 0..10_000_usize), 80)) {
         let mut all = club();
         grant(&mut all, OPERATOR, "hall", "alice", &["member"]);

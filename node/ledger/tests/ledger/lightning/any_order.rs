@@ -61,6 +61,7 @@ fn act(it: &mut Federation, vend: &Vend, id: &str, [what, how]: [u8; 2]) {
 }
 
 #[test]
+#[ignore = "simulation"]
 fn the_books_hold_the_limit_holds_and_everything_ends() {
     let runs = proptest::test_runner::Config::default().cases / 4;
     let mut ends = BTreeSet::new();

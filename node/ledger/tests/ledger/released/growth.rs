@@ -251,6 +251,7 @@ fn compare(
 }
 
 #[test]
+#[ignore = "simulation"]
 fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
     let (compared, grown) = compare(NEWEST, SAMPLES, |_| false);
     assert!(grown.is_empty(), "{grown:#?}");
@@ -263,6 +264,7 @@ fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
 }
 
 #[test]
+#[ignore = "simulation"]
 fn the_comparison_notices_the_table_scans_of_protocol_version_1() {
     let has_all = |grown: &BTreeSet<String>| {
         let names = ["decision.propose", "door.set", "product.set", "site.set"];
