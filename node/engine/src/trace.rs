@@ -78,3 +78,44 @@ pub(crate) fn ordered(transactions: &[Transaction], receipts: &[Receipt]) {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use dctrl_proto::{action::Payload, v1::FilePut};
+    use dctrl_telemetry::Filter;
+
+    use super::*;
+
+    #[test]
+    fn refusals_that_any_stranger_can_cause_stay_out_of_the_log() {
+        let (folder, journal) = (tempfile::tempdir().unwrap(), Journal::global());
+        let retention = dctrl_telemetry::Retention { days: 1, mib: 1 };
+        journal.keep_in(folder.path(), retention).unwrap();
+        let body = ActionBody {
+            name: FilePut::ACTION.name.to_owned(),
+            request_id: vec![0xab, 0xcd],
+            ..ActionBody::default()
+        };
+        let action = SignedAction {
+            body: body.encode_to_vec(),
+            ..SignedAction::default()
+        };
+        for code in [
+            RefusalCode::Unauth,
+            RefusalCode::Invalid,
+            RefusalCode::Denied,
+        ] {
+            let refusal = Refusal {
+                code: code.into(),
+                rule: format!("{code:?}"),
+                ..Refusal::default()
+            };
+            handed_in(&action, &Err(refusal));
+        }
+        journal.flush();
+        let filter = Filter::parse("request_id=abcd", 0).unwrap();
+        let lines = journal.query(&filter, 0, 10).unwrap().lines;
+        let rules: Vec<_> = lines.iter().map(|line| &line.fields["refused"]).collect();
+        assert_eq!(rules, ["Denied"]);
+    }
+}

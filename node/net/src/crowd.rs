@@ -103,6 +103,14 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_addresses_of_one_ipv6_network_count_as_one() {
+        let of = |address: &str| household(address.parse().unwrap());
+        assert_eq!(of("2001:db8:0:1::1"), of("2001:db8:0:1:ffff::2"));
+        assert_ne!(of("2001:db8:0:1::1"), of("2001:db8:0:0::1"));
+        assert_ne!(of("192.0.2.1"), of("192.0.2.2"));
+    }
+
+    #[test]
     fn neither_one_address_nor_all_take_the_last_files() {
         let (mut crowd, [greedy, modest]) = (
             Crowd::default(),

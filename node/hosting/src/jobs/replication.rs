@@ -62,36 +62,27 @@ pub fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detours) -> 
             .collect();
         others.sort_by_cached_key(|(_, node)| rank(digest, first, &node.name));
         others.into_iter().find_map(|(at, _)| {
-            whole(
-                &RpcClient::connect(context.clone(), &federation, &[at], identity.curve_secret()),
-                digest,
-                bytes,
-            )
+            let rpc =
+                RpcClient::connect(context.clone(), &federation, &[at], identity.curve_secret());
+            download(digest, bytes, |offset| {
+                let digest = digest.to_vec();
+                rpc.piece(GetPiece { digest, offset }, PIECE_TIMEOUT).ok()
+            })
         })
     })
 }
 
-fn whole(rpc: &RpcClient, digest: &Digest, bytes: u64) -> Option<Vec<u8>> {
+/// The file, if its pieces have the size and the digest that its record states.
+fn download(
+    digest: &Digest,
+    bytes: u64,
+    mut piece_at: impl FnMut(u64) -> Option<Vec<u8>>,
+) -> Option<Vec<u8>> {
     // One byte shows whether the record has the right size.
-    let last = GetPiece {
-        digest: digest.to_vec(),
-        offset: bytes.checked_sub(1)?,
-    };
-    rpc.piece(last, PIECE_TIMEOUT)
-        .ok()
-        .filter(|end| end.len() == 1)?;
+    piece_at(bytes.checked_sub(1)?).filter(|end| end.len() == 1)?;
     let (mut all, begun) = (Vec::new(), Instant::now());
     for offset in (0..bytes).step_by(PIECE_BYTES) {
-        all.extend(
-            rpc.piece(
-                GetPiece {
-                    digest: digest.to_vec(),
-                    offset,
-                },
-                PIECE_TIMEOUT,
-            )
-            .ok()?,
-        );
+        all.extend(piece_at(offset)?);
         if all.len() as u64 != bytes.min(offset + PIECE_BYTES as u64)
             || begun.elapsed() > FILE_TIMEOUT
         {
@@ -114,9 +105,7 @@ pub struct ReplicationWorker {
 impl Worker for ReplicationWorker {
     fn step(&mut self, context: &Context) -> Result<Next, Error> {
         context.block_on(async {
-            let newest = self
-                .client
-                .read(|state, _| ["file", "addon"].map(|topic| query::last_event(state, topic)));
+            let newest = self.client.read(|state, _| last_events(state));
             let (newest, left) = (newest.await, ROUND.saturating_sub(self.round_at.elapsed()));
             if newest == self.seen && !left.is_zero() {
                 return Ok(Next::After(left));
@@ -164,6 +153,11 @@ impl ReplicationWorker {
             );
         }
     }
+}
+
+/// When one of these changes, a round is due at once. An add-on may need files to boot from.
+fn last_events(state: &dyn StateRead) -> [Option<TopicCursor>; 2] {
+    ["file", "addon"].map(|topic| query::last_event(state, topic))
 }
 
 /// Once a day, starts reading all files in the background. A damaged one is removed, so that a later

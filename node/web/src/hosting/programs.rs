@@ -62,3 +62,20 @@ fn section(it: &Program, site: &str, manages: bool) -> Markup {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_fault_is_shown_as_lasting_since_it_began() {
+        let failing = Program {
+            fault: "It ran out of fuel.".to_owned(),
+            fault_ms: 86_400_000,
+            ..Program::default()
+        };
+        let page = section(&failing, "Hall", false).into_string();
+        assert!(page.contains("It ran out of fuel. Since "), "{page}");
+        assert!(page.contains("1970-01-02"), "{page}");
+    }
+}

@@ -171,3 +171,32 @@ fn a_node_fetches_what_it_boots_even_if_three_others_keep_it() {
         assert!(names.iter().any(|name| name == "kernel"), "{node}");
     }
 }
+
+#[test]
+fn a_record_with_the_wrong_size_costs_one_request() {
+    let file = vec![7; 2 * PIECE_BYTES + 100];
+    let digest = crate::blobs::digest_of(&file);
+    let fetch = |stated_bytes: usize| {
+        let mut requests = 0;
+        let fetched = download(&digest, stated_bytes as u64, |offset| {
+            requests += 1;
+            let rest = file.get(offset as usize..).unwrap_or_default();
+            Some(rest[..rest.len().min(PIECE_BYTES)].to_vec())
+        });
+        (fetched.is_some_and(|bytes| bytes == file), requests)
+    };
+    assert_eq!(fetch(file.len()), (true, 4));
+    assert_eq!(fetch(file.len() - 1), (false, 1));
+    assert_eq!(fetch(file.len() + 1), (false, 1));
+}
+
+#[test]
+fn a_change_of_a_file_or_an_addon_starts_a_round_and_a_sale_does_not() {
+    for (topic, starts_a_round) in [("file", true), ("addon", true), ("vend", false)] {
+        let mut state = state(None, 0);
+        let before = last_events(&state);
+        let cursor = Some(TopicCursor::default().encode_to_vec());
+        state.apply(&[(format!("cursor/{topic}").into_bytes(), cursor)].into());
+        assert_eq!(last_events(&state) != before, starts_a_round, "{topic}");
+    }
+}
