@@ -31,6 +31,7 @@ const IDS: [(&str, &[&str]); 3] = [
             "IssuedInvitation.made_by",
             "Member.id",
             "Membership.family",
+            "Offer.offered_by",
             "OpenDecision.proposed_by",
             "Partner.ended_by",
             "Payout.creator",

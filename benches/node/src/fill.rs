@@ -101,5 +101,8 @@ fn payload(state: &dyn StateRead) -> Result<MemberSet> {
         .into_iter()
         .next();
     let row = row.context("there is no member")?;
-    Ok(MemberSet { member: Some(row) })
+    Ok(MemberSet {
+        home_site_id: "".into(),
+        member: Some(row),
+    })
 }

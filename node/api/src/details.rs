@@ -49,7 +49,14 @@ impl Wish {
                     .as_ref()
                     .map_or(&MemberId::NONE, |one| &one.member_id),
             );
-            query::require_details(state, &caller, &person.member_id)?;
+            if let Err(refusal) = query::require_details(state, &caller, &person.member_id) {
+                // A released member stays on the club's list, without personal data. That is not
+                // `withheld`, which tells a client to ask another node.
+                if view.membership.as_ref().is_some_and(|one| one.released) {
+                    continue;
+                }
+                return Err(refusal);
+            }
             if let Some(details) = &person.details {
                 let nodes: Vec<&str> = details
                     .wraps

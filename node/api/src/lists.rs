@@ -116,6 +116,7 @@ pub(crate) fn balances(snapshot: &Snapshot<'_>, prefix: &str) -> Result<Balances
         )
     })?;
     Ok(Balances {
+        cover: query::cover(snapshot),
         height: snapshot.height()?,
         accounts,
         sum_sats,

@@ -14,6 +14,7 @@ pub(crate) fn tab(snapshot: &Snapshot<'_>, member_id: &MemberId) -> Result<TabRe
         tab: Some(query::tab(snapshot, member_id)?),
         lightning_sats_max: query::top_up_sats_max(snapshot),
         invoice: query::last_top_up(snapshot, member_id),
+        unbacked_sats: query::unbacked_sats(snapshot, member_id),
     })
 }
 

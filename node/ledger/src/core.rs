@@ -23,6 +23,7 @@ pub(crate) mod index;
 pub(crate) mod key_kinds;
 pub(crate) mod keys;
 pub(crate) mod meter;
+pub(crate) mod migration;
 pub(crate) mod money;
 pub(crate) mod page;
 pub(crate) mod protocol_version;

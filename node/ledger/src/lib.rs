@@ -52,7 +52,7 @@ pub use federation::side_chains::side;
 
 /// All features, in the order in which their hooks and deadlines run. That order is part of the
 /// protocol and has nothing to do with the layers: add a new feature at the end.
-static FEATURES: [&core::feature::Feature; 38] = [
+static FEATURES: [&core::feature::Feature; 41] = [
     &money::books::FEATURE,
     &money::exchange_rates::FEATURE,
     &money::payments::FEATURE,
@@ -91,4 +91,7 @@ static FEATURES: [&core::feature::Feature; 38] = [
     &hosting::addons::FEATURE,
     &jobs::executors::FEATURE,
     &federation::side_chains::FEATURE,
+    &identity::responsibility::FEATURE,
+    &identity::offers::FEATURE,
+    &money::debts::FEATURE,
 ];

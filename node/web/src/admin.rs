@@ -9,6 +9,8 @@ use dctrl_proto::{
 };
 use maud::{Markup, html};
 
+use crate::identity::offers;
+use crate::money::cover;
 use crate::{
     club::{admin_members, doors},
     common::{current_user::CurrentUser, error::ErrorPage, query::field, service},
@@ -93,16 +95,19 @@ pub(crate) async fn page(
             .call(service::list_request(), |api, it| api.list_payouts(it))
             .await?
             .payouts;
-        payouts.retain(|one| one.state() == PayoutState::Proposed);
+        payouts.retain(|one| matches!(one.state(), PayoutState::Proposed | PayoutState::Approved));
     }
     let machines = machine_alerts::sections(&user, &records).await?;
+    let cover = cover::load(&user).await?;
     let alerts = html! {
         @for alert in status.alerts.iter().map(|alert| html! { p class="fault alert" { (alert) } }) {
             @if !machines.0.contains(&alert.0) { (alert) }
         }
+        @if let Some(it) = &cover { (cover::alerts(it)) }
         @for pause in &records.rules.paused { (decisions::paused(pause, &user, &records.open)) }
         @for payout in &payouts { (payouts::payout_to_approve(payout, &user)) }
         @for open in &records.open { (decisions::decision(open, &user, &records.rules)) }
+        (offers::to_answer(&user).await?)
         (contracts::to_sign(&user).await?)
         (machines)
         (pick_list::past_their_date(&user).await?)
@@ -116,10 +121,12 @@ pub(crate) async fn page(
         (navigation(&user, "/desk"))
         @if alerts.0.is_empty() { p id="calm" { "Nothing needs you now." } }
         (alerts)
-        (lightning_debts::debts(&user, &records))
+        @if let Some(it) = &cover { (cover::section(&user, it)) }
+        (lightning_debts::debts(&user, &records, cover.is_none()))
         // In protocol version 0, registering an id that is taken would replace that member's key.
         @if user.is("operator") && status.rules > 0 {
             (register::section(&user.app, code.as_deref()))
+            @if cover.is_some() { (decisions::release()) }
             (decisions::stop(&records.rules))
         }
     };

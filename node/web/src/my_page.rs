@@ -4,6 +4,7 @@ use axum::{extract::RawQuery, response::Response};
 use dctrl_proto::v1::{Member, MemberStatus};
 use maud::{Markup, html};
 
+use crate::identity::offers;
 use crate::{
     club::{fobs, my_dues},
     common::{current_user::CurrentUser, error::ErrorPage, query::field},
@@ -38,6 +39,7 @@ pub(crate) async fn page(
         (status_notice(member))
         @if user.has_admin_access() { div class="acts" { a class="act second" href="/desk" { "The desk" } } }
         @for open in recovery::recoveries(&user, &member.id).await? { (recovery::objection(&open)) }
+        (offers::to_answer(&user).await?)
         (contracts::to_sign(&user).await?)
         (my_dues::summary(&user).await?)
         (tab::section(&user, guest.is_some()).await?)

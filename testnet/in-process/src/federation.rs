@@ -7,9 +7,11 @@ use std::{
 };
 
 use dctrl_auth::Identity;
-use dctrl_proto::v1::MachineView;
+use dctrl_host::settings::read_genesis;
+use dctrl_proto::v1::{Genesis, MachineView};
+use dctrl_proto::{genesis::cluster_id, protocol_version::NEWEST};
 use dctrl_testnet::{Ports, free_ports};
-use serde_json::Value;
+
 use tempfile::TempDir;
 use tokio::{net::TcpListener, runtime::Runtime};
 use tracing_subscriber::EnvFilter;
@@ -30,6 +32,8 @@ pub struct Options {
     pub nodes: u16,
     /// More TOML tables for each node's settings.
     pub settings: String,
+    /// The protocol version that it is founded with.
+    pub protocol_version: u32,
 }
 
 impl Default for Options {
@@ -37,6 +41,7 @@ impl Default for Options {
         Self {
             nodes: 1,
             settings: String::new(),
+            protocol_version: NEWEST,
         }
     }
 }
@@ -74,7 +79,7 @@ impl Federation {
         let folder = tempfile::Builder::new().prefix("dctrl-test-").tempdir();
         let folder = folder.expect("a temporary folder");
         let ports = free_ports().expect("free ports");
-        let cluster = create_files(folder.path(), options.nodes, ports.base());
+        let cluster = create_files(folder.path(), options, ports.base());
         let mailbox = Mailbox::default();
         let (services, mail_port) = start_services(ports.base() + CHAIN_PORT, &mailbox);
         let mut federation = Self {
@@ -302,13 +307,18 @@ impl Drop for Federation {
 }
 
 /// Runs `dctrl testnet init`, and returns the federation's id.
-fn create_files(folder: &Path, nodes: u16, base_port: u16) -> [u8; 32] {
-    let line = format!("testnet init --dir ./ --nodes {nodes} --base-port {base_port} --json");
-    let created: Value = user::run(folder, &line, &[]).success().json();
-    let mut cluster = [0; 32];
-    hex::decode_to_slice(created["cluster"].as_str().unwrap_or(""), &mut cluster)
-        .expect("the federation's id");
-    cluster
+fn create_files(folder: &Path, options: &Options, base_port: u16) -> [u8; 32] {
+    let line = format!(
+        "testnet init --dir ./ --nodes {} --base-port {base_port}",
+        options.nodes
+    );
+    let _ = user::run(folder, &line, &[]).success();
+    let file = folder.join("genesis.json");
+    let mut genesis: Genesis = read_genesis(&file).expect("the genesis");
+    genesis.rules = options.protocol_version;
+    let json = serde_json::to_vec(&genesis).expect("a genesis has JSON");
+    fs::write(&file, json).expect("the genesis is written");
+    cluster_id(&genesis)
 }
 
 /// Starts the simulated chain and the mail server, and returns the mail server's port.

@@ -21,6 +21,7 @@ use crate::{
         contracts::ContractsCommand,
         dag::DagCommand,
         db::{DbCommand, LogCommand},
+        debts::DebtsCommand,
         decisions::DecisionsCommand,
         doors::DoorsCommand,
         dues::DuesCommand,
@@ -41,6 +42,7 @@ use crate::{
         members::MembersCommand,
         messages::MessagesCommand,
         nodes::NodesCommand,
+        offers::OffersCommand,
         partners::PartnersCommand,
         payments::PaymentsCommand,
         payout::PayoutCommand,
@@ -101,6 +103,9 @@ pub enum Command {
     /// Create sites, and give people roles there
     #[command(subcommand)]
     Sites(SitesCommand),
+    /// Accept or decline what needs your consent, such as a role
+    #[command(subcommand)]
+    Offers(OffersCommand),
     /// Create and accept links for joining
     #[command(subcommand)]
     Invitations(InvitationsCommand),
@@ -127,6 +132,9 @@ pub enum Command {
     Wallet(WalletCommand),
     /// Show the balance of every account in the books
     Balance(BalanceArgs),
+    /// Show and pay what operators owe, and show the wallet's cover
+    #[command(subcommand)]
+    Debts(DebtsCommand),
     /// Export the books as CSV or JSON
     #[command(subcommand)]
     Export(ExportCommand),

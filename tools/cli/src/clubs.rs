@@ -120,15 +120,16 @@ pub(crate) async fn everybody(
         }
         request.after = page.next;
     }
-    for person in all
-        .iter()
-        .filter(|view| !view.withheld.is_empty())
-        .filter_map(|view| view.person.as_ref())
-    {
-        eprintln!(
-            "note: the node cannot open the personal data of {}",
-            printable(&person.member_id)
-        );
+    for view in all.iter().filter(|view| details && view.details.is_none()) {
+        let Some(membership) = &view.membership else {
+            continue;
+        };
+        let id = printable(&membership.member_id);
+        if !view.withheld.is_empty() {
+            eprintln!("note: the node cannot open the personal data of {id}");
+        } else if membership.released {
+            eprintln!("note: {id} was released, so the club sees no personal data");
+        }
     }
     all.sort_by_key(|view| view.membership.as_ref().map(|one| one.number));
     Ok(all)

@@ -4,7 +4,11 @@ use std::path::Path;
 
 use dctrl_auth::{Identity, token};
 use dctrl_host::{clock, settings::read_genesis};
-use dctrl_proto::{bearer::Bearer, genesis::cluster_id, v1::Genesis};
+use dctrl_proto::{
+    bearer::Bearer,
+    genesis::cluster_id,
+    v1::{Genesis, GetStatusRequest},
+};
 
 use crate::{
     config::Config, failure::Failure, nodes::Nodes, options::Global, output::Output,
@@ -26,6 +30,33 @@ pub struct Context {
 }
 
 impl Context {
+    /// The protocol version that the federation runs now.
+    ///
+    /// # Errors
+    /// No node answers.
+    pub async fn protocol_version(&self) -> Result<u32, Failure> {
+        let status = self
+            .nodes
+            .query(async |mut client| client.get_status(GetStatusRequest {}).await);
+        Ok(status.await?.reply.rules)
+    }
+
+    /// Refuses what an older protocol version would ignore. `what` names it for the user.
+    ///
+    /// # Errors
+    /// The federation runs an older version, or no node answers.
+    pub async fn require_version(&self, since: u32, what: &str) -> Result<(), Failure> {
+        let version = self.protocol_version().await?;
+        if version >= since {
+            return Ok(());
+        }
+        let message = format!(
+            "{what} needs protocol version {since}, and this federation runs version {version}: \
+             see `dctrl nodes upgrade`"
+        );
+        Err(Failure::usage("protocol.version", message))
+    }
+
     /// Settings from file, environment and flags, the later over the earlier.
     ///
     /// # Errors

@@ -9,11 +9,11 @@ const GROUPS: [(&str, &str); 10] = [
     ("Start here", "status doctor inbox search"),
     (
         "Identity: people, sites and keys",
-        "members sites invitations key",
+        "members sites offers invitations key",
     ),
     (
         "Money: balances, payments and the wallet",
-        "tab claim payments lightning payout wallet balance export",
+        "tab claim payments lightning payout wallet balance debts export",
     ),
     (
         "Vending: sales, products and machines",

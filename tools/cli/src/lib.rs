@@ -133,6 +133,8 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Events(args) => events::run(context, args).await,
         Command::Facts(args) => records::run(context, args).await,
         Command::Balance(args) => balance::run(context, args).await,
+        Command::Debts(command) => commands::debts::run(context, command).await,
+        Command::Offers(command) => commands::offers::run(context, command).await,
         Command::Block(args) => block::run(context, args).await,
         Command::Action(args) => action::run(context, args).await,
         Command::Submit(args) => commands::submit::run(context, args).await,

@@ -12,6 +12,7 @@ use std::time::Duration;
 use clap::{Args, ValueEnum};
 use dctrl_auth::Identity;
 use dctrl_host::clock::now_ms;
+use dctrl_proto::consent::Pending;
 use dctrl_proto::{
     action::{Description, Payload, REQUEST_ID_BYTES, action_id},
     genesis::cluster_id,
@@ -284,11 +285,26 @@ pub fn describe(name: &str, outcome: &Outcome) -> String {
             .receipt
             .iter()
             .filter(|receipt| !receipt.subject.is_empty())
-            .map(|receipt| format!("subject {}\n", receipt.subject))
+            .map(|receipt| format!("subject {}\n{}", receipt.subject, pending(&receipt.subject)))
             .collect::<String>(),
         hex::encode(&outcome.reply.action_id),
         outcome.request_id
     )
+}
+
+/// What the action still waits for, if it has only made an offer or a proposal.
+fn pending(subject: &str) -> String {
+    match Pending::of(subject) {
+        None => String::new(),
+        Some(Pending::Offer(id)) => format!(
+            "This needs consent, so it is only an offer for now. Whoever is asked accepts it on \
+             their page, or with:\n    dctrl offers accept {id}\n"
+        ),
+        Some(Pending::Decision(id)) => format!(
+            "This needs a decision, so it is only a proposal for now. Other operators approve it \
+             with:\n    dctrl decisions approve {id}\n"
+        ),
+    }
 }
 
 /// How far an action has come, in words.

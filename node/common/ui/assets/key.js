@@ -235,11 +235,12 @@ export async function signed(name, body, key) {
 }
 
 /**
- * Has it ordered.
+ * Has it ordered, and says whether it has only made an offer or a proposal.
  * @param {object} action
  */
 export async function hand(action) {
-  await post("/api/v1/actions", { action, wait_for: "Final" });
+  const reply = await post("/api/v1/actions", { action, wait_for: "Final" });
+  return /^(offer|decision)\/o?[0-9a-f]{16,}$/.test(reply.receipt?.subject ?? "");
 }
 
 /**
@@ -252,8 +253,9 @@ async function act(name, body) {
   const key = unsure.get(asked) ?? crypto.randomUUID();
   unsure.set(asked, key);
   try {
-    await hand(await signed(name, body, key));
+    const isPending = await hand(await signed(name, body, key));
     unsure.delete(asked);
+    return isPending;
   } catch (error) {
     if (error instanceof Refused) unsure.delete(asked);
     throw error;
@@ -306,11 +308,13 @@ async function submit(event) {
   if (form.dataset.busy) return;
   form.dataset.busy = "yes";
   try {
-    if (action) await act(action, await sealed(payload(form)));
+    let isPending = false;
+    if (action) isPending = await act(action, await sealed(payload(form)));
     else if (invitation) await join(invitation, member, named(form, "name"));
     else await post("/me/knock", await agreed("key", "", member));
     delete form.dataset.busy;
-    if (then) location.assign(then);
+    if (isPending) location.assign("?pending");
+    else if (then) location.assign(then);
     else await show();
   } catch (error) {
     delete form.dataset.busy;

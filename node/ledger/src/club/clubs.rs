@@ -1,6 +1,7 @@
 //! Clubs and their memberships: who belongs to which, and on which terms.
 
 mod actions {
+    pub(super) mod accept;
     pub(super) mod apply;
     pub(super) mod end;
     pub(super) mod enrol;
@@ -10,11 +11,12 @@ pub(crate) mod contracted;
 pub(crate) mod email;
 pub(crate) mod query;
 mod records;
+pub(crate) mod release;
 mod terms;
 
 use dctrl_proto::v1::{
-    Club, ClubSet, MemberId, Membership, MembershipApply, MembershipEnd, MembershipSet, Refusal,
-    SiteId,
+    Club, ClubSet, MemberId, Membership, MembershipApply, MembershipEnd, MembershipSet, Offer,
+    OfferAccept, Refusal, SiteId,
 };
 
 use crate::StateRead;
@@ -31,6 +33,8 @@ use crate::identity::{club_records, persons};
 const FORMER: &[u8] = b"club-former/";
 /// By club: how long its list is.
 const COUNTS: &[u8] = b"club-count/";
+/// By applicant, among several operators: the price for which they have applied.
+const APPLIED_FOR: &[u8] = b"club-applied-for/";
 /// The last number that a membership got.
 const NUMBER: &[u8] = b"membership-number";
 
@@ -43,14 +47,17 @@ pub(crate) static FEATURE: Feature = Feature {
         FORMER,
         COUNTS,
         NUMBER,
+        APPLIED_FOR,
     ]],
     actions: &[
         action::<ClubSet>(),
         action::<MembershipApply>(),
         action::<MembershipEnd>(),
         action::<MembershipSet>(),
+        action::<OfferAccept>(),
     ],
     records: &[records::CLUBS, records::MEMBERSHIPS],
+    migrations: &[&release::BANNED_OFFICERS],
     blocks_site_removal: &[SiteBlocker::any(
         0,
         "the records of its club",
@@ -72,6 +79,20 @@ pub(crate) fn save(scope: &mut Scope<'_>, club: Club) {
 
 fn former(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
     text(FORMER, &format!("{site_id}/{member_id}"))
+}
+
+/// An offer that has nothing but the price of a plan.
+fn price(club: &Club, plan_id: &str) -> Offer {
+    Offer {
+        plan: club.plan(plan_id).cloned(),
+        currency: club.currency.clone(),
+        decimals: club.decimals,
+        ..Offer::default()
+    }
+}
+
+fn applied_for(member_id: &MemberId) -> Vec<u8> {
+    text(APPLIED_FOR, member_id)
 }
 
 fn count(state: &dyn StateRead, site_id: &SiteId) -> u32 {
@@ -149,6 +170,8 @@ pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
             text(COUNTS, &now.site_id),
             &(count(scope, &now.site_id) + 1),
         );
+    }
+    if (&before.site_id, before.released) != (&now.site_id, now.released) {
         persons::custodians::settle(scope, persons::person(scope, id));
     }
     scope.emit_record(records::membership(now.clone()));

@@ -14,6 +14,7 @@ mod keys;
 pub(crate) mod membership;
 mod parties;
 pub(crate) mod query;
+pub(crate) mod reach;
 mod rent;
 mod review;
 pub(crate) mod splits;
@@ -51,6 +52,7 @@ pub(crate) static FEATURE: Feature = Feature {
     conclude: decided::adopt,
     derived: &[Derived::Index(&LIVE)],
     blocks_member_leaving: require_unbound,
+    machine_move_parties: reach::move_parties,
     blocks_site_removal: &[SiteBlocker::any(3, "contracts", exist_at)],
     ..Feature::NONE
 };

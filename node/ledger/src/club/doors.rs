@@ -12,8 +12,7 @@ mod reviews;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Door, DoorKnock, DoorOpen, DoorOrder, DoorSet, Machine, MachineId, MemberId, MemberStatus,
-    Refusal, Verdict,
+    Door, DoorKnock, DoorOpen, DoorOrder, DoorSet, Machine, MachineId, MemberId, Refusal, Verdict,
 };
 
 use crate::StateRead;
@@ -91,11 +90,11 @@ impl Entrance {
         } else if !self.door.is_for(&roles) {
             Verdict::NoRole
         } else if members::find(state, member_id)
-            .is_none_or(|one| one.status() != MemberStatus::Active)
+            .is_none_or(|one| !members::suspension::is_active_at(state, &one, &self.machine.site))
         {
             Verdict::Suspended
         } else if !roles.iter().any(|role| is_admin_role(role))
-            && club_records::require_unlocked(state, member_id).is_err()
+            && club_records::require_unlocked(state, member_id, &self.machine.site).is_err()
         {
             Verdict::Locked
         } else {

@@ -17,6 +17,7 @@ use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::responsibility::quota::Quota;
 use crate::identity::sites;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -29,6 +30,17 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<FobSet>(),
     ],
     ..Feature::NONE
+};
+
+/// A door's list of so many fits into one frame.
+pub(crate) const FOBS_MAX: u64 = 15_000;
+
+/// Only those that are not blocked count.
+static QUOTA: Quota = Quota {
+    things: "fobs",
+    rule: "fob.count",
+    max: FOBS_MAX,
+    binds_sole_operator: true,
 };
 
 pub(crate) fn find(state: &dyn StateRead, id: &[u8]) -> Result<Fob, Refusal> {

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Club, GetReportRequest, MailKind, MemberStatus, Refusal, Report, ReportKind, ReportRow, SiteId,
+    Club, GetReportRequest, MailKind, Refusal, Report, ReportKind, ReportRow, SiteId,
 };
 
 use crate::StateRead;
@@ -61,8 +61,8 @@ fn email_monthly_reports(scope: &mut Scope<'_>, site_id: &SiteId) {
     while month < present {
         log::time(scope);
         for id in &club.report_to {
-            let is_active =
-                members::find(scope, id).is_some_and(|one| one.status() == MemberStatus::Active);
+            let is_active = members::find(scope, id)
+                .is_some_and(|one| members::suspension::may_act(scope, &one));
             if is_active && rights::has(scope, id, site_id, Permission::Read) {
                 email::enqueue(scope, id, site_id, MailKind::Report, &month.month());
             }

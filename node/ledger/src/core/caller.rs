@@ -113,6 +113,8 @@ pub(crate) struct Caller {
     pub(crate) principal: Principal,
     /// If the signer is a member.
     pub(crate) member: Option<Member>,
+    /// The member is suspended at one operator's sites only, and may act everywhere else.
+    is_suspended_locally: bool,
     /// The key that has signed.
     pub(crate) key: [u8; 32],
     /// What that key may do less than the member.
@@ -131,8 +133,15 @@ impl Caller {
             _ => None,
         };
         let limits = member.as_ref().and_then(|one| limits(one, &envelope.key));
+        let is_suspended_locally = member.as_ref().is_some_and(|one| {
+            one.status() != MemberStatus::Active
+                && state
+                    .get(&keys::text(keys::SUSPENDED_BY, &one.id))
+                    .is_some()
+        });
         Ok(Self {
             action_id: envelope.id,
+            is_suspended_locally,
             request_id: envelope.body.request_id.clone(),
             principal,
             member,
@@ -159,10 +168,21 @@ impl Caller {
             let at_a_site = |id| {
                 feature::all().any(|it| (it.grants_permission)(view.state, id, action.permission))
             };
-            ensure(self.member_id().is_ok_and(at_a_site), || refusal)?;
+            if !self.member_id().is_ok_and(at_a_site) {
+                return self.require_active().and(Err(refusal));
+            }
             self.require(&[Role::Member])?;
         }
-        self.require_in_time(view.time_ms)?;
+        self.require_key_for(action, view.time_ms)
+    }
+
+    /// Refuses a key whose limits do not allow the action now.
+    pub(crate) fn require_key_for(
+        &self,
+        action: &Description,
+        time_ms: u64,
+    ) -> Result<(), Refusal> {
+        self.require_in_time(time_ms)?;
         let Some(limits) = &self.limits else {
             return Ok(());
         };
@@ -191,13 +211,22 @@ impl Caller {
 
     /// Refuses whoever holds none of `roles`, and members who are not active.
     pub(crate) fn require(&self, roles: &[Role]) -> Result<(), Refusal> {
-        if let Some(member) = &self.member {
-            ensure(member.status() == MemberStatus::Active, || {
-                let status = member.status().as_str_name().to_lowercase();
-                denied("member.status", format!("Your membership is {status}."))
-            })?;
+        if !self.is_suspended_locally {
+            self.require_active()?;
         }
         self.require_role(roles)
+    }
+
+    /// Refuses members who are not active, wherever that holds.
+    pub(crate) fn require_active(&self) -> Result<(), Refusal> {
+        let status = self
+            .member
+            .as_ref()
+            .map_or(MemberStatus::Active, Member::status);
+        ensure(status == MemberStatus::Active, || {
+            let status = status.as_str_name().to_lowercase();
+            denied("member.status", format!("Your membership is {status}."))
+        })
     }
 
     /// Refuses a key whose time is over.

@@ -9,7 +9,7 @@
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
-use crate::core::{budget, feature, tables, void};
+use crate::core::{budget, feature, migration, tables, void};
 
 /// Deadlines of one queue that fire in one block; the rest fires in the next.
 const FIRED_PER_BLOCK_MAX: usize = 10_000;
@@ -168,6 +168,9 @@ pub(crate) fn fire_due(scope: &mut Scope<'_>) {
 
 /// When consensus time alone changes something next.
 pub(crate) fn next_ms(scope: &Scope<'_>) -> Option<u64> {
+    if scope.is_bounded() && migration::are_running(scope) {
+        return Some(scope.time_ms());
+    }
     let next_ms = queues().filter_map(|queue| queue.next_ms(scope)).min()?;
     // A backlog asks for another block at once: the nodes tick whenever this time has moved.
     let earliest_ms = if scope.is_bounded() {

@@ -13,7 +13,8 @@ use crate::core::refuse::ensure;
 use crate::core::scope::Scope;
 use crate::core::void::{self, Steps};
 use crate::core::{
-    audit, deadlines, digest, index, keys, protocol_version, receipts, registry, tree, wire,
+    audit, deadlines, digest, index, keys, migration, protocol_version, receipts, registry, tree,
+    wire,
 };
 use crate::{Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
 
@@ -106,6 +107,7 @@ pub(super) fn apply_steps(
     let mut scope = Scope::open(state, block.height, block.time_ms).with_steps(steps);
     if scope.is_bounded() {
         index::build(&mut scope);
+        migration::advance(&mut scope);
     }
     // Under a new roster the votes of nodes that have gone are dropped, and what
     // depends on the number of nodes is counted anew.

@@ -6,19 +6,21 @@
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Condition, Genesis, MachineId, MemberId, Passage, Payment, Refusal, Sats, SignedSats, SiteId,
-    TabView,
+    Condition, Decision, Genesis, Machine, MachineId, MemberId, OpenDecision, Passage, Payment,
+    Refusal, Sats, SignedSats, SiteId, TabView,
 };
 
 use crate::StateRead;
 use crate::core::audit::{Change, Findings, Sums};
+use crate::core::caller::Caller;
 use crate::core::deadlines::Queue;
 use crate::core::genesis::Problems;
 use crate::core::index::Derived;
 use crate::core::keys;
+use crate::core::migration::Migration;
 use crate::core::records::Source;
 use crate::core::registry::ActionKind;
-use crate::core::scope::Scope;
+use crate::core::scope::{Scope, View};
 use crate::core::tree::Provable;
 
 /// One feature.
@@ -30,6 +32,8 @@ pub(crate) struct Feature {
     pub(crate) tables: &'static [&'static [&'static [u8]]],
     /// The indexes and totals over its tables.
     pub(crate) derived: &'static [Derived],
+    /// What it has to do with the rows of an older protocol version.
+    pub(crate) migrations: &'static [&'static Migration],
     /// What people, machines and nodes can do.
     pub(crate) actions: &'static [ActionKind],
     /// Which of its records are published as events.
@@ -69,10 +73,16 @@ pub(crate) struct Feature {
     pub(crate) member_tab: Option<fn(&dyn StateRead, &MemberId) -> TabView>,
     /// What the federation owes its partners. Asked when a payout must leave all debts covered.
     pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> SignedSats,
+    /// The members who have to agree before a machine moves to a site.
+    pub(crate) machine_move_parties: fn(&View<'_>, &Machine, &SiteId) -> Vec<MemberId>,
+    /// Proposes a decision in place of an action that needs one. Exactly one feature has this.
+    pub(crate) proposer: Option<Proposer>,
 
     // Hooks that react to a change, within the action or deadline that made it.
     /// A member, by id, was saved with another status. The id is empty for a new member.
     pub(crate) member_status_changed: fn(&mut Scope<'_>, &MemberId),
+    /// A member, by id, has lost their last role at their home. From protocol version 2 on.
+    pub(crate) member_left_home: fn(&mut Scope<'_>, &MemberId),
     /// The nodes agree on another bitcoin block. Called after the recount of payments has started.
     pub(crate) tip_moved: fn(&mut Scope<'_>),
     /// The votes on a payment to a vend were counted. Takes the payment before and after. Exactly
@@ -85,11 +95,21 @@ pub(crate) struct Feature {
     pub(crate) dues_received: fn(&mut Scope<'_>, &str, &str, &MemberId, Sats),
     /// A share of earnings was booked. Takes the journal reference, the member's id and the sats.
     pub(crate) share_accrued: fn(&mut Scope<'_>, &str, &MemberId, Sats),
+    /// Some of an operator's debt was paid by `debt.settle`. Takes the operator's id.
+    pub(crate) debt_settled: fn(&mut Scope<'_>, &MemberId),
     /// A machine's readings or cash are about to be saved. Takes the condition before and after.
     pub(crate) condition_changed: fn(&mut Scope<'_>, &Condition, &Condition),
     /// A machine, by id, reports that somebody asked for access at a time. Called after the report's
     /// reading is saved, and before its cash.
     pub(crate) access_reported: fn(&mut Scope<'_>, &MachineId, &Passage, u64),
+}
+
+/// The two steps of a proposal.
+#[derive(Clone, Copy)]
+pub(crate) struct Proposer {
+    pub(crate) guard: fn(&View<'_>, &Caller, Decision) -> Result<OpenDecision, Refusal>,
+    /// Returns the proposal's id.
+    pub(crate) execute: fn(&mut Scope<'_>, OpenDecision) -> String,
 }
 
 /// A kind of record that keeps a site from being removed.
@@ -141,6 +161,7 @@ impl Feature {
         name: "",
         tables: &[],
         derived: &[],
+        migrations: &[],
         actions: &[],
         records: &[],
         provable: &[],
@@ -159,12 +180,16 @@ impl Feature {
         blocks_site_removal: &[],
         member_tab: None,
         owed_to_partners_sats: |_| SignedSats::ZERO,
+        machine_move_parties: |_, _, _| Vec::new(),
+        proposer: None,
         member_status_changed: |_, _| {},
+        member_left_home: |_, _| {},
         tip_moved: |_| {},
         vend_payment_changed: |_, _, _| {},
         dues_payment_changed: |_, _, _| {},
         dues_received: |_, _, _, _, _| {},
         share_accrued: |_, _, _, _| {},
+        debt_settled: |_, _| {},
         condition_changed: |_, _, _| {},
         access_reported: |_, _, _, _| {},
     };

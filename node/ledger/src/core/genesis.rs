@@ -9,7 +9,7 @@ use dctrl_proto::v1::{Genesis, LedgerMeta, Refusal};
 
 use crate::core::founded::Founded;
 use crate::core::scope::Scope;
-use crate::core::{audit, digest, feature, index, keys, tree};
+use crate::core::{audit, digest, feature, index, keys, migration, tree};
 use crate::{Applied, MemoryState};
 
 /// Checks `genesis` and makes the state at height 0. It has no outputs: no
@@ -40,6 +40,7 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
     scope.put(keys::GENESIS.to_vec(), genesis);
     if scope.is_bounded() {
         index::build(&mut scope);
+        migration::skip_all(&mut scope);
     }
     for feature in feature::all() {
         (feature.found)(&mut scope, genesis);

@@ -33,6 +33,11 @@ pub(crate) const FORGOTTEN: &[u8] = b"forgotten/";
 pub(crate) const INDEXED: &[u8] = b"index/";
 pub(crate) const TOTALS: &[u8] = b"index-total/";
 pub(crate) const INDEX_PROGRESS: &[u8] = b"index-progress/";
+/// How far each migration has come.
+pub(crate) const MIGRATIONS: &[u8] = b"migration/";
+/// By member: the operator at whose sites alone they are suspended. The core reads it to let such
+/// a member sign; `identity::members` lists and writes it.
+pub(crate) const SUSPENDED_BY: &[u8] = b"suspended-by/";
 /// Where each unfinished sweep goes on.
 pub(crate) const SWEEPS: &[u8] = b"sweep/";
 const RECEIPTS: &[u8] = b"receipt/";
@@ -59,6 +64,7 @@ pub(crate) const TABLES: &[&[u8]] = &[
     TOTALS,
     INDEX_PROGRESS,
     SWEEPS,
+    MIGRATIONS,
 ];
 
 pub(crate) fn text(table: &[u8], row: &str) -> Vec<u8> {

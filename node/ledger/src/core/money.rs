@@ -72,6 +72,11 @@ pub(crate) fn cash_day_sats_max(policy: &Policy) -> Sats {
     money(policy).cash_day_sats_max.unwrap_or(CASH_DAY_SATS_MAX)
 }
 
+/// What an operator may owe, unless a decision names another limit for them.
+pub(crate) fn debt_sats_max(policy: &Policy) -> Sats {
+    (money(policy).debt_sats_max).unwrap_or_else(|| cash_day_sats_max(policy))
+}
+
 /// Held credit released by itself in a day, for one payer and one machine.
 pub(crate) fn held_day_sats_max(policy: &Policy) -> Sats {
     money(policy).held_day_sats_max.unwrap_or(HELD_DAY_SATS_MAX)

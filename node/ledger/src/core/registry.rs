@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use dctrl_proto::action::{Description, Payload};
+use dctrl_proto::consent;
 use dctrl_proto::v1::Refusal;
 
 use crate::core::caller::Caller;
@@ -22,6 +23,10 @@ pub(crate) trait Action: Payload {
     /// Whether members who are suspended may sign it, too, and with any of their keys.
     const ALSO_SUSPENDED: bool = false;
 
+    /// Whether members need it to take their money out or to leave. From protocol version 2 on, no
+    /// suspension keeps them from signing it.
+    const IS_WAY_OUT: bool = false;
+
     /// Whether the input is right in itself.
     fn check(&self) -> Result<(), Refusal>;
 
@@ -36,6 +41,7 @@ pub(crate) trait Action: Payload {
 pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
     also_suspended: bool,
+    is_way_out: bool,
     guard: fn(&View<'_>, &Caller, &[u8]) -> Result<(), Refusal>,
     run: fn(&mut Scope<'_>, &Caller, &[u8]) -> Result<String, Refusal>,
 }
@@ -45,6 +51,7 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
     ActionKind {
         description: A::ACTION,
         also_suspended: A::ALSO_SUSPENDED,
+        is_way_out: A::IS_WAY_OUT,
         guard: guard::<A>,
         run: run::<A>,
     }
@@ -100,6 +107,10 @@ impl ActionKind {
         if self.also_suspended {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);
+        }
+        if self.is_way_out && view.protocol_version >= consent::SINCE_VERSION {
+            caller.require_role(self.description.signers)?;
+            return caller.require_key_for(self.description, view.time_ms);
         }
         caller.may(self.description, view)
     }

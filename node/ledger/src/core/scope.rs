@@ -320,6 +320,13 @@ impl<'s> Scope<'s> {
         self.write(key, None);
     }
 
+    /// Leaves no trace in the block's changes if there is no such row.
+    pub(crate) fn delete_if_present(&mut self, key: Vec<u8>) {
+        if self.get(&key).is_some() {
+            self.delete(key);
+        }
+    }
+
     fn write(&mut self, key: Vec<u8>, value: Option<Vec<u8>>) {
         self.meter
             .write(key.len() + value.as_ref().map_or(0, Vec::len));

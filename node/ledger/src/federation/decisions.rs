@@ -23,12 +23,13 @@ mod open;
 pub(crate) mod operators;
 pub(crate) mod query;
 mod records;
+mod release;
 mod settle;
 
 use dctrl_proto::v1::{DecisionApprove, DecisionPropose, DecisionWithdraw, FederationPause};
 
 use crate::core::decided;
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, Proposer};
 use crate::core::registry::action;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -44,5 +45,9 @@ pub(crate) static FEATURE: Feature = Feature {
     deadlines: &[&keys::DUE],
     conclude: settle::settle,
     audit: open::audit,
+    proposer: Some(Proposer {
+        guard: actions::propose::prepare,
+        execute: actions::propose::open,
+    }),
     ..Feature::NONE
 };

@@ -22,9 +22,27 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
+use crate::identity::responsibility::quota::Quota;
 
 const CHAINS: &[u8] = b"side-chain/";
 const ANCHORS: &[u8] = b"anchor/";
+
+/// Each costs its nodes a store and some threads.
+const RUNNING_MAX: usize = 8;
+/// With those that are closed, whose folders stay.
+const ALL_MAX: usize = 256;
+
+static RUNNING: Quota = Quota {
+    things: "running side chains",
+    rule: "chain.count",
+    max: RUNNING_MAX as u64,
+    binds_sole_operator: true,
+};
+static FOUNDED: Quota = Quota {
+    things: "running and closed side chains",
+    max: ALL_MAX as u64,
+    ..RUNNING
+};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "chains",

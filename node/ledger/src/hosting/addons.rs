@@ -30,8 +30,19 @@ use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::hosting::files;
 use crate::identity::nodes;
+use crate::identity::responsibility::quota::Quota;
 
 const ADDONS: &[u8] = b"addon/";
+
+/// Each node reads all of them again and again.
+const ALL_MAX: usize = 200;
+
+static QUOTA: Quota = Quota {
+    things: "add-ons",
+    rule: "addon.count",
+    max: ALL_MAX as u64,
+    binds_sole_operator: true,
+};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "addons",
@@ -141,6 +152,7 @@ pub(crate) fn boots_from(state: &dyn StateRead, site_id: &SiteId, digest: &[u8])
 
 fn remove(scope: &mut Scope<'_>, addon: &Addon) {
     scope.delete(key(&addon.site_id, &addon.id));
+    QUOTA.release(scope, &format!("{}/{}", addon.site_id, addon.id));
     scope.emit_record(record(Addon {
         removed: true,
         ..addon.clone()

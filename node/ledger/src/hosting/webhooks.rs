@@ -23,8 +23,19 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::identity::nodes;
+use crate::identity::responsibility::quota::Quota;
 
 const WEBHOOKS: &[u8] = b"webhook/";
+
+/// Each node reads all of them with every block.
+const ALL_MAX: usize = 200;
+
+static QUOTA: Quota = Quota {
+    things: "webhooks",
+    rule: "webhook.count",
+    max: ALL_MAX as u64,
+    binds_sole_operator: true,
+};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "webhooks",

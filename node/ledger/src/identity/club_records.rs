@@ -12,6 +12,7 @@ use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{denied, ensure, not_found, precond};
 use crate::core::tables;
+use crate::identity::responsibility;
 use crate::identity::sites::{self, people, rights};
 
 pub(crate) const CLUBS: &[u8] = b"club/";
@@ -57,7 +58,20 @@ pub(crate) fn memberships(state: &dyn StateRead, site_id: &SiteId) -> Vec<Member
 
 /// The site that manages a member's personal data: their club, or else their home.
 pub(crate) fn site_of(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
-    membership(state, member_id).map_or_else(|_| people::home(state, member_id), |one| one.site_id)
+    let membership = membership(state, member_id)
+        .ok()
+        .filter(|one| !one.released);
+    membership.map_or_else(|| people::home(state, member_id), |one| one.site_id)
+}
+
+/// Refuses to change a membership that a decision has ended.
+pub(crate) fn require_unreleased(membership: &Membership) -> Result<(), Refusal> {
+    ensure(!membership.released, || {
+        precond(
+            "membership.released",
+            "A decision has ended this membership.",
+        )
+    })
 }
 
 /// For what members do for themselves, and the people's staff for others.
@@ -80,10 +94,18 @@ pub(crate) fn zone(state: &dyn StateRead, site_id: &SiteId) -> Zone {
     club.map(|club| club.clocks()).unwrap_or_default()
 }
 
-/// Refuses who is locked for their dues.
-pub(crate) fn require_unlocked(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Refusal> {
-    let is_locked =
-        membership(state, member_id).is_ok_and(|one| one.standing() == Standing::Locked);
+/// Refuses a member whose lock for unpaid dues holds at a location. It holds at the sites of the
+/// club's operator, and wherever there is no site, as at a partner federation.
+pub(crate) fn require_unlocked(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> Result<(), Refusal> {
+    let is_locked = membership(state, member_id).is_ok_and(|one| {
+        let operator_id = || responsibility::for_site(state, &one.site_id);
+        one.standing() == Standing::Locked
+            && responsibility::reaches(state, &operator_id(), site_id)
+    });
     ensure(!is_locked, || {
         denied(
             "member.locked",

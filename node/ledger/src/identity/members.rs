@@ -7,11 +7,13 @@ mod actions {
     pub(super) mod set;
     pub(super) mod suspend;
 }
+mod change;
 mod holding;
 pub(crate) mod keys;
 pub(crate) mod limits;
 pub(crate) mod query;
 pub(crate) mod records;
+pub(crate) mod suspension;
 
 pub(crate) use holding::{KEYS_MAX, all_keys, save};
 
@@ -31,6 +33,7 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
+use crate::identity::responsibility::quota::Quota;
 
 pub(crate) use actions::set::check_member;
 
@@ -54,6 +57,14 @@ pub(crate) static FEATURE: Feature = Feature {
     }],
     derived: &[Derived::Index(&OPERATORS)],
     ..Feature::NONE
+};
+
+/// Only those with a key count, since only they can sign. One who leaves frees their place.
+pub(crate) static QUOTA: Quota = Quota {
+    things: "members",
+    rule: "member.quota",
+    max: 20_000,
+    binds_sole_operator: false,
 };
 
 /// The operators who may act, in one group without a name.
@@ -84,6 +95,10 @@ pub(crate) fn is_operator(member: &Member) -> bool {
 /// The operators who may act, by id.
 pub(crate) fn operators(state: &dyn StateRead) -> Vec<Member> {
     OPERATORS.rows(state, "")
+}
+
+pub(crate) fn has_several_operators(state: &dyn StateRead) -> bool {
+    OPERATORS.first::<Member>(state, "", 2).len() > 1
 }
 
 fn check(genesis: &Genesis, problems: &mut Problems) {

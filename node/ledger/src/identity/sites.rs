@@ -31,6 +31,7 @@ use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
+use crate::identity::responsibility::quota::Quota;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "sites",
@@ -49,6 +50,13 @@ pub(crate) static FEATURE: Feature = Feature {
     grants_permission: rights::has_somewhere,
     watched: &[keys::SITES, keys::MEMBERSHIPS],
     ..Feature::NONE
+};
+
+static QUOTA: Quota = Quota {
+    things: "sites",
+    rule: "site.quota",
+    max: 1_000,
+    binds_sole_operator: false,
 };
 
 /// Sites by the site that they are directly below.
@@ -87,6 +95,11 @@ pub(crate) fn lineage<'s>(
     id: &SiteId,
 ) -> impl Iterator<Item = Site> + use<'s> {
     std::iter::successors(find(state, id), |site| find(state, &site.parent))
+}
+
+/// Whether a site is `above`, or below it.
+pub(crate) fn is_within(state: &dyn StateRead, id: &SiteId, above: &SiteId) -> bool {
+    lineage(state, id).any(|site| site.id == above)
 }
 
 /// The ids of the machines that stand at a site.
@@ -144,7 +157,7 @@ fn found(scope: &mut Scope<'_>, genesis: &Genesis) {
 /// A site and all sites below it, by id.
 pub(crate) fn subtree(state: &dyn StateRead, id: &SiteId) -> Vec<Site> {
     if !BY_PARENT.is_complete(state) {
-        let is_below = |site: &Site| lineage(state, &site.id).any(|one| one.id == id);
+        let is_below = |site: &Site| is_within(state, &site.id, id);
         return all(state).filter(is_below).collect();
     }
     let (mut found, mut next) = (Vec::new(), Vec::from_iter(find(state, id)));
@@ -159,7 +172,7 @@ pub(crate) fn subtree(state: &dyn StateRead, id: &SiteId) -> Vec<Site> {
 /// The machines at a site and below it, by id.
 pub(crate) fn machines_below(state: &dyn StateRead, id: &SiteId) -> Vec<Machine> {
     if !machine_records::BY_SITE.is_complete(state) {
-        let is_there = |one: &Machine| lineage(state, &one.site).any(|site| site.id == id);
+        let is_there = |one: &Machine| is_within(state, &one.site, id);
         let all = tables::rows(state, machine_records::MACHINES);
         return all.filter(is_there).collect();
     }

@@ -15,6 +15,7 @@ use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
+use crate::money::debts;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "books",
@@ -83,6 +84,13 @@ pub(crate) const PAYOUTS: &str = "expense:payouts";
 pub(crate) const FEES: &str = "expense:network-fees";
 /// Spent from the wallet by a transaction that nobody ordered.
 pub(crate) const UNEXPLAINED: &str = "expense:unexplained";
+
+/// Whether an account holds what the federation owes a member, a guest or a site.
+pub(crate) fn is_owed_to_people(name: &str) -> bool {
+    name.starts_with(LIABILITIES)
+        && !name.starts_with(RESERVED)
+        && !name.starts_with(PARTNER_LIABILITIES)
+}
 
 /// Reserved for a payout and its fee.
 pub(crate) fn payout(id: &str) -> String {
@@ -171,8 +179,10 @@ pub(crate) fn post(
     if postings.is_empty() {
         return;
     }
+    let mut before = Vec::with_capacity(postings.len());
     for posting in &postings {
         let mut account = account(scope, &posting.account);
+        before.push(account.balance_sats);
         account.balance_sats += posting.amount_sats;
         let key = keys::account(&posting.account);
         if account.balance_sats == SignedSats::ZERO {
@@ -191,4 +201,5 @@ pub(crate) fn post(
         postings,
     };
     scope.put(keys::journal(number), &entry);
+    debts::follow::booked(scope, &entry, &before);
 }

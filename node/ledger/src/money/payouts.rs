@@ -35,7 +35,7 @@ mod build;
 mod child;
 mod coins;
 mod conflict;
-mod cover;
+pub(crate) mod cover;
 mod decide;
 mod expiry;
 mod fees;

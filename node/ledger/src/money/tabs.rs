@@ -2,7 +2,7 @@
 
 mod actions {
     pub(super) mod cash;
-    pub(super) mod limit;
+    pub(crate) mod limit;
     pub(super) mod request_cash;
     pub(super) mod request_refund;
     pub(super) mod top_up;
@@ -16,6 +16,8 @@ pub(crate) mod prepaid_balance;
 pub(crate) mod query;
 pub(crate) mod records;
 pub(crate) mod refunds;
+
+pub(crate) use actions::limit;
 
 use dctrl_proto::v1::{
     MemberId, RefundRequest, RefundWithdraw, Refusal, Sats, Tab, TabCash, TabLimit, TabRequestCash,

@@ -11,7 +11,8 @@
 //! A top-up has no machine: it begins at `AwaitsNode`, and is claimed as soon as it is held.
 //!
 //! Nobody can check what a node says of its channels. So its word makes nothing but a debt of
-//! its own operator ([`debt`]), within a limit that the operators have decided ([`takers`]).
+//! its own operator ([`debt`]), within a limit that the operators have decided ([`takers`]), and
+//! within the operator's limit for all debts (`money::debts`).
 
 mod actions {
     pub(super) mod dismiss;
@@ -62,5 +63,7 @@ pub(crate) static FEATURE: Feature = Feature {
     realign: takers::realign,
     audit: audit::full,
     share_accrued: debt::set_off,
+    migrations: &[&takers::DECIDED_LIMITS],
+    debt_settled: takers::refresh,
     ..Feature::NONE
 };

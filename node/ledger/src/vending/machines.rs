@@ -9,6 +9,7 @@ mod actions {
     pub(super) mod set;
 }
 pub(crate) mod keys;
+pub(crate) mod moves;
 pub(crate) mod query;
 pub(crate) mod records;
 pub(crate) mod sellable;

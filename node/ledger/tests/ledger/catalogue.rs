@@ -270,6 +270,7 @@ fn a_node_that_lies_about_the_price_cannot_move_it_out_of_the_honest_range() {
 
 fn member(id: &str, seed: u8, roles: &[&str]) -> MemberSet {
     MemberSet {
+        home_site_id: "".into(),
         member: Some(Member {
             id: id.into(),
             name: "Someone".into(),

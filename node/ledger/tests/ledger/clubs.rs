@@ -111,7 +111,7 @@ impl Federation {
     }
 
     /// The chain has been well for some hours on that day's afternoon.
-    fn live_to(&mut self, day: &str) {
+    pub(crate) fn live_to(&mut self, day: &str) {
         self.sleep_to(day, 11);
         for _ in 0..3 {
             self.tip(u32::try_from(self.height).unwrap());

@@ -85,6 +85,7 @@ fn name(event: &Event) -> Option<String> {
         Event::Guest(it) => it.member_id.into(),
         Event::Call(it) => format!("{}/{}", it.partner_id, it.number),
         Event::SideChain(it) => it.name,
+        Event::Offer(it) => format!("{}/{}/{}", it.member_id, it.site_id, it.id),
         Event::Proposal(it) => hex::encode(it.proposal?.digest),
         Event::Tab(it) => it.tab?.tab?.member_id.into(),
         Event::TopUp(it) => it.top_up?.address_index.to_string(),
@@ -161,6 +162,7 @@ fn emitted(mut event: Event) -> Option<Event> {
         Event::Shipment(it) if it.lots.is_empty() => return None,
         Event::Promise(it) if it.state() == dctrl_proto::v1::PromiseState::Gone => return None,
         Event::Site(it) if it.removed => return None,
+        Event::Offer(it) if it.ended => return None,
         Event::Role(it) if it.member.as_ref()?.roles.is_empty() => return None,
         // Says to people what has just happened.
         Event::Decision(it) => it.detail.clear(),

@@ -113,6 +113,7 @@ fn one_operator_takes_over_nobodys_account() {
     };
     for changed in [alice, otto, oda, carol, stefan, puppet] {
         let set = MemberSet {
+            home_site_id: "".into(),
             member: Some(changed),
         };
         assert_eq!(rule(federation.submit(OPERATOR, &set)), "member.together");
@@ -120,8 +121,7 @@ fn one_operator_takes_over_nobodys_account() {
     // What concerns the own site is one operator's business as before.
     let mut stefan = member(&federation, "stefan");
     stefan.set_status(MemberStatus::Suspended);
-    let member = Some(stefan);
-    federation.submit(OPERATOR, &MemberSet { member }).unwrap();
+    federation.set_member(stefan);
 }
 
 #[test]
@@ -293,6 +293,7 @@ fn a_lost_key_is_recovered_a_day_later_and_nothing_leaves_the_tab_meanwhile() {
     let mut alice = member(&federation, "alice");
     alice.set_status(MemberStatus::Suspended);
     let suspended = MemberSet {
+        home_site_id: "".into(),
         member: Some(alice.clone()),
     };
     federation.submit(OPERATOR, &suspended).unwrap();
@@ -308,6 +309,7 @@ fn a_lost_key_is_recovered_a_day_later_and_nothing_leaves_the_tab_meanwhile() {
         .submit(
             OTTO,
             &MemberSet {
+                home_site_id: "".into(),
                 member: member_back,
             },
         )

@@ -211,6 +211,7 @@ fn roles_are_asked_for_on_every_action() {
         assert_eq!(refusal.rule, "action.role");
     }
     let member = MemberSet {
+        home_site_id: "".into(),
         member: Some(Member::default()),
     };
     let refusal = federation.submit(ALICE, &member).unwrap_err();
@@ -223,8 +224,7 @@ fn a_suspended_member_buys_nothing() {
     let page = query::members(&federation.state, &Reader::Officer, 0, "");
     let mut alice = page.rows.into_iter().find(|one| one.id == "alice").unwrap();
     alice.set_status(MemberStatus::Suspended);
-    let member = Some(alice);
-    federation.submit(OPERATOR, &MemberSet { member }).unwrap();
+    federation.set_member(alice);
     let refusal = federation.try_quote("A1").unwrap_err();
     assert_eq!(refusal.rule, "member.status");
     let for_alice = federation.submit(OPERATOR, &quote()).unwrap_err();

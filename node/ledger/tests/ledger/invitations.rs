@@ -88,7 +88,7 @@ fn each_end_has_its_own_refusal() {
     });
     assert_eq!(accept(&mut federation, "emil", EMIL), "invitation.other");
     grant(&mut federation, OPERATOR, "hall", "alice", &["operator"]);
-    grant(&mut federation, ALICE, "hall", "olga", &["member"]);
+    grant(&mut federation, OPERATOR, "hall", "olga", &["member"]);
     assert_eq!(accept(&mut federation, "eva", EVA), "invitation.maker");
     federation.wait(50_000);
     assert_eq!(accept(&mut federation, "eva", EVA), "invitation.expired");

@@ -36,7 +36,7 @@ fn hash(id: &str) -> [u8; 32] {
 }
 
 /// With a timestamp and a signature of zeros.
-fn bolt11(prefix: &str, hashes: &[[u8; 32]]) -> String {
+pub(crate) fn bolt11(prefix: &str, hashes: &[[u8; 32]]) -> String {
     let mut data = vec![Fe32::Q; 7];
     for hash in hashes {
         data.extend([Fe32::P, Fe32::P, Fe32::_5]);

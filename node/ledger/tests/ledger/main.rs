@@ -26,6 +26,7 @@ mod genesis;
 mod grid;
 mod held;
 mod inbox;
+mod insiders;
 mod inventory;
 mod invitations;
 mod lightning;

@@ -4,8 +4,8 @@ use dctrl_ledger::query;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{
-    MemberSet, NodeApprove, NodeChange, NodeLeave, NodeReincarnate, NodeUpdate, ProposalState,
-    RefusalCode, SignedAction, TimeTick,
+    NodeApprove, NodeChange, NodeLeave, NodeReincarnate, NodeUpdate, ProposalState, RefusalCode,
+    SignedAction, TimeTick,
 };
 
 use crate::common::nodes::{
@@ -370,8 +370,7 @@ fn a_key_that_is_taken_while_the_proposal_waits_makes_it_void() {
     let mut bob = query::member(&federation.state, &"alice".into()).unwrap();
     bob.id = "bob".into();
     bob.key = Key::new(ECHO).public();
-    let member = Some(bob);
-    federation.submit(OPERATOR, &MemberSet { member }).unwrap();
+    federation.set_member(bob);
     assert_eq!(fates(&federation).last(), Some(&ProposalState::Void));
     assert_eq!(rule(federation.approve(CHARLIE, &digest)), "node.proposal");
     assert_eq!(federation.roster().number, 0);

@@ -96,7 +96,10 @@ fn busy() -> (Federation, Vend, Vend) {
         status: MemberStatus::Active.into(),
         keys: Vec::new(),
     };
-    let member = MemberSet { member: Some(bob) };
+    let member = MemberSet {
+        home_site_id: "".into(),
+        member: Some(bob),
+    };
     federation.submit(OPERATOR, &member).unwrap();
     cash(&mut federation, "alice", 2000).unwrap();
     let refund = RefundRequest {

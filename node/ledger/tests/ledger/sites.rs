@@ -49,6 +49,7 @@ pub(crate) fn two_sites() -> Federation {
     federation
 }
 
+/// Sets roles, with the member's consent if that takes it.
 pub(crate) fn grant(
     federation: &mut Federation,
     by: u8,
@@ -56,11 +57,10 @@ pub(crate) fn grant(
     member: &str,
     roles: &[&str],
 ) -> String {
-    federation.says(
-        by,
-        "site.grant",
-        &json!({"site_id": site, "member_id": member, "roles": roles}),
-    )
+    let json = json!({"site_id": site, "member_id": member, "roles": roles});
+    let rule = federation.says(by, "site.grant", &json);
+    federation.accept_offers();
+    rule
 }
 
 /// Both operators want it.

@@ -289,6 +289,7 @@ fn a_transfer_moves_what_is_there_and_nothing_else() {
         );
     }
     let bob = MemberSet {
+        home_site_id: "".into(),
         member: Some(Member {
             id: "bob".into(),
             name: "Bob".into(),
@@ -418,13 +419,13 @@ fn a_suspended_member_spends_nothing() {
     let mut alice = query::member(&federation.state, &"alice".into()).unwrap();
     alice.set_status(MemberStatus::Suspended);
     let set = MemberSet {
+        home_site_id: "".into(),
         member: Some(alice),
     };
     federation.submit(OPERATOR, &set).unwrap();
     let expected = refused(RefusalCode::Denied, "member.status");
     assert_eq!(rule(buy(&mut federation)), expected);
     assert_eq!(rule(transfer(&mut federation, "olga", 1)), expected);
-    assert_eq!(rule(federation.submit(ALICE, &TabTopUp {})), expected);
 }
 
 #[test]

@@ -1,13 +1,9 @@
 //! A federation that upgrades from protocol version 0 in the middle of its business.
 
-use dctrl_ledger::query;
-use dctrl_proto::action::body;
-use dctrl_proto::protocol_version::approval;
-use dctrl_proto::v1::{NodeUpgrade, Outcome, PayoutState, Share, SiteShares, VendState};
-use prost::Message;
+use dctrl_proto::v1::{Outcome, PayoutState, Share, SiteShares, VendState};
 
+use crate::common::Federation;
 use crate::common::payouts::{newest, stranger, with_payouts};
-use crate::common::{Federation, NODES};
 use crate::tabs::cash;
 
 #[test]
@@ -34,10 +30,7 @@ fn sales_payouts_and_shares_carry_on_across_the_upgrade_to_version_1() {
     let payout = all.approved(&[20_000]);
     all.signed_by(&payout, &[0]);
 
-    let upgrade = NodeUpgrade { rules: 1 };
-    let body = body(&all.cluster, approval(1), all.now_ms + 60_000, &upgrade);
-    all.block(&NODES.map(|node| all.sign(node, body.encode_to_vec())));
-    assert_eq!(query::meta(&all.state).rules, 1);
+    all.upgrade_to(1);
 
     all.finish(&paid, Outcome::Dispensed);
     assert_eq!(all.balance("liability:share:stefan"), -1_200);

@@ -31,7 +31,7 @@ pub(crate) async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
                     @if open > 0 {
                         a class="act" id="dues" href="/me/dues" { "Pay " (dues::amount(&reply.club.unwrap_or_default(), open)) }
                     } @else if has_clubs {
-                        a class="act second" id="dues" href="/me/dues" { @if view.membership.is_some() { "My dues" } @else { "Join a club" } }
+                        a class="act second" id="dues" href="/me/dues" { @if view.membership.as_ref().is_some_and(|it| !it.released) { "My dues" } @else { "Join a club" } }
                     }
                     a class="act third" id="my-details" href="/me/details" { "My details" }
                 }

@@ -53,6 +53,8 @@ pub(crate) struct CurrentUser {
     credentials: MetadataMap,
     /// A form redirected here, so the page confirms that it worked.
     is_done: bool,
+    /// The last action has only made an offer or a proposal.
+    is_pending: bool,
 }
 
 impl FromRequestParts<Arc<AppState>> for Visitor {
@@ -86,6 +88,7 @@ impl FromRequestParts<Arc<AppState>> for Visitor {
                     session,
                     credentials,
                     is_done: parts.uri.query() == Some("done"),
+                    is_pending: parts.uri.query() == Some("pending"),
                 }))
             }
             None if session.is_some() => Self::Anonymous,
@@ -116,6 +119,12 @@ impl CurrentUser {
     pub(crate) fn page(&self, title: &str, main: &Markup) -> Response {
         let main = &html! {
             @if self.is_done { p class="mark take" role="status" id="done" { "That is done." } }
+            @if self.is_pending {
+                p class="mark seen" role="status" id="pending" {
+                    "That needs the consent of the member, or of the other operators. They have "
+                    "been asked, and it takes effect when they agree."
+                }
+            }
             (main)
         };
         match self.session {

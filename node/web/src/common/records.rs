@@ -1,9 +1,9 @@
 //! The records that a page has loaded, sorted by type.
 
 use dctrl_proto::v1::{
-    Addon, Club, FederationRules, IssuedInvitation, LightningInvoice, LightningNode, OpenDecision,
-    Partner, PartnerVisit, Program, Reciprocal, Release, SiteFile, SiteId, SiteMember,
-    bus_body::Event,
+    Addon, Club, FederationRules, IssuedInvitation, LightningInvoice, LightningNode, Offer,
+    OpenDecision, Partner, PartnerVisit, Program, Reciprocal, Release, SiteFile, SiteId,
+    SiteMember, bus_body::Event,
 };
 
 /// The records of some topics.
@@ -14,6 +14,7 @@ pub(crate) struct Records {
     pub(crate) sites: Vec<dctrl_proto::v1::Site>,
     pub(crate) roles: Vec<SiteMember>,
     pub(crate) invitations: Vec<IssuedInvitation>,
+    pub(crate) offers: Vec<Offer>,
     pub(crate) lightning: Vec<LightningNode>,
     pub(crate) invoices: Vec<LightningInvoice>,
     pub(crate) clubs: Vec<Club>,
@@ -36,6 +37,7 @@ impl Records {
             Event::Invitation(it) => self.invitations.extend(it.invitation),
             Event::LightningNode(it) => self.lightning.extend(it.node),
             Event::Invoice(it) => self.invoices.extend(it.invoice),
+            Event::Offer(it) => self.offers.push(it),
             Event::Club(it) => self.clubs.push(it),
             Event::Program(it) => self.programs.push(it),
             Event::Addon(it) => self.addons.push(it),

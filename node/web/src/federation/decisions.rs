@@ -10,7 +10,7 @@ use serde_json::json;
 use crate::common::{current_user::CurrentUser, time};
 
 /// For how many days a proposal from this page can be approved.
-const PROPOSAL_DAYS: u64 = 7;
+pub(crate) const PROPOSAL_DAYS: u64 = 7;
 
 pub(crate) fn paused(
     pause: &FederationPaused,
@@ -64,6 +64,27 @@ pub(crate) fn decision(open: &OpenDecision, user: &CurrentUser, rules: &Federati
                     @else { (form::button("decision.approve", &body, "Approve")) }
                 }
             }
+        }
+    }
+}
+
+/// The form that proposes to free a member from a site.
+pub(crate) fn release() -> Markup {
+    let body = json!({"decision": {"expires_at_ms": time::in_days(PROPOSAL_DAYS)}});
+    html! {
+        details {
+            summary { "Release a member from a site" }
+            p class="quiet" {
+                "Their roles, suspension and membership there end, and open invoices are waived. "
+                "More than half of the operators have to approve."
+            }
+            (form::signed("decision.propose", &body, &html! {
+                (form::id("Member id", "decision.kind.release.member_id"))
+                (form::id("Site id", "decision.kind.release.site_id"))
+                (form::note("Id of their new home, if any", "decision.kind.release.home_site_id"))
+                (form::text("Why", "decision.reason"))
+                div class="acts" { button class="act second" id="propose-release" { "Propose" } }
+            }))
         }
     }
 }

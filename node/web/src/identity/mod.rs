@@ -2,6 +2,7 @@
 
 mod join;
 pub(crate) mod keys;
+pub(crate) mod offers;
 pub(crate) mod pairing;
 pub(crate) mod personal_data;
 pub(crate) mod recovery;

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use axum::{Extension, extract::State, http::Uri, response::Response};
 use dctrl_auth::fresh_request_id;
 use dctrl_host::clock::now_ms;
+use dctrl_proto::consent::Pending;
 use dctrl_proto::{
     action::{self, Description, REQUEST_ID_BYTES},
     v1::{Refusal, RefusalCode},
@@ -108,9 +109,13 @@ pub(crate) async fn submit(
         }
         signed => signed.map_err(|refusal| ErrorPage::before_payment(refusal, here))?,
     };
-    site.submit(signed)
+    let subject = site
+        .submit(signed)
         .await
         .map_err(|refusal| ErrorPage::after_action(refusal, here))?;
+    if Pending::of(&subject).is_some() {
+        return Ok(redirect(&format!("{}?pending", uri.path())));
+    }
     let then = Some(posted.text(form::THEN))
         .filter(|then| ["/me", "/desk"].iter().any(|own| then.starts_with(own)));
     Ok(redirect(then.unwrap_or(here)))

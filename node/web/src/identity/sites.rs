@@ -17,6 +17,7 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use super::join::granted_role;
+use super::offers;
 use crate::{
     admin::{navigation, require_admin},
     common::{
@@ -33,7 +34,7 @@ const LISTED_MAX: usize = 100;
 /// `GET /desk/people`
 pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     require_admin(&user)?;
-    let mut records = user.records_with_sites(&["invitation"]).await?;
+    let mut records = user.records_with_sites(&["invitation", "offer"]).await?;
     let listed = user
         .sites(InvitationMake::ACTION.permission)
         .map(|id| format!("{id}/"))
@@ -160,6 +161,7 @@ fn invitations(site_id: &SiteId, roles: &[(&str, &str)], records: &Records) -> M
     };
     html! {
         ul class="rows" {
+            (offers::waiting(records.offers.iter().filter(|one| one.site_id == site_id)))
             @for issued in &records.invitations {
                 @if let Some(it) = open(issued) {
                     li {

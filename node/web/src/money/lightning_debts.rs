@@ -25,7 +25,8 @@ pub(crate) fn losses(
     }
 }
 
-pub(crate) fn debts(user: &CurrentUser, records: &Records) -> Markup {
+/// `with_form` is for a page without the section about all debts.
+pub(crate) fn debts(user: &CurrentUser, records: &Records, with_form: bool) -> Markup {
     let owes = records
         .lightning
         .iter()
@@ -35,7 +36,7 @@ pub(crate) fn debts(user: &CurrentUser, records: &Records) -> Markup {
             section id="lightning" {
                 h2 { "Lightning" }
                 @for node in &records.lightning { p { (lightning::node(node)) } }
-                @if owes {
+                @if owes && with_form {
                     details {
                         summary { "Pay what you owe from your tab" }
                         (form::signed("lightning.settle", &json!({}), &html! {

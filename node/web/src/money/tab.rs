@@ -31,6 +31,12 @@ pub(crate) async fn section(user: &CurrentUser, is_guest: bool) -> Result<Markup
         section {
             h2 { "My tab" }
             p class="sum" id="balance" { (balance(&view)) }
+            @if reply.unbacked_sats > Sats::ZERO {
+                p class="quiet" {
+                    (money::sats(reply.unbacked_sats)) " of this is still with an operator. You can "
+                    "spend it, but a refund in bitcoin may have to wait."
+                }
+            }
             @if view.debt_sats > Sats::ZERO {
                 p class="fault" {
                     "You owe " (money::sats(view.debt_sats)) " for a payment that vanished. Until "

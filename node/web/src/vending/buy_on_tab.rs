@@ -79,6 +79,7 @@ pub(crate) fn on_tab(slot: &Slot, good: &Good, member_id: &MemberId) -> Markup {
         "slot": slot.slot,
         "member_id": member_id,
         "from_tab": true,
+        "price_sats_max": good.sats_max,
     });
     let id = format!("tab-{}-{}", slot.machine_id, slot.slot);
     let button = html! { button class="good" id=(id) { (goods::inside(good)) } };

@@ -3,6 +3,7 @@
 //! Keep the two in step. The journeys test the script itself.
 
 use dctrl_auth::Identity;
+use dctrl_proto::consent::Pending;
 use serde_json::{Value, json};
 
 use super::Form;
@@ -44,7 +45,15 @@ pub(super) fn submit(
     } else {
         return None;
     };
+    let is_pending = || {
+        let reply: Value = serde_json::from_str(&response.body).unwrap_or_default();
+        reply["receipt"]["subject"]
+            .as_str()
+            .and_then(Pending::of)
+            .is_some()
+    };
     Some(match response.status {
+        200..300 if is_pending() => Ok("?pending".to_owned()),
         200..300 => Ok(form.value("_then").to_owned()),
         _ => Err(response.field("detail")),
     })

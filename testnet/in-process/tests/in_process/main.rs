@@ -14,6 +14,7 @@ mod doors;
 mod hosting;
 mod hosting_access;
 mod members;
+mod operators;
 mod partners;
 mod redaction;
 mod rest;

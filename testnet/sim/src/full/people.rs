@@ -323,7 +323,14 @@ impl World {
             keys: Vec::new(),
         };
         let member = Some(member);
-        if self.hand_in(&operator, &MemberSet { member }) && status == MemberStatus::Suspended {
+        if self.hand_in(
+            &operator,
+            &MemberSet {
+                home_site_id: "".into(),
+                member,
+            },
+        ) && status == MemberStatus::Suspended
+        {
             self.seen.hit("members_suspended");
         }
     }

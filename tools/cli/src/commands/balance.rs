@@ -56,6 +56,7 @@ mod tests {
                 account("income:vends", SignedSats(-1500)),
             ],
             sum_sats: SignedSats::ZERO,
+            cover: None,
         };
         let expected = "\
 ACCOUNT           SATS

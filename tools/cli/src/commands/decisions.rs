@@ -8,6 +8,8 @@ mod words;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
+use dctrl_proto::consent::SINCE_VERSION;
+use dctrl_proto::v1::{DebtLimit, MemberRelease};
 use dctrl_proto::{
     genesis::cluster_id,
     proposal::decision_id,
@@ -125,6 +127,32 @@ pub enum DecisionsCommand {
         #[command(flatten)]
         propose: ProposeArgs,
     },
+    /// Propose how much an operator may owe for cash, Lightning and credit together
+    ProposeLimit {
+        /// The operator [default: the federation's staff, who share one limit]
+        operator: Option<MemberId>,
+        /// The most that they may owe
+        #[arg(long, value_name = "SATS", value_parser = dctrl_ui::parse::sats)]
+        limit: Sats,
+        /// How to propose.
+        #[command(flatten)]
+        propose: ProposeArgs,
+    },
+    /// Propose to undo what a site has done to a member: their roles, suspension and membership
+    /// there end, and open invoices are waived
+    ProposeRelease {
+        /// The member's id
+        id: MemberId,
+        /// The site that they are released from
+        #[arg(long, value_name = "SITE")]
+        from: SiteId,
+        /// Their home from then on
+        #[arg(long, value_name = "SITE")]
+        home: Option<SiteId>,
+        /// How to propose.
+        #[command(flatten)]
+        propose: ProposeArgs,
+    },
     /// Propose that what was paused goes on
     ProposeResume {
         /// What was paused
@@ -227,6 +255,30 @@ pub async fn run(context: &mut Context, command: DecisionsCommand) -> Result<(),
         } => {
             let change = product.change(context).await?;
             propose(context, Kind::Product(change), 0, args).await
+        }
+        DecisionsCommand::ProposeLimit {
+            operator,
+            limit,
+            propose: args,
+        } => {
+            let limit = DebtLimit {
+                operator_id: operator.unwrap_or_default(),
+                sats_max: limit,
+            };
+            propose(context, Kind::DebtLimit(limit), 0, args).await
+        }
+        DecisionsCommand::ProposeRelease {
+            id,
+            from,
+            home,
+            propose: args,
+        } => {
+            let release = MemberRelease {
+                member_id: id,
+                site_id: from,
+                home_site_id: home.unwrap_or_default(),
+            };
+            propose(context, Kind::Release(release), 0, args).await
         }
         DecisionsCommand::Approve(args) => approve(context, args).await,
         DecisionsCommand::Withdraw(args) => {
@@ -373,6 +425,17 @@ pub(super) async fn propose(
     rules_since_height: u64,
     args: ProposeArgs,
 ) -> Result<(), Failure> {
+    let is_new = match &kind {
+        Kind::DebtLimit(_) | Kind::Release(_) => true,
+        Kind::Policy(policy) => policy.money.iter().any(|it| it.debt_sats_max.is_some()),
+        Kind::Payouts(rules) => rules.allow_uncovered,
+        _ => false,
+    };
+    if is_new {
+        context
+            .require_version(SINCE_VERSION, "this decision")
+            .await?;
+    }
     let (submit, made_at_ms) = args.submit.pinned();
     let decision = Decision {
         kind: Some(kind),

@@ -9,7 +9,11 @@ use dctrl_proto::{
         PayoutState, SlotRestock, Vend, VendResolve,
     },
 };
-use dctrl_ui::terminal::{table::printable, text::sats};
+use dctrl_ui::features::{cover, offer};
+use dctrl_ui::terminal::{
+    table::printable,
+    text::{plain, sats},
+};
 use serde::Serialize;
 
 use super::{club, decisions, sites};
@@ -44,12 +48,14 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
         .map(|answer| answer.reply)
         .filter(|it| it.member.is_some());
     if caller.as_ref().is_none_or(CallerReply::is_officer) {
+        needs.extend(of_cover(context).await?);
         needs.extend(payouts(context).await?);
         needs.extend(of_federation(context).await?);
     }
     needs.extend(machines(context, caller.as_ref()).await?);
     needs.extend(losses(context).await?);
     if let Some(caller) = &caller {
+        needs.extend(offers(context, caller).await?);
         needs.extend(contracts(context, caller).await?);
         needs.extend(of_programs(context, caller).await?);
     }
@@ -81,6 +87,32 @@ async fn alerts(context: &Context) -> Result<Vec<Need>, Failure> {
         .await?
         .reply;
     Ok(status.alerts.into_iter().map(|one| need(one, "")).collect())
+}
+
+/// A gap in the cover, debts near their limit, or that the protocol version checks neither.
+async fn of_cover(context: &Context) -> Result<Vec<Need>, Failure> {
+    if let Some(it) = super::debts::load(context).await? {
+        let alerts = cover::alerts(&it).into_iter();
+        return Ok(alerts
+            .map(|what| need(plain(&what), "dctrl debts list"))
+            .collect());
+    }
+    let warning = cover::unprotected(context.protocol_version().await?);
+    Ok(vec![need(warning, "dctrl nodes upgrade")])
+}
+
+async fn offers(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {
+    let mut open = super::offers::all(context).await?;
+    open.retain(|one| !one.accepted && caller.member.iter().any(|it| it.id == one.member_id));
+    let needs = open.iter().map(|one| {
+        let what = format!(
+            "{} asks for your consent: {}",
+            one.offered_by,
+            plain(&offer::terms(one))
+        );
+        need(what, format!("dctrl offers accept|decline {}", one.id))
+    });
+    Ok(needs.collect())
 }
 
 async fn of_clubs(context: &Context, caller: &CallerReply) -> Result<Vec<Need>, Failure> {

@@ -5,7 +5,10 @@ mod import;
 mod records;
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_proto::v1::{Member, MemberId, MemberList, MemberSet, MemberStatus, MemberSuspend};
+use dctrl_proto::consent::SINCE_VERSION;
+use dctrl_proto::v1::{
+    Member, MemberId, MemberList, MemberSet, MemberStatus, MemberSuspend, SiteId,
+};
 use dctrl_ui::terminal::{
     table::Table,
     text::{or_dash, short, words},
@@ -52,6 +55,9 @@ pub enum MembersCommand {
         /// Whether the member may act
         #[arg(long, value_enum)]
         status: Option<StatusArg>,
+        /// The home of a new member [default: your first own site]
+        #[arg(long, value_name = "SITE")]
+        home: Option<SiteId>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -123,8 +129,12 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
             public_key,
             role,
             status,
+            home,
             submit,
         } => {
+            if home.is_some() {
+                context.require_version(SINCE_VERSION, "--home").await?;
+            }
             let known = find_row!(context.nodes, list_members, members, |one| one.id == id);
             if known.as_ref().is_some_and(|one| one.key.is_empty()) {
                 let message =
@@ -151,6 +161,7 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
                 &submit,
                 &MemberSet {
                     member: Some(member),
+                    home_site_id: home.unwrap_or_default(),
                 },
             )
             .await

@@ -210,9 +210,16 @@ fn describe(reply: &TabReply) -> String {
         Some(most) => sats(most),
         None => "as the site allows".to_owned(),
     };
+    let unbacked = match reply.unbacked_sats {
+        Sats::ZERO => String::new(),
+        part => format!(
+            "{} of the balance is still with an operator. It can be spent, but a refund in bitcoin may have to wait.\n",
+            sats(part)
+        ),
+    };
     format!(
         "member       {}\nbalance      {}\nowed         {}\ncredit limit {}\ncan spend    {}\n\
-         unconfirmed  {zero_conf}\ntop-up       {}\nat height {}\n",
+         unconfirmed  {zero_conf}\ntop-up       {}\n{unbacked}at height {}\n",
         tab.member_id,
         signed_sats(view.balance_sats),
         sats(view.debt_sats),
@@ -256,6 +263,7 @@ mod tests {
             height: 7,
             lightning_sats_max: Sats::ZERO,
             invoice: None,
+            unbacked_sats: Sats::ZERO,
             tab: Some(TabView {
                 tab: Some(Tab {
                     member_id: "alice".into(),

@@ -3,6 +3,7 @@
 use std::ops::ControlFlow;
 
 use clap::{Subcommand, ValueEnum};
+use dctrl_proto::consent::SINCE_VERSION;
 use dctrl_proto::v1::{
     GetVendRequest, MachineId, MemberId, Sats, Vend, VendQuote, VendReply, VendResolve, VendState,
 };
@@ -66,6 +67,9 @@ pub enum VendCommand {
         /// The member who signs, whose tab pays
         #[arg(long, value_name = "ID")]
         tab: MemberId,
+        /// Buy nothing if it costs more than this
+        #[arg(long, value_name = "SATS", value_parser = dctrl_ui::parse::sats)]
+        max_price: Option<dctrl_proto::v1::Sats>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -127,8 +131,8 @@ pub async fn run(context: &mut Context, command: VendCommand) -> Result<(), Fail
                 machine_id: machine,
                 slot,
                 member_id: member,
-                from_tab: false,
                 claim_key: claim_key.map_or(Vec::new(), |key| key.public()),
+                ..VendQuote::default()
             };
             ask(context, &args, &payload, code, qr).await
         }
@@ -136,14 +140,20 @@ pub async fn run(context: &mut Context, command: VendCommand) -> Result<(), Fail
             machine,
             slot,
             tab,
+            max_price,
             submit,
         } => {
+            if max_price.is_some() {
+                let flag = "--max-price";
+                context.require_version(SINCE_VERSION, flag).await?;
+            }
             let payload = VendQuote {
                 machine_id: machine,
                 slot,
                 member_id: tab,
                 from_tab: true,
                 claim_key: Vec::new(),
+                price_sats_max: max_price.unwrap_or_default(),
             };
             submit_and_show(context, &submit, &payload).await
         }

@@ -42,6 +42,7 @@ async fn with_members() -> (TestNode, Identity, Identity) {
             keys: Vec::new(),
         };
         node.take(&MemberSet {
+            home_site_id: "".into(),
             member: Some(member),
         });
         identity

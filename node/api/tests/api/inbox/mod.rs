@@ -59,6 +59,7 @@ fn a_month(node: &TestNode) {
             fresh_request_id(),
             time_ms + 60_000,
             &MemberSet {
+                home_site_id: "".into(),
                 member: Some(member),
             },
         ));

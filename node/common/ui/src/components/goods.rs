@@ -1,6 +1,7 @@
 //! The list of products that a machine offers.
 
-use dctrl_proto::v1::{Product, Rate};
+use dctrl_proto::v1::product::Price;
+use dctrl_proto::v1::{Product, Rate, Sats};
 use maud::{Markup, html};
 
 use crate::{components::pictures, format::money};
@@ -20,6 +21,8 @@ pub struct Good {
     pub picture: String,
     /// Why it cannot be bought now; empty if it can.
     pub missing: String,
+    /// The most that somebody who has seen this price expects to pay; 0 if that is not known.
+    pub sats_max: Sats,
 }
 
 impl Good {
@@ -45,6 +48,11 @@ impl Good {
             slot: slot.to_owned(),
             name: product.name.clone(),
             price: money::price(product),
+            sats_max: match product.price {
+                Some(Price::PriceSats(sats)) => Sats(sats),
+                // The exchange rate may move a little while the page is open.
+                _ => about.map_or(Sats::ZERO, |sats| sats.saturating_add(sats / 10)),
+            },
             note,
             picture,
             missing,

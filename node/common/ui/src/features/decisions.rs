@@ -57,6 +57,19 @@ pub fn lines(decision: &Decision, rules: &FederationRules, genesis: &Genesis) ->
         Some(Kind::Lightning(it)) => vec![crate::features::lightning::terms(it)],
         Some(Kind::Program(it)) => crate::features::program::deploy(it),
         Some(Kind::Partner(it)) => crate::features::partner::agree(it),
+        Some(Kind::DebtLimit(it)) => vec![format!(
+            "the limit on what {} may owe for cash, Lightning and credit changes to {}",
+            crate::features::cover::debtor(&it.operator_id),
+            crate::format::money::sats(it.sats_max)
+        )],
+        Some(Kind::Release(it)) => {
+            let (who, site, home) = (&it.member_id, &it.site_id, &it.home_site_id);
+            let ends = format!(
+                "{who} is released from {site}: their roles, suspension and membership there end, and open invoices are waived"
+            );
+            let moves = (!home.is_empty()).then(|| format!("{home} becomes the home of {who}"));
+            [ends].into_iter().chain(moves).collect()
+        }
         Some(Kind::Resume(it)) => vec![format!("{} go on", part(it.part()))],
     }
 }

@@ -2,12 +2,14 @@
 
 pub mod cash;
 pub mod contract;
+pub mod cover;
 pub mod decisions;
 pub mod door;
 pub mod dues;
 pub mod inventory;
 pub mod lightning;
 pub mod message;
+pub mod offer;
 pub mod partner;
 pub mod program;
 pub mod report;

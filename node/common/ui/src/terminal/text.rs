@@ -17,6 +17,12 @@ pub fn grouped(number: i64) -> String {
     format!("{sign}{}", number::grouped_by(number.unsigned_abs(), ','))
 }
 
+/// A sentence that pages show, too, with its amounts written as in a terminal.
+#[must_use]
+pub fn plain(sentence: &str) -> String {
+    sentence.replace('\u{202f}', ",").replace('\u{a0}', " ")
+}
+
 /// An amount in satoshi: `1,500 sats`.
 #[must_use]
 pub fn sats(amount: Sats) -> String {

@@ -1,7 +1,7 @@
 //! A membership that a contract holds: the member and the site have both signed for it.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{ContractTerms, MemberStatus, MembershipSet, Refusal};
+use dctrl_proto::v1::{ContractTerms, MembershipSet, Refusal};
 
 use crate::club::clubs::actions::{end, enrol};
 use crate::club::clubs::{self, terms};
@@ -20,7 +20,7 @@ pub(crate) fn hold(
     let (id, site_id) = (&agreed.member_id, &agreed.site_id);
     let club = club_records::require(scope, site_id)?;
     ensure(
-        members::require(scope, id)?.status() != MemberStatus::Left,
+        !members::suspension::has_left(scope, &members::require(scope, id)?, site_id),
         || precond("member.status", "They have left the federation."),
     )?;
     let mut membership = clubs::at(scope, id, site_id)?;

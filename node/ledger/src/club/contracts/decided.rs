@@ -54,7 +54,8 @@ fn changes(state: &dyn StateRead, rows: &[SiteShares]) -> Vec<(SiteId, Option<Ve
     changed
 }
 
-fn is_signed(contract: &Contract) -> bool {
+/// Whether its parties have signed it, and the operators have not just decided on it.
+pub(crate) fn is_signed(contract: &Contract) -> bool {
     !contract.agreed().all(ContractVersion::is_decided)
 }
 
@@ -64,7 +65,8 @@ pub(crate) fn require_open(view: &View<'_>, rules: &PayoutRules) -> Result<(), R
         ensure(
             !contracts::listed(view.state, &keys::sharing(&site))
                 .iter()
-                .any(is_signed),
+                .any(is_signed)
+                && contracts::reach::signed_above(view, &site).is_empty(),
             || {
                 precond(
                     "contract.signed",

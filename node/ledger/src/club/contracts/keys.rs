@@ -1,6 +1,6 @@
 //! Keys of contracts, and of the indexes that lead to them.
 
-use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, MemberId, SiteId};
+use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, MachineId, MemberId, SiteId};
 
 use crate::core::keys::text;
 use crate::money::payouts::splits;
@@ -59,12 +59,17 @@ pub(super) fn sharing(site_id: &SiteId) -> Vec<u8> {
     index("sharing", site_id)
 }
 
+/// Those that give a machine its place.
+pub(super) fn hosting(machine_id: &MachineId) -> Vec<u8> {
+    index("hosting", machine_id)
+}
+
 /// Those that cannot hold on the same day as one with these terms.
 pub(super) fn rivals(terms: &ContractTerms) -> Option<Vec<u8>> {
     match terms.kind() {
         ContractKind::Membership => Some(joining(&terms.member_id)),
         ContractKind::RevenueShare => Some(sharing(&terms.site_id)),
-        _ => (!terms.machine_id.is_empty()).then(|| index("hosting", &terms.machine_id)),
+        _ => (!terms.machine_id.is_empty()).then(|| hosting(&terms.machine_id)),
     }
 }
 

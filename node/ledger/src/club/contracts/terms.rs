@@ -165,6 +165,9 @@ pub(super) fn require(
     if terms.kind() == ContractKind::Membership {
         membership::require(state, terms)?;
     }
+    if terms.kind() == ContractKind::RevenueShare && !contract.binds() {
+        contracts::reach::require_parties_above(view, terms)?;
+    }
     let from = from.to_string();
     rule(
         terms.ends_on.is_empty() || from <= terms.ends_on,

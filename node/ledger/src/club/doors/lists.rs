@@ -16,12 +16,12 @@ use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
-use crate::core::keys::text;
+use crate::core::keys::{SUSPENDED_BY, text};
 use crate::core::money::HOUR_MS;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::machine_records::{self, DOORS};
-use crate::identity::{club_records, members, sites};
+use crate::identity::{club_records, members, responsibility, sites};
 
 /// By door and fob: what stands on the list.
 const PASSES: &[u8] = b"door-pass/";
@@ -33,6 +33,9 @@ pub(super) const TABLES: &[&[u8]] = &[PASSES, DEADLINES, DUE];
 const GATHER_MS: u64 = 2_000;
 /// A door that is heard gets a new list after this part of a list's life.
 const RENEWALS: u64 = 24;
+
+/// The fobs of one list, so that it fits into a frame. One operator has no more than that.
+const LISTED_MAX: usize = fobs::FOBS_MAX as usize;
 
 pub(super) static QUEUE: Queue = Queue {
     table: DEADLINES,
@@ -58,11 +61,26 @@ fn belongs(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> bool {
     at.door.offline_hours > 0 && at.for_fob(state, fob_id) == Verdict::Open
 }
 
+/// What stands on a door's list. If other operators' fobs make it too long, the site's own come first.
+fn listed(scope: &Scope<'_>, door: &Door) -> Vec<u8> {
+    let prefix = pass(door, &[]);
+    let mut passes: Vec<_> = tables::walk(scope, &prefix).collect();
+    if passes.len() > LISTED_MAX {
+        let site = tables::must(machine_records::find(scope, &door.machine_id)).site;
+        let operator_id = responsibility::for_site(scope, &site);
+        passes.sort_by_cached_key(|(key, _)| {
+            let fob = fobs::find(scope, &key[prefix.len()..]).unwrap_or_default();
+            responsibility::for_site(scope, &fob.site_id) != operator_id
+        });
+        passes.truncate(LISTED_MAX);
+        passes.sort();
+    }
+    passes.into_iter().flat_map(|(_, listed)| listed).collect()
+}
+
 /// Saves the door, and emits its list.
 pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
-    let fobs: Vec<u8> = tables::walk(scope, &pass(&door, &[]))
-        .flat_map(|(_, listed)| listed)
-        .collect();
+    let fobs = listed(scope, &door);
     door.listed_ms = scope.time_ms();
     door.listed = u32::try_from(fobs.len() / LISTED_BYTES).unwrap_or(u32::MAX);
     let list = DoorList {
@@ -132,6 +150,12 @@ pub(super) fn members_in_doubt(scope: &Scope<'_>) -> BTreeSet<MemberId> {
             .into_iter()
             .map(|one| one.member_id),
     );
+    let suspended = scope.changed(SUSPENDED_BY).into_iter();
+    whose.extend(suspended.map(|key| {
+        String::from_utf8_lossy(&key[SUSPENDED_BY.len()..])
+            .as_ref()
+            .into()
+    }));
     let is_locked = |one: &Membership| one.standing() == Standing::Locked;
     whose.extend(
         changed(scope, club_records::MEMBERSHIPS, is_locked)
@@ -163,6 +187,14 @@ pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
             .into_iter()
             .map(|door| door.machine_id),
     );
+    // Locks and suspensions hold at one operator's sites, so any list may change with those.
+    let was_site = |key: &Vec<u8>| {
+        let site = [sites::keys::SITES, &key[responsibility::SITES.len()..]].concat();
+        scope.overlay().base().get(&site).is_some() && scope.get(key).is_some()
+    };
+    if scope.changed(responsibility::SITES).iter().any(was_site) {
+        ids.extend(doors::all(scope).into_iter().map(|at| at.machine.id));
+    }
     let moved = changed(scope, sites::keys::SITES, |site: &Site| site.parent.clone());
     let moved: BTreeSet<SiteId> = moved.into_iter().map(|site| site.id).collect();
     if !moved.is_empty() {

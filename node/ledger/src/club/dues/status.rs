@@ -1,6 +1,6 @@
 //! A member's status, as it follows from their invoices, their family's and their notice.
 
-use dctrl_proto::v1::{DuesState, MemberStatus, Membership, Standing};
+use dctrl_proto::v1::{DuesState, Membership, Standing};
 
 use super::{File, day, invoices};
 use crate::core::scope::Scope;
@@ -20,7 +20,7 @@ pub(crate) fn enter(
     cause.clone_into(&mut membership.cause);
 }
 
-/// It ends after its last day, and with that of who pays for it. The role `member` goes with it.
+/// It ends after its last day, and with that of who pays for it. The member's roles go with it.
 pub(super) fn end_in_time(scope: &mut Scope<'_>, file: &mut File) {
     if file.membership.standing().runs() {
         let payer = club_records::membership(scope, file.membership.payer_id());
@@ -45,6 +45,7 @@ pub(super) fn end_in_time(scope: &mut Scope<'_>, file: &mut File) {
         && club_records::membership(scope, member_id).is_ok_and(|before| before.standing().runs())
     {
         people::make_guest(scope, site_id, member_id);
+        people::end_offices(scope, site_id, member_id);
     }
 }
 
@@ -68,7 +69,7 @@ pub(super) fn conclude(scope: &Scope<'_>, file: &mut File) {
         .max_by_key(|one| one.stage)
         .map_or((DuesState::Issued, ""), |one| (one.stage(), &one.id));
     let is_active = members::find(scope, &own.member_id)
-        .is_some_and(|one| one.status() == MemberStatus::Active);
+        .is_some_and(|one| members::suspension::is_active_at(scope, &one, &own.site_id));
     let (standing, cause) = match stage {
         _ if !is_active => (Standing::Suspended, "It was suspended by hand.".to_owned()),
         DuesState::Locked => (Standing::Locked, format!("Invoice {id} is unpaid.")),

@@ -146,6 +146,7 @@ fn check_money(policy: &Policy, problems: &mut Problems) {
         ("cash_sats_max", money.cash_sats_max),
         ("cash_day_sats_max", money.cash_day_sats_max),
         ("held_day_sats_max", money.held_day_sats_max),
+        ("debt_sats_max", money.debt_sats_max),
         ("zero_conf_hour_sats_max", money.zero_conf_hour_sats_max),
     ] {
         if sats.is_some_and(|sats| sats > SATS_MAX) {

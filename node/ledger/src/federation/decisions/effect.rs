@@ -16,12 +16,14 @@ use crate::core::refuse::{aborted, denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, decided, ids, public_key};
-use crate::federation::decisions::handover;
+use crate::federation::decisions::{handover, keys, release};
 use crate::federation::partners;
 use crate::identity::invitations::issue;
+use crate::identity::members::suspension::{self, Origin};
 use crate::identity::members::{self, check_member, is_operator};
+use crate::identity::responsibility;
 use crate::identity::sites::rights;
-use crate::money::payouts;
+use crate::money::{debts, payouts};
 use crate::vending::lightning::takers;
 use crate::vending::{catalogue, programs};
 
@@ -44,7 +46,9 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         }
         Kind::Member(change) => changed(view.state, change).map(drop),
         Kind::Recovery(recovery) => recovered(view.state, recovery).map(drop),
-        Kind::Site(owner) => handover::check(view.state, owner),
+        Kind::Site(owner) => handover::check(view, owner),
+        Kind::DebtLimit(limit) => debts::check_limit(view.state, limit),
+        Kind::Release(it) => release::check(view.state, it),
         Kind::Lightning(terms) => takers::check(view.state, terms).map(drop),
         Kind::Program(deploy) => programs::deploy::check(view.state, deploy).map(drop),
         Kind::Partner(agree) => partners::agree::check(view, agree),
@@ -112,7 +116,10 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
                 row.key.clone_from(&known.key);
             }
             decided::follow(scope, &row);
-            members::save(scope, member);
+            match change.status() {
+                MemberStatus::Unspecified => members::save(scope, member),
+                _ => suspension::save(scope, member, Origin::Decision),
+            }
         }
         Some(Kind::Recovery(recovery)) => {
             let member = recovered(scope, recovery).expect("it was checked");
@@ -120,10 +127,16 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
         }
         Some(Kind::Resume(resume)) => {
             let mut rules = decided::present(scope);
-            rules.paused.retain(|one| one.part != resume.part);
+            for pause in rules.paused.extract_if(.., |one| one.part == resume.part) {
+                if responsibility::is_enforced(&scope.view()) {
+                    scope.put(keys::overruled(pause.part, &pause.by), &scope.time_ms());
+                }
+            }
             decided::keep(scope, rules);
         }
         Some(Kind::Partner(agree)) => partners::agree::carry_out(scope, agree),
+        Some(Kind::DebtLimit(it)) => debts::set_limit(scope, &it.operator_id, it.sats_max),
+        Some(Kind::Release(it)) => release::carry_out(scope, it),
         Some(Kind::Site(owner)) => handover::carry_out(scope, owner),
         Some(Kind::Lightning(terms)) => takers::carry_out(scope, terms),
         Some(Kind::Program(deploy)) => programs::deploy::carry_out(scope, deploy, proposed_by),
@@ -212,7 +225,10 @@ fn changed(state: &dyn StateRead, change: &MemberChange) -> Result<Member, Refus
     }
     check_member("decision.kind.member", &member)?;
     // The present key may be confirmed: then the rules for payouts know it, too.
-    let confirms = !change.key.is_empty();
+    // A suspension by the member's home may be confirmed as well, and then holds everywhere.
+    let confirms = !change.key.is_empty()
+        || (change.status() != MemberStatus::Unspecified
+            && suspension::by(state, &member.id).is_some());
     ensure(confirms || before.as_ref() != Some(&member), || {
         invalid(
             "decision.kind",

@@ -3,19 +3,20 @@
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{Machine, Refusal, Site, SiteId, SiteOwner};
 
-use crate::StateRead;
-use crate::core::refuse::{ensure, invalid};
-use crate::core::scope::Scope;
+use crate::club::contracts::{decided, reach};
+use crate::core::refuse::{ensure, invalid, precond};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::sites::{self, people, rights};
-use crate::identity::{machine_records, members};
+use crate::identity::{machine_records, members, responsibility};
 use crate::vending::machines;
 
 /// Machines that one decision moves.
 const MOVED_MAX: usize = 100;
 
 /// Refuses what could not be carried out now.
-pub(super) fn check(state: &dyn StateRead, owner: &SiteOwner) -> Result<(), Refusal> {
+pub(super) fn check(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
+    let state = view.state;
     ids::id("decision.kind.site.site_id", &owner.site_id)?;
     ids::id("decision.kind.site.operator_id", &owner.operator_id)?;
     members::require(state, &owner.operator_id)?;
@@ -37,7 +38,28 @@ pub(super) fn check(state: &dyn StateRead, owner: &SiteOwner) -> Result<(), Refu
         &owner.operator_id,
         &people::operator(),
     );
-    people::require_fit(state, &row)
+    people::require_fit(state, &row)?;
+    require_contracts_kept(view, owner)
+}
+
+/// No majority takes a site or a machine out of the reach of a signed contract.
+fn require_contracts_kept(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
+    if !responsibility::is_tracked(view) {
+        return Ok(());
+    }
+    let machines = owner
+        .machine_ids
+        .iter()
+        .flat_map(|id| machine_records::find(view.state, id));
+    let left = machines.flat_map(|machine| reach::left_behind(view, &machine, &owner.site_id));
+    let mut broken = left.chain(reach::signed_above(view, &owner.site_id));
+    broken.find(decided::is_signed).map_or(Ok(()), |contract| {
+        let (id, site_id) = (contract.id, contract.site_id);
+        let message = format!(
+            "That would break contract {id}. Hand over all of {site_id}, or end the contract first."
+        );
+        Err(precond("contract.signed", message))
+    })
 }
 
 /// Carries out what [`check`] let pass.
@@ -53,6 +75,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
             ..site
         },
     );
+    responsibility::assign_site(scope, &owner.site_id, &owner.operator_id);
     let rows: Vec<_> = sites::subtree(scope, &owner.site_id)
         .into_iter()
         .flat_map(|site| people::at(scope, &site.id))

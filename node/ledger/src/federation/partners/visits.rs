@@ -1,16 +1,20 @@
 //! Our members at a partner: what we report about them, and what leaves their tabs for it.
 
 use dctrl_proto::v1::partner_letter::Kind;
-use dctrl_proto::v1::{MemberId, MemberStatus, Partner, PartnerVisit, Projection, Refusal, Sats};
+use dctrl_proto::v1::{
+    MemberId, MemberStatus, Partner, PartnerVisit, Projection, Refusal, Sats, SiteId,
+};
 
 use super::{keys, messages, money, records};
 use crate::StateRead;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::identity::club_records;
 use crate::identity::members::{self, limits};
+use crate::identity::{club_records, responsibility};
+use crate::money::debts::{self, unbacked};
 use crate::money::tabs;
+use crate::money::tabs::prepaid_balance::PrepaidBalance;
 
 pub(super) fn find(
     state: &dyn StateRead,
@@ -31,7 +35,23 @@ pub(super) fn save(scope: &mut Scope<'_>, visit: PartnerVisit) {
 
 pub(super) fn is_in_good_standing(state: &dyn StateRead, member_id: &MemberId) -> bool {
     members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
-        && club_records::require_unlocked(state, member_id).is_ok()
+        && club_records::require_unlocked(state, member_id, &SiteId::NONE).is_ok()
+}
+
+/// What a member can take along. The wallet has to pay the partner for it, so among several
+/// operators that is only what has reached the wallet.
+fn portable_sats(scope: &Scope<'_>, member_id: &MemberId) -> Sats {
+    let available = tabs::view(scope, member_id).available_sats;
+    if debts::are_unknown(&scope.view()) {
+        Sats::ZERO
+    } else if responsibility::is_enforced(&scope.view()) {
+        available.min(unbacked::backed_sats(
+            scope,
+            &PrepaidBalance::tab(member_id).credit(),
+        ))
+    } else {
+        available
+    }
 }
 
 /// Sends the member's data to the partner. An invitation is sent once.
@@ -63,7 +83,7 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, visit: Partne
         ended: !has_key || !partner.is_in_force() || member.status() == MemberStatus::Left,
         ..before.clone()
     };
-    if now != before || (visit.short && tabs::view(scope, &member.id).available_sats > Sats::ZERO) {
+    if now != before || (visit.short && portable_sats(scope, &member.id) > Sats::ZERO) {
         project(scope, partner, visit, now);
     }
 }
@@ -96,7 +116,7 @@ pub(super) fn grant(
         .min(reported.purse_sats)
         .min(cap.left(scope, &spent, scope.time_ms()))
         .min(money::credit_left(scope, partner));
-    let sats = wanted.min(tabs::view(scope, member_id).available_sats);
+    let sats = wanted.min(portable_sats(scope, member_id));
     visit.short = sats < wanted;
     if sats > Sats::ZERO {
         cap.add(scope, spent, sats);

@@ -2,7 +2,7 @@
 
 use dctrl_proto::member_key::invitation_id;
 use dctrl_proto::site::{Permission, is_admin_role};
-use dctrl_proto::v1::{Invitation, IssuedInvitation, MemberId, MemberStatus, Refusal};
+use dctrl_proto::v1::{Invitation, IssuedInvitation, MemberId, Refusal};
 
 use crate::StateRead;
 use crate::core::caller::{Principal, hold_key};
@@ -10,6 +10,7 @@ use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
+use crate::identity::members::suspension;
 use crate::identity::sites::{people, rights};
 use crate::identity::{foreign_members, invitations, members};
 
@@ -140,7 +141,7 @@ pub fn open_invitation(
         members::find(state, &issued.made_by).is_some_and(|by| match invitation.site_id.as_str() {
             "" => members::is_operator(&by) || is_of_guest(state, &issued.made_by, &invitation),
             _ => {
-                by.status() == MemberStatus::Active
+                suspension::may_act(state, &by)
                     && rights::has(state, &by.id, &invitation.site_id, permission(&invitation))
             }
         });

@@ -2,14 +2,26 @@
 
 use dctrl_proto::v1::MemberId;
 
-use crate::core::keys::text;
 pub(crate) use crate::core::keys::{MEMBERS, member};
+use crate::core::keys::{SUSPENDED_BY, text};
 
 const SPENT: &[u8] = b"key-spent/";
 const RECOVERING: &[u8] = b"recovering/";
+const SUSPENSIONS_DECIDED: &[u8] = b"suspension-decided/";
 
 /// Where all of its rows are.
-pub(crate) const TABLES: &[&[u8]] = &[MEMBERS, SPENT, RECOVERING];
+pub(crate) const TABLES: &[&[u8]] = &[
+    MEMBERS,
+    SPENT,
+    RECOVERING,
+    SUSPENDED_BY,
+    SUSPENSIONS_DECIDED,
+];
+
+/// There is one while a decision keeps the member from being active.
+pub(super) fn suspension_decided(member_id: &MemberId) -> Vec<u8> {
+    text(SUSPENSIONS_DECIDED, member_id)
+}
 
 /// What a key with limits has taken from the tab lately.
 pub(crate) fn spent(key: &[u8]) -> Vec<u8> {

@@ -1,16 +1,17 @@
 //! Who has which roles at which site.
 
-use dctrl_proto::site::{OPERATOR, ROLES};
+use dctrl_proto::site::{OPERATOR, ROLES, is_admin_role};
 use dctrl_proto::v1::{MemberId, Refusal, SiteId, SiteMember};
 
 use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::index::Index;
-use crate::core::refuse::{ensure, exhausted, invalid, precond};
-use crate::core::scope::Scope;
-use crate::core::tables;
-use crate::identity::members;
+use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
+use crate::core::scope::{Scope, View};
+use crate::core::{feature, tables};
+use crate::identity::members::suspension;
 use crate::identity::sites::{self, keys, records};
+use crate::identity::{members, offers, responsibility};
 
 /// By `SITE/ROLE`: those who have this role at this very site.
 pub(super) static BY_ROLE: Index = Index {
@@ -31,7 +32,7 @@ pub(crate) fn operator() -> Vec<String> {
     vec![OPERATOR.to_owned()]
 }
 
-pub(super) fn is_operator(row: &SiteMember) -> bool {
+pub(crate) fn is_operator(row: &SiteMember) -> bool {
     row.roles.iter().any(|role| role == OPERATOR)
 }
 
@@ -48,7 +49,7 @@ pub(crate) fn check_roles(field: &str, roles: &[String]) -> Result<(), Refusal> 
 }
 
 /// What a member is at this very site; without roles if they are nothing.
-pub(super) fn find(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> SiteMember {
+pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> SiteMember {
     tables::read(state, &keys::roles(site_id, member_id)).unwrap_or_else(|| SiteMember {
         site_id: site_id.to_owned(),
         member_id: member_id.to_owned(),
@@ -94,18 +95,80 @@ pub(crate) fn of(state: &dyn StateRead, member_id: &MemberId) -> Vec<SiteMember>
     tables::rows(state, &keys::membership(member_id, &SiteId::NONE)).collect()
 }
 
+/// The same without the sites at which the member is suspended.
+pub(crate) fn usable(state: &dyn StateRead, member_id: &MemberId) -> Vec<SiteMember> {
+    let mut rows = of(state, member_id);
+    if let Some(operator_id) = suspension::by(state, member_id) {
+        rows.retain(|row| !responsibility::reaches(state, &operator_id, &row.site_id));
+    }
+    rows
+}
+
 /// The site that manages a member; empty if the whole federation does.
 pub(crate) fn home(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
     let home = of(state, member_id).into_iter().find(|row| row.home);
     home.map(|row| row.site_id).unwrap_or_default()
 }
 
-/// Whom an operator has registered is at home at that operator's first site, if there is one.
-pub(crate) fn welcome(scope: &mut Scope<'_>, operator_id: &MemberId, member_id: &MemberId) {
-    if let Some(own) = of(scope, operator_id).into_iter().find(is_operator) {
-        let row = with(scope, &own.site_id, member_id, &["member".to_owned()]);
-        save(scope, SiteMember { home: true, ..row });
+/// The home of the members whom an operator registers, unless they name one: their first own site.
+pub(crate) fn default_home(state: &dyn StateRead, operator_id: &MemberId) -> Option<SiteId> {
+    let run = of(state, operator_id).into_iter().filter(is_operator);
+    run.map(|row| row.site_id)
+        .min_by_key(|id| responsibility::for_site(state, id) != operator_id)
+}
+
+/// Makes a site the home of a member who has none.
+pub(crate) fn welcome(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
+    let row = with(scope, site_id, member_id, &["member".to_owned()]);
+    save(scope, SiteMember { home: true, ..row });
+}
+
+/// Gives a member other roles at each of their sites, as far as a site can do without the old ones.
+/// `roles` returns `None` for a site at which nothing changes.
+pub(crate) fn reduce(
+    scope: &mut Scope<'_>,
+    member_id: &MemberId,
+    roles: impl Fn(&dyn StateRead, &SiteMember) -> Option<Vec<String>>,
+) {
+    for before in of(scope, member_id) {
+        let Some(roles) = roles(scope, &before) else {
+            continue;
+        };
+        let row = SiteMember { roles, ..before };
+        if require_fit(scope, &row).is_ok()
+            && require_keeps_responsible(&scope.view(), &row).is_ok()
+        {
+            save(scope, row);
+        }
     }
+}
+
+/// A membership has ended, and with it the member's offices at the club's site and below it.
+pub(crate) fn end_offices(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
+    if responsibility::is_tracked(&scope.view()) {
+        reduce(scope, member_id, |state, row| {
+            let has_office = row.roles.iter().any(|role| is_admin_role(role));
+            (has_office && sites::is_within(state, &row.site_id, site_id))
+                .then(|| vec!["guest".to_owned()])
+        });
+        offers::end_at(scope, member_id, site_id);
+    }
+}
+
+/// Refuses a row that takes a site away from the operator whose limit it uses.
+pub(crate) fn require_keeps_responsible(view: &View<'_>, row: &SiteMember) -> Result<(), Refusal> {
+    let (state, site_id, id) = (view.state, &row.site_id, &row.member_id);
+    let is_ousted = !is_operator(row)
+        && responsibility::is_tracked(view)
+        && responsibility::for_site(state, site_id) == id
+        && is_operator(&find(state, site_id, id))
+        && sites::find(state, site_id).is_some_and(|site| site.parent.is_empty());
+    ensure(!is_ousted, || {
+        let message = format!(
+            "{id} is responsible for {site_id}. Only they, or a decision, can end that role."
+        );
+        denied("site.responsible", message)
+    })
 }
 
 /// Who was a member at a site is a guest there, and still at home.
@@ -156,7 +219,18 @@ pub(super) fn keep(scope: &mut Scope<'_>, row: &SiteMember) {
 /// Saves and emits a row.
 pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
     keep(scope, &row);
-    scope.emit_record(records::roles(row));
+    scope.emit_record(records::roles(row.clone()));
+    if !row.home || !responsibility::is_tracked(&scope.view()) {
+        return;
+    }
+    if row.roles.is_empty() {
+        for feature in feature::all() {
+            (feature.member_left_home)(scope, &row.member_id);
+        }
+    } else {
+        responsibility::forget_member(scope, &row.member_id);
+        suspension::end_at_new_home(scope, &row.member_id, &row.site_id);
+    }
 }
 
 /// Each role is a member's at a site, and each site has a parent or an operator.

@@ -17,7 +17,7 @@ pub(crate) fn roles_by_site(
 ) -> BTreeMap<SiteId, Vec<String>> {
     let tree = SitesByParent::of(state);
     let mut all: BTreeMap<SiteId, Vec<String>> = BTreeMap::new();
-    for row in people::of(state, member_id) {
+    for row in people::usable(state, member_id) {
         let mut open = vec![row.site_id.as_str()];
         while let Some(site_id) = open.pop() {
             open.extend(tree.ids(site_id).map(String::as_str));

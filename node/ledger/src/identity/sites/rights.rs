@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::action::{Description, Role};
 use dctrl_proto::site::{Permission, ROLES, permits};
-use dctrl_proto::v1::{Machine, MachineId, MemberId, MemberStatus, Refusal, Site, SiteId};
+use dctrl_proto::v1::{Machine, MachineId, MemberId, Refusal, Site, SiteId};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure};
 use crate::core::scope::View;
+use crate::identity::members::suspension;
 use crate::identity::sites::{self, lineage, people};
 use crate::identity::{foreign_members, machine_records, members};
 
@@ -31,6 +32,7 @@ pub(crate) fn has(
     permission: Permission,
 ) -> bool {
     permits(&roles(state, member_id, site_id), permission)
+        && !suspension::holds_at(state, member_id, site_id)
 }
 
 /// The same of a member who is neither suspended nor gone.
@@ -41,7 +43,7 @@ pub(crate) fn has_while_active(
     permission: Permission,
 ) -> bool {
     has(state, member_id, site_id, permission)
-        && members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
+        && members::find(state, member_id).is_some_and(|one| suspension::may_act(state, &one))
 }
 
 /// Whether somebody is shown what is for a site's members. A partner's guest only buys and enters.
@@ -77,7 +79,7 @@ pub(crate) fn has_somewhere(
     member_id: &MemberId,
     permission: Permission,
 ) -> bool {
-    people::of(state, member_id)
+    people::usable(state, member_id)
         .iter()
         .any(|row| permits(&row.roles, permission))
 }
@@ -88,7 +90,7 @@ pub(crate) fn tops(
     member_id: &MemberId,
     permission: Permission,
 ) -> BTreeSet<SiteId> {
-    let rows = people::of(state, member_id)
+    let rows = people::usable(state, member_id)
         .into_iter()
         .filter(|row| permits(&row.roles, permission));
     rows.filter_map(|row| Some(lineage(state, &row.site_id).last()?.id))
@@ -123,7 +125,11 @@ pub(crate) fn require_permission(
     site_id: &SiteId,
     permission: Permission,
 ) -> Result<(), Refusal> {
-    ensure(has(state, caller.member_id()?, site_id, permission), || {
+    let id = caller.member_id()?;
+    if suspension::holds_at(state, id, site_id) {
+        caller.require_active()?;
+    }
+    ensure(has(state, id, site_id, permission), || {
         let word = permission.word();
         let message = format!("This takes the permission `{word}` at the site: ask its operator.");
         denied("site.permission", message)

@@ -1,18 +1,19 @@
 //! Finds out who holds a key, and in which role they read.
 
 use dctrl_proto::site::{Permission, is_admin_role};
-use dctrl_proto::v1::{CallerReply, Member, MemberStatus, Refusal, SiteId, SiteMember};
+use dctrl_proto::v1::{CallerReply, Member, Refusal, SiteId, SiteMember};
 
 use crate::StateRead;
 use crate::core::audience::{Reader, require_known};
 use crate::core::caller::{Principal, is_over, limits};
 use crate::core::tables;
+use crate::identity::members::suspension;
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, members};
 
 /// Whether the member can use their offices with this key.
-fn holds_office(member: &Member, key: &[u8]) -> bool {
-    member.status() == MemberStatus::Active && limits(member, key).is_none_or(|limits| limits.desk)
+fn holds_office(state: &dyn StateRead, member: &Member, key: &[u8]) -> bool {
+    suspension::may_act(state, member) && limits(member, key).is_none_or(|limits| limits.desk)
 }
 
 /// Who the owner of `key` is. A right that has ended leaves a member what is their own.
@@ -30,7 +31,7 @@ pub fn reader(state: &dyn StateRead, key: &[u8]) -> Reader {
                 .is_some_and(|limits| is_over(&limits, tables::meta(state).time_ms))
             {
                 Reader::Anybody
-            } else if !holds_office(&member, key) {
+            } else if !holds_office(state, &member, key) {
                 Reader::Member(id)
             } else if member.roles.iter().any(|role| is_admin_role(role)) {
                 Reader::Officer
@@ -68,10 +69,10 @@ pub fn caller(state: &dyn StateRead, key: &[u8]) -> Result<CallerReply, Refusal>
         if roles != ["guest"] && !roles.iter().any(|role| role == "member") {
             roles.push("member".to_owned());
         }
-        roles.retain(|role| holds_office(&member, key) || !is_admin_role(role));
+        roles.retain(|role| holds_office(state, &member, key) || !is_admin_role(role));
         roles
     };
-    if member.status() == MemberStatus::Active {
+    if suspension::may_act(state, &member) {
         caller.roles = usable(member.roles.clone());
         let home = sites::people::home(state, &id);
         let rows = sites::query::roles_by_site(state, &id).into_iter();

@@ -1,6 +1,9 @@
-//! What the federation owes, against what it has: with `cover_liabilities` in
-//! the genesis no payout may be proposed that would leave less in the chain
-//! than is owed to members, guests and sharers.
+//! What the federation owes, against what it has.
+//!
+//! Among several operators, the wallet keeps what is owed, less what rests on operators' debts. Only
+//! the surplus pays for expenses, and for balances that never reached the wallet. What did reach it
+//! can always be paid back, even if the fee leaves a gap. With `cover_liabilities`, the wallet has
+//! to keep everything that is owed, and the fee.
 //!
 //! What is owed is every credit in a liability account; what members owe on
 //! their tabs does not lessen it. What other payouts have reserved is gone
@@ -8,27 +11,29 @@
 //!
 //! Fees that are raised later are not considered: `fee_sats_max` bounds them.
 
-use dctrl_proto::v1::{Account, Refusal, Sats, SignedSats};
+use dctrl_proto::v1::{
+    Account, Cover, MemberId, MemberStatus, PayoutCover, PayoutFunds, Refund, Refusal, Sats,
+    SignedSats,
+};
 
 use super::rules::rules;
 use super::source::Source;
 use crate::StateRead;
 use crate::core::index::Total;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::View;
-use crate::core::{feature, tables};
-use crate::money::books;
+use crate::core::scope::{Scope, View};
+use crate::core::{feature, migration, tables};
+use crate::identity::sites::people;
+use crate::identity::{members, responsibility};
+use crate::money::debts::unbacked::{self, First};
+use crate::money::{books, debts, tabs};
 
 /// The credits in all liability accounts, but for those of payouts and partners.
 pub(super) static OWED: Total = Total {
     name: "owed",
     table: books::keys::ACCOUNTS,
     amount: |key, value| {
-        let name = books::keys::parse_account(key);
-        let counts = name.starts_with(books::LIABILITIES)
-            && !name.starts_with(books::RESERVED)
-            && !name.starts_with(books::PARTNER_LIABILITIES);
-        if counts {
+        if books::is_owed_to_people(books::keys::parse_account(key)) {
             credit(&tables::decode(key, value)).0
         } else {
             0
@@ -56,23 +61,102 @@ fn owed(state: &dyn StateRead) -> (SignedSats, SignedSats) {
     sums
 }
 
-/// Refuses a payout that takes what is owed to others.
+fn figures(state: &dyn StateRead) -> Cover {
+    let (owed_sats, reserved) = owed(state);
+    let wallet_sats = books::balance_sats(state, books::BITCOIN) - reserved;
+    let unbacked_sats = debts::query::all_unbacked_sats(state);
+    Cover {
+        wallet_sats,
+        owed_sats,
+        unbacked_sats,
+        surplus_sats: wallet_sats + unbacked_sats.signed() - owed_sats,
+        ..Cover::default()
+    }
+}
+
+/// How far the wallet covers what is owed, and what each operator owes. Before protocol version 2,
+/// the ledger does not know.
+#[must_use]
+pub fn cover(state: &dyn StateRead) -> Option<Cover> {
+    let scope = Scope::present(state);
+    let view = scope.view();
+    responsibility::is_tracked(&view).then(|| Cover {
+        debts: debts::query::all(&view),
+        limited: responsibility::is_enforced(&view),
+        upgrading: migration::are_running(state),
+        ..figures(state)
+    })
+}
+
+/// Whether the wallet has to keep the backed balances.
+pub(crate) fn is_checked(view: &View<'_>) -> bool {
+    responsibility::is_enforced(view) && !rules(view.genesis).allow_uncovered
+}
+
+/// What may leave the wallet besides backed balances, or `None` if anything may.
+pub(super) fn spare_sats(view: &View<'_>) -> Option<Sats> {
+    is_checked(view).then(|| figures(view.state).surplus_sats.positive_part())
+}
+
+/// Refuses a payout that takes what is owed to others. Returns what it does to the cover, if the
+/// protocol version knows that. Refunds and shares were already picked to fit.
 pub(crate) fn require_cover(
     view: &View<'_>,
     source: &Source,
     fee_sats: Sats,
-) -> Result<(), Refusal> {
-    if !rules(view.genesis).cover_liabilities {
-        return Ok(());
-    }
-    let (owed, reserved) = owed(view.state);
+) -> Result<Option<PayoutCover>, Refusal> {
     let pays: Sats = source.recipients.iter().map(|one| one.amount_sats).sum();
-    let settles = if source.is_typed() { Sats::ZERO } else { pays };
-    let has = books::account(view.state, books::BITCOIN).balance_sats;
-    let left = has - reserved - pays.signed() - fee_sats.signed();
-    let needed = owed - settles.signed();
-    ensure(left >= needed, || {
-        let message = format!("It would leave {left} sats, and {needed} are owed to others.");
-        precond("payout.liabilities", message)
-    })
+    let expense = if source.is_typed() { pays } else { Sats::ZERO };
+    if rules(view.genesis).cover_liabilities {
+        let now = figures(view.state);
+        let left = now.wallet_sats - pays.signed() - fee_sats.signed();
+        let needed = now.owed_sats - (pays - expense).signed();
+        ensure(left >= needed, || {
+            let message = format!("It would leave {left} sats, and {needed} are owed to others.");
+            precond("payout.liabilities", message)
+        })?;
+    }
+    if !responsibility::is_tracked(view) {
+        return Ok(None);
+    }
+    debts::require_known(view)?;
+    if let Some(spare) = spare_sats(view).filter(|_| expense > Sats::ZERO) {
+        ensure(expense + fee_sats <= spare, || {
+            let message = format!(
+                "The wallet can spare {spare} sats, and this takes {} with its fee. The rest \
+                 belongs to members.",
+                expense + fee_sats
+            );
+            precond("payout.cover", message)
+        })?;
+    }
+    let owed = source.accounts.iter().zip(&source.recipients);
+    let funds: Vec<PayoutFunds> = owed
+        .map(|(account, to)| funds(view.state, account, to.amount_sats))
+        .collect();
+    let unbacked: Sats = (funds.iter().flat_map(|one| &one.unbacked))
+        .map(|part| part.sats)
+        .sum();
+    let before_sats = figures(view.state).surplus_sats;
+    Ok(Some(PayoutCover {
+        before_sats,
+        after_sats: before_sats - (expense + unbacked + fee_sats).signed(),
+        funds,
+    }))
+}
+
+/// Whose money a recipient gets from an account, and where it came from.
+fn funds(state: &dyn StateRead, account: &str, sats: Sats) -> PayoutFunds {
+    let member_id = match account.strip_prefix(books::REFUNDS) {
+        Some(id) => tables::read(state, &tabs::keys::refund(id)).map(|it: Refund| it.member_id),
+        None => account.strip_prefix(books::SHARES).map(MemberId::from),
+    };
+    let member_id = member_id.unwrap_or_default();
+    PayoutFunds {
+        home_site_id: people::home(state, &member_id),
+        inactive: members::find(state, &member_id)
+            .is_some_and(|one| one.status() != MemberStatus::Active),
+        unbacked: unbacked::within(state, account, sats, First::Backed).all,
+        member_id,
+    }
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{
-    AllowedAddress, Genesis, MemberStatus, Payout, PayoutMeta, PayoutRecipient, PayoutRules,
-    PayoutSpent, PayoutState, PayoutTier, Refusal, Sats,
+    AllowedAddress, FederationPart, Genesis, MemberStatus, Payout, PayoutMeta, PayoutRecipient,
+    PayoutRules, PayoutSpent, PayoutState, PayoutTier, Refusal, Sats,
 };
 use dctrl_wallet::Wallet;
 
@@ -16,7 +16,8 @@ use crate::core::caller::Caller;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::scope::{Scope, View};
-use crate::core::{address, tables};
+use crate::core::{address, decided, tables};
+use crate::identity::{members, responsibility};
 use crate::money::payouts::{keys, shares};
 
 /// The time over which a day's limit counts.
@@ -279,12 +280,28 @@ pub(crate) fn most(rules: &PayoutRules) -> Sats {
 /// Refuses whoever has neither proposed a payout nor is an operator: another
 /// transaction voids the signatures on the one before, which is not sent again
 /// either, and a single copayer must not hold up what enough others want.
-pub(crate) fn require_own(payout: &Payout, caller: &Caller) -> Result<(), Refusal> {
+pub(crate) fn require_own(
+    view: &View<'_>,
+    payout: &Payout,
+    caller: &Caller,
+) -> Result<(), Refusal> {
     let member = caller.member.as_ref();
     let own = member.is_some_and(|one| one.id == payout.creator);
     ensure(own || caller.has(Role::Operator), || {
         let message = "Who proposed it or an operator changes it; others reject it or do not sign, or lift it by a child.";
         denied("payout.creator", message)
+    })?;
+    // Otherwise one operator could stop every refund, for ever.
+    let is_of_peer = !own
+        && responsibility::is_enforced(view)
+        && members::find(view.state, &payout.creator).is_some_and(|it| members::is_operator(&it));
+    let is_paused = decided::require_running(view, FederationPart::Payouts).is_err();
+    ensure(!is_of_peer || is_paused, || {
+        let message = format!(
+            "{} has proposed this payout. Another operator can change it only while payouts are paused.",
+            payout.creator
+        );
+        denied("payout.peer", message)
     })
 }
 

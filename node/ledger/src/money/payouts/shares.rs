@@ -47,17 +47,29 @@ fn founded<'v>(view: &View<'v>) -> &'v [SiteShares] {
     }
 }
 
-/// How what a site sells is shared.
-fn of_site(view: &View<'_>, site: &SiteId) -> ContractSplit {
-    splits::of(view.state, site).unwrap_or_else(|| {
+/// How what a site sells is shared, and which site's budget gets a part.
+fn of_site(view: &View<'_>, site: &SiteId) -> (ContractSplit, SiteId) {
+    splits::of(view, site).unwrap_or_else(|| {
         let rows = founded(view);
         let own = rows.iter().find(|row| row.site == site);
         let row = own.or_else(|| rows.iter().find(|row| row.site.is_empty()));
-        ContractSplit {
+        let split = ContractSplit {
             shares: row.map(|row| row.shares.clone()).unwrap_or_default(),
             ..ContractSplit::default()
-        }
+        };
+        (split, site.clone())
     })
+}
+
+/// The thousandths of a site's earnings that the federation does not keep.
+pub(crate) fn given_per_mille(view: &View<'_>, site: &SiteId) -> u32 {
+    let split = of_site(view, site).0;
+    split.budget_per_mille
+        + split
+            .shares
+            .iter()
+            .map(|share| share.per_mille)
+            .sum::<u32>()
 }
 
 /// The address of each member who has a share.
@@ -97,11 +109,12 @@ pub(crate) fn accrue_at(
     text: &str,
     sats: Sats,
 ) {
+    let (split, site) = of_site(&scope.view(), site);
     let ContractSplit {
         mut shares,
         budget_per_mille,
         ..
-    } = of_site(&scope.view(), site);
+    } = split;
     let members: Vec<MemberId> = shares.iter().map(|share| share.member_id.clone()).collect();
     shares.push(Share {
         per_mille: budget_per_mille,
@@ -111,7 +124,7 @@ pub(crate) fn accrue_at(
     let accounts: Vec<String> = members
         .iter()
         .map(books::share)
-        .chain([books::budget(site)])
+        .chain([books::budget(&site)])
         .collect();
     let mut postings = vec![(books::SHARED, parts.iter().sum::<Sats>().signed())];
     postings.extend(

@@ -13,7 +13,8 @@ use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::money::books;
-use crate::money::payouts::shares;
+use crate::money::debts::{self, unbacked};
+use crate::money::payouts::{cover, shares};
 use crate::money::tabs::{self, refunds};
 
 /// Less is dust for some kind of address, satoshi.
@@ -55,16 +56,25 @@ pub(crate) fn of(view: &View<'_>, propose: &PayoutPropose) -> Result<Source, Ref
         let message = "Only of what is owed a part may be paid.";
         invalid("payout.source", "sats_max", message)
     })?;
+    let mut spare = Spare::default();
     let owed = if propose.refunds {
-        due_refunds(view, most(view, propose))
+        due_refunds(view, most(view, propose), spare.of(view)?)
     } else if propose.split {
-        due_shares(view, most(view, propose))
+        due_shares(view, most(view, propose), spare.of(view)?)
     } else {
         return Ok(Source {
             recipients: propose.recipients.clone(),
             accounts: Vec::new(),
         });
     };
+    ensure(!owed.is_empty() || spare.held_back == Sats::ZERO, || {
+        let message = format!(
+            "{} sats are asked for that never reached the wallet, and it cannot spare them. They can be \
+             paid once the operators have settled their debts: see `dctrl debts list`.",
+            spare.held_back
+        );
+        precond("payout.cover", message)
+    })?;
     ensure(!owed.is_empty(), || {
         precond(
             "payout.nothing",
@@ -88,6 +98,47 @@ pub(crate) fn of(view: &View<'_>, propose: &PayoutPropose) -> Result<Source, Ref
 /// What is owed: the account, the address, and the satoshi.
 type Owed = (String, String, Sats);
 
+/// The surplus from which unbacked balances are paid.
+#[derive(Default)]
+struct Spare {
+    /// `None` if cover is not checked.
+    left: Option<Sats>,
+    /// What each such recipient adds to the fee, generously.
+    fee: Sats,
+    held_back: Sats,
+}
+
+impl Spare {
+    fn of(&mut self, view: &View<'_>) -> Result<&mut Self, Refusal> {
+        debts::require_known(view)?;
+        self.left = cover::spare_sats(view);
+        self.fee = u64::try_from(2 * recipient_fee(view)).map_or(Sats::MAX, Sats);
+        Ok(self)
+    }
+
+    /// How much of `sats` from an account is covered. With `whole`, that is all or nothing.
+    fn take(&mut self, view: &View<'_>, account: &str, sats: Sats, whole: bool) -> Sats {
+        let Some(left) = self.left else {
+            return sats;
+        };
+        let wanted = sats.saturating_sub(unbacked::backed_sats(view.state, account));
+        let granted = wanted.min(left.saturating_sub(self.fee));
+        self.held_back += wanted - granted;
+        if whole && granted < wanted {
+            return Sats::ZERO;
+        }
+        if granted > Sats::ZERO {
+            self.left = Some(left - granted - self.fee);
+        }
+        sats - wanted + granted
+    }
+}
+
+/// What one more recipient adds to the fee at the present rate.
+fn recipient_fee(view: &View<'_>) -> u128 {
+    u128::from(fees::rate(view).0) * RECIPIENT_VSIZE / 1_000
+}
+
 /// What a payout of what is owed may pay together.
 fn most(view: &View<'_>, propose: &PayoutPropose) -> Sats {
     let allowed = rules::left(view);
@@ -98,17 +149,18 @@ fn most(view: &View<'_>, propose: &PayoutPropose) -> Sats {
 }
 
 /// The refunds that fit, those that have waited longest first. One that is too
-/// large, or not worth its fee at the present rate, keeps no other one back.
-fn due_refunds(view: &View<'_>, most: Sats) -> Vec<Owed> {
+/// large, not covered, or not worth its fee at the present rate, keeps no other one back.
+fn due_refunds(view: &View<'_>, most: Sats, spare: &mut Spare) -> Vec<Owed> {
     let bps = u128::from(rules::rules(view.genesis).fee_bps_max);
-    let fee = u128::from(fees::rate(view).0) * RECIPIENT_VSIZE / 1_000;
+    let fee = recipient_fee(view);
     let mut left = most;
     let mut due = Vec::new();
     for one in refunds::open(view.state, REFUNDS_SCANNED_MAX) {
         let worth_it = fee * 10_000 <= u128::from(one.sats) * bps;
-        if worth_it && one.sats <= left {
+        let account = books::refund(&one.id);
+        if worth_it && one.sats <= left && spare.take(view, &account, one.sats, true) == one.sats {
             left -= one.sats;
-            due.push((books::refund(&one.id), one.address, one.sats));
+            due.push((account, one.address, one.sats));
         }
         if due.len() == RECIPIENTS_MAX {
             break;
@@ -118,8 +170,11 @@ fn due_refunds(view: &View<'_>, most: Sats) -> Vec<Owed> {
 }
 
 /// The shares, or the same part of each if all are too much.
-fn due_shares(view: &View<'_>, most: Sats) -> Vec<Owed> {
+fn due_shares(view: &View<'_>, most: Sats, spare: &mut Spare) -> Vec<Owed> {
     let mut due = shares::accrued(view);
+    for (account, _, sats) in &mut due {
+        *sats = spare.take(view, account, *sats, false);
+    }
     let all: u128 = due.iter().map(|(_, _, sats)| u128::from(*sats)).sum();
     if all > u128::from(most) {
         for (_, _, sats) in &mut due {

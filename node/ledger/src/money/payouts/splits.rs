@@ -6,7 +6,9 @@ use dctrl_proto::v1::{ContractSplit, Share, SiteId};
 
 use crate::StateRead;
 use crate::core::keys::text;
+use crate::core::scope::View;
 use crate::core::tables;
+use crate::identity::{responsibility, sites};
 
 pub(crate) const SPLITS: &[u8] = b"contract-split/";
 
@@ -17,9 +19,18 @@ pub(crate) fn key(site_id: &SiteId) -> Vec<u8> {
     text(SPLITS, site_id)
 }
 
-/// A site's own, or else that of all sites.
-pub(crate) fn of(state: &dyn StateRead, site_id: &SiteId) -> Option<ContractSplit> {
-    tables::read(state, &key(site_id)).or_else(|| tables::read(state, &key(&SiteId::NONE)))
+/// How a site's earnings are shared, and which site's budget gets a part. That is by the site's own
+/// contract, by the nearest one above it, or else by that of all sites.
+pub(crate) fn of(view: &View<'_>, site_id: &SiteId) -> Option<(ContractSplit, SiteId)> {
+    let at = |id: &SiteId| tables::read::<ContractSplit>(view.state, &key(id));
+    let above = || {
+        let mut all = sites::lineage(view.state, site_id).skip(1);
+        let nearest = all.find_map(|site| Some((at(&site.id)?, site.id)));
+        nearest.filter(|_| responsibility::is_tracked(view))
+    };
+    (at(site_id).map(|split| (split, site_id.clone())))
+        .or_else(above)
+        .or_else(|| Some((at(&SiteId::NONE)?, site_id.clone())))
 }
 
 /// All shares, those that began last at the end.

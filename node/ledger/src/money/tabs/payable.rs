@@ -1,7 +1,7 @@
 //! What somebody may take from another's tab as cash paid out: what its member has asked of them,
 //! or what they have put there themselves by mistake, both within a day.
 //!
-//! It counts once the federation has sites. Until then whoever records cash is believed.
+//! It counts once the federation has sites, or several operators. Until then whoever records cash is believed.
 
 use dctrl_proto::v1::{MemberId, Refusal, Sats};
 use prost::Message;
@@ -10,7 +10,8 @@ use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::identity::sites;
+use crate::identity::{responsibility, sites};
+use crate::money::debts::settle;
 use crate::money::tabs::keys;
 
 #[derive(Clone, Copy, Message)]
@@ -19,43 +20,64 @@ struct Payable {
     sats: u64,
     #[prost(uint64, tag = "2")]
     until_ms: u64,
+    /// The part of `sats` that the member has asked for. From protocol version 2 on.
+    #[prost(uint64, tag = "3")]
+    asked: u64,
+}
+
+fn counts(view: &View<'_>) -> bool {
+    sites::exist(view.state) || responsibility::is_enforced(view)
 }
 
 fn present(view: &View<'_>, member_id: &MemberId, by: &MemberId) -> Payable {
     let row = tables::read::<Payable>(view.state, &keys::payable(member_id, by));
     let none = Payable {
         sats: 0,
+        asked: 0,
         until_ms: view.time_ms + DAY_MS,
     };
     row.filter(|row| view.time_ms < row.until_ms)
         .unwrap_or(none)
 }
 
-/// Refuses more than `by` may pay out of a member's tab.
+/// Refuses more than `by` may pay out of a member's tab for an operator. Among several operators, an
+/// entry is taken back only as far as it is unspent, so that it never costs the member backed sats.
 pub(super) fn require(
     view: &View<'_>,
     member_id: &MemberId,
-    by: &MemberId,
+    [by, operator_id]: [&MemberId; 2],
     sats: Sats,
 ) -> Result<(), Refusal> {
-    ensure(
-        !sites::exist(view.state) || sats.0 <= present(view, member_id, by).sats,
-        || {
-            let message =
-                format!("{member_id} has to ask you for this cash first, with tab.request_cash.");
-            denied("tab.unasked", message)
-        },
-    )
+    let most = || {
+        let row = present(view, member_id, by);
+        match responsibility::is_enforced(view) {
+            true => row
+                .sats
+                .min(row.asked + settle::owed_by(view, member_id, operator_id).0),
+            false => row.sats,
+        }
+    };
+    ensure(!counts(view) || sats.0 <= most(), || {
+        let message =
+            format!("{member_id} has to ask you for this cash first, with tab.request_cash.");
+        denied("tab.unasked", message)
+    })
 }
 
 /// The member asks for so much, in the place of what was payable.
 pub(super) fn request(scope: &mut Scope<'_>, member_id: &MemberId, by: &MemberId, sats: Sats) {
     let until_ms = scope.time_ms() + DAY_MS;
+    let asked = if responsibility::is_tracked(&scope.view()) {
+        sats.0
+    } else {
+        0
+    };
     scope.put(
         keys::payable(member_id, by),
         &Payable {
             sats: sats.0,
             until_ms,
+            asked,
         },
     );
 }
@@ -68,9 +90,10 @@ pub(super) fn count(
     sats: Sats,
     paid_out: bool,
 ) {
-    if sites::exist(scope) {
+    if counts(&scope.view()) {
         let mut row = present(&scope.view(), member_id, by);
         row.sats = if paid_out {
+            row.asked = row.asked.saturating_sub(sats.0);
             row.sats - sats.0
         } else {
             row.sats.saturating_add(sats.0)

@@ -6,6 +6,7 @@ use super::takers;
 use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::money::books;
+use crate::money::debts::settle;
 
 /// The account of what an operator owes.
 pub(super) fn owed(operator_id: &MemberId) -> String {
@@ -81,7 +82,10 @@ pub(crate) fn set_off(
     member_id: &MemberId,
     share_sats: Sats,
 ) {
-    let sats = owed_sats(scope, member_id).min(share_sats);
+    let mut sats = owed_sats(scope, member_id).min(share_sats);
+    if sats > Sats::ZERO {
+        sats = settle::shares_to_set_off(&scope.view(), member_id, sats);
+    }
     if sats > Sats::ZERO {
         let (share, text) = (books::share(member_id), "share set off against Lightning");
         books::transfer(scope, reference, text, &share, &owed(member_id), sats);

@@ -12,9 +12,9 @@ use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::core::spent::Cap;
 use crate::core::{money, tables};
-use crate::identity::machine_records;
+use crate::identity::{machine_records, responsibility};
 use crate::money::payouts::shares;
-use crate::money::{books, vend_records};
+use crate::money::{books, debts, vend_records};
 use crate::vending::vends;
 
 /// What may go back at one machine in a day although the goods may have come out. Without it,
@@ -32,7 +32,9 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
     let site = tables::must(machine_records::find(scope, &vend.machine_id)).site;
     let sats = vend.price_sats;
     let serving = takers::all(scope).filter(|node| takers::serves(scope, node, &site));
-    let Some(node) = serving.min_by_key(|node| takers::hindrance(node, sats).is_some()) else {
+    let Some(node) =
+        serving.min_by_key(|node| takers::hindrance(&scope.view(), node, sats).is_some())
+    else {
         return;
     };
     let is_trusted = doubts(scope).allows(
@@ -42,7 +44,7 @@ pub(crate) fn offer(scope: &mut Scope<'_>, vend: &mut Vend) {
         Sats::ZERO,
     );
     let distrust = (!is_trusted).then_some("Too many vends of its machine were uncertain today.");
-    if let Some(why) = takers::hindrance(&node, sats).or(distrust) {
+    if let Some(why) = takers::hindrance(&scope.view(), &node, sats).or(distrust) {
         takers::change(scope, node.seat, |node| why.clone_into(&mut node.declined));
         return;
     }
@@ -103,7 +105,7 @@ pub(crate) fn hindrance(state: &dyn StateRead, vend: &Vend) -> Option<&'static s
 /// The machine says that it has dispensed. With the preimage, the node can take the payment.
 ///
 /// Its operator owes the price in any case: a node that was told to return a payment may have
-/// kept it, and waited for this receipt.
+/// kept it, and waited for this receipt. But another operator's machine makes no debt on its word alone.
 pub(crate) fn reveal(scope: &mut Scope<'_>, vend: &mut Vend, preimage: &[u8]) {
     let Some(invoice) = &mut vend.lightning else {
         return;
@@ -122,8 +124,17 @@ pub(crate) fn reveal(scope: &mut Scope<'_>, vend: &mut Vend, preimage: &[u8]) {
     };
     loss.clone_into(&mut invoice.loss);
     invoices::keep(scope, invoice);
+    let site =
+        |scope: &Scope<'_>| tables::must(machine_records::find(scope, &vend.machine_id)).site;
+    if responsibility::is_enforced(&scope.view())
+        && responsibility::for_site(scope, &site(scope)) != invoice.operator_id
+    {
+        return;
+    }
+    // The payment has gone back, so no limit has kept room for it. Beyond the limit, nothing is shared.
+    let room = debts::room_sats(&scope.view(), &invoice.operator_id);
     debt::charge(scope, invoice);
-    shares::accrue(scope, vend, vend.price_sats);
+    shares::accrue(scope, vend, vend.price_sats.min(room));
 }
 
 /// The vend ends: a payment that is still held for it, in `account`, goes back.

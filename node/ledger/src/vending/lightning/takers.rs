@@ -6,17 +6,29 @@ use dctrl_proto::v1::{
 
 use super::{debt, invoices, keys, records};
 use crate::StateRead;
+use crate::core::migration::Migration;
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
-use crate::core::scope::Scope;
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{members, nodes, sites};
+use crate::money::debts;
 
 /// Sites that the terms of one node name.
 const SITES_MAX: usize = 100;
 
 pub(super) const AT_LIMIT: &str = "The operator owes the federation as much as is allowed.";
 const DRY: &str = "No channel takes that much now.";
+
+/// What an operator was allowed to owe for Lightning before the upgrade, they may still owe.
+pub(super) static DECIDED_LIMITS: Migration = Migration {
+    name: "lightning-limits",
+    table: keys::NODES,
+    visit: |scope, key, value| {
+        let node: LightningNode = tables::decode(key, value);
+        debts::raise_limit(scope, &node.operator_id, node.debt_sats_max);
+    },
+};
 
 pub(super) fn all(state: &dyn StateRead) -> impl Iterator<Item = LightningNode> {
     tables::rows(state, keys::NODES)
@@ -33,9 +45,15 @@ pub(super) fn serves(state: &dyn StateRead, node: &LightningNode, site: &SiteId)
         && (node.sites.contains(site) || above.any(|one| node.sites.contains(&one.id)))
 }
 
+/// How much more its operator may come to owe through it.
+pub(super) fn room_sats(view: &View<'_>, node: &LightningNode) -> Sats {
+    node.room_sats()
+        .min(debts::room_sats(view, &node.operator_id))
+}
+
 /// Why it cannot take a payment now.
-pub(super) fn hindrance(node: &LightningNode, sats: Sats) -> Option<&'static str> {
-    if sats > node.room_sats() {
+pub(super) fn hindrance(view: &View<'_>, node: &LightningNode, sats: Sats) -> Option<&'static str> {
+    if sats > room_sats(view, node) {
         Some(AT_LIMIT)
     } else {
         (sats > node.inbound_sats).then_some(DRY)
@@ -43,9 +61,9 @@ pub(super) fn hindrance(node: &LightningNode, sats: Sats) -> Option<&'static str
 }
 
 /// Whether the node of an invoice still has its terms, and room in them for it.
-pub(super) fn has_room(state: &dyn StateRead, invoice: &LightningInvoice) -> bool {
-    in_seat(state, invoice.seat).is_some_and(|node| {
-        node.operator_id == invoice.operator_id && invoice.sats <= node.room_sats()
+pub(super) fn has_room(view: &View<'_>, invoice: &LightningInvoice) -> bool {
+    in_seat(view.state, invoice.seat).is_some_and(|node| {
+        node.operator_id == invoice.operator_id && invoice.sats <= room_sats(view, &node)
     })
 }
 
@@ -121,6 +139,7 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, terms: &LightningTerms) {
     if terms.debt_sats_max == Sats::ZERO {
         invoices::withdraw_all(scope, seat);
     }
+    debts::raise_limit(scope, &terms.operator_id, terms.debt_sats_max);
     let node = LightningNode {
         id: terms.node.clone(),
         seat,

@@ -13,7 +13,9 @@ use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 /// The largest top-up that a node takes now.
 #[must_use]
 pub fn top_up_sats_max(state: &dyn StateRead) -> Sats {
-    let most = takers::all(state).map(|node| node.room_sats().min(node.inbound_sats));
+    let scope = Scope::present(state);
+    let most = takers::all(state)
+        .map(|node| takers::room_sats(&scope.view(), &node).min(node.inbound_sats));
     most.max().unwrap_or_default()
 }
 

@@ -65,7 +65,8 @@ fn is_for(state: &dyn StateRead, list: &PriceList, member_id: &MemberId) -> bool
 
 /// The lists that count for a member at a site. Who is locked for their dues has none.
 fn lists(view: &View<'_>, site_id: &SiteId, member_id: &MemberId) -> Vec<PriceList> {
-    if !exist(view.state) || club_records::require_unlocked(view.state, member_id).is_err() {
+    if !exist(view.state) || club_records::require_unlocked(view.state, member_id, site_id).is_err()
+    {
         return Vec::new();
     }
     let mut lists = holding(view.state, site_id, view.time_ms);

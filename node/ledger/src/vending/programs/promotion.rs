@@ -48,7 +48,7 @@ impl Promotion {
         let state = view.state;
         if !exist(state)
             || member_id.is_empty()
-            || club_records::require_unlocked(state, member_id).is_err()
+            || club_records::require_unlocked(state, member_id, site_id).is_err()
         {
             return None;
         }

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    GetPickListRequest, Machine, MachineId, MemberStatus, PickList, PickSlot, PickStop, Refusal,
-    Route, Slot,
+    GetPickListRequest, Machine, MachineId, PickList, PickSlot, PickStop, Refusal, Route, Slot,
 };
 
 use super::lots::{Lots, is_past};
@@ -57,7 +56,7 @@ pub fn pick_list(
     let member = reader
         .member_id()
         .and_then(|id| members::find(state, id))
-        .filter(|one| one.status() == MemberStatus::Active);
+        .filter(|one| members::suspension::may_act(state, one));
     let own: Vec<Machine> = match member {
         _ if *reader == Reader::Officer => tables::rows(state, machine_records::MACHINES).collect(),
         Some(member) => {

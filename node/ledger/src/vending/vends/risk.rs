@@ -12,10 +12,10 @@ use crate::core::money::{self, DUST_SATS};
 use crate::core::scope::Scope;
 use crate::core::spent::Cap;
 use crate::core::tables;
-use crate::identity::machine_records;
+use crate::identity::{machine_records, members, responsibility};
 use crate::money::payments::{keys, pending};
-use crate::money::tabs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::{debts, tabs};
 use crate::vending::vends::{is_open, missing_sats};
 
 /// A minute of consensus time, milliseconds.
@@ -27,12 +27,31 @@ pub(super) fn is_taken(scope: &Scope<'_>, vend: &Vend, payment: &Payment) -> boo
     let key = keys::at_risk(&vend.machine_id);
     due.is_some_and(|due_ms| due_ms <= scope.time_ms())
         && cap(scope).allows(scope, &key, scope.time_ms(), payment.amount_sats)
+        && operators_cap(scope, vend)
+            .is_none_or(|(cap, key)| cap.allows(scope, &key, scope.time_ms(), payment.amount_sats))
 }
 
 /// Counts the payment against its machine's cap.
 pub(super) fn take(scope: &mut Scope<'_>, vend: &Vend, payment: &Payment) {
     let key = keys::at_risk(&vend.machine_id);
     cap(scope).add(scope, key, payment.amount_sats);
+    if let Some((cap, key)) = operators_cap(scope, vend) {
+        cap.add(scope, key, payment.amount_sats);
+    }
+}
+
+/// An operator can register any number of machines, so all of them share a cap for the day, too.
+fn operators_cap(scope: &Scope<'_>, vend: &Vend) -> Option<(Cap, Vec<u8>)> {
+    responsibility::is_enforced(&scope.view()).then(|| {
+        let site = tables::must(machine_records::find(scope, &vend.machine_id)).site;
+        let operator_id = responsibility::for_site(scope, &site);
+        let limit = debts::of(&scope.view(), &operator_id).limit_sats;
+        let cap = members::limits::cap(limit.unwrap_or_default());
+        (
+            cap,
+            keys::at_risk(&format!("operator/{operator_id}").into()),
+        )
+    })
 }
 
 /// When the first of a vend's payments may count; 0 if none will by itself.

@@ -261,6 +261,7 @@ fn a_notice_runs_to_the_periods_end_and_is_the_givers_to_take_back() {
         "membership.set",
         set("alice", "hall", json!({"billed_from": "2028-01-01"})),
     );
+    club.accept_offers();
     for (giver, other) in [(ALICE, OPERATOR), (OPERATOR, ALICE)] {
         club.does(giver, "membership.end", json!({"member_id": "alice"}));
         assert_eq!(club.record("alice").last_on, "2027-12-31");

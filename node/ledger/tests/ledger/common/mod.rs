@@ -10,11 +10,12 @@ pub(crate) mod tape;
 use dctrl_ledger::{Admitted, Applied, BlockInput, MemoryState, admit, apply, audit, query};
 use dctrl_proto::action::{Payload, body, encoded_body, signing_bytes};
 use dctrl_proto::order::{NO_RECEIPT, receipt_hash};
+use dctrl_proto::protocol_version::approval;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    BusBody, ChainObserve, MachineAccept, MachineHeartbeat, MachineReceipt, MemberId, Order,
-    Outcome, Outpoint, PaymentObserve, PaymentView, Receipt, Refusal, Sats, SignedAction, TimeTick,
-    Vend, VendQuote, VendState,
+    BusBody, ChainObserve, MachineAccept, MachineHeartbeat, MachineReceipt, Member, MemberId,
+    MemberSet, NodeUpgrade, Order, Outcome, Outpoint, PaymentObserve, PaymentView, Receipt,
+    Refusal, Sats, SignedAction, TimeTick, Vend, VendQuote, VendState,
 };
 use prost::Message;
 use ring::signature::{Ed25519KeyPair, KeyPair};
@@ -161,6 +162,16 @@ impl Federation {
         }
     }
 
+    /// The operator changes a member's record.
+    #[track_caller]
+    pub(crate) fn set_member(&mut self, member: Member) {
+        let set = MemberSet {
+            member: Some(member),
+            ..MemberSet::default()
+        };
+        self.submit(OPERATOR, &set).unwrap();
+    }
+
     /// A signed action whose payload is given as JSON.
     pub(crate) fn written(&mut self, seed: u8, name: &str, json: &Value) -> SignedAction {
         self.requests += 1;
@@ -190,6 +201,33 @@ impl Federation {
         let receipt = self.block(&[action]).remove(0);
         assert_eq!(receipt.refusal, None, "{name} {json}");
         receipt.subject
+    }
+
+    /// Each member accepts what the last block has offered them.
+    pub(crate) fn accept_offers(&mut self) {
+        for body in self.outputs() {
+            if let Some(Event::Offer(offer)) = body.event
+                && !offer.ended
+            {
+                let key = query::member(&self.state, &offer.member_id).unwrap().key;
+                let seed = (0..=u8::MAX)
+                    .find(|seed| Key::new(*seed).public() == key)
+                    .unwrap();
+                self.makes(
+                    seed,
+                    "offer.accept",
+                    serde_json::json!({"offer_id": offer.id}),
+                );
+            }
+        }
+    }
+
+    /// All nodes approve a protocol version.
+    pub(crate) fn upgrade_to(&mut self, rules: u32) {
+        let (request_id, expiry) = (approval(rules), self.now_ms + 60_000);
+        let body = body(&self.cluster, request_id, expiry, &NodeUpgrade { rules });
+        self.block(&NODES.map(|node| self.sign(node, body.encode_to_vec())));
+        assert_eq!(query::meta(&self.state).rules, rules);
     }
 
     /// Whether it would be carried out.

@@ -69,7 +69,11 @@ fn every_character_is_quoted_as_at_the_release() {
             &federation,
             OPERATOR,
             "member.set",
-            MemberSet { member }.encode_to_vec(),
+            MemberSet {
+                home_site_id: "".into(),
+                member,
+            }
+            .encode_to_vec(),
         )
     };
     let answers: Vec<String> = letters.chunks(15_000).map(quote).collect();

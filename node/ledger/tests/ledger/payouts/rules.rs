@@ -61,6 +61,7 @@ fn an_operator_cannot_make_copayers_that_approve() {
     puppet.key = Key::new(77).public();
     puppet.roles = vec!["copayer".into()];
     let set = MemberSet {
+        home_site_id: "".into(),
         member: Some(puppet),
     };
     assert_eq!(rule(federation.submit(OPERATOR, &set)), "member.together");
@@ -68,6 +69,7 @@ fn an_operator_cannot_make_copayers_that_approve() {
     let mut carol = dctrl_ledger::query::member(&federation.state, &"carol".into()).unwrap();
     carol.key = Key::new(78).public();
     let set = MemberSet {
+        home_site_id: "".into(),
         member: Some(carol),
     };
     assert_eq!(rule(federation.submit(OPERATOR, &set)), "member.together");

@@ -19,6 +19,7 @@ use super::format::{Record, Step, Transaction, path};
 use super::player::Player;
 use crate::clubs::sealed;
 use crate::common::{Federation, OPERATOR, STAFF};
+use crate::insiders::debt_and_offer_actions;
 use crate::limits::{key_of, member};
 
 /// What the ids of the other club begin with.
@@ -136,7 +137,13 @@ fn under(version: u32, recorded: &MemoryState) -> ChangeSet {
         time_ms: meta.time_ms,
         transactions: &[],
     };
-    changes.extend(apply(&Changed::new(recorded, &changes), &empty).changes);
+    let upgrade = apply(&Changed::new(recorded, &changes), &empty).changes;
+    // An upgrade makes all door lists anew, which would leave no deadline of theirs to compare.
+    changes.extend(
+        upgrade
+            .into_iter()
+            .filter(|(key, _)| !key.starts_with(b"door-d")),
+    );
     changes
 }
 
@@ -250,10 +257,31 @@ fn compare(
     (compared, grown)
 }
 
+/// Compares the actions that are newer than the recorded histories, and returns their names.
+fn compare_newer_actions() -> [String; 3] {
+    let others = [2, 5].map(rows_of_other_club);
+    let (all, actions) = debt_and_offer_actions();
+    actions.map(|action| {
+        let block = BlockInput {
+            height: query::meta(&all.state).height + 1,
+            time_ms: all.now_ms,
+            transactions: &[&action.encode_to_vec()],
+        };
+        let [(small, receipt), (large, _)] = others.each_ref().map(|other| {
+            let state = Counted(Changed::new(&all.state, other), Cell::new(0));
+            let receipt = apply(&state, &block).receipts.remove(0);
+            (state.1.get(), receipt)
+        });
+        assert_eq!((receipt.refusal, large), (None, small), "{}", receipt.name);
+        receipt.name
+    })
+}
+
 #[test]
 #[ignore = "simulation"]
 fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
-    let (compared, grown) = compare(NEWEST, SAMPLES, |_| false);
+    let (mut compared, grown) = compare(NEWEST, SAMPLES, |_| false);
+    compared.extend(compare_newer_actions());
     assert!(grown.is_empty(), "{grown:#?}");
     let actions = ACTIONS.iter().map(|action| action.name);
     // The queues of version 2 fire in the very block that fills them, and are compared with it.

@@ -7,6 +7,8 @@ use std::{collections::BTreeSet, str::FromStr};
 
 use bitcoin::{Network, OutPoint, Psbt, Txid, hashes::Hash};
 use dctrl_proto::v1::{Genesis, MemberId, Payout, PayoutKind, PayoutRules, PayoutVersion, Sats};
+use dctrl_ui::features::cover;
+use dctrl_ui::terminal::text::plain;
 use dctrl_ui::terminal::{
     table::printable,
     text::{sats, time},
@@ -48,6 +50,8 @@ pub(super) struct Review {
     /// Satoshi for 1000 virtual bytes of the largest it can become.
     fee_rate: u64,
     fee_note: String,
+    /// What the wallet can spare before and after, in words.
+    cover: String,
     approved_by: Vec<MemberId>,
     approvals_needed: u32,
     signed_by: Vec<MemberId>,
@@ -63,6 +67,8 @@ struct Pays {
     sats: Sats,
     /// None if the payout's ledger did not say it.
     known: Option<Known>,
+    /// Whose money it is and where it came from, unless it is an expense.
+    origin: Option<String>,
 }
 
 #[derive(Debug, Serialize)]
@@ -130,8 +136,10 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
     known.truncate(recipients(payout, version).len());
     let mut unusual = unusual(&rules, &wallet, payout, version, &plan);
     unusual.extend(known::unusual(payout, &known));
-    let pays = recipients(payout, version).iter().zip(known);
-    let pays = pays.map(|(one, known)| Pays {
+    unusual.extend(cover_warnings(payout, version));
+    let pays = recipients(payout, version).iter().zip(known).enumerate();
+    let pays = pays.map(|(position, (one, known))| Pays {
+        origin: cover::origin(payout, position).as_deref().map(plain),
         address: one.address.clone(),
         sats: one.amount_sats,
         known,
@@ -162,6 +170,7 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
         fee_sats: Sats(plan.fee_sats),
         fee_rate,
         fee_note: version.fee_note.clone(),
+        cover: plain(&cover::change(payout)),
         approved_by: payout
             .approvals
             .iter()
@@ -377,6 +386,14 @@ fn unusual(
     found
 }
 
+/// A cancellation pays nobody, so the cover does not matter for it.
+fn cover_warnings(payout: &Payout, version: &PayoutVersion) -> Vec<String> {
+    let all = cover::warnings(payout)
+        .into_iter()
+        .filter(|_| version.kind() != PayoutKind::Cancel);
+    all.map(|one| printable(&plain(&one))).collect()
+}
+
 impl Review {
     /// In words, for whoever is about to sign.
     pub(super) fn words(&self) -> String {
@@ -400,6 +417,9 @@ impl Review {
         for one in &self.pays {
             text += &format!("  pays     {} to {}\n", sats(one.sats), one.address);
             text += &format!("           {}\n", known::words(one.known.as_ref()));
+            if let Some(origin) = &one.origin {
+                text += &format!("           {}\n", printable(origin));
+            }
         }
         for one in &self.spends {
             text += &format!("  spends   {} of {}\n", sats(one.sats), one.outpoint);
@@ -419,6 +439,7 @@ impl Review {
             self.fee_rate,
             printable(&self.fee_note)
         );
+        text += &format!("  cover    {}\n", self.cover);
         text += &format!("  txid     {}\n", self.txid);
         text += &format!(
             "  approved by {} of {}: {}\n",

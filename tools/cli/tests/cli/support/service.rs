@@ -221,6 +221,7 @@ impl dctrl_server::Dctrl for Script {
     }
     async fn get_balances(&self, _: Request<GetBalancesRequest>) -> Answer<Balances> {
         Ok(Response::new(Balances {
+            cover: None,
             height: HEIGHT,
             accounts: self.books.accounts.clone(),
             sum_sats: SignedSats::ZERO,

@@ -8,8 +8,8 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, exists};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::club_records;
 use crate::identity::sites::rights;
+use crate::identity::{club_records, responsibility};
 
 impl Action for MembershipApply {
     type Plan = Membership;
@@ -37,7 +37,7 @@ impl Action for MembershipApply {
             ..MembershipTerms::default()
         });
         membership.last_on.clear();
-        membership.own_notice = false;
+        (membership.own_notice, membership.released) = (false, false);
         clubs::terms::require(state, &club, &membership)?;
         Ok(membership)
     }
@@ -50,6 +50,14 @@ impl Action for MembershipApply {
             "The club has not answered yet.",
         );
         clubs::keep(scope, &membership);
+        if responsibility::is_enforced(&scope.view())
+            && let Some(club) = club_records::find(scope, &self.site_id)
+        {
+            scope.put(
+                clubs::applied_for(&membership.member_id),
+                &clubs::price(&club, &self.plan_id),
+            );
+        }
         membership.member_id.into()
     }
 }

@@ -1,5 +1,6 @@
 //! `membership.end`: notice, a ban, or an application that is turned down.
 
+use dctrl_proto::action::Role;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{DuesInvoice, Membership, MembershipEnd, Refusal, Sats, Standing};
 
@@ -12,6 +13,7 @@ use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::club_records;
+use crate::identity::sites::people;
 
 /// The last day: that of the period that runs, or of the last one for which something was paid.
 fn last_day(state: &dyn StateRead, file: &File) -> Day {
@@ -54,6 +56,8 @@ pub(in crate::club::clubs) fn end_with(scope: &mut Scope<'_>, file: &mut File, l
 impl Action for MembershipEnd {
     type Plan = Membership;
 
+    const IS_WAY_OUT: bool = true;
+
     fn check(&self) -> Result<(), Refusal> {
         ensure(!(self.ban && self.withdraw), || {
             invalid(
@@ -67,9 +71,11 @@ impl Action for MembershipEnd {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Membership, Refusal> {
         if self.ban || caller.member_id()? != self.member_id {
+            caller.require(&[Role::Member])?;
             club_records::require_staff(view.state, caller, &self.member_id)?;
         }
         let mut membership = club_records::membership(view.state, &self.member_id)?;
+        club_records::require_unreleased(&membership)?;
         ensure(self.ban || !membership.standing().has_ended(), || {
             precond("membership.ended", "It has ended already.")
         })?;
@@ -119,7 +125,11 @@ impl Action for MembershipEnd {
             file.membership.last_on = file.today.to_string();
             contracts::membership::ban(scope, &self.member_id, &file.club.site_id, file.today);
         }
+        let site_id = file.club.site_id.clone();
         file.close(scope);
+        if self.ban {
+            people::end_offices(scope, &site_id, &self.member_id);
+        }
         self.member_id.into()
     }
 }

@@ -1,25 +1,31 @@
-//! `membership.set`: a club takes somebody in, or changes their terms.
+//! `membership.set`: a club takes somebody in, changes their terms, or offers them a membership.
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
-    Member, MemberId, MemberStatus, Membership, MembershipSet, Refusal, RefusalCode, SealedDetails,
-    SiteId, SiteMember, Standing,
+    Club, Member, MemberId, MemberStatus, Membership, MembershipSet, Offer, Refusal, RefusalCode,
+    SealedDetails, SiteId, SiteMember, Standing,
 };
 
 use crate::StateRead;
 use crate::club::clubs::{self, terms};
 use crate::club::{contracts, dues};
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::identity::members::suspension;
 use crate::identity::sites::{people, rights};
-use crate::identity::{club_records, members, persons};
+use crate::identity::{club_records, members, offers, persons, responsibility};
+
+pub(crate) enum Plan {
+    Enrol(Box<Enrolment>),
+    Offer(Box<Offer>),
+}
 
 /// What is to be kept.
-pub(crate) struct Plan {
+pub(crate) struct Enrolment {
     membership: Membership,
     details: Option<SealedDetails>,
     /// Where a membership begins.
@@ -40,7 +46,7 @@ fn require_own(state: &dyn StateRead, caller: &Caller, set: &MembershipSet) -> R
             "Somebody has this id already.",
         )
     })?;
-    ensure(member.status() != MemberStatus::Left, || {
+    ensure(!suspension::has_left(state, &member, &set.site_id), || {
         precond("member.status", "They have left the federation.")
     })?;
     let before = club_records::membership(state, id).ok();
@@ -66,6 +72,34 @@ fn require_own(state: &dyn StateRead, caller: &Caller, set: &MembershipSet) -> R
         )
     })?;
     persons::require_no_peer(state, caller, id)
+}
+
+/// Whether an applicant has asked for this plan at this price.
+fn is_as_applied(view: &View<'_>, club: &Club, applied: &Membership, set: &MembershipSet) -> bool {
+    let plan_id = set.terms.as_ref().map_or("", |terms| &terms.plan_id);
+    let price = tables::read::<Offer>(view.state, &clubs::applied_for(&set.member_id));
+
+    applied.plan_id() == plan_id && price.is_none_or(|price| price == clubs::price(club, plan_id))
+}
+
+/// Whether the member has to agree first. One who has given notice has taken back their consent.
+fn needs_consent(view: &View<'_>, caller: &Caller, club: &Club, set: &MembershipSet) -> bool {
+    let Some(member) = members::find(view.state, &set.member_id) else {
+        return false;
+    };
+    if !responsibility::is_enforced(view) || caller.member_id() == Ok(&member.id) {
+        return false;
+    }
+    let is_own = responsibility::is_own(view, caller, &set.site_id, &member);
+    let before = club_records::membership(view.state, &member.id).ok();
+    match before.filter(|one| one.site_id == set.site_id) {
+        Some(one) if one.standing().runs() => false,
+        Some(one) if one.standing() == Standing::Applied => {
+            !is_own && !is_as_applied(view, club, &one, set)
+        }
+        Some(one) if one.own_notice && !member.key.is_empty() => true,
+        _ => !is_own,
+    }
 }
 
 /// Lets a membership begin.
@@ -99,6 +133,7 @@ pub(in crate::club::clubs) fn begin(
     membership.is_new = joined == billed;
     membership.last_on.clear();
     (membership.own_notice, membership.club_notice) = (false, false);
+    membership.released = false;
     membership.set_standing(Standing::Unspecified);
     Ok(())
 }
@@ -128,66 +163,120 @@ impl Action for MembershipSet {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
-        let (state, id) = (view.state, &self.member_id);
+        let state = view.state;
         rights::site(state, caller, Self::ACTION, &self.site_id)?;
         let club = club_records::require(state, &self.site_id)?;
         require_own(state, caller, self)?;
-        let mut membership = clubs::at(state, id, &self.site_id)?;
-        let joined = &membership.joined_on;
-        ensure(
-            joined.is_empty() || self.joined_on.is_empty() || *joined == self.joined_on,
-            || {
-                Refusal::field(
-                    RefusalCode::Precond,
-                    "membership.fixed",
-                    "joined_on",
-                    format!("They have joined on {joined}, and that stays."),
-                )
-            },
-        )?;
-        let mut at_site = None;
-        if !membership.standing().runs() {
-            begin(self, club.clocks().day(view.time_ms), &mut membership)?;
-            at_site = Some(self::at_site(state, &self.site_id, id)?);
+        let without_details = plan_membership(view, &club, self)?;
+        if self.details.is_some() {
+            persons::require_no_peer(state, caller, &self.member_id)?;
         }
-        membership.terms.clone_from(&self.terms);
-        terms::require(state, &club, &membership)?;
-        contracts::membership::require_terms(state, &membership)?;
-        let mut details = None;
-        if let Some(sealed) = &self.details {
-            persons::require_no_peer(state, caller, id)?;
-            details = Some(persons::require_sealed(
-                sealed,
-                &persons::custodians::of_club(state, Some(&club)),
-            )?);
+        let enrolment = without_details.with_details(state, &club, self)?;
+        if !needs_consent(view, caller, &club, self) {
+            return Ok(Plan::Enrol(Box::new(enrolment)));
         }
-        Ok(Plan {
-            membership,
-            details,
-            at_site,
-        })
+        let offer = Offer {
+            member_id: self.member_id.clone(),
+            site_id: self.site_id.clone(),
+            membership: Some(self.clone()),
+            ..clubs::price(&club, enrolment.membership.plan_id())
+        };
+        Ok(Plan::Offer(Box::new(offers::prepare(view, caller, offer)?)))
     }
 
     fn execute(self, plan: Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        if members::find(scope, &self.member_id).is_none() {
-            let (id, roles) = (self.member_id.clone(), vec!["member".to_owned()]);
-            members::save(
-                scope,
-                Member {
-                    id,
-                    roles,
-                    status: MemberStatus::Active.into(),
-                    ..Member::default()
-                },
-            );
+        match plan {
+            Plan::Offer(offer) => offers::save(scope, *offer),
+            Plan::Enrol(enrolment) => {
+                enrolment.carry_out(scope);
+                self.member_id.into()
+            }
         }
-        if let Some(row) = plan.at_site {
+    }
+}
+
+/// What the action would keep, whoever signs it.
+pub(super) fn plan(
+    view: &View<'_>,
+    club: &Club,
+    set: &MembershipSet,
+) -> Result<Enrolment, Refusal> {
+    plan_membership(view, club, set)?.with_details(view.state, club, set)
+}
+
+fn plan_membership(
+    view: &View<'_>,
+    club: &Club,
+    set: &MembershipSet,
+) -> Result<Enrolment, Refusal> {
+    let (state, id) = (view.state, &set.member_id);
+    let mut membership = clubs::at(state, id, &set.site_id)?;
+    let joined = &membership.joined_on;
+    ensure(
+        joined.is_empty() || set.joined_on.is_empty() || *joined == set.joined_on,
+        || {
+            Refusal::field(
+                RefusalCode::Precond,
+                "membership.fixed",
+                "joined_on",
+                format!("They have joined on {joined}, and that stays."),
+            )
+        },
+    )?;
+    let mut at_site = None;
+    if !membership.standing().runs() {
+        begin(set, club.clocks().day(view.time_ms), &mut membership)?;
+        at_site = Some(self::at_site(state, &set.site_id, id)?);
+    }
+    membership.terms.clone_from(&set.terms);
+    terms::require(state, club, &membership)?;
+    contracts::membership::require_terms(state, &membership)?;
+    Ok(Enrolment {
+        membership,
+        details: None,
+        at_site,
+    })
+}
+
+impl Enrolment {
+    fn with_details(
+        self,
+        state: &dyn StateRead,
+        club: &Club,
+        set: &MembershipSet,
+    ) -> Result<Self, Refusal> {
+        let fitted = |sealed| {
+            persons::require_sealed(sealed, &persons::custodians::of_club(state, Some(club)))
+        };
+        let details = set.details.as_ref().map(fitted).transpose()?;
+        Ok(Self { details, ..self })
+    }
+
+    pub(super) fn carry_out(self, scope: &mut Scope<'_>) {
+        let id = &self.membership.member_id;
+        if members::find(scope, id).is_none() {
+            let member = Member {
+                id: id.clone(),
+                roles: vec!["member".to_owned()],
+                status: MemberStatus::Active.into(),
+                ..Member::default()
+            };
+            members::save(scope, member);
+        }
+        let offered = Offer {
+            member_id: id.clone(),
+            site_id: self.membership.site_id.clone(),
+            membership: Some(MembershipSet::default()),
+            ..Offer::default()
+        };
+        offers::end(scope, &offered);
+        scope.delete_if_present(clubs::applied_for(id));
+        if let Some(row) = self.at_site {
             people::save(scope, row);
         }
-        if let Some(details) = plan.details {
-            persons::keep_sealed(scope, &self.member_id, details);
+        if let Some(details) = self.details {
+            persons::keep_sealed(scope, id, details);
         }
-        dues::File::open(scope, plan.membership).close(scope);
-        self.member_id.into()
+        dues::File::open(scope, self.membership).close(scope);
     }
 }

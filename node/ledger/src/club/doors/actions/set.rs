@@ -5,18 +5,26 @@ use dctrl_proto::v1::{Door, DoorSet, Refusal};
 
 use crate::club::doors;
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
 use crate::identity::machine_records;
+use crate::identity::responsibility::{self, quota::Quota};
 use crate::identity::sites::{self, people, rights};
 use crate::vending::catalogue;
 
 const OFFLINE_HOURS_MAX: u32 = 720;
 /// One block may put every fob on every list, and has to fit into one batch of the store.
 const DOORS_MAX: usize = 100;
+
+static QUOTA: Quota = Quota {
+    things: "doors",
+    rule: "door.count",
+    max: DOORS_MAX as u64,
+    binds_sole_operator: true,
+};
 
 impl Action for DoorSet {
     type Plan = Door;
@@ -58,8 +66,10 @@ impl Action for DoorSet {
                 )
             },
         )?;
+        QUOTA.require(view, &responsibility::for_site(state, &machine.site))?;
         ensure(
-            state.scan(machine_records::DOORS, None, DOORS_MAX).len() < DOORS_MAX,
+            responsibility::is_tracked(view)
+                || state.scan(machine_records::DOORS, None, DOORS_MAX).len() < DOORS_MAX,
             || {
                 exhausted(
                     "door.count",
@@ -89,7 +99,16 @@ impl Action for DoorSet {
         };
         if remove {
             doors::lists::remove(scope, &door);
+            QUOTA.release(scope, &door.machine_id);
         } else {
+            if machine_records::door(scope, &door.machine_id).is_none() {
+                let site = tables::must(machine_records::find(scope, &door.machine_id)).site;
+                QUOTA.take(
+                    scope,
+                    &door.machine_id,
+                    &responsibility::for_site(scope, &site),
+                );
+            }
             scope.put(text(machine_records::DOORS, &door.machine_id), &door);
         }
         door.machine_id.into()

@@ -50,6 +50,7 @@ impl Action for DuesTransfer {
         );
         rights::require(state, caller, Self::ACTION, &site_id)?;
         let membership = club_records::membership(state, &self.member_id)?;
+        club_records::require_unreleased(&membership)?;
         if let Some(whose) = recorded_transfer(state, &site_id, &self.id) {
             return Err(exists(
                 "dues.transfer",

@@ -4,18 +4,17 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{Fob, FobAdd, Refusal, RefusalCode};
 
 use crate::StateRead;
-use crate::club::fobs::{self, keys};
+use crate::club::fobs::{self, FOBS_MAX, keys};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key, tables};
+use crate::identity::responsibility;
 use crate::identity::sites::rights;
 
 /// From one site, with those that are revoked, of which the oldest makes room.
 const PER_MEMBER_MAX: usize = 8;
-/// A door's list of all of them fits into one frame.
-const FOBS_MAX: u64 = 15_000;
 
 fn count(state: &dyn StateRead) -> u64 {
     tables::read(state, keys::COUNT).unwrap_or_default()
@@ -77,7 +76,9 @@ impl Action for FobAdd {
                 )
             })?);
         }
-        ensure(!gone.is_empty() || count(state) < FOBS_MAX, || {
+        fobs::QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
+        let has_room = !gone.is_empty() || count(state) < FOBS_MAX;
+        ensure(has_room || responsibility::is_tracked(view), || {
             exhausted(
                 "fob.count",
                 format!("A federation has {FOBS_MAX} fobs at most."),
@@ -109,6 +110,11 @@ impl Action for FobAdd {
             scope.put_bytes(key, &fob.id);
         }
         fobs::save(scope, &fob);
+        fobs::QUOTA.take(
+            scope,
+            &hex::encode(&fob.id),
+            &responsibility::for_site(scope, &fob.site_id),
+        );
         hex::encode(fob.id)
     }
 }

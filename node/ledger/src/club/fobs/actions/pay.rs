@@ -2,9 +2,7 @@
 
 use dctrl_proto::fob::{WRONG_PIN, pay_bytes};
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{
-    Fob, FobPay, MemberId, MemberStatus, Refusal, Sats, SiteId, Vend, VendState,
-};
+use dctrl_proto::v1::{Fob, FobPay, MemberId, Refusal, Sats, SiteId, Vend, VendState};
 
 use crate::StateRead;
 use crate::club::fobs::{self, keys};
@@ -22,11 +20,12 @@ use crate::vending::{catalogue, machines, prices, vends};
 
 fn may_buy(view: &View<'_>, member_id: &MemberId, site_id: &SiteId, sats: Sats) -> bool {
     let state = view.state;
-    members::find(state, member_id).is_some_and(|one| one.status() == MemberStatus::Active)
+    members::find(state, member_id)
+        .is_some_and(|one| members::suspension::is_active_at(state, &one, site_id))
         && (!rights::is_private(state, site_id)
             || rights::has(state, member_id, site_id, Permission::Tab))
         && foreign_members::require_welcome(state, member_id, site_id).is_ok()
-        && club_records::require_unlocked(state, member_id).is_ok()
+        && club_records::require_unlocked(state, member_id, site_id).is_ok()
         && members::limits::require_undisputed(view, member_id).is_ok()
         && tabs::can_spend(state, member_id, sats).is_ok()
 }

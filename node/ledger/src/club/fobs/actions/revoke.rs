@@ -36,6 +36,7 @@ impl Action for FobRevoke {
     fn execute(self, mut fob: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         fob.revoked = true;
         fobs::save(scope, &fob);
+        fobs::QUOTA.release(scope, &hex::encode(&fob.id));
         hex::encode(fob.id)
     }
 }

@@ -1,7 +1,7 @@
 //! `asset.lend`: hand out, give more time, take back.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Asset, AssetLend, MemberStatus, Refusal};
+use dctrl_proto::v1::{Asset, AssetLend, Refusal};
 
 use crate::community::equipment;
 use crate::core::caller::Caller;
@@ -54,7 +54,11 @@ impl Action for AssetLend {
             precond("asset.state", "It is on its way to another site.")
         })?;
         ensure(
-            members::require(view.state, member_id)?.status() == MemberStatus::Active,
+            members::suspension::is_active_at(
+                view.state,
+                &members::require(view.state, member_id)?,
+                &asset.site_id,
+            ),
             || denied("member.status", "Their membership is not active."),
         )?;
         ensure(until_on.is_empty() || *until_on >= today, || {

@@ -4,10 +4,12 @@
 use dctrl_proto::v1::{FederationPart, FederationPause, FederationPaused, Refusal};
 
 use crate::core::caller::Caller;
-use crate::core::refuse::{ensure, exists, invalid};
+use crate::core::money::DAY_MS;
+use crate::core::refuse::{ensure, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{decided, ids};
+use crate::core::{decided, ids, tables};
+use crate::federation::decisions::keys;
 
 impl Action for FederationPause {
     type Plan = ();
@@ -27,11 +29,22 @@ impl Action for FederationPause {
         })
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<(), Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let paused = decided::present(view.state).paused;
         ensure(!paused.iter().any(|one| one.part == self.part), || {
             exists("federation.paused", "That is paused already.")
-        })
+        })?;
+        // Otherwise one operator could keep everything paused against all the others.
+        let overruled = keys::overruled(self.part, caller.member_id()?);
+        let at_ms = tables::read::<u64>(view.state, &overruled);
+        ensure(
+            at_ms.is_none_or(|at_ms| at_ms + DAY_MS <= view.time_ms),
+            || {
+                let message = "The operators ended your last pause of this less than a day ago. If it is \
+                   urgent, ask another operator to pause it.";
+                precond("federation.overruled", message)
+            },
+        )
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {

@@ -1,7 +1,7 @@
 //! `decision.propose`: propose a new policy, or who somebody is.
 
 use dctrl_proto::proposal::decision_id;
-use dctrl_proto::v1::{DecisionPropose, OpenDecision, Refusal};
+use dctrl_proto::v1::{Decision, DecisionPropose, OpenDecision, Refusal};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
@@ -30,46 +30,60 @@ impl Action for DecisionPropose {
             precond("decision.expiry", message)
         })?;
         effect::check(view, &decision)?;
-        let by = caller.member_id()?;
-        effect::require_proposer(view.state, &decision, by)?;
-        let all = open::all(view.state);
-        let own = all.iter().filter(|one| one.proposed_by == by).count();
-        ensure(
-            own < open::PER_OPERATOR_MAX && all.len() < open::OPEN_MAX,
-            || {
-                let message = format!("{} proposals are open, {own} of them yours.", all.len());
-                exhausted("decision.open", message)
-            },
-        )?;
-        let cluster = tables::meta(view.state).cluster;
-        let open = OpenDecision {
-            id: decision_id(&cluster, &decision),
-            decision: Some(decision),
-            proposed_by: by.to_owned(),
-            ..OpenDecision::default()
-        };
-        let other = all.iter().find(|other| {
-            let same = recovers(other).is_some() && recovers(other) == recovers(&open);
-            other.id == open.id || (same && other.effective_at_ms > 0)
-        });
-        ensure(other.is_none(), || {
-            exists(
-                "decision.id",
-                "This is proposed or about to take effect already.",
-            )
-        })?;
-        Ok(open)
+        effect::require_proposer(view.state, &decision, caller.member_id()?)?;
+        prepare(view, caller, decision)
     }
 
     /// Whether it takes effect shows at the end of the block.
-    fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let (id, by) = (open.id.clone(), open.proposed_by.clone());
-        let open = OpenDecision {
-            height: scope.height(),
-            time_ms: scope.time_ms(),
-            ..open
-        };
-        open::approve(scope, open, &by);
-        id
+    fn execute(self, plan: OpenDecision, scope: &mut Scope<'_>, _: &Caller) -> String {
+        open(scope, plan)
     }
+}
+
+/// Refuses a proposal that is one too many, or open already.
+pub(crate) fn prepare(
+    view: &View<'_>,
+    caller: &Caller,
+    decision: Decision,
+) -> Result<OpenDecision, Refusal> {
+    let by = caller.member_id()?;
+    let all = open::all(view.state);
+    let own = all.iter().filter(|one| one.proposed_by == by).count();
+    ensure(
+        own < open::PER_OPERATOR_MAX && all.len() < open::OPEN_MAX,
+        || {
+            let message = format!("{} proposals are open, {own} of them yours.", all.len());
+            exhausted("decision.open", message)
+        },
+    )?;
+    let cluster = tables::meta(view.state).cluster;
+    let open = OpenDecision {
+        id: decision_id(&cluster, &decision),
+        decision: Some(decision),
+        proposed_by: by.to_owned(),
+        ..OpenDecision::default()
+    };
+    let other = all.iter().find(|other| {
+        let same = recovers(other).is_some() && recovers(other) == recovers(&open);
+        other.id == open.id || (same && other.effective_at_ms > 0)
+    });
+    ensure(other.is_none(), || {
+        exists(
+            "decision.id",
+            "This is proposed or about to take effect already.",
+        )
+    })?;
+    Ok(open)
+}
+
+/// Opens a proposal with its proposer's approval, and returns its id.
+pub(crate) fn open(scope: &mut Scope<'_>, open: OpenDecision) -> String {
+    let (id, by) = (open.id.clone(), open.proposed_by.clone());
+    let open = OpenDecision {
+        height: scope.height(),
+        time_ms: scope.time_ms(),
+        ..open
+    };
+    open::approve(scope, open, &by);
+    id
 }

@@ -9,6 +9,7 @@ use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::federation::partners;
+use crate::identity::responsibility;
 use crate::identity::sites::rights;
 
 /// Each guest has a row at each of them.
@@ -30,7 +31,13 @@ impl Action for PartnerOpen {
             partner.site_ids.push(self.site_id.clone());
             partner.site_ids.sort();
         }
-        ensure(partner.site_ids.len() <= SITES_MAX, || {
+        // Each operator has that many, once the protocol version knows whose a site is.
+        let operator_of = |id| responsibility::for_site(view.state, id);
+        let own = partner
+            .site_ids
+            .iter()
+            .filter(|id| operator_of(id) == operator_of(&self.site_id));
+        ensure(own.count() <= SITES_MAX, || {
             exhausted(
                 "partner.sites",
                 format!("{SITES_MAX} sites are open at most: open one that is above others."),

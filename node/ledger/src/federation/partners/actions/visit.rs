@@ -1,10 +1,12 @@
 //! `visit.begin` and `visit.end`
 
-use dctrl_proto::v1::{PartnerVisit, Projection, Refusal, VisitBegin, VisitEnd};
+use dctrl_proto::v1::{
+    MemberStatus, PartnerVisit, Projection, Refusal, SiteId, VisitBegin, VisitEnd,
+};
 
 use crate::core::caller::Caller;
 use crate::core::money::SATS_MAX;
-use crate::core::refuse::{ensure, invalid, not_found, precond};
+use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
@@ -42,7 +44,13 @@ impl Action for VisitBegin {
             )
         })?;
         messages::require_room(&partner)?;
-        club_records::require_unlocked(view.state, &member.id)?;
+        club_records::require_unlocked(view.state, &member.id, &SiteId::NONE)?;
+        ensure(member.status() == MemberStatus::Active, || {
+            denied(
+                "member.status",
+                "Your home has suspended you, and does not vouch for a visit.",
+            )
+        })?;
         members::limits::require_undisputed(view, &member.id)?;
         let signs_there = self.invitation_key.is_empty();
         let is_plain = member

@@ -24,6 +24,7 @@ impl Action for ChainsClose {
     }
 
     fn execute(self, chain: SideChain, scope: &mut Scope<'_>, _: &Caller) -> String {
+        side_chains::RUNNING.release(scope, &chain.name);
         side_chains::save(
             scope,
             SideChain {

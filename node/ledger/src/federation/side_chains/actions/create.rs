@@ -10,13 +10,9 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::federation::side_chains;
-use crate::identity::nodes;
+use crate::federation::side_chains::{ALL_MAX, FOUNDED, RUNNING, RUNNING_MAX};
 use crate::identity::sites::rights;
-
-/// Each costs its nodes a store and some threads.
-const RUNNING_MAX: usize = 8;
-/// With those that are closed, whose folders stay.
-const ALL_MAX: usize = 256;
+use crate::identity::{nodes, responsibility};
 
 impl Action for ChainsCreate {
     type Plan = SideChain;
@@ -59,9 +55,13 @@ impl Action for ChainsCreate {
         let mut own = nodes::present(state).nodes;
         own.retain(|one| self.nodes.is_empty() || self.nodes.contains(&nodes::row(one).name));
         let running: Vec<_> = side_chains::running(state).collect();
+        for quota in [&RUNNING, &FOUNDED] {
+            quota.require(view, &responsibility::for_site(state, &self.site_id))?;
+        }
         ensure(
-            running.len() < RUNNING_MAX
-                && tables::walk(state, side_chains::CHAINS).count() < ALL_MAX,
+            responsibility::is_tracked(view)
+                || (running.len() < RUNNING_MAX
+                    && tables::walk(state, side_chains::CHAINS).count() < ALL_MAX),
             || {
                 exhausted(
                     "chain.count",
@@ -101,6 +101,13 @@ impl Action for ChainsCreate {
     }
 
     fn execute(self, chain: SideChain, scope: &mut Scope<'_>, _: &Caller) -> String {
+        for quota in [&RUNNING, &FOUNDED] {
+            quota.take(
+                scope,
+                &chain.name,
+                &responsibility::for_site(scope, &chain.site_id),
+            );
+        }
         side_chains::save(scope, chain)
     }
 }

@@ -8,14 +8,12 @@ use crate::core::refuse::{ensure, exhausted};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::hosting::addons::{self, releases, rollout};
+use crate::hosting::addons::{self, ALL_MAX, releases, rollout};
 use crate::hosting::files;
 use crate::identity::sites::{self, rights};
-use crate::identity::{members, nodes};
+use crate::identity::{members, nodes, responsibility};
 
 const AT_A_SITE_MAX: usize = 20;
-/// Each node reads all of them again and again.
-const ALL_MAX: usize = 200;
 
 impl Action for AddonSet {
     type Plan = Addon;
@@ -31,20 +29,30 @@ impl Action for AddonSet {
         rights::site(state, caller, Self::ACTION, &self.site_id)?;
         nodes::require_named(state, &self.node)?;
         members::require(state, &self.publisher_id)?;
-        addons::find(state, &self.site_id, &self.id).or_else(|_| {
-            let top = |id: &SiteId| sites::lineage(state, id).last().map(|site| site.id);
-            let (all, own): (Vec<Addon>, _) = (tables::rows(state, addons::ADDONS).collect(), top(&self.site_id));
-            let has_room = all.iter().filter(|one| top(&one.site_id) == own).count() < AT_A_SITE_MAX && all.len() < ALL_MAX;
-            ensure(has_room, || {
-                exhausted(
-                    "addon.count",
-                    format!(
-                        "A site and all below it have {AT_A_SITE_MAX} add-ons at most, and a federation {ALL_MAX}."
-                    ),
-                )
-            })?;
-            Ok(Addon::default())
-        })
+        if let Ok(before) = addons::find(state, &self.site_id, &self.id) {
+            return Ok(before);
+        }
+        addons::QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
+        let top = |id: &SiteId| sites::lineage(state, id).last().map(|site| site.id);
+        let (all, own): (Vec<Addon>, _) = (
+            tables::rows(state, addons::ADDONS).collect(),
+            top(&self.site_id),
+        );
+        let is_tracked = responsibility::is_tracked(view);
+        let has_room = all.iter().filter(|one| top(&one.site_id) == own).count() < AT_A_SITE_MAX
+            && (is_tracked || all.len() < ALL_MAX);
+        ensure(has_room, || {
+            let message = match is_tracked {
+                true => {
+                    format!("A site and all below it can have {AT_A_SITE_MAX} add-ons at most.")
+                }
+                false => format!(
+                    "A site and all below it have {AT_A_SITE_MAX} add-ons at most, and a federation {ALL_MAX}."
+                ),
+            };
+            exhausted("addon.count", message)
+        })?;
+        Ok(Addon::default())
     }
 
     fn execute(self, before: Addon, scope: &mut Scope<'_>, _: &Caller) -> String {
@@ -55,6 +63,10 @@ impl Action for AddonSet {
             publisher_id,
             shown_to,
         } = self;
+        if before.id.is_empty() {
+            let operator_id = responsibility::for_site(scope, &site_id);
+            addons::QUOTA.take(scope, &format!("{site_id}/{id}"), &operator_id);
+        }
         let addon = Addon {
             site_id,
             id: id.clone(),

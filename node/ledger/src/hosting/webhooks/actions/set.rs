@@ -14,11 +14,12 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::hosting::webhooks;
+use crate::hosting::webhooks::ALL_MAX;
+use crate::identity::responsibility;
 use crate::identity::sites::rights;
 
 const AT_A_SITE_MAX: usize = 10;
-/// Each node reads all of them with every block.
-const ALL_MAX: usize = 200;
+
 const WRAPPED_BYTES: usize = 80;
 
 impl Action for WebhookSet {
@@ -65,18 +66,31 @@ impl Action for WebhookSet {
                 "A new webhook needs a secret for its senders: `dctrl webhooks set` makes one.",
             )
         })?;
+        webhooks::QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
         let has_room = webhooks::at(state, &self.site_id).len() < AT_A_SITE_MAX
-            && tables::walk(state, webhooks::WEBHOOKS).count() < ALL_MAX;
+            && (responsibility::is_tracked(view)
+                || tables::walk(state, webhooks::WEBHOOKS).count() < ALL_MAX);
         ensure(has_room, || {
-            exhausted(
-                "webhook.count",
-                format!("A site has {AT_A_SITE_MAX} webhooks at most, and a federation {ALL_MAX}."),
-            )
+            let message = match responsibility::is_tracked(view) {
+                true => format!("A site can have {AT_A_SITE_MAX} webhooks at most."),
+                false => format!(
+                    "A site has {AT_A_SITE_MAX} webhooks at most, and a federation {ALL_MAX}."
+                ),
+            };
+            exhausted("webhook.count", message)
         })?;
         Ok(None)
     }
 
     fn execute(self, before: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        if before.is_none() {
+            let operator_id = responsibility::for_site(scope, &self.site_id);
+            webhooks::QUOTA.take(
+                scope,
+                &format!("{}/{}", self.site_id, self.id),
+                &operator_id,
+            );
+        }
         let mut hook = before.unwrap_or_else(|| {
             let mut fresh = Webhook {
                 site_id: self.site_id,

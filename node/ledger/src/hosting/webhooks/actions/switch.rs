@@ -34,6 +34,7 @@ impl Action for WebhookSwitch {
         match self.step() {
             WebhookStep::Remove => {
                 scope.delete(webhooks::key(&self.site_id, &self.id));
+                webhooks::QUOTA.release(scope, &format!("{}/{}", self.site_id, self.id));
                 return self.id;
             }
             WebhookStep::Skip => {

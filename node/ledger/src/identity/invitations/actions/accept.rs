@@ -3,7 +3,8 @@
 use dctrl_proto::member_key::{invitation_id, invitation_proof_bytes};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    FederationPart, InvitationAccept, Member, MemberId, MemberStatus, Refusal, SiteMember,
+    FederationPart, InvitationAccept, IssuedInvitation, Member, MemberId, MemberStatus, Refusal,
+    SiteMember,
 };
 
 use crate::core::caller::{Caller, Principal, limits};
@@ -13,14 +14,29 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids, public_key, signatures, tables};
 use crate::identity::invitations::{self, ACCEPTED, issue};
-use crate::identity::members::{self, all_keys};
+use crate::identity::members::{self, all_keys, suspension};
 use crate::identity::sites::{people, rights};
-use crate::identity::{club_records, foreign_members};
+use crate::identity::{club_records, foreign_members, responsibility};
 
 /// Who somebody is afterwards.
 pub(crate) struct Joined {
     member: Member,
     at_site: Option<SiteMember>,
+    /// If they get their first key, the operator whose quota they count for.
+    counts_for: Option<MemberId>,
+}
+
+/// The operator who is responsible for the people whom an invitation lets in.
+fn responsible(view: &View<'_>, caller: &Caller) -> MemberId {
+    let IssuedInvitation {
+        invitation,
+        made_by,
+        ..
+    } = tables::must(invitations::find(view.state, &invitation_id(&caller.key)));
+    match invitation.unwrap_or_default().site_id {
+        site_id if site_id.is_empty() => made_by,
+        site_id => responsibility::for_site(view.state, &site_id),
+    }
 }
 
 fn accepted(caller: &Caller, member_id: &MemberId) -> Vec<u8> {
@@ -112,7 +128,7 @@ impl Action for InvitationAccept {
         ensure(
             known
                 .iter()
-                .all(|member| member.status() == MemberStatus::Active),
+                .all(|member| suspension::may_act(state, member)),
             || {
                 denied(
                     "member.status",
@@ -138,6 +154,15 @@ impl Action for InvitationAccept {
         if invitation.operator || !invitation.site_id.is_empty() {
             foreign_members::require_ours(state, id)?;
         }
+        let is_new =
+            known.is_none() && !invitation.operator && !foreign_members::is_foreign(state, id);
+        let counts_for = is_new.then(|| responsible(view, caller));
+        if let Some(operator_id) = &counts_for {
+            members::QUOTA.require(view, operator_id)?;
+        }
+        // Accepting to be a guest is no consent to a home.
+        let is_visit =
+            known.is_some() && invitation.roles == ["guest"] && responsibility::is_enforced(view);
         let mut member = known.map_or_else(|| newcomer(view, caller, self), Ok)?;
         if invitation.operator && !member.roles.iter().any(|role| role == "operator") {
             member.roles.push("operator".to_owned());
@@ -145,15 +170,30 @@ impl Action for InvitationAccept {
         let mut at_site = None;
         if !invitation.site_id.is_empty() {
             let mut row = people::with(state, &invitation.site_id, id, &invitation.roles);
-            row.home |= people::home(state, id).is_empty();
+            row.home |= !is_visit && people::home(state, id).is_empty();
             people::require_fit(state, &row)?;
             at_site = Some(row);
         }
-        Ok(Some(Joined { member, at_site }))
+        Ok(Some(Joined {
+            member,
+            at_site,
+            counts_for,
+        }))
     }
 
     fn execute(self, joined: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        if let Some(Joined { member, at_site }) = joined {
+        if let Some(Joined {
+            member,
+            at_site,
+            counts_for,
+        }) = joined
+        {
+            if let Some(operator_id) = counts_for {
+                members::QUOTA.take(scope, &member.id, &operator_id);
+                if at_site.is_none() && people::home(scope, &member.id).is_empty() {
+                    responsibility::assign_member(scope, &member.id, &operator_id);
+                }
+            }
             members::save(scope, member);
             if let Some(row) = at_site {
                 people::save(scope, row);

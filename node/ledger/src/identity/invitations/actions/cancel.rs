@@ -5,10 +5,11 @@ use dctrl_proto::v1::{InvitationCancel, IssuedInvitation, Refusal, SiteId};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
+use crate::core::refuse::{denied, ensure};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::invitations;
 use crate::identity::sites::rights;
+use crate::identity::{invitations, responsibility};
 
 impl Action for InvitationCancel {
     type Plan = IssuedInvitation;
@@ -24,6 +25,14 @@ impl Action for InvitationCancel {
             .as_ref()
             .map_or(const { &SiteId::NONE }, |one| &one.site_id);
         rights::require(view.state, caller, Self::ACTION, site)?;
+        let is_own = !site.is_empty() || issued.made_by == caller.member_id()?;
+        ensure(is_own || !responsibility::is_enforced(view), || {
+            let message = format!(
+                "Only {}, who made this invitation, can take it back.",
+                issued.made_by
+            );
+            denied("invitation.own", message)
+        })?;
         Ok(issued)
     }
 

@@ -10,18 +10,24 @@ use crate::core::feature;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::identity::members::suspension::{self, Origin};
 use crate::identity::sites::people;
-use crate::identity::{club_records, members};
+use crate::identity::{club_records, members, responsibility};
 
 impl Action for MemberLeave {
     /// The member at their sites, without roles.
     type Plan = Vec<SiteMember>;
+
+    const IS_WAY_OUT: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         Ok(())
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        if caller.signing_member().status() == MemberStatus::Left {
+            caller.require(&[Role::Member])?;
+        }
         caller.require_full()?;
         ensure(
             !caller.has(Role::Operator) && !caller.has(Role::Copayer),
@@ -70,7 +76,8 @@ impl Action for MemberLeave {
         let mut member = caller.signing_member().clone();
         member.set_status(MemberStatus::Left);
         let id = member.id.clone();
-        members::save(scope, member);
+        responsibility::forget_member(scope, &id);
+        suspension::save(scope, member, Origin::Other);
         id.into()
     }
 }

@@ -4,7 +4,8 @@
 //! that signs already, and who is an operator or copayer. That is for `decisions`.
 
 use dctrl_proto::action::{Payload, Role};
-use dctrl_proto::v1::{Member, MemberSet, MemberStatus, Refusal};
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Member, MemberSet, MemberStatus, Refusal, SiteId};
 
 use crate::core::caller::{Caller, MEMBER_ROLES, Principal, has_role};
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
@@ -12,7 +13,9 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::wording::quoted;
 use crate::core::{ids, public_key};
+use crate::identity::members::change::Change;
 use crate::identity::members::{self, is_operator};
+use crate::identity::responsibility;
 use crate::identity::sites::{people, rights};
 
 /// Checks a member's record in itself.
@@ -56,17 +59,19 @@ pub(super) fn require_alone(before: Option<&Member>, after: &Member) -> Result<(
 }
 
 impl Action for MemberSet {
-    type Plan = Member;
+    /// With the home of a new member.
+    type Plan = (Change, Option<SiteId>);
 
     fn check(&self) -> Result<(), Refusal> {
         let member = self.member.as_ref().ok_or_else(|| {
             let message = "The member is missing.";
             invalid("member", "member", message)
         })?;
+        ids::id_or_none("home_site_id", &self.home_site_id)?;
         check_member("member", member)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let mut member = self.member.clone().unwrap_or_default();
         let key_owner = Principal::find(view.state, &member.key);
         let own = Principal::Member(member.id.clone());
@@ -92,18 +97,52 @@ impl Action for MemberSet {
                 public_key::check_harmless("member.key", &member.key)?;
             }
         }
-        // Whose they are, they change themselves.
-        member.keys = before.map(|before| before.keys).unwrap_or_default();
-        Ok(member)
+        let home = home(view, caller, self, before.is_none())?;
+        // Members change their further keys themselves.
+        member.keys = before.iter().flat_map(|one| one.keys.clone()).collect();
+        Ok((Change::new(view, caller, before.as_ref(), member)?, home))
     }
 
-    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let id = member.id.clone();
+    fn execute(self, (change, home): Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let (id, by) = (
+            self.member.unwrap_or_default().id,
+            &caller.signing_member().id,
+        );
         let is_new = members::find(scope, &id).is_none();
-        members::save(scope, member);
         if is_new {
-            people::welcome(scope, &caller.signing_member().id, &id);
+            members::QUOTA.take(scope, &id, by);
         }
-        id.into()
+        let subject = change.carry_out(scope, caller);
+        match home {
+            Some(site_id) => people::welcome(scope, &site_id, &id),
+            None if is_new => responsibility::assign_member(scope, &id, by),
+            None => {}
+        }
+        subject
     }
+}
+
+/// The home that a new member gets, if the signer has a site.
+fn home(
+    view: &View<'_>,
+    caller: &Caller,
+    set: &MemberSet,
+    is_new: bool,
+) -> Result<Option<SiteId>, Refusal> {
+    let (state, named) = (view.state, &set.home_site_id);
+    if !is_new {
+        let stays = |member: &Member| people::home(state, &member.id) == named;
+        return ensure(named.is_empty() || set.member.iter().any(stays), || {
+            let message = "Only a new member is given a home. Others accept an invitation.";
+            precond("member.home", message)
+        })
+        .map(|()| None);
+    }
+    members::QUOTA.require(view, caller.member_id()?)?;
+    if named.is_empty() {
+        return Ok(people::default_home(state, caller.member_id()?));
+    }
+    rights::known_site(state, caller, named)?;
+    rights::require_permission(state, caller, named, Permission::People)?;
+    Ok(Some(named.clone()))
 }

@@ -1,7 +1,7 @@
 //! `member.suspend`: a member's home says whether they may act.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Member, MemberStatus, MemberSuspend, Refusal};
+use dctrl_proto::v1::{MemberStatus, MemberSuspend, Refusal};
 
 use super::set::require_alone;
 use crate::core::caller::Caller;
@@ -10,16 +10,17 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members;
+use crate::identity::members::change::Change;
 use crate::identity::sites::rights;
 
 impl Action for MemberSuspend {
-    type Plan = Member;
+    type Plan = Change;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Change, Refusal> {
         rights::require_at_home(view.state, caller, Self::ACTION, &self.member_id)?;
         let before = members::require(view.state, &self.member_id)?;
         ensure(
@@ -33,11 +34,10 @@ impl Action for MemberSuspend {
             MemberStatus::Suspended
         });
         require_alone(Some(&before), &member)?;
-        Ok(member)
+        Change::new(view, caller, Some(&before), member)
     }
 
-    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
-        members::save(scope, member);
-        self.member_id.into()
+    fn execute(self, change: Change, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        change.carry_out(scope, caller)
     }
 }

@@ -1,6 +1,7 @@
 //! `person.erase`: the data custodians destroy the keys to somebody's personal data. The books
 //! stay.
 
+use dctrl_proto::action::Role;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{Member, MemberId, Person, PersonErase, Refusal, SignedSats};
 
@@ -33,11 +34,16 @@ fn needs_keys(state: &dyn StateRead, member: &Member) -> bool {
 impl Action for PersonErase {
     type Plan = Member;
 
+    const IS_WAY_OUT: bool = true;
+
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
+        if caller.member_id()? != self.member_id {
+            caller.require(&[Role::Member])?;
+        }
         persons::require_care(view.state, caller, &self.member_id)?;
         let membership = club_records::membership(view.state, &self.member_id).unwrap_or_default();
         ensure(

@@ -9,6 +9,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{feature, ids};
+use crate::identity::responsibility;
 use crate::identity::sites::{self, keys, people, records, rights};
 
 /// Records that a refusal names.
@@ -51,6 +52,8 @@ impl Action for SiteRemove {
             people::save(scope, row);
         }
         scope.delete(keys::site(&site.id));
+        sites::QUOTA.release(scope, &site.id);
+        responsibility::forget_site(scope, &site.id);
         scope.emit_record(records::site(site, true));
         self.site_id.into()
     }

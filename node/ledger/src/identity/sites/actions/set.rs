@@ -8,6 +8,7 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, exhausted, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::identity::responsibility;
 use crate::identity::sites::{self, lineage, people, rights};
 
 /// Sites below each other.
@@ -43,11 +44,13 @@ impl Action for SiteSet {
         })?;
         if site.parent.is_empty() {
             caller.require(&[Role::Operator])?;
+            sites::QUOTA.require(view, caller.member_id()?)?;
             let row = people::with(state, &site.id, caller.member_id()?, &people::operator());
             people::require_fit(state, &row)?;
             return Ok(Some(row));
         }
         rights::site(state, caller, Self::ACTION, &site.parent)?;
+        sites::QUOTA.require(view, &responsibility::for_site(state, &site.parent))?;
         ensure(lineage(state, &site.parent).count() < DEPTH_MAX, || {
             exhausted(
                 "site.depth",
@@ -60,9 +63,14 @@ impl Action for SiteSet {
     fn execute(self, operator: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         let site = self.site.unwrap_or_default();
         let id = site.id.clone();
+        let is_new = sites::find(scope, &id).is_none();
         sites::save(scope, site);
         if let Some(row) = operator {
+            responsibility::assign_site(scope, &id, &row.member_id);
             people::save(scope, row);
+        }
+        if is_new {
+            sites::QUOTA.take(scope, &id, &responsibility::for_site(scope, &id));
         }
         id.into()
     }

@@ -1,16 +1,26 @@
 //! `payout.allow`: the list of addresses that may be paid.
 
+use dctrl_proto::action::Role;
 use dctrl_proto::v1::{AllowedAddress, PayoutAllow, Refusal};
 
 use crate::core::caller::Caller;
-use crate::core::refuse::{ensure, exhausted, exists, not_found};
+use crate::core::refuse::{denied, ensure, exhausted, exists, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{address, ids};
+use crate::core::{address, ids, tables};
+use crate::identity::responsibility::{self, quota::Quota};
 use crate::money::payouts::{self, keys};
 
 /// Longest list.
 const ROWS_MAX: usize = 1_000;
+
+/// Copayers have a quota each, like operators.
+static QUOTA: Quota = Quota {
+    things: "addresses on the allow-list",
+    rule: "payout.allow_list",
+    max: ROWS_MAX as u64,
+    binds_sole_operator: true,
+};
 
 impl Action for PayoutAllow {
     type Plan = ();
@@ -19,7 +29,7 @@ impl Action for PayoutAllow {
         ids::text("name", &self.name)
     }
 
-    fn guard(&self, view: &View<'_>, _: &Caller) -> Result<(), Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let network = address::network(view.genesis)?;
         address::script(&self.address, network, "payout.address", "address")?;
         let known = view
@@ -27,6 +37,17 @@ impl Action for PayoutAllow {
             .get(&keys::payout_allowed(&self.address))
             .is_some();
         if self.remove {
+            let row: Option<AllowedAddress> =
+                tables::read(view.state, &keys::payout_allowed(&self.address));
+            let is_own = row.is_none_or(|row| row.added_by == caller.principal.encode());
+            ensure(
+                is_own || caller.has(Role::Copayer) || !responsibility::is_enforced(view),
+                || {
+                    let message =
+                        "Only a copayer, or whoever added an address, can take it off the list.";
+                    denied("payout.allow_own", message)
+                },
+            )?;
             return ensure(known, || {
                 not_found("payout.allow_list", "The address is not on the list.")
             });
@@ -34,6 +55,9 @@ impl Action for PayoutAllow {
         ensure(!known, || {
             exists("payout.allow_list", "The address is on the list.")
         })?;
+        if responsibility::is_tracked(view) {
+            return QUOTA.require(view, caller.member_id()?);
+        }
         let rows = view.state.scan(keys::PAYOUT_ALLOWED, None, ROWS_MAX);
         ensure(rows.len() < ROWS_MAX, || {
             exhausted(
@@ -47,6 +71,7 @@ impl Action for PayoutAllow {
         let key = keys::payout_allowed(&self.address);
         let how = if self.remove {
             scope.delete(key);
+            QUOTA.release(scope, &self.address);
             "was taken off"
         } else {
             let rules = payouts::rules(scope.view().genesis);
@@ -59,6 +84,7 @@ impl Action for PayoutAllow {
                 added_at_ms: if said { scope.time_ms() } else { 0 },
             };
             scope.put(key, &row);
+            QUOTA.take(scope, &self.address, &caller.signing_member().id);
             "came onto"
         };
         payouts::list_changed(scope, &self.address, how);

@@ -18,7 +18,7 @@ impl Action for PayoutBump {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let payout = payouts::find(view.state, &self.payout_id)?;
-        payouts::require_own(&payout, caller)?;
+        payouts::require_own(view, &payout, caller)?;
         let waits = matches!(
             payout.state(),
             PayoutState::Approved

@@ -20,7 +20,7 @@ impl Action for PayoutCancel {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let payout = payouts::find(view.state, &self.payout_id)?;
-        payouts::require_own(&payout, caller)?;
+        payouts::require_own(view, &payout, caller)?;
         match payout.state() {
             PayoutState::Proposed => Ok((payout, None)),
             PayoutState::Approved

@@ -1,7 +1,9 @@
 //! `payout.propose`: pay these recipients from the federation's wallet, or make
 //! one coin of its small ones.
 
-use dctrl_proto::v1::{FederationPart, Payout, PayoutPropose, PayoutTier, PayoutVersion, Refusal};
+use dctrl_proto::v1::{
+    FederationPart, Payout, PayoutCover, PayoutPropose, PayoutTier, PayoutVersion, Refusal,
+};
 
 use crate::core::caller::Caller;
 use crate::core::registry::Action;
@@ -14,6 +16,7 @@ pub(crate) struct Proposed {
     source: Source,
     tier: PayoutTier,
     version: PayoutVersion,
+    cover: Option<PayoutCover>,
 }
 
 impl Action for PayoutPropose {
@@ -52,11 +55,12 @@ impl Proposed {
         } else {
             payouts::first(view, &source.recipients, draw)?
         };
-        payouts::require_cover(view, &source, version.fee_sats)?;
+        let cover = payouts::require_cover(view, &source, version.fee_sats)?;
         Ok(Self {
             source,
             tier,
             version,
+            cover,
         })
     }
 
@@ -71,6 +75,7 @@ impl Proposed {
             source,
             tier,
             version,
+            cover,
         } = self;
         let mut payout = Payout {
             purpose,
@@ -79,6 +84,7 @@ impl Proposed {
             accounts: source.accounts,
             approvals_needed: tier.approvals,
             delay_ms: tier.delay_ms,
+            cover,
             ..payouts::new(scope, caller)
         };
         let id = payout.id.clone();

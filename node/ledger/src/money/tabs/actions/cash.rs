@@ -1,10 +1,10 @@
 //! `tab.cash`: record that a member has paid in cash, or was paid.
 //!
-//! Besides a payment on the chain this is all that makes a balance. Nobody
-//! records for themselves, and what one person may record in a day is bounded.
+//! Nobody records for themselves, and what one person may record in a day is bounded. What is
+//! recorded is a debt of one operator, within that operator's limit.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{MemberId, Refusal, Sats, TabCash};
+use dctrl_proto::v1::{MemberId, Refusal, TabCash};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -17,6 +17,8 @@ use crate::core::spent::Cap;
 use crate::identity::sites::rights;
 use crate::identity::{foreign_members, members};
 use crate::money::books;
+use crate::money::debts::unbacked::First;
+use crate::money::debts::{self, cash_boxes, settle};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::tabs::{self, keys, payable};
 
@@ -40,20 +42,15 @@ fn day(state: &dyn StateRead, caller: &Caller, by: &MemberId) -> Vec<u8> {
     }
 }
 
-/// The cash box of whoever records.
-fn cash_box(member_id: &MemberId) -> String {
-    format!("{}{member_id}", books::CASH)
-}
-
-/// What is in a cash box.
-fn in_cash_box(state: &dyn StateRead, member_id: &MemberId) -> Sats {
-    let cash_box = books::account(state, &cash_box(member_id)).balance_sats;
-    cash_box.positive_part()
+pub(crate) struct Plan {
+    /// Who records, in which account, and for which operator.
+    by: MemberId,
+    cash_box: String,
+    operator_id: MemberId,
 }
 
 impl Action for TabCash {
-    /// Who records.
-    type Plan = MemberId;
+    type Plan = Plan;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("member_id", &self.member_id)?;
@@ -64,7 +61,7 @@ impl Action for TabCash {
         tabs::amount(self.sats)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
         let by = caller.member_id()?.to_owned();
         ensure(by != self.member_id, || {
             denied("tab.own", "Nobody records cash for themselves.")
@@ -84,24 +81,38 @@ impl Action for TabCash {
                 exhausted("tab.cash_day", message)
             },
         )?;
+        let operator_id = cash_boxes::debtor(view.state, &by, &self.member_id);
+        let cash_box = cash_boxes::account(view.state, &by, &operator_id);
         if self.paid_out {
-            payable::require(view, &self.member_id, &by, self.sats)?;
+            payable::require(view, &self.member_id, [&by, &operator_id], self.sats)?;
             tabs::owns(view.state, &PrepaidBalance::tab(&self.member_id), self.sats)?;
-            let has = in_cash_box(view.state, &by);
+            let has = books::balance_sats(view.state, &cash_box).positive_part();
             ensure(self.sats <= has, || {
                 precond("tab.till", format!("Your till has {has} sats."))
             })?;
+            settle::require_backed(view, &self.member_id, self.sats, First::Own(&operator_id))?;
         } else {
             tabs::has_room(view.state, &self.member_id, self.sats)?;
+            debts::require_room(view, &operator_id, self.sats)?;
         }
-        Ok(by)
+        Ok(Plan {
+            by,
+            cash_box,
+            operator_id,
+        })
     }
 
-    fn execute(self, by: MemberId, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, plan: Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let Plan {
+            by,
+            cash_box,
+            operator_id,
+        } = plan;
+        cash_boxes::open(scope, &cash_box, &operator_id);
         let cap = cap(scope.policy());
         cap.add(scope, day(scope, caller, &by), self.sats);
         payable::count(scope, &self.member_id, &by, self.sats, self.paid_out);
-        let (prepaid_balance, cash_box) = (PrepaidBalance::tab(&self.member_id), cash_box(&by));
+        let prepaid_balance = PrepaidBalance::tab(&self.member_id);
         let id = &self.member_id;
         if self.paid_out {
             let text = format!("cash paid out: {}", self.reason);

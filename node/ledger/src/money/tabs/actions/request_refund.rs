@@ -15,13 +15,15 @@ use crate::money::tabs::{self, claims, keys, refunds};
 use crate::money::{books, payouts, vend_records};
 
 /// Less is dust for some kind of address, and is not relayed, satoshi.
-const REFUND_SATS_MIN: Sats = Sats(546);
+pub(super) const REFUND_SATS_MIN: Sats = Sats(546);
 /// Longest address, bytes: bech32 has at most 90.
 const ADDRESS_BYTES_MAX: usize = 90;
 
 impl Action for RefundRequest {
     /// Whose credit it is, and where it would be written down.
     type Plan = (PrepaidBalance, String);
+
+    const IS_WAY_OUT: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         if !self.vend_id.is_empty() {

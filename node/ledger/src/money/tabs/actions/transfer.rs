@@ -1,12 +1,15 @@
 //! `tab.transfer`: give another member what one has.
 
-use dctrl_proto::v1::{MemberId, MemberStatus, Refusal, TabTransfer};
+use dctrl_proto::action::Role;
+use dctrl_proto::v1::{MemberId, Refusal, TabTransfer};
 
+use super::request_refund::REFUND_SATS_MIN;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::identity::members::suspension;
 use crate::identity::{foreign_members, members};
 use crate::money::tabs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
@@ -14,6 +17,9 @@ use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 impl Action for TabTransfer {
     /// Who gives.
     type Plan = MemberId;
+
+    /// Only for a last balance that is too small for a refund.
+    const IS_WAY_OUT: bool = true;
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("to_member_id", &self.to_member_id)?;
@@ -23,6 +29,10 @@ impl Action for TabTransfer {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<MemberId, Refusal> {
         let from = caller.member_id()?.to_owned();
+        caller.require(&[Role::Member]).or_else(|refusal| {
+            let balance = tabs::view(view.state, &from).balance_sats;
+            ensure(balance < REFUND_SATS_MIN.signed(), || refusal)
+        })?;
         ensure(from != self.to_member_id, || {
             let message = "It is on your own tab already.";
             invalid("tab.self", "to_member_id", message)
@@ -31,7 +41,7 @@ impl Action for TabTransfer {
             let message = format!("There is no member {}.", self.to_member_id);
             not_found("member", message)
         })?;
-        ensure(to.status() == MemberStatus::Active, || {
+        ensure(suspension::may_act(view.state, &to), || {
             denied("member.status", "The other membership is not active.")
         })?;
         foreign_members::require_ours(view.state, &self.to_member_id)?;

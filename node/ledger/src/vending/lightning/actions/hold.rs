@@ -32,7 +32,7 @@ impl Action for LightningHold {
     /// What cannot be taken is no refusal: the node has to return it, and the payer to be told.
     fn execute(self, mut invoice: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         invoice.deadline_height = self.deadline_height;
-        if !takers::has_room(scope, &invoice) {
+        if !takers::has_room(&scope.view(), &invoice) {
             invoices::decline(scope, invoice, takers::AT_LIMIT);
         } else if !invoices::has_time(scope, &invoice) {
             invoices::decline(scope, invoice, invoices::TOO_NEAR);

@@ -36,7 +36,7 @@ impl Action for LightningProve {
         let mut nodes =
             takers::all(view.state).filter(|node| node.operator_id == invoice.operator_id);
         let fits = invoice.state() == InvoiceState::Claiming
-            || nodes.any(|node| invoice.sats <= node.room_sats());
+            || nodes.any(|node| invoice.sats <= takers::room_sats(view, &node));
         ensure(fits, || {
             let message = format!(
                 "{} Keep the preimage, and tell the other operators.",

@@ -7,6 +7,8 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members;
+use crate::money::debts::settle;
+use crate::money::debts::unbacked::First;
 use crate::money::tabs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::vending::lightning::{debt, takers};
@@ -29,6 +31,7 @@ impl Action for LightningSettle {
         })?;
         members::limits::require(view, caller, self.sats)?;
         tabs::owns(view.state, &PrepaidBalance::tab(id), self.sats)?;
+        settle::require_backed(view, id, self.sats, First::Backed)?;
         Ok(id.to_owned())
     }
 
@@ -37,7 +40,7 @@ impl Action for LightningSettle {
         prepaid_balance::spend(
             scope,
             &id,
-            "Lightning settled",
+            settle::LIGHTNING_TEXT,
             &PrepaidBalance::tab(&id),
             &debt::owed(&id),
             self.sats,

@@ -43,7 +43,8 @@ impl Action for LightningTopUp {
             },
         )?;
         let home = people::home(state, member_id);
-        let able = takers::all(state).filter(|node| takers::hindrance(node, self.sats).is_none());
+        let able =
+            takers::all(state).filter(|node| takers::hindrance(view, node, self.sats).is_none());
         let node = able
             .min_by_key(|node| !takers::serves(state, node, &home))
             .ok_or_else(|| {

@@ -2,16 +2,17 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::order::NO_RECEIPT;
-use dctrl_proto::v1::{Machine, MachineSet, Refusal};
+use dctrl_proto::v1::{Machine, MachineSet, Offer, Refusal};
 
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
-use crate::identity::machine_records;
+use crate::identity::responsibility::{self, quota::Quota};
 use crate::identity::sites::{self, rights};
-use crate::vending::machines::{self, FIRST_INCARNATION};
+use crate::identity::{machine_records, offers};
+use crate::vending::machines::{self, FIRST_INCARNATION, moves};
 
 /// Checks the part of a machine's record that people decide.
 pub(crate) fn check_machine(at: &str, machine: &Machine) -> Result<(), Refusal> {
@@ -21,8 +22,17 @@ pub(crate) fn check_machine(at: &str, machine: &Machine) -> Result<(), Refusal> 
     ids::bytes32(&format!("{at}.curve_key"), &machine.curve_key)
 }
 
+/// Only those that are switched on count, since no machine is ever deleted.
+static QUOTA: Quota = Quota {
+    things: "machines",
+    rule: "machine.quota",
+    max: 1_000,
+    binds_sole_operator: false,
+};
+
 impl Action for MachineSet {
-    type Plan = Machine;
+    /// With the offers that have to be accepted before it moves.
+    type Plan = (Machine, Vec<Offer>);
 
     fn check(&self) -> Result<(), Refusal> {
         let machine = self.machine.as_ref().ok_or_else(|| {
@@ -32,10 +42,11 @@ impl Action for MachineSet {
         check_machine("machine", machine)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
-        let wanted = self.machine.clone().unwrap_or_default();
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let mut wanted = self.machine.clone().unwrap_or_default();
         rights::require(view.state, caller, Self::ACTION, &wanted.site)?;
-        if let Ok(before) = machine_records::find(view.state, &wanted.id) {
+        let (before, mut offers) = (machine_records::find(view.state, &wanted.id), Vec::new());
+        if let Ok(before) = &before {
             rights::require(view.state, caller, Self::ACTION, &before.site)?;
             let is_owned = |site| sites::find(view.state, site).is_some();
             ensure(is_owned(&before.site) || !is_owned(&wanted.site), || {
@@ -43,6 +54,16 @@ impl Action for MachineSet {
                                decide whose it becomes: propose it.";
                 denied("site.together", message)
             })?;
+            offers = moves::offers(view, caller, before, &wanted.site)?;
+            if !offers.is_empty() {
+                wanted.site.clone_from(&before.site);
+            }
+        }
+        if wanted.enabled && !before.is_ok_and(|one| one.enabled) {
+            QUOTA.require(
+                view,
+                &responsibility::for_action(view.state, caller, &wanted.site),
+            )?;
         }
         if view.protocol_version > 0 {
             public_key::check_harmless("machine.key", &wanted.key)?;
@@ -52,11 +73,16 @@ impl Action for MachineSet {
         ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
             exists("machine.key", "Somebody else holds this key.")
         })?;
-        Ok(wanted)
+        Ok((wanted, offers))
     }
 
     /// Takes over what people decide; the ledger's own fields stay.
-    fn execute(self, wanted: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(
+        self,
+        (wanted, offers): Self::Plan,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
         let id = wanted.id.clone();
         let mut machine = machine_records::find(scope, &id).unwrap_or_else(|_| Machine {
             id: id.clone(),
@@ -66,11 +92,24 @@ impl Action for MachineSet {
         });
         let who = Principal::Machine(id.clone());
         hold_key(scope, &who, &machine.key, &wanted.key);
+        if !wanted.enabled {
+            QUOTA.release(scope, &id);
+        } else if !machine.enabled {
+            QUOTA.take(
+                scope,
+                &id,
+                &responsibility::for_action(scope, caller, &wanted.site),
+            );
+        }
         machine.site = wanted.site;
         machine.key = wanted.key;
         machine.curve_key = wanted.curve_key;
         machine.enabled = wanted.enabled;
         machines::save(scope, machine);
-        id.into()
+        let mut subject = id.into();
+        for offer in offers {
+            subject = offers::save(scope, offer);
+        }
+        subject
     }
 }

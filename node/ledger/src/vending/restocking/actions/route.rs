@@ -3,19 +3,36 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{MachineId, Refusal, Route, RouteSet};
+use dctrl_proto::v1::{MachineId, MemberId, Refusal, Route, RouteSet};
 
+use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, exists, invalid, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
+use crate::identity::machine_records;
+use crate::identity::responsibility::{self, quota::Quota};
 use crate::identity::sites::rights;
 use crate::vending::restocking::ROUTES;
 
 const STOPS_MAX: usize = 100;
 const ROUTES_MAX: usize = 256;
+
+static QUOTA: Quota = Quota {
+    things: "routes",
+    rule: "route.count",
+    max: ROUTES_MAX as u64,
+    binds_sole_operator: true,
+};
+
+/// A route counts for the operator of its first machine.
+fn operator(view: &View<'_>, caller: &Caller, set: &RouteSet) -> MemberId {
+    let first = set.machine_ids.first();
+    let machine = first.and_then(|id| machine_records::find(view.state, id).ok());
+    responsibility::for_action(view.state, caller, &machine.unwrap_or_default().site)
+}
 
 impl Action for RouteSet {
     type Plan = ();
@@ -50,6 +67,9 @@ impl Action for RouteSet {
                 "route",
                 format!("There is no route {}.", self.id),
             )),
+            None if responsibility::is_tracked(view) => {
+                QUOTA.require(view, &operator(view, caller, self))
+            }
             None => ensure(
                 view.state.scan(ROUTES, None, ROUTES_MAX).len() < ROUTES_MAX,
                 || {
@@ -62,11 +82,15 @@ impl Action for RouteSet {
         }
     }
 
-    fn execute(self, (): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, (): Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let key = text(ROUTES, &self.id);
         if self.machine_ids.is_empty() {
             scope.delete(key);
+            QUOTA.release(scope, &self.id);
         } else {
+            if scope.get(&key).is_none() {
+                QUOTA.take(scope, &self.id, &operator(&scope.view(), caller, &self));
+            }
             scope.put(
                 key,
                 &Route {

@@ -8,7 +8,7 @@ use dctrl_proto::action::Role;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::VendState::{Quoted, Reserved};
 use dctrl_proto::v1::product::Price;
-use dctrl_proto::v1::{MemberId, MemberStatus, Refusal, Vend, VendQuote};
+use dctrl_proto::v1::{MemberId, Refusal, Sats, SiteId, Vend, VendQuote};
 use dctrl_wallet::Chain;
 
 use crate::core::caller::Caller;
@@ -16,6 +16,7 @@ use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{address, ids, public_key};
+use crate::identity::members::suspension;
 use crate::identity::sites::rights;
 use crate::identity::{club_records, foreign_members, members};
 use crate::money::exchange_rates::rates;
@@ -66,7 +67,7 @@ impl Action for VendQuote {
             rights::require_permission(view.state, caller, &machine.site, permission)?;
         }
         let slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;
-        buyer(view, caller, &self.member_id)?;
+        buyer(view, caller, &self.member_id, &machine.site)?;
         sellable::require(view, &machine)?;
         sellable::require_slot(&machine, &self.slot)?;
         ensure(slot.stock > 0, || {
@@ -84,10 +85,16 @@ impl Action for VendQuote {
             slot.offers(&product),
         )?;
         let price_sats = plan.price_sats;
+        let most = self.price_sats_max;
+        ensure(most == Sats::ZERO || price_sats <= most, || {
+            let message =
+                format!("The price has gone up to {price_sats} sats. Nothing was bought.");
+            precond("vend.price", message)
+        })?;
         if self.from_tab {
             own_tab(caller, &self.member_id)?;
             foreign_members::require_welcome(view.state, &self.member_id, &machine.site)?;
-            club_records::require_unlocked(view.state, &self.member_id)?;
+            club_records::require_unlocked(view.state, &self.member_id, &machine.site)?;
             members::limits::require(view, caller, price_sats)?;
             tabs::can_spend(view.state, &self.member_id, price_sats)?;
         }
@@ -153,7 +160,12 @@ impl Action for VendQuote {
 }
 
 /// Refuses to sell on somebody else's tab, or on that of a member who may not buy.
-fn buyer(view: &View<'_>, caller: &Caller, member_id: &MemberId) -> Result<(), Refusal> {
+fn buyer(
+    view: &View<'_>,
+    caller: &Caller,
+    member_id: &MemberId,
+    site_id: &SiteId,
+) -> Result<(), Refusal> {
     if member_id.is_empty() {
         return Ok(());
     }
@@ -169,10 +181,13 @@ fn buyer(view: &View<'_>, caller: &Caller, member_id: &MemberId) -> Result<(), R
     })?;
     let member = members::find(view.state, member_id)
         .ok_or_else(|| not_found("member", format!("There is no member {member_id}.")))?;
-    ensure(member.status() == MemberStatus::Active, || {
-        let status = member.status().as_str_name().to_lowercase();
-        denied("member.status", format!("The membership is {status}."))
-    })
+    ensure(
+        suspension::is_active_at(view.state, &member, site_id),
+        || {
+            let status = member.status().as_str_name().to_lowercase();
+            denied("member.status", format!("The membership is {status}."))
+        },
+    )
 }
 
 /// Only the member spends what is on the tab: a machine or operator that could

@@ -1,0 +1,109 @@
+//! `offer.accept`: a member agrees to roles, a club membership, credit, or the move of a machine.
+
+use dctrl_proto::site::Permission;
+use dctrl_proto::v1::{Machine, Offer, OfferAccept, Refusal, SiteMember};
+
+use super::enrol::{self, Enrolment};
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{denied, ensure, precond};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::sites::{people, rights};
+use crate::identity::{club_records, members, offers, persons};
+use crate::money::tabs::limit::Limits;
+use crate::vending::machines::moves;
+
+pub(crate) enum Plan {
+    Roles(SiteMember),
+    Membership(Box<Enrolment>),
+    Move(Box<Machine>),
+    Limits(Limits),
+}
+
+fn roles(view: &View<'_>, offer: &Offer) -> Result<Plan, Refusal> {
+    let mut row = people::find(view.state, &offer.site_id, &offer.member_id);
+    row.roles.clone_from(&offer.roles);
+    people::require_fit(view.state, &row)?;
+    Ok(Plan::Roles(row))
+}
+
+fn membership(view: &View<'_>, offer: &Offer) -> Result<Plan, Refusal> {
+    let mut set = offer.membership.clone().unwrap_or_default();
+    let club = club_records::require(view.state, &offer.site_id)?;
+    let terms = set.terms.clone().unwrap_or_default();
+    let is_as_offered = club.plan(&terms.plan_id) == offer.plan.as_ref()
+        && (&club.currency, club.decimals) == (&offer.currency, offer.decimals);
+    ensure(is_as_offered, || {
+        let message = "The club has changed its price since this offer. Ask for a new one.";
+        precond("offer.void", message)
+    })?;
+    let today = club.clocks().day(view.time_ms).to_string();
+    set.billed_from = set.billed_from.max(today);
+    // What the club has typed never takes the place of the member's own details.
+    let custodians = persons::custodians::of_club(view.state, Some(&club));
+    let has_own = persons::person(view.state, &offer.member_id)
+        .details
+        .is_some();
+    (set.details).take_if(|it| has_own || persons::require_sealed(it, &custodians).is_err());
+    Ok(Plan::Membership(Box::new(enrol::plan(view, &club, &set)?)))
+}
+
+impl Action for OfferAccept {
+    type Plan = (Offer, Plan);
+
+    fn check(&self) -> Result<(), Refusal> {
+        ids::id("offer_id", &self.offer_id)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let offer = offers::find(view.state, caller.member_id()?, &self.offer_id)?;
+        ensure(caller.has_admin_key(), || {
+            let message = "An offer takes a key without limits, or one for the desk.";
+            denied("key.limited", message)
+        })?;
+        if !offer.machine_id.is_empty() {
+            let machine = moves::require_open(view, &offer)?;
+            return Ok((offer, Plan::Move(Box::new(machine))));
+        }
+        let (by, site_id) = (&offer.offered_by, &offer.site_id);
+        if let Some(set) = &offer.limits {
+            let is_operator =
+                members::find(view.state, by).is_some_and(|one| members::is_operator(&one));
+            ensure(
+                is_operator && people::home(view.state, &offer.member_id).is_empty(),
+                || precond("offer.void", format!("{by} can no longer set your limits.")),
+            )?;
+            let limits = Limits::new(view, set, by.clone())?;
+            return Ok((offer, Plan::Limits(limits)));
+        }
+        ensure(
+            rights::has_while_active(view.state, by, site_id, Permission::People),
+            || {
+                let message = format!("{by}, who made this offer, no longer speaks for {site_id}.");
+                precond("offer.void", message)
+            },
+        )?;
+        let plan = match offer.membership {
+            Some(_) => membership(view, &offer)?,
+            None => roles(view, &offer)?,
+        };
+        Ok((offer, plan))
+    }
+
+    fn execute(self, (offer, plan): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        match plan {
+            Plan::Move(machine) => moves::accept(scope, offer, *machine),
+            Plan::Membership(enrolment) => enrolment.carry_out(scope),
+            Plan::Limits(limits) => {
+                offers::end(scope, &offer);
+                limits.carry_out(scope);
+            }
+            Plan::Roles(row) => {
+                offers::end(scope, &offer);
+                people::save(scope, row);
+            }
+        }
+        self.offer_id
+    }
+}

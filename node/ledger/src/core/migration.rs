@@ -1,0 +1,82 @@
+//! Brings the rows of an older protocol version up to date, a part in each block.
+//!
+//! Migrations run one after another, in the order of the features, from the first block of
+//! protocol version 2 on. A federation that is founded with that version has none to do.
+
+use crate::StateRead;
+use crate::core::keys::{MIGRATIONS, text};
+use crate::core::scope::Scope;
+use crate::core::{budget, feature};
+
+/// Rows that are read at once.
+const PAGE_ROWS: usize = 64;
+/// The progress of what is done. Any other value is the last key that was visited.
+const DONE: &[u8] = b"";
+
+/// One pass over a table.
+pub(crate) struct Migration {
+    /// Part of the key of its progress. No other migration has it.
+    pub(crate) name: &'static str,
+    pub(crate) table: &'static [u8],
+    /// Takes the key and the value of each row.
+    pub(crate) visit: fn(&mut Scope<'_>, &[u8], &[u8]),
+}
+
+impl Migration {
+    fn progress(&self, state: &dyn StateRead) -> Option<Vec<u8>> {
+        state.get(&text(MIGRATIONS, self.name))
+    }
+
+    pub(crate) fn is_done(&self, state: &dyn StateRead) -> bool {
+        self.progress(state).as_deref() == Some(DONE)
+    }
+
+    /// Visits up to `count` more rows, and stops early once the block's work has reached `work_max`.
+    pub(crate) fn visit_next(&self, scope: &mut Scope<'_>, count: usize, work_max: u64) {
+        let rows = scope.scan(self.table, self.progress(scope).as_deref(), count);
+        let mut reached = rows.get(count - 1).map_or(DONE, |(key, _)| key);
+        for (key, value) in &rows {
+            (self.visit)(scope, key, value);
+            if scope.work() >= work_max {
+                reached = key;
+                break;
+            }
+        }
+        scope.put_bytes(text(MIGRATIONS, self.name), reached);
+    }
+}
+
+fn all() -> impl Iterator<Item = &'static Migration> {
+    feature::all()
+        .flat_map(|feature| feature.migrations)
+        .copied()
+}
+
+/// Whether they have begun and are not all done.
+pub(crate) fn are_running(state: &dyn StateRead) -> bool {
+    all().last().is_some_and(|last| !last.is_done(state))
+        && !state.scan(MIGRATIONS, None, 1).is_empty()
+}
+
+/// Marks all as done, for a genesis.
+pub(crate) fn skip_all(scope: &mut Scope<'_>) {
+    for migration in all() {
+        scope.put_bytes(text(MIGRATIONS, migration.name), DONE);
+    }
+}
+
+/// Goes on as far as one block has room for.
+pub(crate) fn advance(scope: &mut Scope<'_>) {
+    if all().last().is_none_or(|last| last.is_done(scope)) {
+        return;
+    }
+    let work_max = scope.work() + budget::QUEUE_WORK;
+    for migration in all() {
+        while !migration.is_done(scope) {
+            if scope.work() >= work_max {
+                return;
+            }
+            migration.visit_next(scope, PAGE_ROWS, work_max);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! Offers: a role, a club membership, credit or the move of a machine that waits for a member's consent.
+//!
+//! The action that would have made the change makes the offer. `offer.accept` is in
+//! `club::clubs`, which can carry out all kinds.
+
+mod decline;
+
+use dctrl_proto::consent::Pending;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{MachineId, MemberId, Offer, OfferDecline, Refusal, SiteId};
+
+use crate::StateRead;
+use crate::core::audience::{Audience, Whose};
+use crate::core::caller::Caller;
+use crate::core::deadlines::Queue;
+use crate::core::feature::Feature;
+use crate::core::keys::text;
+use crate::core::money::DAY_MS;
+use crate::core::records::{RecordEvent, Source};
+use crate::core::refuse::{ensure, exhausted, not_found};
+use crate::core::registry::action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
+use crate::identity::{responsibility, sites};
+
+/// By member, site and subject. A newer offer of the same takes the older one's place.
+const OFFERS: &[u8] = b"offer/";
+const DEADLINES: &[u8] = b"offer-deadline/";
+const DUE: &[u8] = b"offer-due/";
+
+const VALID_MS: u64 = 30 * DAY_MS;
+/// Open offers of one operator to one member.
+const OPEN_MAX: usize = 16;
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "offers",
+    tables: &[&[OFFERS, DEADLINES, DUE]],
+    actions: &[action::<OfferDecline>()],
+    records: &[Source {
+        number: 43,
+        topic: "offer",
+        audience: Audience::Member(|_, event| match event {
+            Event::Offer(it) => Whose::AtSite {
+                member_id: it.member_id.clone(),
+                site_id: it.site_id.clone(),
+            },
+            _ => Whose::Members(Vec::new()),
+        }),
+        table: OFFERS,
+        record: |_, key, value| Some(record(tables::decode(key, value))),
+    }],
+    deadlines: &[&EXPIRY],
+    ..Feature::NONE
+};
+
+static EXPIRY: Queue = Queue {
+    table: DEADLINES,
+    times: Some(DUE),
+    fire: |scope, row| {
+        if let Some(offer) = tables::read(scope, &text(OFFERS, row)) {
+            end(scope, &offer);
+        }
+    },
+};
+
+fn record(mut offer: Offer) -> RecordEvent {
+    if let Some(membership) = &mut offer.membership {
+        membership.details = None;
+    }
+    RecordEvent::new("offer", Event::Offer(offer))
+}
+
+fn row(offer: &Offer) -> String {
+    let subject = match (&offer.membership, &offer.machine_id) {
+        _ if offer.limits.is_some() => format!("limits/{}", offer.offered_by),
+        (Some(_), _) => "club".to_owned(),
+        (None, id) if *id == MachineId::NONE => "roles".to_owned(),
+        (None, id) => format!("machine/{id}"),
+    };
+    format!("{}/{}/{subject}", offer.member_id, offer.site_id)
+}
+
+fn to_member(state: &dyn StateRead, member_id: &MemberId) -> Vec<Offer> {
+    tables::rows(state, &text(OFFERS, &format!("{member_id}/"))).collect()
+}
+
+/// The refusal for an offer that does not exist, or is somebody else's.
+fn unknown() -> Refusal {
+    not_found(
+        "offer",
+        "There is no such offer. It may have expired, or been taken back or replaced.",
+    )
+}
+
+/// The open offer with this id to a member.
+pub(crate) fn find(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    id: &str,
+) -> Result<Offer, Refusal> {
+    let mut all = to_member(state, member_id).into_iter();
+    all.find(|offer| offer.id == id).ok_or_else(unknown)
+}
+
+/// Completes an offer that the signer is about to make, or refuses one too many.
+pub(crate) fn prepare(view: &View<'_>, caller: &Caller, offer: Offer) -> Result<Offer, Refusal> {
+    let offer = Offer {
+        id: ids::fresh('o', caller),
+        offered_by: caller.member_id()?.clone(),
+        expires_at_ms: view.time_ms + VALID_MS,
+        ..offer
+    };
+    let operator_of = |one: &Offer| responsibility::for_site(view.state, &one.site_id);
+    let mut others = to_member(view.state, &offer.member_id);
+    others.retain(|one| row(one) != row(&offer) && operator_of(one) == operator_of(&offer));
+    ensure(others.len() < OPEN_MAX, || {
+        let id = &offer.member_id;
+        let message = format!("{id} has not answered {OPEN_MAX} offers yet. Take some back first.");
+        exhausted("offer.count", message)
+    })?;
+    Ok(offer)
+}
+
+/// Saves and emits an offer, and returns the subject for the receipt.
+pub(crate) fn save(scope: &mut Scope<'_>, offer: Offer) -> String {
+    let (row, subject) = (row(&offer), Pending::Offer(&offer.id).subject());
+    if let Some(before) = tables::read::<Offer>(scope, &text(OFFERS, &row))
+        && before.id != offer.id
+    {
+        end(scope, &before);
+    }
+    scope.put(text(OFFERS, &row), &offer);
+    EXPIRY.set(scope, &row, Some(offer.expires_at_ms));
+    scope.emit_record(record(offer));
+    subject
+}
+
+/// Ends whichever offer is open for the same member, site and subject, if any.
+pub(crate) fn end(scope: &mut Scope<'_>, like: &Offer) {
+    let row = row(like);
+    if let Some(offer) = tables::read(scope, &text(OFFERS, &row)) {
+        scope.delete(text(OFFERS, &row));
+        EXPIRY.set(scope, &row, None);
+        scope.emit_record(record(Offer {
+            ended: true,
+            ..offer
+        }));
+    }
+}
+
+/// Ends all offers to a member from a site and those below it.
+pub(crate) fn end_at(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId) {
+    for offer in to_member(scope, member_id) {
+        if sites::is_within(scope, &offer.site_id, site_id) {
+            end(scope, &offer);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! How many things of a kind each operator may have, so that none can use up another's room.
+//!
+//! A thing counts for the operator who was responsible when it was made, until it is removed.
+//! What was made before protocol version 2 does not count: the old limits bound it.
+
+use std::collections::BTreeMap;
+
+use dctrl_proto::v1::{MemberId, Refusal};
+
+use crate::StateRead;
+use crate::core::audit::Findings;
+use crate::core::keys::text;
+use crate::core::refuse::{ensure, exhausted};
+use crate::core::scope::{Scope, View};
+use crate::core::tables;
+use crate::identity::responsibility::{is_enforced, is_tracked};
+
+/// By kind and id: the operator's id.
+const ITEMS: &[u8] = b"quota-item/";
+/// By kind and operator: how many there are.
+const COUNTS: &[u8] = b"quota-count/";
+
+pub(super) const TABLES: &[&[u8]] = &[ITEMS, COUNTS];
+
+/// The limit for one kind of thing.
+pub(crate) struct Quota {
+    /// What they are called in a refusal and in keys, such as `doors`.
+    pub(crate) things: &'static str,
+    /// The error code.
+    pub(crate) rule: &'static str,
+    pub(crate) max: u64,
+    /// Whether it protects the nodes, too, and not only other operators.
+    pub(crate) binds_sole_operator: bool,
+}
+
+impl Quota {
+    fn key(&self, table: &[u8], id: &str) -> Vec<u8> {
+        text(table, &format!("{}/{id}", self.things))
+    }
+
+    fn count(&self, state: &dyn StateRead, operator_id: &str) -> u64 {
+        tables::read(state, &self.key(COUNTS, operator_id)).unwrap_or(0)
+    }
+
+    /// Refuses one more for an operator who has as many as one may.
+    pub(crate) fn require(&self, view: &View<'_>, operator_id: &MemberId) -> Result<(), Refusal> {
+        let is_full = is_tracked(view) && self.count(view.state, operator_id) >= self.max;
+        ensure(
+            !is_full || !(self.binds_sole_operator || is_enforced(view)),
+            || {
+                let Self { things, max, .. } = self;
+                let message = format!("One operator's sites can have {max} {things} at most.");
+                exhausted(self.rule, message)
+            },
+        )
+    }
+
+    /// Counts the thing with this id, unless it is counted already.
+    pub(crate) fn take(&self, scope: &mut Scope<'_>, id: &str, operator_id: &MemberId) {
+        if is_tracked(&scope.view()) && scope.get(&self.key(ITEMS, id)).is_none() {
+            scope.put(self.key(ITEMS, id), &operator_id.to_string());
+            let count = self.count(scope, operator_id) + 1;
+            scope.put(self.key(COUNTS, operator_id), &count);
+        }
+    }
+
+    /// The thing with this id no longer counts, if it did.
+    pub(crate) fn release(&self, scope: &mut Scope<'_>, id: &str) {
+        let Some(operator_id) = tables::read::<String>(scope, &self.key(ITEMS, id)) else {
+            return;
+        };
+        scope.delete(self.key(ITEMS, id));
+        match self.count(scope, &operator_id) - 1 {
+            0 => scope.delete(self.key(COUNTS, &operator_id)),
+            count => scope.put(self.key(COUNTS, &operator_id), &count),
+        }
+    }
+}
+
+/// Each count is the number of its things.
+pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    let mut right = BTreeMap::<Vec<u8>, u64>::new();
+    for (key, value) in tables::walk(state, ITEMS) {
+        let things = key[ITEMS.len()..]
+            .split_inclusive(|byte| *byte == b'/')
+            .next();
+        let operator_id: String = tables::decode(&key, &value);
+        let count = [COUNTS, things.unwrap_or_default(), operator_id.as_bytes()].concat();
+        *right.entry(count).or_default() += 1;
+    }
+    let kept = tables::walk(state, COUNTS).map(|(key, value)| {
+        let count: u64 = tables::decode(&key, &value);
+        (key, count)
+    });
+    found.expect(kept.eq(right), || {
+        "The operators' quotas do not match what they have.".to_owned()
+    });
+}

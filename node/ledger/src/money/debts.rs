@@ -1,0 +1,143 @@
+//! What each operator owes the federation, and the limit on that.
+//!
+//! Some sats reach a balance on one operator's word: recorded cash, Lightning payments, and credit.
+//! Together they are one debt of that operator. [`unbacked`] tracks which balances rest on it, so
+//! that they cannot be paid out of what other members have put into the wallet.
+
+pub(crate) mod cash_boxes;
+pub(crate) mod credit;
+pub(crate) mod follow;
+pub(crate) mod query;
+pub(crate) mod settle;
+pub(crate) mod unbacked;
+mod upgrade;
+
+use dctrl_proto::v1::{DebtLimit, DebtSettle, MemberId, OperatorDebt, Refusal, Sats};
+
+use crate::StateRead;
+use crate::core::feature::Feature;
+use crate::core::keys::text;
+use crate::core::money::{self, SATS_MAX};
+use crate::core::refuse::{ensure, exhausted, invalid, unavailable};
+use crate::core::registry::action;
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, migration, tables};
+use crate::identity::{members, responsibility};
+use crate::money::books;
+
+/// By operator. A row has no `held_sats`, and a limit only if one was set for this operator.
+const DEBTS: &[u8] = b"debt/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "debts",
+    tables: &[
+        &[DEBTS, credit::GRANTS, follow::CARRIED, upgrade::BALANCES],
+        cash_boxes::TABLES,
+        unbacked::TABLES,
+    ],
+    migrations: upgrade::MIGRATIONS,
+    actions: &[action::<DebtSettle>()],
+    audit: query::audit,
+    member_left_home: credit::end,
+    share_accrued: settle::set_off,
+    ..Feature::NONE
+};
+
+fn stored(state: &dyn StateRead, operator_id: &MemberId) -> OperatorDebt {
+    tables::read(state, &text(DEBTS, operator_id)).unwrap_or_else(|| OperatorDebt {
+        operator_id: operator_id.clone(),
+        ..OperatorDebt::default()
+    })
+}
+
+fn change(scope: &mut Scope<'_>, operator_id: &MemberId, edit: impl FnOnce(&mut OperatorDebt)) {
+    let mut debt = stored(scope, operator_id);
+    edit(&mut debt);
+    scope.put(text(DEBTS, operator_id), &debt);
+}
+
+/// An operator's debt, with the limit that holds for it.
+pub(crate) fn of(view: &View<'_>, operator_id: &MemberId) -> OperatorDebt {
+    let debt = stored(view.state, operator_id);
+    let held = format!("{}{operator_id}", books::LIGHTNING_HELD);
+    OperatorDebt {
+        held_sats: books::balance_sats(view.state, &held).positive_part(),
+        limit_sats: debt
+            .limit_sats
+            .or(Some(money::debt_sats_max(view.policy()))),
+        ..debt
+    }
+}
+
+/// What people call the owner of a debt.
+pub(crate) fn name(operator_id: &MemberId) -> &str {
+    match operator_id.as_str() {
+        "" => "the federation's staff",
+        id => id,
+    }
+}
+
+/// Whether limits apply, but the debts are not known yet.
+pub(crate) fn are_unknown(view: &View<'_>) -> bool {
+    responsibility::is_enforced(view) && migration::are_running(view.state)
+}
+
+/// Refuses what depends on the debts while they are not known.
+pub(crate) fn require_known(view: &View<'_>) -> Result<(), Refusal> {
+    ensure(!are_unknown(view), || {
+        let message = "The federation is going through its books after an upgrade. Try again in \
+                       a few minutes.";
+        unavailable("debt.upgrade", message)
+    })
+}
+
+/// How much more an operator may come to owe.
+pub(crate) fn room_sats(view: &View<'_>, operator_id: &MemberId) -> Sats {
+    match responsibility::is_enforced(view) && !migration::are_running(view.state) {
+        true => of(view, operator_id).room_sats(),
+        false => Sats::MAX,
+    }
+}
+
+/// Refuses what would take an operator past their limit.
+pub(crate) fn require_room(
+    view: &View<'_>,
+    operator_id: &MemberId,
+    sats: Sats,
+) -> Result<(), Refusal> {
+    require_known(view)?;
+    ensure(sats <= room_sats(view, operator_id), || {
+        let debt = of(view, operator_id);
+        let (who, total) = (name(operator_id), debt.total_sats());
+        let limit = debt.limit_sats.unwrap_or_default();
+        let message = format!(
+            "The debt of {who} is {total} sats, and may be {limit} at most. Pay some of it into \
+             the wallet first, or ask the operators for a higher limit."
+        );
+        exhausted("debt.limit", message)
+    })
+}
+
+/// Refuses a limit that cannot be decided.
+pub(crate) fn check_limit(state: &dyn StateRead, limit: &DebtLimit) -> Result<(), Refusal> {
+    let field = "decision.kind.debt_limit";
+    ids::id_or_none(field, &limit.operator_id)?;
+    if !limit.operator_id.is_empty() {
+        members::require(state, &limit.operator_id)?;
+    }
+    ensure(limit.sats_max <= SATS_MAX, || {
+        invalid("debt.sats", field, "That is more than there will ever be.")
+    })
+}
+
+pub(crate) fn set_limit(scope: &mut Scope<'_>, operator_id: &MemberId, sats: Sats) {
+    change(scope, operator_id, |debt| debt.limit_sats = Some(sats));
+}
+
+/// Makes an operator's limit at least this high.
+pub(crate) fn raise_limit(scope: &mut Scope<'_>, operator_id: &MemberId, sats: Sats) {
+    let view = scope.view();
+    if responsibility::is_tracked(&view) && of(&view, operator_id).limit_sats < Some(sats) {
+        set_limit(scope, operator_id, sats);
+    }
+}

@@ -1,0 +1,41 @@
+//! Offers that wait for a member's consent, as the member and the site see them.
+
+use dctrl_proto::v1::{Offer, Refusal};
+use dctrl_ui::components::form;
+use dctrl_ui::features::offer;
+use maud::{Markup, html};
+use serde_json::json;
+
+use crate::common::{current_user::CurrentUser, time};
+
+/// The offers that the user has to answer.
+pub(crate) async fn to_answer(user: &CurrentUser) -> Result<Markup, Refusal> {
+    let own = [format!("{}/", user.member.id)].into();
+    let offers = user.records_by_id("offer", own).await?.offers;
+    Ok(html! {
+        @for one in offers.iter().filter(|one| !one.accepted) {
+            @let body = json!({"offer_id": one.id});
+            section class="offer" {
+                h2 { (one.offered_by) " asks for your consent" }
+                p { (offer::terms(one)) }
+                p class="quiet" { "Nothing changes unless you accept. The offer ends " (time::relative(one.expires_at_ms)) "." }
+                div class="acts" {
+                    (form::button("offer.accept", &body, "Accept"))
+                    (form::button("offer.decline", &body, "Decline"))
+                }
+            }
+        }
+    })
+}
+
+/// The offers that a site has made, each with a button to take it back.
+pub(crate) fn waiting<'o>(offers: impl Iterator<Item = &'o Offer>) -> Markup {
+    html! {
+        @for one in offers.filter(|one| !one.accepted) {
+            li {
+                span class="what" { (offer::terms(one)) small { "Waits for " (one.member_id) " to accept." } }
+                (form::button("offer.decline", &json!({"offer_id": one.id, "member_id": one.member_id}), "Take back"))
+            }
+        }
+    }
+}

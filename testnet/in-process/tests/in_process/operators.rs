@@ -1,0 +1,165 @@
+//! What several operators and their members see of debts, cover and consent.
+
+use dctrl_in_process::{Federation, Options, User, snapshot};
+
+const ADDRESS: &str = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
+
+/// Adds a second operator, who runs the site `south`.
+fn add_mallory(federation: &Federation) -> User<'_> {
+    let mallory = federation.add_member("mallory", "Mallory");
+    federation
+        .operator()
+        .cli("decisions propose-member mallory --role operator");
+    mallory.cli("sites set south --name South");
+    mallory
+}
+
+fn deposit(federation: &Federation, user: &User<'_>, sats: u64) {
+    let top_up = &user.json("tab top-up")["top_up"];
+    federation.pay(top_up["address"].as_str().unwrap(), sats);
+    federation.mine(7);
+    let tab = format!("tabs/{}", top_up["member_id"].as_str().unwrap());
+    user.rest()
+        .wait_for(&tab, |reply| reply["tab"]["balance_sats"] == sats);
+}
+
+#[test]
+fn recorded_cash_is_a_debt_that_is_refunded_once_its_operator_has_paid_it() {
+    let federation = Federation::start();
+    let (operator, alice) = (federation.operator(), federation.user("alice"));
+    let mallory = add_mallory(&federation);
+    deposit(&federation, &mallory, 500_000);
+    let mut admin = operator.browser();
+    let limit = [("For", "mallory"), ("Limit in sats", "100000")];
+    admin.open("/desk").submit("Propose", &limit);
+    mallory
+        .browser()
+        .open("/desk")
+        .assert_shows("the limit on what mallory may owe")
+        .submit("Approve", &[]);
+
+    mallory.cli("tab cash alice --sats 90000 --reason counter");
+    alice
+        .browser()
+        .open("/me")
+        .assert_shows("is still with an operator");
+    alice.cli(&format!("tab refund --sats 60000 --address {ADDRESS}"));
+    let commands = [
+        "tab cash alice --sats 10001 --reason counter",
+        "payout propose --refunds",
+        "tab show alice",
+        "debts list",
+        "doctor",
+    ];
+    snapshot!("cli_debts", mallory.transcript(&commands));
+    let mut own_page = mallory.browser();
+    snapshot!("admin_debts", own_page.open("/desk"));
+
+    own_page.submit_near("Pay what you owe", "Pay", &[("How many sats", "90000")]);
+    let payout = operator.create("payout propose --refunds");
+    let copayer = federation.user("copayer-1");
+    let review = copayer.cli(&format!("payout review {payout}"));
+    review.assert_prints("Refund for alice. All of it was paid into the wallet.");
+    review.assert_prints("to spare before");
+    snapshot!("admin_refund_to_approve", copayer.browser().open("/desk"));
+    let mut page = copayer.browser();
+    page.open("/desk")
+        .submit("Approve", &[])
+        .assert_shows("It is approved. Sign it");
+}
+
+#[test]
+fn a_command_that_needs_consent_makes_an_offer_or_a_proposal_and_says_so() {
+    let federation = Federation::start();
+    let (mallory, alice) = (add_mallory(&federation), federation.user("alice"));
+    mallory.cli("club set south --keepers alpha");
+    mallory.cli("club plan south gold --price 5000 --name Gold");
+    let commands = [
+        "members enrol south alice --plan gold",
+        "tab limit alice --credit 2000",
+        "members suspend alice",
+        "offers list",
+    ];
+    snapshot!("cli_offers", mallory.transcript(&commands));
+    alice
+        .try_cli("doctor")
+        .assert_prints("mallory asks for your consent");
+
+    let mut page = alice.browser();
+    snapshot!("my_page_offers", page.open("/me"));
+    page.submit_near("joins the club", "Decline", &[])
+        .submit("Accept", &[]);
+    page.assert_lacks("asks for your consent");
+    alice
+        .cli("tab show alice")
+        .assert_prints("credit limit 2,000 sats");
+}
+
+#[test]
+fn the_admin_pages_say_that_a_role_waits_for_consent_and_release_a_member() {
+    let federation = Federation::start();
+    federation.add_site();
+    let mallory = add_mallory(&federation);
+    let mut admin = mallory.browser();
+    let role = [("member_id", "alice"), ("roles", "staff")];
+    admin
+        .open("/desk/people")
+        .submit_near("Change a role", "Change it", &role);
+    admin
+        .assert_shows("That needs the consent")
+        .assert_shows("Waits for alice to accept.");
+    admin
+        .submit("Take back", &[])
+        .assert_lacks("Waits for alice");
+
+    let operator = federation.operator();
+    operator.cli("club set alpha --keepers alpha");
+    operator.cli("club plan alpha full --price 5000 --name Full");
+    operator.cli("members enrol alpha alice --plan full");
+    federation
+        .user("alice")
+        .browser()
+        .open("/me")
+        .submit("Accept", &[]);
+    let release = [
+        ("Member id", "alice"),
+        ("Site id", "alpha"),
+        ("Why", "she has asked for it"),
+    ];
+    admin
+        .open("/desk")
+        .submit_near("Release a member", "Propose", &release);
+    let mut club = operator.browser();
+    club.open("/desk")
+        .assert_shows("alice is released from alpha")
+        .submit("Approve", &[]);
+    club.open("/desk/members")
+        .assert_lacks("That does not work");
+    let export = operator.cli("members export alpha");
+    export.assert_prints("alice");
+    assert!(export.stderr.contains("alice was released"), "{export}");
+}
+
+#[test]
+fn on_protocol_version_1_doctor_says_that_the_holes_are_open() {
+    let federation = Federation::start_with(&Options {
+        protocol_version: 1,
+        ..Options::default()
+    });
+    let operator = federation.operator();
+    let warning = "These holes are open until the upgrade to version 2";
+
+    add_mallory(&federation);
+    operator.try_cli("doctor").assert_prints(warning);
+    for line in [
+        "debts list",
+        "decisions propose-limit mallory --limit 5",
+        "members set alice --home south",
+    ] {
+        assert_eq!(operator.refusal(line), "protocol.version");
+    }
+    operator
+        .browser()
+        .open("/desk")
+        .assert_lacks("Wallet and debts");
+}

@@ -1,0 +1,88 @@
+//! `dctrl debts`
+
+use clap::Subcommand;
+use dctrl_proto::consent::SINCE_VERSION;
+use dctrl_proto::v1::{Cover, DebtSettle, GetBalancesRequest, Sats};
+use dctrl_ui::features::cover;
+use dctrl_ui::terminal::{
+    table::Table,
+    text::{grouped, plain},
+};
+
+use crate::context::Context;
+use crate::failure::Failure;
+use crate::submit::{SubmitArgs, submit_and_show};
+
+/// What operators owe for cash, Lightning and credit.
+#[derive(Debug, Subcommand)]
+pub enum DebtsCommand {
+    /// Show each operator's debt and limit, and whether the wallet covers what is owed
+    List,
+    /// Pay off your debt from your tab, with sats that have reached the wallet
+    Settle {
+        /// How much
+        #[arg(long, value_parser = dctrl_ui::parse::sats)]
+        sats: Sats,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+}
+
+/// Runs `dctrl debts …`.
+///
+/// # Errors
+/// A refusal, or no node.
+pub async fn run(context: &mut Context, command: DebtsCommand) -> Result<(), Failure> {
+    match command {
+        DebtsCommand::List => {
+            context
+                .require_version(SINCE_VERSION, "`debts list`")
+                .await?;
+            let cover = load(context).await?.unwrap_or_default();
+            context.out.show(&cover, human)
+        }
+        DebtsCommand::Settle { sats, submit } => {
+            submit_and_show(context, &submit, &DebtSettle { sats }).await
+        }
+    }
+}
+
+/// The cover, if the protocol version knows it.
+pub(super) async fn load(context: &Context) -> Result<Option<Cover>, Failure> {
+    let request = GetBalancesRequest {
+        prefix: "asset:bitcoin".to_owned(),
+    };
+    let asked = context
+        .nodes
+        .query(async |mut client| client.get_balances(request.clone()).await);
+    Ok(asked.await?.reply.cover)
+}
+
+fn human(it: &Cover) -> String {
+    let mut table = Table::new(&[
+        "OWED BY",
+        ">CASH",
+        ">LIGHTNING",
+        ">CREDIT",
+        ">TOTAL",
+        ">LIMIT",
+    ]);
+    let number = |sats: Sats| grouped(sats.saturating_signed().0);
+    for debt in &it.debts {
+        let limit = debt.limit_sats.filter(|_| it.limited);
+        table.row([
+            cover::debtor(&debt.operator_id).to_owned(),
+            number(debt.cash_sats),
+            number(debt.lightning_sats.saturating_add(debt.held_sats)),
+            number(debt.credit_sats),
+            number(debt.total_sats()),
+            limit.map_or_else(|| "none".to_owned(), number),
+        ]);
+    }
+    let upgrading = cover::alerts(it).into_iter().filter(|_| it.upgrading);
+    let lines = upgrading
+        .chain([cover::summary(it)])
+        .map(|line| plain(&line) + "\n");
+    format!("{table}{}", lines.collect::<String>())
+}
