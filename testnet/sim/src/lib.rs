@@ -10,10 +10,11 @@
 //! (the liars, with a bare core in `engine`) → `checks` (what must hold) →
 //! [`Report`] → [`Campaign`].
 //!
-//! There are three worlds. The smallest one replaces the ledger by a hash and has
+//! There are several worlds. The smallest one replaces the ledger by a hash and has
 //! all lies that can be told within consensus; [`full`] has the real ledger,
 //! machines with their agents, a chain and people; [`payouts`] has the ledger
-//! without consensus, and all that can happen to money on its way out.
+//! without consensus, and all that can happen to money on its way out; [`insiders`]
+//! has the ledger with a dishonest operator and a dishonest member.
 //!
 //! Absent: real sockets and disks. Signatures are real in a few runs only; in
 //! the others messages are taken as verified, and liars keep to their own keys.
@@ -31,6 +32,7 @@ pub mod dues;
 mod engine;
 pub mod full;
 pub mod grid;
+pub mod insiders;
 mod lab;
 pub mod latency;
 mod marks;

@@ -33,6 +33,11 @@ impl Prng {
         start + self.below(end.saturating_sub(start) + 1)
     }
 
+    /// One of these, unless there is none.
+    pub fn pick<'a, T>(&mut self, all: &'a [T]) -> Option<&'a T> {
+        all.get(usize::try_from(self.below(all.len() as u64)).ok()?)
+    }
+
     /// Whether something of this chance, in thousandths, happens.
     pub fn chance(&mut self, per_mille: u64) -> bool {
         self.below(1000) < per_mille

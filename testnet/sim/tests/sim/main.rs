@@ -4,5 +4,6 @@
 
 mod federation;
 mod grid;
+mod insiders;
 mod payouts;
 mod whole;

@@ -310,6 +310,7 @@ fn simulations<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
     for (name, arguments) in [
         ("sim::campaign::core", "--seeds 1000 --nodes 4,7"),
         ("sim::campaign::full", "--world full --seeds 8 --nodes 4"),
+        ("sim::campaign::insiders", "--world insiders --seeds 150"),
         ("sim::campaign::payouts", "--world payouts --payouts 500"),
         (
             "sim::campaign::sweep",

@@ -1,16 +1,19 @@
 //! `dctrl-sim`: run seeds of the simulated federation.
 
-use std::path::PathBuf;
+mod arguments;
+mod insiders;
+
 use std::time::Instant;
 
-use clap::{Parser, ValueEnum};
-use dctrl_consensus::{OrderRule, Profile};
+use clap::Parser;
 use dctrl_sim::full::{FullCampaign, Planted, Size, find_planted};
 use dctrl_sim::grid::{DEPTH_MAX, Form, Grid, GridWorld};
 use dctrl_sim::payouts::{self, PayoutCampaign};
 use dctrl_sim::seals::Seals;
 use dctrl_sim::twins::{self, Twins};
 use dctrl_sim::{Campaign, RUNS_FOR_COVERAGE, Report, Rules, latency};
+
+use arguments::{Arguments, FormName, SizeName, WorldName};
 
 /// Failing runs whose graphs are drawn.
 const DRAWN_MAX: usize = 3;
@@ -20,164 +23,6 @@ const PROGRESS_EVERY: u64 = 16;
 
 /// Cells of a grid between two lines of progress.
 const CELLS_PROGRESS_EVERY: u64 = 256;
-
-/// Simulate federations under faults, one per seed and number of nodes.
-#[derive(Debug, Parser)]
-#[command(version)]
-struct Arguments {
-    /// What is simulated: the core alone under a toy application and liars, or
-    /// the whole system, or payouts, dues, the devices of one list, programs or partners.
-    #[arg(long, value_enum, default_value_t = WorldName::Core)]
-    world: WorldName,
-    /// In the whole system, how much is sold in each run.
-    #[arg(long, value_enum, default_value_t = SizeName::Usual, conflicts_with = "sweep")]
-    size: SizeName,
-    /// Payouts of the world of payouts; each run of 50 has a seed of its own.
-    #[arg(long, default_value_t = 1_000)]
-    payouts: u64,
-    /// Years of the world of dues, which has 500 members and the seed `--first`.
-    #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=50))]
-    years: u64,
-    /// In the whole system, a kill at every named crash point for each seed.
-    #[arg(long)]
-    sweep: bool,
-    /// In the whole system, or in that of payouts, plant an error for each check,
-    /// and see that it is found.
-    #[arg(long, conflicts_with = "sweep")]
-    planted: bool,
-    /// A reorganisation of each depth at each step of a payout and of a vend; of
-    /// one of these with `--world payouts` or `--world full`.
-    #[arg(long, conflicts_with_all = ["sweep", "planted", "twins", "seals", "latency"])]
-    grid: bool,
-    /// Of the grid, only these steps, separated by commas.
-    #[arg(long, value_delimiter = ',', requires = "grid")]
-    steps: Vec<String>,
-    /// Of the grid, only these depths, separated by commas.
-    #[arg(long, value_delimiter = ',', requires = "grid", value_parser = clap::value_parser!(u32).range(1..=i64::from(DEPTH_MAX)))]
-    depths: Vec<u32>,
-    /// Of the grid, only these forms, separated by commas.
-    #[arg(long, value_enum, value_delimiter = ',', requires = "grid")]
-    forms: Vec<FormName>,
-    /// How many seeds to run for each number of nodes.
-    #[arg(long, default_value_t = 100)]
-    seeds: u64,
-    /// The first seed.
-    #[arg(long, default_value_t = 0)]
-    first: u64,
-    /// Numbers of nodes, separated by commas.
-    #[arg(long, value_delimiter = ',', default_value = "4,7", value_parser = clap::value_parser!(u8).range(1..=16))]
-    nodes: Vec<u8>,
-    /// Rounds or layers; each seed decides where it is not given.
-    #[arg(long, value_enum)]
-    profile: Option<ProfileName>,
-    /// The fair or the fast order; each seed decides where it is not given.
-    #[arg(long, value_enum)]
-    order: Option<OrderName>,
-    /// The unanimity shortcut of the layered profile; each seed decides where
-    /// it is not given.
-    #[arg(long, value_enum, num_args = 0..=1, default_missing_value = "on")]
-    shortcut: Option<Switch>,
-    /// Threads; the result does not depend on it.
-    #[arg(long)]
-    threads: Option<usize>,
-    /// Twins: one of four nodes runs twice, and the network is cut in all ways.
-    #[arg(long, conflicts_with = "latency")]
-    twins: bool,
-    /// Rounds of the twins campaign.
-    #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u32).range(1..=4))]
-    rounds: u32,
-    /// Groups into which the twins campaign cuts the network at most.
-    #[arg(long, default_value_t = 2, value_parser = clap::value_parser!(u8).range(1..=5))]
-    groups: u8,
-    /// Every fault at every layer around a seal, for each seed.
-    #[arg(long, conflicts_with_all = ["latency", "twins"])]
-    seals: bool,
-    /// Measure message delays from creation to execution, for links of several
-    /// kinds, and how many actions a core simulates in a second.
-    #[arg(long)]
-    latency: bool,
-    /// Where the graphs of failing runs are drawn; a folder of the system's
-    /// temporary one where it is not given.
-    #[arg(long)]
-    pictures: Option<PathBuf>,
-    /// Print one JSON object as the last line, and of the runs only those that
-    /// failed.
-    #[arg(long)]
-    json: bool,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum WorldName {
-    Core,
-    Full,
-    Payouts,
-    Dues,
-    Devices,
-    Programs,
-    Partners,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum SizeName {
-    /// As much as at a usual site.
-    Usual,
-    /// Customers at every machine all the time.
-    Busy,
-}
-
-/// What becomes of the transactions of blocks that are undone.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum FormName {
-    /// They come back in the new blocks.
-    Back,
-    /// They are lost.
-    Lost,
-    /// A coin of the payout is spent otherwise.
-    Replaced,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum ProfileName {
-    Classic,
-    Layered,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum OrderName {
-    Received,
-    Direct,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Switch {
-    On,
-    Off,
-}
-
-impl Arguments {
-    fn numbers_of_nodes(&self) -> Vec<usize> {
-        self.nodes.iter().map(|nodes| usize::from(*nodes)).collect()
-    }
-
-    fn threads(&self) -> usize {
-        let available = || std::thread::available_parallelism().map_or(1, usize::from);
-        self.threads.unwrap_or_else(available)
-    }
-
-    fn rules(&self) -> Rules {
-        Rules {
-            profile: self.profile.map(|name| match name {
-                ProfileName::Classic => Profile::Classic,
-                ProfileName::Layered => Profile::Layered,
-            }),
-            order: self.order.map(|name| match name {
-                OrderName::Received => OrderRule::Received,
-                OrderName::Direct => OrderRule::Direct,
-            }),
-            shortcut: self.shortcut.map(|switch| switch == Switch::On),
-        }
-    }
-}
 
 fn main() -> anyhow::Result<()> {
     let arguments = Arguments::parse();
@@ -201,6 +46,8 @@ fn main() -> anyhow::Result<()> {
         dctrl_sim::programs::report(arguments.first..arguments.first + arguments.seeds)
     } else if arguments.world == WorldName::Partners {
         dctrl_sim::partners::report(arguments.first..arguments.first + arguments.seeds)
+    } else if arguments.world == WorldName::Insiders {
+        insiders::run(&arguments)
     } else if arguments.planted {
         run_planted()
     } else if arguments.world == WorldName::Full {

@@ -1,0 +1,77 @@
+//! Who takes part, and on whose side.
+//!
+//! Olga runs `north` and its club, and Otto runs `west`. Alice, Bob and Dave are their members, and
+//! Carol has no home. Mallory runs `south` with her cashier, her account `pupa` and the fourth node.
+//! Eve is a member of Olga's club, and works with Mallory.
+
+use crate::payouts::founding::{Party, key as key_of};
+
+/// For whom a block's actions are signed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Side {
+    Honest,
+    Hostile,
+    /// Time, honest nodes and honest machines. They only carry on what somebody else has begun.
+    Neutral,
+}
+
+/// Everybody with a key of their own from the start, and then the sites.
+const HONEST: [&str; 15] = [
+    "olga", "otto", "alice", "bob", "carol", BYSTANDER, "m-north", "d-north", "m-spare",
+    "copayer0", "copayer1", "copayer2", "north", "west", "attic",
+];
+const HOSTILE: [&str; 8] = [
+    "mallory", "cashier", "pupa", "eve", "m-south", "d-south", "south", "annex",
+];
+
+/// A member like Eve who never does anything. What he may read, she may.
+pub(super) const BYSTANDER: &str = "dave";
+/// The seat of Mallory's node.
+pub(super) const HOSTILE_SEAT: usize = 3;
+
+impl Side {
+    /// How the ids begin that this side makes up. The hostile ones sort before all others.
+    pub(super) fn prefix(self) -> &'static str {
+        if self == Self::Hostile { "a-" } else { "h-" }
+    }
+
+    /// Whose id this is, if anybody's.
+    pub(super) fn of(id: &str) -> Option<Self> {
+        let is_of =
+            |side: Self, names: &[&str]| id.starts_with(side.prefix()) || names.contains(&id);
+        if is_of(Self::Honest, &HONEST) {
+            Some(Self::Honest)
+        } else {
+            (is_of(Self::Hostile, &HOSTILE) || id == "node-3").then_some(Self::Hostile)
+        }
+    }
+
+    /// Whether a key or an encoded message names one of this side's ids.
+    pub(super) fn is_named_in(self, bytes: &[u8]) -> bool {
+        let words = bytes.split(|byte| !byte.is_ascii_alphanumeric() && *byte != b'-');
+        words
+            .flat_map(std::str::from_utf8)
+            .any(|word| Self::of(word) == Some(self))
+    }
+}
+
+/// The party behind a name of the cast.
+pub(super) fn party(name: &str) -> Party {
+    if let Some(seat) = name
+        .strip_prefix("node-")
+        .and_then(|seat| seat.parse().ok())
+    {
+        return Party::Node(seat);
+    }
+    let position = HONEST.iter().chain(&HOSTILE).position(|one| *one == name);
+    Party::Member(position.expect("the name is in the cast"))
+}
+
+pub(super) fn key(name: &str) -> Vec<u8> {
+    key_of(party(name))
+}
+
+/// The party behind a key that somebody makes up.
+pub(super) fn newcomer(number: usize) -> Party {
+    Party::Member(HONEST.len() + HOSTILE.len() + number)
+}

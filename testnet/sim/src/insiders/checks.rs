@@ -1,0 +1,81 @@
+//! What must hold after every block.
+
+pub(super) mod money;
+mod ownership;
+mod probes;
+mod reads;
+
+use dctrl_ledger::Applied;
+use dctrl_proto::action::Role;
+use dctrl_proto::v1::BusBody;
+
+use super::Violation;
+use super::cast::Side;
+use super::federation::{Act, Federation};
+
+/// The work of a block with one signer: their share, and the one action that may go past it.
+const WORK_MAX: u64 = 1_100_000;
+
+pub(super) struct Block<'a> {
+    pub(super) side: Side,
+    /// Those that were carried out.
+    pub(super) acts: &'a [&'a Act],
+    pub(super) applied: &'a Applied,
+    pub(super) bodies: &'a [BusBody],
+}
+
+impl Block<'_> {
+    /// Whether the name of one of its actions starts like this.
+    fn has(&self, start: &str) -> bool {
+        self.acts
+            .iter()
+            .any(|act| act.action.name.starts_with(start))
+    }
+
+    /// The name of its last action.
+    fn name(&self) -> &'static str {
+        self.acts.last().map_or("time", |act| act.action.name)
+    }
+}
+
+fn violation(kind: impl Into<String>, detail: impl Into<String>) -> Violation {
+    Violation {
+        kind: kind.into(),
+        detail: detail.into(),
+    }
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Checks {
+    ownership: ownership::Ownership,
+    pub(super) money: money::Money,
+    pub(super) probes: probes::Probes,
+    reads: reads::Reads,
+}
+
+impl Checks {
+    /// Checks a block against the state before it.
+    pub(super) fn before(&mut self, block: &Block<'_>, federation: &Federation) -> Vec<Violation> {
+        let mut found = self.ownership.check(block, &federation.state);
+        if block.applied.work > WORK_MAX {
+            found.push(violation(
+                "a block is over its budget",
+                block.applied.work.to_string(),
+            ));
+        }
+        found
+    }
+
+    /// Checks the state after it. `hostile_keys` are all that the hostile side signs with.
+    pub(super) fn after(
+        &mut self,
+        block: &Block<'_>,
+        federation: &Federation,
+        hostile_keys: &[(Role, Vec<u8>)],
+    ) -> Vec<Violation> {
+        let mut found = self.money.check(block, &federation.state);
+        found.extend(self.probes.check(block, federation));
+        found.extend(self.reads.check(block, &federation.state, hostile_keys));
+        found
+    }
+}

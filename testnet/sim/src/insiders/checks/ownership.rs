@@ -1,0 +1,189 @@
+//! The hostile side changes no row of the state that is not its own.
+//!
+//! This covers balances, rights, homes and debts, and whatever a later feature stores: a change is
+//! a fault unless one of the lists below says why it is not.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_ledger::{MemoryState, StateRead};
+use dctrl_proto::v1::{Account, SignedSats};
+use prost::Message;
+
+use super::{Block, violation};
+use crate::insiders::Violation;
+use crate::insiders::cast::Side;
+
+/// Tables that every block or every action writes, counters, and what only mirrors other tables.
+const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-total quota-count debt \
+    unbacked unbacked-by-age unbacked-in-payout unbacked-carried cash-box-filled persons-changed \
+    report-last report-day membership-number fob-count message-count club-count payout-meta \
+    mail-number mail-lane mail-waiting mail-end door-pass";
+
+/// How the names of tables end that say when something is looked at next. Their keys often name
+/// nobody, so only a change of a row that names the honest side alone is a fault.
+const QUEUES: [&str; 4] = ["-deadline", "-due", "-review", "-at"];
+
+/// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
+const NAMED_INSIDE: &str = "contract mail";
+
+/// By the start of an action's name: the tables to which it may add a row about the honest side.
+const MAY_ADD: &[(&str, &str)] = &[
+    // Asking somebody binds them to nothing.
+    ("", "offer"),
+    ("contract.propose", "contract-by"),
+    ("membership.apply", "club-member club-former"),
+    ("tab.", "cash-payable"),
+    // A member writes to their club, enters it, and shares a list with others, who can leave it.
+    ("message.post", "message"),
+    ("door.open", "passage"),
+    ("list.set", "list-by"),
+];
+
+/// The same for the tables in which it may change rows that are not its own.
+const MAY_CHANGE: &[(&str, &str)] = &[
+    // Anybody is a customer at any machine.
+    ("vend.quote", "machine slot order open-quote"),
+    ("vend.cancel", "machine slot open-quote"),
+    // Members join and leave, and the custodian notes that their data is to be destroyed.
+    ("membership.apply", "club-member"),
+    ("membership.end", "keeper"),
+    ("site.leave", "site-role site-of keeper"),
+    ("member.leave", "site-role site-of"),
+    ("person.erase", "site-role site-of"),
+    ("person.", "keeper"),
+    ("key.revoke", "principal"),
+    // A club's members share its lists and its equipment.
+    ("promise.", "promise promise-change list-clock"),
+    ("asset.reserve", "asset"),
+    // A release goes with the last add-on that it was for.
+    ("addon.", "release release-end release-end-at release-log"),
+    // A node has one vote on what happens outside and on the roster, and may leave.
+    ("chain.observe", "tip"),
+    ("payment.observe", "payment"),
+    ("payout.observe", "payout"),
+    ("node.propose", "node-proposal"),
+    ("node.approve", "node-proposal"),
+    ("node.leave", "principal node-proposal"),
+    // The operators have decided that this node serves invoices.
+    ("lightning.", "lightning-invoice"),
+    // Any operator proposes to pay what is due, to the addresses that its owners have signed.
+    ("payout.propose", "account refund refund-open"),
+    ("payout.cancel", "refund refund-open"),
+    ("payout.allow", "payout"),
+    // Any operator pulls the brake.
+    ("federation.pause", "decided"),
+];
+
+#[derive(Clone, Default)]
+pub(super) struct Ownership {
+    /// The rows that the hostile side has made, and that the honest side has not signed for since.
+    hostile_rows: BTreeSet<Vec<u8>>,
+    /// By honest account: what the hostile side has put into it.
+    gifts: BTreeMap<Vec<u8>, SignedSats>,
+}
+
+fn table(key: &[u8]) -> &str {
+    let name = key.split(|byte| *byte == b'/').next().unwrap_or_default();
+    std::str::from_utf8(name).unwrap_or_default()
+}
+
+fn lists(tables: &str, key: &[u8]) -> bool {
+    tables.split_whitespace().any(|one| one == table(key))
+}
+
+fn allows(list: &[(&str, &str)], block: &Block<'_>, key: &[u8]) -> bool {
+    list.iter()
+        .any(|(start, tables)| lists(tables, key) && block.has(start))
+}
+
+impl Ownership {
+    pub(super) fn check(&mut self, block: &Block<'_>, state: &MemoryState) -> Vec<Violation> {
+        let mut found = Vec::new();
+        for (key, after) in &block.applied.changes {
+            if key.starts_with(b"#") || lists(BOOKKEEPING, key) {
+                continue;
+            }
+            let (before, after) = (state.get(key), after.as_deref());
+            let (is_fault, whose) = match block.side {
+                _ if before.as_deref() == after => continue,
+                Side::Neutral => continue,
+                Side::Hostile => (
+                    self.takes(block, key, before.as_deref(), after),
+                    "a hostile",
+                ),
+                Side::Honest => {
+                    let id = String::from_utf8_lossy(
+                        key.rsplit(|byte| *byte == b'/').next().unwrap_or_default(),
+                    );
+                    if self.hostile_rows.contains(key)
+                        && block.acts.iter().any(|act| act.to_string().contains(&*id))
+                    {
+                        self.hostile_rows.remove(key);
+                    }
+                    (before.is_none() && is_misled(block, key), "an honest")
+                }
+            };
+            if is_fault {
+                let kind = format!(
+                    "{whose} {} changes somebody else's {}",
+                    block.name(),
+                    table(key)
+                );
+                found.push(violation(kind, key.escape_ascii().to_string()));
+            }
+        }
+        found
+    }
+
+    /// Whether a hostile block's change of a row is a fault.
+    fn takes(
+        &mut self,
+        block: &Block<'_>,
+        key: &[u8],
+        before: Option<&[u8]>,
+        after: Option<&[u8]>,
+    ) -> bool {
+        let names_honest = Side::Honest.is_named_in(key);
+        let is_party =
+            lists(NAMED_INSIDE, key) && before.is_some_and(|row| Side::Hostile.is_named_in(row));
+        if is_party || allows(MAY_CHANGE, block, key) {
+            return false;
+        }
+        // The accounts that are nobody's are left to the checks of money.
+        if table(key) == "account" {
+            let balance = |row: Option<&[u8]>| {
+                Account::decode(row.unwrap_or_default())
+                    .unwrap_or_default()
+                    .balance_sats
+            };
+            let given = self.gifts.entry(key.to_vec()).or_default();
+            *given += balance(before) - balance(after);
+            return names_honest && *given < SignedSats::ZERO;
+        }
+        let is_queue = QUEUES.iter().any(|end| table(key).ends_with(end));
+        let is_own = match before {
+            _ if is_queue
+                && (before.is_none() || !names_honest || Side::Hostile.is_named_in(key)) =>
+            {
+                true
+            }
+            None => !names_honest || allows(MAY_ADD, block, key),
+            Some(_) => {
+                self.hostile_rows.contains(key) || (!names_honest && Side::Hostile.is_named_in(key))
+            }
+        };
+        if is_own {
+            self.hostile_rows.insert(key.to_vec());
+        }
+        !is_own
+    }
+}
+
+/// Whether an honest action puts somebody at a hostile site that it has not named.
+fn is_misled(block: &Block<'_>, key: &[u8]) -> bool {
+    let is_meant = block
+        .acts
+        .iter()
+        .any(|act| Side::Hostile.is_named_in(&act.payload.encode_to_vec()));
+    table(key) == "site-role" && Side::Hostile.is_named_in(key) && !is_meant
+}

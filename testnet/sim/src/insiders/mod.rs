@@ -1,0 +1,141 @@
+//! Honest operators and members beside a hostile operator and a hostile member.
+//!
+//! Nobody has written down an attack. [`generator`] makes actions from their descriptions and from
+//! the ids that the ledger has published, so a new action is tried as soon as it exists. After each
+//! block, [`checks`] looks for harm to the honest side.
+//!
+//! Absent: consensus, real signatures and partner federations. Payouts are proposed, and count as
+//! paid from then on.
+
+mod cast;
+mod checks;
+mod federation;
+mod generator;
+mod knowledge;
+mod setup;
+mod world;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use anyhow::Result;
+use dctrl_proto::action::ACTIONS;
+use serde_json::json;
+
+use crate::runner::{Runner, text_of};
+use world::World;
+
+/// Runs between two times at which results are handed over.
+const BATCH: usize = 64;
+
+/// One way in which the honest side was harmed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Violation {
+    /// The same for every run that finds this fault.
+    pub kind: String,
+    /// What showed it.
+    pub detail: String,
+}
+
+/// What happened with one seed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Report {
+    /// The first of each kind.
+    pub violations: Vec<Violation>,
+    /// Each action that was carried out, with its signer.
+    pub story: Vec<String>,
+    blocks: u64,
+    /// The names of the actions that the hostile side got through.
+    accepted: BTreeSet<&'static str>,
+}
+
+/// What happened with all seeds.
+#[derive(Debug, Default)]
+pub struct Total {
+    runs: u64,
+    blocks: u64,
+    /// By kind: the first seed that found it, and how many did.
+    pub faults: BTreeMap<String, (u64, u64)>,
+    accepted: BTreeSet<&'static str>,
+}
+
+impl Total {
+    fn add(&mut self, seed: u64, report: Report) {
+        self.runs += 1;
+        self.blocks += report.blocks;
+        self.accepted.extend(report.accepted);
+        for violation in report.violations {
+            self.faults.entry(violation.kind).or_insert((seed, 0)).1 += 1;
+        }
+    }
+
+    /// The summary for `--json`.
+    #[must_use]
+    pub fn json(&self) -> serde_json::Value {
+        let faults = self.faults.iter();
+        let faults =
+            faults.map(|(kind, (seed, runs))| json!({"kind": kind, "seed": seed, "runs": runs}));
+        let names = ACTIONS.iter().map(|action| action.name);
+        json!({
+            "ok": self.faults.is_empty(),
+            "runs": self.runs,
+            "blocks": self.blocks,
+            "violations": self.faults.values().map(|(_, runs)| runs).sum::<u64>(),
+            "faults": faults.collect::<Vec<_>>(),
+            "hostile_actions": self.accepted.len(),
+            "never_accepted": names.filter(|name| !self.accepted.contains(name)).collect::<Vec<_>>(),
+        })
+    }
+}
+
+/// A federation of one protocol version after its first ordinary days. Every run starts from it.
+pub struct Insiders(World);
+
+impl Insiders {
+    /// Founds the federation.
+    ///
+    /// # Errors
+    /// The protocol version refuses some of its ordinary business.
+    pub fn new(protocol_version: u32) -> Result<Self> {
+        setup::found(protocol_version).map(Self)
+    }
+
+    /// Plays one seed. A panic is a violation like any other.
+    #[must_use]
+    pub fn play(&self, seed: u64) -> Report {
+        let mut world = self.0.clone();
+        if let Err(panic) = catch_unwind(AssertUnwindSafe(|| world.play(seed))) {
+            world.report.violations.push(Violation {
+                kind: "a panic".to_owned(),
+                detail: text_of(&*panic).to_owned(),
+            });
+        }
+        world.report
+    }
+
+    /// Plays many, and hands over each report in the order of the seeds.
+    pub fn run(
+        &self,
+        seeds: Range<u64>,
+        threads: usize,
+        mut each: impl FnMut(u64, &Report),
+    ) -> Total {
+        let (runner, mut total) = (
+            Runner {
+                threads,
+                batch: BATCH,
+            },
+            Total::default(),
+        );
+        runner.spread(
+            seeds,
+            |seed| self.play(*seed),
+            |seed, report| {
+                each(*seed, &report);
+                total.add(*seed, report);
+            },
+        );
+        total
+    }
+}
