@@ -1,12 +1,13 @@
 //! Doors. After each block the audit compares every list with the answer to an access request.
 
 use dctrl_ledger::audience::Reader;
-use dctrl_ledger::query;
+use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    DoorList, DoorOrder, KeyLimits, ListPassagesRequest, MachineReport, Passage, Verdict,
+    DoorList, DoorOrder, Fob, KeyLimits, ListPassagesRequest, MachineReport, Passage, Verdict,
 };
+use prost::Message;
 use serde_json::{Value, json};
 
 use crate::clubs::{HOUR, club, merged};
@@ -269,4 +270,31 @@ fn the_log_keeps_the_last_thousand_with_their_own_time_and_names_no_stranger() {
     assert!(
         log(Reader::Member("bob".into())).is_err() && log(Reader::Staff("otto".into())).is_err()
     );
+}
+
+#[test]
+fn another_operators_door_does_not_say_where_a_strangers_fob_was_last_used() {
+    let mut all = hall();
+    assert_eq!(give(&mut all, OTTO, "yard", "otto", 2), "");
+    let has_trace = [1, 2].map(|number| {
+        let fob_id = tap(number.into()).id();
+        let key = [b"fob/", &fob_id[..]].concat();
+        let report = MachineReport {
+            machine_id: "front".into(),
+            incarnation: 1,
+            number,
+            sensor: "fob".into(),
+            passage: Some(Passage {
+                fob_id,
+                ..Passage::default()
+            }),
+            ..MachineReport::default()
+        };
+        all.submit(DOOR, &report).unwrap();
+        Fob::decode(&*all.state.get(&key).unwrap())
+            .unwrap()
+            .last
+            .is_some()
+    });
+    assert_eq!(has_trace, [true, false]);
 }

@@ -10,8 +10,8 @@ use crate::core::audience::Reader;
 use crate::core::ring::Ring;
 use crate::core::scope::Scope;
 use crate::core::tables;
-use crate::identity::machine_records;
 use crate::identity::sites::rights;
+use crate::identity::{machine_records, responsibility};
 
 pub(super) const LOG: Ring = Ring {
     table: b"passage/",
@@ -52,7 +52,14 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
         entry.member_id.clone_from(&fob.member_id);
     }
     note(scope, &mut entry);
-    if let Some(fob) = fob {
+    // Otherwise any operator could make up, or hide, where somebody else's fob was last used.
+    let is_trusted = |fob: &Fob| {
+        let operator_of = |site_id| responsibility::for_site(scope, site_id);
+        !entry.member_id.is_empty()
+            || !responsibility::is_enforced(&scope.view())
+            || operator_of(&fob.site_id) == operator_of(&at.machine.site)
+    };
+    if let Some(fob) = fob.filter(is_trusted) {
         fobs::save(
             scope,
             &Fob {
