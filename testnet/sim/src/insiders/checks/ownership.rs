@@ -24,7 +24,7 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
 const QUEUES: [&str; 4] = ["-deadline", "-due", "-review", "-at"];
 
 /// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
-const NAMED_INSIDE: &str = "contract mail";
+const NAMED_INSIDE: &str = "contract fob mail";
 
 /// By the start of an action's name: the tables to which it may add a row about the honest side.
 const MAY_ADD: &[(&str, &str)] = &[
@@ -87,6 +87,17 @@ fn table(key: &[u8]) -> &str {
     std::str::from_utf8(name).unwrap_or_default()
 }
 
+/// Whether a key names one of a side's ids. A time at its start is skipped, since it could spell one.
+fn names(side: Side, key: &[u8]) -> bool {
+    let rest = key.get(table(key).len() + 1..).unwrap_or_default();
+    let time_bytes = if rest.starts_with(&[0, 0]) {
+        size_of::<u64>()
+    } else {
+        0
+    };
+    side.is_named_in(rest.get(time_bytes..).unwrap_or_default())
+}
+
 fn lists(tables: &str, key: &[u8]) -> bool {
     tables.split_whitespace().any(|one| one == table(key))
 }
@@ -143,7 +154,7 @@ impl Ownership {
         before: Option<&[u8]>,
         after: Option<&[u8]>,
     ) -> bool {
-        let names_honest = Side::Honest.is_named_in(key);
+        let names_honest = names(Side::Honest, key);
         let is_party =
             lists(NAMED_INSIDE, key) && before.is_some_and(|row| Side::Hostile.is_named_in(row));
         if is_party || allows(MAY_CHANGE, block, key) {
@@ -162,14 +173,12 @@ impl Ownership {
         }
         let is_queue = QUEUES.iter().any(|end| table(key).ends_with(end));
         let is_own = match before {
-            _ if is_queue
-                && (before.is_none() || !names_honest || Side::Hostile.is_named_in(key)) =>
-            {
+            _ if is_queue && (before.is_none() || !names_honest || names(Side::Hostile, key)) => {
                 true
             }
             None => !names_honest || allows(MAY_ADD, block, key),
             Some(_) => {
-                self.hostile_rows.contains(key) || (!names_honest && Side::Hostile.is_named_in(key))
+                self.hostile_rows.contains(key) || (!names_honest && names(Side::Hostile, key))
             }
         };
         if is_own {
@@ -185,5 +194,5 @@ fn is_misled(block: &Block<'_>, key: &[u8]) -> bool {
         .acts
         .iter()
         .any(|act| Side::Hostile.is_named_in(&act.payload.encode_to_vec()));
-    table(key) == "site-role" && Side::Hostile.is_named_in(key) && !is_meant
+    table(key) == "site-role" && names(Side::Hostile, key) && !is_meant
 }

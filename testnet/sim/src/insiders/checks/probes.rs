@@ -21,6 +21,8 @@ const EXCUSED: &[(&str, &str)] = &[
     ("site.set", "site.together"),
     // Somebody has sent a gift or a proposal, which the owner can pass on or decline.
     ("", "site.empty member.tab"),
+    // Cash that was recorded is taken back. The check of ownership allows no more than that.
+    ("tab.cash", "tab.balance"),
     // The other party has done it already.
     ("contract.notice", "contract.ends"),
     // Mallory's node is the only one that takes Lightning, and she can use up her own limit.
