@@ -67,9 +67,10 @@ impl Draft<'_> {
     /// Whether the hostile side would give an honest id to something new. That takes nothing from
     /// anybody, but the checks tell by its id whose a thing is.
     fn borrows(&self, field: &FieldDescriptor, value: &Value) -> bool {
+        let can_be_new = ["id", "name", "member_id"].contains(&field.name());
         let Some(id) = value
             .as_str()
-            .filter(|_| ["id", "name"].contains(&field.name()) && self.side == Side::Hostile)
+            .filter(|_| can_be_new && self.side == Side::Hostile)
         else {
             return false;
         };

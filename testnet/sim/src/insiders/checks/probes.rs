@@ -20,7 +20,7 @@ const EXCUSED: &[(&str, &str)] = &[
     ("chains.create", "chain.name chain.port"),
     ("site.set", "site.together"),
     // Somebody has sent a gift or a proposal, which the owner can pass on or decline.
-    ("", "site.empty member.tab"),
+    ("", "site.empty member.tab person.password"),
     // Cash that was recorded is taken back. The check of ownership allows no more than that.
     ("tab.cash", "tab.balance"),
     // The other party has done it already.
