@@ -39,7 +39,9 @@ const MAY_ADD: &[(&str, &str)] = &[
     ("list.set", "list-by"),
 ];
 
-/// The same for the tables in which it may change rows that are not its own.
+const PAID_DUES: &str = "dues dues-review dues-review-at membership";
+
+/// By the start of an action's name: the tables in which it may change rows that are not its own.
 const MAY_CHANGE: &[(&str, &str)] = &[
     // Anybody is a customer at any machine.
     ("vend.quote", "machine slot order open-quote"),
@@ -66,6 +68,9 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("node.leave", "principal node-proposal"),
     // The operators have decided that this node serves invoices.
     ("lightning.", "lightning-invoice"),
+    // A member has chosen to pay dues through it.
+    ("lightning.end", PAID_DUES),
+    ("lightning.prove", PAID_DUES),
     // Any operator proposes to pay what is due, to the addresses that its owners have signed.
     ("payout.propose", "account refund refund-open"),
     ("payout.cancel", "refund refund-open"),
