@@ -2,8 +2,11 @@
 //! but the 100,000 hidden ones that have its word.
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use dctrl_api::search::{Index, find};
-use dctrl_ledger::{MemoryState, audience::Reader};
+use dctrl_api::{
+    Decryptor,
+    search::{Index, find},
+};
+use dctrl_ledger::{MemoryState, audience::Reader, personal::Viewer};
 use dctrl_proto::v1::{Asset, BusBody, SearchRequest, bus_body::Event};
 
 const HIDDEN: usize = 100_000;
@@ -28,12 +31,13 @@ fn search(criterion: &mut Criterion) {
         MemoryState::default(),
         Index::new().expect("there is room for a temporary file"),
     );
+    let decryptor = Decryptor::new(&state, None, Viewer::default());
     let one = |number| match number % (HIDDEN / OWN + 1) {
         0 => lent(number, "alice", "drill, blade"),
         _ => lent(number, "bob", "drill, laser"),
     };
     for some in (0..HIDDEN + OWN).map(one).collect::<Vec<_>>().chunks(500) {
-        index.hear(&state, some).expect("the index takes them");
+        index.hear(&decryptor, some).expect("the index takes them");
     }
     let alice = Reader::Member("alice".into());
     let mut group = criterion.benchmark_group("search");
@@ -48,7 +52,8 @@ fn search(criterion: &mut Criterion) {
             limit: 100,
             ..SearchRequest::default()
         };
-        let ask = || find(&index, &state, &alice, &|_| true, &asked).expect("no question fails");
+        let ask =
+            || find(&index, &decryptor, &alice, &|_| true, &asked).expect("no question fails");
         assert_eq!(ask().hits.len(), hits);
         group.bench_function(name, |bencher| bencher.iter(ask));
     }

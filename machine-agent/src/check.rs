@@ -67,7 +67,13 @@ fn parts(config: &Config, say: &mut dyn FnMut(&str)) -> Result<(), AgentError> {
     if let Some(file) = &config.fob_key {
         let key = dctrl_proto::fob::short(&Identity::load(file)?.public_key());
         say(&format!(
-            "the fob key is {key}: all readers of the federation need the same"
+            "the fob key is {key}: all readers of the site need the same"
+        ));
+    }
+    if let Some(file) = &config.pin_key {
+        let key = dctrl_proto::fob::short(&Identity::load(file)?.public_key());
+        say(&format!(
+            "the PIN key is {key}: a PIN works at all machines that have it"
         ));
     }
     for row in &config.reader {

@@ -58,8 +58,10 @@ pub struct Config {
     pub sensor: Vec<SensorConfig>,
     /// Readers of fobs, and keypads.
     pub reader: Vec<ReaderConfig>,
-    /// The federation's key for fobs.
+    /// The site's key for fobs.
     pub fob_key: Option<PathBuf>,
+    /// The key that protects PINs, if it is not the machine's own.
+    pub pin_key: Option<PathBuf>,
     /// The further chain that takes its readings.
     pub chain: Option<String>,
     /// Programs that speak with vendors' boards.

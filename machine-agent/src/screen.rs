@@ -40,6 +40,7 @@ use dctrl_auth::Identity;
 use dctrl_client::follow::{Federation, Rosters};
 use dctrl_client::subscriber::Common;
 use dctrl_client::worker::{Health, Running, StartError};
+use dctrl_proto::fob::PinSecret;
 use dctrl_proto::genesis::simulated_chain_genesis;
 use dctrl_proto::v1::{Genesis, MachineId};
 use dctrl_ui::components::{
@@ -78,6 +79,9 @@ pub enum ScreenError {
     /// The bus.
     #[error(transparent)]
     Start(#[from] StartError),
+    /// The key for PINs.
+    #[error("`pin_key`: {0}")]
+    PinKey(#[from] dctrl_auth::key_file::KeyFileError),
     /// A key's line.
     #[error("a key: {0}")]
     Key(#[from] SensorError),
@@ -161,7 +165,16 @@ fn open(screen_context: ScreenContext<'_>) -> Result<Option<Screen>, ScreenError
         &screen_state,
         &health,
     )?;
-    quoter::start(&mut running, &common, &config.machine, &screen_state, asks)?;
+    let shared_key = config.pin_key.as_deref().map(Identity::load).transpose()?;
+    let pin_secret = PinSecret::new(&shared_key.as_ref().unwrap_or(&common.identity).seed());
+    quoter::start(
+        &mut running,
+        &common,
+        &config.machine,
+        pin_secret,
+        &screen_state,
+        asks,
+    )?;
     match config.screen {
         ScreenKind::None => {}
         ScreenKind::Page => serve::start(

@@ -131,6 +131,7 @@ fn gateway(
         seen: Arc::default(),
         presence: Arc::default(),
         details: None,
+        text_keys: None,
     })
 }
 

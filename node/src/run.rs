@@ -279,7 +279,7 @@ impl Node {
         Ok(Parts {
             shelf,
             admission,
-            vault: vault::start(&self.config, &mut gateway, &health)?,
+            vault: vault::start(&self.config, &mut gateway, &self.identity, &health)?,
             health,
             gateway,
             api: self.api_config(),
@@ -448,6 +448,7 @@ impl Node {
             seen: Arc::default(),
             presence: Arc::default(),
             details: None,
+            text_keys: None,
             transactions: previous::reader(self.config.chain.clone()),
         }
     }

@@ -5,7 +5,8 @@ pub mod command;
 
 use std::{io, sync::Arc};
 
-use dctrl_api::Gateway;
+use dctrl_api::{Gateway, TextKeys};
+use dctrl_auth::Identity;
 use dctrl_client::worker::{Health, StartError};
 use dctrl_host::clock;
 use dctrl_ledger::query;
@@ -89,6 +90,7 @@ pub(crate) fn check(config: &Config) -> Result<Option<Server>, VaultError> {
 pub(crate) fn start(
     config: &Config,
     gateway: &mut Gateway,
+    identity: &Arc<Identity>,
     health: &Health,
 ) -> Result<Option<StartedVault>, VaultError> {
     let mail_server = check(config)?;
@@ -112,6 +114,10 @@ pub(crate) fn start(
         mailer: mail_server.clone().map(mailer).transpose()?,
     };
     let vault_handle = VaultHandle::start(Kept::new(vault, around))?;
+    gateway.text_keys = Some(TextKeys {
+        keyring: vault_handle.keyring(),
+        signer: Arc::clone(identity),
+    });
     let asked = vault_handle.clone();
     gateway.details = Some(Arc::new(move |who, persons| {
         Handle::current().block_on(

@@ -68,11 +68,15 @@ fn row(
         Some(Value::U32(number)) => *number,
         _ => 0,
     };
+    let is_trace = said.get_field_by_name("is_trace").as_deref() == Some(&Value::Bool(true));
+    let has_personal_texts = crate::texts::check_action(message)?;
     let description = format!(
         "    Description {{\n        name: {name:?},\n        payload: {payload:?},\n        \
          signers: &[{roles}],\n        retention: Retention::{retention},\n        \
          permission: Permission::{permission},\n        \
          since_rules: {since_rules},\n        summary: {summary:?},\n        example: {example:?},\n        \
+         is_trace: {is_trace},\n        has_personal_texts: {has_personal_texts},\n        \
+         texts: crate::payload::texts::<crate::v1::{payload}>,\n        \
          encode: crate::payload::encode::<crate::v1::{payload}>,\n    }},\n",
         name = text("name")?,
         roles = roles.join(", "),

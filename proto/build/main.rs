@@ -1,8 +1,10 @@
 //! Compiles the .proto files with protox, so that no protoc is needed, gives
 //! every message serde derives (bytes as lower-case hex, enums by name), gives ids
-//! and amounts their types, and makes the table of actions from their option `(action)`.
+//! and amounts their types, makes the table of actions from their option `(action)`, and lets
+//! every message list its text fields.
 
 mod actions;
+mod texts;
 mod types;
 
 use std::{env, fs, path::PathBuf};
@@ -41,6 +43,10 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     fs::write(out.join("descriptors.bin"), encoded)?;
     let table = actions::table(&compiler.descriptor_pool())?;
     fs::write(out.join("actions.rs"), table)?;
+    fs::write(
+        out.join("texts.rs"),
+        texts::visitors(&compiler.descriptor_pool()),
+    )?;
 
     let mut descriptors = compiler.file_descriptor_set();
     let mut config = prost_build::Config::new();

@@ -101,6 +101,11 @@ fn assign_fields(message: &mut DescriptorProto, types: &mut BTreeSet<String>) {
     }
 }
 
+/// Whether a string field has the type of an id.
+pub(crate) fn is_id(message: &str, field: &FieldDescriptorProto) -> bool {
+    value_type(message, field).is_some()
+}
+
 fn value_type(message: &str, field: &FieldDescriptorProto) -> Option<&'static str> {
     let name = field.name();
     // Protobuf packs a list of numbers, which `codec.rs` does not do.

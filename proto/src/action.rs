@@ -5,6 +5,7 @@ use ring::digest::{SHA256, digest};
 
 use crate::protocol_version::NEWEST;
 use crate::site::Permission;
+use crate::text::{Texts, Visit};
 use crate::v1::{ActionBody, Refusal, RefusalCode, SignedAction};
 
 /// What precedes the body in the bytes that are signed, so that a signature
@@ -58,6 +59,11 @@ pub struct Description {
     pub summary: &'static str,
     /// A payload in JSON.
     pub example: &'static str,
+    /// Whether its receipt expires after the retention time of the signer's club.
+    pub is_trace: bool,
+    /// Whether it has fields that are encrypted before it is signed.
+    pub has_personal_texts: bool,
+    texts: fn(&[u8], &mut Visit<'_>) -> Option<Vec<u8>>,
     encode: fn(&str) -> Result<Vec<u8>, String>,
 }
 
@@ -76,6 +82,12 @@ impl Description {
         }
     }
 
+    /// Visits the texts of an encoded payload, and returns it with any changes. `None` if the bytes
+    /// are no such payload.
+    pub fn texts(&self, payload: &[u8], visit: &mut Visit<'_>) -> Option<Vec<u8>> {
+        (self.texts)(payload, visit)
+    }
+
     /// The encoded payload that this JSON describes, with bytes in hexadecimal and
     /// enums by name. What is left out has its default.
     ///
@@ -91,7 +103,7 @@ impl Description {
 }
 
 /// A message that an action can carry.
-pub trait Payload: Message + Default {
+pub trait Payload: Message + Default + Clone + Texts {
     /// What the action is.
     const ACTION: &'static Description;
     /// Its name, such as `vend.quote`.

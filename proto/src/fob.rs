@@ -1,5 +1,5 @@
-//! A fob as a key. Its seed is HMAC-SHA256 of the fob's number under the federation's fob key,
-//! which readers have and the ledger does not: numbers are so short that a plain hash hides nothing.
+//! A fob as a key. Its seed is HMAC-SHA256 of the fob's number under the site's fob key, which the
+//! site's readers have and the ledger does not: numbers are so short that a plain hash hides nothing.
 
 use ring::hmac;
 use ring::signature::{Ed25519KeyPair, KeyPair};
@@ -9,6 +9,30 @@ use crate::v1::{Fob, FobPay};
 
 /// The subject of the receipt for a wrong PIN.
 pub const WRONG_PIN: &str = "wrong-pin";
+
+/// The field that a refusal names if the PIN is to be combined with the machine's [`PinSecret`].
+pub const PIN_SECRET_FIELD: &str = "pin_secret_id";
+/// The length of the id of a [`PinSecret`].
+pub const PIN_SECRET_ID_BYTES: usize = 8;
+
+/// A vending machine's own secret. Without it, nobody can test PINs against the ledger, even with
+/// the site's fob key.
+#[derive(Clone)]
+pub struct PinSecret(Tap);
+
+impl PinSecret {
+    /// Derives it from the seed of a key file.
+    #[must_use]
+    pub fn new(seed: &[u8; 32]) -> Self {
+        Self(Tap::derived(seed, b"dctrl/pin-secret/1\0", &[]))
+    }
+
+    /// By which the ledger tells whether a PIN was chosen at a machine with this secret.
+    #[must_use]
+    pub fn id(&self) -> Vec<u8> {
+        self.0.id()[..PIN_SECRET_ID_BYTES].to_vec()
+    }
+}
 
 /// What a reader knows of a fob that was held to it.
 #[derive(Clone, PartialEq, Eq)]
@@ -25,6 +49,13 @@ impl Tap {
     #[must_use]
     pub fn new(fob_key: &[u8; 32], number: u128) -> Self {
         Self::derived(fob_key, b"dctrl/fob/1\0", &number.to_be_bytes())
+    }
+
+    /// The fob that had this id before its site changed to `fob_key`. That needs no number, so a
+    /// site can change its key without collecting the fobs.
+    #[must_use]
+    pub fn rekeyed(fob_key: &[u8; 32], former_id: &[u8]) -> Self {
+        Self::derived(fob_key, b"dctrl/fob-rekey/1\0", former_id)
     }
 
     fn derived(key: &[u8; 32], domain: &[u8], of: &[u8]) -> Self {
@@ -45,9 +76,16 @@ impl Tap {
         self.pair().public_key().as_ref().to_vec()
     }
 
-    /// Pays for one vend, and for no other.
+    /// Pays for one vend, and for no other. `secret` is missing only for a PIN from before protocol
+    /// version 2.
     #[must_use]
-    pub fn pay(&self, cluster: &[u8], vend_id: &str, pin: Option<&str>) -> FobPay {
+    pub fn pay(
+        &self,
+        cluster: &[u8],
+        vend_id: &str,
+        pin: Option<&str>,
+        secret: Option<&PinSecret>,
+    ) -> FobPay {
         let prove = |key: &Self| {
             (
                 key.id(),
@@ -58,6 +96,10 @@ impl Tap {
             )
         };
         let pin = pin.map(|pin| Self::derived(&self.0, b"dctrl/fob-pin/1\0", pin.as_bytes()));
+        let pin = pin.map(|pin| match secret {
+            Some(PinSecret(secret)) => Self::derived(&secret.0, b"dctrl/fob-pin/2\0", &pin.0),
+            None => pin,
+        });
         let ((fob_id, proof), (pin_key, pin_proof)) =
             (prove(self), pin.as_ref().map(prove).unwrap_or_default());
         FobPay {
@@ -66,6 +108,7 @@ impl Tap {
             proof,
             pin_key,
             pin_proof,
+            pin_secret_id: secret.map(PinSecret::id).unwrap_or_default(),
         }
     }
 }

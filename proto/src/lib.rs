@@ -10,7 +10,8 @@
 //! ([`calendar`]), what an email may say ([`email_template`]), how a [`fob`] proves itself, whom a [`door`]
 //! lists, what the parties of a [`contract`] sign, how a device keeps a list of tasks
 //! ([`task_list`]), how a [`position`] in the log is written, where a [`webhook`] may lead, how a
-//! row's [`proof`] is checked, what a [`partner`] and a [`side`] chain are known by, and how
+//! row's [`proof`] is checked, what a [`partner`] and a [`side`] chain are known by, what an encrypted
+//! [`text`] looks like, and how
 //! messages look in JSON.
 //!
 //! Deliberately absent: any decision. Nothing here verifies a signature or
@@ -56,6 +57,7 @@ pub mod site;
 #[cfg(feature = "rpc")]
 pub mod status;
 pub mod task_list;
+pub mod text;
 pub mod topic;
 pub mod webhook;
 

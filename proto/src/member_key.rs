@@ -26,6 +26,17 @@ pub fn invitation_proof_bytes(
     .concat()
 }
 
+/// An id for a new member that says nothing about them, such as `m-48271935`. `seed` is anything
+/// random, and the same seed gives the same id.
+#[must_use]
+pub fn opaque_member_id(seed: &[u8]) -> MemberId {
+    let hash = digest(&SHA256, &[b"dctrl/member-id/1\0", seed].concat());
+    let number = hash.as_ref()[..8]
+        .iter()
+        .fold(0, |number, byte| number << 8 | u64::from(*byte));
+    format!("m-{:08}", number % 100_000_000).into()
+}
+
 /// The id of the invitation with this key.
 #[must_use]
 pub fn invitation_id(key: &[u8]) -> String {

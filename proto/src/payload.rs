@@ -3,6 +3,8 @@
 use prost::Message;
 use serde::de::DeserializeOwned;
 
+use crate::text::{Texts, Visit};
+
 /// Fields that are named in one complaint.
 const NAMED_MAX: usize = 5;
 
@@ -23,4 +25,14 @@ pub(crate) fn encode<M: Message + DeserializeOwned>(json: &str) -> Result<Vec<u8
     }
     unknown.truncate(NAMED_MAX);
     Err(format!("it has no field {}", unknown.join(", nor ")))
+}
+
+/// Visits the texts of an encoded `M`, and encodes it again.
+pub(crate) fn texts<M: Message + Default + Texts>(
+    payload: &[u8],
+    visit: &mut Visit<'_>,
+) -> Option<Vec<u8>> {
+    let mut message = M::decode(payload).ok()?;
+    message.texts(visit);
+    Some(message.encode_to_vec())
 }

@@ -2,7 +2,7 @@
 
 use crate::calendar::Day;
 use crate::dues::remainder;
-use crate::v1::{PersonalDetails, Refusal, RefusalCode};
+use crate::v1::{Club, PersonalDetails, Refusal, RefusalCode};
 
 /// Of one field but the notes.
 const FIELD_BYTES_MAX: usize = 254;
@@ -17,6 +17,20 @@ fn is_email(text: &str) -> bool {
     text.split_once('@').is_some_and(|(user, domain)| {
         parts(user, "!#$%&'*+-/=?^_`{|}~") && parts(domain, "-") && domain.contains('.')
     })
+}
+
+impl Club {
+    /// The longest retention time that a club can choose.
+    pub const RETENTION_DAYS_MAX: u32 = 3_650;
+
+    /// For how many days access logs and other traces are kept.
+    #[must_use]
+    pub fn retention(&self) -> u32 {
+        match self.retention_days {
+            0 => 30,
+            days => days,
+        }
+    }
 }
 
 impl PersonalDetails {

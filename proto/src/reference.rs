@@ -68,12 +68,22 @@ fn messages_of(file: &FileDescriptorProto) -> Vec<(String, Message)> {
     .collect()
 }
 
+/// A field's comment, and whether it is encrypted.
+fn field_doc(file: &FileDescriptorProto, message: &DescriptorProto, index: i32, at: i32) -> String {
+    let doc = comment(file, &[MESSAGE, index, FIELD, at]);
+    let name = message.field[at.unsigned_abs() as usize].name();
+    if !crate::text::PRIVATE_FIELDS.contains(&(message.name(), name)) {
+        return doc;
+    }
+    format!("{doc} Stored encrypted.").trim_start().to_owned()
+}
+
 fn fields(file: &FileDescriptorProto, message: &DescriptorProto, index: i32) -> Vec<Field> {
     let all = message.field.iter().zip(0..);
     all.map(|(field, at)| Field {
         name: name(message, field),
         kind: kind(field),
-        doc: comment(file, &[MESSAGE, index, FIELD, at]),
+        doc: field_doc(file, message, index, at),
     })
     .collect()
 }

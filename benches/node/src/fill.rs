@@ -104,5 +104,6 @@ fn payload(state: &dyn StateRead) -> Result<MemberSet> {
     Ok(MemberSet {
         home_site_id: "".into(),
         member: Some(row),
+        keep_name: false,
     })
 }

@@ -10,7 +10,6 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use dctrl_driver::Driver;
-use dctrl_proto::fob::Tap;
 use dctrl_proto::v1::Passage;
 
 use super::{Agent, AgentError, Event};
@@ -202,7 +201,7 @@ impl Agent {
             tracing::warn!("a fob was read, but the settings have no `fob_key`");
             return Ok(());
         };
-        let tap = Tap::new(&key.seed(), number);
+        let tap = key.fob(number);
         tracing::info!(fob = ?tap, "a fob was read");
         let fob_id = tap.id();
         if self.entrance.is_some() {

@@ -220,7 +220,12 @@ pub const SCHEMA: &[Key] = &[
     Key::optional(
         "fob_key",
         Kind::Path,
-        "The federation's key file for fobs; without it no fob counts.",
+        "The site's key file for fobs; without it no fob counts.",
+    ),
+    Key::optional(
+        "pin_key",
+        Kind::Path,
+        "A key file that vending machines share so that one PIN works at all of them; without it a PIN works only at the machine where it was chosen.",
     ),
     Key::optional(
         "chain",

@@ -42,10 +42,7 @@ struct Bench {
 
 impl Bench {
     fn new(durable: Durable) -> Self {
-        let identity = Identity::from_secrets(Secrets {
-            seed: [7; 32].into(),
-            curve_secret: [8; 32].into(),
-        });
+        let identity = Identity::from_secrets(Secrets::new([7; 32].into(), [8; 32].into()));
         let slot = SlotLine {
             line: 17,
             pulse_ms: 200,

@@ -1,5 +1,6 @@
 //! Asks the federation for prices, with the machine's own key.
 
+use std::cell::Cell;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
@@ -9,7 +10,7 @@ use dctrl_client::follow::{RpcClient, RpcError};
 use dctrl_client::subscriber::Common;
 use dctrl_client::worker::{Running, StartError, Stop};
 use dctrl_proto::action::{Payload, action_id};
-use dctrl_proto::fob::WRONG_PIN;
+use dctrl_proto::fob::{PIN_SECRET_FIELD, PinSecret, WRONG_PIN};
 use dctrl_proto::v1::{
     GetActionRequest, MachineId, Receipt, Refusal, RefusalCode, SignedAction, Stage, VendCancel,
     VendQuote,
@@ -39,6 +40,9 @@ struct Quoter {
     machine_id: MachineId,
     screen_state: Arc<ScreenState>,
     stop: Arc<Stop>,
+    pin_secret: PinSecret,
+    /// Whether the PIN that the ledger last asked for goes with the secret. Older ones do not.
+    pin_has_secret: Cell<bool>,
 }
 
 /// Starts to take wishes.
@@ -46,6 +50,7 @@ pub(super) fn start(
     running: &mut Running,
     common: &Common,
     machine_id: &MachineId,
+    pin_secret: PinSecret,
     screen_state: &Arc<ScreenState>,
     asks: Receiver<Ask>,
 ) -> Result<(), StartError> {
@@ -56,6 +61,8 @@ pub(super) fn start(
         machine_id: machine_id.to_owned(),
         screen_state: Arc::clone(screen_state),
         stop: running.stop_flag(),
+        pin_secret,
+        pin_has_secret: Cell::new(true),
     };
     running.spawn(move || quoter.work(&asks))
 }
@@ -121,14 +128,21 @@ impl Quoter {
         let deadline = Instant::now() + PRICE_TIMEOUT;
         let silence =
             || Hitch::Refused("No answer came. Try again: it is paid once at most.".to_owned());
+        let refused = |refusal: &Refusal| {
+            if wish.pin.is_none() {
+                self.pin_has_secret.set(refusal.field == PIN_SECRET_FIELD);
+            }
+            hitch(refusal)
+        };
+        let secret = (wish.pin.is_none() || self.pin_has_secret.get()).then_some(&self.pin_secret);
         let action = self
             .submit(
                 &wish
                     .tap
-                    .pay(&self.cluster, &wish.vend_id, wish.pin.as_deref()),
+                    .pay(&self.cluster, &wish.vend_id, wish.pin.as_deref(), secret),
             )
             .map_err(|error| match error {
-                RpcError::Refused(refusal) => hitch(&refusal),
+                RpcError::Refused(refusal) => refused(&refusal),
                 _ => silence(),
             })?;
         while Instant::now() < deadline && !self.stop.wait(FRAME) {
@@ -136,7 +150,7 @@ impl Quoter {
                 Some(Receipt {
                     refusal: Some(refusal),
                     ..
-                }) => return Err(hitch(&refusal)),
+                }) => return Err(refused(&refusal)),
                 Some(receipt) if receipt.subject == WRONG_PIN => return Err(Hitch::WrongPin),
                 Some(_) => return Ok(()),
                 None => {}
@@ -183,6 +197,9 @@ fn hitch(refusal: &Refusal) -> Hitch {
         "fob" | "fob.tab" => "This fob cannot pay now. If you are a member, your page says why.",
         "fob.revoked" => "This fob is blocked.",
         "fob.day" => "That is more than this fob may spend today.",
+        "fob.pin_machine" => {
+            "That takes your PIN, which works only at the machine where you chose it."
+        }
         "fob.pin_blocked" => "The PIN is blocked. Ask for a new one on your page.",
         _ => "That did not work, and nothing was paid. Try again.",
     };

@@ -102,6 +102,11 @@ fn without_receipt(
     waits: bool,
     reply: SubmitReply,
 ) -> Result<Option<SubmitReply>, ReadError> {
+    if receipts::has_expired(snapshot, &question.id) {
+        let message =
+            "This action was ordered, and its receipt was deleted after the club's retention time.";
+        return Err(refusal::not_found("action.forgotten", "action_id", message).into());
+    }
     let expires_at_ms = question.expires_at_ms;
     let now_ms = query::meta(snapshot).time_ms;
     if expires_at_ms != 0
@@ -150,8 +155,7 @@ fn proof(snapshot: &Snapshot<'_>, receipt: &Receipt) -> Result<Option<ReceiptPro
         return Ok(None);
     };
     let payload = BlockPayload::decode(payload.as_slice())?;
-    let kept = receipts::of_block(snapshot, height, block::action_ids(&payload));
-    let digests: Vec<[u8; 32]> = kept.iter().map(|one| receipt_digest(one)).collect();
+    let digests = receipts::of_block(snapshot, height, block::action_ids(&payload));
     let encoded = receipt.encode_to_vec();
     let frames = snapshot.frames((height - 1, u32::MAX), &[BLOCK_TOPIC.to_owned()], 1)?;
     let Some(frame) = frames.frames.into_iter().next() else {
@@ -160,7 +164,7 @@ fn proof(snapshot: &Snapshot<'_>, receipt: &Receipt) -> Result<Option<ReceiptPro
     let body = BusBody::decode(frame.body.as_slice())?;
     let vouches = matches!(&body.event, Some(Event::Block(said))
         if body.height == height && said.receipts == receipts_digest(&digests));
-    if !vouches || !kept.contains(&encoded) {
+    if !vouches || !digests.contains(&receipt_digest(&encoded)) {
         return Ok(None);
     }
     Ok(Some(ReceiptProof {

@@ -7,6 +7,7 @@ use dctrl_host::clock;
 use dctrl_ledger::{
     StateRead,
     audience::{self, Reader},
+    personal::Viewer,
     query,
 };
 use dctrl_proto::{
@@ -15,7 +16,7 @@ use dctrl_proto::{
 };
 use tonic::metadata::MetadataMap;
 
-use crate::Gateway;
+use crate::{Decryptor, Gateway};
 
 /// Whoever sent a request.
 #[derive(Clone, Debug)]
@@ -117,6 +118,23 @@ impl Asker {
             ));
         }
         Ok(audience::reader(state, key))
+    }
+
+    /// Decrypts personal texts as far as they may read them.
+    pub(crate) fn decryptor<'s>(
+        &self,
+        state: &'s dyn StateRead,
+        gateway: &Gateway,
+    ) -> Decryptor<'s> {
+        let (is_trusted, key) = (
+            matches!(self, Self::Trusted),
+            self.token_owner().map(|owner| owner.key),
+        );
+        Decryptor::lazy(state, gateway.keyring(), move || match key {
+            Some(key) => Viewer::of_key(state, &key),
+            None if is_trusted => Viewer::trusted(),
+            None => Viewer::default(),
+        })
     }
 
     /// Such as `member/alice`; empty for whom the federation does not know.

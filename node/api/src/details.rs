@@ -7,7 +7,7 @@ use tonic::metadata::MetadataMap;
 use crate::{Details, Gateway, asker::Asker};
 
 /// The scope that a narrowed token needs.
-const SCOPE: &str = "person";
+pub(crate) const SCOPE: &str = "person";
 
 /// Somebody asks for personal data.
 pub(crate) struct Wish {

@@ -2,7 +2,7 @@
 
 use std::{fmt, sync::Arc};
 
-use dctrl_auth::seen::Seen;
+use dctrl_auth::{Identity, seen::Seen, text_cipher::Keyring};
 use dctrl_consensus::explain::Window;
 use dctrl_proto::v1::{
     ActorLag, Genesis, PayoutOrigin, PeerStatus, Person, PersonalDetails, Refusal, SignedAction,
@@ -40,6 +40,15 @@ pub type Transactions = Arc<dyn Fn(&[PayoutOrigin]) -> Result<Vec<Vec<u8>>, Refu
 pub type Details =
     Arc<dyn Fn(String, Vec<Person>) -> Result<Vec<Option<PersonalDetails>>, Refusal> + Send + Sync>;
 
+/// What a node with a vault encrypts and decrypts personal texts with.
+#[derive(Clone)]
+pub struct TextKeys {
+    /// `None` while the vault is sealed.
+    pub keyring: watch::Receiver<Option<Arc<Keyring>>>,
+    /// The node's key, which signs for new text keys.
+    pub signer: Arc<Identity>,
+}
+
 /// The handles through which the API sees its node.
 #[derive(Clone)]
 pub struct Gateway {
@@ -68,6 +77,16 @@ pub struct Gateway {
     pub presence: Arc<Presence>,
     /// The node's vault, if it has one.
     pub details: Option<Details>,
+    /// The same vault's keys to personal texts.
+    pub text_keys: Option<TextKeys>,
+}
+
+impl Gateway {
+    /// The keys to personal texts, if the node has an unsealed vault.
+    #[must_use]
+    pub fn keyring(&self) -> Option<Arc<Keyring>> {
+        self.text_keys.as_ref()?.keyring.borrow().clone()
+    }
 }
 
 impl fmt::Debug for Gateway {

@@ -91,7 +91,12 @@ impl Wish {
     }
 
     /// Rights are looked at anew each time.
-    fn portion(&self, snapshot: &Snapshot<'_>, after: Cursor) -> Result<Portion, ReadError> {
+    fn portion(
+        &self,
+        gateway: &Gateway,
+        snapshot: &Snapshot<'_>,
+        after: Cursor,
+    ) -> Result<Portion, ReadError> {
         let reader = self.asker.reader(snapshot)?;
         if reader != self.reader {
             audience::require_known(&reader)?;
@@ -103,6 +108,14 @@ impl Wish {
             let sees = |event| audience::sees(snapshot, &reader, &bus_body.topic, event);
             self.asker.reads(&bus_body.topic) && bus_body.event.as_ref().is_some_and(sees)
         });
+        // Whoever checks the frame gets the event exactly as it was certified.
+        if !self.asked.prove {
+            let decryptor = self.asker.decryptor(snapshot, gateway);
+            portion
+                .events
+                .iter_mut()
+                .for_each(|(bus_body, _)| decryptor.all(bus_body));
+        }
         Ok(portion)
     }
 }
@@ -199,10 +212,10 @@ impl Delivery {
         let turn = Arc::clone(&self.gateway.presence.reads)
             .acquire_owned()
             .await;
-        let wish = self.wish.clone();
+        let (wish, gateway) = (self.wish.clone(), self.gateway.clone());
         read(&self.gateway, move |snapshot| {
             let _turn = turn;
-            wish.portion(snapshot, after)
+            wish.portion(&gateway, snapshot, after)
         })
         .await
     }

@@ -14,7 +14,9 @@ mod acknowledge;
 mod asker;
 mod block;
 mod dag;
+mod decrypt;
 mod details;
+mod encrypt;
 mod follow;
 mod gateway;
 mod history;
@@ -39,9 +41,10 @@ mod status;
 mod watched;
 
 pub use acknowledge::{ActionId, Question, acknowledge};
+pub use decrypt::Decryptor;
 pub use gateway::{
     Details, Expire, Gateway, Live, LiveStatus, NodeIdentity, Progress, ShowWindow, Submit,
-    Transactions, Waiting,
+    TextKeys, Transactions, Waiting,
 };
 pub use history::{SideStores, with_history};
 pub use node_client::NodeClient;

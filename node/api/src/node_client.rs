@@ -2,20 +2,15 @@
 
 use std::sync::Arc;
 
-use dctrl_auth::{Identity, fresh_request_id};
-use dctrl_host::clock::now_ms;
+use dctrl_auth::Identity;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     action::Payload,
-    status::from_status,
-    v1::{Refusal, RefusalCode, Stage, SubmitRequest, dctrl_server::Dctrl},
+    v1::{Refusal, RefusalCode},
 };
 use tokio::sync::{oneshot, watch};
 
 use crate::{Gateway, Service};
-
-/// How long an action may wait for its order.
-const EXPIRY_MS: u64 = 60_000;
 
 /// A client of the node inside its own process.
 pub struct NodeClient {
@@ -96,25 +91,6 @@ impl NodeClient {
     /// # Errors
     /// If it is refused, or not ordered in time.
     pub async fn act(&self, payload: &impl Payload) -> Result<(), Refusal> {
-        let action = self.identity.sign_action(
-            &self.cluster(),
-            fresh_request_id(),
-            now_ms() + EXPIRY_MS,
-            payload,
-        );
-        let request = SubmitRequest {
-            action: Some(action),
-            wait_for: Stage::Ordered.into(),
-            ..SubmitRequest::default()
-        };
-        let reply = self.service.submit(tonic::Request::new(request)).await;
-        let reply = reply.map_err(|status| {
-            from_status(&status).unwrap_or_else(|| unavailable(status.message()))
-        })?;
-        let receipt = reply
-            .into_inner()
-            .receipt
-            .ok_or_else(|| unavailable("It was not ordered in time."))?;
-        receipt.refusal.map_or(Ok(()), Err)
+        self.service.act(&self.identity, payload).await
     }
 }

@@ -67,6 +67,8 @@ pub fn router(service: Arc<Service>) -> Router {
         .route(&format!("{ROOT}/asyncapi.json"), get(asyncapi::served))
         .route(&format!("{ROOT}/actions"), post(actions::submit))
         .route(&format!("{ROOT}/drafts/{{name}}"), post(actions::draft))
+        .route(&format!("{ROOT}/texts/encrypt"), post(actions::encrypt))
+        .route(&format!("{ROOT}/texts/decrypt"), post(actions::decrypt))
         .route(&format!("{ROOT}/openapi.json"), get(openapi::served))
         .method_not_allowed_fallback(other_method)
         .with_state(service)

@@ -7,25 +7,33 @@
 //!
 //! The index is made of the state when somebody searches first, and follows the frames from there
 //! whenever somebody searches again. It is no truth: each hit is judged by the present state.
+//!
+//! A data custodian files the words of encrypted texts too. A hit counts only if the reader may read
+//! the words that were found. After an erasure the index is made anew.
 
 mod document;
 mod index;
 mod reading;
 mod words;
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::{
     cmp::Reverse,
     time::{Duration, Instant},
 };
 
+use dctrl_auth::text_cipher::Keyring;
 use dctrl_ledger::{
     StateRead,
     audience::{self, Reader},
     circles,
 };
-use dctrl_proto::v1::{Refusal, SearchFacet, SearchHit, SearchReply, SearchRequest};
+use dctrl_ledger::{personal::Viewer, query};
+use dctrl_proto::v1::{BusBody, Refusal, SearchFacet, SearchHit, SearchReply, SearchRequest};
 use dctrl_store::Snapshot;
 
+use crate::Decryptor;
 use crate::{read::ReadError, refusal::wrong_field};
 use document::{Document, KINDS};
 pub use index::Index;
@@ -42,31 +50,57 @@ const READING_MAX: Duration = Duration::from_secs(2);
 pub(crate) struct Finder {
     index: Index,
     reading: Reading,
+    /// The height of the last erasure or change of custodians when it was begun.
+    custody_changed: u64,
+    /// The keys that it was last filled with, and the ids of those that it lacked.
+    keyring: Option<Arc<Keyring>>,
+    missing_keys: BTreeSet<String>,
 }
 
 impl Finder {
+    /// Whether it has words that are erased, or lacks some that can be decrypted now.
+    fn is_stale(&self, state: &dyn StateRead, keyring: Option<&Arc<Keyring>>) -> bool {
+        let is_other = keyring.map(Arc::as_ptr) != self.keyring.as_ref().map(Arc::as_ptr);
+        let has_now = |id: &String| {
+            keyring
+                .zip(query::text_key(state, id))
+                .is_some_and(|(keyring, key)| keyring.secret(&key).is_some())
+        };
+        self.custody_changed != query::text_custody_changed(state)
+            || (is_other && self.missing_keys.iter().any(has_now))
+    }
+
     /// Answers with the one in `slot`, which is made if there is none. After an error there is
     /// none again.
     pub(crate) fn answer(
         slot: &mut Option<Self>,
-        snapshot: &Snapshot<'_>,
-        reader: &Reader,
+        (snapshot, keyring): (&Snapshot<'_>, Option<Arc<Keyring>>),
+        (reader, decryptor): (&Reader, &Decryptor<'_>),
         in_scope: &dyn Fn(&str) -> bool,
         asked: &SearchRequest,
     ) -> Result<SearchReply, ReadError> {
         check(asked)?;
-        let mut finder = match slot.take() {
+        let mut finder = match slot
+            .take()
+            .filter(|finder| !finder.is_stale(snapshot, keyring.as_ref()))
+        {
             Some(finder) => finder,
             None => Self {
                 index: Index::new()?,
                 reading: Reading::default(),
+                custody_changed: query::text_custody_changed(snapshot),
+                keyring: None,
+                missing_keys: BTreeSet::new(),
             },
         };
+        let all = Decryptor::new(snapshot, keyring.clone(), Viewer::trusted());
         let is_whole =
             finder
                 .reading
-                .go_on(&finder.index, snapshot, Instant::now() + READING_MAX)?;
-        let reply = find(&finder.index, snapshot, reader, in_scope, asked)?;
+                .go_on(&finder.index, snapshot, &all, Instant::now() + READING_MAX)?;
+        finder.missing_keys.extend(all.missing_keys());
+        finder.keyring = keyring;
+        let reply = find(&finder.index, decryptor, reader, in_scope, asked)?;
         *slot = Some(finder);
         Ok(SearchReply {
             height: snapshot.height()?,
@@ -93,25 +127,26 @@ fn check(asked: &SearchRequest) -> Result<(), Refusal> {
 /// If its file cannot be read.
 pub fn find(
     index: &Index,
-    state: &dyn StateRead,
+    decryptor: &Decryptor<'_>,
     reader: &Reader,
     in_scope: &dyn Fn(&str) -> bool,
     asked: &SearchRequest,
 ) -> rusqlite::Result<SearchReply> {
+    let state = decryptor.state;
     let (words, circles) = (
         words::asked(&asked.query),
         circles::of_reader(state, reader),
     );
     let (mut facets, mut hits) = (Vec::new(), Vec::new());
     for kind in KINDS.into_iter().filter(|_| !words.is_empty()) {
-        let mut found = index.find(&circles, kind, &words, FOUND_MAX + 1)?;
-        found.retain(|one| {
+        let mut found = index.find(&circles, kind, &words, FOUND_MAX + 1, |one| {
             in_scope(&one.topic)
                 && one
                     .event
                     .iter()
                     .any(|event| audience::sees(state, reader, &one.topic, event))
-        });
+                && decrypt_hit(decryptor, one, &words)
+        })?;
         let more = found.len() > FOUND_MAX;
         found.truncate(FOUND_MAX);
         if !found.is_empty() {
@@ -161,6 +196,21 @@ pub fn find(
         words,
         ..SearchReply::default()
     })
+}
+
+/// Decrypts a record for its reader, and says whether they can still see all the words in it.
+fn decrypt_hit(decryptor: &Decryptor<'_>, body: &mut BusBody, words: &[String]) -> bool {
+    let stored = body.clone();
+    decryptor.readable(body);
+    let has_words = |one: Document| {
+        words::found_in(&format!("{} {}", one.title, one.text), words) == words.len()
+    };
+    *body == stored
+        || body
+            .event
+            .as_ref()
+            .and_then(Document::of)
+            .is_some_and(has_words)
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ mod inboxes;
 mod pages;
 mod proofs;
 mod reading;
+mod texts;
 mod who;
 
 pub use who::Who;
@@ -21,26 +22,28 @@ use dctrl_ledger::{
 };
 use dctrl_proto::v1::{
     Balances, BlockReply, BusFrame, CallerReply, ClubReply, ContractList, ContractReply, DagReply,
-    FactsReply, FobList, FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest,
-    GetBlockRequest, GetCallerRequest, GetClubRequest, GetContractRequest, GetDagRequest, GetFacts,
+    DecryptTextsReply, DecryptTextsRequest, EncryptTextsReply, EncryptTextsRequest, FactsReply,
+    FobList, FollowRequest, GenesisReply, GetActionRequest, GetBalancesRequest, GetBlockRequest,
+    GetCallerRequest, GetClubRequest, GetContractRequest, GetDagRequest, GetFacts,
     GetGenesisRequest, GetInventoryRequest, GetMembershipRequest, GetPayoutRequest,
-    GetPickListRequest, GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest,
-    GetReportRequest, GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, InboxItem,
-    InboxRequest, Inventory, Invitation, JournalList, ListContractsRequest, ListFobsRequest,
-    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
-    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, MachineList,
-    MemberList, MembershipList, MembershipReply, MessageList, NodeList, PassageList, PaymentList,
-    PayoutInputs, PayoutList, PayoutReply, PickList, PresentList, Prices, ProductList,
-    ProductReply, PromiseChanges, PromiseLists, RefundList, Report, RosterChain, RosterList,
-    RowProof, SearchReply, SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest,
-    TabList, TabReply, VendList, VendReply, WebhookList, dctrl_server::Dctrl,
+    GetPersonalDataRequest, GetPickListRequest, GetPricesRequest, GetProductRequest,
+    GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain, GetStatusRequest,
+    GetTabRequest, GetVendRequest, InboxItem, InboxRequest, Inventory, Invitation, JournalList,
+    ListContractsRequest, ListFobsRequest, ListMembershipsRequest, ListMessagesRequest,
+    ListNodesRequest, ListPassagesRequest, ListPresentRequest, ListPromiseListsRequest,
+    ListRequest, ListWebhooksRequest, MachineList, MemberList, MembershipList, MembershipReply,
+    MessageList, NodeList, PassageList, PaymentList, PayoutInputs, PayoutList, PayoutReply,
+    PersonalData, PickList, PresentList, Prices, ProductList, ProductReply, PromiseChanges,
+    PromiseLists, RefundList, Report, RosterChain, RosterList, RowProof, SearchReply,
+    SearchRequest, Status as NodeStatus, SubmitReply, SubmitRequest, TabList, TabReply, VendList,
+    VendReply, WebhookList, dctrl_server::Dctrl,
 };
 use tokio::sync::{Mutex, OwnedSemaphorePermit, Semaphore, watch};
 use tokio_stream::Stream;
 use tonic::{Request, Response, Status};
 
 use crate::{
-    Gateway, asker::Asker, block, dag, follow, inputs, limits, lists, money, page::Page, refusal,
+    Gateway, block, dag, follow, inputs, limits, lists, money, page::Page, refusal,
     rest::drafts::Drafts, search::Finder, status,
 };
 
@@ -167,18 +170,7 @@ impl Dctrl for Service {
     }
 
     async fn get_caller(&self, request: Request<GetCallerRequest>) -> Answer<CallerReply> {
-        // Even if everybody may read: that makes nobody somebody.
-        let asker = Asker::of(
-            request.metadata(),
-            &self.gateway,
-            &request.get_ref().audience,
-        );
-        let asker = asker.map_err(|refused| refusal::status(&refused))?;
-        self.read_for(
-            asker.clone(),
-            move |snapshot, _| Ok(asker.caller(snapshot)?),
-        )
-        .await
+        self.caller(request).await
     }
 
     async fn list_members(&self, request: Request<ListRequest>) -> Answer<MemberList> {
@@ -332,7 +324,7 @@ impl Dctrl for Service {
     }
 
     async fn get_promises(&self, request: Request<GetPromisesRequest>) -> Answer<PromiseChanges> {
-        self.query("promise.*", request, query::task_changes).await
+        self.tasks(request).await
     }
 
     async fn get_inventory(&self, request: Request<GetInventoryRequest>) -> Answer<Inventory> {
@@ -416,7 +408,7 @@ impl Dctrl for Service {
         let asker = self.asker(&request)?;
         let wanted = request.into_inner();
         follow::check_topics(&wanted.topics)?;
-        self.read_for(asker.clone(), move |snapshot, reader| {
+        self.read_texts(asker.clone(), move |snapshot, reader, _| {
             asker.require_some(&wanted.topics)?;
             audience::require_some(reader, &wanted.topics)?;
             let most = wanted.events_max as usize;
@@ -459,6 +451,28 @@ impl Dctrl for Service {
 
     async fn list_present(&self, request: Request<ListPresentRequest>) -> Answer<PresentList> {
         self.present(request).await
+    }
+
+    async fn encrypt_texts(
+        &self,
+        request: Request<EncryptTextsRequest>,
+    ) -> Answer<EncryptTextsReply> {
+        let reply = self.encrypted(request).await;
+        reply.map(Response::new).map_err(|it| refusal::status(&it))
+    }
+
+    async fn decrypt_texts(
+        &self,
+        request: Request<DecryptTextsRequest>,
+    ) -> Answer<DecryptTextsReply> {
+        self.decrypted(request).await
+    }
+
+    async fn get_personal_data(
+        &self,
+        request: Request<GetPersonalDataRequest>,
+    ) -> Answer<PersonalData> {
+        self.personal_data(request).await
     }
 
     type InboxStream = Pin<Box<dyn Stream<Item = Result<InboxItem, Status>> + Send>>;

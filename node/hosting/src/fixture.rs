@@ -81,6 +81,7 @@ fn gateway(store: Store) -> Gateway {
         seen: Arc::default(),
         presence: Arc::default(),
         details: None,
+        text_keys: None,
     }
 }
 

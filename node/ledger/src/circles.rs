@@ -2,6 +2,7 @@
 //! [`sees`](crate::audience::sees) it exactly if they are in one of them.
 
 use dctrl_proto::site::Permission;
+use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{MemberId, SiteId};
 
@@ -16,7 +17,10 @@ const OFFICERS: &str = "officers";
 
 /// The circles of some groups and members at a site.
 fn among(site_id: &SiteId, groups: Vec<String>, member_ids: Vec<MemberId>) -> Vec<String> {
-    let all = named('g', groups).chain(named('n', member_ids));
+    // A circle's name has only the characters of an id.
+    let plain =
+        |group: String| Encrypted::parse(&group).map_or(group, |it| hex::encode(it.commitment));
+    let all = named('g', groups.into_iter().map(plain)).chain(named('n', member_ids));
     all.map(|circle| format!("{circle}_{site_id}")).collect()
 }
 

@@ -26,6 +26,7 @@ pub(crate) mod meter;
 pub(crate) mod migration;
 pub(crate) mod money;
 pub(crate) mod page;
+pub(crate) mod personal;
 pub(crate) mod protocol_version;
 pub(crate) mod public_key;
 pub(crate) mod query;

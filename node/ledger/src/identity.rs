@@ -10,5 +10,6 @@ pub(crate) mod offers;
 pub(crate) mod persons;
 pub(crate) mod responsibility;
 pub(crate) mod sites;
+pub(crate) mod texts;
 pub(crate) mod tokens;
 pub(crate) mod visibility;

@@ -30,6 +30,7 @@ mod vending;
 pub mod audience;
 pub mod circles;
 pub mod inbox;
+pub mod personal;
 pub mod query;
 pub mod records;
 pub mod replay;
@@ -52,7 +53,7 @@ pub use federation::side_chains::side;
 
 /// All features, in the order in which their hooks and deadlines run. That order is part of the
 /// protocol and has nothing to do with the layers: add a new feature at the end.
-static FEATURES: [&core::feature::Feature; 41] = [
+static FEATURES: [&core::feature::Feature; 42] = [
     &money::books::FEATURE,
     &money::exchange_rates::FEATURE,
     &money::payments::FEATURE,
@@ -94,4 +95,5 @@ static FEATURES: [&core::feature::Feature; 41] = [
     &identity::responsibility::FEATURE,
     &identity::offers::FEATURE,
     &money::debts::FEATURE,
+    &identity::texts::FEATURE,
 ];

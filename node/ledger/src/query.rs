@@ -26,6 +26,7 @@ pub use crate::identity::invitations::issue::open_invitation;
 pub use crate::identity::members::query::*;
 pub use crate::identity::nodes::query::*;
 pub use crate::identity::persons::query::*;
+pub use crate::identity::texts::query::*;
 pub use crate::identity::tokens::is_revoked;
 pub use crate::jobs::email::query::*;
 pub use crate::money::books::query::*;

@@ -12,6 +12,7 @@ use dctrl_hosting::jobs::{
 };
 use dctrl_workers::{
     biller::BillingWorker,
+    clear_texts::ClearTextWorker,
     custody::CustodyWorker,
     email::{Links, OutboxSender},
     partners,
@@ -70,8 +71,17 @@ impl Starter<'_> {
     fn with_vault(&self, started: &StartedVault) -> Result<Vec<Running>, RunError> {
         let (config, vault) = (self.config, || started.vault.clone());
         let (sends_mail, sites) = (started.mail_server.is_some(), config.mail.sites.clone());
-        let custody = CustodyWorker::new(self.client(), vault(), sends_mail, sites);
-        let mut all = vec![self.start("custody", custody)?];
+        let custody = CustodyWorker::new(
+            self.client(),
+            vault(),
+            sends_mail,
+            sites,
+            vault::pages_url(config),
+        );
+        let mut all = vec![
+            self.start("custody", custody)?,
+            self.start("clear-texts", ClearTextWorker::new(self.client()))?,
+        ];
         if let Some(server) = started.mail_server.clone() {
             let sender = OutboxSender {
                 client: self.client(),

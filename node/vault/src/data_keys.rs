@@ -5,11 +5,14 @@
 
 use dctrl_auth::curve_public_of;
 use dctrl_auth::sealed::{self, Key};
+use dctrl_auth::text_cipher::Keyring;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use dctrl_proto::v1::{
     DataKeeper, KeeperAnnounce, MemberId, Person, PersonalDetails, Refusal, RefusalCode, SharedKey,
+    SharedTextKey, TextKey,
 };
 
 use crate::{Secret, Unsealed};
@@ -27,6 +30,23 @@ pub(crate) struct DataKeys {
     replaces: Vec<u8>,
     /// By member: under which name the node was given it, and the key.
     members: BTreeMap<MemberId, (String, Secret)>,
+    /// The keys to texts, by their owner and their id.
+    #[serde(default)]
+    texts: BTreeMap<String, BTreeMap<String, Secret>>,
+}
+
+/// A text key, with the custodians that lack it, and whether this node is to end its handover.
+pub(crate) type TextKeyCustody = (TextKey, Vec<DataKeeper>, bool);
+
+/// What the node has to submit after its vault has caught up.
+#[derive(Debug)]
+pub struct CustodyWork {
+    /// The vault's own key.
+    pub announce: KeeperAnnounce,
+    /// Keys to personal details.
+    pub shares: Vec<SharedKey>,
+    /// Keys to texts.
+    pub text_shares: Vec<SharedTextKey>,
 }
 
 /// What the ledger says, at one height.
@@ -38,7 +58,9 @@ pub struct Custody {
     pub custodian: DataKeeper,
     /// Everybody, with the data custodians that lack their key.
     pub persons: Vec<(Person, Vec<DataKeeper>)>,
-    /// Whether `persons` has only those who changed since the last time. The others' keys stay.
+    /// By owner: all their text keys.
+    pub text_keys: BTreeMap<String, Vec<TextKeyCustody>>,
+    /// Whether these are only those who changed since the last time. The others' keys stay.
     pub is_partial: bool,
 }
 
@@ -46,7 +68,53 @@ fn public(own: &Secret) -> Vec<u8> {
     curve_public_of(&own.key()).to_vec()
 }
 
+fn from_hex(secret: &Secret) -> Option<Key> {
+    let mut key = Key::default();
+    hex::decode_to_slice(secret.expose(), &mut *key).ok()?;
+    Some(key)
+}
+
 impl DataKeys {
+    fn keyring(&self) -> Keyring {
+        let taken = self.texts.values().flatten();
+        Keyring {
+            own: self.own.iter().map(Secret::key).collect(),
+            taken: taken
+                .filter_map(|(id, secret)| Some((id.clone(), from_hex(secret)?)))
+                .collect(),
+        }
+    }
+
+    /// Keeps exactly the text keys that this node is given, and says what to hand on.
+    fn keep_text_keys(&mut self, keyring: &Keyring, custody: &Custody) -> Vec<SharedTextKey> {
+        let mut shares = Vec::new();
+        for (owner, keys) in &custody.text_keys {
+            self.texts.remove(owner);
+            for (key, lacking, takes_over) in keys {
+                let is_given = key
+                    .wraps
+                    .iter()
+                    .any(|wrap| wrap.node == custody.custodian.node);
+                let Some(secret) = is_given.then(|| keyring.secret(key)).flatten() else {
+                    continue;
+                };
+                let wraps = lacking
+                    .iter()
+                    .filter_map(|custodian| sealed::wrap(&secret, custodian));
+                let wraps = wraps.map(Some).chain(takes_over.then_some(None));
+                shares.extend(wraps.map(|wrap| SharedTextKey {
+                    key_id: key.id.clone(),
+                    wrap,
+                }));
+                self.texts
+                    .entry(owner.clone())
+                    .or_default()
+                    .insert(key.id.clone(), hex::encode(secret).into());
+            }
+        }
+        shares
+    }
+
     /// Only a key that opens this very record counts, so a wrap that somebody has copied from
     /// another member is never handed on.
     fn open(&self, person: &Person) -> Option<(String, Key, PersonalDetails)> {
@@ -55,8 +123,7 @@ impl DataKeys {
             .members
             .get(&person.member_id)
             .and_then(|(node, text)| {
-                let mut key = Key::default();
-                hex::decode_to_slice(text.expose(), &mut *key).ok()?;
+                let key = from_hex(text)?;
                 details
                     .wraps
                     .iter()
@@ -94,17 +161,23 @@ impl DataKeys {
 }
 
 impl Unsealed {
+    /// The keys with which the node encrypts and decrypts texts. Their use is not audited, because
+    /// nearly every page has some.
+    pub fn keyring(&mut self) -> Arc<Keyring> {
+        let keyring = self
+            .keyring
+            .take()
+            .unwrap_or_else(|| Arc::new(self.contents().data_keys.keyring()));
+        Arc::clone(self.keyring.insert(keyring))
+    }
+
     /// Takes in the keys that the ledger gives this node, and destroys all others, with the
     /// passwords of who was erased. Says which key is the vault's, and what to hand on.
     ///
     /// # Errors
     /// The disk; or a state that is older than the vault, which would destroy what is needed;
     /// or a partial list before a whole one, because the file may have been replaced.
-    pub fn keep_up(
-        &mut self,
-        custody: &Custody,
-        now: u64,
-    ) -> Result<(KeeperAnnounce, Vec<SharedKey>), Refusal> {
+    pub fn keep_up(&mut self, custody: &Custody, now: u64) -> Result<CustodyWork, Refusal> {
         if custody.is_partial && !self.has_seen_all {
             let message = "The vault was opened again, and has to see all data keys first.";
             return Err(Refusal::rule(
@@ -113,6 +186,7 @@ impl Unsealed {
                 message,
             ));
         }
+        let keyring = self.keyring();
         let before = &self.contents().data_keys;
         if custody.height < before.height {
             return Err(Refusal::rule(
@@ -124,7 +198,9 @@ impl Unsealed {
         let mut next = before.clone();
         if !custody.is_partial {
             next.members.clear();
+            next.texts.clear();
         }
+        let text_shares = next.keep_text_keys(&keyring, custody);
         let (mut shares, mut erased) = (Vec::new(), Vec::new());
         for (person, lacking) in &custody.persons {
             let (id, version) = (&person.member_id, person.version);
@@ -152,6 +228,7 @@ impl Unsealed {
         let announce = next.renew(&custody.custodian);
         if next != *before || !erased.is_empty() {
             next.height = custody.height;
+            self.keyring = None;
             self.change(
                 "node",
                 &format!("data keys as of height {}", next.height),
@@ -165,7 +242,11 @@ impl Unsealed {
             )?;
         }
         self.has_seen_all = true;
-        Ok((announce, shares))
+        Ok(CustodyWork {
+            announce,
+            shares,
+            text_shares,
+        })
     }
 
     /// Opens personal data for `who`; nothing if this vault has no key to it.

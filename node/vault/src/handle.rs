@@ -2,8 +2,10 @@
 //! informed in time that it is unavailable, which is never a "no".
 
 use std::io;
+use std::sync::Arc;
 use std::time::Duration;
 
+use dctrl_auth::text_cipher::Keyring;
 use dctrl_host::clock::now_s;
 use dctrl_proto::v1::{Refusal, RefusalCode::Unavailable};
 use tokio::sync::{mpsc, oneshot, watch};
@@ -48,6 +50,10 @@ impl Kept {
         ))
     }
 
+    fn keyring(&mut self) -> Option<Arc<Keyring>> {
+        Some(self.vault.unsealed().ok()?.keyring())
+    }
+
     /// Why nobody can sign in. What was begun does not outlast a seal.
     fn trouble(&mut self) -> Option<String> {
         let refusal = self.vault.unsealed().err()?;
@@ -63,6 +69,7 @@ type Question = Box<dyn FnOnce(&mut Kept, u64) + Send>;
 pub struct VaultHandle {
     questions: mpsc::Sender<Question>,
     trouble: watch::Receiver<Option<String>>,
+    keyring: watch::Receiver<Option<Arc<Keyring>>>,
 }
 
 impl VaultHandle {
@@ -73,15 +80,27 @@ impl VaultHandle {
     pub fn start(mut kept: Kept) -> io::Result<Self> {
         let (questions, mut asked) = mpsc::channel::<Question>(WAITING_MAX);
         let (trouble_sender, trouble) = watch::channel(kept.trouble());
+        let (keyring_sender, keyring) = watch::channel(kept.keyring());
         std::thread::Builder::new()
             .name("vault".to_owned())
             .spawn(move || {
                 while let Some(question) = asked.blocking_recv() {
                     question(&mut kept, now_s());
+                    keyring_sender.send_replace(kept.keyring());
                     trouble_sender.send_replace(kept.trouble());
                 }
             })?;
-        Ok(Self { questions, trouble })
+        Ok(Self {
+            questions,
+            trouble,
+            keyring,
+        })
+    }
+
+    /// The keys to personal texts, for as long as the vault is unsealed.
+    #[must_use]
+    pub fn keyring(&self) -> watch::Receiver<Option<Arc<Keyring>>> {
+        self.keyring.clone()
     }
 
     /// What needs the operator.

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
+use dctrl_auth::text_cipher::Keyring;
 use dctrl_host::files::Replacement;
 use dctrl_proto::v1::Refusal;
 use dctrl_proto::v1::RefusalCode::{Exhausted, Precond, Unavailable};
@@ -109,6 +111,8 @@ pub struct Unsealed {
     contents: Contents,
     /// Whether it has seen everybody's data keys since it was opened.
     pub(crate) has_seen_all: bool,
+    /// Made from the data keys when it is first needed after a change.
+    pub(crate) keyring: Option<Arc<Keyring>>,
 }
 
 impl Unsealed {
@@ -130,6 +134,7 @@ impl Unsealed {
             bytes: 0,
             contents: Contents::default(),
             has_seen_all: false,
+            keyring: None,
         };
         made.change(OPERATOR, "init", now, |_| ())?;
         Ok((made, shares))
@@ -160,6 +165,7 @@ impl Unsealed {
             bytes: plain.len(),
             contents,
             has_seen_all: false,
+            keyring: None,
         };
         open.note(OPERATOR, "unseal", now)?;
         if restored {

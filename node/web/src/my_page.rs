@@ -4,13 +4,13 @@ use axum::{extract::RawQuery, response::Response};
 use dctrl_proto::v1::{Member, MemberStatus};
 use maud::{Markup, html};
 
-use crate::identity::offers;
+use crate::identity::{data_copy, offers};
 use crate::{
     club::{fobs, my_dues},
     common::{current_user::CurrentUser, error::ErrorPage, query::field},
     community::{self, contracts},
     federation::visits,
-    identity::{keys, recovery, session},
+    identity::{keys, pairing::PairingRequest, recovery, session},
     money::tab,
     vending::purchases,
 };
@@ -23,14 +23,18 @@ pub(crate) async fn page(
     let (member, pairings, query) = (&user.member, &user.app.pairings, query.unwrap_or_default());
     pairings.forget(&user.key);
     let code = field(query.as_bytes(), "code");
-    let pairing = code.as_ref().and_then(|code| pairings.find(code));
+    let pairing = code.as_ref().and_then(|code| {
+        pairings
+            .find(code)
+            .or_else(|| PairingRequest::from_long_code(&member.id, code))
+    });
     if let Some(pairing) = pairing.filter(|pairing| pairing.member_id == member.id) {
         let then = field(query.as_bytes(), "here").map_or("/me", |_| "/sign-in/set-up");
         return Ok(user.page("One more key", &keys::admit(&user, &pairing, then)));
     }
     let guest = visits::of_guest(&user).await?;
     let main = html! {
-        h1 { @if member.name.is_empty() { (member.id) } @else { (member.name) } }
+        h1 { @if member.name.is_empty() || dctrl_proto::text::is_withheld(&member.name) { (member.id) } @else { (member.name) } }
         p class="quiet" id="who" {
             (member.id)
             @for row in &user.caller.sites { " · " (row.roles.join(", ")) " at " (row.site_id) }
@@ -49,6 +53,7 @@ pub(crate) async fn page(
         (keys::devices(&user))
         (keys::password(&user).await)
         @if !user.is_limited() { (keys::ask_code(code.is_some())) }
+        (data_copy::link(&user, &member.id))
         (session::sign_out_button(&user))
     };
     Ok(user.page("My page", &main))

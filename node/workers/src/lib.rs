@@ -6,6 +6,7 @@
 //! report what they see.
 
 pub mod biller;
+pub mod clear_texts;
 pub mod custody;
 pub mod deadlines;
 pub mod email;

@@ -7,11 +7,13 @@ use regex_lite::Regex;
 /// Patterns and their replacements, applied in this order.
 const RULES: &[(&str, &str)] = &[
     (r"127\.0\.0\.1:\d+", "<host>"),
+    (r"\(data:application/json[^)]*\)", "(<file>)"),
     (r"\bversion \d+\.\d+\.\d+", "version <version>"),
     // Bitcoin addresses, keys and ids. The id of a vend or a list begins with a letter for its kind.
     (r"(?i)\bbcrt1[0-9a-z]{20,}", "<address>"),
     (r"\b[a-z]?[0-9a-f]{12,}\b|\b[0-9a-f]{6,}…", "<hex>"),
     (r"(?m)^[0-9a-f]{8}  ", "<hex>     "),
+    (r"\bm-\d{8}\b", "<member>"),
     // Pairing codes, recovery codes and the secrets of authenticator apps.
     (r"\b[0-9A-Z]{4}(-[0-9A-Z]{4})+\b|\b[A-Z2-7]{32}\b", "<code>"),
     (r"\bcode=[0-9a-z]{4}-[0-9a-z]{4}\b", "code=<code>"),

@@ -167,6 +167,11 @@ fn bearer(config: &Config, genesis: Option<&Genesis>, key_is_named: bool) -> Bea
         let location = config.location_of("genesis");
         return stranger(format!("that takes a genesis file: {location}"));
     };
+    bearer_of(identity, genesis)
+}
+
+/// Shows a token of this key.
+pub(crate) fn bearer_of(identity: Identity, genesis: &Genesis) -> Bearer {
     let cluster = cluster_id(genesis);
     Bearer::new(move || token::issue(&identity, &cluster, clock::now()))
 }

@@ -9,6 +9,7 @@ use crate::{
     failure::Failure,
     nodes::{Client, Nodes, QUERY_TIMEOUT},
     output::Output,
+    texts,
     verify::{Verified, Verifier},
 };
 
@@ -26,6 +27,8 @@ pub struct Wanted {
     pub vend_id: String,
     /// Whether to try the nodes again and again when none answers.
     pub patient: bool,
+    /// Whether a data custodian is asked for the personal texts, which the frames have encrypted.
+    pub decrypted: bool,
 }
 
 /// The last frame that was handed on: (height, sub-index).
@@ -97,13 +100,16 @@ async fn stream(
     let mut frames = opened.map_err(|_| silent())?.map_err(sort)?.into_inner();
     while let Some(frame) = frames.message().await.map_err(sort)? {
         verifier.prepare(nodes, &frame.certificate).await;
-        let verified = verifier.frame(&frame).map_err(End::NextNode)?;
+        let mut verified = verifier.frame(&frame).map_err(End::NextNode)?;
         let at = (verified.body.height, verified.body.sub_index);
         // Another node may begin with what was seen already.
         if at <= *position {
             continue;
         }
         *position = at;
+        if wanted.decrypted {
+            texts::decrypt(nodes, &mut verified.body).await;
+        }
         if each(&verified).map_err(End::Final)?.is_break() {
             return Ok(());
         }

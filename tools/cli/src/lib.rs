@@ -37,6 +37,7 @@ mod sheets;
 pub mod standard;
 pub mod submit;
 pub mod testnet;
+mod texts;
 pub mod top_up;
 pub mod verify;
 

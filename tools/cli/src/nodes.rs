@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use dctrl_proto::{bearer::Bearer, v1::dctrl_client::DctrlClient};
+use dctrl_proto::{bearer::Bearer, text::ELSEWHERE_HEADER, v1::dctrl_client::DctrlClient};
 use tonic::{
     Response, Status,
     service::interceptor::InterceptedService,
@@ -29,7 +29,8 @@ pub type Client = DctrlClient<InterceptedService<Channel, Bearer>>;
 /// The nodes, in the order in which they are asked.
 #[derive(Clone, Debug)]
 pub struct Nodes {
-    nodes: Vec<(String, Client)>,
+    nodes: Vec<(String, Channel)>,
+    bearer: Bearer,
     /// The settings file that names them.
     named_in: Option<PathBuf>,
 }
@@ -53,15 +54,11 @@ impl Nodes {
         }
         let nodes = urls
             .iter()
-            .map(|url| {
-                let client =
-                    DctrlClient::with_interceptor(channel(url, authority)?, bearer.clone())
-                        .max_decoding_message_size(ANSWER_BYTES_MAX);
-                Ok((url.clone(), client))
-            })
+            .map(|url| Ok((url.clone(), channel(url, authority)?)))
             .collect::<Result<_, Failure>>()?;
         Ok(Self {
             nodes,
+            bearer: bearer.clone(),
             named_in: None,
         })
     }
@@ -75,14 +72,24 @@ impl Nodes {
         }
     }
 
-    /// The nodes' URLs and clients.
-    pub fn iter(&self) -> impl Iterator<Item = (&str, Client)> {
-        self.nodes
-            .iter()
-            .map(|(url, client)| (url.as_str(), client.clone()))
+    /// The same nodes, asked with other tokens.
+    pub(crate) fn showing(self, bearer: Bearer) -> Self {
+        Self { bearer, ..self }
     }
 
-    /// Asks one node after the other until one answers or refuses.
+    /// The nodes' URLs and clients.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, Client)> {
+        self.nodes.iter().map(|(url, channel)| {
+            let client = DctrlClient::with_interceptor(channel.clone(), self.bearer.clone());
+            (
+                url.as_str(),
+                client.max_decoding_message_size(ANSWER_BYTES_MAX),
+            )
+        })
+    }
+
+    /// Asks one node after the other until one answers or refuses. An answer with texts that only another node can
+    /// decrypt is used if no other node does better.
     ///
     /// # Errors
     /// The refusal, or what each node suffered from if none answered.
@@ -91,25 +98,31 @@ impl Nodes {
         timeout: Duration,
         call: impl AsyncFn(Client) -> Result<Response<T>, Status>,
     ) -> Result<Answered<T>, Failure> {
-        let mut troubles = Vec::new();
+        let (mut troubles, mut partial) = (Vec::new(), None);
         for (url, client) in self.iter() {
             let answered = tokio::time::timeout(timeout, call(client)).await;
             let failure = match answered {
                 Ok(Ok(response)) => {
-                    return Ok(Answered {
+                    let is_whole = !response.metadata().contains_key(ELSEWHERE_HEADER);
+                    let answer = Answered {
                         reply: response.into_inner(),
                         answered_by: url.to_owned(),
-                    });
+                    };
+                    if is_whole {
+                        return Ok(answer);
+                    }
+                    partial.get_or_insert(answer);
+                    continue;
                 }
                 Ok(Err(status)) => Failure::from(status),
                 Err(_) => Failure::Unreachable(format!("no answer in {timeout:?}")),
             };
             if !failure.is_unavailable() {
-                return Err(failure);
+                return partial.ok_or(failure);
             }
             troubles.push((url.to_owned(), failure));
         }
-        Err(none_answered(troubles, self.named_in.as_deref()))
+        partial.ok_or_else(|| none_answered(troubles, self.named_in.as_deref()))
     }
 
     /// Asks for state, with the timeout of a query.
@@ -124,9 +137,10 @@ impl Nodes {
     }
 }
 
-/// One node's own refusal is the answer; several troubles are listed.
+/// A refusal that all nodes agree on is the answer; other troubles are listed.
 fn none_answered(mut troubles: Vec<(String, Failure)>, named_in: Option<&Path>) -> Failure {
-    if matches!(troubles.as_slice(), [(_, Failure::Refused(_))])
+    let is_same = |(_, one): &(String, Failure)| matches!((one, &troubles[0].1), (Failure::Refused(one), Failure::Refused(first)) if one == first);
+    if troubles.iter().all(is_same)
         && let Some((_, refusal)) = troubles.pop()
     {
         return refusal;

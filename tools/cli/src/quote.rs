@@ -71,6 +71,7 @@ pub async fn certified(
         topics: vec![format!("vend.{machine}")],
         vend_id: receipt.subject.clone(),
         patient: false,
+        decrypted: false,
     };
     let mut found = None;
     let search = follow(context, &wanted, |_, verified| {

@@ -16,12 +16,14 @@ use dctrl_proto::consent::Pending;
 use dctrl_proto::{
     action::{Description, Payload, REQUEST_ID_BYTES, action_id},
     genesis::cluster_id,
-    v1::{Refusal, RefusalCode, Stage, SubmitReply, SubmitRequest},
+    v1::{ActionBody, Refusal, RefusalCode, SignedAction, Stage, SubmitReply, SubmitRequest},
 };
 use dctrl_ui::terminal::text;
 use serde::Serialize;
 
-use crate::{context::Context, failure::Failure, output::Answered, prove, verify::Signatures};
+use crate::{
+    context::Context, failure::Failure, output::Answered, prove, texts, verify::Signatures,
+};
 
 /// An action is void this long after its request id was made.
 const VALID_MS: u64 = 10 * 60 * 1000;
@@ -191,10 +193,27 @@ pub(crate) async fn submit_as(
     let request = args
         .request_id
         .unwrap_or_else(|| RequestId::fresh(now_ms()));
-    let request_id = hex::encode(request.0);
+
     let expires_at_ms = request.expires_at_ms();
+    let body = ActionBody {
+        cluster: cluster.to_vec(),
+        name: action.name.to_owned(),
+        request_id: request.0.to_vec(),
+        expires_at_ms,
+        payload,
+    };
+    let payload = texts::encrypt(context, identity, action, body).await?;
     let action = identity.sign_encoded(&cluster, request.0, expires_at_ms, action, payload);
-    let id = action_id(&action);
+    hand_in(context, args, request, action).await
+}
+
+async fn hand_in(
+    context: &Context,
+    args: &SubmitArgs,
+    request: RequestId,
+    action: SignedAction,
+) -> Result<Answered<Outcome>, Failure> {
+    let (id, request_id) = (action_id(&action), hex::encode(request.0));
     let message = SubmitRequest {
         action: Some(action),
         wait_for: Stage::from(args.wait).into(),
@@ -238,7 +257,8 @@ pub(crate) async fn submit_as(
     if reply.stage() == Stage::Expired {
         return Err(Failure::Refused(expired()));
     }
-    if let Some(refusal) = reply.receipt.as_ref().and_then(|one| one.refusal.clone()) {
+    if let Some(mut refusal) = reply.receipt.as_ref().and_then(|one| one.refusal.clone()) {
+        texts::decrypt(&context.nodes, &mut refusal).await;
         return Err(Failure::Refused(refusal));
     }
     Ok(Answered {

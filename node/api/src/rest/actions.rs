@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{
     body::Body,
-    extract::{Path, State},
+    extract::{Path, RawQuery, State},
     http::{HeaderMap, StatusCode},
     response::{IntoResponse, Response},
 };
@@ -12,12 +12,15 @@ use dctrl_consensus::crypto::sha256;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::{self, REQUEST_ID_BYTES, signing_bytes},
-    v1::{ActionBody, Refusal, RefusalCode, Stage, SubmitRequest, dctrl_server::Dctrl},
+    v1::{
+        ActionBody, EncryptTextsRequest, Refusal, RefusalCode, Stage, SubmitRequest,
+        dctrl_server::Dctrl,
+    },
 };
 use prost::Message;
-use serde::de::DeserializeOwned;
+use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
-use tonic::Request;
+use tonic::{Request, Status};
 
 use super::{drafts::DRAFT_LIFE, http, json_body, metadata, problem::problem};
 use crate::{refusal::wrong_field, service::Service};
@@ -68,10 +71,12 @@ pub(super) async fn submit(
 }
 
 /// The bytes that a signer of this action signs. The ledger hears nothing of it: whoever
-/// signs should see that the body says what was asked for.
+/// signs should see that the body says what was asked for. With `?encrypt=true`, its personal
+/// texts are encrypted, which takes a token of the signer.
 pub(super) async fn draft(
     State(service): State<Arc<Service>>,
     Path(name): Path<String>,
+    RawQuery(query): RawQuery,
     headers: HeaderMap,
     body: Body,
 ) -> Response {
@@ -79,19 +84,78 @@ pub(super) async fn draft(
         Ok(body) => body,
         Err(answer) => return answer,
     };
-    match drafted(&service, &name, &headers, &body) {
+    let query = query.unwrap_or_default();
+    match drafted(&service, &name, &headers, &body, &query).await {
         Ok(draft) => written(&draft),
         Err(refusal) => http::refused(&refusal),
     }
 }
 
-fn drafted(
+/// Encrypts the personal texts in the body of an action.
+pub(super) async fn encrypt(
+    State(service): State<Arc<Service>>,
+    headers: HeaderMap,
+    body: Body,
+) -> Response {
+    posted(&headers, body, |request| service.encrypt_texts(request)).await
+}
+
+/// Decrypts texts from certified events.
+pub(super) async fn decrypt(
+    State(service): State<Arc<Service>>,
+    headers: HeaderMap,
+    body: Body,
+) -> Response {
+    posted(&headers, body, |request| service.decrypt_texts(request)).await
+}
+
+/// Calls a method whose request is the JSON in `body`.
+async fn posted<
+    Q: DeserializeOwned,
+    A: Serialize,
+    F: Future<Output = Result<tonic::Response<A>, Status>>,
+>(
+    headers: &HeaderMap,
+    body: Body,
+    method: impl FnOnce(Request<Q>) -> F,
+) -> Response {
+    let mut request = match json_body(headers, body).await.map(|body| read(&body)) {
+        Ok(Ok(asked)) => Request::new(asked),
+        Ok(Err(refusal)) => return http::refused(&refusal),
+        Err(answer) => return answer,
+    };
+    *request.metadata_mut() = metadata(headers);
+    match method(request).await {
+        Ok(reply) => written(&json!(reply.get_ref())),
+        Err(status) => problem(&status),
+    }
+}
+
+fn asks_to_encrypt(query: &str) -> Result<bool, Refusal> {
+    let pairs = form_urlencoded::parse(query.as_bytes());
+    let values: Vec<_> = pairs.filter(|(name, _)| name == "encrypt").collect();
+    match values.as_slice() {
+        [] => Some(false),
+        [(_, value)] => value.parse().ok(),
+        _ => None,
+    }
+    .ok_or_else(|| {
+        wrong_field(
+            "request.query",
+            "encrypt",
+            "Give it once, as true or false.",
+        )
+    })
+}
+
+async fn drafted(
     service: &Service,
     name: &str,
     headers: &HeaderMap,
     payload: &[u8],
+    query: &str,
 ) -> Result<Value, Refusal> {
-    let action = action::find(name)?;
+    let (action, encrypts) = (action::find(name)?, asks_to_encrypt(query)?);
     let text = std::str::from_utf8(payload)
         .map_err(|_| wrong_field("action.payload", "payload", "The body is no UTF-8."))?;
     let payload = action.payload_from_json(text)?;
@@ -103,14 +167,31 @@ fn drafted(
         expires_at_ms: expires,
         payload,
     };
-    let encoded = body.encode_to_vec();
-    let asked = [name.as_bytes(), b"\0", &body.payload].concat();
-    let made = json!({
+    let (mut encoded, mut salts) = (body.encode_to_vec(), Vec::new());
+    let mut asked = [name.as_bytes(), b"\0", &body.payload].concat();
+    if encrypts && action.has_personal_texts {
+        let key = service.signer(&metadata(headers)).await?;
+        // So the clear text is not kept, and nobody else gets the draft.
+        asked = sha256(b"dctrl/draft/1\0", &[&key, &asked]).0.to_vec();
+        if let Some(made) = service.drafts().find(&body.request_id, &asked) {
+            return Ok(made);
+        }
+        let request = EncryptTextsRequest {
+            body: encoded,
+            probe: false,
+        };
+        let reply = service.encrypt_for(key, request).await?;
+        (encoded, salts) = (reply.body, reply.salts.iter().map(hex::encode).collect());
+    }
+    let mut made = json!({
         "body": hex::encode(&encoded),
         "sign": hex::encode(signing_bytes(&encoded)),
         "request_id": hex::encode(&body.request_id),
         "expires_at_ms": body.expires_at_ms,
     });
+    if encrypts {
+        made["salts"] = salts.into();
+    }
     service.drafts().keep(&body.request_id, asked, made)
 }
 

@@ -26,6 +26,15 @@ struct Draft {
 }
 
 impl Drafts {
+    /// What was made when the same was `asked` with this request id.
+    pub(super) fn find(&self, id: &[u8], asked: &[u8]) -> Option<Value> {
+        let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let draft = all
+            .get(id)
+            .filter(|one| one.asked == asked && one.at.elapsed() < DRAFT_LIFE)?;
+        Some(draft.made.clone())
+    }
+
     /// What was made when the same was `asked` with this request id, or else `made`.
     ///
     /// # Errors

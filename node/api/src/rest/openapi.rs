@@ -52,6 +52,8 @@ pub fn operations() -> Vec<Operation> {
         ("GET", "/events", summary("Follow")),
         ("GET", "/inbox", summary("Inbox")),
         ("POST", "/actions", summary("Submit")),
+        ("POST", "/texts/encrypt", summary("EncryptTexts")),
+        ("POST", "/texts/decrypt", summary("DecryptTexts")),
     ];
     let others = others.map(|(method, path, summary)| Operation {
         method,
@@ -101,7 +103,13 @@ pub fn document() -> Value {
             json!({"get": events(method, &methods[method], opened)}),
         );
     }
-    paths.insert("/actions".to_owned(), json!({"post": submit()}));
+    for (path, name) in [
+        ("/actions", "Submit"),
+        ("/texts/encrypt", "EncryptTexts"),
+        ("/texts/decrypt", "DecryptTexts"),
+    ] {
+        paths.insert(path.to_owned(), json!({"post": post(name, &methods[name])}));
+    }
     for action in ACTIONS {
         paths.insert(
             format!("/drafts/{}", action.name),
@@ -193,13 +201,14 @@ fn events(name: &str, method: &Method, opened: &str) -> Value {
     })
 }
 
-fn submit() -> Value {
-    let body = json!({"$ref": "#/components/schemas/SubmitRequest"});
+fn post(name: &str, method: &Method) -> Value {
+    let schema = |message: &str| json!({"$ref": format!("#/components/schemas/{message}")});
+    let content = json!({"application/json": {"schema": schema(&method.request)}});
     json!({
-        "operationId": "Submit",
-        "summary": "Hand in a signed action and wait for a stage.",
-        "requestBody": {"required": true, "content": {"application/json": {"schema": body}}},
-        "responses": responses(&json!({"$ref": "#/components/schemas/SubmitReply"}), false),
+        "operationId": name,
+        "summary": method.doc,
+        "requestBody": {"required": true, "content": content},
+        "responses": responses(&schema(&method.reply), false),
     })
 }
 
@@ -212,6 +221,8 @@ fn draft(action: &Description) -> Value {
     });
     let content = json!({"application/json": {"schema": schema, "example": example}});
     let key = "For 15 minutes the same key gives the same draft.";
+    let encrypt =
+        "Encrypt the personal texts. This takes a token of the key that is going to sign.";
     json!({
         "operationId": format!("draft {}", action.name),
         "summary": action.summary,
@@ -219,6 +230,8 @@ fn draft(action: &Description) -> Value {
         "parameters": [{
             "name": "Idempotency-Key", "in": "header", "description": key,
             "schema": {"type": "string", "minLength": 1, "maxLength": 256},
+        }, {
+            "name": "encrypt", "in": "query", "description": encrypt, "schema": {"type": "boolean"},
         }],
         "requestBody": {"required": true, "content": content},
         "responses": responses(&json!({"$ref": "#/components/schemas/Draft"}), false),
@@ -253,6 +266,7 @@ fn drafted() -> Value {
             "sign": {"type": "string", "description": "What the signer's Ed25519 key signs."},
             "request_id": hexadecimal,
             "expires_at_ms": {"type": "integer"},
+            "salts": {"type": "array", "items": hexadecimal, "description": "As in `EncryptTextsReply`."},
         },
     })
 }
@@ -265,7 +279,7 @@ mod tests {
     fn every_read_and_every_action_is_described() {
         let document = document();
         let paths = document["paths"].as_object().unwrap();
-        assert_eq!(paths.len(), READS.len() + ACTIONS.len() + 3);
+        assert_eq!(paths.len(), READS.len() + ACTIONS.len() + 5);
         let text = document.to_string();
         let schemas = document["components"]["schemas"].as_object().unwrap();
         for part in text.split("#/components/schemas/").skip(1) {

@@ -6,12 +6,12 @@ use axum::http::HeaderMap;
 use dctrl_proto::v1::{
     GetActionRequest, GetBalancesRequest, GetBlockRequest, GetCallerRequest, GetClubRequest,
     GetContractRequest, GetDagRequest, GetFacts, GetGenesisRequest, GetInventoryRequest,
-    GetMembershipRequest, GetPayoutRequest, GetPickListRequest, GetPricesRequest,
-    GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest, GetRosterChain,
-    GetStatusRequest, GetTabRequest, GetVendRequest, ListContractsRequest, ListFobsRequest,
-    ListMembershipsRequest, ListMessagesRequest, ListNodesRequest, ListPassagesRequest,
-    ListPresentRequest, ListPromiseListsRequest, ListRequest, ListWebhooksRequest, Refusal,
-    SearchRequest, dctrl_server::Dctrl,
+    GetMembershipRequest, GetPayoutRequest, GetPersonalDataRequest, GetPickListRequest,
+    GetPricesRequest, GetProductRequest, GetPromisesRequest, GetProofRequest, GetReportRequest,
+    GetRosterChain, GetStatusRequest, GetTabRequest, GetVendRequest, ListContractsRequest,
+    ListFobsRequest, ListMembershipsRequest, ListMessagesRequest, ListNodesRequest,
+    ListPassagesRequest, ListPresentRequest, ListPromiseListsRequest, ListRequest,
+    ListWebhooksRequest, Refusal, SearchRequest, dctrl_server::Dctrl,
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -83,6 +83,7 @@ pub(crate) const READS: &[Read] = reads! {
     "/clubs/{site_id}" GetClub GetClubRequest get_club;
     "/clubs/{site_id}/memberships" ListMemberships ListMembershipsRequest list_memberships;
     "/memberships/{member_id}" GetMembership GetMembershipRequest get_membership;
+    "/members/{member_id}/data" GetPersonalData GetPersonalDataRequest get_personal_data;
     "/reports/{kind}" GetReport GetReportRequest get_report;
     "/contracts" ListContracts ListContractsRequest list_contracts;
     "/contracts/{id}" GetContract GetContractRequest get_contract;

@@ -1,4 +1,4 @@
-//! What of a record is searched and shown. Sealed personal data is in none.
+//! What of a record is searched and shown. A member's contact details are in none.
 
 use dctrl_proto::v1::{Contract, MemberId, Promise, PromiseState, Vend, bus_body::Event};
 

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_ledger::{StateRead, circles};
+use dctrl_ledger::circles;
 use dctrl_proto::v1::BusBody;
 use prost::Message;
 use rusqlite::{Connection, OptionalExtension, Result, Row, params};
 
 use super::document::{Document, KINDS, changes_audience};
 use super::words;
+use crate::Decryptor;
 
 /// A record's number begins with its time, so that the newest are found first without looking at
 /// all. So many bits are left for those of one millisecond.
@@ -56,14 +57,14 @@ impl Index {
             .execute_batch("DELETE FROM records; INSERT INTO terms (terms) VALUES ('delete-all');")
     }
 
-    /// Takes in emitted events, with the audiences that `state` gives it.
+    /// Takes in emitted events, with the audiences that the decryptor's state gives them.
     ///
     /// # Errors
     /// If its file cannot be written.
-    pub fn hear(&self, state: &dyn StateRead, bodies: &[BusBody]) -> Result<()> {
+    pub fn hear(&self, decryptor: &Decryptor<'_>, bodies: &[BusBody]) -> Result<()> {
         let transaction = self.0.unchecked_transaction()?;
         for one in bodies {
-            self.file(state, one)?;
+            self.file(decryptor, one)?;
         }
         for what in bodies
             .iter()
@@ -77,18 +78,17 @@ impl Index {
                 .query_map([what], body)?
                 .collect::<Result<Vec<_>>>()?
             {
-                self.file(state, &one)?;
+                self.file(decryptor, &one)?;
             }
         }
         transaction.commit()
     }
 
-    fn file(&self, state: &dyn StateRead, bus_body: &BusBody) -> Result<()> {
-        let Some((event, document)) = bus_body
-            .event
-            .as_ref()
-            .and_then(|event| Some((event, Document::of(event)?)))
-        else {
+    fn file(&self, decryptor: &Decryptor<'_>, bus_body: &BusBody) -> Result<()> {
+        let mut readable = bus_body.clone();
+        decryptor.readable(&mut readable);
+        let document = readable.event.as_ref().and_then(Document::of);
+        let Some((event, document)) = bus_body.event.as_ref().zip(document) else {
             return Ok(());
         };
         let name = format!("{} {}", bus_body.topic, document.id);
@@ -136,7 +136,7 @@ impl Index {
             .chain(words::of(&document.text))
             .map(|(_, word)| word)
             .collect();
-        let circles = circles::of_record(state, &bus_body.topic, event);
+        let circles = circles::of_record(decryptor.state, &bus_body.topic, event);
         let terms: Vec<String> = circles
             .iter()
             .flat_map(|circle| all.iter().map(|word| term(circle, document.kind, word)))
@@ -148,12 +148,14 @@ impl Index {
     }
 
     /// The newest records of a kind and of these circles in which each word begins one.
+    /// Only those that `keep` accepts count, so that the number says nothing about the others.
     pub(super) fn find(
         &self,
         circles: &[String],
         kind: &str,
         words: &[String],
         most: usize,
+        mut keep: impl FnMut(&mut BusBody) -> bool,
     ) -> Result<Vec<BusBody>> {
         let in_any = |word: &String| {
             let terms: Vec<String> = circles
@@ -164,10 +166,12 @@ impl Index {
         };
         let question = words.iter().map(in_any).collect::<Vec<_>>().join(" AND ");
         let mut found = self.0.prepare_cached(
-            "SELECT body FROM records WHERE number IN
-                (SELECT rowid FROM terms WHERE terms MATCH ?1 ORDER BY rowid DESC LIMIT ?2)
-             ORDER BY number DESC",
+            "SELECT body FROM terms CROSS JOIN records ON number = terms.rowid
+             WHERE terms MATCH ?1 ORDER BY terms.rowid DESC",
         )?;
-        found.query_map(params![question, most], body)?.collect()
+        let kept = found
+            .query_map([question], body)?
+            .filter_map(|row| row.map(|mut one| keep(&mut one).then_some(one)).transpose());
+        kept.take(most).collect()
     }
 }

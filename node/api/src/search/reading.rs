@@ -8,7 +8,7 @@ use dctrl_store::{Snapshot, StoreError};
 use prost::Message;
 
 use super::{document::TOPICS, index::Index};
-use crate::read::ReadError;
+use crate::{Decryptor, read::ReadError};
 
 const STEP: usize = 500;
 
@@ -28,6 +28,7 @@ impl Reading {
         &mut self,
         index: &Index,
         snapshot: &Snapshot<'_>,
+        decryptor: &Decryptor<'_>,
         until: Instant,
     ) -> Result<bool, ReadError> {
         let topics = TOPICS.map(str::to_owned);
@@ -41,7 +42,7 @@ impl Reading {
             };
             if let Some(cursor) = &self.cursor {
                 let page = records::page(snapshot, &Reader::Officer, &topics, cursor, STEP)?;
-                index.hear(snapshot, &page.events)?;
+                index.hear(decryptor, &page.events)?;
                 self.cursor = Some(page.next).filter(|next| !next.is_empty());
                 continue;
             }
@@ -57,7 +58,7 @@ impl Reading {
                 .iter()
                 .map(|frame| BusBody::decode(frame.body.as_slice()));
             let bodies = bodies.collect::<Result<Vec<_>, _>>()?;
-            index.hear(snapshot, &bodies)?;
+            index.hear(decryptor, &bodies)?;
             let last = bodies
                 .last()
                 .map_or(position, |body| (body.height, body.sub_index));

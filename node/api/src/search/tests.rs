@@ -13,6 +13,10 @@ use serde_json::{Value, json};
 
 use super::*;
 
+fn without_keys(state: &MemoryState) -> Decryptor<'_> {
+    Decryptor::new(state, None, Viewer::default())
+}
+
 const START_MS: u64 = 1_800_000_000_000;
 const PEOPLE: [&str; 4] = ["olga", "alice", "stefan", "otto"];
 
@@ -57,7 +61,7 @@ impl World {
         state.apply(&dctrl_ledger::genesis(&genesis).unwrap().changes);
         index
             .hear(
-                &state,
+                &without_keys(&state),
                 &records::page(&state, &Reader::Officer, &[], &[], 0)
                     .unwrap()
                     .events,
@@ -112,7 +116,9 @@ impl World {
 
     fn does(&mut self, who: &str, name: &str, payload: Value) -> String {
         let (subject, emitted) = self.apply_unindexed(who, name, payload);
-        self.index.hear(&self.state, &emitted).unwrap();
+        self.index
+            .hear(&without_keys(&self.state), &emitted)
+            .unwrap();
         subject
     }
 
@@ -162,7 +168,7 @@ impl World {
         };
         find(
             &self.index,
-            &self.state,
+            &without_keys(&self.state),
             &self.reader(who),
             &|_| true,
             &asked,
@@ -203,7 +209,13 @@ impl World {
                     .unwrap();
                 let found = self
                     .index
-                    .find(&circles, document.kind, &words::asked(&document.title), 9)
+                    .find(
+                        &circles,
+                        document.kind,
+                        &words::asked(&document.title),
+                        9,
+                        |_| true,
+                    )
                     .unwrap();
                 let is_found = found.iter().any(|one| one.event == body.event);
                 assert_eq!(

@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use dctrl_auth::{Identity, fresh_request_id};
+use dctrl_host::clock::now_ms;
+use dctrl_proto::{action::Payload, status::from_status, v1::Refusal};
 use dctrl_proto::{
     action::{ACTION_BYTES_MAX, action_id},
     v1::{ActionBody, GetActionRequest, SignedAction, Stage, SubmitReply, SubmitRequest},
@@ -10,12 +13,43 @@ use prost::Message;
 use tonic::{Response, Status};
 
 use super::{Answer, Service};
+use crate::node_client::unavailable;
 use crate::{acknowledge::Question, refusal, stage};
 
 /// The rule that refuses an action behind its expiry.
 const EXPIRED: &str = "action.expired";
 
+/// How long an action of the node itself may wait for its order.
+const EXPIRY_MS: u64 = 60_000;
+
 impl Service {
+    /// Signs an action, submits it and waits until it is ordered.
+    pub(crate) async fn act(
+        &self,
+        signer: &Identity,
+        payload: &impl Payload,
+    ) -> Result<(), Refusal> {
+        let action = signer.sign_action(
+            self.cluster(),
+            fresh_request_id(),
+            now_ms() + EXPIRY_MS,
+            payload,
+        );
+        let request = SubmitRequest {
+            action: Some(action),
+            wait_for: Stage::Ordered.into(),
+            ..SubmitRequest::default()
+        };
+        let reply = self.hand_in(request).await.map_err(|status| {
+            from_status(&status).unwrap_or_else(|| unavailable(status.message()))
+        })?;
+        let receipt = reply
+            .into_inner()
+            .receipt
+            .ok_or_else(|| unavailable("It was not ordered in time."))?;
+        receipt.refusal.map_or(Ok(()), Err)
+    }
+
     pub(super) async fn hand_in(&self, request: SubmitRequest) -> Answer<SubmitReply> {
         let wanted = stage::wanted(request.wait_for)?;
         let timeout = stage::timeout(request.timeout_ms)?;

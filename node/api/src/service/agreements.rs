@@ -1,11 +1,11 @@
-//! Contracts with their masks, and search.
+//! Contracts with their masks, tasks, and search.
 
 use std::sync::Arc;
 
 use dctrl_ledger::query;
 use dctrl_proto::v1::{
-    ContractList, ContractReply, GetContractRequest, ListContractsRequest, SearchReply,
-    SearchRequest,
+    ContractList, ContractReply, GetContractRequest, GetPromisesRequest, ListContractsRequest,
+    PromiseChanges, SearchReply, SearchRequest,
 };
 use tonic::Request;
 
@@ -17,11 +17,15 @@ impl Service {
         &self,
         request: Request<GetContractRequest>,
     ) -> Answer<ContractReply> {
-        self.query("contract", request, |state, reader, asked| {
+        let (asker, asked) = (self.asker_for("contract", &request)?, request.into_inner());
+        self.read_texts(asker, move |state, reader, decryptor| {
             let mask = Mask::new("Contract", &asked.fields)?;
-            let mut reply = query::contract(state, reader, asked)?;
+            let mut reply = query::contract(state, reader, &asked)?;
             reply.contract.iter_mut().for_each(|one| mask.apply(one));
             reply.versions.retain(|_| mask.is_whole());
+            for version in &mut reply.versions {
+                decryptor.contract_version(&asked.id, version);
+            }
             Ok(reply)
         })
         .await
@@ -40,24 +44,55 @@ impl Service {
         .await
     }
 
+    pub(super) async fn tasks(
+        &self,
+        request: Request<GetPromisesRequest>,
+    ) -> Answer<PromiseChanges> {
+        let mut reply = self
+            .query("promise.*", request, query::task_changes)
+            .await?;
+        // The ledger could only sort their ciphertexts.
+        for fields in reply
+            .get_mut()
+            .promises
+            .iter_mut()
+            .flat_map(|task| &mut task.fields)
+        {
+            fields.tags.sort();
+            fields.tags.dedup();
+        }
+        Ok(reply)
+    }
+
     /// One at a time, and for those whom the federation knows: strangers cannot keep it busy.
     pub(super) async fn found(&self, request: Request<SearchRequest>) -> Answer<SearchReply> {
         let asker = self.asker(&request)?;
-        self.read_for(asker.clone(), |_, reader| {
-            Ok(dctrl_ledger::audience::require_known(reader)?)
-        })
-        .await?;
+        let (gateway, shown) = (self.gateway.clone(), asker.clone());
+        let elsewhere = self.read_for(asker.clone(), move |snapshot, reader| {
+            dctrl_ledger::audience::require_known(reader)?;
+            let club = query::own_club(snapshot, &shown.caller(snapshot).unwrap_or_default());
+            Ok(super::texts::custodians_elsewhere(
+                snapshot, &gateway, &club,
+            ))
+        });
+        let is_whole = elsewhere.await?.into_inner().is_empty();
         let _waiter = self.waiter()?;
         let mut finder = Arc::clone(&self.finder).lock_owned().await;
-        self.read_for(asker.clone(), move |snapshot, reader| {
+        let keyring = self.gateway.keyring();
+        let found = self.read_texts(asker.clone(), move |snapshot, reader, decryptor| {
             Finder::answer(
                 &mut finder,
-                snapshot,
-                reader,
+                (snapshot, keyring),
+                (reader, decryptor),
                 &|topic| asker.reads(topic),
                 request.get_ref(),
             )
+        });
+        let found = found.await?;
+        Ok(if is_whole {
+            found
+        } else {
+            super::reading::incomplete(found)
         })
-        .await
     }
 }

@@ -32,7 +32,7 @@ impl Service {
         request: Request<GetMembershipRequest>,
     ) -> Answer<MembershipReply> {
         let (asker, wish) = self.asker_with(request.get_ref().details, &request)?;
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_texts(asker, move |snapshot, reader, _| {
             let mut reply = query::membership(snapshot, reader, &request.get_ref().member_id)?;
             wish.map_or(Ok(()), |wish| {
                 wish.grant(snapshot, reply.view.as_mut_slice())
@@ -47,7 +47,7 @@ impl Service {
         request: Request<ListMembershipsRequest>,
     ) -> Answer<MembershipList> {
         let (asker, wish) = self.asker_with(request.get_ref().details, &request)?;
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_texts(asker, move |snapshot, reader, _| {
             let mut list = query::memberships(snapshot, reader, request.get_ref())?;
             wish.map_or(Ok(()), |wish| wish.grant(snapshot, &mut list.views))?;
             Ok(list)
@@ -61,14 +61,14 @@ impl Service {
             self.asker_for(EVERYTHING, &request)?,
             request.get_ref().site_id.clone(),
         );
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_for(asker.clone(), move |snapshot, reader| {
             Ok(query::require_site_reader(snapshot, reader, &site_id)?)
         })
         .await?;
         let turn = Arc::clone(&self.reports).acquire_owned().await;
-        self.read(move |snapshot| {
+        self.read_texts(asker, move |_, _, decryptor| {
             let _turn = turn;
-            Ok(query::report(snapshot, request.into_inner())?)
+            Ok(decryptor.report(request.into_inner())?)
         })
         .await
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{query, records};
-use dctrl_proto::v1::{Guest, MachineView, MemberId, SiteId, bus_body::Event};
+use dctrl_proto::v1::{BusBody, Guest, MachineView, MemberId, SiteId, bus_body::Event};
 use tonic::Request;
 
 use super::{Answer, Service};
@@ -21,10 +21,16 @@ impl Service {
     ) -> Answer<Vec<Event>> {
         let asker = self.asker_for(topic, &ids)?;
         let ids = ids.into_inner();
-        self.read_for(asker, move |snapshot, reader| {
-            Ok(records::with_ids(snapshot, reader, topic, &ids))
-        })
-        .await
+        let bodies = self.read_texts(asker, move |snapshot, reader, _| {
+            let events = records::with_ids(snapshot, reader, topic, &ids).into_iter();
+            Ok(Vec::from_iter(events.map(|event| BusBody {
+                event: Some(event),
+                ..BusBody::default()
+            })))
+        });
+        Ok(bodies
+            .await?
+            .map(|bodies| bodies.into_iter().filter_map(|body| body.event).collect()))
     }
 
     /// The machines at these sites that the caller may know of: [`query::machines_at`].

@@ -1,12 +1,15 @@
 //! How a method reads: for whom, and which page.
 
 use dctrl_ledger::audience::{self, Reader};
+use dctrl_proto::text::{ELSEWHERE_HEADER, Texts};
 use dctrl_proto::v1::{ListRequest, Refusal};
 use dctrl_store::Snapshot;
+use tonic::metadata::MetadataValue;
 use tonic::{Request, Response, Status};
 
 use super::{Answer, Service};
 use crate::{
+    Decryptor,
     asker::Asker,
     page::Page,
     read::{ReadError, read},
@@ -48,22 +51,46 @@ impl Service {
             .await
     }
 
+    /// The same, and decrypts the personal texts that are left in the answer.
+    pub(super) async fn read_texts<T: Texts + Send + 'static>(
+        &self,
+        asker: Asker,
+        answer: impl FnOnce(&Snapshot<'_>, &Reader, &Decryptor<'_>) -> Result<T, ReadError>
+        + Send
+        + 'static,
+    ) -> Answer<T> {
+        let gateway = self.gateway.clone();
+        let read = self.read_for(asker.clone(), move |snapshot, reader| {
+            let decryptor = asker.decryptor(snapshot, &gateway);
+            let mut reply = answer(snapshot, reader, &decryptor)?;
+            decryptor.all(&mut reply);
+            Ok((reply, decryptor.missing_keys().is_empty()))
+        });
+        let (reply, is_whole) = read.await?.into_inner();
+        let response = Response::new(reply);
+        Ok(if is_whole {
+            response
+        } else {
+            incomplete(response)
+        })
+    }
+
     /// A question that the ledger answers by itself.
-    pub(super) async fn query<R: Send + 'static, T: Send + 'static>(
+    pub(super) async fn query<R: Send + 'static, T: Texts + Send + 'static>(
         &self,
         topics: &str,
         request: Request<R>,
         answer: fn(&dyn dctrl_ledger::StateRead, &Reader, &R) -> Result<T, Refusal>,
     ) -> Answer<T> {
         let asker = self.asker_for(topics, &request)?;
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_texts(asker, move |snapshot, reader, _| {
             Ok(answer(snapshot, reader, request.get_ref())?)
         })
         .await
     }
 
     /// A list of which each reader sees a part.
-    pub(super) async fn list_people<T: Send + 'static>(
+    pub(super) async fn list_people<T: Texts + Send + 'static>(
         &self,
         topics: &str,
         request: Request<ListRequest>,
@@ -71,7 +98,7 @@ impl Service {
     ) -> Answer<T> {
         let asker = self.asker_for(topics, &request)?;
         let page = Page::new(request.into_inner())?;
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_texts(asker, move |snapshot, reader, _| {
             audience::require_known(reader)?;
             list(snapshot, reader, &page)
         })
@@ -79,7 +106,7 @@ impl Service {
     }
 
     /// A list for officers.
-    pub(super) async fn list_books<T: Send + 'static>(
+    pub(super) async fn list_books<T: Texts + Send + 'static>(
         &self,
         topics: &str,
         request: Request<ListRequest>,
@@ -87,7 +114,7 @@ impl Service {
     ) -> Answer<T> {
         let asker = self.asker_for(topics, &request)?;
         let page = Page::new(request.into_inner())?;
-        self.read_for(asker, move |snapshot, reader| {
+        self.read_texts(asker, move |snapshot, reader, _| {
             audience::require_officer(reader)?;
             list(snapshot, &page)
         })
@@ -102,4 +129,11 @@ impl Service {
         let page = Page::new(request.into_inner())?;
         self.read(move |snapshot| list(snapshot, &page)).await
     }
+}
+
+/// Tells the client that a data custodian has a better answer.
+pub(super) fn incomplete<T>(mut response: Response<T>) -> Response<T> {
+    let metadata = response.metadata_mut();
+    metadata.insert(ELSEWHERE_HEADER, MetadataValue::from_static("1"));
+    response
 }

@@ -7,11 +7,11 @@ use dctrl_ledger::{
 };
 use dctrl_proto::{
     site::{Permission, permits},
-    v1::{CallerReply, Refusal, SiteId},
+    v1::{CallerReply, GetCallerRequest, Refusal, SiteId},
 };
-use tonic::metadata::MetadataMap;
+use tonic::{Request, metadata::MetadataMap};
 
-use super::Service;
+use super::{Answer, Service, texts::custodians_elsewhere};
 use crate::{asker::Asker, read::read, refusal};
 
 /// Somebody, with the rights that they had when they were looked up.
@@ -59,6 +59,24 @@ impl Who {
 }
 
 impl Service {
+    /// Even if everybody may read: that makes nobody somebody.
+    pub(super) async fn caller(&self, request: Request<GetCallerRequest>) -> Answer<CallerReply> {
+        let asker = Asker::of(
+            request.metadata(),
+            &self.gateway,
+            &request.get_ref().audience,
+        );
+        let asker = asker.map_err(|refused| refusal::status(&refused))?;
+        let gateway = self.gateway.clone();
+        self.read_texts(asker.clone(), move |snapshot, _, _| {
+            let mut caller = asker.caller(snapshot)?;
+            let club = query::own_club(snapshot, &caller);
+            caller.custodians_elsewhere = custodians_elsewhere(snapshot, &gateway, &club);
+            Ok(caller)
+        })
+        .await
+    }
+
     /// By a token for `audience` that reads these topics, even if everybody may read.
     ///
     /// # Errors

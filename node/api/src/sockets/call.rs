@@ -64,6 +64,18 @@ impl Open {
                     .await?;
                 Ok(Some(body.reply(reply.get_ref())))
             }
+            "EncryptTexts" => {
+                let reply = service
+                    .encrypt_texts(self.request(body.read("EncryptTextsRequest"))?)
+                    .await?;
+                Ok(Some(body.reply(reply.get_ref())))
+            }
+            "DecryptTexts" => {
+                let reply = service
+                    .decrypt_texts(self.request(body.read("DecryptTextsRequest"))?)
+                    .await?;
+                Ok(Some(body.reply(reply.get_ref())))
+            }
             "Follow" => {
                 let _ticket = service.streams().enter(self.client.0).ok_or_else(|| {
                     refusal::exhausted(

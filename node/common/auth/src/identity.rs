@@ -4,6 +4,7 @@ use std::fmt;
 use std::path::Path;
 
 use dctrl_proto::action::{self, Description, Payload, REQUEST_ID_BYTES};
+use dctrl_proto::fob::Tap;
 use dctrl_proto::v1::SignedAction;
 use prost::Message;
 use ring::signature::{Ed25519KeyPair, KeyPair};
@@ -47,7 +48,7 @@ impl Identity {
         let mut curve_secret = Zeroizing::new([0; KEY_BYTES]);
         getrandom::fill(seed.as_mut()).map_err(IdentityError::Randomness)?;
         getrandom::fill(curve_secret.as_mut()).map_err(IdentityError::Randomness)?;
-        Self::from_secrets(Secrets { seed, curve_secret })
+        Self::from_secrets(Secrets::new(seed, curve_secret))
     }
 
     /// The identity with these secrets.
@@ -74,10 +75,7 @@ impl Identity {
     /// As [`random`].
     #[must_use]
     pub fn from_seed(seed: &[u8; KEY_BYTES]) -> Self {
-        let secrets = Secrets {
-            seed: Zeroizing::new(*seed),
-            curve_secret: Zeroizing::new(random()),
-        };
+        let secrets = Secrets::new(Zeroizing::new(*seed), Zeroizing::new(random()));
         Self::from_secrets(secrets).expect("any 32 bytes are a seed")
     }
 
@@ -110,6 +108,37 @@ impl Identity {
     #[must_use]
     pub fn seed(&self) -> [u8; KEY_BYTES] {
         *self.secrets.seed
+    }
+
+    /// As a site's fob key: what a reader knows of the fob with this number.
+    #[must_use]
+    pub fn fob(&self, number: u128) -> Tap {
+        let first = self
+            .secrets
+            .former_seeds
+            .first()
+            .unwrap_or(&self.secrets.seed);
+        let later = self
+            .secrets
+            .former_seeds
+            .iter()
+            .chain([&self.secrets.seed])
+            .skip(1);
+        later.fold(Tap::new(first, number), |tap, seed| {
+            Tap::rekeyed(seed, &tap.id())
+        })
+    }
+
+    /// Makes this fob key the successor of another one, so that it knows the same fobs by new ids.
+    #[must_use]
+    pub fn replacing(mut self, former: &Self) -> Self {
+        let seeds = former
+            .secrets
+            .former_seeds
+            .iter()
+            .chain([&former.secrets.seed]);
+        self.secrets.former_seeds = seeds.cloned().collect();
+        self
     }
 
     /// The CurveZMQ public key.
@@ -211,10 +240,10 @@ mod tests {
     use super::*;
 
     fn known() -> Identity {
-        Identity::from_secrets(Secrets {
-            seed: Zeroizing::new([7; 32]),
-            curve_secret: Zeroizing::new([9; 32]),
-        })
+        Identity::from_secrets(Secrets::new(
+            Zeroizing::new([7; 32]),
+            Zeroizing::new([9; 32]),
+        ))
         .unwrap()
     }
 

@@ -28,6 +28,20 @@ pub struct Secrets {
     pub seed: Zeroizing<[u8; 32]>,
     /// CurveZMQ (X25519) secret key.
     pub curve_secret: Zeroizing<[u8; 32]>,
+    /// Only in a fob key that has replaced others: their seeds, the oldest first.
+    pub former_seeds: Vec<Zeroizing<[u8; 32]>>,
+}
+
+impl Secrets {
+    /// Secrets that replace no others.
+    #[must_use]
+    pub fn new(seed: Zeroizing<[u8; 32]>, curve_secret: Zeroizing<[u8; 32]>) -> Self {
+        Self {
+            seed,
+            curve_secret,
+            former_seeds: Vec::new(),
+        }
+    }
 }
 
 impl fmt::Debug for Secrets {
@@ -102,12 +116,15 @@ struct Stored {
     kind: String,
     seed: String,
     curve_secret: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    former_seeds: Vec<String>,
 }
 
 impl Drop for Stored {
     fn drop(&mut self) {
         self.seed.zeroize();
         self.curve_secret.zeroize();
+        self.former_seeds.zeroize();
     }
 }
 
@@ -148,6 +165,11 @@ pub fn read(path: &Path) -> Result<Secrets, KeyFileError> {
     Ok(Secrets {
         seed: secret(path, "seed", &stored.seed)?,
         curve_secret: secret(path, "curve_secret", &stored.curve_secret)?,
+        former_seeds: stored
+            .former_seeds
+            .iter()
+            .map(|text| secret(path, "former_seeds", text))
+            .collect::<Result<_, _>>()?,
     })
 }
 
@@ -205,6 +227,11 @@ fn write_draft(draft: &Path, secrets: &Secrets) -> io::Result<()> {
         kind: KIND.to_owned(),
         seed: hex::encode(*secrets.seed),
         curve_secret: hex::encode(*secrets.curve_secret),
+        former_seeds: secrets
+            .former_seeds
+            .iter()
+            .map(|seed| hex::encode(**seed))
+            .collect(),
     };
     let mut text = Zeroizing::new(serde_json::to_vec(&stored)?);
     text.push(b'\n');

@@ -21,6 +21,7 @@ pub mod proxy;
 pub mod scopes;
 pub mod sealed;
 pub mod seen;
+pub mod text_cipher;
 pub mod token;
 pub mod webhook;
 

@@ -228,7 +228,8 @@ const unsure = new Map();
  * @param {string} key with the same one it is the same action
  */
 export async function signed(name, body, key) {
-  const draft = await post(`/api/v1/drafts/${name}`, body, { "idempotency-key": key });
+  const at = `/api/v1/drafts/${name}?encrypt=true`;
+  const draft = await post(at, body, { "idempotency-key": key });
   const pair = await own();
   const signature = hex(await sign(pair, unhex(draft.sign)));
   return { body: draft.body, key: await publicKey(pair), signature };

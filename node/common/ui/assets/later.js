@@ -137,7 +137,9 @@ async function send() {
       await hand(entry.action);
       store(entry.id, undefined);
     } catch (error) {
-      if (!(error instanceof Refused) || /^((http|token|submit|node)\.|$)/.test(error.rule)) {
+      if (
+        !(error instanceof Refused) || /^((http|token|submit|node)\.|text\.key|$)/.test(error.rule)
+      ) {
         throw error;
       }
       // What has expired is signed anew. If it was ordered after all, its id is taken by then.

@@ -33,15 +33,15 @@ pub struct Fobs {
 }
 
 impl Fobs {
-    /// Reads the fob numbers of current members, and turns them into ids with the federation's fob
-    /// `key`. An invalid number becomes a fault of its row.
+    /// Reads the fob numbers of current members, and turns them into ids as a reader does:
+    /// with `tap`. An invalid number becomes a fault of its row.
     ///
     /// # Errors
     /// The numbers seem to be hexadecimal, but `digits` says that they are not.
     pub fn read(
         rows: &mut [Row],
         site_id: &SiteId,
-        key: &[u8; 32],
+        tap: impl Fn(u128) -> Tap,
         digits: Digits,
         today: Day,
     ) -> Result<Self, LooksHexadecimal> {
@@ -63,7 +63,7 @@ impl Fobs {
                         .by_line
                         .entry(row.line)
                         .or_default()
-                        .push_back(Tap::new(key, number).id()),
+                        .push_back(tap(number).id()),
                     Err(_)
                         if text.contains(char::is_alphabetic)
                             && parse::fob(text, Digits::Hex).is_ok() =>

@@ -21,7 +21,7 @@ fn read(cell: &str) -> Result<Fobs, LooksHexadecimal> {
     Fobs::read(
         &mut rows,
         &"lab".into(),
-        &KEY,
+        |number| Tap::new(&KEY, number),
         Digits::Listed,
         Day::default(),
     )

@@ -9,6 +9,7 @@ mod actions {
 }
 pub(crate) mod contracted;
 pub(crate) mod email;
+pub(crate) mod personal;
 pub(crate) mod query;
 mod records;
 pub(crate) mod release;
@@ -58,6 +59,8 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     records: &[records::CLUBS, records::MEMBERSHIPS],
     migrations: &[&release::BANNED_OFFICERS],
+    personal: personal::TABLES,
+    member_erased: personal::member_erased,
     blocks_site_removal: &[SiteBlocker::any(
         0,
         "the records of its club",

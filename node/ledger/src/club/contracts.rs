@@ -19,6 +19,7 @@ mod rent;
 mod review;
 pub(crate) mod splits;
 mod terms;
+pub(crate) mod texts;
 pub(crate) mod verify;
 
 use dctrl_proto::v1::bus_body::Event;
@@ -51,6 +52,8 @@ pub(crate) static FEATURE: Feature = Feature {
     deadlines: &[&review::REVIEWS],
     conclude: decided::adopt,
     derived: &[Derived::Index(&LIVE)],
+    personal: texts::TABLES,
+    blocks_erasure: texts::blocks_erasure,
     blocks_member_leaving: require_unbound,
     machine_move_parties: reach::move_parties,
     blocks_site_removal: &[SiteBlocker::any(3, "contracts", exist_at)],
@@ -100,7 +103,7 @@ fn record(contract: Contract) -> RecordEvent {
     RecordEvent::new("contract", Event::Contract(contract))
 }
 
-fn find(state: &dyn StateRead, id: &str) -> Option<Contract> {
+pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Contract> {
     tables::read(state, &keys::contract(id))
 }
 

@@ -7,6 +7,7 @@ mod actions {
 }
 pub(crate) mod access_log;
 mod lists;
+mod retention;
 mod reviews;
 
 use dctrl_proto::site::is_admin_role;
@@ -29,6 +30,7 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "doors",
     tables: &[
         &[machine_records::DOORS, access_log::LOG.table],
+        retention::TABLES,
         lists::TABLES,
         reviews::TABLES,
     ],
@@ -42,7 +44,10 @@ pub(crate) static FEATURE: Feature = Feature {
         &reviews::FOBS,
         &reviews::DOORS,
         &lists::QUEUE,
+        &retention::EXPIRIES,
     ],
+    migrations: &[&retention::OLD_ENTRIES, &retention::OLD_LAST_USES],
+    personal: &[retention::PERSONAL],
     conclude: lists::conclude,
     audit: lists::audit,
     access_reported: access_log::reported,
@@ -109,7 +114,8 @@ impl Entrance {
         match self.for_member(state, &fob.member_id) {
             _ if fob.revoked => Verdict::Revoked,
             Verdict::Open
-                if !fob.confirmed && !fobs::is_at_home(state, &fob, &self.machine.site) =>
+                if (!fob.confirmed || fob.is_local)
+                    && !fobs::is_at_home(state, &fob, &self.machine.site) =>
             {
                 Verdict::Unconfirmed
             }

@@ -2,18 +2,24 @@
 
 mod actions {
     pub(super) mod add;
+    pub(super) mod allow;
     pub(super) mod pay;
+    pub(super) mod rekey;
     pub(super) mod revoke;
     pub(super) mod set;
 }
 pub(crate) mod keys;
 pub(crate) mod query;
 
-use dctrl_proto::v1::{Fob, FobAdd, FobPay, FobRevoke, FobSet, MemberId, Refusal, SiteId};
+use dctrl_proto::v1::{
+    Fob, FobAdd, FobAllow, FobPay, FobRekey, FobRevoke, FobSet, MemberId, Refusal, SiteId,
+};
+use prost::Message;
 
 use crate::StateRead;
-use crate::core::feature::Feature;
-use crate::core::refuse::{ensure, not_found, precond};
+use crate::core::feature::{Feature, Reaches};
+use crate::core::personal::{PersonalTable, TextUse};
+use crate::core::refuse::{ensure, exhausted, not_found, precond};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -25,15 +31,32 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[keys::TABLES],
     actions: &[
         action::<FobAdd>(),
+        action::<FobAllow>(),
         action::<FobPay>(),
+        action::<FobRekey>(),
         action::<FobRevoke>(),
         action::<FobSet>(),
     ],
+    personal: &[PersonalTable::of_texts(
+        keys::FOBS,
+        |_, key, value, visit| {
+            let mut fob: Fob = tables::decode(key, value);
+            visit(
+                &TextUse::for_staff(&fob.site_id, &fob.member_id),
+                &mut fob.label,
+            );
+            fob.encode_to_vec()
+        },
+    )],
+    member_erased,
     ..Feature::NONE
 };
 
 /// A door's list of so many fits into one frame.
 pub(crate) const FOBS_MAX: u64 = 15_000;
+
+/// From one site, with those that are revoked, of which the oldest makes room.
+const PER_MEMBER_MAX: usize = 8;
 
 /// Only those that are not blocked count.
 static QUOTA: Quota = Quota {
@@ -72,4 +95,74 @@ pub(crate) fn of(state: &dyn StateRead, member_id: &MemberId) -> Vec<Fob> {
 
 pub(crate) fn save(scope: &mut Scope<'_>, fob: &Fob) {
     scope.put(keys::fob(&fob.id), fob);
+}
+
+fn count(state: &dyn StateRead) -> u64 {
+    tables::read(state, keys::COUNT).unwrap_or_default()
+}
+
+fn indexes(fob: &Fob) -> [Vec<u8>; 2] {
+    [
+        keys::of_member(&fob.member_id, &fob.id),
+        keys::of_site(&fob.site_id, &fob.id),
+    ]
+}
+
+/// The blocked fob that has to go so that a member can get the one with this id from a site.
+fn make_room(
+    state: &dyn StateRead,
+    member_id: &MemberId,
+    site_id: &SiteId,
+    id: &[u8],
+) -> Result<Option<Fob>, Refusal> {
+    let mut theirs = of(state, member_id);
+    theirs.retain(|one| one.id != id && one.site_id == site_id);
+    if theirs.len() < PER_MEMBER_MAX {
+        return Ok(None);
+    }
+    let oldest = theirs
+        .into_iter()
+        .filter(|one| one.revoked)
+        .min_by_key(|one| one.added_ms);
+    oldest.map(Some).ok_or_else(|| {
+        exhausted(
+            "fob.count",
+            format!("A member has {PER_MEMBER_MAX} fobs of a site at most."),
+        )
+    })
+}
+
+fn insert(scope: &mut Scope<'_>, fob: &Fob) {
+    scope.put(keys::COUNT.to_vec(), &(count(scope) + 1));
+    for key in indexes(fob) {
+        scope.put_bytes(key, &fob.id);
+    }
+    save(scope, fob);
+}
+
+fn remove(scope: &mut Scope<'_>, fob: &Fob) {
+    scope.put(keys::COUNT.to_vec(), &(count(scope) - 1));
+    let own = [keys::fob, keys::pin, keys::spent].map(|key| key(&fob.id));
+    for key in own.into_iter().chain(indexes(fob)) {
+        scope.delete(key);
+    }
+    QUOTA.release(scope, &hex::encode(&fob.id));
+}
+
+/// The same fob as other sites know it, after `fob.allow`.
+fn elsewhere(state: &dyn StateRead, fob: &Fob) -> Vec<Fob> {
+    let mut all = of(state, &fob.member_id);
+    all.retain(|one| one.origin == fob.id);
+    all
+}
+
+fn member_erased(scope: &mut Scope<'_>, member_id: &MemberId, reaches: &Reaches<'_>) {
+    let mut gone = of(scope, member_id);
+    gone.retain(|fob| reaches(scope, &fob.site_id));
+    let origins: Vec<Vec<u8>> = gone.into_iter().map(|fob| fob.id).collect();
+    for fob in of(scope, member_id) {
+        if origins.contains(&fob.id) || origins.contains(&fob.origin) {
+            remove(scope, &fob);
+        }
+    }
 }

@@ -36,6 +36,7 @@ pub(crate) static FEATURE: Feature = Feature {
     name: "reports",
     tables: &[log::TABLES, &[MONTHS, MONTH_TIMES, UNSENT]],
     deadlines: &[&MONTH_ENDS],
+    personal: &[log::PERSONAL],
     conclude: log::conclude,
     condition_changed: log::cash,
     ..Feature::NONE

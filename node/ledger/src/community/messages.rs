@@ -11,7 +11,10 @@ pub(crate) mod query;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{MessageEdit, MessagePost, Refusal, Sats, SiteId, SiteMessage};
+use dctrl_proto::v1::{
+    MemberId, MessageEdit, MessagePost, Refusal, Sats, SiteId, SiteMessage, TextReaders,
+};
+use prost::Message;
 
 use crate::StateRead;
 use crate::core::audience::{Among, Audience, Circle, Whose};
@@ -19,13 +22,15 @@ use crate::core::caller::Caller;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
+use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, invalid};
 use crate::core::registry::action;
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::core::{ids, tables};
-use crate::identity::sites::rights;
+use crate::identity::sites::{groups, rights};
+use crate::identity::visibility;
 
 const MESSAGES: &[u8] = b"message/";
 const WRITERS: &[u8] = b"message-count/";
@@ -51,6 +56,7 @@ pub(crate) static FEATURE: Feature = Feature {
         table: MESSAGES,
         record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
+    personal: &[PersonalTable::of_texts(MESSAGES, texts)],
     blocks_site_removal: &[SiteBlocker::any(8, "messages", |state, id| {
         newest(state, id).is_some()
     })],
@@ -76,6 +82,48 @@ fn readers(message: &SiteMessage) -> Circle {
         among: Some(among),
         ..Circle::default()
     }
+}
+
+/// For the text of a message that exists.
+pub(crate) fn usage(site_id: &SiteId, author_id: &MemberId, message_ms: u64) -> TextUse {
+    TextUse::at_site(
+        site_id,
+        author_id,
+        TextReaders {
+            message_ms,
+            ..TextReaders::default()
+        },
+    )
+}
+
+/// Whether a member may read the message with this time.
+pub(crate) fn is_for(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    time_ms: u64,
+    member_id: &MemberId,
+) -> bool {
+    tables::read(state, &key(site_id, time_ms))
+        .is_some_and(|one| visibility::is_in(state, &readers(&one), member_id))
+}
+
+/// Whether the message with this time is for all members of its site.
+pub(crate) fn is_for_all(state: &dyn StateRead, site_id: &SiteId, time_ms: u64) -> bool {
+    tables::read(state, &key(site_id, time_ms))
+        .is_some_and(|one: SiteMessage| one.group.is_empty() && one.member_ids.is_empty())
+}
+
+fn texts(_: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>) -> Vec<u8> {
+    let mut message: SiteMessage = tables::decode(key, value);
+    if !groups::is_role(&message.group) {
+        visit(&TextUse::group(&message.site_id), &mut message.group);
+    }
+    let usage = usage(&message.site_id, &message.author_id, message.time_ms);
+    visit(&usage, &mut message.text);
+    for earlier in &mut message.earlier {
+        visit(&usage, &mut earlier.text);
+    }
+    message.encode_to_vec()
 }
 
 fn is_removed_since(state: &dyn StateRead, emitted: &SiteMessage) -> bool {

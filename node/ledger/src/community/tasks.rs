@@ -13,12 +13,13 @@ mod actions {
     pub(super) mod make;
     pub(super) mod step;
 }
-mod fields;
+pub(crate) mod fields;
 mod keys;
 pub(crate) mod lists;
 mod merge;
 pub(crate) mod query;
 mod rounds;
+pub(crate) mod texts;
 mod time;
 
 use dctrl_proto::v1::bus_body::Event;
@@ -48,6 +49,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<PromiseStep>(),
     ],
     records: &[lists::LISTS, TASKS],
+    personal: texts::TABLES,
     deadlines: &[&time::DUE],
     blocks_site_removal: &[SiteBlocker::any(6, "lists", lists::exist_at)],
     ..Feature::NONE

@@ -270,8 +270,8 @@ fn carry_out(scope: &mut Scope<'_>, envelope: &Envelope, caller: &Caller) -> Rec
         refusal,
         subject,
     };
-    let expires_at_ms = envelope.body.expires_at_ms;
-    receipts::keep(scope, &receipt, expires_at_ms, unused.then_some(request));
+    let signed = (&envelope.key[..], envelope.body.expires_at_ms);
+    receipts::keep(scope, &receipt, signed, unused.then_some(request));
     if protocol_version::approves(envelope) {
         scope.count_upgrades();
     }

@@ -18,6 +18,7 @@ use crate::core::genesis::Problems;
 use crate::core::index::Derived;
 use crate::core::keys;
 use crate::core::migration::Migration;
+use crate::core::personal::PersonalTable;
 use crate::core::records::Source;
 use crate::core::registry::ActionKind;
 use crate::core::scope::{Scope, View};
@@ -38,6 +39,8 @@ pub(crate) struct Feature {
     pub(crate) actions: &'static [ActionKind],
     /// Which of its records are published as events.
     pub(crate) records: &'static [Source],
+    /// Its tables that can describe a person.
+    pub(crate) personal: &'static [PersonalTable],
     /// Of which rows the state's digest proves that they are there, or not.
     pub(crate) provable: &'static [Provable],
     /// What consensus time alone brings about.
@@ -67,6 +70,10 @@ pub(crate) struct Feature {
     pub(crate) grants_permission: fn(&dyn StateRead, &MemberId, Permission) -> bool,
     /// Refuses `member.leave`. Asked after the club membership, and before the tab.
     pub(crate) blocks_member_leaving: fn(&dyn StateRead, &MemberId) -> Result<(), Refusal>,
+    /// Refuses to erase a member's data at the sites that the last argument accepts.
+    pub(crate) blocks_erasure: ErasureGuard,
+    /// For how long the traces of whoever holds this key are kept. Exactly one feature has this.
+    pub(crate) trace_retention_ms: Option<TraceRetention>,
     /// Its kinds of record that make `site.remove` fail.
     pub(crate) blocks_site_removal: &'static [SiteBlocker],
     /// Reads a member's tab, before they leave or are erased. Exactly one feature has this.
@@ -83,6 +90,8 @@ pub(crate) struct Feature {
     pub(crate) member_status_changed: fn(&mut Scope<'_>, &MemberId),
     /// A member, by id, has lost their last role at their home. From protocol version 2 on.
     pub(crate) member_left_home: fn(&mut Scope<'_>, &MemberId),
+    /// A member's data at some sites was erased. From protocol version 2 on.
+    pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
     /// The nodes agree on another bitcoin block. Called after the recount of payments has started.
     pub(crate) tip_moved: fn(&mut Scope<'_>),
     /// The votes on a payment to a vend were counted. Takes the payment before and after. Exactly
@@ -103,6 +112,12 @@ pub(crate) struct Feature {
     /// reading is saved, and before its cash.
     pub(crate) access_reported: fn(&mut Scope<'_>, &MachineId, &Passage, u64),
 }
+
+/// Whether an erasure reaches a site.
+pub(crate) type Reaches<'r> = dyn Fn(&dyn StateRead, &SiteId) -> bool + 'r;
+
+type TraceRetention = fn(&dyn StateRead, &[u8]) -> u64;
+type ErasureGuard = fn(&dyn StateRead, &MemberId, &Reaches<'_>) -> Result<(), Refusal>;
 
 /// The two steps of a proposal.
 #[derive(Clone, Copy)]
@@ -164,6 +179,7 @@ impl Feature {
         migrations: &[],
         actions: &[],
         records: &[],
+        personal: &[],
         provable: &[],
         deadlines: &[],
         check: |_, _| {},
@@ -177,6 +193,8 @@ impl Feature {
         blocks_action: |_, _, _| Ok(()),
         grants_permission: |_, _, _| false,
         blocks_member_leaving: |_, _| Ok(()),
+        blocks_erasure: |_, _, _| Ok(()),
+        trace_retention_ms: None,
         blocks_site_removal: &[],
         member_tab: None,
         owed_to_partners_sats: |_| SignedSats::ZERO,
@@ -184,6 +202,7 @@ impl Feature {
         proposer: None,
         member_status_changed: |_, _| {},
         member_left_home: |_, _| {},
+        member_erased: |_, _, _| {},
         tip_moved: |_| {},
         vend_payment_changed: |_, _, _| {},
         dues_payment_changed: |_, _, _| {},

@@ -4,9 +4,11 @@
 //! segment of the key or topic it is put into.
 
 use dctrl_proto::calendar::Day;
+use dctrl_proto::text::{self, Encrypted};
 use dctrl_proto::v1::Refusal;
 
 use crate::core::caller::Caller;
+use crate::core::personal;
 use crate::core::refuse::{ensure, invalid, precond};
 
 /// Longest id of a member, machine, product or vend, bytes.
@@ -149,6 +151,15 @@ pub(crate) fn name(field: &str, value: &str) -> Result<(), Refusal> {
             "A name has some characters, and none that cannot be seen.",
         )
     })
+}
+
+/// A member's name in a guard, where it may be encrypted.
+pub(crate) fn member_name(protocol_version: u32, field: &str, value: &str) -> Result<(), Refusal> {
+    let fits = |encrypted| personal::clear_bytes("Member", &encrypted) <= TEXT_BYTES_MAX;
+    if protocol_version >= text::SINCE_VERSION && Encrypted::parse(value).is_some_and(fits) {
+        return Ok(());
+    }
+    name(field, value)
 }
 
 /// Exactly 32 bytes: a key, hash or transaction id.

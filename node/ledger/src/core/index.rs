@@ -93,6 +93,33 @@ impl Index {
         };
         tables::walk(state, &prefix).take(count).map(row).collect()
     }
+
+    /// The first row of each group. Only for an index with few groups, and one group for each row.
+    pub(crate) fn samples<M: Message + Default>(&self, state: &dyn StateRead) -> Vec<M> {
+        if !self.is_complete(state) {
+            let mut seen = std::collections::BTreeSet::new();
+            let rows = tables::walk(state, self.table).filter(|(key, value)| {
+                (self.groups)(key, value)
+                    .into_iter()
+                    .any(|group| seen.insert(group))
+            });
+            return rows
+                .map(|(key, value)| tables::decode(&key, &value))
+                .collect();
+        }
+        let (all, mut samples, mut after) =
+            (text(INDEXED, &format!("{}/", self.name)), Vec::new(), None);
+        while let Some((entry, _)) = state.scan(&all, after.as_deref(), 1).pop() {
+            let rest = String::from_utf8_lossy(&entry[all.len()..]);
+            let (length, rest) = rest.split_once('/').expect("a group's length comes first");
+            let group = &rest[..length.parse().expect("a group's length is a number")];
+            let prefix = self.prefix(group);
+            let key = [self.table, &entry[prefix.len()..]].concat();
+            samples.extend(tables::read(state, &key));
+            after = Some([prefix, vec![u8::MAX]].concat());
+        }
+        samples
+    }
 }
 
 impl Total {

@@ -41,7 +41,9 @@ pub(crate) const SUSPENDED_BY: &[u8] = b"suspended-by/";
 /// Where each unfinished sweep goes on.
 pub(crate) const SWEEPS: &[u8] = b"sweep/";
 const RECEIPTS: &[u8] = b"receipt/";
-const REQUESTS: &[u8] = b"request/";
+/// By action id: the height and the digest of a receipt that has expired.
+const RECEIPT_DIGESTS: &[u8] = b"receipt-digest/";
+pub(crate) const REQUESTS: &[u8] = b"request/";
 const CURSORS: &[u8] = b"cursor/";
 const PROTOCOL_VERSIONS: &[u8] = b"rules/";
 
@@ -57,6 +59,7 @@ pub(crate) const TABLES: &[&[u8]] = &[
     PRINCIPALS,
     FORGOTTEN,
     RECEIPTS,
+    RECEIPT_DIGESTS,
     REQUESTS,
     CURSORS,
     PROTOCOL_VERSIONS,
@@ -91,6 +94,10 @@ pub(crate) fn seat_in(row: &[u8]) -> u32 {
 /// Receipt of the action with this id.
 pub(crate) fn receipt(action_id: &[u8]) -> Vec<u8> {
     [RECEIPTS, action_id].concat()
+}
+
+pub(crate) fn receipt_digest(action_id: &[u8]) -> Vec<u8> {
+    [RECEIPT_DIGESTS, action_id].concat()
 }
 
 /// Id of the action that used this request id first.

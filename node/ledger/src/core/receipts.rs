@@ -7,6 +7,10 @@
 //! [`KEPT_MS`] behind the action's expiry, by consensus time and so alike on
 //! all nodes.
 //!
+//! From protocol version 2 on, receipts that are only traces of what a member did, such as opening
+//! a door, go after the retention time of the member's club. Their digest stays, because the proofs
+//! of the other receipts in their block need it.
+//!
 //! No replay slips through: consensus time never runs backwards, what is
 //! forgotten has expired, and an action that comes at or after its expiry, or
 //! that expires days ahead, has no effect and leaves no row. So an action that has
@@ -15,12 +19,14 @@
 
 use dctrl_proto::action::Retention;
 use dctrl_proto::receipt::{receipt_digest, receipts_digest};
+use dctrl_proto::text;
 use dctrl_proto::v1::Receipt;
 use prost::Message;
 
-use crate::StateRead;
+use crate::core::migration::Migration;
 use crate::core::scope::Scope;
-use crate::core::{keys, protocol_version, registry, tables};
+use crate::core::{feature, keys, protocol_version, registry, tables};
+use crate::{EXPIRY_AHEAD_MS_MAX, StateRead};
 
 /// How long behind its expiry the answer of a passing action is kept, so that
 /// whoever asks in time learns of it: 1 h.
@@ -33,6 +39,25 @@ const FORGOTTEN_PER_BLOCK_MIN: usize = 256;
 /// less than what later ones take away.
 const FORGOTTEN_PER_ACTION: usize = 2;
 
+/// Schedules the expiry of the traces from before protocol version 2.
+pub(crate) static OLD_TRACES: Migration = Migration {
+    name: "receipt-traces",
+    table: keys::REQUESTS,
+    visit: |scope, request, action_id| {
+        let signer = &request[keys::REQUESTS.len()..][..32];
+        let Some(receipt) = find(scope, action_id) else {
+            return;
+        };
+        if protocol_version::at(scope, receipt.height) < text::SINCE_VERSION
+            && is_trace(&receipt.name)
+        {
+            let expires_at_ms = receipt.time_ms + EXPIRY_AHEAD_MS_MAX;
+            let at_ms = trace_ends_ms(scope, &receipt, signer, expires_at_ms);
+            scope.put_bytes(keys::forgotten(at_ms, action_id), request);
+        }
+    },
+};
+
 /// Whether the answer of an action with this name and expiry, had it been
 /// ordered in time, is still there when consensus time is `now_ms`.
 #[must_use]
@@ -40,21 +65,29 @@ pub fn is_kept(state: &dyn StateRead, name: &str, expires_at_ms: u64, now_ms: u6
     is_for_ever(name, tables::meta(state).rules) || now_ms < forgotten_at_ms(expires_at_ms)
 }
 
-/// The encoded receipts of the block at `height` that stay for ever, in the
-/// order in which [`BlockApplied::receipts`](dctrl_proto::v1::BlockApplied)
-/// covers them. `actions` are the ids in the block, in any order.
+/// Whether the action with this id was ordered, and its receipt has expired since.
 #[must_use]
-pub fn of_block(state: &dyn StateRead, height: u64, mut actions: Vec<[u8; 32]>) -> Vec<Vec<u8>> {
+pub fn has_expired(state: &dyn StateRead, action_id: &[u8]) -> bool {
+    state.get(&keys::receipt_digest(action_id)).is_some()
+}
+
+/// The digests of the receipts that [`BlockApplied::receipts`](dctrl_proto::v1::BlockApplied) covers
+/// at `height`, in its order. `actions` are the ids in the block, in any order.
+#[must_use]
+pub fn of_block(state: &dyn StateRead, height: u64, mut actions: Vec<[u8; 32]>) -> Vec<[u8; 32]> {
     actions.sort_unstable();
     actions.dedup();
     let protocol_version = protocol_version::at(state, height);
-    let kept = actions.iter().filter_map(|id| {
-        let encoded = state.get(&keys::receipt(id))?;
+    let covered = actions.iter().filter_map(|id| {
+        let Some(encoded) = state.get(&keys::receipt(id)) else {
+            let left = state.get(&keys::receipt_digest(id))?;
+            return left.strip_prefix(&height.to_be_bytes())?.try_into().ok();
+        };
         let receipt: Receipt = tables::decode(&keys::receipt(id), &encoded);
         (receipt.height == height && is_for_ever(&receipt.name, protocol_version))
-            .then_some(encoded)
+            .then(|| receipt_digest(&encoded))
     });
-    kept.collect()
+    covered.collect()
 }
 
 /// What the block's own frame says of these receipts.
@@ -81,12 +114,19 @@ pub(crate) fn find(state: &dyn StateRead, action_id: &[u8]) -> Option<Receipt> {
 pub(crate) fn keep(
     scope: &mut Scope<'_>,
     receipt: &Receipt,
-    expires_at_ms: u64,
+    (signer, expires_at_ms): (&[u8], u64),
     request: Option<Vec<u8>>,
 ) {
     scope.put(keys::receipt(&receipt.action_id), receipt);
-    if !is_for_ever(&receipt.name, scope.protocol_version()) {
-        let expiry_key = keys::forgotten(forgotten_at_ms(expires_at_ms), &receipt.action_id);
+    let ends_ms = if !is_for_ever(&receipt.name, scope.protocol_version()) {
+        Some(forgotten_at_ms(expires_at_ms))
+    } else if scope.protocol_version() >= text::SINCE_VERSION && is_trace(&receipt.name) {
+        Some(trace_ends_ms(scope, receipt, signer, expires_at_ms))
+    } else {
+        None
+    };
+    if let Some(ends_ms) = ends_ms {
+        let expiry_key = keys::forgotten(ends_ms, &receipt.action_id);
         // It comes and goes with the receipt, and there was none.
         scope.overlay().know_absent(expiry_key.clone());
         scope.put_bytes(expiry_key, request.as_deref().unwrap_or_default());
@@ -113,12 +153,38 @@ pub(crate) fn forget(scope: &mut Scope<'_>, actions: usize) {
             break;
         }
         let (_, action_id) = keys::parse_forgotten(&expiry_key);
+        if scope.protocol_version() >= text::SINCE_VERSION {
+            keep_digest(scope, action_id);
+        }
         scope.delete(keys::receipt(action_id));
         if !request.is_empty() {
             scope.delete(request);
         }
         scope.delete(expiry_key);
     }
+}
+
+fn keep_digest(scope: &mut Scope<'_>, action_id: &[u8]) {
+    if let Some(receipt) = find(scope, action_id).filter(|one| is_trace(&one.name)) {
+        let digest = receipt_digest(&receipt.encode_to_vec());
+        let left = [&receipt.height.to_be_bytes()[..], &digest].concat();
+        scope.put_bytes(keys::receipt_digest(action_id), &left);
+    }
+}
+
+fn is_trace(name: &str) -> bool {
+    registry::known(name, text::SINCE_VERSION).is_some_and(|kind| kind.description.is_trace)
+}
+
+fn trace_ends_ms(
+    state: &dyn StateRead,
+    receipt: &Receipt,
+    signer: &[u8],
+    expires_at_ms: u64,
+) -> u64 {
+    let retention_ms = feature::all().find_map(|feature| feature.trace_retention_ms);
+    let retention_ms = retention_ms.expect("one feature knows the retention time")(state, signer);
+    (receipt.time_ms + retention_ms).max(forgotten_at_ms(expires_at_ms))
 }
 
 fn forgotten_at_ms(expires_at_ms: u64) -> u64 {

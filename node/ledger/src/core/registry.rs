@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use dctrl_proto::action::{Description, Payload};
-use dctrl_proto::consent;
 use dctrl_proto::v1::Refusal;
+use dctrl_proto::{consent, text};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{invalid, not_found};
 use crate::core::scope::{Scope, View};
 use crate::core::wording::{nearest_action, quoted};
-use crate::core::{feature, wire};
+use crate::core::{feature, personal, wire};
 
 /// What one action is: checks that need no state, checks against the state,
 /// and what it does. An action without a guard does not build.
@@ -42,6 +42,7 @@ pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
     also_suspended: bool,
     is_way_out: bool,
+    check: fn(&[u8], u32) -> Result<(), Refusal>,
     guard: fn(&View<'_>, &Caller, &[u8]) -> Result<(), Refusal>,
     run: fn(&mut Scope<'_>, &Caller, &[u8]) -> Result<String, Refusal>,
 }
@@ -52,6 +53,7 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
         description: A::ACTION,
         also_suspended: A::ALSO_SUSPENDED,
         is_way_out: A::IS_WAY_OUT,
+        check: |payload, protocol_version| parse::<A>(payload, protocol_version).map(drop),
         guard: guard::<A>,
         run: run::<A>,
     }
@@ -80,6 +82,11 @@ pub(crate) fn known(name: &str, protocol_version: u32) -> Option<&'static Action
 }
 
 impl ActionKind {
+    /// Whether a payload is right in itself.
+    pub(crate) fn check(&self, payload: &[u8], protocol_version: u32) -> Result<(), Refusal> {
+        (self.check)(payload, protocol_version)
+    }
+
     /// Whether the action would be carried out.
     pub(crate) fn guard(
         &self,
@@ -122,7 +129,11 @@ fn parse<A: Action>(payload: &[u8], protocol_version: u32) -> Result<A, Refusal>
             let message = format!("Not a payload of {}: {error}.", A::NAME);
             invalid("action.payload", "payload", message)
         })?;
-    action.check()?;
+    if A::ACTION.has_personal_texts && protocol_version >= text::SINCE_VERSION {
+        personal::with_stand_ins(&action).check()?;
+    } else {
+        action.check()?;
+    }
     Ok(action)
 }
 

@@ -16,7 +16,7 @@ impl Ring {
         [self.table, id.as_bytes(), b"/"].concat()
     }
 
-    fn key(&self, id: &str, number: u64) -> Vec<u8> {
+    pub(crate) fn key(&self, id: &str, number: u64) -> Vec<u8> {
         [self.of(id), (!number).to_be_bytes().to_vec()].concat()
     }
 

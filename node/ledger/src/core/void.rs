@@ -133,7 +133,8 @@ pub(crate) fn refuse(scope: &mut Scope<'_>, action: &SignedAction) -> Option<Rec
         subject: String::new(),
     };
     let latest_ms = scope.time_ms() + 2 * EXPIRY_AHEAD_MS_MAX;
-    receipts::keep(scope, &receipt, body.expires_at_ms.min(latest_ms), None);
+    let signed = (action.key.as_slice(), body.expires_at_ms.min(latest_ms));
+    receipts::keep(scope, &receipt, signed, None);
     report(scope, format!("action {}", receipt.name), VOIDED);
     Some(receipt)
 }

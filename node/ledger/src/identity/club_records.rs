@@ -10,6 +10,7 @@ use dctrl_proto::v1::{Club, MemberId, Membership, Refusal, SiteId, Standing};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::keys::text;
+use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure, not_found, precond};
 use crate::core::tables;
 use crate::identity::responsibility;
@@ -88,10 +89,21 @@ pub(crate) fn require_staff(
     )
 }
 
-/// The clocks of the nearest club at or above a site, or UTC.
+/// The nearest club at or above a site.
+pub(crate) fn nearest(state: &dyn StateRead, site_id: &SiteId) -> Option<Club> {
+    sites::lineage(state, site_id).find_map(|site| find(state, &site.id))
+}
+
+/// The clocks of that club, or UTC.
 pub(crate) fn zone(state: &dyn StateRead, site_id: &SiteId) -> Zone {
-    let club = sites::lineage(state, site_id).find_map(|site| find(state, &site.id));
-    club.map(|club| club.clocks()).unwrap_or_default()
+    nearest(state, site_id)
+        .map(|club| club.clocks())
+        .unwrap_or_default()
+}
+
+/// For how long access logs and other traces are kept at a site.
+pub(crate) fn retention_ms(state: &dyn StateRead, site_id: &SiteId) -> u64 {
+    u64::from(nearest(state, site_id).unwrap_or_default().retention()) * DAY_MS
 }
 
 /// Refuses a member whose lock for unpaid dues holds at a location. It holds at the sites of the

@@ -64,7 +64,7 @@ fn record(issued: IssuedInvitation) -> RecordEvent {
     )
 }
 
-fn find(state: &dyn StateRead, id: &str) -> Result<IssuedInvitation, Refusal> {
+pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<IssuedInvitation, Refusal> {
     tables::read(state, &text(INVITATIONS, id)).ok_or_else(unknown)
 }
 

@@ -22,17 +22,20 @@ use dctrl_proto::v1::{
     Genesis, KeyAdd, KeyRevoke, Member, MemberId, MemberLeave, MemberSet, MemberStatus,
     MemberSuspend, Refusal, TabView,
 };
+use prost::Message;
 
 use crate::StateRead;
 use crate::core::caller::{Principal, has_role, hold_key};
 use crate::core::feature::{self, Feature};
 use crate::core::genesis::{Problems, Unique};
 use crate::core::index::{Derived, Index};
+use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::tree::Provable;
+use crate::identity::club_records;
 use crate::identity::responsibility::quota::Quota;
 
 pub(crate) use actions::set::check_member;
@@ -48,6 +51,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<MemberSuspend>(),
     ],
     records: &[records::MEMBERS],
+    personal: &[PersonalTable::of_texts(keys::MEMBERS, texts)],
     check,
     found,
     audit: holding::audit,
@@ -58,6 +62,25 @@ pub(crate) static FEATURE: Feature = Feature {
     derived: &[Derived::Index(&OPERATORS)],
     ..Feature::NONE
 };
+
+/// Operators and copayers answer to the whole federation, so a name that they have in clear stays so.
+fn texts(state: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>) -> Vec<u8> {
+    let mut member: Member = tables::decode(key, value);
+    let site_id = club_records::site_of(state, &member.id);
+    if !has_role(&member, Role::Operator) && !has_role(&member, Role::Copayer) {
+        visit(
+            &TextUse::profile(&site_id, &member.id, true),
+            &mut member.name,
+        );
+    }
+    for key in &mut member.keys {
+        visit(
+            &TextUse::profile(&site_id, &member.id, false),
+            &mut key.label,
+        );
+    }
+    member.encode_to_vec()
+}
 
 /// Only those with a key count, since only they can sign. One who leaves frees their place.
 pub(crate) static QUOTA: Quota = Quota {

@@ -7,6 +7,7 @@ mod actions {
     pub(super) mod share;
 }
 pub(crate) mod custodians;
+pub(crate) mod holders;
 pub(crate) mod query;
 
 use dctrl_proto::action::Role;
@@ -17,6 +18,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::caller::{Caller, has_role};
 use crate::core::feature::Feature;
+use crate::core::index::Derived;
 use crate::core::keys::text;
 use crate::core::refuse::{denied, ensure};
 use crate::core::registry::action;
@@ -40,6 +42,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<PersonSet>(),
         action::<PersonShare>(),
     ],
+    derived: &[Derived::Index(&holders::BY_HOLDERS)],
     watched: &[PERSONS],
     ..Feature::NONE
 };
@@ -58,7 +61,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, person: &Person) {
     wake_custodians(scope);
 }
 
-fn wake_custodians(scope: &mut Scope<'_>) {
+pub(crate) fn wake_custodians(scope: &mut Scope<'_>) {
     let height = scope.height();
     scope.put(CHANGED.to_vec(), &height);
 }

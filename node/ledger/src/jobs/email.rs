@@ -21,6 +21,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
+use crate::core::migration::Migration;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::not_found;
 use crate::core::registry::action;
@@ -44,7 +45,8 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<MailTake>(),
         action::<MailTemplateSet>(),
     ],
-    deadlines: &[&ENDS],
+    migrations: &[&OLD_NEWS],
+    deadlines: &[&ENDS, &NEWS_ENDS],
     ..Feature::NONE
 };
 
@@ -53,6 +55,46 @@ static ENDS: Queue = Queue {
     times: Some(keys::END_TIMES),
     fire: expire,
 };
+
+/// By news: its text is deleted once no email can need it any more.
+static NEWS_ENDS: Queue = Queue {
+    table: keys::NEWS_ENDS,
+    times: Some(keys::NEWS_END_TIMES),
+    fire: |scope, id| {
+        if was_down(scope) {
+            return keep_news(scope, id);
+        }
+        scope.delete(crate::core::keys::text(keys::NEWS, id));
+    },
+};
+
+static OLD_NEWS: Migration = Migration {
+    name: "news-expiry",
+    table: keys::NEWS,
+    visit: |scope, key, _| keep_news(scope, &String::from_utf8_lossy(&key[keys::NEWS.len()..])),
+};
+
+fn keep_news(scope: &mut Scope<'_>, id: &str) {
+    if scope.protocol_version() >= dctrl_proto::text::SINCE_VERSION {
+        NEWS_ENDS.set(
+            scope,
+            id,
+            Some((scope.time_ms() + KEPT_MS).next_multiple_of(DAY_MS)),
+        );
+    }
+}
+
+/// Until the block's end the state has the time of the block before.
+fn was_down(scope: &Scope<'_>) -> bool {
+    scope.time_ms() - tables::meta(scope).time_ms > DAY_MS
+}
+
+/// The emails to a member that are still known.
+pub(crate) fn of_member(state: &dyn StateRead, member_id: &MemberId) -> Vec<MemberMail> {
+    tables::rows(state, keys::EMAILS)
+        .filter(|one: &MemberMail| one.member_id == member_id)
+        .collect()
+}
 
 pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal> {
     tables::read(state, &keys::email(id)).ok_or_else(|| {
@@ -155,8 +197,7 @@ fn end(scope: &mut Scope<'_>, email: MemberMail, state: MailState) {
 
 fn expire(scope: &mut Scope<'_>, id: &str) {
     let email = tables::must(find(scope, id.parse().expect("a mail's id is a number")));
-    // Until the block's end the state has the time of the block before.
-    let was_down = scope.time_ms() - tables::meta(scope).time_ms > DAY_MS;
+    let was_down = was_down(scope);
     if email.state() != MailState::Waiting
         || !persons::person(scope, &email.member_id).gets(email.kind())
     {

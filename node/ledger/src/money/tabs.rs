@@ -16,6 +16,7 @@ pub(crate) mod prepaid_balance;
 pub(crate) mod query;
 pub(crate) mod records;
 pub(crate) mod refunds;
+pub(crate) mod texts;
 
 pub(crate) use actions::limit;
 
@@ -48,6 +49,7 @@ pub(crate) static FEATURE: Feature = Feature {
         action::<TabTransfer>(),
     ],
     records: &[records::TABS, records::TOP_UPS, records::REFUNDS],
+    personal: &[texts::JOURNAL],
     audit: refunds::audit,
     provable: &[Provable {
         table: keys::TABS,

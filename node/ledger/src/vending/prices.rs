@@ -11,12 +11,14 @@ mod set;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Cost, Machine, PriceList, PriceListSet, SiteId};
+use prost::Message;
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::deadlines::Queue;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
+use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::records::{RecordEvent, Source};
 use crate::core::registry::action;
 use crate::core::scope::Scope;
@@ -44,6 +46,7 @@ pub(crate) static FEATURE: Feature = Feature {
         table: LISTS,
         record: |_, key, value| Some(record(tables::decode(key, value))),
     }],
+    personal: &[PersonalTable::of_texts(LISTS, texts)],
     deadlines: &[&DAYS],
     conclude: follow_machines,
     blocks_site_removal: &[SiteBlocker::any(7, "price lists", |state, id| {
@@ -51,6 +54,14 @@ pub(crate) static FEATURE: Feature = Feature {
     })],
     ..Feature::NONE
 };
+
+fn texts(_: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>) -> Vec<u8> {
+    let mut list: PriceList = tables::decode(key, value);
+    if list.class != member::MEMBERS {
+        visit(&TextUse::group(&list.site_id), &mut list.class);
+    }
+    list.encode_to_vec()
+}
 
 /// By site: when a list begins or ends next.
 static DAYS: Queue = Queue {

@@ -3,7 +3,7 @@
 
 use dctrl_ledger::{BlockInput, MemoryState, admit, apply, query, receipts};
 use dctrl_proto::action::{action_id, body};
-use dctrl_proto::receipt::{receipt_digest, receipts_digest};
+use dctrl_proto::receipt::receipts_digest;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{ChainObserve, Receipt, SignedAction, SlotRestock};
 use proptest::prelude::*;
@@ -307,9 +307,8 @@ fn a_block_vouches_for_the_receipts_that_stay() {
     world.take(Step::Order(vec![3, 2, 1, 0, 1]));
     let height = world.federation.height;
     let ids = world.made.iter().map(|one| action_id(&one.action));
-    let kept = receipts::of_block(&world.federation.state, height, ids.collect());
-    assert_eq!(kept.len(), 3, "the passing one is not among them");
-    let digests: Vec<[u8; 32]> = kept.iter().map(|one| receipt_digest(one)).collect();
+    let digests = receipts::of_block(&world.federation.state, height, ids.collect());
+    assert_eq!(digests.len(), 3, "the passing one is not among them");
     let emitted = world.federation.outputs().pop().and_then(|body| body.event);
     let Some(Event::Block(block)) = emitted else {
         panic!("the last frame of a block is its own");

@@ -165,7 +165,9 @@ fn coins_a_fob_and_bitcoin_in_any_order_lose_no_cent() {
                 (0, _) => coin(&mut all, &vend, 200),
                 (1, None) => paid = Some(all.pay(&vend, 1, vend.price_sats.0 >> (round % 2))),
                 (1, Some(paid)) => all.see(&NODES, &crate::common::absent(paid)),
-                (2, _) => drop(all.submit(MACHINE, &tap(1).pay(&all.cluster, &vend.id, None))),
+                (2, _) => {
+                    drop(all.submit(MACHINE, &tap(1).pay(&all.cluster, &vend.id, None, None)))
+                }
                 _ => all.heartbeat(false),
             }
         }

@@ -279,6 +279,7 @@ fn member(id: &str, seed: u8, roles: &[&str]) -> MemberSet {
             status: MemberStatus::Active.into(),
             keys: Vec::new(),
         }),
+        keep_name: false,
     }
 }
 

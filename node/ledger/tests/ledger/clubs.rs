@@ -20,7 +20,7 @@ use crate::sites::two_sites;
 
 pub(crate) const HOUR: u64 = 3_600_000;
 
-fn rules() -> Value {
+pub(crate) fn rules() -> Value {
     json!({
         "site_id": "hall", "zone": "Europe/Berlin", "zone_rule": "CET-1CEST,M3.5.0,M10.5.0/3",
         "notice_days": 10, "grace_days": 5, "lock_days": 3, "keepers": ["node-0", "node-1"], "biller": "node-0",
@@ -88,7 +88,7 @@ impl Federation {
         }
     }
 
-    fn set_club(&mut self, changes: Value) {
+    pub(crate) fn set_club(&mut self, changes: Value) {
         self.does(
             OPERATOR,
             "club.set",
@@ -97,7 +97,7 @@ impl Federation {
     }
 
     #[track_caller]
-    fn enrol(&mut self, id: &str, more: Value) {
+    pub(crate) fn enrol(&mut self, id: &str, more: Value) {
         self.does(
             OPERATOR,
             "membership.set",

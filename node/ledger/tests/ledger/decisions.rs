@@ -115,6 +115,7 @@ fn one_operator_takes_over_nobodys_account() {
         let set = MemberSet {
             home_site_id: "".into(),
             member: Some(changed),
+            keep_name: false,
         };
         assert_eq!(rule(federation.submit(OPERATOR, &set)), "member.together");
     }
@@ -295,6 +296,7 @@ fn a_lost_key_is_recovered_a_day_later_and_nothing_leaves_the_tab_meanwhile() {
     let suspended = MemberSet {
         home_site_id: "".into(),
         member: Some(alice.clone()),
+        keep_name: false,
     };
     federation.submit(OPERATOR, &suspended).unwrap();
     assert_eq!(
@@ -311,6 +313,7 @@ fn a_lost_key_is_recovered_a_day_later_and_nothing_leaves_the_tab_meanwhile() {
             &MemberSet {
                 home_site_id: "".into(),
                 member: member_back,
+                keep_name: false,
             },
         )
         .unwrap();

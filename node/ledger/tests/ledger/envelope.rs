@@ -213,6 +213,7 @@ fn roles_are_asked_for_on_every_action() {
     let member = MemberSet {
         home_site_id: "".into(),
         member: Some(Member::default()),
+        keep_name: false,
     };
     let refusal = federation.submit(ALICE, &member).unwrap_err();
     assert_eq!(refusal.code().as_str_name(), "DENIED");

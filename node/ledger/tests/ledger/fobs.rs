@@ -2,7 +2,7 @@
 
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;
-use dctrl_proto::fob::{Tap, WRONG_PIN};
+use dctrl_proto::fob::{PinSecret, Tap, WRONG_PIN};
 use dctrl_proto::v1::{FobAdd, FobPay, KeyLimits, ListFobsRequest, Outcome, RefusalCode, Sats};
 use serde_json::{Value, json};
 
@@ -27,14 +27,14 @@ pub(crate) fn give(all: &mut Federation, by: u8, site: &str, member: &str, numbe
 }
 
 /// Bob has fob 1, and money.
-fn hall() -> Federation {
+pub(crate) fn hall() -> Federation {
     let mut all = club();
     all.fill_tab(20_000);
     assert_eq!(give(&mut all, OPERATOR, "hall", "bob", 1), "");
     all
 }
 
-fn sums(cans: u64, with_pin: u64) -> Value {
+pub(crate) fn sums(cans: u64, with_pin: u64) -> Value {
     merged(
         id(1),
         json!({"day_sats": cans * PRICE, "pin_day_sats": with_pin * PRICE}),
@@ -43,9 +43,18 @@ fn sums(cans: u64, with_pin: u64) -> Value {
 
 /// Nothing, or why not.
 fn buy(all: &mut Federation, pin: Option<&str>) -> String {
+    buy_with(all, &tap(1), pin, None)
+}
+
+pub(crate) fn buy_with(
+    all: &mut Federation,
+    fob: &Tap,
+    pin: Option<&str>,
+    secret: Option<&PinSecret>,
+) -> String {
     all.heartbeat(true);
     let vend = all.guest_quote();
-    match all.submit(MACHINE, &tap(1).pay(&all.cluster, &vend.id, pin)) {
+    match all.submit(MACHINE, &fob.pay(&all.cluster, &vend.id, pin, secret)) {
         Ok(subject) if subject == vend.id => {
             all.finish(&vend, Outcome::Dispensed);
             String::new()
@@ -114,8 +123,8 @@ fn what_stands_in_the_ledger_pays_for_nothing_else_and_a_jam_goes_back_to_the_ta
     all.does(BOB, "fob.set", sums(0, 9));
     let [first, second] = [(); 2].map(|()| all.guest_quote());
     let (seen, own) = (
-        tap(1).pay(&all.cluster, &first.id, Some("1234")),
-        tap(1).pay(&all.cluster, &second.id, Some("1234")),
+        tap(1).pay(&all.cluster, &first.id, Some("1234"), None),
+        tap(1).pay(&all.cluster, &second.id, Some("1234"), None),
     );
     assert!(all.submit(OTHER_MACHINE, &seen).is_err());
     all.submit(MACHINE, &seen).unwrap();
@@ -134,9 +143,12 @@ fn what_stands_in_the_ledger_pays_for_nothing_else_and_a_jam_goes_back_to_the_ta
     }
     let of_a_phone = all.quote();
     assert_eq!(
-        all.submit(MACHINE, &tap(1).pay(&all.cluster, &of_a_phone.id, None))
-            .unwrap_err()
-            .rule,
+        all.submit(
+            MACHINE,
+            &tap(1).pay(&all.cluster, &of_a_phone.id, None, None)
+        )
+        .unwrap_err()
+        .rule,
         "vend.state"
     );
     all.finish(&first, Outcome::Failed);

@@ -134,7 +134,7 @@ fn a_member_pays_the_least_with_their_own_key_or_fob_and_nobody_else_does() {
     give(&mut all, OPERATOR, "hall", "bob", 1);
     all.does(BOB, "fob.set", merged(id(1), json!({"day_sats": 1_000})));
     let vend = all.guest_quote();
-    all.submit(MACHINE, &tap(1).pay(&all.cluster, &vend.id, None))
+    all.submit(MACHINE, &tap(1).pay(&all.cluster, &vend.id, None, None))
         .unwrap();
     all.finish(&vend, Outcome::Dispensed);
     assert_eq!(

@@ -99,6 +99,7 @@ fn busy() -> (Federation, Vend, Vend) {
     let member = MemberSet {
         home_site_id: "".into(),
         member: Some(bob),
+        keep_name: false,
     };
     federation.submit(OPERATOR, &member).unwrap();
     cash(&mut federation, "alice", 2000).unwrap();

@@ -298,6 +298,7 @@ fn a_transfer_moves_what_is_there_and_nothing_else() {
             status: MemberStatus::Suspended.into(),
             keys: Vec::new(),
         }),
+        keep_name: false,
     };
     federation.submit(OPERATOR, &bob).unwrap();
     assert_eq!(
@@ -421,6 +422,7 @@ fn a_suspended_member_spends_nothing() {
     let set = MemberSet {
         home_site_id: "".into(),
         member: Some(alice),
+        keep_name: false,
     };
     federation.submit(OPERATOR, &set).unwrap();
     let expected = refused(RefusalCode::Denied, "member.status");

@@ -24,6 +24,7 @@ impl Node {
                 height: 0,
                 custodian,
                 persons: vec![],
+                text_keys: Default::default(),
                 is_partial: false,
             },
         };
@@ -34,7 +35,9 @@ impl Node {
     /// After a restart; what it announces is ordered. Says how many keys it hands on.
     fn turn(&mut self) -> usize {
         self.ledger.height += 1;
-        let (announce, shares) = boot(&self.folder)
+        let dctrl_vault::CustodyWork {
+            announce, shares, ..
+        } = boot(&self.folder)
             .unwrap()
             .unsealed()
             .unwrap()
@@ -147,7 +150,7 @@ fn a_partial_list_changes_only_the_keys_of_those_on_it() {
     let open = vault.unsealed().unwrap();
     assert_eq!(rule(open.keep_up(&partial, NOW)), "vault.behind");
     open.keep_up(&node.ledger, NOW).unwrap();
-    let (announce, _) = open.keep_up(&partial, NOW).unwrap();
+    let announce = open.keep_up(&partial, NOW).unwrap().announce;
     // With the vault's old key gone, only the keys that it has kept open anything.
     (partial.custodian.key, partial.custodian.owes_renewal) = (announce.key, false);
     open.keep_up(&partial, NOW).unwrap();

@@ -15,7 +15,7 @@ use super::{admin_members, membership};
 use crate::{
     admin::{navigation, require_admin},
     common::{confirm, current_user::CurrentUser, error::ErrorPage},
-    identity::personal_data,
+    identity::{data_copy, personal_data},
 };
 
 /// `GET /desk/members/{member}`
@@ -64,6 +64,7 @@ pub(crate) async fn page(
                 p { a class="act second" id="first-key" href={"/desk/invite?role=member&days=30&site=" (club.site_id) "&member=" (id)} { "Invite them to sign in" } }
             }
             (personal_data::section(&reply, &format!("{}/{id}?done", admin_members::PATH)))
+            (data_copy::link(&user, &id))
         } @else if let Some(details) = &view.details {
             dl { @for (name, value) in details.fields() { @if !value.is_empty() { dt { (name.replace('_', " ")) } dd { (value) } } } }
         }

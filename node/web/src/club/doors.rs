@@ -14,7 +14,7 @@ use dctrl_proto::{
 };
 use dctrl_ui::{
     components::form,
-    features::{cash, door},
+    features::{cash, door, names::Names},
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -57,6 +57,9 @@ pub(crate) async fn page(
             readers.push((machine, view, entries));
         }
     }
+    let entries = readers.iter().flat_map(|(.., entries)| entries);
+    let ids: Vec<_> = entries.map(|one| &one.member_id).collect();
+    let mut names = user.names(ids).await?;
     let mut issued = BTreeMap::new();
     for site in records
         .sites
@@ -65,6 +68,9 @@ pub(crate) async fn page(
     {
         issued.insert(&site.id, issued_at(&user, &site.id).await?);
     }
+    names
+        .0
+        .extend(user.members_at(issued.keys().copied()).await?.0);
     // A fob works at the site that issues it and at all sites below, so parents can issue too.
     let issuers = |id: &str| {
         let find = |id: &str| records.sites.iter().find(|site| site.id == id);
@@ -82,6 +88,7 @@ pub(crate) async fn page(
     let main = html! {
         h1 data-still { "Doors and fobs" }
         (navigation(&user, PATH))
+        (form::members(&names))
         @if readers.is_empty() { p { "There is no door that you look after. " code { "dctrl doors set" } " makes one." } }
         @if whose.is_none() {
             @for (machine, view, entries) in &readers {
@@ -89,11 +96,11 @@ pub(crate) async fn page(
                     h2 { @if let Some(one) = &view.door { (one.name) } @else { "The reader of " (machine.id) } }
                     @if let Some(one) = &view.door { p class="quiet" { (door::policy(one)) } }
                     @for alarm in view.condition.iter().flat_map(cash::needs) { p class="fault" { (alarm) } }
-                    (log(entries, &issuers(&machine.site), &taken))
+                    (log(entries, &names, &issuers(&machine.site), &taken))
                 }
             }
         }
-        @if !issued.is_empty() { (of_member(whose.as_deref(), issued.values().flatten())) }
+        @if !issued.is_empty() { (of_member(whose.as_deref(), &names, issued.values().flatten())) }
     };
     Ok(user.page("Doors and fobs", &main))
 }
@@ -118,7 +125,12 @@ async fn issued_at(user: &CurrentUser, site_id: &SiteId) -> Result<Vec<Fob>, Ref
 }
 
 /// Renders an access log. `issuers` are the sites for which the user can issue a fob.
-fn log(entries: &[Passage], issuers: &[(&str, &str)], taken: &BTreeSet<&Vec<u8>>) -> Markup {
+fn log(
+    entries: &[Passage],
+    names: &Names,
+    issuers: &[(&str, &str)],
+    taken: &BTreeSet<&Vec<u8>>,
+) -> Markup {
     let mut seen = BTreeSet::new();
     let mut is_free = |one: &Passage| {
         seen.insert(one.fob_id.clone())
@@ -131,7 +143,7 @@ fn log(entries: &[Passage], issuers: &[(&str, &str)], taken: &BTreeSet<&Vec<u8>>
             @for one in entries {
                 li {
                     span class="what" {
-                        @if !one.member_id.is_empty() { strong { (one.member_id) } " · " }
+                        @if !one.member_id.is_empty() { strong { (names.with_id(&one.member_id)) } " · " }
                         (door::log_entry(one))
                         @if one.member_id.is_empty() && !one.fob_id.is_empty() { " " code { (short(&one.fob_id)) } }
                     }
@@ -141,7 +153,7 @@ fn log(entries: &[Passage], issuers: &[(&str, &str)], taken: &BTreeSet<&Vec<u8>>
                             summary { "Give it to a member" }
                             (form::signed_then("fob.add", &json!({"fob_id": hex::encode(&one.fob_id)}), DONE_PATH, &html! {
                                 p class="quiet" { "Only if you have held it to the reader yourself, at that time." }
-                                (form::id("Their member id", "member_id"))
+                                (form::member("Member", "member_id", ""))
                                 (form::choice("For the site", "site_id", issuers))
                                 (form::note("How it looks, such as blue", "label"))
                                 div class="acts" { button class="act" { "Give" } }
@@ -154,11 +166,15 @@ fn log(entries: &[Passage], issuers: &[(&str, &str)], taken: &BTreeSet<&Vec<u8>>
     }
 }
 
-fn of_member<'f>(whose: Option<&str>, issued: impl Iterator<Item = &'f Fob>) -> Markup {
+fn of_member<'f>(
+    whose: Option<&str>,
+    names: &Names,
+    issued: impl Iterator<Item = &'f Fob>,
+) -> Markup {
     let theirs: Vec<&Fob> = issued.filter(|fob| whose == Some(&fob.member_id)).collect();
     html! {
         section {
-            h2 { "Fobs" @if let Some(id) = whose { " of " (id) } }
+            h2 { "Fobs" @if let Some(id) = whose { " of " (names.with_id(&id.into())) } }
             @if whose.is_some() && theirs.is_empty() { p role="status" { "They have none from your sites." } }
             ul class="rows" {
                 @for fob in theirs {
@@ -170,7 +186,7 @@ fn of_member<'f>(whose: Option<&str>, issued: impl Iterator<Item = &'f Fob>) -> 
             }
             p class="quiet" { "To give one out, hold it to a reader and " a href=(PATH) { "look again" } "." }
             form method="get" action=(PATH) {
-                (form::id("To block one: the member's id", "member"))
+                (form::member("To block one, find its member", "member", ""))
                 div class="acts" { button class="act second" id="find" { "Show their fobs" } }
             }
         }

@@ -8,7 +8,7 @@ use dctrl_proto::{
 };
 use dctrl_ui::{components::form, features::door};
 use maud::{Markup, html};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::common::{confirm, current_user::CurrentUser, error::ErrorPage, time};
 
@@ -64,12 +64,30 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     Ok(user.page("Doors and fobs", &main))
 }
 
+/// The form that lets a fob work at another site.
+fn allow(body: &Value) -> Markup {
+    html! {
+        details class="allow" {
+            summary { "Use it at another site" }
+            (form::signed_then("fob.allow", body, DONE_PATH, &html! {
+                p class="quiet" {
+                    "Hold it to a reader there, and send this within two minutes. That site's operator "
+                    "could then copy the fob, so do this only where you trust them."
+                }
+                (form::id("The id of that door or vending machine", "machine_id"))
+                (form::count("Sats a day that it may spend there", "day_sats", 0))
+                div class="acts" { button class="act second" { "Allow it there" } }
+            }))
+        }
+    }
+}
+
 fn section(fob: &Fob, is_limited: bool) -> Markup {
     let id = hex::encode(&fob.id);
     let (body, chooses) = (json!({"fob_id": id}), now_ms() < fob.new_pin_until_ms);
     html! {
         section {
-            h2 { "Fob " @if fob.label.is_empty() { (short(&fob.id)) } @else { "“" (fob.label) "”" } }
+            h2 { "Fob " @if fob.label.is_empty() { (short(&fob.id)) } @else { "“" (fob.label) "”" } @if !fob.origin.is_empty() { " at " (fob.site_id) } }
             p { (door::fob(fob)) }
             @if let Some(last) = &fob.last {
                 p class="quiet" { "At " (last.machine_id) ", " (time::relative(last.time_ms)) ". " (door::log_entry(last)) "." }
@@ -84,13 +102,14 @@ fn section(fob: &Fob, is_limited: bool) -> Markup {
                         p class="quiet" { "Whoever finds or copies the fob can spend the first sum. Go on only if you have it in your hand." }
                         (form::count("Sats a day", "day_sats", fob.day_sats.0))
                         (form::count("Sats a day with a PIN, or 0 for no PIN", "pin_day_sats", fob.pin_day_sats.0))
-                        label class="tick" {
+                        @if !fob.is_local { label class="tick" {
                             input type="checkbox" name="everywhere" checked[fob.everywhere];
                             "Not only at " (fob.site_id) ": I trust all operators with these sums"
-                        }
+                        } }
                         div class="acts" { button class="act second confirm" { @if fob.confirmed { "Change" } @else { "It is mine" } } }
                     }))
                 }
+                @if fob.confirmed && fob.origin.is_empty() { (allow(&body)) }
                 @if fob.pin_day_sats > Sats::ZERO && !chooses {
                     @let anew = json!({"fob_id": id, "day_sats": fob.day_sats, "pin_day_sats": fob.pin_day_sats, "everywhere": fob.everywhere, "new_pin": true});
                     (confirm::button_with_warning("Choose a new PIN", "You do that at a machine, with a purchase within the hour.", "fob.set", &anew))

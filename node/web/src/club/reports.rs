@@ -1,11 +1,12 @@
 //! The admin page for reports.
 
 use axum::{extract::RawQuery, response::Response};
-use dctrl_proto::v1::{GetReportRequest, Report, ReportKind, dctrl_server::Dctrl};
+use dctrl_proto::v1::{GetReportRequest, ReportKind, dctrl_server::Dctrl};
 use dctrl_ui::{components::form, features::report};
 use maud::html;
 
 use super::admin_members;
+use crate::common::response::data_url;
 use crate::{
     admin::{navigation, require_admin},
     common::{current_user::CurrentUser, error::ErrorPage, query::field},
@@ -73,17 +74,10 @@ pub(crate) async fn page(
                 @if result.rows.is_empty() { p { "There is nothing to report." } } @else {
                     (report::plot(result, columns))
                     (report::table(result))
-                    div class="acts" { a class="act second" id="csv" download={(name) "-" (request.to) ".csv"} href=(data_url(result)) { "Save as CSV" } }
+                    div class="acts" { a class="act second" id="csv" download={(name) "-" (request.to) ".csv"} href=(data_url("text/csv", &report::spreadsheet(result))) { "Save as CSV" } }
                 }
             }
         }
     };
     Ok(user.page("Reports", &main))
-}
-
-/// Puts the CSV file into a link, because a browser does not send its key when it follows a link.
-fn data_url(result: &Report) -> String {
-    let text: String =
-        form_urlencoded::byte_serialize(report::spreadsheet(result).as_bytes()).collect();
-    format!("data:text/csv;charset=utf-8,{}", text.replace('+', "%20"))
 }

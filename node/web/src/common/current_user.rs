@@ -14,11 +14,11 @@ use dctrl_proto::{
     action::Description,
     site::{Permission, is_admin_role, permits},
     v1::{
-        CallerReply, GetCallerRequest, GetFacts, MachineView, Member, Refusal, RefusalCode, SiteId,
-        dctrl_server::Dctrl,
+        CallerReply, GetCallerRequest, GetFacts, MachineView, Member, MemberId, Refusal,
+        RefusalCode, SiteId, dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::components::form;
+use dctrl_ui::{components::form, features::names::Names};
 use maud::{Markup, html};
 use tonic::{Request, Status, metadata::MetadataMap};
 
@@ -125,6 +125,7 @@ impl CurrentUser {
                     "been asked, and it takes effect when they agree."
                 }
             }
+            (self.custodian_notice())
             (main)
         };
         match self.session {
@@ -133,6 +134,42 @@ impl CurrentUser {
                 .page(title, &form::stamped(main, &sign_form::stamp())),
             None => self.site().page_with_key(title, main),
         }
+    }
+
+    /// Says where to go, if this node cannot decrypt the personal data of the user's club.
+    fn custodian_notice(&self) -> Markup {
+        let custodians = &self.caller.custodians_elsewhere;
+        html! {
+            @if !custodians.is_empty() {
+                p class="notice" role="note" id="custodians" {
+                    "This node cannot read your club's names, messages and tasks. For those, go to "
+                    (super::custodians::links(custodians, "/me")) "."
+                }
+            }
+        }
+    }
+
+    /// Loads the names of these members, as far as the user may read them at this node.
+    pub(crate) async fn names(
+        &self,
+        ids: impl IntoIterator<Item = &MemberId>,
+    ) -> Result<Names, Refusal> {
+        let ids: BTreeSet<MemberId> = ids
+            .into_iter()
+            .filter(|id| !id.is_empty())
+            .cloned()
+            .collect();
+        self.call(ids, |api, it| api.names(it)).await.map(Names)
+    }
+
+    /// Loads the names of everybody who has a role at these sites.
+    pub(crate) async fn members_at(
+        &self,
+        sites: impl Iterator<Item = &SiteId>,
+    ) -> Result<Names, Refusal> {
+        let prefixes = sites.map(|id| format!("{id}/")).collect();
+        let roles = self.records_by_id("role", prefixes).await?.roles;
+        self.names(roles.iter().map(|row| &row.member_id)).await
     }
 
     /// Whether the user has this role in the federation.

@@ -46,3 +46,12 @@ pub(crate) fn redirect(location: &str) -> Response {
     let location = [(header::LOCATION, location.to_owned())];
     (StatusCode::SEE_OTHER, location).into_response()
 }
+
+/// Puts a file into a link, because a browser does not send its key when it follows a link.
+pub(crate) fn data_url(media_type: &str, content: &str) -> String {
+    let text: String = form_urlencoded::byte_serialize(content.as_bytes()).collect();
+    format!(
+        "data:{media_type};charset=utf-8,{}",
+        text.replace('+', "%20")
+    )
+}

@@ -11,11 +11,13 @@ use dctrl_proto::{
     action::Payload,
     status::from_status,
     v1::{
-        GetStatusRequest, GetVendRequest, ListRequest, MachineView, Product, Refusal, RefusalCode,
-        SignedAction, Stage, Status as NodeStatus, SubmitRequest, Vend, bus_body::Event,
-        dctrl_server::Dctrl,
+        ActionBody, EncryptTextsRequest, GetStatusRequest, GetVendRequest, ListRequest,
+        MachineView, Product, Refusal, RefusalCode, SignedAction, Stage, Status as NodeStatus,
+        SubmitRequest, Vend, bus_body::Event, dctrl_server::Dctrl,
     },
 };
+use dctrl_vault::sign_in::Unsigned;
+use prost::Message;
 use tokio::time::{Instant, timeout_at};
 use tonic::{Request, Response, Status, metadata::MetadataMap};
 
@@ -154,9 +156,48 @@ impl Site {
         signer: &Identity,
         payload: &P,
     ) -> Result<String, Refusal> {
-        let expiry = now_ms().saturating_add(EXPIRY_MS);
-        self.submit(signer.sign_action(self.cluster(), fresh_request_id(), expiry, payload))
+        let mut unsigned = Unsigned {
+            action: P::ACTION,
+            payload: payload.encode_to_vec(),
+            request_id: fresh_request_id(),
+            expires_at_ms: now_ms().saturating_add(EXPIRY_MS),
+        };
+        self.encrypt(signer.public_key(), &mut unsigned).await?;
+        let Unsigned {
+            action,
+            payload,
+            request_id,
+            expires_at_ms,
+        } = unsigned;
+        self.submit(signer.sign_encoded(self.cluster(), request_id, expires_at_ms, action, payload))
             .await
+    }
+
+    /// Encrypts the personal texts of an action that the holder of `key` is going to sign.
+    pub(crate) async fn encrypt(
+        &self,
+        key: [u8; 32],
+        unsigned: &mut Unsigned,
+    ) -> Result<(), Refusal> {
+        if !unsigned.action.has_personal_texts {
+            return Ok(());
+        }
+        let body = ActionBody {
+            cluster: self.cluster().to_vec(),
+            name: unsigned.action.name.to_owned(),
+            request_id: unsigned.request_id.to_vec(),
+            expires_at_ms: unsigned.expires_at_ms,
+            payload: std::mem::take(&mut unsigned.payload),
+        };
+        let request = EncryptTextsRequest {
+            body: body.encode_to_vec(),
+            probe: false,
+        };
+        let encrypted = self.service.encrypt_for(key, request).await?.body;
+        unsigned.payload = ActionBody::decode(encrypted.as_slice())
+            .unwrap_or_default()
+            .payload;
+        Ok(())
     }
 
     /// Submits a signed action. Returns the id of its subject once it is final.

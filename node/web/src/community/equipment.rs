@@ -5,7 +5,10 @@ use dctrl_proto::{
     site::Permission,
     v1::{Asset, GetInventoryRequest, MachineView, Shipment, SiteId, dctrl_server::Dctrl},
 };
-use dctrl_ui::{components::form, features::inventory};
+use dctrl_ui::{
+    components::form,
+    features::{inventory, names::Names},
+};
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -48,13 +51,24 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         .filter(|(id, _)| user.has(Permission::Stock, &(*id).into()))
         .collect();
     let machines = user.own_machines(&[Permission::Stock], false).await?;
+    let mut names = user.members_at(user.sites(Permission::Stock)).await?;
+    let borrowers: Vec<_> = all
+        .assets
+        .iter()
+        .flat_map(|it| {
+            let reserving = it.reservations.iter().map(|one| &one.member_id);
+            reserving.chain([&it.holder_id])
+        })
+        .collect();
+    names.0.extend(user.names(borrowers).await?.0);
     let main = html! {
         h1 data-still { "Things" }
+        @if manages { (form::members(&names)) }
         (navigation(PATH))
         section {
             h2 { "To borrow" }
             @if all.assets.is_empty() { p { "Your sites lend nothing yet." } }
-            ul class="rows" { @for one in &all.assets { (asset(&user, &sites, one)) } }
+            ul class="rows" { @for one in &all.assets { (asset(&user, &sites, &names, one)) } }
             @if !all.next.is_empty() { a class="act third" href={(PATH) "?after=" (all.next)} { "More" } }
             @if !managed_sites.is_empty() {
                 (action_form("List a key or tool", "asset.set", &json!({}), &html! {
@@ -84,18 +98,18 @@ fn action_form(title: &str, action: &str, body: &Value, fields: &Markup) -> Mark
     }
 }
 
-fn asset(user: &CurrentUser, sites: &Sites<'_>, it: &Asset) -> Markup {
+fn asset(user: &CurrentUser, sites: &Sites<'_>, names: &Names, it: &Asset) -> Markup {
     let (body, manages) = (json!({"asset_id": it.id}), |site_id: &SiteId| {
         user.has(Permission::Stock, site_id)
     });
     html! {
         li id={"asset-" (it.id)} {
             span class="what" { strong { (it.name) } small { (it.id) @if !it.notes.is_empty() { " · " (it.notes) } } }
-            span class="where" { (inventory::whereabouts(it)) }
+            span class="where" { (inventory::whereabouts(it, names)) }
             div class="below" {
                 @for one in &it.reservations {
                     div class="acts" {
-                        span class="quiet" { (inventory::reservation(one)) }
+                        span class="quiet" { (inventory::reservation(one, names)) }
                         @if one.member_id == user.member.id || manages(&it.site_id) {
                             @let body = json!({"asset_id": it.id, "from_on": one.from_on, "cancel": true});
                             (form::signed("asset.reserve", &body, &html! { button class="act third" { "Cancel" } }))
@@ -111,13 +125,13 @@ fn asset(user: &CurrentUser, sites: &Sites<'_>, it: &Asset) -> Markup {
                     @let body = json!({"asset_id": it.id, "site_id": site_id, "arrived": true});
                     div class="acts" { (form::button("asset.move", &body, &format!("It is at {site_id}"))) }
                 }
-                @if it.to_site_id.is_empty() && manages(&it.site_id) { (staff_actions(sites, it)) }
+                @if it.to_site_id.is_empty() && manages(&it.site_id) { (staff_actions(sites, names, it)) }
             }
         }
     }
 }
 
-fn staff_actions(sites: &Sites<'_>, it: &Asset) -> Markup {
+fn staff_actions(sites: &Sites<'_>, names: &Names, it: &Asset) -> Markup {
     let body = json!({"asset_id": it.id});
     let others: Vec<(&str, &str)> = sites
         .iter()
@@ -128,12 +142,12 @@ fn staff_actions(sites: &Sites<'_>, it: &Asset) -> Markup {
     html! {
         @if !it.holder_id.is_empty() { div class="acts back" { (form::button("asset.lend", &body, "It is back")) } }
         (action_form(if it.holder_id.is_empty() { "Lend it" } else { "Give more time" }, "asset.lend", &body, &html! {
-            label { "To this member" input name="member_id" value=(it.holder_id) autocapitalize="none" required; }
+            (form::member("To this member", "member_id", &it.holder_id))
             (form::day("Until, if it has a last day", "until_on", &it.until_on))
         }))
         details {
             summary { "History and more" }
-            @for one in it.history.iter().rev() { small { (one.member_id) " " (one.what) ", " (time::relative(one.time_ms)) } }
+            @for one in it.history.iter().rev() { small { (names.of(&one.member_id)) " " (one.what) ", " (time::relative(one.time_ms)) } }
             (action_form("Change its words", "asset.set", &set(false), &html! {
                 (form::line("Its name", "name", &it.name)) (form::line("Where it lies, and what to know", "notes", &it.notes))
             }))

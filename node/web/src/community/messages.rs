@@ -8,7 +8,10 @@ use dctrl_proto::{
         dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::{components::form, features::message};
+use dctrl_ui::{
+    components::form,
+    features::{message, names::Names},
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -47,6 +50,15 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         };
         present = Some(user.call(request, |api, it| api.list_present(it)).await?);
     }
+    let named = list.messages.iter().flat_map(|one| {
+        one.member_ids
+            .iter()
+            .chain([&one.author_id, &one.removed_by])
+    });
+    let ids: Vec<_> = named
+        .chain(present.iter().flat_map(|it| &it.member_ids))
+        .collect();
+    let names = user.names(ids).await?;
     let live = writes.then(|| stream(&[format!("message.{site_id}")], list.height));
     let main = html! {
         h1 data-still data-follow=[live] { "Messages" }
@@ -64,16 +76,16 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
                 div class="acts" { button class="act" id="post" { "Send" } }
             }))
         }
-        @if !list.messages.is_empty() { section { ul class="rows" { @for one in &list.messages { (row(&user, one)) } } } }
+        @if !list.messages.is_empty() { section { ul class="rows" { @for one in &list.messages { (row(&user, &names, one)) } } } }
         @if list.next_before_ms > 0 {
             a class="act third" id="older" href={(PATH) "?site=" (site_id) "&before=" (list.next_before_ms)} { "Older ones" }
         }
-        @if let Some(present) = &present { (presence(present)) }
+        @if let Some(present) = &present { (presence(present, &names)) }
     };
     Ok(user.page("Messages", &main))
 }
 
-fn presence(present: &PresentList) -> Markup {
+fn presence(present: &PresentList, names: &Names) -> Markup {
     let (now, change) = if present.hidden {
         ("Nobody sees when an app of yours is connected.", "Show it")
     } else {
@@ -82,22 +94,22 @@ fn presence(present: &PresentList) -> Markup {
     html! {
         details id="presence" {
             summary { "Who is connected" }
-            p { @if present.member_ids.is_empty() { "Nobody, at this node." } @else { (present.member_ids.join(", ")) } }
+            p { @if present.member_ids.is_empty() { "Nobody, at this node." } @else { (present.member_ids.iter().map(|id| names.of(id)).collect::<Vec<_>>().join(", ")) } }
             p class="quiet" { (now) }
             (form::button("presence.set", &json!({"hidden": !present.hidden}), change))
         }
     }
 }
 
-fn row(user: &CurrentUser, it: &SiteMessage) -> Markup {
+fn row(user: &CurrentUser, names: &Names, it: &SiteMessage) -> Markup {
     let body = |remove: bool| json!({"site_id": it.site_id, "time_ms": it.time_ms, "expected_version": it.version, "remove": remove});
     let is_own = it.author_id == user.member.id;
     html! {
         li id={"message-" (it.number)} {
-            span class="what" { strong { (it.author_id) } (message::readers(it)) }
+            span class="what" { strong { (names.with_id(&it.author_id)) } (message::readers(it, names)) }
             small { (time::relative(it.time_ms)) }
             div class="below" {
-                @if it.removed_by.is_empty() { p class="prose" { (it.text) } } @else { p class="quiet" { "Removed by " (it.removed_by) "." } }
+                @if it.removed_by.is_empty() { p class="prose" { (it.text) } } @else { p class="quiet" { "Removed by " (names.of(&it.removed_by)) "." } }
                 @if !it.earlier.is_empty() {
                     details {
                         summary { "Edited: version " (it.version) }

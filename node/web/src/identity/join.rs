@@ -9,6 +9,7 @@ use axum::{
 };
 use dctrl_auth::invitation;
 use dctrl_host::clock::now_ms;
+use dctrl_proto::member_key::opaque_member_id;
 use dctrl_proto::v1::{Invitation, InvitationAccept};
 use dctrl_ui::components::form;
 use maud::{Markup, html};
@@ -17,6 +18,7 @@ use crate::{
     AppState,
     common::{
         current_user::Visitor,
+        custodians,
         error::ErrorPage,
         json::{self, Problem},
         service::reply_or_refusal,
@@ -41,16 +43,24 @@ pub(crate) async fn page(
     let site = &app.site;
     let key = invitation::key(&code)?.public_key();
     let invitation = reply_or_refusal(site.service.invitation(key, now_ms()).await)?;
+    let elsewhere = site
+        .service
+        .custodians_elsewhere(invitation.site_id.clone())
+        .await?;
     let main = html! {
         h1 { "You are invited" }
         p { "Join " (site.name()) " as " strong { (granted_role(&invitation)) } "." }
         @match visitor {
+            Visitor::Anonymous | Visitor::UnknownKey(_) if !elsewhere.is_empty() => p class="notice" id="custodians" {
+                "The club keeps its members' data at another node. Open this invitation at "
+                (custodians::links(&elsewhere, &format!("/join/{code}"))) "."
+            },
             Visitor::Anonymous => noscript {
                 p {
                     "To join, your browser makes a key, and that takes scripts, this once. Or run this "
                     "on a computer:"
                 }
-                code class="code" { "dctrl invitations accept " (code) " --member YOUR-ID" }
+                code class="code" { "dctrl invitations accept " (code) @if invitation.member_id.is_empty() { " --name NAME" } @else { " --member " (invitation.member_id) } }
             },
             Visitor::Member(user) if user.is_limited() => p {
                 "This browser's key has limits. Open the link in the one with which you joined."
@@ -60,24 +70,23 @@ pub(crate) async fn page(
                 p class="quiet" { "The first site that you join looks after you: its staff sees your tab." }
                 (form::hidden("member_id", &user.member.id)) (form::hidden("name", &user.member.id))
             })),
-            Visitor::UnknownKey(_) => (accepting(&key, &newcomer(&invitation))),
+            Visitor::UnknownKey(own) => (accepting(&key, &newcomer(&invitation, &own))),
         }
     };
     Ok(site.page_with_key("You are invited", &main))
 }
 
-fn newcomer(invitation: &Invitation) -> Markup {
+fn newcomer(invitation: &Invitation, own_key: &[u8; 32]) -> Markup {
+    let id = Some(invitation.member_id.clone())
+        .filter(|id| !id.is_empty())
+        .unwrap_or_else(|| opaque_member_id(own_key));
     html! {
-        @if invitation.member_id.is_empty() {
-            (form::id("Choose an id, such as bob: a-z, 0-9 and -", "member_id"))
-        } @else {
-            p { "Your id is " strong { (invitation.member_id) } "." }
-            (form::hidden("member_id", &invitation.member_id))
-        }
         (form::text("What shall we call you?", "name"))
+        (form::hidden("member_id", &id))
+        p { "Your member id is " strong id="member-id" { (id) } ". You need it to sign in on another device." }
         p class="quiet" {
-            "All operators see both, for good: a nickname will do. This browser becomes your key, so "
-            "use your own, and no private window."
+            "The members and staff of your site can read your name, and so can whoever runs this node. "
+            "A nickname will do. This browser becomes your key, so use your own, and no private window."
         }
     }
 }

@@ -111,7 +111,7 @@ pub(crate) fn ask_code(was_wrong: bool) -> Markup {
             @if was_wrong {
                 p class="fault" role="status" {
                     "No browser that wants to be yours shows this code. Look again: it is good "
-                    "for 15 minutes."
+                    "for 15 minutes. If that browser is at another node, paste its long code."
                 }
             }
             form method="get" action="/me" {
@@ -125,19 +125,23 @@ pub(crate) fn ask_code(was_wrong: bool) -> Markup {
 /// The form that adds the key of a pairing request, and then goes to the page `then`.
 pub(crate) fn admit(user: &CurrentUser, pairing: &PairingRequest, then: &str) -> Markup {
     let mut key = json!({"key": hex::encode(pairing.key)});
-    if pairing.is_password {
+    // A label is personal, so only a data custodian takes one.
+    let has_label = user.caller.custodians_elsewhere.is_empty();
+    if pairing.is_password && has_label {
         key["label"] = format!(
             "password at {}",
             user.site().service.gateway().identity.name
         )
         .into();
+    }
+    if pairing.is_password {
         key["limits"] = json!({"expires_at_ms": time::in_days(PASSWORD_DAYS)});
     }
     let fields = html! {
         @if pairing.is_password {
             (form::number("How many sats it may spend a day", "key.limits.day_sats_max"))
         } @else {
-            (form::text("What is it? Such as “phone”", "key.label"))
+            @if has_label { (form::text("What is it? Such as “phone”", "key.label")) }
             label {
                 "How many sats it may spend a day"
                 small { "Without any limit it can do all that you can, and revoke your other keys." }

@@ -1,5 +1,6 @@
 //! Pages for signing in, keys, invitations, sites and personal data.
 
+pub(crate) mod data_copy;
 mod join;
 pub(crate) mod keys;
 pub(crate) mod offers;
@@ -39,6 +40,7 @@ pub(crate) fn member_routes() -> Router<Arc<AppState>> {
             "/me/details",
             get(personal_data::page).post(sign_form::submit),
         )
+        .route(data_copy::PATH, get(data_copy::page))
         .route("/desk/people", get(sites::page).post(sign_form::submit))
         .route("/desk/invite", get(sites::invite).post(sign_form::submit))
 }

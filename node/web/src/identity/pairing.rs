@@ -39,6 +39,21 @@ pub(crate) struct PairingRequest {
     at: Instant,
 }
 
+impl PairingRequest {
+    /// Reads a long code, which is the key and its proof. It works at any node.
+    pub(crate) fn from_long_code(member_id: &MemberId, typed: &str) -> Option<Self> {
+        let bytes = hex::decode(typed.replace(char::is_whitespace, "")).ok()?;
+        let (key, proof) = bytes.split_first_chunk()?;
+        (proof.len() == 64).then(|| Self {
+            member_id: member_id.clone(),
+            key: *key,
+            proof: proof.to_vec(),
+            is_password: false,
+            at: Instant::now(),
+        })
+    }
+}
+
 /// The waiting requests, by code.
 #[derive(Default)]
 pub(crate) struct PairingRequests(Mutex<HashMap<String, PairingRequest>>);
@@ -188,6 +203,11 @@ fn code_section(key: &[u8; 32], pairing: &PairingRequest) -> Markup {
             p {
                 "Type it on " (pairing.member_id) "'s page in a browser that is signed in, under "
                 em { "Let another browser in" } ". It is good for 15 minutes."
+            }
+            details {
+                summary { "If you are signed in at another node" }
+                p { "Paste this long code there instead:" }
+                code class="code" id="long-code" { (hex::encode(key)) (hex::encode(&pairing.proof)) }
             }
             details {
                 summary { "By command line" }

@@ -7,6 +7,7 @@ use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
+use super::data_copy;
 use crate::common::{
     confirm,
     current_user::CurrentUser,
@@ -20,7 +21,7 @@ pub(crate) const PLAIN: &str = "plain";
 /// `GET /me/details`
 pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let reply = user.membership(&user.member.id, true).await?;
-    let main = html! { h1 { "My details" } (section(&reply, "/me/details?done")) };
+    let main = html! { h1 { "My details" } (section(&reply, "/me/details?done")) (data_copy::link(&user, &user.member.id)) };
     Ok(user.page("My details", &main))
 }
 
@@ -77,14 +78,14 @@ pub(crate) fn section(reply: &MembershipReply, then: &str) -> Markup {
                     if person.only_essential { "Get all mail" } else { "Get only essential mail" },
                 ))
             }
-            @if !is_member {
-                (confirm::button_with_warning(
-                    "Erase personal data",
-                    "Nobody can bring it back, and a password goes with it. The id and the books stay.",
-                    "person.erase",
-                    &json!({"member_id": id}),
-                ))
             }
+        @if !is_member {
+            (confirm::button_with_warning(
+                "Erase personal data",
+                "This erases the details, the name, messages and other texts, fobs and door entries, and a password. Nobody can bring them back. The id and the amounts in the books stay.",
+                "person.erase",
+                &json!({"member_id": id}),
+            ))
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The admin form that registers a new member by their pairing code.
 
 use dctrl_auth::key_code;
+use dctrl_proto::member_key::opaque_member_id;
 use dctrl_ui::components::form;
 use maud::{Markup, html};
 use serde_json::json;
@@ -14,15 +15,15 @@ pub(crate) fn section(app: &AppState, code: Option<&str>) -> Markup {
         section {
             h2 { "A new member" }
             @if let Some(pairing) = pairing {
-                p { "Their browser shows " strong { (key_code::of(&pairing.key)) } "." }
+                @let id = opaque_member_id(&pairing.key);
+                p { "Their browser shows " strong { (key_code::of(&pairing.key)) } ". Their member id will be " strong id="member-id" { (id) } "." }
                 (form::signed_then(
                     "member.set",
                     &json!({"member": {
-                        "key": hex::encode(pairing.key), "roles": ["member"], "status": "Active",
+                        "id": id, "key": hex::encode(pairing.key), "roles": ["member"], "status": "Active",
                     }}),
                     "/desk",
                     &html! {
-                        (form::id("Id, such as bob: a-z, 0-9 and -", "member.id"))
                         (form::text("Name", "member.name"))
                         div class="acts" { button class="act" id="register" { "Make them a member" } }
                     },

@@ -53,9 +53,9 @@ async fn unsigned(posted: &PostedForm, visitor: Visitor) -> Result<(Unsigned, Va
     let expires_at_ms = end.filter(|end| now_ms() < *end).ok_or_else(old)?;
     let body = form::payload(&posted.fields().collect::<Vec<_>>()).ok_or_else(old)?;
     let action = action::find(posted.text(form::ACTION))?;
-    let signed = match visitor {
+    let signed = match &visitor {
         Visitor::Member(user) if body.get(personal_data::PLAIN).is_some() => {
-            personal_data::seal(&user, &body).await?
+            personal_data::seal(user, &body).await?
         }
         _ => body.clone(),
     };
@@ -66,15 +66,16 @@ async fn unsigned(posted: &PostedForm, visitor: Visitor) -> Result<(Unsigned, Va
         format!("{stamp} {} {signed}", action.name).as_bytes(),
     );
     request_id.copy_from_slice(&all.as_ref()[..REQUEST_ID_BYTES]);
-    Ok((
-        Unsigned {
-            action,
-            payload,
-            request_id,
-            expires_at_ms,
-        },
-        body,
-    ))
+    let mut unsigned = Unsigned {
+        action,
+        payload,
+        request_id,
+        expires_at_ms,
+    };
+    if let Visitor::Member(user) = visitor {
+        user.site().encrypt(user.key, &mut unsigned).await?;
+    }
+    Ok((unsigned, body))
 }
 
 /// Handles `POST` to any page for members.

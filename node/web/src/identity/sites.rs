@@ -12,7 +12,10 @@ use dctrl_proto::{
     site::{Permission, ROLES, is_admin_role, permits},
     v1::{Invitation, InvitationMake, IssuedInvitation, Site, SiteGrant, SiteId},
 };
-use dctrl_ui::components::{form, qr};
+use dctrl_ui::{
+    components::{form, qr},
+    features::names::Names,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -40,6 +43,9 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
         .map(|id| format!("{id}/"))
         .collect();
     records.roles = user.records_by_id("role", listed).await?.roles;
+    let names = user
+        .names(records.roles.iter().map(|row| &row.member_id))
+        .await?;
     let may_invite = |site_id: &SiteId| user.may(InvitationMake::ACTION, site_id, &records);
     let own: Vec<&Site> = records
         .sites
@@ -58,7 +64,8 @@ pub(crate) async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
         h1 { "Sites and people" }
         (navigation(&user, PATH))
         @if own.is_empty() { p { "You give roles at no site." } }
-        @for site in own { (of_site(&user, site, &records)) }
+        (form::members(&names))
+        @for site in own { (of_site(&user, site, &records, &names)) }
         @if has(Permission::Cash) || user.is("staff") { (cash()) }
         @if has(Permission::People) { (suspensions()) }
         @if may_invite(&SiteId::NONE) {
@@ -84,7 +91,7 @@ fn cash() -> Markup {
                 details {
                     summary { (title) }
                     (form::signed_then("tab.cash", &json!({"paid_out": paid_out}), DONE_PATH, &html! {
-                        (form::id("Member id", "member_id"))
+                        (form::member("Member", "member_id", ""))
                         (form::number("How many sats", "sats"))
                         (form::text("What changed hands, such as 20 euros", "reason"))
                         div class="acts" { button class="act second" { "Record it" } }
@@ -103,7 +110,7 @@ fn suspensions() -> Markup {
                 details {
                     summary { (title) }
                     (form::signed_then("member.suspend", &json!({"lift": lift}), DONE_PATH, &html! {
-                        (form::id("Member id", "member_id"))
+                        (form::member("Member", "member_id", ""))
                         div class="acts" { button class="act second" { (title) } }
                     }))
                 }
@@ -112,7 +119,7 @@ fn suspensions() -> Markup {
     }
 }
 
-fn of_site(user: &CurrentUser, site: &Site, records: &Records) -> Markup {
+fn of_site(user: &CurrentUser, site: &Site, records: &Records, names: &Names) -> Markup {
     let grants = user.may(SiteGrant::ACTION, &site.id, records);
     let roles = ROLES
         .iter()
@@ -125,11 +132,14 @@ fn of_site(user: &CurrentUser, site: &Site, records: &Records) -> Markup {
         .iter()
         .filter(|row| row.site_id == site.id)
         .collect();
-    people.sort_by_key(|row| !row.roles.iter().any(|role| is_admin_role(role)));
+    people.sort_by_cached_key(|row| {
+        let is_staff = row.roles.iter().any(|role| is_admin_role(role));
+        (!is_staff, names.of(&row.member_id).to_lowercase())
+    });
     html! {
         section id={"site-" (site.id)} {
             h2 { (site.name) @if site.private { " (private)" } }
-            dl { @for row in people.iter().take(LISTED_MAX) { dt { (row.member_id) } dd { (row.roles.join(", ")) } } }
+            dl { @for row in people.iter().take(LISTED_MAX) { dt { (names.with_id(&row.member_id)) } dd { (row.roles.join(", ")) } } }
             @if people.len() > LISTED_MAX {
                 p class="quiet" { "All " (people.len()) ": " code { "dctrl sites list" } }
             }
@@ -138,7 +148,7 @@ fn of_site(user: &CurrentUser, site: &Site, records: &Records) -> Markup {
                 details class="grant" {
                     summary { "Change a role" }
                     (form::signed("site.grant", &json!({"site_id": site.id, "roles": []}), &html! {
-                        (form::id("Member id", "member_id"))
+                        (form::member("Member", "member_id", ""))
                         (form::choice("Is from now on", "roles", &[&roles[..], &[("", "nothing here")]].concat()))
                         div class="acts" { button class="act second" { "Change it" } }
                     }))

@@ -1,11 +1,13 @@
 //! Turns an entry of the ledger's outbox into an email, from the state at the time of sending.
 
-use dctrl_api::NodeClient;
+use dctrl_api::{Decryptor, Gateway, NodeClient};
 use dctrl_auth::Identity;
 use dctrl_email_templates::{self as templates, Rendered, Values};
 use dctrl_ledger::StateRead;
+use dctrl_ledger::personal::Viewer;
 use dctrl_ledger::query;
 use dctrl_proto::email_template::message_id;
+use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
     GetReportRequest, MailKind, MailTemplate, MemberId, MemberMail, Payout, Person,
     PersonalDetails, ReportKind, Vend,
@@ -34,10 +36,27 @@ pub(super) struct Draft {
 }
 
 /// Nothing if the email is not this node's to send.
-pub(super) fn draft(state: &dyn StateRead, node: &str, id: u64) -> Option<Draft> {
-    let matter =
+pub(super) fn draft(
+    gateway: &Gateway,
+    state: &dyn StateRead,
+    node: &str,
+    id: u64,
+) -> Option<Draft> {
+    let mut matter =
         query::email_context(state, id).filter(|it| it.mail.taken && it.mail.sender == node)?;
-    let (mail, mut tables) = (matter.mail, Vec::new());
+    let (mut mail, mut tables) = (matter.mail, Vec::new());
+    let texts = Decryptor::new(
+        state,
+        gateway.keyring(),
+        Viewer::of_member(state, &mail.member_id),
+    );
+    texts.all(&mut mail);
+    if let Some(template) = &mut matter.template {
+        // News that this node cannot decrypt yet is left to another sender.
+        let is_readable =
+            Encrypted::parse(&template.text).is_none_or(|it| texts.content(&it).is_ok());
+        is_readable.then(|| texts.all(template))?;
+    }
     let (path, what) = match mail.kind() {
         MailKind::Payout => ("/desk", payout(&query::payout(state, &mail.about).ok()?)),
         MailKind::Alarm => ("/desk", mail.about.clone()),
@@ -47,7 +66,7 @@ pub(super) fn draft(state: &dyn StateRead, node: &str, id: u64) -> Option<Draft>
         MailKind::Addon => ("/desk/addons", mail.about.clone()),
         MailKind::Loan => ("/me/things", mail.about.clone()),
         MailKind::Uncertain => ("/desk", uncertain(&query::vend(state, &mail.about).ok()?)),
-        MailKind::Report => ("/desk/reports", reports(state, &mail, &mut tables)),
+        MailKind::Report => ("/desk/reports", reports(&texts, &mail, &mut tables)),
         MailKind::News => ("/me", String::new()),
         _ => ("/me/dues", String::new()),
     };
@@ -106,7 +125,7 @@ fn uncertain(vend: &Vend) -> String {
 }
 
 /// Attaches all that a site has, and gives the main figures in words.
-fn reports(state: &dyn StateRead, mail: &MemberMail, tables: &mut Vec<(String, String)>) -> String {
+fn reports(texts: &Decryptor<'_>, mail: &MemberMail, tables: &mut Vec<(String, String)>) -> String {
     let (month, height) = (&mail.about, mail.height);
     let mut words = format!("The reports of {month} are attached, as of height {height}.");
     for (kind, name, _) in report::KINDS {
@@ -118,7 +137,7 @@ fn reports(state: &dyn StateRead, mail: &MemberMail, tables: &mut Vec<(String, S
             height,
             group: String::new(),
         };
-        let Ok(made) = query::report(state, request) else {
+        let Ok(made) = texts.report(request) else {
             continue;
         };
         if let (ReportKind::Income | ReportKind::Members, [row]) = (kind, &made.rows[..]) {

@@ -70,9 +70,10 @@ impl OutboxSender {
             if !context.keep_going() || asked.elapsed() >= Duration::from_millis(LEASE_MS / 2) {
                 break;
             }
+            let gateway = self.client.service.gateway().clone();
             let draft = self
                 .client
-                .read(move |state, node| compose::draft(state, node, mail_id));
+                .read(move |state, node| compose::draft(&gateway, state, node, mail_id));
             let Some(draft) = draft.await else {
                 continue;
             };

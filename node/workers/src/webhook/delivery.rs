@@ -8,12 +8,12 @@ use std::{
     time::{Duration, Instant},
 };
 
-use dctrl_api::inbox;
 use dctrl_api::node_client::{NodeClient, outside, unavailable};
+use dctrl_api::{Decryptor, inbox};
 use dctrl_auth::webhook::Secret;
 use dctrl_client::worker::Stop;
 use dctrl_host::clock::now_ms;
-use dctrl_ledger::{inbox::Owner, query};
+use dctrl_ledger::{inbox::Owner, personal::Viewer, query};
 use dctrl_proto::{
     position::Cursor,
     v1::{BusBody, BusFrame, Refusal, RefusalCode, Webhook, WebhookReport, WebhookTake},
@@ -42,15 +42,25 @@ pub(super) struct Delivery {
 }
 
 enum Next {
-    Event(Box<(BusBody, BusFrame)>),
+    Event(Box<Event>),
     /// This node has forgotten the blocks.
     Lost,
     Nothing,
 }
 
-/// A node that knows that it would fail lets all other senders go first.
+#[derive(Default)]
+struct Event {
+    /// With its personal texts decrypted.
+    body: BusBody,
+    frame: BusFrame,
+    /// This node cannot decrypt some of them.
+    lacks_keys: bool,
+}
+
+/// A node that knows that it would fail, or leave out texts, lets all other senders go first.
 fn extra_wait_ms(http: &WebhookClient, hook: &Webhook, next: &Next) -> u64 {
-    if matches!(next, Next::Lost) || !http.may_go(&hook.url) {
+    let lacks_keys = matches!(next, Next::Event(event) if event.lacks_keys);
+    if matches!(next, Next::Lost) || lacks_keys || !http.may_go(&hook.url) {
         hook.senders.len() as u64 * TURN_MS
     } else {
         0
@@ -72,7 +82,7 @@ impl Delivery {
         let hook = &self.hook;
         let later_ms = wait_ms + extra_wait_ms(&self.http, hook, &next);
         let due_ms = match &next {
-            Next::Event(event) => event.0.time_ms.max(hook.due_ms) + later_ms,
+            Next::Event(event) => event.body.time_ms.max(hook.due_ms) + later_ms,
             Next::Lost => hook.due_ms + later_ms,
             // What another has failed at is nothing to send.
             Next::Nothing if hook.failures > 0 || hook.taken => 0,
@@ -117,7 +127,7 @@ impl Delivery {
                     sub_index: report.sub_index,
                 };
                 next = self.next(sent, false).await.unwrap_or(Next::Nothing);
-                report.more = matches!(next, Next::Event(_));
+                report.more = matches!(&next, Next::Event(event) if !event.lacks_keys);
             }
             held = Instant::now();
             self.submit(&report).await?;
@@ -164,8 +174,8 @@ impl Delivery {
             if portion.is_lost {
                 return Ok(Next::Lost);
             }
-            if let Some(event) = portion.events.into_iter().next() {
-                return Ok(Next::Event(Box::new(event)));
+            if let Some((body, frame)) = portion.events.into_iter().next() {
+                return Ok(Next::Event(Box::new(self.decrypt(body, frame).await?)));
             }
             after = portion.reached;
             if remember {
@@ -175,6 +185,23 @@ impl Delivery {
                 return Ok(Next::Nothing);
             }
         }
+    }
+
+    async fn decrypt(&self, mut body: BusBody, frame: BusFrame) -> Result<Event, Refusal> {
+        let keyring = self.client.service.gateway().keyring();
+        let viewer = Viewer::of_site(&self.hook.site_id);
+        let read = self.client.read(move |state, _| {
+            let decryptor = Decryptor::new(state, keyring, viewer);
+            decryptor.all(&mut body);
+            let lacks_keys = !decryptor.missing_keys().is_empty();
+            Some(Event {
+                body,
+                frame,
+                lacks_keys,
+            })
+        });
+        read.await
+            .ok_or_else(|| unavailable("The state cannot be read."))
     }
 
     fn report(&self, at: Cursor) -> WebhookReport {
@@ -194,7 +221,7 @@ impl Delivery {
             ..self.report(self.hook.cursor())
         };
         let (body, frame) = match next {
-            Next::Event(event) => *event,
+            Next::Event(event) => (event.body, event.frame),
             Next::Lost => return Ok(failed("the blocks behind the cursor are forgotten")),
             Next::Nothing => return Ok(self.report(self.after)),
         };
@@ -262,5 +289,10 @@ mod tests {
         assert_eq!(extra_wait_ms(&able, &hook, &event), 0);
         assert_eq!(extra_wait_ms(&unable, &hook, &event), 3 * TURN_MS);
         assert_eq!(extra_wait_ms(&able, &hook, &Next::Lost), 3 * TURN_MS);
+        let unreadable = Next::Event(Box::new(Event {
+            lacks_keys: true,
+            ..Event::default()
+        }));
+        assert_eq!(extra_wait_ms(&able, &hook, &unreadable), 3 * TURN_MS);
     }
 }

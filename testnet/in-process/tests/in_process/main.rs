@@ -16,6 +16,7 @@ mod hosting_access;
 mod members;
 mod operators;
 mod partners;
+mod personal_data;
 mod redaction;
 mod rest;
 mod restock;

@@ -17,14 +17,12 @@ fn a_newcomer_becomes_a_member_buys_and_pairs_a_second_browser() {
     snapshot!("admin_home", admin.open("/desk"));
     admin.submit("Go on", &[("The code", &code)]);
     snapshot!("admin_new_member", admin);
-    admin
-        .submit("Make them a member", &[("Id", "Bob!"), ("Name", "Bob")])
-        .assert_shows("\n! ")
-        .submit("Make them a member", &[("Id", "bob"), ("Name", "Bob")]);
+    let bob = admin.word_after("Their member id will be").replace('.', "");
+    admin.submit("Make them a member", &[("Name", "Bob")]);
 
     phone.reload().follow("Buy on the tab");
     snapshot!("me_buy_without_money", phone.submit("Club-Mate", &[]));
-    operator.cli("tab cash bob --sats 10000 --reason cash");
+    operator.cli(&format!("tab cash {bob} --sats 10000 --reason cash"));
     phone.submit("Club-Mate", &[]);
     snapshot!("me_after_a_purchase", phone.wait_for("Take it"));
     assert_eq!(machine.pulses(), 1);
@@ -32,7 +30,7 @@ fn a_newcomer_becomes_a_member_buys_and_pairs_a_second_browser() {
     let mut tablet = federation.user("tablet").browser();
     tablet
         .open("/me")
-        .submit("Show a code", &[("Your member id", "bob")]);
+        .submit("Show a code", &[("Your member id", &bob)]);
     snapshot!("me_pairing_code", tablet);
     phone
         .submit("Go on", &[("The code", "AAAA-AAAA")])
@@ -65,19 +63,15 @@ fn an_invitation_counts_once_and_roles_and_suspensions_apply_at_once() {
     snapshot!("join_without_scripts", federation.browser().open(&link));
     let mut phone = federation.user("bob").browser();
     snapshot!("join", phone.open(&link));
+    let bob = phone.word_after("Your member id is").replace('.', "");
     phone
-        .submit("Join", &[("Choose an id", "alice"), ("What shall", "Al")])
-        .assert_shows("\n! ")
-        .submit(
-            "Join",
-            &[("Choose an id", "Bob"), ("What shall", "Bob <b>Müller</b>")],
-        )
-        .assert_shows("# Bob <b>Müller</b>\nbob · member at alpha");
+        .submit("Join", &[("What shall", "Bob <b>Müller</b>")])
+        .assert_shows(&format!("# Bob <b>Müller</b>\n{bob} · member at alpha"));
     snapshot!("menu_of_a_member", phone.menus());
     admin.open(&link).assert_shows("has been used");
 
     let cash = [
-        ("Member id", "bob"),
+        ("Member", bob.as_str()),
         ("How many", "900"),
         ("What", "1 euro"),
     ];
@@ -86,15 +80,15 @@ fn an_invitation_counts_once_and_roles_and_suspensions_apply_at_once() {
         .submit_near("A member pays in", "Record it", &cash)
         .assert_shows("That is done");
     snapshot!("admin_denied", phone.open("/desk"));
-    let role = [("Member id", "bob"), ("Is from now on", "restocker")];
+    let role = [("Member", bob.as_str()), ("Is from now on", "restocker")];
     admin
         .submit("Change it", &role)
-        .assert_shows("bob: restocker");
+        .assert_shows(&format!("({bob}): restocker"));
     snapshot!("admin_home_of_a_restocker", phone.reload());
     snapshot!("menu_of_a_restocker", phone.menus());
 
     admin
-        .submit("Suspend a member", &[("Member id", "bob")])
+        .submit("Suspend a member", &[("Member", bob.as_str())])
         .assert_shows("That is done");
     phone.open("/me").assert_shows("membership is suspended");
     assert_eq!(phone.text_of("balance"), "900 sats");

@@ -122,7 +122,7 @@ fn the_admin_pages_say_that_a_role_waits_for_consent_and_release_a_member() {
         .open("/me")
         .submit("Accept", &[]);
     let release = [
-        ("Member id", "alice"),
+        ("Member", "alice"),
         ("Site id", "alpha"),
         ("Why", "she has asked for it"),
     ];

@@ -212,8 +212,8 @@ async fn change_a_byte(federation: &Federation) -> Result<String> {
     federation.cli().line("audit --from audit.log.bin").await?;
     let mut bytes = fs::read(&file)?;
     let at = bytes
-        .windows(7)
-        .position(|it| it == b"audited")
+        .windows(8)
+        .position(|it| it == b"tab.cash")
         .context("the log lacks the cash")?;
     bytes[at] ^= 1;
     fs::write(&file, bytes)?;

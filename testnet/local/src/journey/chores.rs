@@ -251,7 +251,7 @@ async fn apart(
         shown.push(one.browser.read(".conflict p").await?);
         let text = one.browser.read(&format!("#promise-{sweep}")).await?;
         ensure!(
-            ["#outside", "The broom", "bob"]
+            ["#outside", "The broom", "Bob"]
                 .iter()
                 .all(|part| text.contains(part))
                 && text.matches("Two changes").count() == 1,
@@ -259,8 +259,8 @@ async fn apart(
         );
     }
     ensure!(
-        shown[0] == shown[1]
-            && shown[0].contains("“Sweep the stairs” now; alice wanted “Sweep the whole yard”"),
+        shown[0].eq_ignore_ascii_case(&shown[1])
+            && shown[0].contains("“Sweep the stairs” now; Alice wanted “Sweep the whole yard”"),
         "{shown:?}"
     );
     let late = alice.browser.read("#later .fault").await?;

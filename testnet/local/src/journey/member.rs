@@ -33,11 +33,11 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let code = phone.read("#code").await?;
     phone.check_page("member-code").await?;
     admin_browser.open(&format!("{home}/desk")).await?;
-    register(&admin_browser, &code).await?;
+    let bob = register(&admin_browser, &code).await?;
     phone.read("#balance").await?;
 
     story.step("Bob pays cash, and buys on the tab with one touch");
-    let cash = ["tab", "cash", "bob", "--sats", "10000", "--reason", "cash"];
+    let cash = ["tab", "cash", &bob, "--sats", "10000", "--reason", "cash"];
     federation.cli().json(&cash).await?;
     phone.touch("#buy").await?;
     phone.read(&format!("#tab-{MACHINE}-A1")).await?;
@@ -51,7 +51,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("Bob lets a second browser in, which may spend little, and signs it out again");
     let second = studio.browser(PHONE).await?;
     second.open(&me).await?;
-    second.write("[name=member_id]", "bob").await?;
+    second.write("[name=member_id]", &bob).await?;
     second.touch("#knock").await?;
     let code = second.read("#code").await?;
     admit(&phone, &code).await?;
@@ -79,17 +79,18 @@ pub(super) async fn open_admin_browser(
     admin_browser.check_page("member-operator").await
 }
 
-/// Makes a member of whoever shows a code.
-async fn register(admin_browser: &Browser<'_>, code: &str) -> Result<()> {
+/// Makes a member of whoever shows a code, and returns their id.
+async fn register(admin_browser: &Browser<'_>, code: &str) -> Result<String> {
     admin_browser.read("#find").await?;
     admin_browser.check_page("member-desk").await?;
     admin_browser
         .write("[name=code]", &code.to_lowercase())
         .await?;
     admin_browser.touch("#find").await?;
-    admin_browser.write("[name='member.id']", "bob").await?;
+    let id = admin_browser.read("#member-id").await?;
     admin_browser.write("[name='member.name']", "Bob").await?;
-    admin_browser.touch("#register").await
+    admin_browser.touch("#register").await?;
+    Ok(id)
 }
 
 /// Lets in the browser that shows a code, with a daily limit.

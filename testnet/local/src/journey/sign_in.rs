@@ -59,16 +59,16 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
     open_admin_browser(federation, &admin_browser, &format!("{home}me")).await?;
     let link = invite(&admin_browser, home).await?;
     let phone = studio.browser(PHONE).await?;
-    join(&phone, &link).await?;
+    let bob = join(&phone, &link).await?;
 
     story.step("Bob sets up a password, with codes of an app");
-    let (app, recovery) = set_up(&phone).await?;
+    let (app, recovery) = set_up(&phone, &bob).await?;
 
     story.step("A browser without scripts signs in with them, and buys on the tab");
-    let cash = "tab cash bob --sats 10000 --reason cash";
-    federation.cli().line(cash).await?;
+    let cash = format!("tab cash {bob} --sats 10000 --reason cash");
+    federation.cli().line(&cash).await?;
     let plain = studio.browser(PLAIN).await?;
-    password(&plain, home, "Bob ").await?;
+    password(&plain, home, &format!("{} ", bob.to_uppercase())).await?;
     // This step's code is used up.
     confirm(
         &plain,
@@ -87,11 +87,11 @@ pub(super) async fn go(stage: Stage<'_>, mut mailbox: Mailbox) -> Result<Value> 
 
     story.step("The operator works without scripts, and is asked for a mailed code again");
     admin::without_scripts(federation, &plain, &mut mailbox).await?;
-    admin::with_scripts(federation, &admin_browser).await?;
+    admin::with_scripts(federation, &admin_browser, &bob).await?;
 
     story.step("Bob has forgotten his password, and gets a new one");
     let code = recovery.first().context("no recovery codes")?;
-    reset::forget(&phone, home, code, &mut mailbox).await?;
+    reset::forget(&phone, home, &bob, code, &mut mailbox).await?;
     for browser in [admin_browser, phone, plain] {
         browser.close().await?;
     }
@@ -110,15 +110,17 @@ async fn invite(admin_browser: &Browser<'_>, home: &str) -> Result<String> {
     admin_browser.scan().await
 }
 
-async fn join(phone: &Browser<'_>, link: &str) -> Result<()> {
+/// Returns the new member's id.
+async fn join(phone: &Browser<'_>, link: &str) -> Result<String> {
     phone.open(link).await?;
-    phone.write("[name=member_id]", "Bob").await?;
+    let id = phone.read("#member-id").await?;
     phone.write("[name=name]", "Bob <b>Müller</b>").await?;
     phone.check_page("sign-in-join").await?;
     phone.touch("#accept").await?;
     phone
-        .shows("Bob <b>Müller</b>\nbob · member at alpha")
-        .await
+        .shows(&format!("Bob <b>Müller</b>\n{id} · member at alpha"))
+        .await?;
+    Ok(id)
 }
 
 async fn choose_password(browser: &Browser<'_>, id: &str, address: &str) -> Result<()> {
@@ -128,9 +130,9 @@ async fn choose_password(browser: &Browser<'_>, id: &str, address: &str) -> Resu
 }
 
 /// Bob's app, and his recovery codes.
-async fn set_up(phone: &Browser<'_>) -> Result<(totp_rs::Totp, Vec<String>)> {
+async fn set_up(phone: &Browser<'_>, id: &str) -> Result<(totp_rs::Totp, Vec<String>)> {
     phone.touch("#set-up").await?;
-    choose_password(phone, "bob", "bob@example.org").await?;
+    choose_password(phone, id, "bob@example.org").await?;
     phone.check_page("sign-in-new").await?;
     phone.touch("#begin").await?;
     phone.read("#here").await?;

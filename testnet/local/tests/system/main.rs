@@ -26,6 +26,7 @@ mod moved;
 mod node_lost;
 mod payments;
 mod payout;
+mod privacy;
 mod replay;
 mod rest;
 mod service_manager;

@@ -74,10 +74,7 @@ impl Party {
 
 /// An identity that signs really.
 pub(super) fn identity(seed: [u8; 32]) -> Arc<Identity> {
-    let secrets = Secrets {
-        seed: Zeroizing::new(seed),
-        curve_secret: Zeroizing::new(seed),
-    };
+    let secrets = Secrets::new(Zeroizing::new(seed), Zeroizing::new(seed));
     let Ok(identity) = Identity::from_secrets(secrets) else {
         unreachable!("any 32 bytes are a seed")
     };

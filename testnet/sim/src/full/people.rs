@@ -328,6 +328,7 @@ impl World {
             &MemberSet {
                 home_site_id: "".into(),
                 member,
+                keep_name: false,
             },
         ) && status == MemberStatus::Suspended
         {

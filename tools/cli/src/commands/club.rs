@@ -42,8 +42,11 @@ pub struct SetArgs {
     #[arg(long)]
     currency: Option<String>,
     /// The nodes that can read personal data and send the mail; better two or more
-    #[arg(long, value_name = "NODES", value_delimiter = ',')]
-    keepers: Option<Vec<String>>,
+    #[arg(long, alias = "keepers", value_name = "NODES", value_delimiter = ',')]
+    custodians: Option<Vec<String>>,
+    /// For how long door entries and other traces are kept [default: 30]
+    #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u32).range(1..=i64::from(Club::RETENTION_DAYS_MAX)))]
+    retention_days: Option<u32>,
     /// From an invoice to the day on which it is due [default: 14]
     #[arg(long, value_name = "DAYS")]
     notice_days: Option<u32>,
@@ -145,26 +148,35 @@ pub(crate) async fn run(context: &mut Context, command: ClubCommand) -> Result<(
     }
 }
 
+fn new_club(site_id: SiteId) -> Club {
+    Club {
+        site_id,
+        zone: "UTC".to_owned(),
+        zone_rule: "UTC0".to_owned(),
+        notice_days: 14,
+        grace_days: 14,
+        lock_days: 7,
+        quiet_from: 22,
+        quiet_until: 8,
+        ..Club::default()
+    }
+}
+
 async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
+    if args.retention_days.is_some() {
+        context
+            .require_version(dctrl_proto::text::SINCE_VERSION, "--retention-days")
+            .await?;
+    }
     let before = match clubs::if_any(clubs::club(context, &args.site_id, &[]).await)? {
         Some((club, _)) => club,
-        None if args.keepers.is_none() => {
+        None if args.custodians.is_none() => {
             return Err(Failure::usage(
                 "club.keepers",
-                "name the nodes that may read the members' personal data with --keepers",
+                "name the nodes that may read the members' personal data with --custodians",
             ));
         }
-        None => Club {
-            site_id: args.site_id,
-            zone: "UTC".to_owned(),
-            zone_rule: "UTC0".to_owned(),
-            notice_days: 14,
-            grace_days: 14,
-            lock_days: 7,
-            quiet_from: 22,
-            quiet_until: 8,
-            ..Club::default()
-        },
+        None => new_club(args.site_id),
     };
     let names = |all: Vec<String>| {
         all.into_iter()
@@ -197,8 +209,9 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
         quiet_until,
         currency,
         decimals,
+        retention_days: args.retention_days.unwrap_or(before.retention_days),
         keepers: args
-            .keepers
+            .custodians
             .map_or(before.keepers, |all| names(all).collect()),
         notice_days: args.notice_days.unwrap_or(before.notice_days),
         grace_days: args.grace_days.unwrap_or(before.grace_days),
@@ -289,7 +302,8 @@ fn human(club: &Club, reply: &ClubReply) -> String {
             .collect::<String>(),
     );
     row("zone", &club.zone);
-    row("keepers", &club.keepers.join(", "));
+    row("custodians", &club.keepers.join(", "));
+    row("traces", &format!("kept for {} days", club.retention()));
     row("bank", &club.bank_account);
     row("statement", &club.statement_until);
     row("biller", &club.biller);

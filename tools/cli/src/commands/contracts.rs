@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 use dctrl_proto::genesis::cluster_id;
+use dctrl_proto::text;
 use dctrl_proto::v1::{
     ContractDecline, ContractKind, ContractList, ContractNotice, ContractPropose, ContractReply,
     ContractSign, ContractTerms, ContractVersion, GetContractRequest, ListContractsRequest,
@@ -268,8 +269,22 @@ async fn checked(
         .reply
         .versions
         .iter()
+        .filter(|one| require_readable(one).is_ok())
         .try_for_each(|one| copy::check(&cluster, id, one))?;
     Ok(answer)
+}
+
+/// Refuses a version whose texts were not decrypted. It cannot be checked, signed or exported.
+fn require_readable(version: &ContractVersion) -> Result<(), Failure> {
+    let terms = version.says();
+    let is_missing = |text: &&String| text::is_withheld(text) || *text == text::ERASED;
+    match [&terms.title, &terms.text].into_iter().find(is_missing) {
+        Some(note) => Err(Failure::usage(
+            "contract.text",
+            format!("the text of this contract cannot be read here: {note}"),
+        )),
+        None => Ok(()),
+    }
 }
 
 /// The version whose digest begins so.
@@ -284,6 +299,7 @@ async fn read_version(context: &Context, id: String, typed: &str) -> Result<Cont
     let version = found.ok_or_else(|| {
         Failure::usage("contract.digest", format!("no new version has a digest with these 16 digits or more: read it with `dctrl contracts show {id}`"))
     })?;
+    require_readable(&version)?;
     Ok(ContractSign {
         contract_id: id,
         version: version.number,

@@ -5,6 +5,7 @@ use dctrl_proto::v1::{
     Asset, AssetLend, AssetMove, AssetReserve, AssetSet, GetInventoryRequest, Inventory, MemberId,
     SiteId,
 };
+use dctrl_ui::features::names::Names;
 use dctrl_ui::{
     features::inventory,
     terminal::{
@@ -242,7 +243,7 @@ fn table(all: &Inventory) -> String {
         table.row([
             one.id.clone(),
             one.name.clone(),
-            inventory::whereabouts(one),
+            inventory::whereabouts(one, &Names::default()),
             reserved.join(", "),
         ]);
     }
@@ -265,10 +266,14 @@ fn history(it: &Asset) -> String {
     let lines = [
         it.name.clone(),
         it.notes.clone(),
-        inventory::whereabouts(it),
+        inventory::whereabouts(it, &Names::default()),
     ]
     .into_iter()
-    .chain(it.reservations.iter().map(inventory::reservation));
+    .chain(
+        it.reservations
+            .iter()
+            .map(|one| inventory::reservation(one, &Names::default())),
+    );
     format!(
         "{}{table}",
         lines

@@ -54,6 +54,7 @@ pub async fn run(context: &mut Context, args: EventsArgs) -> Result<(), Failure>
         after_height: args.after,
         topics: args.topic.clone(),
         patient: args.follow,
+        decrypted: true,
         ..Wanted::default()
     };
     // The last frame of each block shows where the replay ends.

@@ -1,12 +1,14 @@
 //! `dctrl fobs`
 
+mod rekey;
+
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use dctrl_proto::fob::{Tap, short};
+use dctrl_proto::fob::short;
 use dctrl_proto::v1::{
-    Fob, FobAdd, FobRevoke, FobSet, ListFobsRequest, MachineId, MemberId, Sats, SiteId,
+    Fob, FobAdd, FobAllow, FobRevoke, FobSet, ListFobsRequest, MachineId, MemberId, Sats, SiteId,
 };
 use dctrl_ui::{
     features::door,
@@ -43,7 +45,7 @@ pub enum FobsCommand {
         /// Which gives it out
         #[arg(long, value_name = "ID")]
         site: SiteId,
-        /// The federation's fob key
+        /// The site's fob key
         #[arg(long, value_name = "FILE", required_unless_present = "seen_at")]
         fob_key: Option<PathBuf>,
         /// The number is hexadecimal
@@ -72,13 +74,29 @@ pub enum FobsCommand {
         /// Choose another PIN at a machine, with a purchase within the hour
         #[arg(long)]
         new_pin: bool,
-        /// Whether it pays at other sites' machines, too [default: as before]
+        /// Whether it pays at other sites that have the same fob key, too [default: as before]
         #[arg(long, value_name = "BOOL")]
         everywhere: Option<bool>,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
     },
+    /// Let yours work at another site. Hold it to a reader there first
+    Allow {
+        /// Its id or label
+        fob: String,
+        /// The door or vending machine that has just read it
+        #[arg(long, value_name = "MACHINE")]
+        seen_at: MachineId,
+        /// What it may spend there within 24 hours
+        #[arg(long, value_name = "SATS", default_value = "0", value_parser = parse::sats)]
+        day: Sats,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
+    /// Move a site's fobs to a fob key that no other site has
+    Rekey(rekey::RekeyArgs),
     /// Block one that is lost or given back
     #[command(alias = "block")]
     Revoke {
@@ -102,10 +120,7 @@ pub enum FobsCommand {
 /// A refusal, or no node.
 pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Failure> {
     match command {
-        FobsCommand::List { member, site } => {
-            let fobs = all(context, member, site).await?;
-            context.out.show(&json!({"fobs": fobs}), |_| table(&fobs))
-        }
+        FobsCommand::List { member, site } => list(context, member, site).await,
         FobsCommand::Add {
             member,
             fob,
@@ -146,6 +161,20 @@ pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Fail
             };
             submit_and_show(context, &submit, &set).await
         }
+        FobsCommand::Allow {
+            fob,
+            seen_at,
+            day,
+            submit,
+        } => {
+            let allow = FobAllow {
+                fob_id: as_issued(context, &fob).await?.id,
+                machine_id: seen_at,
+                day_sats: day,
+            };
+            submit_and_show(context, &submit, &allow).await
+        }
+        FobsCommand::Rekey(args) => rekey::run(context, args).await,
         FobsCommand::Revoke {
             fob,
             member,
@@ -158,10 +187,26 @@ pub async fn run(context: &mut Context, command: FobsCommand) -> Result<(), Fail
     }
 }
 
+async fn list(
+    context: &mut Context,
+    member: Option<MemberId>,
+    site: Option<SiteId>,
+) -> Result<(), Failure> {
+    let fobs = all(context, member, site).await?;
+    context.out.show(&json!({"fobs": fobs}), |_| table(&fobs))
+}
+
+/// One of the signer's fobs, as the site that gave it out knows it.
+async fn as_issued(context: &mut Context, name: &str) -> Result<Fob, Failure> {
+    let mut own = all(context, None, None).await?;
+    own.retain(|one| one.origin.is_empty());
+    only(own, name)
+}
+
 fn by_number(fob_key: &std::path::Path, text: &str, is_hex: bool) -> Result<Vec<u8>, Failure> {
     let number = parse::fob(text, if is_hex { Digits::Hex } else { Digits::Printed });
     let number = number.map_err(|why| Failure::usage("fob.number", why))?;
-    Ok(Tap::new(&load_identity(fob_key)?.seed(), number).id())
+    Ok(load_identity(fob_key)?.fob(number).id())
 }
 
 async fn seen(context: &Context, machine_id: MachineId, name: &str) -> Result<Vec<u8>, Failure> {
@@ -189,6 +234,10 @@ fn only(mut fobs: Vec<Fob>, name: &str) -> Result<Fob, Failure> {
     fobs.retain(|fob| {
         !fob.revoked && !name.is_empty() && (is_id(fob) || fob.label.to_lowercase() == name)
     });
+    // Where a fob is allowed, it has the label that it has at home.
+    if fobs.iter().any(|fob| fob.origin.is_empty()) {
+        fobs.retain(|fob| fob.origin.is_empty());
+    }
     if fobs.len() > 1 {
         return Err(Failure::usage(
             "fob.name",

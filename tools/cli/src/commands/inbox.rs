@@ -190,7 +190,7 @@ impl Reading {
             self.verifier
                 .prepare(&context.nodes, &frame.certificate)
                 .await;
-            let verified = match self.verifier.frame(frame) {
+            let mut verified = match self.verifier.frame(frame) {
                 Ok(verified) => verified,
                 Err(failure) => return Ok(Some(Left::Failed(failure))),
             };
@@ -204,6 +204,7 @@ impl Reading {
                 return Ok(None);
             }
             item.cursor = at.to_string();
+            crate::texts::decrypt(&context.nodes, &mut verified.body).await;
             context.out.show(&verified, super::events::line)?;
         }
         // It goes into a file and onto a terminal.

@@ -6,7 +6,7 @@ use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::Payload,
     genesis::cluster_id,
-    member_key::{invitation_id, invitation_proof_bytes},
+    member_key::{invitation_id, invitation_proof_bytes, opaque_member_id},
     v1::{
         Decision, DecisionPropose, Invitation, InvitationAccept, InvitationCancel, InvitationMake,
         IssuedInvitation, MemberId, SiteId, bus_body::Event, decision::Kind,
@@ -51,9 +51,9 @@ pub enum InvitationsCommand {
     Accept {
         /// The link, or the code at its end
         link: String,
-        /// The id that you choose, or have
+        /// The id that you have already. All operators see it [default: a new one that says nothing about you]
         #[arg(long, value_name = "ID")]
-        member: MemberId,
+        member: Option<MemberId>,
         /// Name for people [default: the id]
         #[arg(long)]
         name: Option<String>,
@@ -126,6 +126,7 @@ pub async fn run(context: &mut Context, command: InvitationsCommand) -> Result<(
                 invitation::key(&link).map_err(Failure::Refused)?,
                 context.identity()?,
             );
+            let member = member.unwrap_or_else(|| opaque_member_id(&own.public_key()));
             let bytes = invitation_proof_bytes(
                 &cluster_id(context.genesis()?),
                 &invited.public_key(),
@@ -162,6 +163,10 @@ async fn make(context: &mut Context, mut args: MakeArgs) -> Result<(), Failure> 
     if args.site.is_some() && args.role.is_empty() {
         args.role.push("member".to_owned());
     }
+    let whom = args
+        .member
+        .as_ref()
+        .map_or_else(|| "--name NAME".to_owned(), |id| format!("--member {id}"));
     let invitation = Invitation {
         key: key.to_vec(),
         site_id: args.site.unwrap_or_default(),
@@ -203,7 +208,7 @@ async fn make(context: &mut Context, mut args: MakeArgs) -> Result<(), Failure> 
     let url = pages.map(|pages| format!("{}/join/{code}", pages.trim().trim_end_matches('/')));
     let shown = match &url {
         Some(url) => qr::blocks(url).unwrap_or_default() + url,
-        None => format!("dctrl invitations accept {code} --member ID"),
+        None => format!("dctrl invitations accept {code} {whom}"),
     };
     let made = json!({"id": id, "code": code, "url": url, "proposal": proposal});
     context.out.show(&made, |_| format!("{shown}\n{words}"))

@@ -7,6 +7,7 @@ use dctrl_proto::v1::{
     BudgetMove, ListLeave, ListPromiseListsRequest, ListSet, MemberId, Promise, PromiseChanges,
     PromiseLists, Sats, SiteId,
 };
+use dctrl_ui::features::names::Names;
 use dctrl_ui::{
     features::task as words,
     parse,
@@ -284,7 +285,10 @@ fn whole(list: &PromiseChanges) -> String {
         Vec::new(),
     );
     for one in &list.promises {
-        let (stage, fields) = (words::state(one, &list.today, now_ms()), one.says());
+        let (stage, fields) = (
+            words::state(one, &Names::default(), &list.today, now_ms()),
+            one.says(),
+        );
         table.row([
             one.id.clone(),
             stage.word.to_lowercase(),
@@ -295,11 +299,13 @@ fn whole(list: &PromiseChanges) -> String {
             (!fields.notes.is_empty())
                 .then(|| format!("{}: {}", fields.title, fields.notes.replace('\n', " / "))),
         );
-        below.extend(
-            one.conflicts
-                .iter()
-                .map(|conflict| format!("{}: {}", fields.title, words::conflict(one, conflict))),
-        );
+        below.extend(one.conflicts.iter().map(|conflict| {
+            format!(
+                "{}: {}",
+                fields.title,
+                words::conflict(one, conflict, &Names::default())
+            )
+        }));
     }
     below.extend(
         list.scores

@@ -1,5 +1,6 @@
 //! `dctrl members`
 
+mod data;
 mod export;
 mod import;
 mod records;
@@ -141,6 +142,10 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
                     format!("{id} gets a key first, by `dctrl invitations make --for {id}`");
                 return Err(Failure::usage("member.key", message));
             }
+            // Then any node can take it, not only a data custodian.
+            let keep_name = known.is_some()
+                && name.is_none()
+                && context.protocol_version().await? >= SINCE_VERSION;
             let mut member = known.unwrap_or_else(|| Member {
                 id: id.clone(),
                 name: id.to_string(),
@@ -148,7 +153,12 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
                 status: MemberStatus::Active.into(),
                 ..Member::default()
             });
-            member.name = name.unwrap_or(member.name);
+            member.name = if keep_name {
+                String::new()
+            } else {
+                name.unwrap_or(member.name)
+            };
+            member.keys.clear();
             member.key = public_key.map_or(member.key, |key| key.public.to_vec());
             if !role.is_empty() {
                 member.roles = role.iter().map(|one| one.id()).collect();
@@ -162,6 +172,7 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
                 &MemberSet {
                     member: Some(member),
                     home_site_id: home.unwrap_or_default(),
+                    keep_name,
                 },
             )
             .await

@@ -4,6 +4,7 @@ use clap::{Args, Subcommand};
 use dctrl_proto::v1::{
     ListMessagesRequest, MemberId, MessageEdit, MessageList, MessagePost, SiteId,
 };
+use dctrl_ui::features::{message, names::Names};
 use dctrl_ui::terminal::{
     table::{printable, prose},
     text::time,
@@ -147,7 +148,7 @@ fn human(list: &MessageList) -> String {
         text += &printable(&format!(
             "{}{}, {}, message {}{removed}",
             one.author_id,
-            dctrl_ui::features::message::readers(one),
+            message::readers(one, &Names::default()),
             time(one.time_ms),
             one.time_ms
         ));

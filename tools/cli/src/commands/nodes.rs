@@ -143,7 +143,7 @@ pub enum NodesCommand {
         /// Why, for people
         #[arg(long, default_value = "", hide_default_value = true)]
         reason: String,
-        /// Leave even where too few of the others are known to work
+        /// Leave even where too few of the others are known to work, or a club's personal data is lost with this node
         #[arg(long)]
         force: bool,
         /// How to submit.
@@ -163,7 +163,7 @@ pub struct ProposeArgs {
           value_parser = clap::value_parser!(u64).range(1..=29))]
     valid: u64,
     /// Even where too few of the nodes afterwards are known to work: one that
-    /// does not could stop them all
+    /// does not could stop them all. Also where a club's personal data is lost with the node
     #[arg(long)]
     force: bool,
     /// How to submit.

@@ -234,6 +234,7 @@ async fn watch(context: &mut Context, id: String) -> Result<(), Failure> {
         topics: vec![format!("vend.{}", vend.machine_id)],
         vend_id: vend.id.clone(),
         patient: true,
+        decrypted: false,
     };
     let id = vend.id;
     follow(context, &wanted, |out, verified| {

@@ -44,6 +44,7 @@ async fn with_members() -> (TestNode, Identity, Identity) {
         node.take(&MemberSet {
             home_site_id: "".into(),
             member: Some(member),
+            keep_name: false,
         });
         identity
     };

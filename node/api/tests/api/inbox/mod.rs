@@ -61,6 +61,7 @@ fn a_month(node: &TestNode) {
             &MemberSet {
                 home_site_id: "".into(),
                 member: Some(member),
+                keep_name: false,
             },
         ));
         node.certify(node.order_at(time_ms));

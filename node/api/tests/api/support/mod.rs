@@ -337,6 +337,7 @@ fn gateway(
         seen: Arc::default(),
         presence: Arc::default(),
         details: None,
+        text_keys: None,
         progress,
         live: Arc::new(|| LiveStatus {
             round: 77,

@@ -2,6 +2,7 @@
 //! browser's own key. Without that script the form is sent to its page's address, where the node
 //! signs for a session.
 
+use crate::features::names::Names;
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
 
@@ -105,6 +106,26 @@ pub fn id(label: &str, name: &str) -> Markup {
             (label)
             input name=(name) autocomplete="off" autocapitalize="none" spellcheck="false" required;
         }
+    }
+}
+
+/// A member's id. Typing a name finds it, if the page has [`members`].
+#[must_use]
+pub fn member(label: &str, name: &str, value: &str) -> Markup {
+    html! {
+        label {
+            (label)
+            input name=(name) value=(value) list="members" placeholder="Type a name, then pick"
+                autocomplete="off" autocapitalize="none" spellcheck="false" required;
+        }
+    }
+}
+
+/// The members that the page's [`member`] fields suggest.
+#[must_use]
+pub fn members(names: &Names) -> Markup {
+    html! {
+        datalist id="members" { @for id in names.0.keys() { option value=(id) label=(names.with_id(id)) {} } }
     }
 }
 

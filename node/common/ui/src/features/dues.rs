@@ -159,6 +159,6 @@ pub fn troubles(reply: &ClubReply) -> Vec<String> {
         );
     let is_stuck = reply.mails_waiting > 0 && !reply.keepers.iter().any(|one| one.sends_mail);
     of_one
-        .chain(is_stuck.then(|| "Mail waits, and no keeper has a mail server.".to_owned()))
+        .chain(is_stuck.then(|| "Mail waits, and no data custodian has a mail server.".to_owned()))
         .collect()
 }

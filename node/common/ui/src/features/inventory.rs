@@ -2,13 +2,14 @@
 
 use dctrl_proto::v1::{Asset, PriceList, Reservation, Shipment};
 
+use crate::features::names::Names;
 use crate::format::date::day;
 
 /// Where it is.
 #[must_use]
-pub fn whereabouts(asset: &Asset) -> String {
+pub fn whereabouts(asset: &Asset, names: &Names) -> String {
     match (
-        asset.holder_id.as_str(),
+        names.of(&asset.holder_id),
         asset.until_on.as_str(),
         asset.to_site_id.as_str(),
     ) {
@@ -22,7 +23,7 @@ pub fn whereabouts(asset: &Asset) -> String {
 
 /// Whose it is, and for which days.
 #[must_use]
-pub fn reservation(it: &Reservation) -> String {
+pub fn reservation(it: &Reservation, names: &Names) -> String {
     let until = if it.until_on == it.from_on {
         String::new()
     } else {
@@ -30,7 +31,7 @@ pub fn reservation(it: &Reservation) -> String {
     };
     format!(
         "Reserved by {} for {}{until}",
-        it.member_id,
+        names.of(&it.member_id),
         day(&it.from_on)
     )
 }

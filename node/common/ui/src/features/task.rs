@@ -5,6 +5,7 @@ use dctrl_proto::v1::{
     Promise, PromiseConflict, PromiseFields, PromiseKind, PromiseScore, PromiseState, Sats,
 };
 
+use super::names::Names;
 use crate::{
     components::stage::{Stage, Step},
     format::{date::day, money, number::counted},
@@ -28,7 +29,7 @@ pub fn repeat(written: &str) -> String {
 
 /// Where it stands, and in its sentence who, when and for how much.
 #[must_use]
-pub fn state(task: &Promise, today: &str, time_ms: u64) -> Stage {
+pub fn state(task: &Promise, names: &Names, today: &str, time_ms: u64) -> Stage {
     let (fields, is_chore) = (task.says(), task.kind() == PromiseKind::Chore);
     let (step, word) = match task.state() {
         _ if task.is_trashed() => (Step::Over, "Deleted"),
@@ -45,11 +46,12 @@ pub fn state(task: &Promise, today: &str, time_ms: u64) -> Stage {
         fields.month_sats > Sats::ZERO && task.by_id.is_empty(),
     );
     let grows = grows && (fields.cap_sats == Sats::ZERO || sats < fields.cap_sats);
+    let (by, to) = (names.of(&task.by_id), names.of(&task.to_id));
     let parts = [
-        (!task.by_id.is_empty()).then(|| match (task.to_id.as_str(), task.kind()) {
-            ("", PromiseKind::Settlement) => format!("{} settles the tab", task.by_id),
-            ("", _) => task.by_id.to_string(),
-            (to, _) => format!("{} to {to}", task.by_id),
+        (!by.is_empty()).then(|| match (to, task.kind()) {
+            ("", PromiseKind::Settlement) => format!("{by} settles the tab"),
+            ("", _) => by.to_owned(),
+            _ => format!("{by} to {to}"),
         }),
         (sats > Sats::ZERO || grows)
             .then(|| money::sats(sats) + if grows { ", growing" } else { "" }),
@@ -95,7 +97,7 @@ fn value(field: &str, fields: &PromiseFields) -> (&'static str, String) {
 
 /// Both sides of it.
 #[must_use]
-pub fn conflict(task: &Promise, conflict: &PromiseConflict) -> String {
+pub fn conflict(task: &Promise, conflict: &PromiseConflict, names: &Names) -> String {
     let (name, there) = value(&conflict.field, task.says());
     let (_, wanted) = value(
         &conflict.field,
@@ -103,7 +105,7 @@ pub fn conflict(task: &Promise, conflict: &PromiseConflict) -> String {
     );
     format!(
         "Two changes of the {name} have met. It is {there} now; {} wanted {wanted}.",
-        conflict.member_id
+        names.of(&conflict.member_id)
     )
 }
 

@@ -6,7 +6,7 @@ use crate::core::keys::text;
 use crate::money::payouts::splits;
 
 pub(super) const CONTRACTS: &[u8] = b"contract/";
-const VERSIONS: &[u8] = b"contract-version/";
+pub(super) const VERSIONS: &[u8] = b"contract-version/";
 const INDEXES: &[u8] = b"contract-by/";
 pub(super) const REVIEWS: &[u8] = b"contract-review/";
 pub(super) const REVIEW_TIMES: &[u8] = b"contract-review-at/";

@@ -2,6 +2,7 @@
 
 use dctrl_proto::action::{Payload, signing_bytes};
 use dctrl_proto::contract::digest;
+use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
     ActionBody, ContractSign, ContractSignature, ContractTerms, ContractVersion, Refusal,
 };
@@ -29,15 +30,12 @@ pub fn verify_contract(
             )
         },
     )?;
-    ensure(
-        ContractTerms::decode(version.document.as_slice()).ok() == version.terms,
-        || {
-            unauth(
-                "contract.document",
-                "The terms are not those of the document.",
-            )
-        },
-    )?;
+    ensure(signed_terms(version) == version.terms, || {
+        unauth(
+            "contract.document",
+            "The terms are not those of the document.",
+        )
+    })?;
     let meant = ContractSign {
         contract_id: contract_id.to_owned(),
         version: version.number,
@@ -54,6 +52,25 @@ pub fn verify_contract(
             )
         })
     })
+}
+
+/// The terms of the document. An encrypted text is replaced with the decrypted one in
+/// `version.terms` if it commits to that.
+fn signed_terms(version: &ContractVersion) -> Option<ContractTerms> {
+    let (mut signed, shown) = (
+        ContractTerms::decode(version.document.as_slice()).ok()?,
+        version.says(),
+    );
+    for (signed, shown) in [
+        (&mut signed.title, &shown.title),
+        (&mut signed.text, &shown.text),
+    ] {
+        let is_same = |it: Encrypted| version.salts.iter().any(|salt| it.commits_to(salt, shown));
+        if Encrypted::parse(signed).is_some_and(is_same) {
+            signed.clone_from(shown);
+        }
+    }
+    Some(signed)
 }
 
 fn holds(cluster: &[u8], meant: &ContractSign, signature: &ContractSignature) -> Option<bool> {

@@ -20,7 +20,18 @@ pub(super) const LOG: Ring = Ring {
 
 pub(super) fn note(scope: &mut Scope<'_>, entry: &mut Passage) {
     entry.number = LOG.next(scope, &entry.machine_id);
+    super::retention::before_adding(scope, entry);
     LOG.add(scope, &entry.machine_id, entry);
+}
+
+/// The entries of all machines.
+pub(crate) fn all(state: &dyn StateRead) -> impl Iterator<Item = Passage> {
+    tables::rows(state, LOG.table)
+}
+
+/// The last entries of one machine, the newest first.
+pub(crate) fn newest(state: &dyn StateRead, machine_id: &MachineId, count: usize) -> Vec<Passage> {
+    LOG.newest(state, machine_id, count)
 }
 
 /// Takes in a machine's report. Of one that is no door only fobs are noted that can be given out.

@@ -6,9 +6,12 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, CashBox, Club, Condition, Machine, MachineChanged, Membership, Slot, SlotChanged,
 };
+use prost::Message;
 
 use crate::StateRead;
+use crate::club::clubs::personal;
 use crate::core::money::DAY_MS;
+use crate::core::personal::{ErasedAt, PersonalTable, VisitText};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::machine_records;
@@ -22,8 +25,32 @@ const DAY: &[u8] = b"report-day";
 
 pub(super) const TABLES: &[&[u8]] = &[LOG, LAST, DAY];
 
+pub(super) const PERSONAL: PersonalTable = PersonalTable {
+    table: LOG,
+    texts,
+    erase,
+};
+
+fn texts(_: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>) -> Vec<u8> {
+    let mut row: BusBody = tables::decode(key, value);
+    if let Some(Event::Membership(membership)) = &mut row.event {
+        personal::visit_groups(membership, visit);
+    }
+    row.encode_to_vec()
+}
+
+fn erase(scope: &mut Scope<'_>, key: &[u8], value: &[u8], erased_at: ErasedAt) {
+    let mut row: BusBody = tables::decode(key, value);
+    if let Some(Event::Membership(one)) = &mut row.event
+        && erased_at(scope, &one.member_id, &one.site_id).is_some_and(|at_ms| row.time_ms <= at_ms)
+    {
+        *one = personal::erased(one.clone());
+        scope.put(key.to_vec(), &row);
+    }
+}
+
 /// All rows up to a height.
-pub(super) fn rows(state: &dyn StateRead, height: u64) -> impl Iterator<Item = BusBody> {
+pub(crate) fn rows(state: &dyn StateRead, height: u64) -> impl Iterator<Item = BusBody> {
     tables::rows(state, LOG).take_while(move |row: &BusBody| row.height <= height)
 }
 
@@ -109,7 +136,7 @@ pub(crate) fn cash(scope: &mut Scope<'_>, before: &Condition, now: &Condition) {
 }
 
 /// Notes what the block has changed in a table; all of it when the log begins.
-fn follow<T: prost::Message + Default>(
+fn follow<T: Message + Default>(
     scope: &mut Scope<'_>,
     table: &[u8],
     begins: bool,

@@ -1,6 +1,7 @@
 //! Which values the fields of a task can have.
 
 use dctrl_proto::task_list::Repeat;
+use dctrl_proto::text::is_encrypted;
 use dctrl_proto::v1::{MemberId, PromiseFields, PromiseKind, PromiseList, Refusal, Sats};
 
 use crate::community::tasks::lists;
@@ -128,8 +129,13 @@ pub(super) fn require_ahead(
 /// Each once, in order, and in one spelling. Only the letters of ASCII have a case here: tables of
 /// the others differ between programs.
 pub(super) fn tags(typed: &[String]) -> std::collections::BTreeSet<String> {
-    typed
-        .iter()
-        .map(|tag| tag.trim_ascii().to_ascii_lowercase())
-        .collect()
+    typed.iter().map(|one| tag(one)).collect()
+}
+
+/// One of them. A data custodian has done this to an encrypted tag already.
+pub(crate) fn tag(typed: &str) -> String {
+    if is_encrypted(typed) {
+        return typed.to_owned();
+    }
+    typed.trim_ascii().to_ascii_lowercase()
 }

@@ -3,15 +3,16 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{Club, DataKeeper, MemberId, Person, SiteId, WrappedKey};
+use dctrl_proto::v1::{Club, DataKeeper, MemberId, Person, Refusal, SiteId, WrappedKey};
 
 use super::{CUSTODIANS, wake_custodians};
 use crate::StateRead;
 use crate::core::keys::text;
+use crate::core::refuse::aborted;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::people;
-use crate::identity::{club_records, nodes, persons};
+use crate::identity::{club_records, nodes, persons, texts};
 
 const WRAPPED_BYTES: usize = 80;
 
@@ -44,31 +45,69 @@ pub(crate) fn of_member(state: &dyn StateRead, member_id: &MemberId) -> Vec<Data
     )
 }
 
-/// Whether the data custodian was given the key, and has lost none since.
-pub(crate) fn holds(custodian: &DataKeeper, person: &Person) -> bool {
-    let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
-    wraps.any(|wrap| wrap.node == custodian.node && wrap.generation == custodian.generation)
+/// The wrapped keys to a person's details.
+pub(crate) fn wraps(person: &Person) -> &[WrappedKey] {
+    person
+        .details
+        .as_ref()
+        .map_or(&[], |details| &details.wraps)
 }
 
-pub(super) fn lacking(named: &[DataKeeper], person: &Person) -> Vec<DataKeeper> {
+/// Whether the data custodian was given the key, and has lost none since.
+pub(crate) fn holds(custodian: &DataKeeper, wraps: &[WrappedKey]) -> bool {
+    wraps
+        .iter()
+        .any(|wrap| wrap.node == custodian.node && wrap.generation == custodian.generation)
+}
+
+pub(crate) fn lacking(named: &[DataKeeper], wraps: &[WrappedKey]) -> Vec<DataKeeper> {
     named
         .iter()
-        .filter(|custodian| !holds(custodian, person))
+        .filter(|custodian| !holds(custodian, wraps))
         .cloned()
         .collect()
 }
 
 /// Whether it was ever given the key.
-pub(crate) fn was_given(node: &str, person: &Person) -> bool {
-    person
-        .details
-        .iter()
-        .flat_map(|details| &details.wraps)
-        .any(|wrap| wrap.node == node)
+pub(crate) fn was_given(node: &str, wraps: &[WrappedKey]) -> bool {
+    wraps.iter().any(|wrap| wrap.node == node)
+}
+
+/// Adds a wrap if it is for a custodian that lacks the key.
+pub(crate) fn add_wrap(wraps: &mut Vec<WrappedKey>, wrap: &WrappedKey, named: &[DataKeeper]) {
+    if let Some(wrap) = fitted(wrap, &lacking(named, wraps)) {
+        wraps.retain(|one| one.node != wrap.node);
+        wraps.push(wrap);
+    }
+}
+
+/// Takes the key away from the nodes that are not named any more.
+pub(crate) fn drop_former(
+    scope: &mut Scope<'_>,
+    wraps: &mut Vec<WrappedKey>,
+    named: &[DataKeeper],
+) {
+    for wrap in wraps.extract_if(.., |wrap| !is_among(named, &wrap.node)) {
+        ask_renewal(scope, &wrap.node);
+    }
+}
+
+/// The wraps as they are kept, if each is for the present key of one of these custodians.
+pub(crate) fn require_fitted(
+    wraps: &[WrappedKey],
+    named: &[DataKeeper],
+) -> Result<Vec<WrappedKey>, Refusal> {
+    let wraps: Option<_> = wraps.iter().map(|wrap| fitted(wrap, named)).collect();
+    wraps.ok_or_else(|| {
+        aborted(
+            "person.keeper",
+            "The keepers or their keys have just changed: do it again.",
+        )
+    })
 }
 
 /// The wrap as it is kept, if it is for the present key of one of `keepers`.
-pub(super) fn fitted(wrap: &WrappedKey, keepers: &[DataKeeper]) -> Option<WrappedKey> {
+fn fitted(wrap: &WrappedKey, keepers: &[DataKeeper]) -> Option<WrappedKey> {
     let custodian = keepers
         .iter()
         .find(|one| one.node == wrap.node && one.key == wrap.key)?;
@@ -79,7 +118,7 @@ pub(super) fn fitted(wrap: &WrappedKey, keepers: &[DataKeeper]) -> Option<Wrappe
 }
 
 /// The data custodian is to replace the key that unwraps what old blocks hold.
-pub(super) fn ask_renewal(scope: &mut Scope<'_>, node: &str) {
+pub(crate) fn ask_renewal(scope: &mut Scope<'_>, node: &str) {
     if let Some(custodian) = custodian(scope, node) {
         save(
             scope,
@@ -103,18 +142,15 @@ pub(crate) fn settle(scope: &mut Scope<'_>, mut person: Person) {
     }
 }
 
-pub(super) fn is_among(named: &[DataKeeper], node: &str) -> bool {
+pub(crate) fn is_among(named: &[DataKeeper], node: &str) -> bool {
     named.iter().any(|one| one.node == node)
 }
 
 /// Ends it. A wrap alone would not do for that: its vault may be gone, or it may be junk.
 pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, named: &[DataKeeper]) {
-    let wraps = person.details.iter_mut().flat_map(|details| {
-        details
-            .wraps
-            .extract_if(.., |wrap| !is_among(named, &wrap.node))
-    });
-    wraps.for_each(|wrap| ask_renewal(scope, &wrap.node));
+    if let Some(details) = &mut person.details {
+        drop_former(scope, &mut details.wraps, named);
+    }
     persons::save(
         scope,
         &Person {
@@ -137,4 +173,5 @@ pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &SiteId) {
         settle(scope, person);
     }
     wake_custodians(scope);
+    texts::custody_changed(scope);
 }

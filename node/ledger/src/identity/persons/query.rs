@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dctrl_proto::v1::{DataKeeper, MemberId, Person};
+use dctrl_proto::v1::{DataKeeper, Person};
 
 use super::{CHANGED, PERSONS, custodians};
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::tables;
+use crate::identity::texts::{self, query::KeyCustody};
 use crate::identity::{club_records, sites};
 
 pub use super::{custodians::custodian, person};
@@ -30,6 +31,7 @@ pub fn persons(state: &dyn StateRead) -> Vec<(Person, Vec<DataKeeper>)> {
 pub struct PersonsSeen {
     height: u64,
     changed: u64,
+    text_custody_changed: u64,
     custodians: Vec<DataKeeper>,
 }
 
@@ -38,6 +40,8 @@ pub struct PersonsSeen {
 pub struct PersonChanges {
     /// As in [`persons`].
     pub persons: Vec<(Person, Vec<DataKeeper>)>,
+    /// By [`TextOwner::name`](dctrl_proto::v1::TextOwner::name): all text keys of that owner.
+    pub text_keys: BTreeMap<String, Vec<KeyCustody>>,
     /// Whether those who have not changed are left out.
     pub is_partial: bool,
     /// What to ask with next, once this is dealt with.
@@ -51,38 +55,50 @@ pub fn person_changes(state: &dyn StateRead, before: Option<PersonsSeen>) -> Per
     let now = PersonsSeen {
         height: tables::meta(state).height,
         changed: persons_changed(state),
+        text_custody_changed: texts::query::text_custody_changed(state),
         custodians: custodians::of_club(state, None),
     };
-    let before = before.filter(|before| before.custodians == now.custodians);
+    let before = before.filter(|before| {
+        (&before.custodians, before.text_custody_changed)
+            == (&now.custodians, now.text_custody_changed)
+    });
     let ids = before
         .as_ref()
-        .and_then(|before| changed_members(state, before.height));
-    let (persons, is_partial, seen) = match (ids, before) {
-        (Some(ids), _) => {
-            let found = ids
-                .iter()
-                .filter_map(|id| tables::read(state, &text(PERSONS, id)));
-            (with_lacking(state, found), true, now)
-        }
-        (None, Some(before)) if before.changed == now.changed => (Vec::new(), true, before),
-        (None, _) => (persons(state), false, now),
+        .and_then(|before| changed_owners(state, before.height));
+    let (ids, seen) = match (ids, before) {
+        (None, Some(before)) if before.changed == now.changed => (Some(BTreeSet::new()), before),
+        (ids, _) => (ids, now),
+    };
+    let persons = match &ids {
+        Some(ids) => with_lacking(
+            state,
+            ids.iter()
+                .filter_map(|id| tables::read(state, &text(PERSONS, id))),
+        ),
+        None => persons(state),
     };
     PersonChanges {
         persons,
-        is_partial,
+        text_keys: texts::query::custody(state, ids.as_ref()),
+        is_partial: ids.is_some(),
         seen,
     }
 }
 
-/// The members whose personal data, club or home may have changed since a height. A club that
-/// names other custodians writes its members' rows anew, so that is covered too.
-fn changed_members(state: &dyn StateRead, since: u64) -> Option<BTreeSet<MemberId>> {
+/// The members whose personal data, text keys, club or home may have changed since a height, and
+/// the sites whose text keys have.
+fn changed_owners(state: &dyn StateRead, since: u64) -> Option<BTreeSet<String>> {
     let (cache, height) = state.cache()?;
     let mut ids = BTreeSet::new();
-    for table in [PERSONS, club_records::MEMBERSHIPS, sites::keys::MEMBERSHIPS] {
+    for table in [
+        PERSONS,
+        texts::KEYS,
+        club_records::MEMBERSHIPS,
+        sites::keys::MEMBERSHIPS,
+    ] {
         for key in cache.changed(table, since, height)? {
             let id = key[table.len()..].split(|byte| *byte == b'/').next()?;
-            ids.insert(String::from_utf8_lossy(id).into_owned().into());
+            ids.insert(String::from_utf8_lossy(id).into_owned());
         }
     }
     Some(ids)
@@ -97,7 +113,7 @@ fn with_lacking(
         let named = by_site
             .entry(club_records::site_of(state, &person.member_id))
             .or_insert_with(|| custodians::of_member(state, &person.member_id));
-        let lacking = custodians::lacking(named, &person);
+        let lacking = custodians::lacking(named, custodians::wraps(&person));
         (person, lacking)
     };
     persons.map(with_lacking).collect()

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{MailState, MemberMail, SiteId};
 
 use crate::core::keys::text;
 
-const EMAILS: &[u8] = b"mail/";
+pub(super) const EMAILS: &[u8] = b"mail/";
 const LANES: &[u8] = b"mail-lane/";
 const WAITING: &[u8] = b"mail-waiting/";
 const FAILED: &[u8] = b"mail-failed/";
@@ -15,13 +15,26 @@ pub(super) const NEWS: &[u8] = b"mail-news/";
 /// By club: how many news it has sent lately.
 pub(super) const NEWS_SENT: &[u8] = b"mail-news-sent/";
 /// The last id.
+pub(super) const NEWS_ENDS: &[u8] = b"mail-news-end/";
+pub(super) const NEWS_END_TIMES: &[u8] = b"mail-news-end-at/";
 pub(super) const NUMBER: &[u8] = b"mail-number";
 pub(super) const ENDS: &[u8] = b"mail-end/";
 pub(super) const END_TIMES: &[u8] = b"mail-end-at/";
 
 /// Where all of its rows are.
 pub(super) const TABLES: &[&[u8]] = &[
-    EMAILS, LANES, WAITING, FAILED, TEMPLATES, NEWS, NEWS_SENT, NUMBER, ENDS, END_TIMES,
+    EMAILS,
+    LANES,
+    WAITING,
+    FAILED,
+    TEMPLATES,
+    NEWS,
+    NEWS_SENT,
+    NUMBER,
+    ENDS,
+    END_TIMES,
+    NEWS_ENDS,
+    NEWS_END_TIMES,
 ];
 
 pub(super) fn email(id: u64) -> Vec<u8> {

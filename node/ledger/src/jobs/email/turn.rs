@@ -29,9 +29,9 @@ pub(super) fn from_ms(
             || email.site_id.is_empty()
             || one.mail_sites.contains(&email.site_id)
     };
-    let able = all
-        .iter()
-        .filter(|one| one.sends_mail && serves(one) && custodians::holds(one, &person));
+    let able = all.iter().filter(|one| {
+        one.sends_mail && serves(one) && custodians::holds(one, custodians::wraps(&person))
+    });
     let ring: Vec<&str> = able.map(|one| one.node.as_str()).collect();
     let first = First::Last {
         node: &email.sender,

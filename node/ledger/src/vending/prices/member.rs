@@ -13,7 +13,7 @@ use crate::vending::prices::{exist, holding, listed};
 use crate::vending::programs::promotion::{Promoted, Promotion};
 
 /// The class of all who are members of a site.
-const MEMBERS: &str = "member";
+pub(crate) const MEMBERS: &str = "member";
 
 /// All that makes things cheaper for one member at a site.
 pub(crate) struct Own {

@@ -153,9 +153,10 @@ impl Federation {
     }
 
     /// One action in a block of its own.
+    #[track_caller]
     pub(crate) fn submit<P: Payload>(&mut self, seed: u8, payload: &P) -> Result<String, Refusal> {
         let action = self.action(seed, payload);
-        let receipt = self.block(&[action]).remove(0);
+        let receipt = self.block(&[action]).pop().expect("a receipt");
         match receipt.refusal {
             None => Ok(receipt.subject),
             Some(refusal) => Err(refusal),

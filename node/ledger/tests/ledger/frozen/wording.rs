@@ -72,6 +72,7 @@ fn every_character_is_quoted_as_at_the_release() {
             MemberSet {
                 home_site_id: "".into(),
                 member,
+                keep_name: false,
             }
             .encode_to_vec(),
         )

@@ -63,6 +63,7 @@ fn an_operator_cannot_make_copayers_that_approve() {
     let set = MemberSet {
         home_site_id: "".into(),
         member: Some(puppet),
+        keep_name: false,
     };
     assert_eq!(rule(federation.submit(OPERATOR, &set)), "member.together");
     // Nor put an own key into a copayer's place.
@@ -71,6 +72,7 @@ fn an_operator_cannot_make_copayers_that_approve() {
     let set = MemberSet {
         home_site_id: "".into(),
         member: Some(carol),
+        keep_name: false,
     };
     assert_eq!(rule(federation.submit(OPERATOR, &set)), "member.together");
     // What the operators decide together holds for payouts, too.

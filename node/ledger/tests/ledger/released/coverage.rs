@@ -9,7 +9,7 @@ use super::format::{Step, path};
 use super::player::{Played, Player};
 
 /// The table of each deadline queue, and the protocol version that it is required from.
-pub(super) const DEADLINES: [(&str, u32); 25] = [
+pub(super) const DEADLINES: [(&str, u32); 28] = [
     ("asset-due/", 1),
     ("contract-review/", 1),
     ("deadline/", 1),
@@ -33,8 +33,11 @@ pub(super) const DEADLINES: [(&str, u32); 25] = [
     ("door-review-fob/", 2),
     ("door-review-list/", 2),
     ("door-review-member/", 2),
+    ("erasure-deadline/", 2),
     ("machine-prices/", 2),
+    ("passage-expiry/", 2),
     ("payment-recount/", 2),
+    ("text-key-deadline/", 2),
 ];
 
 /// What the steps of one protocol version have shown.

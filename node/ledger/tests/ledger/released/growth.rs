@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use dctrl_ledger::{BlockInput, ChangeSet, Changed, MemoryState, StateRead, apply, query};
 use dctrl_proto::action::ACTIONS;
 use dctrl_proto::protocol_version::NEWEST;
-use dctrl_proto::v1::LedgerMeta;
+use dctrl_proto::v1::{LedgerMeta, SignedAction};
 use prost::Message;
 use serde_json::{Value, json};
 
@@ -19,8 +19,10 @@ use super::format::{Record, Step, Transaction, path};
 use super::player::Player;
 use crate::clubs::sealed;
 use crate::common::{Federation, OPERATOR, STAFF};
+use crate::fob_keys::fob_key_actions;
 use crate::insiders::debt_and_offer_actions;
 use crate::limits::{key_of, member};
+use crate::personal_data::text_actions;
 
 /// What the ids of the other club begin with.
 const OTHER: &str = "zz-";
@@ -258,9 +260,10 @@ fn compare(
 }
 
 /// Compares the actions that are newer than the recorded histories, and returns their names.
-fn compare_newer_actions() -> [String; 3] {
+fn compare_newer_actions<const N: usize>(
+    (all, actions): (Federation, [SignedAction; N]),
+) -> [String; N] {
     let others = [2, 5].map(rows_of_other_club);
-    let (all, actions) = debt_and_offer_actions();
     actions.map(|action| {
         let block = BlockInput {
             height: query::meta(&all.state).height + 1,
@@ -281,7 +284,9 @@ fn compare_newer_actions() -> [String; 3] {
 #[ignore = "simulation"]
 fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
     let (mut compared, grown) = compare(NEWEST, SAMPLES, |_| false);
-    compared.extend(compare_newer_actions());
+    compared.extend(compare_newer_actions(debt_and_offer_actions()));
+    compared.extend(compare_newer_actions(fob_key_actions()));
+    compared.extend(compare_newer_actions(text_actions()));
     assert!(grown.is_empty(), "{grown:#?}");
     let actions = ACTIONS.iter().map(|action| action.name);
     // The queues of version 2 fire in the very block that fills them, and are compared with it.

@@ -4,6 +4,7 @@
 use axum::response::Response;
 use dctrl_proto::{
     contract::WHOLE,
+    site::Permission,
     v1::{
         Contract, ContractKind, ContractTerms, GetContractRequest, Refusal, Share,
         dctrl_server::Dctrl,
@@ -72,8 +73,10 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
     }
     let title = format!("A contract for {}", terms.kind().words());
     let records = user.records(&["site", "club"]).await?;
+    let names = user.members_at(user.sites(Permission::Manage)).await?;
     let main = html! {
         h1 data-still { (title) }
+        (form::members(&names))
         (navigation(contracts::PATH))
         @if has_terms {
             (review(&before, &terms))
@@ -174,7 +177,7 @@ fn fields(
             label { "Title" input name="title" value=(terms.title) autocomplete="off" required; }
             @if is_new { (form::choice("Site", "site", &sites)) }
             @if kind == ContractKind::RevenueShare { (shares(terms)) } @else {
-                @if is_new { (form::line("The member who pays", "member", member)) }
+                @if is_new { (form::member("The member who pays", "member", member)) }
                 @if is_new && kind == ContractKind::Hosting { (form::line("The machine, if it is for one", "machine", &terms.machine_id)) }
                 @if kind == ContractKind::Membership { (form::line(&format!("The club's plan: {}", plans.join(", ")), "plan", &terms.plan_id)) }
                 div class="choices" {

@@ -6,6 +6,7 @@ pub(super) mod draft;
 use axum::response::Response;
 use dctrl_proto::v1::{Contract, ListContractsRequest, MemberId, Refusal, dctrl_server::Dctrl};
 use dctrl_ui::features::contract;
+use dctrl_ui::features::names::Names;
 use maud::{Markup, html};
 
 use super::navigation;
@@ -13,16 +14,21 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryPar
 
 pub(crate) const PATH: &str = "/me/contracts";
 
-fn row(one: &Contract) -> Markup {
+fn row(one: &Contract, names: &Names) -> Markup {
     html! {
         li {
             span class="what" {
                 a href={(PATH) "/" (one.id)} { (one.title) }
-                small { (one.kind().words()) @for part in [one.site_id.as_str()].into_iter().chain(one.member_ids.iter().map(MemberId::as_str)).filter(|it| !it.is_empty()) { " · " (part) } }
+                small { (one.kind().words()) @for part in [one.site_id.as_str()].into_iter().chain(one.member_ids.iter().map(|id| names.of(id))).filter(|it| !it.is_empty()) { " · " (part) } }
             }
             (contract::state(one).mark())
         }
     }
+}
+
+async fn names_in(user: &CurrentUser, contracts: &[Contract]) -> Result<Names, Refusal> {
+    let ids: Vec<_> = contracts.iter().flat_map(|one| &one.member_ids).collect();
+    user.names(ids).await
 }
 
 /// The contracts that the user has yet to sign, for their own page and the admin start page.
@@ -42,9 +48,10 @@ pub(crate) async fn to_sign(user: &CurrentUser) -> Result<Markup, Refusal> {
         .await?
         .contracts;
     open.retain(|one| user.caller.is_awaited(one));
+    let names = names_in(user, &open).await?;
     Ok(html! {
         @if !open.is_empty() {
-            section id="to-sign" { h2 { "For you to sign" } ul class="rows" { @for one in &open { (row(one)) } } }
+            section id="to-sign" { h2 { "For you to sign" } ul class="rows" { @for one in &open { (row(one, &names)) } } }
         }
     })
 }
@@ -62,6 +69,7 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         ..ListContractsRequest::default()
     };
     let list = user.call(request, |api, it| api.list_contracts(it)).await?;
+    let names = names_in(&user, &list.contracts).await?;
     let main = html! {
         h1 data-still { "Contracts" }
         (navigation(PATH))
@@ -69,7 +77,7 @@ pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Respo
         section {
             h2 { "All" }
             @if list.contracts.is_empty() { p { "There are none yet." } }
-            ul class="rows" { @for one in &list.contracts { (row(one)) } }
+            ul class="rows" { @for one in &list.contracts { (row(one, &names)) } }
             @if !list.next.is_empty() { a class="act third" href={(PATH) "?after=" (list.next)} { "More" } }
         }
         section {

@@ -19,6 +19,16 @@ use crate::{
 /// How many tasks of each section fit on one page.
 const SHOWN_MAX: usize = 50;
 
+/// The members whom a list and its tasks name.
+fn involved<'l>(list: &'l PromiseList, tasks: &[&'l Promise]) -> Vec<&'l MemberId> {
+    let mut ids = Vec::from_iter(list.member_ids.iter().chain([&list.owner_id]));
+    for task in tasks {
+        ids.extend([&task.by_id, &task.to_id]);
+        ids.extend(task.conflicts.iter().map(|one| &one.member_id));
+    }
+    ids
+}
+
 /// `GET /me/lists/{list}`. The query can name a `tag`, and an offset `from`.
 pub(crate) async fn page(
     user: CurrentUser,
@@ -36,14 +46,18 @@ pub(crate) async fn page(
         params.number::<usize>("from", 0)?,
     );
     let list = last.list.clone().unwrap_or_default();
+    let mut all = replica.by_urgency();
+    let mut ids = involved(&list, &all);
+    ids.extend(last.scores.iter().map(|one| &one.member_id));
+    let names = user.names(ids).await?;
     let access = ListAccess {
+        names: &names,
         own: &user.member.id,
         manages: list.owner_id == user.member.id || user.has(Permission::Read, &list.site_id),
         pays: user.has(Permission::Cash, &list.site_id),
         today: &last.today,
         list: &list,
     };
-    let mut all = replica.by_urgency();
     let tags = std::collections::BTreeSet::from_iter(
         all.iter()
             .filter(|one| one.is_open())
@@ -81,7 +95,7 @@ pub(crate) async fn page(
             @if !last.scores.is_empty() {
                 details id="scores" {
                     summary { "Who has kept their word" }
-                    dl { @for one in &last.scores { dt { (one.member_id) } dd { (words::score(one)) } } }
+                    dl { @for one in &last.scores { dt { (names.of(&one.member_id)) } dd { (words::score(one)) } } }
                 }
             }
             (sharing(&access, &list))
@@ -133,12 +147,12 @@ fn sharing(access: &ListAccess<'_>, list: &PromiseList) -> Markup {
         details id="sharing" {
             summary { "Who has this list" }
             ul class="rows" {
-                li { @if list.site_id.is_empty() { (list.owner_id) } @else { "All members of " (list.site_id) } }
+                li { @if list.site_id.is_empty() { (access.names.with_id(&list.owner_id)) } @else { "All members of " (list.site_id) } }
                 @for id in &list.member_ids {
-                    li { span { (id) } @if access.manages { (form::button("list.set", &with(id), "Stop sharing")) } }
+                    li { span { (access.names.with_id(id)) } @if access.manages { (form::button("list.set", &with(id), "Stop sharing")) } }
                 }
             }
-            p class="quiet" { "Those who run or audit the federation can read all lists." }
+            p class="quiet" { "Whoever runs a data custodian of the club could read it, too." }
             @if access.manages {
                 (form::signed("list.set", &with(""), &html! {
                     (form::line("Its name", "name", &list.name))

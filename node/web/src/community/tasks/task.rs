@@ -5,7 +5,10 @@ use dctrl_proto::{
     task_list::FIELDS,
     v1::{Promise, PromiseFields, PromiseKind, PromiseList, PromiseState, Sats},
 };
-use dctrl_ui::{components::form, features::task as words};
+use dctrl_ui::{
+    components::form,
+    features::{names::Names, task as words},
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -16,6 +19,7 @@ pub(crate) struct ListAccess<'s> {
     pub(super) own: &'s str,
     pub(super) list: &'s PromiseList,
     pub(super) today: &'s str,
+    pub(super) names: &'s Names,
     /// They manage the list.
     pub(super) manages: bool,
     /// They may spend its budget.
@@ -96,7 +100,10 @@ fn step(task: &Promise, step: &str, word: &str, class: &str) -> Markup {
 }
 
 pub(crate) fn row(access: &ListAccess<'_>, task: &Promise) -> Markup {
-    let (fields, stage) = (task.says(), words::state(task, access.today, now_ms()));
+    let (fields, stage) = (
+        task.says(),
+        words::state(task, access.names, access.today, now_ms()),
+    );
     let deletes = access.has_made(task) || (access.manages && task.reward_sats == Sats::ZERO);
     html! {
         li id={"promise-" (task.id)} {
@@ -106,7 +113,7 @@ pub(crate) fn row(access: &ListAccess<'_>, task: &Promise) -> Markup {
                 @if !fields.notes.is_empty() { p class="prose" { (fields.notes) } }
                 @for (at, one) in task.conflicts.iter().enumerate() {
                     div class="conflict" {
-                        p { (words::conflict(task, one)) }
+                        p { (words::conflict(task, one, access.names)) }
                         div class="acts" {
                             @for (word, class, as_wanted) in [("Keep it", "keep", false), ("Take the other", "take", true)] {
                                 (form::signed("promise.edit", &json!(task.settle(one, as_wanted)), &html! {

@@ -54,7 +54,7 @@ pub(super) async fn go(
         .browser
         .touch("#asset-broom-1 .asset-lend button")
         .await?;
-    admin_browser.browser.shows("Lent to bob").await?;
+    admin_browser.browser.shows("Lent to Bob").await?;
     admin_browser
         .browser
         .shows("6 × club-mate from alpha to roof")

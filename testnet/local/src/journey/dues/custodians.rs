@@ -127,19 +127,26 @@ pub(super) async fn same_reports(testbed: &Testbed<'_>) -> Result<usize> {
                 "report {kind} --format csv --height {height} --node {}",
                 testbed.federation.api_url(node)
             );
-            all.insert(
-                testbed
-                    .federation
-                    .cli()
-                    .run(&line.split(' ').collect::<Vec<_>>())
-                    .await?
-                    .ok()?,
-            );
+            let words: Vec<_> = line.split(' ').collect();
+            let csv = testbed.federation.cli().run(&words).await?.ok()?;
+            all.insert(without_group_names(&csv));
         }
         ensure!(
-            all.len() == 1 && all.iter().all(|text| text.lines().count() > 1),
+            all.len() == 1 && all.iter().all(|rows| rows.len() > 1),
             "{all:?}"
         );
     }
     Ok(kinds.len())
+}
+
+/// The rows of a report as every node has them. Only the custodians know the names of groups, and
+/// sort by them.
+fn without_group_names(csv: &str) -> Vec<String> {
+    let figures = |row: &str| {
+        let group = row.strip_prefix("group,").and_then(|it| it.split_once(','));
+        group.map_or(row, |(_, figures)| figures).to_owned()
+    };
+    let mut rows: Vec<_> = csv.lines().map(figures).collect();
+    rows.sort();
+    rows
 }

@@ -64,10 +64,11 @@ async fn details(plain: &Browser<'_>, mailbox: &mut Mailbox) -> Result<()> {
 pub(super) async fn with_scripts(
     federation: &Federation,
     admin_browser: &Browser<'_>,
+    member_id: &str,
 ) -> Result<()> {
     let home = &federation.pages_url(0);
     federation.vault("seal", "").await?;
-    let password = json!({"member_id": "bob", "password": PASSWORD});
+    let password = json!({"member_id": member_id, "password": PASSWORD});
     ensure!(web::post(&format!("{home}auth/password"), &password)?.status == 503);
     admin_browser.open(&format!("{home}desk")).await?;
     admin_browser.shows("vault is sealed").await?;

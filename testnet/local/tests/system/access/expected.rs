@@ -84,7 +84,9 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("file.put", INVITE),
     ("file.remove", INVITE),
     ("fob.add", RUN_A_SITE),
+    ("fob.allow", &[MEMBERS]),
     ("fob.pay", &[&[Machine]]),
+    ("fob.rekey", RUN_A_SITE),
     ("fob.revoke", &[MEMBERS, &[Suspended]]),
     ("fob.set", &[MEMBERS]),
     ("invitation.accept", &[&[Invited]]),
@@ -179,6 +181,9 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("tab.request_cash", WAY_OUT),
     ("tab.top_up", WAY_OUT),
     ("tab.transfer", WAY_OUT),
+    ("text.encrypt", &[&[Node]]),
+    ("text_key.add", &[&[Node]]),
+    ("text_key.share", &[&[Node]]),
     ("time.tick", &[&[Node]]),
     ("token.revoke", KNOWN),
     ("vend.cancel", BUY),
@@ -194,6 +199,13 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
 
 /// Each query with its request, and who is answered; nobody is named if no token is looked at.
 pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[
+    ("DecryptTexts", "{}", Some(KNOWN)),
+    (
+        "EncryptTexts",
+        // The body of a `time.tick`.
+        r#"{"body": "120974696d652e7469636b"}"#,
+        Some(&[KNOWN[0], KNOWN[1], &[Invited]]),
+    ),
     ("Follow", r#"{"topics": ["payout"]}"#, Some(OFFICERS)),
     (
         "GetAction",
@@ -220,6 +232,11 @@ pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[
     ),
     ("GetPayout", r#"{"id": "none"}"#, Some(OFFICERS)),
     ("GetPayoutInputs", r#"{"id": "none"}"#, Some(OFFICERS)),
+    (
+        "GetPersonalData",
+        r#"{"member_id": "sitemember"}"#,
+        Some(&[AT_A_SITE[0], AT_A_SITE[1], &[SiteMember]]),
+    ),
     ("GetPickList", "{}", Some(KNOWN)),
     ("GetPrices", r#"{"site_id": "alpha"}"#, Some(KNOWN)),
     ("GetProduct", r#"{"id": "none"}"#, None),

@@ -201,7 +201,12 @@ pub(super) async fn queries(cast: &Cast) -> Result<()> {
                         .as_ref()
                         .map(words)
                         .unwrap_or_default();
-                    let expected = those.map_or("", |those| of_query(those, who, proof));
+                    let expected = match those.map_or("", |those| of_query(those, who, proof)) {
+                        "DENIED reader.role" if *method == "GetPersonalData" => {
+                            "DENIED person.reader"
+                        }
+                        other => other,
+                    };
                     let is_none = expected.is_empty()
                         && (text.contains("none")
                             || matches!(*method, "GetAction" | "GetClub" | "ListMemberships"));

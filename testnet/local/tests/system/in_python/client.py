@@ -35,6 +35,7 @@ from dctrl.v1 import (
     message_pb2,
     node_pb2,
     payout_pb2,
+    personal_data_pb2,
     price_list_pb2,
     promise_pb2,
     report_pb2,
@@ -42,6 +43,7 @@ from dctrl.v1 import (
     search_pb2,
     site_pb2,
     tab_pb2,
+    text_pb2,
     webhook_pb2,
 )
 
@@ -335,6 +337,19 @@ def agree(node: Service, cluster: bytes, key: Path) -> None:
     assert node.GetProduct(wanted).product == product
 
 
+def keep_a_secret(node: Service, cluster: bytes, key: Path) -> None:
+    """Has a message encrypted, reads it again, and asks for a member's data."""
+    post = message_pb2.MessagePost(site_id="lab", text="Secret")
+    clear = signed("message.post", post, cluster, key).body
+    body = node.EncryptTexts(text_pb2.EncryptTextsRequest(body=clear)).body
+    post.ParseFromString(envelope_pb2.ActionBody.FromString(body).payload)
+    assert post.text.startswith("[encrypted:")
+    read = node.DecryptTexts(text_pb2.DecryptTextsRequest(texts=[post.text]))
+    assert list(read.texts) == ["Secret"]
+    wanted = personal_data_pb2.GetPersonalDataRequest(member_id="eva")
+    assert len(node.GetPersonalData(wanted).fobs) == 1
+
+
 def spend(parent: chain_pb2.SimTransaction) -> bytes:
     """A transaction without signatures that gives its parent's first output back, less a fee."""
     output = parent.outputs[0]
@@ -460,6 +475,7 @@ def main() -> None:
     ask_for_a_refund(node, cluster, vend, Path(key))
     found_a_club(node, cluster, Path(key))
     agree(node, cluster, Path(key))
+    keep_a_secret(node, cluster, Path(key))
     look_into_the_inbox(node)
     use_the_premises(found, cluster, Path(key))
     play_with_the_chain(chain)

@@ -20,6 +20,8 @@ macro_rules! methods {
 }
 
 const METHODS: &[(&str, Method)] = methods! {
+    DecryptTexts DecryptTextsRequest DecryptTextsReply;
+    EncryptTexts EncryptTextsRequest EncryptTextsReply;
     Follow FollowRequest BusFrame;
     GetAction GetActionRequest SubmitReply;
     GetBalances GetBalancesRequest Balances;
@@ -34,6 +36,7 @@ const METHODS: &[(&str, Method)] = methods! {
     GetMembership GetMembershipRequest MembershipReply;
     GetPayout GetPayoutRequest PayoutReply;
     GetPayoutInputs GetPayoutRequest PayoutInputs;
+    GetPersonalData GetPersonalDataRequest PersonalData;
     GetPickList GetPickListRequest PickList;
     GetPrices GetPricesRequest Prices;
     GetProduct GetProductRequest ProductReply;

@@ -35,16 +35,21 @@ fn path(paths: &Value, question: &Question<'_>) -> Result<String> {
 }
 
 pub(super) fn ask(root: &str, paths: &Value, question: &Question<'_>) -> Result<Said> {
-    let (status, body) = if question.method == "Submit" {
-        let json = [("content-type", "application/json")];
+    let token = question.token.map(|token| ("authorization", token));
+    let mut all = paths.as_object().context("no paths")?.iter();
+    let posted = all.find(|(_, it)| it["post"]["operationId"] == question.method);
+    let (status, body) = if let Some((path, _)) = posted {
+        let headers: Vec<_> = token
+            .into_iter()
+            .chain([("content-type", "application/json")])
+            .collect();
         web::stream(
             "POST",
-            &format!("{root}actions"),
-            &json,
+            &format!("{root}{}", &path[1..]),
+            &headers,
             &question.request.to_string(),
         )?
     } else {
-        let token = question.token.map(|token| ("authorization", token));
         web::stream(
             "GET",
             &format!("{root}{}", path(paths, question)?),

@@ -17,11 +17,12 @@ use crate::insiders::cast::Side;
 const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-total quota-count debt \
     unbacked unbacked-by-age unbacked-in-payout unbacked-carried cash-box-filled persons-changed \
     report-last report-day membership-number fob-count message-count club-count payout-meta \
-    mail-number mail-lane mail-waiting mail-end door-pass";
+    mail-number mail-lane mail-waiting mail-end door-pass text-custody-changed text-key-count \
+    erasure-round";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
-const QUEUES: [&str; 4] = ["-deadline", "-due", "-review", "-at"];
+const QUEUES: [&str; 5] = ["-deadline", "-due", "-expiry", "-review", "-at"];
 
 /// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
 const NAMED_INSIDE: &str = "contract fob mail";

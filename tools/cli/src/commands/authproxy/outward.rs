@@ -11,21 +11,25 @@ use axum::{
     http::{Method, Uri, request::Parts, uri::Authority},
     response::Response,
 };
-use dctrl_auth::{Identity, fresh_request_id, proxy::Sender, token::Terms};
+use dctrl_auth::{
+    Identity, fresh_request_id,
+    proxy::Sender,
+    token::{self, Terms},
+};
 use dctrl_host::clock::{self, now_ms};
 use dctrl_proto::{
-    action::{self, REQUEST_ID_BYTES},
+    action::{self, Description, REQUEST_ID_BYTES},
     genesis::cluster_id,
     v1::{Refusal, RefusalCode},
 };
 use ring::digest::{SHA256, digest};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{
     OutArgs, Relay, SIGNATURE, nodes, target,
-    upstream::{Upstream, set, text},
+    upstream::{Upstream, set, text, unreachable},
 };
-use crate::{context::Context, failure::Failure};
+use crate::{context::Context, failure::Failure, texts};
 
 /// How long an action can be ordered, and its idempotency key gives the same answer.
 const VALID_MS: u64 = 10 * 60 * 1000;
@@ -108,9 +112,12 @@ impl Outward {
                     "The body is no UTF-8.",
                 )
             })?;
-            let payload = action.payload_from_json(json)?;
+            let mut payload = action.payload_from_json(json)?;
             let (request_id, expiry) =
                 self.request(head.headers.get("idempotency-key").map(AsRef::as_ref));
+            if action.has_personal_texts {
+                payload = self.encrypt(action, &request_id, json, &payload)?;
+            }
             let signed =
                 self.identity
                     .sign_encoded(&self.cluster, request_id, expiry, action, payload);
@@ -128,6 +135,36 @@ impl Outward {
         )?;
         set(&mut head.headers, SIGNATURE, &shown.signature)?;
         self.to.pass(head, &body, || true)
+    }
+
+    /// Has the node encrypt the personal texts of a payload.
+    fn encrypt(
+        &self,
+        action: &Description,
+        request_id: &[u8],
+        json: &str,
+        payload: &[u8],
+    ) -> Result<Vec<u8>, Refusal> {
+        let token = token::issue(&self.identity, &self.cluster, clock::now());
+        let headers = [
+            ("authorization", format!("Bearer {token}")),
+            ("idempotency-key", hex::encode(request_id)),
+        ];
+        let draft: Value = self.to.post(
+            &format!("/api/v1/drafts/{}?encrypt=true", action.name),
+            &headers,
+            json,
+        )?;
+        let bytes =
+            |value: &Value| hex::decode(value.as_str().unwrap_or_default()).unwrap_or_default();
+        let salts: Vec<_> = draft["salts"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .map(bytes)
+            .collect();
+        texts::checked(action, payload, &bytes(&draft["body"]), &salts)
+            .ok_or_else(|| unreachable("the node changed the action while encrypting it"))
     }
 
     /// Request id and expiry, which are the same for the same idempotency key.

@@ -76,6 +76,25 @@ pub(super) fn text<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
         .unwrap_or_default()
 }
 
+/// The JSON of a node's answer, or its refusal.
+fn read<T: DeserializeOwned>(
+    answer: Result<ureq::http::Response<ureq::Body>, ureq::Error>,
+) -> Result<T, Refusal> {
+    let mut answer = answer.map_err(unreachable)?;
+    let status = answer.status().as_u16();
+    if status == 200 {
+        return answer.body_mut().read_json().map_err(unreachable);
+    }
+    let problem: Value = answer.body_mut().read_json().unwrap_or_default();
+    let text = |name| problem[name].as_str().unwrap_or_default();
+    let code = RefusalCode::from_str_name(text("code"))
+        .ok_or_else(|| unreachable(format!("a node says {status}")))?;
+    Err(Refusal {
+        field: text("field").to_owned(),
+        ..Refusal::rule(code, text("rule"), text("detail"))
+    })
+}
+
 impl Upstream {
     pub(super) fn new(context: &Context, url: &str) -> Result<Self, Failure> {
         let base = url.trim().trim_end_matches('/').to_owned();
@@ -111,25 +130,29 @@ impl Upstream {
             .agent
             .get(format!("{}{path}", self.base))
             .header("authorization", token);
-        let mut answer = request
-            .config()
-            .timeout_global(Some(QUICK))
-            .build()
-            .call()
-            .map_err(unreachable)?;
-        match answer.status().as_u16() {
-            200 => answer.body_mut().read_json().map_err(unreachable),
-            401 => {
-                let problem: Value = answer.body_mut().read_json().map_err(unreachable)?;
-                let text = |name| problem[name].as_str().unwrap_or_default();
-                Err(Refusal::rule(
-                    RefusalCode::Unauth,
-                    text("rule"),
-                    text("detail"),
-                ))
-            }
-            status => Err(unreachable(format!("a node says {status}"))),
+        let answer = read(request.config().timeout_global(Some(QUICK)).build().call());
+        // Another node may do better, unless the token itself is wrong.
+        answer.map_err(|refusal| match refusal.code() {
+            RefusalCode::Unauth | RefusalCode::Unavailable => refusal,
+            _ => unreachable(refusal),
+        })
+    }
+
+    /// Sends JSON to a node's REST.
+    pub(super) fn post<T: DeserializeOwned>(
+        &self,
+        path: &str,
+        headers: &[(&str, String)],
+        json: &str,
+    ) -> Result<T, Refusal> {
+        let mut request = self
+            .agent
+            .post(format!("{}{path}", self.base))
+            .content_type("application/json");
+        for (name, value) in headers {
+            request = request.header(*name, value);
         }
+        read(request.send(json))
     }
 
     /// Passes a request on. A long answer is cut off once its receiver is not `allowed` any more.

@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, BusFrame, ContractVersion};
+use dctrl_proto::v1::{BusBody, BusFrame, ContractTerms, ContractVersion};
+use prost::Message;
 use serde::{Deserialize, Serialize};
 
 use crate::context::{Context, genesis_of, settings, verifier_of};
@@ -56,6 +57,9 @@ pub(super) fn check(cluster: &[u8], id: &str, version: &ContractVersion) -> Resu
 fn attests(body: &BusBody, id: &str, version: &ContractVersion) -> bool {
     let certified = ContractVersion {
         document: Vec::new(),
+        salts: Vec::new(),
+        // The event has the texts as they were signed.
+        terms: ContractTerms::decode(version.document.as_slice()).ok(),
         ..version.clone()
     };
     matches!(&body.event, Some(Event::Contract(it)) if it.id == id && it.agreed().any(|one| *one == certified))
@@ -81,11 +85,11 @@ pub(super) async fn export(
         .find(|one| one.number == number && one.agreed_height > 0);
     let version = version
         .ok_or_else(|| Failure::not_found("contract.version", "no such version is agreed"))?;
+    super::require_readable(&version)?;
     let wanted = Wanted {
         after_height: version.agreed_height - 1,
         topics: vec!["contract".to_owned()],
-        vend_id: String::new(),
-        patient: false,
+        ..Wanted::default()
     };
     let mut frame = None;
     let found = follow(context, &wanted, |_, certified| {

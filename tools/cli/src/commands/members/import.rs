@@ -36,7 +36,7 @@ pub struct ImportArgs {
     /// The first day that is billed [default: that of each plan's next period]
     #[arg(long, value_name = "DAY", value_parser = sheets::day)]
     billed_from: Option<String>,
-    /// The federation's fob key, to give out the fobs of the list
+    /// The site's fob key, to give out the fobs of the list
     #[arg(long, value_name = "FILE")]
     fob_key: Option<PathBuf>,
     /// Their numbers are hexadecimal
@@ -97,18 +97,24 @@ async fn read_fobs(
         }
         return Ok(Fobs::default());
     };
-    let (key, today) = (load_identity(file)?.seed(), club.clocks().day(now_ms()));
+    let (key, today) = (load_identity(file)?, club.clocks().day(now_ms()));
     let digits = if args.hex {
         Digits::Hex
     } else {
         Digits::Listed
     };
-    let listed =
-        Fobs::read(&mut list.rows, &club.site_id, &key, digits, today).map_err(|error| {
-            Failure::usage(
-                "fob.number",
-                format!("{error}: say --hex if all are hexadecimal"),
-            )
-        })?;
+    let listed = Fobs::read(
+        &mut list.rows,
+        &club.site_id,
+        |number| key.fob(number),
+        digits,
+        today,
+    )
+    .map_err(|error| {
+        Failure::usage(
+            "fob.number",
+            format!("{error}: say --hex if all are hexadecimal"),
+        )
+    })?;
     Ok(listed.with_issued(fobs::all(context, None, Some(club.site_id.clone())).await?))
 }

@@ -3,13 +3,14 @@
 use clap::{Args, Subcommand};
 use dctrl_auth::sealed;
 use dctrl_import::matching::group_ids;
+use dctrl_proto::member_key::opaque_member_id;
 use dctrl_proto::v1::{
     DataKeeper, MemberId, MembershipApply, MembershipEnd, MembershipSet, MembershipTerms,
     PersonErase, PersonSet, PersonalDetails, SealedDetails, SiteId,
 };
 use dctrl_ui::terminal::{table::printable, text::or_dash};
 
-use super::{export, import};
+use super::{data, export, import};
 use crate::context::Context;
 use crate::failure::Failure;
 use crate::submit::{SubmitArgs, submit_and_show};
@@ -37,6 +38,11 @@ pub enum RecordsCommand {
     },
     /// Show personal data, or change what is named here and keep the rest
     Details(DetailsArgs),
+    /// Everything that is stored about a member; with --json, as a file for them to keep
+    Data {
+        /// The member's id [default: your own]
+        member_id: Option<MemberId>,
+    },
     /// Give notice, or turn an application down
     End {
         /// The member's id
@@ -51,7 +57,7 @@ pub enum RecordsCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
-    /// Destroy the key to somebody's personal data, for good
+    /// Destroy the keys to somebody's details, name, messages and other texts, for good
     Erase {
         /// The member's id
         member_id: MemberId,
@@ -66,8 +72,8 @@ pub enum RecordsCommand {
 pub struct EnrolArgs {
     /// The club's site
     site_id: SiteId,
-    /// Their id. It stays in the books for good, so a new one had better not be their name
-    member_id: MemberId,
+    /// Their id. Leave it out for somebody new: all operators see it, so it should not be a name
+    member_id: Option<MemberId>,
     /// The plan's id
     #[arg(long, conflicts_with = "payer")]
     plan: Option<String>,
@@ -173,6 +179,7 @@ pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Resul
             submit,
         } => submit_and_show(context, &submit, &MembershipApply { site_id, plan_id }).await,
         RecordsCommand::Details(args) => details(context, args).await,
+        RecordsCommand::Data { member_id } => data::run(context, member_id).await,
         RecordsCommand::End {
             member_id,
             ban,
@@ -197,8 +204,12 @@ pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Resul
 }
 
 async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
+    let (how, _) = args.submit.pinned();
+    let member_id = args
+        .member_id
+        .unwrap_or_else(|| opaque_member_id(&how.request_bytes()));
     // A site's staff cannot find out whether an id exists at another site.
-    let known = match clubs::membership(context, &args.member_id, false).await {
+    let known = match clubs::membership(context, &member_id, false).await {
         Err(Failure::Refused(refusal)) if refusal.rule == "reader.role" => None,
         found => clubs::if_any(found)?.and_then(|reply| reply.view),
     };
@@ -215,21 +226,20 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
     if args.fields != Fields::default() {
         let mut kept = None;
         if view.person.is_some_and(|one| one.details.is_some()) {
-            kept = clubs::membership(context, &args.member_id, true)
+            kept = clubs::membership(context, &member_id, true)
                 .await?
                 .view
                 .and_then(|view| view.details);
         }
         let (_, club) = clubs::with_custodians(context, &args.site_id).await?;
-        details = Some(args.fields.sealed(
-            &args.member_id,
-            kept.unwrap_or_default(),
-            &club.keepers,
-        )?);
+        details = Some(
+            args.fields
+                .sealed(&member_id, kept.unwrap_or_default(), &club.keepers)?,
+        );
     }
     let set = MembershipSet {
         details,
-        member_id: args.member_id,
+        member_id,
         site_id: args.site_id,
         terms: Some(MembershipTerms {
             plan_id,
@@ -242,7 +252,7 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
         billed_from: args.billed_from.unwrap_or_default(),
         only_new,
     };
-    submit_and_show(context, &args.submit, &set).await
+    submit_and_show(context, &how, &set).await
 }
 
 async fn details(context: &mut Context, args: DetailsArgs) -> Result<(), Failure> {

@@ -202,6 +202,15 @@ impl dctrl_server::Dctrl for Script {
     async fn list_webhooks(&self, _: Request<ListWebhooksRequest>) -> Answer<WebhookList> {
         unscripted()
     }
+    async fn encrypt_texts(&self, _: Request<EncryptTextsRequest>) -> Answer<EncryptTextsReply> {
+        Err(Status::unimplemented("this node is older"))
+    }
+    async fn decrypt_texts(&self, _: Request<DecryptTextsRequest>) -> Answer<DecryptTextsReply> {
+        unscripted()
+    }
+    async fn get_personal_data(&self, _: Request<GetPersonalDataRequest>) -> Answer<PersonalData> {
+        unscripted()
+    }
     async fn search(&self, _: Request<SearchRequest>) -> Answer<SearchReply> {
         unscripted()
     }

@@ -116,6 +116,11 @@ impl Action for ClubSet {
             "report_to",
             "Name up to 32 members.",
         )?;
+        rule(
+            club.retention_days <= Club::RETENTION_DAYS_MAX,
+            "retention_days",
+            "It is up to 3650 days.",
+        )?;
         check_plans(&club.plans)
     }
 

@@ -23,6 +23,8 @@ use crate::identity::sites::rights;
 /// Proposed contracts for one membership. A ban has to end them all in one action.
 const OFFERS_MAX: usize = 16;
 const DOCUMENT_BYTES_MAX: usize = 32 << 10;
+/// What encrypting the longest text adds.
+const ENCRYPTION_BYTES: usize = 10 << 10;
 /// Proposals, not satoshi, of one member; of a site's operator ten times as many.
 const PROPOSED: Cap = Cap {
     period_ms: DAY_MS,
@@ -134,7 +136,10 @@ impl Action for ContractPropose {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let (terms, document) = (self.terms.clone().unwrap_or_default(), document(caller));
-        let is_fit = document.len() <= DOCUMENT_BYTES_MAX
+        let is_encrypted = view.protocol_version >= dctrl_proto::text::SINCE_VERSION
+            && dctrl_proto::text::is_encrypted(&terms.text);
+        let is_fit = document.len()
+            <= DOCUMENT_BYTES_MAX + usize::from(is_encrypted) * ENCRYPTION_BYTES
             && wire::decode("ContractTerms", &document, view.protocol_version)
                 .is_ok_and(|read: ContractTerms| read == terms);
         ensure(is_fit, || {

@@ -9,23 +9,9 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, public_key, tables};
+use crate::core::{ids, public_key};
 use crate::identity::responsibility;
 use crate::identity::sites::rights;
-
-/// From one site, with those that are revoked, of which the oldest makes room.
-const PER_MEMBER_MAX: usize = 8;
-
-fn count(state: &dyn StateRead) -> u64 {
-    tables::read(state, keys::COUNT).unwrap_or_default()
-}
-
-fn indexes(fob: &Fob) -> [Vec<u8>; 2] {
-    [
-        keys::of_member(&fob.member_id, &fob.id),
-        keys::of_site(&fob.site_id, &fob.id),
-    ]
-}
 
 impl Action for FobAdd {
     type Plan = Vec<Fob>;
@@ -62,22 +48,14 @@ impl Action for FobAdd {
                 )
             },
         )?;
-        let mut theirs = fobs::of(state, &self.member_id);
-        theirs.retain(|one| one.id != self.fob_id && one.site_id == self.site_id);
-        if theirs.len() >= PER_MEMBER_MAX {
-            let oldest = theirs
-                .into_iter()
-                .filter(|one| one.revoked)
-                .min_by_key(|one| one.added_ms);
-            gone.push(oldest.ok_or_else(|| {
-                exhausted(
-                    "fob.count",
-                    format!("A member has {PER_MEMBER_MAX} fobs of a site at most."),
-                )
-            })?);
-        }
+        gone.extend(fobs::make_room(
+            state,
+            &self.member_id,
+            &self.site_id,
+            &self.fob_id,
+        )?);
         fobs::QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
-        let has_room = !gone.is_empty() || count(state) < FOBS_MAX;
+        let has_room = !gone.is_empty() || fobs::count(state) < FOBS_MAX;
         ensure(has_room || responsibility::is_tracked(view), || {
             exhausted(
                 "fob.count",
@@ -88,17 +66,11 @@ impl Action for FobAdd {
     }
 
     fn execute(self, gone: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        scope.put(
-            keys::COUNT.to_vec(),
-            &(count(scope) + 1 - gone.len() as u64),
-        );
-        for fob in gone {
-            let own = [keys::fob, keys::pin, keys::spent].map(|key| key(&fob.id));
-            for key in own.into_iter().chain(indexes(&fob)) {
-                scope.delete(key);
-            }
+        for fob in &gone {
+            fobs::remove(scope, fob);
         }
         let fob = Fob {
+            is_local: scope.get(&keys::rekeyed(&self.site_id)).is_some(),
             id: self.fob_id,
             member_id: self.member_id,
             site_id: self.site_id,
@@ -106,10 +78,7 @@ impl Action for FobAdd {
             added_ms: scope.time_ms(),
             ..Fob::default()
         };
-        for key in indexes(&fob) {
-            scope.put_bytes(key, &fob.id);
-        }
-        fobs::save(scope, &fob);
+        fobs::insert(scope, &fob);
         fobs::QUOTA.take(
             scope,
             &hex::encode(&fob.id),

@@ -1,13 +1,14 @@
 //! `fob.pay`: the purchase on a machine's screen becomes that of a fob's member.
 
-use dctrl_proto::fob::{WRONG_PIN, pay_bytes};
+use dctrl_proto::fob::{PIN_SECRET_FIELD, PIN_SECRET_ID_BYTES, WRONG_PIN, pay_bytes};
 use dctrl_proto::site::Permission;
+use dctrl_proto::text;
 use dctrl_proto::v1::{Fob, FobPay, MemberId, Refusal, Sats, SiteId, Vend, VendState};
 
 use crate::StateRead;
 use crate::club::fobs::{self, keys};
 use crate::core::caller::Caller;
-use crate::core::refuse::{denied, ensure, exhausted, precond};
+use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::signatures::holds;
@@ -31,7 +32,8 @@ fn may_buy(view: &View<'_>, member_id: &MemberId, site_id: &SiteId, sats: Sats) 
 }
 
 /// It does not check whether a PIN is right: a guard can be asked without being counted.
-fn require_within(view: &View<'_>, fob: &Fob, sats: Sats, has_pin: bool) -> Result<(), Refusal> {
+fn require_within(view: &View<'_>, fob: &Fob, sats: Sats, pay: &FobPay) -> Result<(), Refusal> {
+    let has_pin = !pay.pin_key.is_empty();
     let within = |most| {
         members::limits::cap(most).allows(view.state, &keys::spent(&fob.id), view.time_ms, sats)
     };
@@ -48,11 +50,26 @@ fn require_within(view: &View<'_>, fob: &Fob, sats: Sats, has_pin: bool) -> Resu
             "The PIN was wrong three times. Ask for a new one on your page.",
         )
     })?;
+    let stored = view.state.get(&keys::pin(&fob.id)).unwrap_or_default();
+    let secret_id = stored.get(ids::DIGEST_BYTES..).unwrap_or_default();
+    ensure(
+        secret_id.is_empty() || secret_id == pay.pin_secret_id,
+        || {
+            denied(
+                "fob.pin_machine",
+                "The PIN was chosen at another machine, and works only there.",
+            )
+        },
+    )?;
     ensure(has_pin, || {
-        precond(
+        let mut refusal = precond(
             if chooses { "fob.new_pin" } else { "fob.pin" },
             "This takes a PIN.",
-        )
+        );
+        if !secret_id.is_empty() || (chooses && view.protocol_version >= text::SINCE_VERSION) {
+            PIN_SECRET_FIELD.clone_into(&mut refusal.field);
+        }
+        refusal
     })
 }
 
@@ -64,6 +81,16 @@ impl Action for FobPay {
         if !self.pin_key.is_empty() {
             public_key::check("pin_key", &self.pin_key)?;
         }
+        ensure(
+            matches!(self.pin_secret_id.len(), 0 | PIN_SECRET_ID_BYTES),
+            || {
+                invalid(
+                    "bytes.length",
+                    PIN_SECRET_FIELD,
+                    format!("Expected {PIN_SECRET_ID_BYTES} bytes, or none."),
+                )
+            },
+        )?;
         ids::bytes32("fob_id", &self.fob_id)
     }
 
@@ -98,7 +125,7 @@ impl Action for FobPay {
                 && may_buy(view, &fob.member_id, &machine.site, vend.price_sats),
             || denied("fob.tab", "This fob cannot pay now."),
         )?;
-        require_within(view, &fob, vend.price_sats, has_pin)?;
+        require_within(view, &fob, vend.price_sats, self)?;
         Ok((fob, vend, promoted))
     }
 
@@ -109,11 +136,12 @@ impl Action for FobPay {
         _: &Caller,
     ) -> String {
         if !self.pin_key.is_empty() {
+            let pin = [self.pin_key, self.pin_secret_id].concat();
             if !fob.has_pin {
                 (fob.has_pin, fob.new_pin_until_ms) = (true, 0);
-                scope.put_bytes(keys::pin(&fob.id), &self.pin_key);
+                scope.put_bytes(keys::pin(&fob.id), &pin);
             }
-            let is_right = scope.get(&keys::pin(&fob.id)) == Some(self.pin_key);
+            let is_right = scope.get(&keys::pin(&fob.id)) == Some(pin);
             fob.wrong_pins = if is_right { 0 } else { fob.wrong_pins + 1 };
             fobs::save(scope, &fob);
             if !is_right {

@@ -33,10 +33,18 @@ impl Action for FobRevoke {
         Ok(fob)
     }
 
-    fn execute(self, mut fob: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        fob.revoked = true;
-        fobs::save(scope, &fob);
-        fobs::QUOTA.release(scope, &hex::encode(&fob.id));
-        hex::encode(fob.id)
+    fn execute(self, fob: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let id = hex::encode(&fob.id);
+        for fob in fobs::elsewhere(scope, &fob).into_iter().chain([fob]) {
+            fobs::QUOTA.release(scope, &hex::encode(&fob.id));
+            fobs::save(
+                scope,
+                &Fob {
+                    revoked: true,
+                    ..fob
+                },
+            );
+        }
+        id
     }
 }

@@ -38,7 +38,7 @@ impl Action for FobSet {
 
     fn execute(self, mut fob: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
         (fob.confirmed, fob.day_sats, fob.pin_day_sats) = (true, self.day_sats, self.pin_day_sats);
-        fob.everywhere = self.everywhere;
+        fob.everywhere = self.everywhere && !fob.is_local;
         if self.new_pin || fob.pin_day_sats == Sats::ZERO {
             (fob.has_pin, fob.wrong_pins) = (false, 0);
             scope.delete(keys::pin(&fob.id));

@@ -86,12 +86,18 @@ impl Action for MemberSet {
             precond("member.operator", "The last operator has to stay.")
         })?;
         let before = members::find(view.state, &member.id);
+        if self.keep_name {
+            member.name = before
+                .as_ref()
+                .map(|one| one.name.clone())
+                .unwrap_or_default();
+        }
         if view.protocol_version > 0 {
             require_alone(before.as_ref(), &member)?;
             rights::require_at_home(view.state, caller, Self::ACTION, &member.id)?;
             if !member.name.is_empty() && before.as_ref().is_none_or(|one| one.name != member.name)
             {
-                ids::name("member.name", &member.name)?;
+                ids::member_name(view.protocol_version, "member.name", &member.name)?;
             }
             if before.is_none() {
                 public_key::check_harmless("member.key", &member.key)?;

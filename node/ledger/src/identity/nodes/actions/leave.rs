@@ -12,6 +12,7 @@ use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::nodes;
+use crate::identity::persons::holders;
 
 impl Action for NodeLeave {
     type Plan = RosterNode;
@@ -36,6 +37,7 @@ impl Action for NodeLeave {
         })?;
         if !self.force {
             nodes::require_heard(view.state, view.time_ms, &staying)?;
+            holders::require_handed_over(view, name)?;
         }
         Ok(own)
     }

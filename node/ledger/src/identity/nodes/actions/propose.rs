@@ -1,7 +1,8 @@
 //! `node.propose`: propose a change of the nodes.
 
 use dctrl_proto::proposal::proposal_digest;
-use dctrl_proto::v1::{NodeChange, NodePropose, ProposalState, Refusal};
+use dctrl_proto::v1::node_change::Kind;
+use dctrl_proto::v1::{NodeChange, NodePropose, NodeRemove, NodeReplace, ProposalState, Refusal};
 
 use crate::core::caller::{Caller, Principal};
 use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
@@ -9,6 +10,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::nodes;
+use crate::identity::persons::holders;
 
 impl Action for NodePropose {
     type Plan = NodeChange;
@@ -45,6 +47,13 @@ impl Action for NodePropose {
         let before = nodes::present(view.state).nodes;
         let next = nodes::applied_to(&before, &change, view.next_seat)?;
         nodes::require_enough(&before, &next, change.force)?;
+        if let Some(Kind::Remove(NodeRemove { key, .. }) | Kind::Replace(NodeReplace { key, .. })) =
+            &change.kind
+            && !change.force
+        {
+            let leaving = &before[nodes::position(&before, key)?];
+            holders::require_handed_over(view, &nodes::row(leaving).name)?;
+        }
         Ok(change)
     }
 

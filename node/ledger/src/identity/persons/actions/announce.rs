@@ -26,6 +26,7 @@ impl Action for KeeperAnnounce {
         self.mail_sites
             .iter()
             .try_for_each(|id| ids::id("mail_sites", id))?;
+        ids::text("pages_url", &self.pages_url)?;
         ids::bytes32("key", &self.key)
     }
 
@@ -42,6 +43,7 @@ impl Action for KeeperAnnounce {
             owes_renewal: before.owes_renewal && before.key == self.key,
             sends_mail: self.sends_mail,
             mail_sites: self.mail_sites.clone(),
+            pages_url: self.pages_url.clone(),
         })
     }
 

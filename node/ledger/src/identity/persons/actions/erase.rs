@@ -3,7 +3,8 @@
 
 use dctrl_proto::action::Role;
 use dctrl_proto::site::is_admin_role;
-use dctrl_proto::v1::{Member, MemberId, Person, PersonErase, Refusal, SignedSats};
+use dctrl_proto::text;
+use dctrl_proto::v1::{Member, MemberId, Person, PersonErase, Refusal, SignedSats, SiteId};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
@@ -13,11 +14,19 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::people;
+use crate::identity::texts::erasure::Erasure;
 use crate::identity::{club_records, members};
 
 /// A club that is not their home has no say about name and password.
 fn is_whole(state: &dyn StateRead, caller: &Caller, id: &MemberId) -> bool {
     caller.member_id() == Ok(id) || club_records::site_of(state, id) == people::home(state, id)
+}
+
+fn erasure(state: &dyn StateRead, caller: &Caller, id: &MemberId) -> Erasure {
+    if caller.member_id() == Ok(id) {
+        return Erasure::by(&SiteId::NONE);
+    }
+    Erasure::by(&club_records::site_of(state, id))
 }
 
 /// Whether a password may be all that protects money or an officer's role.
@@ -63,10 +72,13 @@ impl Action for PersonErase {
                 precond("person.password", message)
             },
         )?;
+        if view.protocol_version >= text::SINCE_VERSION {
+            erasure(view.state, caller, &member.id).require_allowed(view.state, &member.id)?;
+        }
         Ok(member)
     }
 
-    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(self, mut member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let before = persons::person(scope, &self.member_id);
         // Earlier versions may have been sealed for any of them.
         if before.details.is_some() {
@@ -91,6 +103,10 @@ impl Action for PersonErase {
                 ..before
             },
         );
+        if scope.protocol_version() >= text::SINCE_VERSION {
+            erasure(scope, caller, &member.id).carry_out(scope, &member.id, is_whole);
+            member.keys.iter_mut().for_each(|key| key.label.clear());
+        }
         if is_whole {
             members::save(
                 scope,

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{DataKeeper, MemberId, Person, PersonSet, Refusal, SealedDe
 
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{aborted, ensure, invalid};
+use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::persons::{self, custodians};
@@ -28,19 +28,8 @@ pub(crate) fn require_sealed(
             format!("Up to {SEALED_BYTES_MAX} bytes are sealed, once for each keeper."),
         )
     })?;
-    let wraps: Option<_> = details
-        .wraps
-        .iter()
-        .map(|wrap| custodians::fitted(wrap, named))
-        .collect();
-    let wraps = wraps.ok_or_else(|| {
-        aborted(
-            "person.keeper",
-            "The keepers or their keys have just changed: do it again.",
-        )
-    })?;
     Ok(SealedDetails {
-        wraps,
+        wraps: custodians::require_fitted(&details.wraps, named)?,
         ..details.clone()
     })
 }

@@ -33,18 +33,21 @@ impl Action for PersonShare {
         for share in self.shares {
             let mut person = persons::person(scope, &share.member_id);
             let named = custodians::of_member(scope, &share.member_id);
-            if person.version != share.version || !custodians::was_given(&by, &person) {
+            if person.version != share.version
+                || !custodians::was_given(&by, custodians::wraps(&person))
+            {
                 continue;
             }
             if share.wrap.is_none() && person.handover && custodians::is_among(&named, &by) {
                 custodians::take_over(scope, person, &named);
             } else if let Some(wrap) = &share.wrap
-                && let Some(wrap) = custodians::fitted(wrap, &custodians::lacking(&named, &person))
                 && let Some(details) = &mut person.details
             {
-                details.wraps.retain(|one| one.node != wrap.node);
-                details.wraps.push(wrap);
-                custodians::settle(scope, person);
+                let before = details.wraps.clone();
+                custodians::add_wrap(&mut details.wraps, wrap, &named);
+                if details.wraps != before {
+                    custodians::settle(scope, person);
+                }
             }
         }
         by

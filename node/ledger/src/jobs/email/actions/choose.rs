@@ -21,7 +21,10 @@ impl Action for MailChoose {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let person = persons::person(view.state, &self.member_id);
         if caller.has(Role::Node) {
-            let keeps = persons::custodians::was_given(&nodes::name(view.state, caller), &person);
+            let keeps = persons::custodians::was_given(
+                &nodes::name(view.state, caller),
+                persons::custodians::wraps(&person),
+            );
             ensure(keeps, || {
                 not_found("person", "This node has no address of that member.")
             })?;

@@ -69,6 +69,7 @@ impl Action for MailNews {
         let id = hex::encode(&caller.action_id[..16]);
         SENT.add(scope, text(keys::NEWS_SENT, &self.site_id), Sats(1));
         scope.put(text(keys::NEWS, &id), &template(&self));
+        email::keep_news(scope, &id);
         let posted = readers
             .iter()
             .map(|one| email::enqueue(scope, &one.member_id, &self.site_id, MailKind::News, &id));

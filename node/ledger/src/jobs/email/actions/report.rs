@@ -29,7 +29,10 @@ impl Action for MailReport {
         let has_sent = self.state() == MailState::Sent
             && !one.sender.is_empty()
             && one.state() == MailState::Waiting
-            && persons::custodians::was_given(&node, &persons::person(view.state, &one.member_id));
+            && persons::custodians::was_given(
+                &node,
+                persons::custodians::wraps(&persons::person(view.state, &one.member_id)),
+            );
         ensure(has_sent || (one.taken && one.sender == node), || {
             precond("mail.sender", "This node does not have that mail.")
         })?;

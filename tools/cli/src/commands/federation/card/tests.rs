@@ -6,10 +6,7 @@ use super::*;
 
 /// Keys that follow from a number.
 pub(in super::super) fn identity(number: u8) -> Identity {
-    let secrets = Secrets {
-        seed: [number; 32].into(),
-        curve_secret: [number; 32].into(),
-    };
+    let secrets = Secrets::new([number; 32].into(), [number; 32].into());
     Identity::from_secrets(secrets).unwrap()
 }
 

@@ -1,0 +1,150 @@
+//! How a feature says which of its rows describe a person, so that they can be encrypted and erased.
+
+use dctrl_proto::text::{Encrypted, TextField, Texts};
+use dctrl_proto::v1::{MemberId, SiteId, TextKeyKind, TextOwner, TextReaders};
+
+use crate::StateRead;
+use crate::core::feature;
+use crate::core::scope::Scope;
+
+/// What encryption may add to a text: its salt, its readers, padding and the authentication tag.
+const OVERHEAD_BYTES: usize = 192;
+/// The same for a new message, which can name a group and a hundred readers.
+const MESSAGE_OVERHEAD_BYTES: usize = 4_000;
+
+/// Whose key a text is encrypted with, and who may read it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TextUse {
+    /// Whose key.
+    pub owner: TextOwner,
+    /// Who may read it besides the owner's member.
+    pub readers: TextReaders,
+}
+
+impl TextUse {
+    fn new(
+        kind: TextKeyKind,
+        site_id: &SiteId,
+        member_id: &MemberId,
+        readers: TextReaders,
+    ) -> Self {
+        let owner = TextOwner {
+            kind: kind.into(),
+            site_id: site_id.clone(),
+            member_id: member_id.clone(),
+        };
+        Self { owner, readers }
+    }
+
+    /// What a member wrote at a site. Without a member, it is the site's own text.
+    pub(crate) fn at_site(site_id: &SiteId, member_id: &MemberId, readers: TextReaders) -> Self {
+        Self::new(TextKeyKind::AtSite, site_id, member_id, readers)
+    }
+
+    /// What only a member and the site's staff read.
+    pub(crate) fn for_staff(site_id: &SiteId, member_id: &MemberId) -> Self {
+        Self::at_site(
+            site_id,
+            member_id,
+            TextReaders {
+                staff: true,
+                ..TextReaders::default()
+            },
+        )
+    }
+
+    /// What a site writes to all its members.
+    pub(crate) fn of_site(site_id: &SiteId) -> Self {
+        let readers = TextReaders {
+            staff: true,
+            members: true,
+            ..TextReaders::default()
+        };
+        Self::at_site(site_id, &MemberId::NONE, readers)
+    }
+
+    /// A member's name, which the other members of their site see too, or the label of a key.
+    pub(crate) fn profile(site_id: &SiteId, member_id: &MemberId, is_name: bool) -> Self {
+        let readers = TextReaders {
+            staff: true,
+            members: is_name,
+            ..TextReaders::default()
+        };
+        Self::new(TextKeyKind::Profile, site_id, member_id, readers)
+    }
+
+    /// The name of a group of the club at or above a site.
+    #[must_use]
+    pub fn group(site_id: &SiteId) -> Self {
+        Self::new(
+            TextKeyKind::Groups,
+            site_id,
+            &MemberId::NONE,
+            TextReaders::default(),
+        )
+    }
+}
+
+/// Takes one personal text of a row, and may change it.
+pub(crate) type VisitText<'v> = dyn FnMut(&TextUse, &mut String) + 'v;
+
+/// Visits the personal texts of the row with this key and value, and returns the new value.
+type RowTexts = fn(&dyn StateRead, &[u8], &[u8], &mut VisitText<'_>) -> Vec<u8>;
+
+/// When a member's data at a site was erased, if that erasure is still being carried out.
+pub(crate) type ErasedAt = fn(&dyn StateRead, &MemberId, &SiteId) -> Option<u64>;
+
+/// A table whose rows can describe a person.
+pub(crate) struct PersonalTable {
+    pub(crate) table: &'static [u8],
+    pub(crate) texts: RowTexts,
+    /// Removes what else the row with this key and value says about an erased member.
+    pub(crate) erase: fn(&mut Scope<'_>, &[u8], &[u8], ErasedAt),
+}
+
+impl PersonalTable {
+    /// One with nothing personal but its texts.
+    pub(crate) const fn of_texts(table: &'static [u8], texts: RowTexts) -> Self {
+        Self {
+            table,
+            texts,
+            erase: |_, _, _, _| {},
+        }
+    }
+}
+
+/// Those of all features.
+pub(crate) fn tables() -> impl Iterator<Item = &'static PersonalTable> {
+    feature::all().flat_map(|feature| feature.personal)
+}
+
+/// The one that has the row with this key.
+pub(crate) fn table_of(key: &[u8]) -> Option<&'static PersonalTable> {
+    tables().find(|one| key.starts_with(one.table))
+}
+
+/// The least that the clear text of an encrypted field is long.
+pub(crate) fn clear_bytes(message: &str, encrypted: &Encrypted) -> usize {
+    let overhead = match message {
+        "MessagePost" => MESSAGE_OVERHEAD_BYTES,
+        _ => OVERHEAD_BYTES,
+    };
+    encrypted.ciphertext.len().saturating_sub(overhead)
+}
+
+/// A copy of a payload for checking, in which a harmless word stands for each encrypted text. The
+/// word is about as long as the clear text, so the field's limit holds, and equal only for equal
+/// texts. The data custodian has checked the clear text itself.
+pub(crate) fn with_stand_ins<P: Texts + Clone>(payload: &P) -> P {
+    let mut copy = payload.clone();
+    copy.texts(&mut |field: &TextField, text| {
+        if let Some(encrypted) = Encrypted::parse(text).filter(|_| field.is_private()) {
+            let (word, length) = (
+                hex::encode(&encrypted.commitment[..8]),
+                clear_bytes(field.message, &encrypted),
+            );
+            *text = format!("{word:x<length$}");
+        }
+    });
+    copy
+}

@@ -1,0 +1,92 @@
+//! Keeps a node from leaving with the only copy of the keys to somebody's personal data.
+
+use std::collections::BTreeSet;
+
+use dctrl_proto::text;
+use dctrl_proto::v1::{Club, DataKeeper, Person, Refusal, SiteId, TextKey, WrappedKey};
+
+use super::{PERSONS, custodians};
+use crate::StateRead;
+use crate::core::index::Index;
+use crate::core::refuse::{ensure, precond};
+use crate::core::scope::View;
+use crate::core::tables;
+use crate::identity::{club_records, nodes, texts};
+
+pub(super) static BY_HOLDERS: Index = Index {
+    name: "persons-by-holders",
+    table: PERSONS,
+    groups: |key, value| group(custodians::wraps(&tables::decode(key, value))),
+};
+
+/// The group of all keys that exactly the same vaults were given. There are few such groups.
+pub(crate) fn group(wraps: &[WrappedKey]) -> Vec<String> {
+    let holders: BTreeSet<String> = wraps
+        .iter()
+        .map(|wrap| format!("{}:{}", wrap.node, wrap.generation))
+        .collect();
+    Vec::from_iter((!holders.is_empty()).then(|| Vec::from_iter(holders).join(",")))
+}
+
+/// For each such group, the site and the wraps of one of its keys.
+fn samples(state: &dyn StateRead) -> Vec<(SiteId, Vec<WrappedKey>)> {
+    let details = BY_HOLDERS.samples(state).into_iter().map(|one: Person| {
+        (
+            club_records::site_of(state, &one.member_id),
+            custodians::wraps(&one).to_vec(),
+        )
+    });
+    let texts = texts::BY_HOLDERS
+        .samples(state)
+        .into_iter()
+        .map(|one: TextKey| (texts::site_of_key(state, &one), one.wraps));
+    details.chain(texts).collect()
+}
+
+/// Refuses to let a node go that is a club's only data custodian, or the only one with some key.
+pub(crate) fn require_handed_over(view: &View<'_>, node: &str) -> Result<(), Refusal> {
+    let state = view.state;
+    if view.protocol_version < text::SINCE_VERSION {
+        return Ok(());
+    }
+    let Some(leaving) = custodians::custodian(state, node) else {
+        return Ok(());
+    };
+    let staying = nodes::staying(state)
+        .into_iter()
+        .map(|one| nodes::row(&one).name.clone());
+    let others: Vec<DataKeeper> = staying
+        .filter(|name| name != node)
+        .filter_map(|name| custodians::custodian(state, &name))
+        .collect();
+    let is_alone = |club: &Club| {
+        club.keepers.iter().any(|name| name == node)
+            && !club
+                .keepers
+                .iter()
+                .any(|name| custodians::is_among(&others, name))
+    };
+    let refusal = |message| precond("node.custodian", message);
+    if let Some(Club { site_id, .. }) = tables::rows(state, club_records::CLUBS).find(is_alone) {
+        return Err(refusal(format!(
+            "Node {node} is the only data custodian of {site_id}, whose members' data would be lost. The club has to name another one first: dctrl club set {site_id} --custodians NODE. To lose the data, add --force."
+        )));
+    }
+    let is_lost = |(_, wraps): &(SiteId, Vec<WrappedKey>)| {
+        custodians::holds(&leaving, wraps)
+            && !others.iter().any(|one| custodians::holds(one, wraps))
+    };
+    let lost = samples(state)
+        .into_iter()
+        .find(is_lost)
+        .map(|(site_id, _)| site_id);
+    ensure(lost.is_none(), || {
+        let whose = lost
+            .filter(|id| !id.is_empty())
+            .map(|id| format!(" at {id}"))
+            .unwrap_or_default();
+        refusal(format!(
+            "Only node {node} has the keys to some personal data{whose}. Keep it running with its vault unsealed until another data custodian has them. To lose the data, add --force."
+        ))
+    })
+}

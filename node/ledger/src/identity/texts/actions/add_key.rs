@@ -1,0 +1,86 @@
+//! `text_key.add`: a data custodian has made a key, and wrapped it for the others.
+
+use dctrl_proto::v1::{Refusal, TextKey, TextKeyAdd, TextKeyKind};
+
+use crate::core::caller::Caller;
+use crate::core::ids;
+use crate::core::refuse::{denied, ensure, exists, invalid};
+use crate::core::registry::Action;
+use crate::core::scope::{Scope, View};
+use crate::identity::persons::custodians;
+use crate::identity::{nodes, texts};
+
+impl Action for TextKeyAdd {
+    type Plan = TextKey;
+
+    fn check(&self) -> Result<(), Refusal> {
+        let owner = self.owner.clone().unwrap_or_default();
+        ids::id_or_none("owner.site_id", &owner.site_id)?;
+        ids::id_or_none("owner.member_id", &owner.member_id)?;
+        let fits = match owner.kind() {
+            TextKeyKind::Unspecified => false,
+            TextKeyKind::AtSite => true,
+            TextKeyKind::Profile => !owner.member_id.is_empty(),
+            TextKeyKind::Groups => owner.member_id.is_empty(),
+        };
+        ensure(fits, || {
+            invalid(
+                "text_key.owner",
+                "owner",
+                "The owner does not fit the kind of key.",
+            )
+        })?;
+        ids::bytes32("check", &self.check)
+    }
+
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<TextKey, Refusal> {
+        let (state, owner) = (view.state, self.owner.clone().unwrap_or_default());
+        let (node, named) = (
+            nodes::name(state, caller),
+            texts::custodians_at(state, &texts::site_of(state, &owner)),
+        );
+        let is_of_club =
+            || texts::club_of(state, &owner).is_some_and(|club| club.site_id == owner.site_id);
+        let is_for_groups = owner.kind() == TextKeyKind::Groups;
+        ensure(
+            custodians::is_among(&named, &node) && (!is_for_groups || is_of_club()),
+            || {
+                denied(
+                    "text_key.custodian",
+                    "This node is not a data custodian there.",
+                )
+            },
+        )?;
+        let id = TextKey::id_of(&owner, &self.check);
+        let is_taken = texts::text_key(state, &id).is_some()
+            || (is_for_groups && texts::groups_key(state, &owner).is_some());
+        ensure(!is_taken, || {
+            exists("text_key.exists", "There is such a key already.")
+        })?;
+        texts::allowance::require_key_allowance(state, &node, &owner)?;
+        let is_for = |name: &str| self.wraps.iter().filter(|wrap| wrap.node == name).count();
+        ensure(
+            is_for(&node) == 1 && named.iter().all(|one| is_for(&one.node) <= 1),
+            || {
+                invalid(
+                    "text_key.wraps",
+                    "wraps",
+                    "The key is wrapped for the signer, and for no node twice.",
+                )
+            },
+        )?;
+        Ok(TextKey {
+            id,
+            owner: Some(owner),
+            check: self.check.clone(),
+            wraps: custodians::require_fitted(&self.wraps, &named)?,
+            added_by: node,
+            retired: false,
+        })
+    }
+
+    fn execute(self, key: TextKey, scope: &mut Scope<'_>, _: &Caller) -> String {
+        texts::save(scope, &key);
+        key.id
+    }
+}

@@ -1,0 +1,11 @@
+//! What a data custodian needs to know to encrypt and decrypt texts, and a member's copy of their
+//! data. None of this is part of applying a block.
+
+mod actions;
+mod export;
+mod viewer;
+
+pub use crate::core::personal::TextUse;
+pub use actions::{ActionTexts, check, dry_run, is_invitation, of_action, spelling};
+pub use export::personal_data;
+pub use viewer::Viewer;

@@ -1,0 +1,64 @@
+//! The page with everything that is stored about a member, and the same as a file.
+
+use axum::response::Response;
+use dctrl_proto::v1::{GetPersonalDataRequest, MemberId, dctrl_server::Dctrl};
+use dctrl_ui::features::personal_data::sections;
+use maud::{Markup, html};
+
+use crate::common::{
+    current_user::CurrentUser, error::ErrorPage, query::QueryParams, response::data_url,
+};
+
+pub(crate) const PATH: &str = "/me/data";
+
+/// Leads to the page, for the member or for their club's staff.
+pub(crate) fn link(user: &CurrentUser, member_id: &MemberId) -> Markup {
+    html! {
+        div class="acts" {
+            @if *member_id == user.member.id {
+                a class="act third" id="data" href=(PATH) { "All data about me" }
+            } @else {
+                a class="act third" id="data" href={(PATH) "?member=" (member_id)} { "All data about this member" }
+            }
+        }
+    }
+}
+
+/// `GET /me/data`. The query can name another `member`.
+pub(crate) async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
+    let member_id = Some(params.id("member"))
+        .filter(|id: &MemberId| !id.is_empty())
+        .unwrap_or_else(|| user.member.id.clone());
+    let title = if member_id == user.member.id {
+        "All data about me".to_owned()
+    } else {
+        format!("All data about {member_id}")
+    };
+    let data = user
+        .call(GetPersonalDataRequest { member_id }, |api, it| {
+            api.get_personal_data(it)
+        })
+        .await?;
+    let file = serde_json::to_string_pretty(&data).unwrap_or_default();
+    let main = html! {
+        h1 data-still { (title) }
+        p { "This is what the federation stores now. The file also has the keys and signatures. Times are in UTC." }
+        @if data.member_id != user.member.id {
+            p class="notice" { "Texts that are not for staff, such as private messages, show as [encrypted]. Only the member's own copy has them." }
+        }
+        div class="acts" {
+            a class="act second" id="download" download={(data.member_id) ".json"} href=(data_url("application/json", &file)) { "Download as JSON" }
+        }
+        @for section in sections(&data) {
+            section { details open[section.is_main] {
+                summary { (section.title) " (" (section.items.len()) ")" }
+                ul class="rows" {
+                    @for item in &section.items {
+                        li { dl class="below" { @for (name, value) in item { dt { (name) } dd class="prose" { (value) } } } }
+                    }
+                }
+            } }
+        }
+    };
+    Ok(user.page(&title, &main))
+}

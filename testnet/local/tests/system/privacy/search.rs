@@ -1,0 +1,129 @@
+//! Collects all that can be had from a node.
+
+use std::collections::BTreeSet;
+use std::{fs, path::Path, process::Command};
+
+use anyhow::{Result, ensure};
+use dctrl_proto::text;
+use dctrl_testnet::socket::{Kind, Listeners};
+use serde_json::{Value, json};
+
+use super::Club;
+use crate::access::expected::QUERIES;
+use crate::ways::{Question, sockets::Line};
+
+/// Whose tokens are shown.
+const READERS: [&str; 2] = ["operator", "dora"];
+
+/// Whether a text is there, also as the hexadecimal digits in which JSON has bytes.
+pub(super) fn contains(all: &[u8], text: &str) -> bool {
+    let all = String::from_utf8_lossy(all);
+    all.contains(text) || all.contains(&hex::encode(text))
+}
+
+fn read_all(path: &Path, all: &mut Vec<u8>) -> Result<()> {
+    if path.is_dir() {
+        return fs::read_dir(path)?.try_for_each(|entry| read_all(&entry?.path(), all));
+    }
+    // A socket cannot be read, and the node may have removed the file.
+    let bytes = fs::read(path).unwrap_or_default();
+    all.extend(bytes.into_iter().filter(|byte| *byte != 0));
+    Ok(())
+}
+
+/// Its whole folder, with the store, the event log and the vault, and what it has printed.
+pub(super) fn files(club: &Club, node: u16) -> Result<Vec<u8>> {
+    let mut all = fs::read(club.stage.node_log(node.into()))?;
+    read_all(&club.stage.node_dir(node.into()), &mut all)?;
+    Ok(all)
+}
+
+pub(super) fn backup(club: &Club, node: u16) -> Result<Vec<u8>> {
+    let (folder, mut all) = (club.stage.dir().join("backup"), Vec::new());
+    let mut command = Command::new(club.stage.programs().node());
+    command
+        .arg("backup")
+        .arg(&folder)
+        .arg("--config")
+        .arg(club.stage.node_dir(node.into()).join("node.toml"));
+    ensure!(command.output()?.status.success(), "no backup");
+    read_all(&folder, &mut all)?;
+    Ok(all)
+}
+
+/// Every frame of the bus, every block and record, and the answer to every method.
+pub(super) async fn answers(
+    club: &Club,
+    node: u16,
+    listeners: &Listeners,
+    list: &str,
+) -> Result<Vec<u8>> {
+    let events = club
+        .stage
+        .cli()
+        .run(&["--node", &club.stage.api_url(node), "events", "--json"])
+        .await?
+        .ok()?;
+    let height = club
+        .stage
+        .client_of(node.into())
+        .status()
+        .await?
+        .final_height;
+    let mut questions = vec![
+        ("GetFacts", json!({})),
+        (
+            "GetMembership",
+            json!({"member_id": "dora", "details": true}),
+        ),
+        ("GetPersonalData", json!({"member_id": "dora"})),
+        ("GetPromises", json!({"list_id": list})),
+        ("GetReport", json!({"kind": "Groups", "site_id": "alpha"})),
+        ("GetTab", json!({"member_id": "dora"})),
+        ("Inbox", json!({"until_caught_up": true})),
+        (
+            "Inbox",
+            json!({"site_id": "alpha", "until_caught_up": true}),
+        ),
+        ("ListFobs", json!({"member_id": "dora"})),
+        ("Search", json!({"query": "mark"})),
+    ];
+    questions.extend((1..=height).map(|height| ("GetBlock", json!({"height": height}))));
+    for (method, request, _) in QUERIES.iter().filter(|(method, ..)| *method != "Follow") {
+        questions.push((method, serde_json::from_str(request)?));
+    }
+    Ok([events.into_bytes(), ask(club, listeners, &questions)?].concat())
+}
+
+fn ask(club: &Club, listeners: &Listeners, questions: &[(&str, Value)]) -> Result<Vec<u8>> {
+    let mut all = String::new();
+    for reader in READERS {
+        let (mut line, token) = (Line::open(listeners, Kind::Binary)?, club.token(reader)?);
+        for (method, request) in questions {
+            all += &format!(
+                "{:?}",
+                line.ask(&Question::new(method, request, Some(&token)))?
+            );
+        }
+    }
+    Ok(all.into_bytes())
+}
+
+/// All encrypted texts in these bytes.
+pub(super) fn ciphertexts(all: &[u8]) -> Vec<String> {
+    let mut found = BTreeSet::new();
+    text::replace(&mut String::from_utf8_lossy(all).into_owned(), |one| {
+        found.insert(one.to_string());
+        String::new()
+    });
+    found.into_iter().collect()
+}
+
+/// What a node makes of encrypted texts.
+pub(super) fn decrypted(club: &Club, listeners: &Listeners, texts: &[String]) -> Result<Vec<u8>> {
+    let questions: Vec<_> = texts
+        .chunks(20)
+        .map(|some| ("DecryptTexts", json!({"texts": some})))
+        .collect();
+    ask(club, listeners, &questions)
+}
