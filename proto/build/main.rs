@@ -13,7 +13,7 @@ use prost_types::{
     DescriptorProto, FileDescriptorProto, FileDescriptorSet,
     field_descriptor_proto::{Label, Type},
 };
-use protox::Compiler;
+use protox::{Compiler, prost_reflect::DescriptorPool};
 
 /// Where the project's own files are, below the folder that imports start from.
 const FOLDER: &str = "dctrl/v1";
@@ -48,12 +48,15 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         texts::visitors(&compiler.descriptor_pool()),
     )?;
 
+    fs::write(out.join("objects.rs"), objects(&compiler.descriptor_pool()))?;
+
     let mut descriptors = compiler.file_descriptor_set();
     let mut config = prost_build::Config::new();
     config
         .out_dir(&out)
         .type_attribute(".", "#[derive(serde::Serialize, serde::Deserialize)]")
-        .message_attribute(".", "#[serde(default)]");
+        // The derived code becomes inherent functions, which `json::objects!` wraps.
+        .message_attribute(".", "#[serde(default, remote = \"Self\")]");
     let ours = |file: &&FileDescriptorProto| {
         file.name() != OPTIONS && files.iter().any(|ours| ours == file.name())
     };
@@ -72,6 +75,15 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         without_services(config, descriptors)?;
     }
     Ok(())
+}
+
+/// Rust that implements serde's traits for all messages of the project.
+fn objects(pool: &DescriptorPool) -> String {
+    let ours = pool
+        .all_messages()
+        .filter(|message| message.package_name() == "dctrl.v1");
+    let names: Vec<String> = ours.map(|message| message.name().to_owned()).collect();
+    format!("objects!({});", names.join(", "))
 }
 
 fn without_services(

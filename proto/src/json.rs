@@ -1,6 +1,66 @@
-//! How messages look in JSON: bytes as lower-case hex, enums by name.
+//! How messages look in JSON: each is an object, with bytes as lower-case hex and enums by name.
 
-use serde::Deserialize;
+use std::fmt;
+
+use serde::de::{MapAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, forward_to_deserialize_any};
+
+/// Implements serde's traits for messages, by the functions that were derived for them.
+macro_rules! objects {
+    ($($message:ident),*) => {$(
+        impl Serialize for crate::v1::$message {
+            fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+                Self::serialize(self, to)
+            }
+        }
+
+        impl<'de> Deserialize<'de> for crate::v1::$message {
+            fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+                Self::deserialize(ObjectOnly(from))
+            }
+        }
+    )*};
+}
+
+include!(concat!(env!("OUT_DIR"), "/objects.rs"));
+
+/// Wraps a deserializer and its visitor, so that a message is read from an object only. Derived
+/// code also accepts a list, and assigns its items to the fields in order.
+struct ObjectOnly<T>(T);
+
+impl<'de, D: Deserializer<'de>> Deserializer<'de> for ObjectOnly<D> {
+    type Error = D::Error;
+
+    fn deserialize_struct<V: Visitor<'de>>(
+        self,
+        name: &'static str,
+        fields: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value, D::Error> {
+        self.0.deserialize_struct(name, fields, ObjectOnly(visitor))
+    }
+
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, D::Error> {
+        self.0.deserialize_any(ObjectOnly(visitor))
+    }
+
+    forward_to_deserialize_any! {
+        bool i8 i16 i32 i64 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf option unit
+        unit_struct newtype_struct seq tuple tuple_struct map enum identifier ignored_any
+    }
+}
+
+impl<'de, V: Visitor<'de>> Visitor<'de> for ObjectOnly<V> {
+    type Value = V::Value;
+
+    fn expecting(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.write_str("an object")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<V::Value, A::Error> {
+        self.0.visit_map(map)
+    }
+}
 
 pub(crate) mod hex_bytes {
     use serde::{Deserialize, Deserializer, Serializer, de::Error};
@@ -41,16 +101,16 @@ pub(crate) struct named<E>(std::marker::PhantomData<E>);
 
 impl<E> named<E>
 where
-    E: TryFrom<i32> + Into<i32> + serde::Serialize + for<'de> serde::Deserialize<'de>,
+    E: TryFrom<i32> + Into<i32> + Serialize + for<'de> Deserialize<'de>,
 {
-    pub(crate) fn serialize<S: serde::Serializer>(value: &i32, to: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(value: &i32, to: S) -> Result<S::Ok, S::Error> {
         match E::try_from(*value) {
             Ok(known) => known.serialize(to),
             Err(_) => to.serialize_i32(*value),
         }
     }
 
-    pub(crate) fn deserialize<'de, D: serde::Deserializer<'de>>(from: D) -> Result<i32, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<i32, D::Error> {
         let name = serde::de::value::StringDeserializer::new(spelt(&String::deserialize(from)?));
         E::deserialize(name).map(Into::into)
     }

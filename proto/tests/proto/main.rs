@@ -3,5 +3,6 @@
 #![allow(clippy::unwrap_used, reason = "a failure in a test is a panic")]
 
 mod golden;
+mod json;
 mod reference;
 mod schema;

@@ -1,0 +1,25 @@
+//! Messages in JSON.
+
+use dctrl_proto::action::{ACTIONS, Payload};
+use dctrl_proto::v1::{ProductSet, SubmitRequest, TabTransfer};
+
+#[test]
+fn a_list_is_refused_where_a_message_belongs() {
+    for action in ACTIONS {
+        assert!(action.payload_from_json("[]").is_err(), "{}", action.name);
+    }
+    for (action, json) in [
+        (TabTransfer::ACTION, r#"["mallory", 500]"#),
+        (ProductSet::ACTION, r#"{"product": ["mate"]}"#),
+        (
+            ProductSet::ACTION,
+            r#"{"product": {"price": {"price_fiat": ["EUR", 5]}}}"#,
+        ),
+    ] {
+        let message = action.payload_from_json(json).unwrap_err().message;
+        assert!(message.contains("expected an object"), "{message}");
+    }
+    assert!(serde_json::from_str::<SubmitRequest>("[]").is_err());
+    assert!(serde_json::from_str::<SubmitRequest>(r#"{"action": []}"#).is_err());
+    assert!(serde_json::from_str::<SubmitRequest>(r#"{"action": {}}"#).is_ok());
+}
