@@ -81,7 +81,9 @@ impl Stage {
         self.reaches(&vend.id, &[VendState::Dispensed]).await
     }
 
-    /// Waits until the ledger holds a payment of `txid` in `state`.
+    /// Waits until the ledger holds a payment of `txid` in `state`. A confirmed one also has to be
+    /// in the agreed chain: nodes report a payment's block and their tip in separate actions, and
+    /// nothing is booked until both are agreed.
     pub(crate) async fn payment(&self, txid: Txid, state: PaymentState) -> Result<Payment> {
         let client = self.client()?;
         until(
@@ -91,6 +93,7 @@ impl Stage {
                 let payments = client.payments().await?;
                 Ok(payments.into_iter().find(|payment| {
                     payment.state() == state
+                        && (state != PaymentState::Confirmed || payment.confirmations > 0)
                         && payment
                             .outpoint
                             .as_ref()
