@@ -41,6 +41,14 @@ pub(crate) fn table(pool: &DescriptorPool) -> Result<String, String> {
     Ok(rust)
 }
 
+/// Whether a message is the payload of an action.
+pub(crate) fn is_action(message: &MessageDescriptor) -> bool {
+    let option = message
+        .parent_pool()
+        .get_extension_by_name("dctrl.v1.action");
+    option.is_some_and(|option| message.options().has_extension(&option))
+}
+
 /// Name, payload and description, where the message is an action's payload.
 fn row(
     option: &ExtensionDescriptor,
@@ -77,6 +85,7 @@ fn row(
          since_rules: {since_rules},\n        summary: {summary:?},\n        example: {example:?},\n        \
          is_trace: {is_trace},\n        has_personal_texts: {has_personal_texts},\n        \
          texts: crate::payload::texts::<crate::v1::{payload}>,\n        \
+         decode: crate::payload::decode::<crate::v1::{payload}>,\n        \
          encode: crate::payload::encode::<crate::v1::{payload}>,\n    }},\n",
         name = text("name")?,
         roles = roles.join(", "),
@@ -89,7 +98,7 @@ fn row(
 }
 
 /// The values of an enum field, or of a list of them, as Rust names them.
-fn variants(said: &DynamicMessage, field: &str) -> Result<Vec<String>, String> {
+pub(crate) fn variants(said: &DynamicMessage, field: &str) -> Result<Vec<String>, String> {
     let missing = || format!("the option `(action)` has no enum {field}");
     let descriptor = said.descriptor().get_field_by_name(field);
     let kind = descriptor.ok_or_else(missing)?.kind();

@@ -1,9 +1,10 @@
 //! Compiles the .proto files with protox, so that no protoc is needed, gives
 //! every message serde derives (bytes as lower-case hex, enums by name), gives ids
-//! and amounts their types, makes the table of actions from their option `(action)`, and lets
+//! and amounts their types, makes the tables of actions and of described fields, and lets
 //! every message list its text fields.
 
 mod actions;
+mod fields;
 mod texts;
 mod types;
 
@@ -43,6 +44,8 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     fs::write(out.join("descriptors.bin"), encoded)?;
     let table = actions::table(&compiler.descriptor_pool())?;
     fs::write(out.join("actions.rs"), table)?;
+    let fields = fields::table(&compiler.descriptor_pool())?;
+    fs::write(out.join("fields.rs"), fields)?;
     fs::write(
         out.join("texts.rs"),
         texts::visitors(&compiler.descriptor_pool()),
@@ -66,6 +69,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         }
     }
     types::assign(&mut config, &mut descriptors);
+    keep_packed(&mut descriptors);
 
     if env::var_os("CARGO_FEATURE_RPC").is_some() {
         tonic_prost_build::configure()
@@ -75,6 +79,20 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         without_services(config, descriptors)?;
     }
     Ok(())
+}
+
+/// Prost stops packing a list of numbers as soon as it has any option, such as `(field)`. That
+/// would change the bytes that are signed and stored.
+fn keep_packed(descriptors: &mut FileDescriptorSet) {
+    let messages = descriptors
+        .file
+        .iter_mut()
+        .flat_map(|file| &mut file.message_type);
+    for field in messages.flat_map(|message| &mut message.field) {
+        if let Some(options) = &mut field.options {
+            options.packed.get_or_insert(true);
+        }
+    }
 }
 
 /// Rust that implements serde's traits for all messages of the project.

@@ -106,7 +106,8 @@ pub(crate) fn is_id(message: &str, field: &FieldDescriptorProto) -> bool {
     value_type(message, field).is_some()
 }
 
-fn value_type(message: &str, field: &FieldDescriptorProto) -> Option<&'static str> {
+/// The Rust type of an id or an amount.
+pub(crate) fn value_type(message: &str, field: &FieldDescriptorProto) -> Option<&'static str> {
     let name = field.name();
     // Protobuf packs a list of numbers, which `codec.rs` does not do.
     let is_amount = field.label() != Label::Repeated && name.split('_').any(|word| word == "sats");

@@ -65,9 +65,28 @@ pub struct Description {
     pub has_personal_texts: bool,
     texts: fn(&[u8], &mut Visit<'_>) -> Option<Vec<u8>>,
     encode: fn(&str) -> Result<Vec<u8>, String>,
+    decode: fn(&[u8]) -> serde_json::Value,
 }
 
 impl Description {
+    /// The fields that people fill in.
+    #[must_use]
+    pub fn fields(&self) -> &'static [crate::field::Field] {
+        crate::field::of(self.payload)
+    }
+
+    /// Whether people sign it, and not only nodes or machines.
+    #[must_use]
+    pub fn is_signed_by_people(&self) -> bool {
+        (self.signers.iter()).any(|role| !matches!(role, Role::Node | Role::Machine))
+    }
+
+    /// An encoded payload as JSON. It is `null` if the bytes are no such payload.
+    #[must_use]
+    pub fn payload_to_json(&self, payload: &[u8]) -> serde_json::Value {
+        (self.decode)(payload)
+    }
+
     /// Who may sign it, in words.
     #[must_use]
     pub fn signed_by(&self) -> String {

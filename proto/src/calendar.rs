@@ -79,11 +79,17 @@ impl Zone {
         TimeZone::posix(rule).ok().map(Self)
     }
 
+    /// The date and the time of day.
+    #[must_use]
+    pub fn local(&self, time_ms: u64) -> jiff::civil::DateTime {
+        let time = Timestamp::from_millisecond(time_ms.min(LAST_MS).cast_signed());
+        self.0.to_datetime(time.unwrap_or_default())
+    }
+
     /// The day and its hour.
     #[must_use]
     pub fn clock(&self, time_ms: u64) -> (Day, u32) {
-        let time = Timestamp::from_millisecond(time_ms.min(LAST_MS).cast_signed());
-        let shown = self.0.to_datetime(time.unwrap_or_default());
+        let shown = self.local(time_ms);
         (Day(shown.date()), shown.hour().unsigned_abs().into())
     }
 

@@ -32,6 +32,7 @@ pub mod decimal;
 pub mod door;
 mod dues;
 pub mod email_template;
+pub mod field;
 pub mod fob;
 pub mod genesis;
 mod id;

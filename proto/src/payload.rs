@@ -36,3 +36,10 @@ pub(crate) fn texts<M: Message + Default + Texts>(
     message.texts(visit);
     Some(message.encode_to_vec())
 }
+
+/// An encoded payload as JSON, or `null`.
+pub(crate) fn decode<P: prost::Message + Default + serde::Serialize>(
+    bytes: &[u8],
+) -> serde_json::Value {
+    serde_json::to_value(P::decode(bytes).ok()).unwrap_or_default()
+}
